@@ -1,8 +1,8 @@
 //! Reads a domain as a legacy client at the logon screen does: the service connection points that name the site's
 //! address.
 //!
-//! Each step is a call of its own, so that the caller can report which one failed: [`controllers`],
-//! [`LocatedController::open`], [`BoundConnection::points`]. The points may be those of another product. The caller decides which point
+//! Each step is a call of its own, so that the caller can report which one failed: [`locate_controllers`],
+//! [`LocatedController::open`], [`BoundConnection::read_points`]. The points may be those of another product. The caller decides which point
 //! a client would take.
 
 use crate::connection::dns::{DnsError, DnsResolver};
@@ -21,7 +21,7 @@ use tokio::runtime::Handle;
 
 /// The account that reads the domain, and the authorities that may sign a controller's certificate.
 pub struct BindSettings {
-    names: Arc<DnsResolver>,
+    resolver: Arc<DnsResolver>,
     tls: Arc<ClientConfig>,
     account: String,
     password: SecretString,
@@ -38,13 +38,13 @@ impl BindSettings {
     /// # Errors
     /// When the authorities are not PEM certificates.
     pub fn new(
-        names: Arc<DnsResolver>,
-        authorities: &str,
+        resolver: Arc<DnsResolver>,
+        ca_pem: &str,
         account: &str,
         password: SecretString,
     ) -> Result<Self, BindSettingsError> {
-        let tls = tls::client_config(authorities).map_err(|error| BindSettingsError(error.to_string()))?;
-        Ok(Self { names, tls, account: account.to_owned(), password })
+        let tls = tls::client_config(ca_pem).map_err(|error| BindSettingsError(error.to_string()))?;
+        Ok(Self { resolver, tls, account: account.to_owned(), password })
     }
 }
 
@@ -66,7 +66,7 @@ pub enum LocateError {
 #[error(transparent)]
 pub struct ServerNameError(#[from] AddressError);
 
-/// Checks that [`controllers`] can read this name of a server.
+/// Checks that [`locate_controllers`] can read this name of a server.
 ///
 /// # Errors
 /// When it cannot.
@@ -78,15 +78,18 @@ pub fn check_server(text: &str) -> Result<(), ServerNameError> {
 ///
 /// # Errors
 /// When DNS names none, or the text has neither form.
-pub async fn controllers(names: &DnsResolver, server: &str) -> Result<Vec<LocatedController>, LocateError> {
+pub async fn locate_controllers(
+    resolver: &DnsResolver,
+    server: &str,
+) -> Result<Vec<LocatedController>, LocateError> {
     let server =
-        ServerEntry::parse(server).map_err(|why| LocateError::Address(server.to_owned(), why.into()))?;
+        ServerEntry::parse(server).map_err(|error| LocateError::Address(server.to_owned(), error.into()))?;
     let found = match server {
         ServerEntry::Host(address) => vec![address],
-        ServerEntry::Dns { domain, site } => names.controllers(&domain, site.as_ref()).await?,
-        ServerEntry::Default { domain } => names.controllers(&domain, names.site()).await?,
-        ServerEntry::Primary { domain } => names.primary(&domain).await?,
-        ServerEntry::InSite { domain, site } => names.of_site(&domain, &site).await?,
+        ServerEntry::Dns { domain, site } => resolver.lookup_controllers(&domain, site.as_ref()).await?,
+        ServerEntry::Default { domain } => resolver.lookup_controllers(&domain, resolver.site()).await?,
+        ServerEntry::Primary { domain } => resolver.lookup_pdc(&domain).await?,
+        ServerEntry::InSite { domain, site } => resolver.lookup_site_controllers(&domain, &site).await?,
         // Only a node can resolve this form.
         ServerEntry::Client { .. } => Vec::new(),
     };
@@ -117,18 +120,18 @@ impl LocatedController {
     ///
     /// # Errors
     /// When any of these fails.
-    pub async fn open(&self, looker: &BindSettings) -> Result<BoundConnection, OpenControllerError> {
-        let BindSettings { names, tls, account, password } = looker;
-        let opened = LdapConnection::open(&self.0, names, tls, account, password.expose_secret()).await;
-        opened.map(BoundConnection).map_err(|fault| match fault {
-            LdapConnectError::Unreachable(why) => OpenControllerError::Unreachable(why),
-            LdapConnectError::NoTls(why) => {
-                OpenControllerError::Unreachable(format!("{}: {why}", DirectoryErrorKind::NoTls))
+    pub async fn open(&self, settings: &BindSettings) -> Result<BoundConnection, OpenControllerError> {
+        let BindSettings { resolver, tls, account, password } = settings;
+        let opened = LdapConnection::open(&self.0, resolver, tls, account, password.expose_secret()).await;
+        opened.map(BoundConnection).map_err(|error| match error {
+            LdapConnectError::Unreachable(detail) => OpenControllerError::Unreachable(detail),
+            LdapConnectError::NoTls(detail) => {
+                OpenControllerError::Unreachable(format!("{}: {detail}", DirectoryErrorKind::NoTls))
             }
-            LdapConnectError::Untrusted(_, why) => OpenControllerError::Untrusted(why),
+            LdapConnectError::Untrusted(_, detail) => OpenControllerError::Untrusted(detail),
             LdapConnectError::Unsuitable(reason) => OpenControllerError::Unreachable(reason.to_string()),
             LdapConnectError::BindRefused(result) => OpenControllerError::BindRefused(
-                error::bind_refused(&self.name(), "sign in", &result).to_string(),
+                error::from_bind_result(&self.name(), "sign in", &result).to_string(),
             ),
         })
     }
@@ -149,10 +152,10 @@ pub enum ReadPointsError {
 }
 
 impl ReadPointsError {
-    fn of(fault: LdapRequestError) -> Self {
-        match fault {
+    fn from_request_error(error: LdapRequestError) -> Self {
+        match error {
             LdapRequestError::Refused(result) => {
-                Self::Refused(error::refused("", "read", &result).to_string())
+                Self::Refused(error::from_ldap_result("", "read", &result).to_string())
             }
             LdapRequestError::NotDone | LdapRequestError::NoResponse => Self::NoResponse,
             LdapRequestError::Reason(reason) => Self::Refused(reason.to_string()),
@@ -170,7 +173,7 @@ impl BoundConnection {
     ///
     /// # Errors
     /// When the container does not exist or cannot be read.
-    pub async fn points(&self) -> Result<Vec<DiscoveredPoint>, ReadPointsError> {
+    pub async fn read_points(&self) -> Result<Vec<DiscoveredPoint>, ReadPointsError> {
         let base = format!("{},{}", connection_point::CONTAINER_RDN, self.domain());
         let scope = directory::ClientSearchScope::Subtree;
         let found = search(
@@ -184,11 +187,11 @@ impl BoundConnection {
         )
         .await;
         let mut points: Vec<_> = match found {
-            Ok(entries) => entries.iter().map(DiscoveredPoint::of).collect(),
+            Ok(entries) => entries.iter().map(DiscoveredPoint::from_entry).collect(),
             Err(LdapRequestError::Refused(result)) if result.rc == 32 => {
                 return Err(ReadPointsError::NoContainer(base));
             }
-            Err(fault) => return Err(ReadPointsError::of(fault)),
+            Err(error) => return Err(ReadPointsError::from_request_error(error)),
         };
         points.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(points)
@@ -198,7 +201,7 @@ impl BoundConnection {
     ///
     /// # Errors
     /// When the domain controller does not answer or refuses.
-    pub async fn registration(
+    pub async fn read_registration(
         &self,
         account: &str,
         realm: Option<&str>,
@@ -206,8 +209,10 @@ impl BoundConnection {
         let mut directory = BlockingConnection { connection: self.0.clone(), runtime: Handle::current() };
         let account = account.to_owned();
         let realm = realm.map(str::to_owned);
-        let look = move || reminder::registration(&mut directory, &account, realm.as_deref());
-        tokio::task::spawn_blocking(look).await.map_err(|error| ClientDirectoryError(error.to_string()))?
+        let read_status = move || reminder::read_registration(&mut directory, &account, realm.as_deref());
+        tokio::task::spawn_blocking(read_status)
+            .await
+            .map_err(|error| ClientDirectoryError(error.to_string()))?
     }
 }
 
@@ -221,13 +226,13 @@ async fn search(
         directory::ClientSearchScope::Children => Scope::OneLevel,
         directory::ClientSearchScope::Subtree => Scope::Subtree,
     };
-    let most = i32::try_from(directory::MAX_ENTRIES).unwrap_or(i32::MAX);
-    let converted = |entry: &LdapEntry| {
+    let limit = i32::try_from(directory::MAX_ENTRIES).unwrap_or(i32::MAX);
+    let convert = |entry: &LdapEntry| {
         let values =
             |name: &&str| ((*name).to_owned(), entry.values(name).into_iter().map(<[u8]>::to_vec).collect());
         directory::ClientEntry::new(entry.dn().to_owned(), attributes.iter().map(values))
     };
-    Ok(connection.search(base, scope, filter, attributes, most).await?.iter().map(converted).collect())
+    Ok(connection.search(base, scope, filter, attributes, limit).await?.iter().map(convert).collect())
 }
 
 /// A connection for the client's own code, which is synchronous. It only reads.
@@ -239,13 +244,15 @@ struct BlockingConnection {
 impl ClientDirectory for BlockingConnection {
     fn search(
         &mut self,
-        wanted: ClientSearch<'_>,
+        request: ClientSearch<'_>,
     ) -> Result<Vec<directory::ClientEntry>, ClientDirectoryError> {
-        match self.runtime.block_on(search(&self.connection, wanted)) {
+        match self.runtime.block_on(search(&self.connection, request)) {
             Err(LdapRequestError::Refused(result)) if directory::NOT_FOUND_CODES.contains(&result.rc) => {
                 Ok(Vec::new())
             }
-            found => found.map_err(|fault| ClientDirectoryError(ReadPointsError::of(fault).to_string())),
+            found => found.map_err(|error| {
+                ClientDirectoryError(ReadPointsError::from_request_error(error).to_string())
+            }),
         }
     }
 

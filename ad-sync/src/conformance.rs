@@ -31,7 +31,7 @@ use std::fmt;
 pub struct FixtureUser {
     pub account: String,
     pub upn: String,
-    pub mail: String,
+    pub email: String,
     /// The present password.
     pub password: Password,
 }
@@ -52,7 +52,7 @@ pub struct DirectoryFixture {
     /// A user whom the access account may only read, if there is one.
     pub protected: Option<FixtureUser>,
     /// A mail address that two users have.
-    pub shared_mail: String,
+    pub shared_email: String,
     /// The group that `ordinary` is a direct member of, and that `inner_group` is a member of.
     pub outer_group: DistinguishedName,
     /// The group between `nested` and `outer_group`.
@@ -60,7 +60,7 @@ pub struct DirectoryFixture {
     /// The primary group of all users, if they have one.
     pub primary_group: Option<DistinguishedName>,
     /// Whether users have a UPN, and a reset alone leaves an account locked.
-    pub is_of_microsoft: bool,
+    pub is_microsoft: bool,
     /// A group that neither `ordinary` nor `nested` is in.
     pub other_group: DistinguishedName,
     /// The password rules for `ordinary`.
@@ -70,18 +70,18 @@ pub struct DirectoryFixture {
     /// How many wrong passwords lock `lockable`; 0 if none do.
     pub lockout_threshold: u32,
     /// Lists are read below this object; without it, below the connection's search base.
-    pub listed: Option<DistinguishedName>,
+    pub list_base: Option<DistinguishedName>,
     /// The size of the largest profile that is written.
     pub profile_bytes: usize,
 }
 
 /// A broken rule.
 #[derive(Debug, thiserror::Error)]
-#[error("this rule must be kept: {rule}. Seen: {seen}")]
+#[error("this rule must be kept: {rule}. Seen: {observed}")]
 pub struct ConformanceError {
     pub rule: &'static str,
     /// Each name in it stands in quotation marks, as `Debug` writes it, so that a report can leave it out.
-    pub seen: String,
+    pub observed: String,
 }
 
 /// How a check ended that broke no rule.
@@ -108,29 +108,29 @@ macro_rules! checks {
 
 /// In the order in which they must run: the first ones need the users as the fixture describes them.
 pub(crate) const CHECKS: &[ConformanceCheck] = checks! {
-    connection, "connection", "the access account binds over TLS";
-    names, "names", "each name of a user finds that user only";
-    searches, "search", "operators find users by parts of names";
-    groups, "nested groups", "direct, nested and primary groups count";
-    containers, "OUs", "a user belongs to each OU above";
-    objects, "group search", "groups and OUs are found by name";
-    lists, "lists", "each user is listed once, also by group";
-    rules, "password rules", "the access account reads them";
-    fine_grained_rules, "fine-grained rules", "a user's PSO is read and obeyed";
-    profiles, "profiles", "read back whole; one of two writers wins";
-    profile_versions, "profile versions", "a restored profile is noticed";
-    resets, "reset", "the new password works";
-    characters, "special characters", "accents, quotation marks and emoji work";
-    poor_passwords, "poor password", "refused by the rules";
-    forced_change, "forced change", "the next logon requires a change";
-    changes, "change", "the new password works; a wrong old one is refused";
-    history, "history", "a change to a former password is refused";
-    history_of_resets, "history of resets", "a reset to a former password is refused";
-    minimum_age, "minimum age", "a second change is refused; a reset works";
-    lockout, "lockout", "locked at the threshold, and not before";
-    unlock, "unlock", "the account works after an unlock only";
-    disabled, "disabled account", "no logon until it is enabled";
-    protected, "missing right", "refused as access denied; nothing changes";
+    check_connection, "connection", "the access account binds over TLS";
+    check_names, "names", "each name of a user finds that user only";
+    check_searches, "search", "operators find users by parts of names";
+    check_groups, "nested groups", "direct, nested and primary groups count";
+    check_containers, "OUs", "a user belongs to each OU above";
+    check_object_search, "group search", "groups and OUs are found by name";
+    check_lists, "lists", "each user is listed once, also by group";
+    check_rules, "password rules", "the access account reads them";
+    check_fine_grained_rules, "fine-grained rules", "a user's PSO is read and obeyed";
+    check_profiles, "profiles", "read back whole; one of two writers wins";
+    check_profile_versions, "profile versions", "a restored profile is noticed";
+    check_resets, "reset", "the new password works";
+    check_special_characters, "special characters", "accents, quotation marks and emoji work";
+    check_weak_passwords, "poor password", "refused by the rules";
+    check_forced_change, "forced change", "the next logon requires a change";
+    check_changes, "change", "the new password works; a wrong old one is refused";
+    check_history, "history", "a change to a former password is refused";
+    check_reset_history, "history of resets", "a reset to a former password is refused";
+    check_minimum_age, "minimum age", "a second change is refused; a reset works";
+    check_lockout, "lockout", "locked at the threshold, and not before";
+    check_unlock, "unlock", "the account works after an unlock only";
+    check_disabled, "disabled account", "no logon until it is enabled";
+    check_protected, "missing right", "refused as access denied; nothing changes";
 };
 
 /// Returns the names of the checks that this directory cannot show.
@@ -142,7 +142,7 @@ pub async fn verify(
     fixture: &DirectoryFixture,
 ) -> Result<Vec<&'static str>, ConformanceError> {
     let mut passwords = PasswordSource::new([0; 32]);
-    passwords.require(fixture.rules.min_length);
+    passwords.require_min_length(fixture.rules.min_length);
     let suite = ConformanceSuite { directory, fixture, passwords: &passwords };
     let mut skipped = Vec::new();
     for check in CHECKS {
@@ -160,8 +160,8 @@ pub(crate) struct ConformanceSuite<'a> {
 }
 
 impl ConformanceSuite<'_> {
-    async fn connection(&self) -> ConformanceResult {
-        seen("a directory that works passes its own check", self.directory.check().await)?;
+    async fn check_connection(&self) -> ConformanceResult {
+        expect_ok("a directory that works passes its own check", self.directory.check_connection().await)?;
         passed("bound")
     }
 
@@ -170,34 +170,34 @@ impl ConformanceSuite<'_> {
     }
 
     /// Skips a check of a rule that the password policy lacks.
-    fn without(&self, why: &'static str) -> ConformanceOutcome {
+    fn skip_for_policy(&self, reason: &'static str) -> ConformanceOutcome {
         ConformanceOutcome::Skipped(if self.hides_policy() {
             "the server does not show its password policy"
         } else {
-            why
+            reason
         })
     }
 
-    async fn user(&self, user: &FixtureUser) -> Result<UserRecord, ConformanceError> {
-        self.one(&user.account).await
+    async fn find_user(&self, user: &FixtureUser) -> Result<UserRecord, ConformanceError> {
+        self.find_by_name(&user.account).await
     }
 
-    async fn one(&self, name: &str) -> Result<UserRecord, ConformanceError> {
+    async fn find_by_name(&self, name: &str) -> Result<UserRecord, ConformanceError> {
         let rule = "a user is found by account name, UPN and mail";
-        match seen(rule, self.directory.find(&typed(name)?).await)? {
+        match expect_ok(rule, self.directory.find_user(&parse_login_name(name)?).await)? {
             UserLookup::One(record) => Ok(*record),
-            other => Err(ConformanceError { rule, seen: format!("{other:?} for {name:?}") }),
+            other => Err(ConformanceError { rule, observed: format!("{other:?} for {name:?}") }),
         }
     }
 
-    async fn password_is(
+    async fn expect_password(
         &self,
         rule: &'static str,
         user: &UserRecord,
         password: &Password,
         expected: PasswordCheck,
     ) -> Result<(), ConformanceError> {
-        same(rule, &seen(rule, self.directory.check_password(user, password).await)?, &expected)
+        expect_eq(rule, &expect_ok(rule, self.directory.check_password(user, password).await)?, &expected)
     }
 }
 
@@ -209,16 +209,16 @@ fn passed(observed: impl Into<String>) -> ConformanceResult {
 }
 
 /// Without the controller's name.
-pub(crate) fn described(error: &DirectoryError) -> String {
+pub(crate) fn describe_error(error: &DirectoryError) -> String {
     let code = error.ad_code.map(|code| format!(" ({code:#X})")).unwrap_or_default();
     format!("{}: {}{code}", error.operation, error.reason)
 }
 
-fn seen<T>(rule: &'static str, outcome: Result<T, DirectoryError>) -> Result<T, ConformanceError> {
-    outcome.map_err(|error| ConformanceError { rule, seen: described(&error) })
+fn expect_ok<T>(rule: &'static str, outcome: Result<T, DirectoryError>) -> Result<T, ConformanceError> {
+    outcome.map_err(|error| ConformanceError { rule, observed: describe_error(&error) })
 }
 
-fn same<T: PartialEq + fmt::Debug>(
+fn expect_eq<T: PartialEq + fmt::Debug>(
     rule: &'static str,
     actual: &T,
     expected: &T,
@@ -226,23 +226,23 @@ fn same<T: PartialEq + fmt::Debug>(
     if actual == expected {
         Ok(())
     } else {
-        Err(ConformanceError { rule, seen: format!("{actual:?} instead of {expected:?}") })
+        Err(ConformanceError { rule, observed: format!("{actual:?} instead of {expected:?}") })
     }
 }
 
-fn refused<T>(
+fn expect_error<T>(
     rule: &'static str,
     outcome: Result<T, DirectoryError>,
     reason: DirectoryErrorKind,
 ) -> Result<DirectoryError, ConformanceError> {
     match outcome {
         Err(error) if error.reason == reason => Ok(error),
-        Err(error) => Err(ConformanceError { rule, seen: described(&error) }),
-        Ok(_) => Err(ConformanceError { rule, seen: "it was accepted".to_owned() }),
+        Err(error) => Err(ConformanceError { rule, observed: describe_error(&error) }),
+        Ok(_) => Err(ConformanceError { rule, observed: "it was accepted".to_owned() }),
     }
 }
 
-fn typed(name: &str) -> Result<LoginName, ConformanceError> {
+fn parse_login_name(name: &str) -> Result<LoginName, ConformanceError> {
     LoginName::parse(name)
-        .map_err(|error| ConformanceError { rule: "names parse", seen: format!("{name:?}: {error}") })
+        .map_err(|error| ConformanceError { rule: "names parse", observed: format!("{name:?}: {error}") })
 }

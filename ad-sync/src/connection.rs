@@ -75,14 +75,14 @@ pub(crate) struct LdapConnection {
     schema: &'static LdapSchema,
     is_reserved: Arc<AtomicBool>,
     /// The deadline of the request that uses it.
-    until: Option<Instant>,
+    deadline: Option<Instant>,
 }
 
 impl LdapConnection {
     /// Connects, verifies the certificate, binds and reads the root entry.
     pub(crate) async fn open(
         address: &ControllerAddress,
-        names: &DnsResolver,
+        resolver: &DnsResolver,
         tls: &Arc<ClientConfig>,
         name: &str,
         password: &str,
@@ -94,23 +94,26 @@ impl LdapConnection {
             let result = LdapResult { rc: 49, matched: String::new(), text, refs, ctrls: Vec::new() };
             return Err(LdapConnectError::BindRefused(result));
         }
-        let mut ldap = connect(address, names, tls).await?;
-        let silent = || LdapConnectError::Unreachable("the bind was not answered".to_owned());
-        let result =
-            ldap.with_timeout(RESPONSE_TIMEOUT).simple_bind(name, password).await.map_err(|_| silent())?;
+        let mut ldap = connect(address, resolver, tls).await?;
+        let no_response = || LdapConnectError::Unreachable("the bind was not answered".to_owned());
+        let result = ldap
+            .with_timeout(RESPONSE_TIMEOUT)
+            .simple_bind(name, password)
+            .await
+            .map_err(|_| no_response())?;
         if result.rc != 0 {
             return Err(LdapConnectError::BindRefused(result));
         }
-        Self::over(ldap).await
+        Self::from_client(ldap).await
     }
 
     /// Connects without a bind. Returns the server's kind and the DN of its first domain or suffix.
     pub(crate) async fn describe(
         address: &ControllerAddress,
-        names: &DnsResolver,
+        resolver: &DnsResolver,
         tls: &Arc<ClientConfig>,
     ) -> Result<(Option<DirectoryKind>, String), LdapConnectError> {
-        let connection = Self::over(connect(address, names, tls).await?).await?;
+        let connection = Self::from_client(connect(address, resolver, tls).await?).await?;
         Ok((connection.root.kind, connection.domain().to_owned()))
     }
 
@@ -120,17 +123,17 @@ impl LdapConnection {
             root: Arc::new(root),
             schema: &LdapSchema::ACTIVE_DIRECTORY,
             is_reserved: Arc::default(),
-            until: None,
+            deadline: None,
         }
     }
 
-    async fn over(ldap: Ldap) -> Result<Self, LdapConnectError> {
+    async fn from_client(ldap: Ldap) -> Result<Self, LdapConnectError> {
         let connection = Self::new(ldap, RootDseInfo::default());
         let root = connection.read("", filter::ANY_OBJECT, RootDseInfo::ATTRIBUTES).await.ok().flatten();
         let root = root.ok_or_else(|| {
             LdapConnectError::Unreachable("it does not report its naming context".to_owned())
         })?;
-        Ok(Self { root: Arc::new(RootDseInfo::of(&root)), ..connection })
+        Ok(Self { root: Arc::new(RootDseInfo::from_entry(&root)), ..connection })
     }
 
     /// The connection for the users below `base` of a server with this schema. Fails if the server says that it is of another kind.
@@ -144,7 +147,7 @@ impl LdapConnection {
                 Err(LdapConnectError::Unsuitable(DirectoryErrorKind::KindMismatch(found)))
             }
             _ if schema.kind.is_windows_domain() => Ok(self),
-            _ => Ok(Self { root: Arc::new(self.root.around(base)), schema, ..self }),
+            _ => Ok(Self { root: Arc::new(self.root.for_base(base)), schema, ..self }),
         }
     }
 
@@ -152,12 +155,12 @@ impl LdapConnection {
     pub(crate) async fn bind_as(
         &self,
         address: &ControllerAddress,
-        names: &DnsResolver,
+        resolver: &DnsResolver,
         tls: &Arc<ClientConfig>,
         name: &str,
         password: &str,
     ) -> Result<(LdapResult, Self), LdapRequestError> {
-        let mut ldap = connect(address, names, tls).await.map_err(|_| LdapRequestError::NotDone)?;
+        let mut ldap = connect(address, resolver, tls).await.map_err(|_| LdapRequestError::NotDone)?;
         match ldap
             .with_controls(self.policy_control())
             .with_timeout(RESPONSE_TIMEOUT)
@@ -197,14 +200,14 @@ impl LdapConnection {
     }
 
     /// The same connection for a request with this deadline.
-    pub(crate) fn until(&self, end: Instant) -> Self {
-        Self { until: Some(end), ..self.clone() }
+    pub(crate) fn with_deadline(&self, deadline: Instant) -> Self {
+        Self { deadline: Some(deadline), ..self.clone() }
     }
 
     /// The time limit for the next answer.
-    fn left(&self) -> Duration {
-        let left = self.until.map(|end| end.saturating_duration_since(Instant::now()));
-        left.map_or(RESPONSE_TIMEOUT, |left| left.min(RESPONSE_TIMEOUT))
+    fn response_timeout(&self) -> Duration {
+        let remaining = self.deadline.map(|deadline| deadline.saturating_duration_since(Instant::now()));
+        remaining.map_or(RESPONSE_TIMEOUT, |remaining| remaining.min(RESPONSE_TIMEOUT))
     }
 
     /// The DN of the controller's domain, or of the suffix that holds the users.
@@ -237,7 +240,7 @@ impl LdapConnection {
         match self.search(dn, Scope::Base, filter, attributes, 1).await {
             Ok(entries) => Ok(entries.into_iter().next()),
             Err(LdapRequestError::Refused(result)) if result.rc == 32 => Ok(None),
-            Err(fault) => Err(fault),
+            Err(error) => Err(error),
         }
     }
 
@@ -250,11 +253,11 @@ impl LdapConnection {
         attributes: &[&str],
         limit: i32,
     ) -> Result<Vec<LdapEntry>, LdapRequestError> {
-        self.search_with(base, scope, filter, attributes, limit, Vec::new()).await
+        self.search_with_controls(base, scope, filter, attributes, limit, Vec::new()).await
     }
 
     /// As [`Self::search`], with controls.
-    pub(crate) async fn search_with(
+    pub(crate) async fn search_with_controls(
         &self,
         base: &str,
         scope: Scope,
@@ -271,11 +274,11 @@ impl LdapConnection {
         let mut ldap = self.ldap.clone();
         ldap.with_controls(controls);
         ldap.with_search_options(SearchOptions::new().sizelimit(limit));
-        let answer = tokio::time::timeout(
-            self.left(),
-            collect(&mut ldap, self.schema, base, scope, filter, attributes, limit),
+        let response = tokio::time::timeout(
+            self.response_timeout(),
+            collect_entries(&mut ldap, self.schema, base, scope, filter, attributes, limit),
         );
-        let Ok(Ok((entries, result))) = answer.await else { return Err(LdapRequestError::NotDone) };
+        let Ok(Ok((entries, result))) = response.await else { return Err(LdapRequestError::NotDone) };
         let is_full =
             result.rc == SIZE_LIMIT_EXCEEDED && i32::try_from(entries.len()).is_ok_and(|n| n >= limit);
         if result.rc != 0 && !is_full {
@@ -285,7 +288,7 @@ impl LdapConnection {
     }
 
     /// One page of the entries below `base`: at most `size`, from the place where the last page ended.
-    pub(crate) async fn page(
+    pub(crate) async fn search_page(
         &self,
         base: &str,
         filter: &str,
@@ -295,8 +298,9 @@ impl LdapConnection {
     ) -> Result<SearchPage, LdapRequestError> {
         let mut ldap = self.ldap.clone();
         ldap.with_controls(RawControl { crit: true, ..PagedResults { size, cookie }.into() });
-        let answer = collect(&mut ldap, self.schema, base, Scope::Subtree, filter, attributes, size);
-        let Ok(Ok((entries, result))) = tokio::time::timeout(PAGE_TIMEOUT, answer).await else {
+        let response =
+            collect_entries(&mut ldap, self.schema, base, Scope::Subtree, filter, attributes, size);
+        let Ok(Ok((entries, result))) = tokio::time::timeout(PAGE_TIMEOUT, response).await else {
             return Err(LdapRequestError::NotDone);
         };
         if [SIZE_LIMIT_EXCEEDED, ADMIN_LIMIT_EXCEEDED].contains(&result.rc) {
@@ -306,9 +310,13 @@ impl LdapConnection {
             return Err(LdapRequestError::Refused(result));
         }
         let control = result.ctrls.into_iter().map(|Control(_, control)| control);
-        let place =
+        let control_value =
             control.filter(|control| control.ctype == PAGED_RESULTS_OID).find_map(|control| control.val);
-        let cookie = place.as_deref().and_then(paging::cookie).ok_or(LdapRequestError::NotDone)?.to_vec();
+        let cookie = control_value
+            .as_deref()
+            .and_then(paging::parse_cookie)
+            .ok_or(LdapRequestError::NotDone)?
+            .to_vec();
         Ok(SearchPage { entries, cookie })
     }
 
@@ -321,20 +329,20 @@ impl LdapConnection {
     ) -> Result<(), LdapRequestError> {
         let mut ldap = self.ldap.clone();
         let changes = changes.into_iter().map(|change| change.into_mod(self.schema)).collect();
-        let left = self.time_to_change()?;
-        modified(ldap.with_controls(controls).with_timeout(left).modify(dn, changes).await)
+        let remaining = self.write_timeout()?;
+        check_modify_result(ldap.with_controls(controls).with_timeout(remaining).modify(dn, changes).await)
     }
 
     /// Sets a password by the operation Password Modify (RFC 3062), so that the server hashes it.
     pub(crate) async fn modify_password(&self, request: PasswordModify<'_>) -> Result<(), LdapRequestError> {
         let mut ldap = self.ldap.clone();
-        let left = self.time_to_change()?;
-        modified(
+        let remaining = self.write_timeout()?;
+        check_modify_result(
             ldap.with_controls(self.policy_control())
-                .with_timeout(left)
+                .with_timeout(remaining)
                 .extended(request)
                 .await
-                .map(|answer| answer.1),
+                .map(|response| response.1),
         )
     }
 
@@ -349,7 +357,7 @@ impl LdapConnection {
             let mut found = Vec::new();
             let mut cookie = Vec::new();
             loop {
-                let page = self.page(base, filter, attributes, MAX_PAGE_SIZE, cookie).await?;
+                let page = self.search_page(base, filter, attributes, MAX_PAGE_SIZE, cookie).await?;
                 found.extend(page.entries);
                 if page.cookie.is_empty() {
                     return Ok(found);
@@ -378,25 +386,25 @@ impl LdapConnection {
             .into_iter()
             .map(|(name, values)| (name.as_bytes().to_vec(), HashSet::from_iter(values)))
             .collect();
-        changed(ldap.with_timeout(self.time_to_change()?).add(dn, attributes).await)
+        check_write_result(ldap.with_timeout(self.write_timeout()?).add(dn, attributes).await)
     }
 
     /// Deletes an object without children.
     pub(crate) async fn delete(&self, dn: &str) -> Result<(), LdapRequestError> {
         let mut ldap = self.ldap.clone();
-        changed(ldap.with_timeout(self.time_to_change()?).delete(dn).await)
+        check_write_result(ldap.with_timeout(self.write_timeout()?).delete(dn).await)
     }
 
     /// A change is not sent when no time is left to wait for its answer.
-    fn time_to_change(&self) -> Result<Duration, LdapRequestError> {
-        let left = self.left();
-        if left.is_zero() { Err(LdapRequestError::NotDone) } else { Ok(left) }
+    fn write_timeout(&self) -> Result<Duration, LdapRequestError> {
+        let remaining = self.response_timeout();
+        if remaining.is_zero() { Err(LdapRequestError::NotDone) } else { Ok(remaining) }
     }
 }
 
 /// Reads a search to its end. Gives up when the controller sends more than the search asked for. Drops references to
 /// other servers.
-async fn collect(
+async fn collect_entries(
     ldap: &mut Ldap,
     schema: &'static LdapSchema,
     base: &str,
@@ -405,11 +413,11 @@ async fn collect(
     attributes: &[&str],
     limit: i32,
 ) -> Result<(Vec<LdapEntry>, LdapResult), LdapError> {
-    let attributes: Vec<_> = attributes.iter().map(|name| schema.name(name)).collect();
+    let attributes: Vec<_> = attributes.iter().map(|name| schema.attribute_name(name)).collect();
     let mut stream = ldap.streaming_search(base, scope, filter, attributes).await?;
     let mut entries = Vec::new();
     let mut references = 0;
-    let mut weight = 0;
+    let mut total_bytes = 0;
     while let Some(item) = stream.next().await? {
         if item.is_ref() {
             references += 1;
@@ -417,19 +425,19 @@ async fn collect(
             let read = contain(|| SearchEntry::construct(item));
             let entry =
                 LdapEntry(read.map_err(|panicked| LdapError::from(io::Error::other(panicked)))?, schema);
-            weight += entry.weight();
+            total_bytes += entry.estimated_bytes();
             entries.push(entry);
         }
         let too_many = references > MAX_REFERENCES || i32::try_from(entries.len()).is_ok_and(|n| n > limit);
-        if too_many || weight > MAX_SEARCH_BYTES {
+        if too_many || total_bytes > MAX_SEARCH_BYTES {
             return Err(LdapError::EndOfStream);
         }
     }
     Ok((entries, stream.finish().await))
 }
 
-fn modified(answer: Result<LdapResult, LdapError>) -> Result<(), LdapRequestError> {
-    match changed(answer) {
+fn check_modify_result(response: Result<LdapResult, LdapError>) -> Result<(), LdapRequestError> {
+    match check_write_result(response) {
         // A read-only controller answers each change with a referral to a writable one, and has changed nothing.
         Err(LdapRequestError::Refused(result)) if result.rc == REFERRAL => {
             Err(LdapRequestError::Reason(DirectoryErrorKind::ReadOnly))
@@ -439,8 +447,8 @@ fn modified(answer: Result<LdapResult, LdapError>) -> Result<(), LdapRequestErro
 }
 
 /// The outcome of a request that changes an object.
-fn changed(answer: Result<LdapResult, LdapError>) -> Result<(), LdapRequestError> {
-    match answer {
+fn check_write_result(response: Result<LdapResult, LdapError>) -> Result<(), LdapRequestError> {
+    match response {
         Ok(result) if result.rc == 0 => Ok(()),
         Ok(result) => Err(LdapRequestError::Refused(result)),
         Err(LdapError::OpSend { .. }) => Err(LdapRequestError::NotDone),
@@ -449,7 +457,7 @@ fn changed(answer: Result<LdapResult, LdapError>) -> Result<(), LdapRequestError
 }
 
 /// A DN that finds the object by its `objectGUID`, wherever it is (MS-ADTS 3.1.1.3.1.2.4).
-pub(crate) fn dn_of(guid: ObjectGuid) -> String {
+pub(crate) fn guid_dn(guid: ObjectGuid) -> String {
     format!("<GUID={guid}>")
 }
 

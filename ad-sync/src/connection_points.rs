@@ -10,8 +10,8 @@
 use crate::connection::dns::DnsResolver;
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry};
 use crate::container::{
-    ENTRY_ALREADY_EXISTS, FENCE_ATTR, NO_SUCH_OBJECT, OBJECT_CLASS, USN_CHANGED_ATTR, decode, encode, gone,
-    pinned,
+    ENTRY_ALREADY_EXISTS, FENCE_ATTR, NO_SUCH_OBJECT, OBJECT_CLASS, USN_CHANGED_ATTR, decode_fence,
+    encode_fence, ignore_not_found, open_pinned_pool,
 };
 use crate::error::LdapRequestError;
 use crate::pool::{ControllerPreference, LdapPool};
@@ -48,37 +48,37 @@ pub fn open(
     realm: RealmId,
     connection: ConnectionId,
     settings: &LdapsSettings,
-    names: Arc<DnsResolver>,
+    resolver: Arc<DnsResolver>,
     bind_password: SecretString,
 ) -> Result<Arc<dyn ConnectionPoints>, DirectoryError> {
-    let pool = pinned(connection, settings, names, bind_password)?;
+    let pool = open_pinned_pool(connection, settings, resolver, bind_password)?;
     Ok(Arc::new(LdapsConnectionPoints { realm, pool }))
 }
 
-fn folder(connection: &LdapConnection) -> String {
+fn container_dn(connection: &LdapConnection) -> String {
     format!("{CONTAINER_RDN},{}", connection.domain())
 }
 
 #[async_trait]
 impl ConnectionPoints for LdapsConnectionPoints {
-    async fn mark(&self) -> Result<ChangeMarker, PointsError> {
-        let look = self.pool.run(
+    async fn change_marker(&self) -> Result<ChangeMarker, PointsError> {
+        let read = self.pool.run(
             "look at service connection points",
             ControllerPreference::First,
             |lease| async move {
                 let entries = lease
                     .connection
-                    .search_all(&folder(&lease.connection), SCP_FILTER, &[USN_CHANGED_ATTR])
+                    .search_all(&container_dn(&lease.connection), SCP_FILTER, &[USN_CHANGED_ATTR])
                     .await?;
-                let mut seen: Vec<_> = entries
+                let mut existing: Vec<_> = entries
                     .iter()
                     .map(|entry| (entry.dn().to_owned(), entry.number(USN_CHANGED_ATTR)))
                     .collect();
-                seen.sort();
-                Ok(ChangeMarker::of(&(lease.dc().to_owned(), seen)))
+                existing.sort();
+                Ok(ChangeMarker::from_hash(&(lease.dc().to_owned(), existing)))
             },
         );
-        Ok(look.await?)
+        Ok(read.await?)
     }
 
     async fn list(&self) -> Result<Vec<ExistingPoint>, PointsError> {
@@ -87,9 +87,11 @@ impl ConnectionPoints for LdapsConnectionPoints {
             ControllerPreference::First,
             |lease| async move {
                 let attributes = ["cn", KEYWORDS_ATTR, BINDING_ATTR, FENCE_ATTR];
-                let entries =
-                    lease.connection.search_all(&folder(&lease.connection), SCP_FILTER, &attributes).await?;
-                Ok(entries.iter().filter_map(|entry| self.found(entry)).collect())
+                let entries = lease
+                    .connection
+                    .search_all(&container_dn(&lease.connection), SCP_FILTER, &attributes)
+                    .await?;
+                Ok(entries.iter().filter_map(|entry| self.parse_point(entry)).collect())
             },
         );
         Ok(list.await?)
@@ -97,9 +99,9 @@ impl ConnectionPoints for LdapsConnectionPoints {
 
     async fn publish(
         &self,
-        seen: Option<&ExistingPoint>,
+        existing: Option<&ExistingPoint>,
         point: &ConnectionPoint,
-        stamp: Timestamp,
+        timestamp: Timestamp,
         fence: Fence,
     ) -> Result<(), PointsError> {
         let publish = self.pool.run(
@@ -107,9 +109,9 @@ impl ConnectionPoints for LdapsConnectionPoints {
             ControllerPreference::First,
             |lease| async move {
                 let connection = &lease.connection;
-                match seen {
-                    Some(seen) => self.replace_on(connection, seen, point, stamp, fence).await,
-                    None => self.create_on(connection, point, stamp, fence).await,
+                match existing {
+                    Some(existing) => self.replace_point(connection, existing, point, timestamp, fence).await,
+                    None => self.create_point(connection, point, timestamp, fence).await,
                 }
             },
         );
@@ -120,14 +122,14 @@ impl ConnectionPoints for LdapsConnectionPoints {
         let remove = self.pool.run(
             "remove service connection point",
             ControllerPreference::First,
-            |lease| async move { gone(lease.connection.delete(point.dn.as_str()).await) },
+            |lease| async move { ignore_not_found(lease.connection.delete(point.dn.as_str()).await) },
         );
         Ok(remove.await?)
     }
 }
 
 impl LdapsConnectionPoints {
-    fn found(&self, entry: &LdapEntry) -> Option<ExistingPoint> {
+    fn parse_point(&self, entry: &LdapEntry) -> Option<ExistingPoint> {
         let token = entry.values(FENCE_ATTR).first().copied();
         Some(ExistingPoint {
             dn: DistinguishedName::parse(entry.dn()).ok()?,
@@ -135,31 +137,31 @@ impl LdapsConnectionPoints {
             keywords: entry.texts(KEYWORDS_ATTR).to_vec(),
             bindings: entry.texts(BINDING_ATTR).to_vec(),
             token: token.map(Blob::from),
-            fence: token.and_then(|token| decode(self.realm, token).ok()),
+            fence: token.and_then(|token| decode_fence(self.realm, token).ok()),
         })
     }
 
-    async fn create_on(
+    async fn create_point(
         &self,
         connection: &LdapConnection,
         point: &ConnectionPoint,
-        stamp: Timestamp,
+        timestamp: Timestamp,
         fence: Fence,
     ) -> Result<(), LdapRequestError> {
-        let folder = folder(connection);
-        let dn = format!("CN={},{folder}", point.name());
+        let parent_dn = container_dn(connection);
+        let dn = format!("CN={},{parent_dn}", point.name());
         let attributes = || {
             vec![
                 ("objectClass", vec![OBJECT_CLASS.as_bytes().to_vec()]),
-                (FENCE_ATTR, vec![encode(self.realm, fence).into_bytes()]),
-                (KEYWORDS_ATTR, keywords(point, stamp)),
+                (FENCE_ATTR, vec![encode_fence(self.realm, fence).into_bytes()]),
+                (KEYWORDS_ATTR, encode_keywords(point, timestamp)),
                 (BINDING_ATTR, vec![point.url.clone().into_bytes()]),
                 (SERVICE_CLASS_ATTR, vec![SERVICE_CLASS_NAME.as_bytes().to_vec()]),
             ]
         };
-        let made = match connection.add(&dn, attributes()).await {
+        let created = match connection.add(&dn, attributes()).await {
             Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => {
-                match connection.add(&folder, vec![("objectClass", vec![b"container".to_vec()])]).await {
+                match connection.add(&parent_dn, vec![("objectClass", vec![b"container".to_vec()])]).await {
                     Err(LdapRequestError::Refused(result)) if result.rc == ENTRY_ALREADY_EXISTS => {}
                     outcome => outcome?,
                 }
@@ -167,7 +169,7 @@ impl LdapsConnectionPoints {
             }
             outcome => outcome,
         };
-        match made {
+        match created {
             // Another node has created it first.
             Err(LdapRequestError::Refused(result)) if result.rc == ENTRY_ALREADY_EXISTS => {
                 Err(LdapRequestError::Reason(DirectoryErrorKind::Changed))
@@ -176,21 +178,23 @@ impl LdapsConnectionPoints {
         }
     }
 
-    async fn replace_on(
+    async fn replace_point(
         &self,
         connection: &LdapConnection,
-        seen: &ExistingPoint,
+        existing: &ExistingPoint,
         point: &ConnectionPoint,
-        stamp: Timestamp,
+        timestamp: Timestamp,
         fence: Fence,
     ) -> Result<(), LdapRequestError> {
-        let seen_token =
-            seen.token.as_ref().map(|token| AttributeChange::Delete(FENCE_ATTR, token.as_bytes().to_vec()));
-        let mut changes: Vec<_> = seen_token.into_iter().collect();
-        changes.push(AttributeChange::Add(FENCE_ATTR, encode(self.realm, fence).into_bytes()));
-        changes.push(AttributeChange::SetAll(KEYWORDS_ATTR, keywords(point, stamp)));
+        let delete_token = existing
+            .token
+            .as_ref()
+            .map(|token| AttributeChange::Delete(FENCE_ATTR, token.as_bytes().to_vec()));
+        let mut changes: Vec<_> = delete_token.into_iter().collect();
+        changes.push(AttributeChange::Add(FENCE_ATTR, encode_fence(self.realm, fence).into_bytes()));
+        changes.push(AttributeChange::SetAll(KEYWORDS_ATTR, encode_keywords(point, timestamp)));
         changes.push(AttributeChange::Set(BINDING_ATTR, point.url.clone().into_bytes()));
-        match connection.modify(seen.dn.as_str(), changes, Vec::new()).await {
+        match connection.modify(existing.dn.as_str(), changes, Vec::new()).await {
             Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => {
                 Err(LdapRequestError::Reason(DirectoryErrorKind::Changed))
             }
@@ -199,6 +203,6 @@ impl LdapsConnectionPoints {
     }
 }
 
-fn keywords(point: &ConnectionPoint, stamp: Timestamp) -> Vec<Vec<u8>> {
-    point.keywords(stamp).into_iter().map(String::into_bytes).collect()
+fn encode_keywords(point: &ConnectionPoint, timestamp: Timestamp) -> Vec<Vec<u8>> {
+    point.keywords(timestamp).into_iter().map(String::into_bytes).collect()
 }

@@ -54,22 +54,23 @@ pub fn open(
     realm: RealmId,
     connection: ConnectionId,
     settings: &LdapsSettings,
-    names: Arc<DnsResolver>,
+    resolver: Arc<DnsResolver>,
     bind_password: SecretString,
     dn: &DistinguishedName,
 ) -> Result<Arc<dyn StorageContainer>, DirectoryError> {
-    let pool = pinned(connection, settings, names, bind_password)?;
+    let pool = open_pinned_pool(connection, settings, resolver, bind_password)?;
     Ok(Arc::new(LdapsContainer { realm, dn: dn.clone(), pool }))
 }
 
 /// Opens connections to the one domain controller that takes the writes.
-pub(crate) fn pinned(
+pub(crate) fn open_pinned_pool(
     connection: ConnectionId,
     settings: &LdapsSettings,
-    names: Arc<DnsResolver>,
+    resolver: Arc<DnsResolver>,
     bind_password: SecretString,
 ) -> Result<Arc<LdapPool>, DirectoryError> {
-    let first = pool::servers(connection, settings)?.into_iter().find_map(ServerEntry::single);
+    let first =
+        pool::parse_servers(connection, settings)?.into_iter().find_map(ServerEntry::into_single_controller);
     let first = first.into_iter().collect();
     pool::open(
         connection,
@@ -77,7 +78,7 @@ pub(crate) fn pinned(
         &LdapSchema::ACTIVE_DIRECTORY,
         first,
         ReadOnlyControllers::Skip,
-        names,
+        resolver,
         bind_password,
     )
 }
@@ -86,16 +87,18 @@ pub(crate) fn pinned(
 impl StorageContainer for LdapsContainer {
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         let read = self.pool.run("read container", ControllerPreference::First, |lease| async move {
-            self.read_on(&lease.connection).await
+            self.read_object(&lease.connection).await
         });
         Ok(read.await?)
     }
 
-    async fn mark(&self) -> Result<ChangeMarker, ContainerError> {
+    async fn change_marker(&self) -> Result<ChangeMarker, ContainerError> {
         let read = self.pool.run("look at container", ControllerPreference::First, |lease| async move {
             let entry =
                 lease.connection.read(self.dn.as_str(), filter::ANY_OBJECT, &[USN_CHANGED_ATTR]).await?;
-            Ok(ChangeMarker::of(&entry.map(|entry| (lease.dc().to_owned(), entry.number(USN_CHANGED_ATTR)))))
+            Ok(ChangeMarker::from_hash(
+                &entry.map(|entry| (lease.dc().to_owned(), entry.number(USN_CHANGED_ATTR))),
+            ))
         });
         Ok(read.await?)
     }
@@ -103,17 +106,24 @@ impl StorageContainer for LdapsContainer {
     async fn remove(&self) -> Result<(), ContainerError> {
         self.read().await?;
         let remove = self.pool.run("remove container", ControllerPreference::First, |lease| async move {
-            gone(lease.connection.delete(self.dn.as_str()).await)
+            ignore_not_found(lease.connection.delete(self.dn.as_str()).await)
         });
         Ok(remove.await?)
     }
 
-    async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
-        fence.may_replace(seen)?;
+    async fn compare_and_swap(
+        &self,
+        expected: Option<Fence>,
+        fence: Fence,
+        document: &Blob,
+    ) -> Result<(), ContainerError> {
+        fence.check_not_stale(expected)?;
         let swap = self.pool.run("write container", ControllerPreference::First, |lease| async move {
-            match seen {
-                Some(seen) => self.replace_on(&lease.connection, Some(seen), fence, document).await,
-                None => self.create_on(&lease.connection, fence, document).await,
+            match expected {
+                Some(expected) => {
+                    self.replace_object(&lease.connection, Some(expected), fence, document).await
+                }
+                None => self.create_object(&lease.connection, fence, document).await,
             }
         });
         Ok(swap.await?)
@@ -121,7 +131,7 @@ impl StorageContainer for LdapsContainer {
 }
 
 impl LdapsContainer {
-    async fn read_on(
+    async fn read_object(
         &self,
         connection: &LdapConnection,
     ) -> Result<Option<ContainerContent>, LdapRequestError> {
@@ -134,14 +144,14 @@ impl LdapsContainer {
         let document = Blob::from(chunks::join(&entry.values(DOCUMENT_ATTR)).unwrap_or_default());
         match entry.values(FENCE_ATTR).as_slice() {
             [] if entry.values(DOCUMENT_ATTR).is_empty() => Ok(None),
-            [value] => decode(self.realm, value)
+            [value] => decode_fence(self.realm, value)
                 .map(|fence| Some(ContainerContent { fence, document }))
                 .map_err(LdapRequestError::Reason),
             _ => Err(LdapRequestError::Reason(DirectoryErrorKind::ForeignValue)),
         }
     }
 
-    async fn create_on(
+    async fn create_object(
         &self,
         connection: &LdapConnection,
         fence: Fence,
@@ -149,30 +159,32 @@ impl LdapsContainer {
     ) -> Result<(), LdapRequestError> {
         let attributes = vec![
             ("objectClass", vec![OBJECT_CLASS.as_bytes().to_vec()]),
-            (FENCE_ATTR, vec![encode(self.realm, fence).into_bytes()]),
-            (DOCUMENT_ATTR, values(document, fence)?),
+            (FENCE_ATTR, vec![encode_fence(self.realm, fence).into_bytes()]),
+            (DOCUMENT_ATTR, split_document(document, fence)?),
         ];
         match connection.add(self.dn.as_str(), attributes).await {
             // The object exists. If it has no fence yet, this modification sets one, and only one node succeeds.
             Err(LdapRequestError::Refused(result)) if result.rc == ENTRY_ALREADY_EXISTS => {
-                self.replace_on(connection, None, fence, document).await
+                self.replace_object(connection, None, fence, document).await
             }
             outcome => outcome,
         }
     }
 
-    async fn replace_on(
+    async fn replace_object(
         &self,
         connection: &LdapConnection,
-        seen: Option<Fence>,
+        expected: Option<Fence>,
         fence: Fence,
         document: &Blob,
     ) -> Result<(), LdapRequestError> {
-        let value = |fence| encode(self.realm, fence).into_bytes();
-        let mut changes: Vec<_> =
-            seen.map(|seen| AttributeChange::Delete(FENCE_ATTR, value(seen))).into_iter().collect();
+        let value = |fence| encode_fence(self.realm, fence).into_bytes();
+        let mut changes: Vec<_> = expected
+            .map(|expected| AttributeChange::Delete(FENCE_ATTR, value(expected)))
+            .into_iter()
+            .collect();
         changes.push(AttributeChange::Add(FENCE_ATTR, value(fence)));
-        changes.push(AttributeChange::SetAll(DOCUMENT_ATTR, values(document, fence)?));
+        changes.push(AttributeChange::SetAll(DOCUMENT_ATTR, split_document(document, fence)?));
         match connection.modify(self.dn.as_str(), changes, Vec::new()).await {
             Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => {
                 Err(LdapRequestError::Reason(DirectoryErrorKind::Changed))
@@ -182,13 +194,13 @@ impl LdapsContainer {
     }
 }
 
-fn values(document: &Blob, fence: Fence) -> Result<Vec<Vec<u8>>, LdapRequestError> {
+fn split_document(document: &Blob, fence: Fence) -> Result<Vec<Vec<u8>>, LdapRequestError> {
     chunks::split(document.as_bytes(), fence)
         .map_err(|chunks::DocumentTooLargeError| LdapRequestError::Reason(DirectoryErrorKind::TooLarge))
 }
 
 /// The result of a deletion. An object that is already gone is no failure.
-pub(crate) fn gone(deleted: Result<(), LdapRequestError>) -> Result<(), LdapRequestError> {
+pub(crate) fn ignore_not_found(deleted: Result<(), LdapRequestError>) -> Result<(), LdapRequestError> {
     match deleted {
         Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => Ok(()),
         outcome => outcome,
@@ -196,14 +208,14 @@ pub(crate) fn gone(deleted: Result<(), LdapRequestError>) -> Result<(), LdapRequ
 }
 
 /// Writes the fence as text for the directory.
-pub(crate) fn encode(realm: RealmId, fence: Fence) -> String {
+pub(crate) fn encode_fence(realm: RealmId, fence: Fence) -> String {
     format!("{FENCE_PREFIX} {realm} {fence}")
 }
 
-/// Reads the text of [`encode`]. A value of another realm or program is foreign.
-pub(crate) fn decode(realm: RealmId, value: &[u8]) -> Result<Fence, DirectoryErrorKind> {
-    let own = format!("{FENCE_PREFIX} {realm} ");
-    let text = std::str::from_utf8(value).ok().and_then(|text| text.strip_prefix(&own));
+/// Reads the text of [`encode_fence`]. A value of another realm or program is foreign.
+pub(crate) fn decode_fence(realm: RealmId, value: &[u8]) -> Result<Fence, DirectoryErrorKind> {
+    let prefix = format!("{FENCE_PREFIX} {realm} ");
+    let text = std::str::from_utf8(value).ok().and_then(|text| text.strip_prefix(&prefix));
     text.and_then(|fence| fence.parse().ok()).ok_or(DirectoryErrorKind::ForeignValue)
 }
 
@@ -216,19 +228,19 @@ mod tests {
 
     #[test]
     fn the_written_form_is_fixed_and_belongs_to_one_realm() {
-        let value = encode(REALM, Fence { term: 3, index: 141 });
+        let value = encode_fence(REALM, Fence { term: 3, index: 141 });
         assert_eq!(value, "pq1 00000000-0000-0000-0000-000000000007 3.141");
-        assert_eq!(decode(REALM, value.as_bytes()), Ok(Fence { term: 3, index: 141 }));
+        assert_eq!(decode_fence(REALM, value.as_bytes()), Ok(Fence { term: 3, index: 141 }));
         let other = RealmId(uuid::Uuid::from_u128(8));
-        assert_eq!(decode(other, value.as_bytes()), Err(DirectoryErrorKind::ForeignValue));
+        assert_eq!(decode_fence(other, value.as_bytes()), Err(DirectoryErrorKind::ForeignValue));
     }
 
     proptest! {
         #[test]
         fn any_value_is_read_without_a_panic(bytes in any::<Vec<u8>>(), term: u64, index: u64) {
-            decode(REALM, &bytes).ok();
+            decode_fence(REALM, &bytes).ok();
             let fence = Fence { term, index };
-            prop_assert_eq!(decode(REALM, encode(REALM, fence).as_bytes()), Ok(fence));
+            prop_assert_eq!(decode_fence(REALM, encode_fence(REALM, fence).as_bytes()), Ok(fence));
         }
     }
 }

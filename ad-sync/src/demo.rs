@@ -68,55 +68,55 @@ impl DemoDirectory {
 
     /// Runs one operation with exclusive access to the domain, on a blocking thread. Saves the changes if the operation
     /// succeeds.
-    async fn run<T: Send + 'static>(
+    async fn with_domain<T: Send + 'static>(
         &self,
         operation: &'static str,
-        act: impl FnOnce(&mut DemoDomain, Timestamp) -> Result<T, DirectoryErrorKind> + Send + 'static,
+        action: impl FnOnce(&mut DemoDomain, Timestamp) -> Result<T, DirectoryErrorKind> + Send + 'static,
     ) -> Result<T, DirectoryError> {
         let store = Arc::clone(&self.store);
         let clock = Arc::clone(&self.clock);
-        let work = move || store.transact(|domain| act(domain, clock.now()));
-        let failed = |reason| crate::error::because(DC_NAME, operation, reason);
+        let work = move || store.transact(|domain| action(domain, clock.now()));
+        let to_error = |reason| crate::error::from_kind(DC_NAME, operation, reason);
         match tokio::task::spawn_blocking(work).await {
             Ok(Ok(outcome)) => {
-                outcome.map_err(|reason| DirectoryError { ad_code: win32(reason), ..failed(reason) })
+                outcome.map_err(|reason| DirectoryError { ad_code: win32_code(reason), ..to_error(reason) })
             }
             Ok(Err(DemoStoreError::NotDone(problem))) => {
                 tracing::warn!(%problem, operation, "the demonstration directory cannot be used");
-                Err(failed(DirectoryErrorKind::Unreachable))
+                Err(to_error(DirectoryErrorKind::Unreachable))
             }
             Ok(Err(DemoStoreError::Unknown(problem))) => {
                 tracing::warn!(%problem, operation, "the demonstration directory may have lost a change");
-                Err(failed(DirectoryErrorKind::NoResponse))
+                Err(to_error(DirectoryErrorKind::NoResponse))
             }
-            Err(_) => Err(failed(DirectoryErrorKind::NoResponse)),
+            Err(_) => Err(to_error(DirectoryErrorKind::NoResponse)),
         }
     }
 
-    /// As [`Self::run`], on one user.
-    async fn on_user<T: Send + 'static>(
+    /// As [`Self::with_domain`], on one user.
+    async fn with_user<T: Send + 'static>(
         &self,
         operation: &'static str,
         user: ObjectGuid,
-        act: impl FnOnce(&mut DemoUser, &domain::DemoPolicy, Timestamp) -> Result<T, DirectoryErrorKind>
+        action: impl FnOnce(&mut DemoUser, &domain::DemoPolicy, Timestamp) -> Result<T, DirectoryErrorKind>
         + Send
         + 'static,
     ) -> Result<T, DirectoryError> {
-        self.run(operation, move |domain, now| {
+        self.with_domain(operation, move |domain, now| {
             let DemoDomain { rules, users, .. } = domain;
-            let user = users.iter_mut().find(|known| known.guid() == user);
-            act(user.ok_or(DirectoryErrorKind::NotFound)?, rules, now)
+            let user = users.iter_mut().find(|stored| stored.guid() == user);
+            action(user.ok_or(DirectoryErrorKind::NotFound)?, rules, now)
         })
         .await
     }
 
-    fn reference(connection: ConnectionId, guid: ObjectGuid) -> UserRef {
+    fn user_ref(connection: ConnectionId, guid: ObjectGuid) -> UserRef {
         UserRef { connection, guid, dc: DC_NAME.to_owned() }
     }
 }
 
 /// The code that Active Directory returns for this reason.
-fn win32(reason: DirectoryErrorKind) -> Option<u32> {
+fn win32_code(reason: DirectoryErrorKind) -> Option<u32> {
     match reason {
         DirectoryErrorKind::PasswordPolicy => Some(0x52D),
         DirectoryErrorKind::WrongPassword => Some(0x56),
@@ -128,12 +128,12 @@ fn win32(reason: DirectoryErrorKind) -> Option<u32> {
 
 #[async_trait]
 impl Directory for DemoDirectory {
-    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
+    async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         let name = name.clone();
         let connection = self.connection;
-        self.run("find user", move |domain, now| {
-            let found: Vec<_> = domain.users.iter().filter(|user| user.is_called(&name)).collect();
-            let owners = name.owners(
+        self.with_domain("find user", move |domain, now| {
+            let found: Vec<_> = domain.users.iter().filter(|user| user.matches_name(&name)).collect();
+            let owners = name.best_matches(
                 found,
                 |user| Some(user.upn.as_str()),
                 |user| implicit_upn(&user.account, &user.dn),
@@ -141,8 +141,8 @@ impl Directory for DemoDirectory {
             Ok(match owners.as_slice() {
                 [] => UserLookup::NotFound,
                 [user] => {
-                    let reference = Self::reference(connection, user.guid());
-                    UserLookup::One(Box::new(user.record(reference, &domain.rules, now)))
+                    let reference = Self::user_ref(connection, user.guid());
+                    UserLookup::One(Box::new(user.to_record(reference, &domain.rules, now)))
                 }
                 _ => UserLookup::Ambiguous,
             })
@@ -150,33 +150,39 @@ impl Directory for DemoDirectory {
         .await
     }
 
-    async fn search(
+    async fn search_users(
         &self,
         query: &PersonQuery,
-        shown: &[&'static str],
-        most: u32,
+        attributes: &[&'static str],
+        limit: u32,
     ) -> Result<Vec<UserCandidate>, DirectoryError> {
         let query = query.clone();
-        let shown = shown.to_vec();
+        let attributes = attributes.to_vec();
         let connection = self.connection;
-        self.run("search users", move |domain, now| {
-            let means = |user: &&DemoUser| query.matches(|attribute| user.value(attribute));
+        self.with_domain("search users", move |domain, now| {
+            let matches = |user: &&DemoUser| query.matches(|attribute| user.attribute_value(attribute));
             let candidate = |user: &DemoUser| UserCandidate {
-                record: user.record(Self::reference(connection, user.guid()), &domain.rules, now),
-                shown: shown.iter().filter_map(|name| user.value(name)).map(str::to_owned).collect(),
+                record: user.to_record(Self::user_ref(connection, user.guid()), &domain.rules, now),
+                attribute_values: attributes
+                    .iter()
+                    .filter_map(|name| user.attribute_value(name))
+                    .map(str::to_owned)
+                    .collect(),
             };
-            Ok(domain.users.iter().filter(means).take(most as usize).map(candidate).collect())
+            Ok(domain.users.iter().filter(matches).take(limit as usize).map(candidate).collect())
         })
         .await
     }
 
-    async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
-        let reference = Self::reference(self.connection, user.guid);
-        self.on_user("read user", user.guid, move |user, rules, now| Ok(user.record(reference, rules, now)))
-            .await
+    async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
+        let reference = Self::user_ref(self.connection, user.guid);
+        self.with_user("read user", user.guid, move |user, rules, now| {
+            Ok(user.to_record(reference, rules, now))
+        })
+        .await
     }
 
-    async fn belonging(
+    async fn read_memberships(
         &self,
         user: &UserRecord,
         groups: &[DistinguishedName],
@@ -185,39 +191,44 @@ impl Directory for DemoDirectory {
         let user = user.clone();
         let groups = groups.to_vec();
         let containers = containers.to_vec();
-        self.run("read groups", move |domain, _| {
-            let known = domain.users.iter().find(|known| known.guid() == user.user.guid);
-            let own = domain.groups_of(known.ok_or(DirectoryErrorKind::NotFound)?);
-            let mut belonging = ScopeMemberships::default();
+        self.with_domain("read groups", move |domain, _| {
+            let stored = domain.users.iter().find(|stored| stored.guid() == user.user.guid);
+            let user_groups = domain.groups_of(stored.ok_or(DirectoryErrorKind::NotFound)?);
+            let mut memberships = ScopeMemberships::default();
             for group in &groups {
-                belonging.add(group, domain.group(group).map(|known| own.contains(&known)));
+                memberships.add(group, domain.find_group(group).map(|stored| user_groups.contains(&stored)));
             }
             for container in &containers {
-                belonging.add(container, domain.holds(container).then(|| user.dn.is_within(container)));
+                memberships
+                    .add(container, domain.has_container(container).then(|| user.dn.is_within(container)));
             }
-            Ok(belonging)
+            Ok(memberships)
         })
         .await
     }
 
-    async fn objects(
+    async fn search_objects(
         &self,
         query: &ObjectQuery,
-        most: u32,
+        limit: u32,
     ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         let query = query.clone();
-        self.run("search groups and OUs", move |domain, _| {
+        self.with_domain("search groups and OUs", move |domain, _| {
             let groups = domain.groups.iter().map(|group| &group.dn);
-            Ok(query.among(groups, domain.users.iter().map(|user| &user.dn), most))
+            Ok(query.find_matches(groups, domain.users.iter().map(|user| &user.dn), limit))
         })
         .await
     }
 
-    async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError> {
+    async fn find_missing(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         let names = names.to_vec();
-        self.run("look for objects", move |domain, _| {
-            let is_there = |name: &DistinguishedName| domain.group(name).is_some() || domain.holds(name);
-            Ok(names.into_iter().filter(|name| !is_there(name)).collect())
+        self.with_domain("look for objects", move |domain, _| {
+            let exists =
+                |name: &DistinguishedName| domain.find_group(name).is_some() || domain.has_container(name);
+            Ok(names.into_iter().filter(|name| !exists(name)).collect())
         })
         .await
     }
@@ -228,8 +239,8 @@ impl Directory for DemoDirectory {
         password: &Password,
     ) -> Result<PasswordCheck, DirectoryError> {
         let password = password.clone();
-        self.on_user("check password", user.user.guid, move |user, rules, now| {
-            Ok(user.try_password(&password, rules, now).logon(user, now))
+        self.with_user("check password", user.user.guid, move |user, rules, now| {
+            Ok(user.try_password(&password, rules, now).to_password_check(user, now))
         })
         .await
     }
@@ -241,8 +252,8 @@ impl Directory for DemoDirectory {
         options: ResetOptions,
     ) -> Result<(), DirectoryError> {
         let new = new.clone();
-        self.on_user("reset password", user.guid, move |user, rules, now| {
-            user.must_be_served()?;
+        self.with_user("reset password", user.guid, move |user, rules, now| {
+            user.ensure_writable()?;
             user.set_password(&new, rules, now)?;
             if options.unlock {
                 user.unlock();
@@ -262,7 +273,7 @@ impl Directory for DemoDirectory {
         let old = old.clone();
         let new = new.clone();
         let outcome = self
-            .on_user("change password", user.guid, move |user, rules, now| {
+            .with_user("change password", user.guid, move |user, rules, now| {
                 // The outer result is a success even when the old password is wrong, so that the domain's file keeps
                 // the count of wrong passwords.
                 Ok(match user.try_password(&old, rules, now) {
@@ -275,14 +286,14 @@ impl Directory for DemoDirectory {
             })
             .await?;
         outcome.map_err(|reason| DirectoryError {
-            ad_code: win32(reason),
-            ..crate::error::because(DC_NAME, "change password", reason)
+            ad_code: win32_code(reason),
+            ..crate::error::from_kind(DC_NAME, "change password", reason)
         })
     }
 
     async fn unlock(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.on_user("unlock account", user.guid, |user, _, _| {
-            user.must_be_served()?;
+        self.with_user("unlock account", user.guid, |user, _, _| {
+            user.ensure_writable()?;
             user.unlock();
             Ok(())
         })
@@ -290,9 +301,9 @@ impl Directory for DemoDirectory {
     }
 
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.on_user("enable account", user.guid, |user, _, _| {
+        self.with_user("enable account", user.guid, |user, _, _| {
             if user.disabled {
-                user.must_be_served()?;
+                user.ensure_writable()?;
                 user.disabled = false;
             }
             Ok(())
@@ -301,8 +312,8 @@ impl Directory for DemoDirectory {
     }
 
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.on_user("require a new password", user.guid, |user, _, _| {
-            user.must_be_served()?;
+        self.with_user("require a new password", user.guid, |user, _, _| {
+            user.ensure_writable()?;
             user.must_change = true;
             Ok(())
         })
@@ -310,18 +321,19 @@ impl Directory for DemoDirectory {
     }
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
-        self.on_user("read password rules", user.guid, |user, rules, _| Ok(user.password_rules(rules))).await
+        self.with_user("read password rules", user.guid, |user, rules, _| Ok(user.password_rules(rules)))
+            .await
     }
 
     async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
-        self.run("read password rules", |DemoDomain { rules, .. }, _| {
+        self.with_domain("read password rules", |DemoDomain { rules, .. }, _| {
             Ok(Some(DomainLockout { threshold: rules.lockout_threshold, window: rules.lockout_window }))
         })
         .await
     }
 
     async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError> {
-        self.on_user("read profile", user.guid, |user, _, _| Ok(user.held_profile())).await
+        self.with_user("read profile", user.guid, |user, _, _| Ok(user.stored_profile())).await
     }
 
     async fn write_profile(
@@ -332,61 +344,61 @@ impl Directory for DemoDirectory {
     ) -> Result<(), DirectoryError> {
         let expected = expected.clone();
         let new = new.cloned();
-        self.on_user("write profile", user.guid, move |user, _, _| {
-            user.must_be_served()?;
-            let held = user.held_profile();
-            let moved_on = new.is_some() && held.next.version != expected.next.version;
-            if held.value != expected.value || moved_on {
+        self.with_user("write profile", user.guid, move |user, _, _| {
+            user.ensure_writable()?;
+            let stored = user.stored_profile();
+            let version_changed = new.is_some() && stored.write_to.version != expected.write_to.version;
+            if stored.value != expected.value || version_changed {
                 return Err(DirectoryErrorKind::Changed);
             }
-            user.put_profile(new);
+            user.store_profile(new);
             Ok(())
         })
         .await
     }
 
-    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
-        let listing = listing.clone();
+    async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
+        let filter = filter.clone();
         let connection = self.connection;
-        let users = self.run("list users", move |domain, _| {
-            let group = match &listing.member_of {
-                Some(group) => Some(domain.group(group).ok_or(DirectoryErrorKind::NotFound)?),
+        let users = self.with_domain("list users", move |domain, _| {
+            let group = match &filter.member_of {
+                Some(group) => Some(domain.find_group(group).ok_or(DirectoryErrorKind::NotFound)?),
                 None => None,
             };
-            let is_meant = |user: &&DemoUser| {
+            let matches = |user: &&DemoUser| {
                 // This directory has no values of other programs.
-                listing.foreign_in.is_none()
-                    && listing.below.as_ref().is_none_or(|below| user.dn.is_within(below))
+                filter.foreign_value_in.is_none()
+                    && filter.base.as_ref().is_none_or(|base| user.dn.is_within(base))
                     && group.as_ref().is_none_or(|group| domain.groups_of(user).contains(group))
-                    && match listing.profile {
+                    && match filter.profile {
                         ProfileFilter::Any => true,
                         ProfileFilter::InEitherAttribute | ProfileFilter::InCurrentAttribute => {
                             user.profile.is_some()
                         }
                         ProfileFilter::InFormerAttribute => false,
                         ProfileFilter::DigestOtherThan(digest) => {
-                            user.profile_digest.is_some_and(|made| made != digest)
+                            user.profile_digest.is_some_and(|stored| stored != digest)
                         }
                     }
             };
             let listed = |user: &DemoUser| ListedUser {
-                user: Self::reference(connection, user.guid()),
+                user: Self::user_ref(connection, user.guid()),
                 dn: user.dn.clone(),
                 account: user.account.clone(),
                 created: None,
                 password_expires: None,
                 password_set: None,
-                searched: (listing.searched_attributes().into_iter())
-                    .filter_map(|name| Some((name, user.value(name)?.to_owned())))
+                search_values: (filter.search_attributes().into_iter())
+                    .filter_map(|name| Some((name, user.attribute_value(name)?.to_owned())))
                     .collect(),
             };
-            Ok(domain.users.iter().filter(is_meant).map(listed).collect::<Vec<_>>())
+            Ok(domain.users.iter().filter(matches).map(listed).collect::<Vec<_>>())
         });
         Ok(Box::new(vec![users.await?].into_iter()))
     }
 
-    async fn check(&self) -> Result<(), DirectoryError> {
-        self.run("reach the domain", |_, _| Ok(())).await
+    async fn check_connection(&self) -> Result<(), DirectoryError> {
+        self.with_domain("reach the domain", |_, _| Ok(())).await
     }
 }
 

@@ -21,66 +21,75 @@ const DNS_TIMEOUT: Duration = Duration::from_secs(4);
 /// # Errors
 /// No controller answers.
 pub async fn discover(
-    names: &DnsResolver,
+    resolver: &DnsResolver,
     name: &ControllerAddress,
 ) -> Result<DiscoveredDomain, DirectoryError> {
-    let listed = async |domain: &str| match name.host().parse::<IpAddr>() {
+    let lookup = async |domain: &str| match name.host().parse::<IpAddr>() {
         Ok(_) => Vec::new(),
         Err(_) => {
-            let found = tokio::time::timeout(DNS_TIMEOUT, names.controllers(domain, None)).await;
+            let found = tokio::time::timeout(DNS_TIMEOUT, resolver.lookup_controllers(domain, None)).await;
             found.ok().and_then(Result::ok).unwrap_or_default()
         }
     };
-    let mut in_dns = listed(name.host()).await;
-    let mut answers = Vec::new();
+    let mut in_dns = lookup(name.host()).await;
+    let mut results = Vec::new();
     if in_dns.is_empty() {
-        let (base, controller) = ask(names, name).await?;
+        let (base, controller) = probe_controller(resolver, name).await?;
         if let Some(domain) = base.1.dns_domain().filter(|_| base.0.is_windows_domain()) {
-            in_dns = listed(&domain).await;
+            in_dns = lookup(&domain).await;
         }
-        answers.push(Ok((base, controller)));
+        results.push(Ok((base, controller)));
     }
-    answers.extend(
-        join_all(in_dns.iter().filter(|other| !other.is_at(name)).map(|other| ask(names, other))).await,
+    results.extend(
+        join_all(
+            in_dns
+                .iter()
+                .filter(|other| !other.is_same_endpoint(name))
+                .map(|other| probe_controller(resolver, other)),
+        )
+        .await,
     );
-    let mut found = answers.iter().flatten().peekable();
+    let mut found = results.iter().flatten().peekable();
     let Some((base, _)) = found.peek().copied() else {
-        let first = answers.iter().find_map(|answer| answer.as_ref().err()).cloned();
-        return Err(first.unwrap_or_else(|| failed(name, DirectoryErrorKind::Unreachable)));
+        let first = results.iter().find_map(|result| result.as_ref().err()).cloned();
+        return Err(first.unwrap_or_else(|| discovery_error(name, DirectoryErrorKind::Unreachable)));
     };
-    let controllers =
-        found.filter(|(own, _)| own == base).map(|(_, controller)| controller.clone()).collect();
+    let controllers = found
+        .filter(|(other_base, _)| other_base == base)
+        .map(|(_, controller)| controller.clone())
+        .collect();
     let (kind, base) = base.clone();
     Ok(DiscoveredDomain { kind, base, controllers, is_in_dns: !in_dns.is_empty() })
 }
 
-async fn ask(
-    names: &DnsResolver,
+async fn probe_controller(
+    resolver: &DnsResolver,
     address: &ControllerAddress,
 ) -> Result<((DirectoryKind, DistinguishedName), DiscoveredController), DirectoryError> {
     let presented = PresentedChain::default();
     let config = tls::unverified_config(Arc::clone(&presented))
-        .map_err(|_| failed(address, DirectoryErrorKind::NoTls))?;
+        .map_err(|_| discovery_error(address, DirectoryErrorKind::NoTls))?;
     let (kind, base) =
-        LdapConnection::describe(address, names, &config).await.map_err(|fault| match fault {
-            LdapConnectError::NoTls(_) => failed(address, DirectoryErrorKind::NoTls),
+        LdapConnection::describe(address, resolver, &config).await.map_err(|error| match error {
+            LdapConnectError::NoTls(_) => discovery_error(address, DirectoryErrorKind::NoTls),
             LdapConnectError::Untrusted(reason, _) | LdapConnectError::Unsuitable(reason) => {
-                failed(address, reason)
+                discovery_error(address, reason)
             }
             LdapConnectError::Unreachable(_) | LdapConnectError::BindRefused(_) => {
-                failed(address, DirectoryErrorKind::Unreachable)
+                discovery_error(address, DirectoryErrorKind::Unreachable)
             }
         })?;
-    let base = DistinguishedName::parse(&base).map_err(|_| failed(address, DirectoryErrorKind::Refused))?;
+    let base =
+        DistinguishedName::parse(&base).map_err(|_| discovery_error(address, DirectoryErrorKind::Refused))?;
     let chain = presented.get().cloned().unwrap_or_default();
-    let own = chain.first().zip(base.dns_domain());
-    let is_certified_for_domain = own.is_some_and(|(own, domain)| tls::is_certified_for(own, &domain));
+    let leaf = chain.first().zip(base.dns_domain());
+    let is_certified_for_domain = leaf.is_some_and(|(leaf, domain)| tls::is_certified_for(leaf, &domain));
     Ok((
         (kind.unwrap_or_default(), base),
         DiscoveredController { address: address.clone(), chain, is_certified_for_domain },
     ))
 }
 
-fn failed(address: &ControllerAddress, reason: DirectoryErrorKind) -> DirectoryError {
-    error::because(&address.to_string(), "discover", reason)
+fn discovery_error(address: &ControllerAddress, reason: DirectoryErrorKind) -> DirectoryError {
+    error::from_kind(&address.to_string(), "discover", reason)
 }

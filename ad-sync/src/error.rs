@@ -33,7 +33,7 @@ mod ldap_code {
 }
 
 /// The error for a reason that this program or the network gave.
-pub(crate) fn because(dc: &str, operation: &'static str, reason: DirectoryErrorKind) -> DirectoryError {
+pub(crate) fn from_kind(dc: &str, operation: &'static str, reason: DirectoryErrorKind) -> DirectoryError {
     let retry = match reason {
         DirectoryErrorKind::Unreachable
         | DirectoryErrorKind::NoTls
@@ -47,17 +47,21 @@ pub(crate) fn because(dc: &str, operation: &'static str, reason: DirectoryErrorK
 }
 
 /// The error for a failed request.
-pub(crate) fn of_fault(dc: &str, operation: &'static str, fault: LdapRequestError) -> DirectoryError {
-    match fault {
-        LdapRequestError::Refused(result) => refused(dc, operation, &result),
-        LdapRequestError::Reason(reason) => because(dc, operation, reason),
-        LdapRequestError::NoResponse => because(dc, operation, DirectoryErrorKind::NoResponse),
-        LdapRequestError::NotDone => because(dc, operation, DirectoryErrorKind::Unreachable),
+pub(crate) fn from_request_error(
+    dc: &str,
+    operation: &'static str,
+    error: LdapRequestError,
+) -> DirectoryError {
+    match error {
+        LdapRequestError::Refused(result) => from_ldap_result(dc, operation, &result),
+        LdapRequestError::Reason(reason) => from_kind(dc, operation, reason),
+        LdapRequestError::NoResponse => from_kind(dc, operation, DirectoryErrorKind::NoResponse),
+        LdapRequestError::NotDone => from_kind(dc, operation, DirectoryErrorKind::Unreachable),
     }
 }
 
 /// The error for a controller's refusal.
-pub(crate) fn refused(dc: &str, operation: &'static str, result: &LdapResult) -> DirectoryError {
+pub(crate) fn from_ldap_result(dc: &str, operation: &'static str, result: &LdapResult) -> DirectoryError {
     let win32 = win32_code(&result.text);
     let retry = match result.rc {
         ldap_code::BUSY | ldap_code::UNAVAILABLE => RetrySafety::Safe,
@@ -66,24 +70,24 @@ pub(crate) fn refused(dc: &str, operation: &'static str, result: &LdapResult) ->
     DirectoryError {
         dc: dc.to_owned(),
         operation,
-        reason: reason(result.rc, win32),
+        reason: classify(result.rc, win32),
         ad_code: Some(win32.unwrap_or(result.rc)),
         retry,
     }
 }
 
 /// The error for a refused bind of the access account.
-pub(crate) fn bind_refused(dc: &str, operation: &'static str, result: &LdapResult) -> DirectoryError {
+pub(crate) fn from_bind_result(dc: &str, operation: &'static str, result: &LdapResult) -> DirectoryError {
     let ad_code = Some(bind_code(&result.text).unwrap_or(result.rc));
     match result.rc {
         ldap_code::BUSY | ldap_code::UNAVAILABLE => {
-            DirectoryError { ad_code, ..because(dc, operation, DirectoryErrorKind::Unreachable) }
+            DirectoryError { ad_code, ..from_kind(dc, operation, DirectoryErrorKind::Unreachable) }
         }
-        _ => DirectoryError { ad_code, ..because(dc, operation, DirectoryErrorKind::BindRefused) },
+        _ => DirectoryError { ad_code, ..from_kind(dc, operation, DirectoryErrorKind::BindRefused) },
     }
 }
 
-fn reason(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
+fn classify(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
     match (ldap, win32) {
         (_, Some(0x52D)) => DirectoryErrorKind::PasswordPolicy,
         (_, Some(0x56)) => DirectoryErrorKind::WrongPassword,
@@ -103,7 +107,7 @@ fn reason(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
 }
 
 /// What the answer to a user's bind says about the password; `None` when it is about something else.
-pub(crate) fn password_verdict(result: &LdapResult) -> Option<PasswordCheck> {
+pub(crate) fn to_password_check(result: &LdapResult) -> Option<PasswordCheck> {
     match (result.rc, bind_code(&result.text)) {
         (0, _) => Some(PasswordCheck::Right),
         (ldap_code::INVALID_CREDENTIALS, Some(code)) => match code {
@@ -182,12 +186,12 @@ mod tests {
             (53, "unwilling", "Refused", 53),
         ];
         for (rc, text, reason, code) in table {
-            let error = refused("dc1", "reset password", &answer(rc, text));
+            let error = from_ldap_result("dc1", "reset password", &answer(rc, text));
             assert_eq!(format!("{:?}", error.reason), reason, "{rc} {text}");
             assert_eq!(error.ad_code, Some(code), "{rc} {text}");
             assert_eq!(error.retry, RetrySafety::Pointless);
         }
-        assert_eq!(refused("dc1", "find", &answer(51, "")).retry, RetrySafety::Safe);
+        assert_eq!(from_ldap_result("dc1", "find", &answer(51, "")).retry, RetrySafety::Safe);
     }
 
     #[test]
@@ -197,8 +201,8 @@ mod tests {
                 "80090308: LdapErr: DSID-0C090447, comment: AcceptSecurityContext error, data {code}, v3839"
             )
         };
-        let verdict = |code| password_verdict(&answer(49, &text(code)));
-        assert_eq!(password_verdict(&answer(0, "")), Some(PasswordCheck::Right));
+        let verdict = |code| to_password_check(&answer(49, &text(code)));
+        assert_eq!(to_password_check(&answer(0, "")), Some(PasswordCheck::Right));
         for (codes, expected) in [
             (&["52e", "525"][..], PasswordCheck::Wrong),
             (&["52f", "530", "531", "569"], PasswordCheck::Barred(BarredReason::Restricted)),
@@ -212,16 +216,16 @@ mod tests {
             }
         }
         assert_eq!(verdict("999"), None);
-        assert_eq!(password_verdict(&answer(52, &text("52e"))), None);
+        assert_eq!(to_password_check(&answer(52, &text("52e"))), None);
     }
 
     #[test]
     fn a_request_that_was_not_sent_is_safe_to_retry_and_one_without_an_answer_is_not() {
-        assert_eq!(because("", "find", DirectoryErrorKind::Unreachable).retry, RetrySafety::Safe);
-        assert_eq!(because("", "find", DirectoryErrorKind::ReadOnly).retry, RetrySafety::Safe);
-        assert_eq!(because("", "find", DirectoryErrorKind::NoResponse).retry, RetrySafety::Unknown);
+        assert_eq!(from_kind("", "find", DirectoryErrorKind::Unreachable).retry, RetrySafety::Safe);
+        assert_eq!(from_kind("", "find", DirectoryErrorKind::ReadOnly).retry, RetrySafety::Safe);
+        assert_eq!(from_kind("", "find", DirectoryErrorKind::NoResponse).retry, RetrySafety::Unknown);
         assert_eq!(
-            because("", "find", DirectoryErrorKind::UntrustedCertificate).retry,
+            from_kind("", "find", DirectoryErrorKind::UntrustedCertificate).retry,
             RetrySafety::Pointless
         );
     }
@@ -229,9 +233,9 @@ mod tests {
     proptest! {
         #[test]
         fn any_message_is_read_without_a_panic(rc in any::<u32>(), text in any::<String>()) {
-            refused("dc", "find", &answer(rc, &text));
-            bind_refused("dc", "find", &answer(rc, &text));
-            password_verdict(&answer(rc, &text));
+            from_ldap_result("dc", "find", &answer(rc, &text));
+            from_bind_result("dc", "find", &answer(rc, &text));
+            to_password_check(&answer(rc, &text));
         }
     }
 }

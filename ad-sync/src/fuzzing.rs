@@ -3,7 +3,7 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use crate::connection::fuzzing::answered_with;
+use crate::connection::fuzzing::scripted_connection;
 use crate::connection::{LdapConnection, ber};
 use crate::error::{self, LdapRequestError};
 use crate::kinds::active_directory::security::{self, CONTROL_ACCESS, SecurityDescriptor};
@@ -32,39 +32,46 @@ static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
 /// The first byte chooses a task and a kind of server, and a controller answers its requests with the rest. The rest is also read as the
 /// value of each attribute that has a form of its own.
 pub fn ldap_answers(data: &[u8]) {
-    let Some((task, answers)) = data.split_first() else { return };
-    if let Err(LdapRequestError::Refused(result)) = outcome(*task, answers) {
-        drop((error::refused("dc1", "any", &result), error::bind_refused("dc1", "bind", &result)));
-        error::password_verdict(&result);
+    let Some((task, responses)) = data.split_first() else { return };
+    if let Err(LdapRequestError::Refused(result)) = run_with_responses(*task, responses) {
+        drop((
+            error::from_ldap_result("dc1", "any", &result),
+            error::from_bind_result("dc1", "bind", &result),
+        ));
+        error::to_password_check(&result);
     }
-    security::with_first_entry(answers, &[0; 8]);
-    if let Some(descriptor) = SecurityDescriptor::parse(answers) {
+    security::with_first_entry(responses, &[0; 8]);
+    if let Some(descriptor) = SecurityDescriptor::parse(responses) {
         let everyone = BTreeSet::from([vec![1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0]]);
-        descriptor.grants(&everyone, CONTROL_ACCESS, &[Uuid::nil()], Uuid::nil());
+        descriptor.check_access(&everyone, CONTROL_ACCESS, &[Uuid::nil()], Uuid::nil());
     }
-    if let Ok(value) = profile::decode(answers) {
+    if let Ok(value) = profile::decode(responses) {
         assert_eq!(profile::decode(&profile::encode(&value)), Ok(value));
     }
     let realm = RealmId(Uuid::nil());
-    if let Ok(fence) = container::decode(realm, answers) {
-        assert_eq!(container::decode(realm, container::encode(realm, fence).as_bytes()), Ok(fence));
+    if let Ok(fence) = container::decode_fence(realm, responses) {
+        assert_eq!(
+            container::decode_fence(realm, container::encode_fence(realm, fence).as_bytes()),
+            Ok(fence)
+        );
     }
-    str::from_utf8(answers).ok().and_then(time::instant);
-    ber::starts_tls(answers);
-    ber::policy_error(answers);
+    str::from_utf8(responses).ok().and_then(time::parse_generalized);
+    ber::is_start_tls_success(responses);
+    ber::parse_policy_error(responses);
 }
 
-fn outcome(task: u8, answers: &[u8]) -> Result<(), LdapRequestError> {
-    let dialect = kinds::of(DirectoryKind::ALL.get(usize::from(task / 64)).copied().unwrap_or_default());
+fn run_with_responses(task: u8, responses: &[u8]) -> Result<(), LdapRequestError> {
+    let dialect =
+        kinds::dialect_for(DirectoryKind::ALL.get(usize::from(task / 64)).copied().unwrap_or_default());
     RUNTIME.block_on(async {
-        let connection = answered_with(DOMAIN_DN, dialect.schema(), answers.to_vec())
+        let connection = scripted_connection(DOMAIN_DN, dialect.schema(), responses.to_vec())
             .await
             .expect("local sockets connect");
-        ask(dialect, task, &connection).await
+        run_task(dialect, task, &connection).await
     })
 }
 
-async fn ask(
+async fn run_task(
     dialect: &dyn LdapDialect,
     task: u8,
     connection: &LdapConnection,
@@ -73,22 +80,27 @@ async fn ask(
     match task % 7 {
         0 => {
             let name = LoginName::parse("alice@corp.example").expect("it is a name");
-            find::find(dialect, connection, ORIGIN, &dn("OU=Staff"), &name).await.map(drop)
+            find::find_user(dialect, connection, ORIGIN, &dn("OU=Staff"), &name).await.map(drop)
         }
         1 => {
-            let user = find::read(dialect, connection, ORIGIN, USER_GUID).await?;
-            scope::belonging(dialect, connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")], &[])
+            let user = find::read_user(dialect, connection, ORIGIN, USER_GUID).await?;
+            scope::read_memberships(dialect, connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")], &[])
                 .await
                 .map(drop)
         }
-        2 => dialect.rules(connection, USER_GUID).await.map(drop),
-        3 => dialect.ages(connection, USER_GUID).await.map(drop),
+        2 => dialect.password_rules(connection, USER_GUID).await.map(drop),
+        3 => dialect.password_ages(connection, USER_GUID).await.map(drop),
         4 => profile::read(connection, USER_GUID, &ProfileAttributes::new("comment", None)).await.map(drop),
         5 => connection.search_all(DOMAIN_DN, "(objectClass=*)", &["cn"]).await.map(drop),
         _ => {
             let new = Password::parse("Any-Passw0rd".to_owned()).expect("it is a password");
             dialect
-                .reset(connection, USER_GUID, &new, ResetOptions { unlock: true, must_change: false })
+                .reset_password(
+                    connection,
+                    USER_GUID,
+                    &new,
+                    ResetOptions { unlock: true, must_change: false },
+                )
                 .await
         }
     }
@@ -117,8 +129,8 @@ mod tests {
         element(4, &[bytes])
     }
 
-    fn result(id: u8, (operation, code): (u8, u8), said: &str, controls: &[u8]) -> Vec<u8> {
-        let result = element(operation, &[&[10, 1, code], &text(b""), &text(said.as_bytes())]);
+    fn result(id: u8, (operation, code): (u8, u8), diagnostic: &str, controls: &[u8]) -> Vec<u8> {
+        let result = element(operation, &[&[10, 1, code], &text(b""), &text(diagnostic.as_bytes())]);
         element(0x30, &[&[2, 1, id], &result, controls])
     }
 
@@ -139,8 +151,8 @@ mod tests {
     }
 
     fn page(id: u8, cookie: &[u8]) -> Vec<u8> {
-        let place = text(&element(0x30, &[&[2, 1, 0], &text(cookie)]));
-        let controls = element(0xa0, &[&element(0x30, &[&text(b"1.2.840.113556.1.4.319"), &place])]);
+        let control_value = text(&element(0x30, &[&[2, 1, 0], &text(cookie)]));
+        let controls = element(0xa0, &[&element(0x30, &[&text(b"1.2.840.113556.1.4.319"), &control_value])]);
         [entry(id, &[("cn", b"Alice")]), result(id, (0x65, 0), "", &controls)].concat()
     }
 
@@ -162,8 +174,8 @@ mod tests {
             ("msDS-PasswordComplexityEnabled", b"TRUE"),
             ("msDS-PasswordHistoryLength", b"24"),
         ];
-        let least: Attributes<'_> = &[("msDS-MinimumPasswordAge", b"-864000000000")];
-        let most: Attributes<'_> = &[("msDS-MaximumPasswordAge", b"-36288000000000")];
+        let min_age: Attributes<'_> = &[("msDS-MinimumPasswordAge", b"-864000000000")];
+        let max_age: Attributes<'_> = &[("msDS-MaximumPasswordAge", b"-36288000000000")];
         let stamps = [&[1, 0, 0, 0, 0, 0, 0, 0, 1][..], &[0; 7], &[156, 0, 9, 0, 3], &[0; 43]].concat();
         let profile: [Attributes<'_>; 3] = [
             &[("schemaNamingContext", b"CN=Schema")],
@@ -174,18 +186,21 @@ mod tests {
             ("find", found(&[user, clock])),
             ("belonging", found(&[user, clock, member, member, member, member])),
             ("rules", found(&[with_pso, pso])),
-            ("ages", found(&[with_pso, least, most])),
+            ("ages", found(&[with_pso, min_age, max_age])),
             ("profile", found(&profile)),
             ("pages", [page(1, b"more"), page(2, b"")].concat()),
-            ("reset", [found(&[with_pso, least, clock]), result(4, (0x67, 0), "", &[])].concat()),
+            ("reset", [found(&[with_pso, min_age, clock]), result(4, (0x67, 0), "", &[])].concat()),
         ]
     }
 
     #[test]
     fn each_task_reaches_the_end_of_its_dialogue() {
-        for (task, (name, answers)) in (0..).zip(dialogues()) {
-            assert!(outcome(task, &answers).is_ok(), "{name}");
-            assert!(outcome(task, &answers[..answers.len() - 1]).is_err(), "{name} without its last byte");
+        for (task, (name, responses)) in (0..).zip(dialogues()) {
+            assert!(run_with_responses(task, &responses).is_ok(), "{name}");
+            assert!(
+                run_with_responses(task, &responses[..responses.len() - 1]).is_err(),
+                "{name} without its last byte"
+            );
         }
     }
 

@@ -12,7 +12,7 @@ use crate::users::dialect::LdapDialect;
 use passquorum_domain::directory::DirectoryKind;
 use standard::StandardDialect;
 
-pub(crate) fn of(kind: DirectoryKind) -> &'static dyn LdapDialect {
+pub(crate) fn dialect_for(kind: DirectoryKind) -> &'static dyn LdapDialect {
     match kind {
         DirectoryKind::ActiveDirectory => &active_directory::ActiveDirectory,
         DirectoryKind::Openldap => &StandardDialect(&openldap::OpenLdap),

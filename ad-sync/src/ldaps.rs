@@ -43,9 +43,9 @@ struct LdapsDirectory {
     base: DistinguishedName,
     attributes: ProfileAttributes,
     pool: Arc<LdapPool>,
-    protected: Vec<DistinguishedName>,
+    protected_groups: Vec<DistinguishedName>,
     push_sites: Vec<AdSite>,
-    pushes: Option<Arc<ChangePusher>>,
+    pusher: Option<Arc<ChangePusher>>,
 }
 
 /// Opens the directory of one domain connection. Sends nothing yet.
@@ -59,11 +59,11 @@ struct LdapsDirectory {
 pub fn open(
     connection: ConnectionId,
     settings: &LdapsSettings,
-    names: Arc<DnsResolver>,
+    resolver: Arc<DnsResolver>,
     bind_password: SecretString,
     attributes: ProfileAttributes,
 ) -> Result<Arc<dyn Directory>, DirectoryError> {
-    let dialect = kinds::of(settings.kind);
+    let dialect = kinds::dialect_for(settings.kind);
     let open = |servers, read_only| {
         pool::open(
             connection,
@@ -71,53 +71,54 @@ pub fn open(
             dialect.schema(),
             servers,
             read_only,
-            Arc::clone(&names),
+            Arc::clone(&resolver),
             bind_password.clone(),
         )
     };
-    let own = open(pool::servers(connection, settings)?, ReadOnlyControllers::Skip)?;
-    let pushes = match (settings.push_sites.as_slice(), settings.base.dns_domain()) {
+    let main_pool = open(pool::parse_servers(connection, settings)?, ReadOnlyControllers::Skip)?;
+    let pusher = match (settings.push_sites.as_slice(), settings.base.dns_domain()) {
         ([], _) | (_, None) => None,
         (sites, Some(domain)) => {
-            let of = |site: &AdSite| ServerEntry::InSite { domain: domain.clone(), site: site.clone() };
-            let targets = open(sites.iter().map(of).collect(), ReadOnlyControllers::Include)?;
-            Some(ChangePusher::new(Arc::clone(&own), targets))
+            let site_entry =
+                |site: &AdSite| ServerEntry::InSite { domain: domain.clone(), site: site.clone() };
+            let targets = open(sites.iter().map(site_entry).collect(), ReadOnlyControllers::Include)?;
+            Some(ChangePusher::new(Arc::clone(&main_pool), targets))
         }
     };
     let base = settings.base.clone();
     let push_sites = settings.push_sites.clone();
-    let protected = settings.protected_groups.clone();
+    let protected_groups = settings.protected_groups.clone();
     Ok(Arc::new(LdapsDirectory {
         dialect,
         connection,
         base,
-        protected,
+        protected_groups,
         attributes,
-        pool: own,
+        pool: main_pool,
         push_sites,
-        pushes,
+        pusher,
     }))
 }
 
 /// The directory on the controllers of this pool, without pushes.
-pub(crate) fn over(
+pub(crate) fn from_pool(
     connection: ConnectionId,
     settings: &LdapsSettings,
     attributes: ProfileAttributes,
     pool: Arc<LdapPool>,
 ) -> impl Directory + use<> {
-    let dialect = kinds::of(settings.kind);
+    let dialect = kinds::dialect_for(settings.kind);
     let base = settings.base.clone();
-    let protected = settings.protected_groups.clone();
+    let protected_groups = settings.protected_groups.clone();
     LdapsDirectory {
         dialect,
         connection,
         base,
-        protected,
+        protected_groups,
         attributes,
         pool,
         push_sites: Vec::new(),
-        pushes: None,
+        pusher: None,
     }
 }
 
@@ -125,28 +126,28 @@ pub(crate) fn over(
 struct LdapsUserPages {
     connection: ConnectionId,
     dc: String,
-    list: UserCursor,
-    first: Option<Vec<ListedUser>>,
+    cursor: UserCursor,
+    first_page: Option<Vec<ListedUser>>,
 }
 
 #[async_trait]
 impl UserPages for LdapsUserPages {
-    async fn next(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
-        if let Some(first) = self.first.take() {
+    async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
+        if let Some(first) = self.first_page.take() {
             return Ok(Some(first));
         }
-        let page = self.list.next(self.connection, &self.dc).await;
-        page.map_err(|fault| error::of_fault(&self.dc, "list users", fault))
+        let page = self.cursor.next_page(self.connection, &self.dc).await;
+        page.map_err(|error| error::from_request_error(&self.dc, "list users", error))
     }
 }
 
 impl LdapsDirectory {
     /// Changes a user, then pushes the change from the controller that made it.
-    async fn change<'a, F, Fut>(
+    async fn modify_and_push<'a, F, Fut>(
         &'a self,
         operation: &'static str,
         user: &UserRef,
-        changed: PushKind,
+        kind: PushKind,
         change: F,
     ) -> Result<(), DirectoryError>
     where
@@ -154,26 +155,26 @@ impl LdapsDirectory {
         Fut: Future<Output = Result<(), LdapRequestError>> + Send,
     {
         let change = &change;
-        let taken = self.pool.run(operation, ControllerPreference::Named(&user.dc), |lease| async move {
+        let request = self.pool.run(operation, ControllerPreference::Named(&user.dc), |lease| async move {
             let dc = lease.dc().to_owned();
             change(lease).await.map(|()| dc)
         });
-        let taken_by = taken.await?;
-        if let Some(pushes) = &self.pushes {
-            pushes.begin(user.guid, changed, taken_by);
+        let source_dc = request.await?;
+        if let Some(pusher) = &self.pusher {
+            pusher.start_push(user.guid, kind, source_dc);
         }
         Ok(())
     }
 
-    async fn look_up(
+    async fn lookup_user(
         &self,
         name: &LoginName,
-        prefer: ControllerPreference<'_>,
+        preference: ControllerPreference<'_>,
     ) -> Result<UserLookup, DirectoryError> {
         self.pool
-            .run("find user", prefer, |lease| async move {
+            .run("find user", preference, |lease| async move {
                 let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                find::find(self.dialect, &lease.connection, origin, &self.base, name).await
+                find::find_user(self.dialect, &lease.connection, origin, &self.base, name).await
             })
             .await
     }
@@ -181,80 +182,89 @@ impl LdapsDirectory {
 
 impl LdapsDirectory {
     async fn check_base(&self) -> Result<(), DirectoryError> {
-        let look = |lease: ControllerLease<'_>| async move {
-            let missing = scope::missing(&lease.connection, std::slice::from_ref(&self.base)).await?;
+        let request = |lease: ControllerLease<'_>| async move {
+            let missing = scope::find_missing(&lease.connection, std::slice::from_ref(&self.base)).await?;
             if missing.is_empty() {
                 Ok(())
             } else {
                 Err(LdapRequestError::Reason(DirectoryErrorKind::NoSuchBase))
             }
         };
-        self.pool.run("read the search base", ControllerPreference::First, look).await
+        self.pool.run("read the search base", ControllerPreference::First, request).await
     }
 }
 
 #[async_trait]
 impl Directory for LdapsDirectory {
-    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
-        self.look_up(name, ControllerPreference::First).await
+    async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
+        self.lookup_user(name, ControllerPreference::First).await
     }
 
-    async fn find_near(
+    async fn find_user_near(
         &self,
         name: &LoginName,
         near: &ClientController,
     ) -> Result<UserLookup, DirectoryError> {
-        self.look_up(name, ControllerPreference::Client(near)).await
+        self.lookup_user(name, ControllerPreference::Client(near)).await
     }
 
-    async fn search(
+    async fn search_users(
         &self,
         query: &PersonQuery,
-        shown: &[&'static str],
-        most: u32,
+        attributes: &[&'static str],
+        limit: u32,
     ) -> Result<Vec<UserCandidate>, DirectoryError> {
         self.pool
             .run("search users", ControllerPreference::First, |lease| async move {
                 let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                find::search(self.dialect, &lease.connection, origin, &self.base, query, shown, most).await
+                find::search_users(
+                    self.dialect,
+                    &lease.connection,
+                    origin,
+                    &self.base,
+                    query,
+                    attributes,
+                    limit,
+                )
+                .await
             })
             .await
     }
 
-    async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
+    async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
         self.pool
             .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
                 let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                find::read(self.dialect, &lease.connection, origin, user.guid).await
+                find::read_user(self.dialect, &lease.connection, origin, user.guid).await
             })
             .await
     }
 
-    async fn attributes(
+    async fn read_attributes(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<UserAttribute>,
+        requested: &BTreeSet<UserAttribute>,
     ) -> Result<BTreeMap<UserAttribute, String>, DirectoryError> {
         self.pool
             .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
-                find::attributes(&lease.connection, user.guid, wanted).await
+                find::read_attributes(&lease.connection, user.guid, requested).await
             })
             .await
     }
 
-    async fn values(
+    async fn read_attribute_values(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<AttributeName>,
+        requested: &BTreeSet<AttributeName>,
     ) -> Result<BTreeMap<AttributeName, Vec<String>>, DirectoryError> {
         self.pool
             .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
-                find::values(&lease.connection, user.guid, wanted).await
+                find::read_attribute_values(&lease.connection, user.guid, requested).await
             })
             .await
     }
 
-    async fn belonging(
+    async fn read_memberships(
         &self,
         user: &UserRecord,
         groups: &[DistinguishedName],
@@ -262,42 +272,53 @@ impl Directory for LdapsDirectory {
     ) -> Result<ScopeMemberships, DirectoryError> {
         self.pool
             .run("read groups", ControllerPreference::Named(&user.user.dc), |lease| async move {
-                scope::belonging(self.dialect, &lease.connection, user, groups, containers, &self.protected)
-                    .await
+                scope::read_memberships(
+                    self.dialect,
+                    &lease.connection,
+                    user,
+                    groups,
+                    containers,
+                    &self.protected_groups,
+                )
+                .await
             })
             .await
     }
 
-    async fn objects(
+    async fn search_objects(
         &self,
         query: &ObjectQuery,
-        most: u32,
+        limit: u32,
     ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         self.pool
             .run("search groups and OUs", ControllerPreference::First, |lease| async move {
-                objects::search(&lease.connection, query, most).await
+                objects::search(&lease.connection, query, limit).await
             })
             .await
     }
 
-    async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError> {
+    async fn find_missing(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         if names.is_empty() {
             return Ok(Vec::new());
         }
         self.pool
             .run("look for objects", ControllerPreference::First, |lease| async move {
-                scope::missing(&lease.connection, names).await
+                scope::find_missing(&lease.connection, names).await
             })
             .await
     }
 
     async fn unknown_attributes(&self, names: &[String]) -> Result<Vec<String>, DirectoryError> {
-        let look =
-            |lease: ControllerLease<'_>| async move { versions::unknown(&lease.connection, names).await };
-        self.pool.run("read the schema", ControllerPreference::First, look).await
+        let request = |lease: ControllerLease<'_>| async move {
+            versions::unknown_attributes(&lease.connection, names).await
+        };
+        self.pool.run("read the schema", ControllerPreference::First, request).await
     }
 
-    async fn computer(
+    async fn find_computer(
         &self,
         name: &ComputerName,
         groups: &[DistinguishedName],
@@ -315,7 +336,7 @@ impl Directory for LdapsDirectory {
     ) -> Result<Vec<ComputerAccount>, DirectoryError> {
         self.pool
             .run("list computers", ControllerPreference::First, |lease| async move {
-                computers::enrolled(&lease.connection, groups).await
+                computers::list_enrolled(&lease.connection, groups).await
             })
             .await
     }
@@ -339,8 +360,8 @@ impl Directory for LdapsDirectory {
         new: &Password,
         options: ResetOptions,
     ) -> Result<(), DirectoryError> {
-        self.change("reset password", user, PushKind::Password, |lease| async move {
-            self.dialect.reset(&lease.connection, user.guid, new, options).await
+        self.modify_and_push("reset password", user, PushKind::Password, |lease| async move {
+            self.dialect.reset_password(&lease.connection, user.guid, new, options).await
         })
         .await
     }
@@ -351,28 +372,28 @@ impl Directory for LdapsDirectory {
         old: &Password,
         new: &Password,
     ) -> Result<(), DirectoryError> {
-        self.change("change password", user, PushKind::Password, |lease| async move {
-            self.dialect.change(&lease, user.guid, old, new).await
+        self.modify_and_push("change password", user, PushKind::Password, |lease| async move {
+            self.dialect.change_password(&lease, user.guid, old, new).await
         })
         .await
     }
 
     async fn unlock(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("unlock account", user, PushKind::Other, |lease| async move {
+        self.modify_and_push("unlock account", user, PushKind::Other, |lease| async move {
             self.dialect.unlock(&lease.connection, user.guid).await
         })
         .await
     }
 
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("enable account", user, PushKind::Other, |lease| async move {
+        self.modify_and_push("enable account", user, PushKind::Other, |lease| async move {
             self.dialect.enable(&lease.connection, user.guid).await
         })
         .await
     }
 
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("require a new password", user, PushKind::Other, |lease| async move {
+        self.modify_and_push("require a new password", user, PushKind::Other, |lease| async move {
             self.dialect.set_must_change(&lease.connection, user.guid).await
         })
         .await
@@ -381,27 +402,27 @@ impl Directory for LdapsDirectory {
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
         self.pool
             .run("read rights", ControllerPreference::Named(&user.dc), |lease| async move {
-                self.dialect.may_change(&lease.connection, user.guid).await
+                self.dialect.may_change_password(&lease.connection, user.guid).await
             })
             .await
     }
 
-    async fn may_write_own(
+    async fn may_write_own_attribute(
         &self,
         user: &UserRef,
         password: Option<&Password>,
         attribute: IdentifyingAttribute,
     ) -> Result<bool, DirectoryError> {
-        let ask = |lease| async move {
-            self.dialect.may_write_own(&lease, user.guid, password, attribute.ldap_name()).await
+        let request = |lease| async move {
+            self.dialect.may_write_own_attribute(&lease, user.guid, password, attribute.ldap_name()).await
         };
-        self.pool.run("read rights", ControllerPreference::Named(&user.dc), ask).await
+        self.pool.run("read rights", ControllerPreference::Named(&user.dc), request).await
     }
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
         self.pool
             .run("read password rules", ControllerPreference::Named(&user.dc), |lease| async move {
-                self.dialect.rules(&lease.connection, user.guid).await
+                self.dialect.password_rules(&lease.connection, user.guid).await
             })
             .await
     }
@@ -410,7 +431,7 @@ impl Directory for LdapsDirectory {
         self.pool
             .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
                 let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                self.dialect.owner(&lease.connection, origin, user.guid).await
+                self.dialect.password_owner(&lease.connection, origin, user.guid).await
             })
             .await
     }
@@ -418,7 +439,7 @@ impl Directory for LdapsDirectory {
     async fn password_ages(&self, user: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
         self.pool
             .run("read password rules", ControllerPreference::Named(&user.dc), |lease| async move {
-                self.dialect.ages(&lease.connection, user.guid).await
+                self.dialect.password_ages(&lease.connection, user.guid).await
             })
             .await
     }
@@ -461,52 +482,52 @@ impl Directory for LdapsDirectory {
         expected: &DirectoryProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
-        self.change("write profile", user, PushKind::Other, |lease| async move {
+        self.modify_and_push("write profile", user, PushKind::Other, |lease| async move {
             profile::write(&lease.connection, user.guid, &self.attributes, expected, new).await
         })
         .await
     }
 
-    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
-        let begin = self.pool.run("list users", ControllerPreference::First, |lease| async move {
-            let mut list =
-                UserCursor::begin(self.dialect, &lease.connection, &self.base, listing, &self.attributes)
+    async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
+        let request = self.pool.run("list users", ControllerPreference::First, |lease| async move {
+            let mut cursor =
+                UserCursor::open(self.dialect, &lease.connection, &self.base, filter, &self.attributes)
                     .await?;
             // The first page is read here, where the pool can still try another controller.
-            let first = list.next(self.connection, lease.dc()).await?;
-            Ok(LdapsUserPages { connection: self.connection, dc: lease.dc().to_owned(), list, first })
+            let first_page = cursor.next_page(self.connection, lease.dc()).await?;
+            Ok(LdapsUserPages { connection: self.connection, dc: lease.dc().to_owned(), cursor, first_page })
         });
-        Ok(Box::new(begin.await?))
+        Ok(Box::new(request.await?))
     }
 
-    async fn check(&self) -> Result<(), DirectoryError> {
-        self.pool.check("reach the domain").await?;
+    async fn check_connection(&self) -> Result<(), DirectoryError> {
+        self.pool.check_connection("reach the domain").await?;
         self.check_base().await
     }
 
-    async fn rights(&self, asked: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
+    async fn check_rights(&self, query: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
         self.check_base().await?;
         let report = self.pool.run("look at rights", ControllerPreference::First, |lease| async move {
             let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-            let question = RightsCheckParams {
+            let params = RightsCheckParams {
                 account: lease.account(),
                 is_global_catalog: lease.is_global_catalog(),
                 base: &self.base,
                 profiles: &self.attributes,
                 push_sites: &self.push_sites,
-                asked,
+                query,
             };
-            self.dialect.rights(&lease.connection, origin, &question).await
+            self.dialect.check_rights(&lease.connection, origin, &params).await
         });
         report.await.map(Some)
     }
 
-    fn pushes(&self) -> Option<PushReport> {
-        self.pushes.as_ref().map(|pushes| pushes.report())
+    fn push_report(&self) -> Option<PushReport> {
+        self.pusher.as_ref().map(|pusher| pusher.report())
     }
 
-    async fn check_each(&self) -> Vec<ControllerCheck> {
-        let mut checks = self.pool.check_each("reach the domain controller").await;
+    async fn check_controllers(&self) -> Vec<ControllerCheck> {
+        let mut checks = self.pool.check_controllers("reach the domain controller").await;
         if checks.iter().any(|check| check.outcome == CheckOutcome::Healthy)
             && let Err(error) = self.check_base().await
             && error.reason == DirectoryErrorKind::NoSuchBase

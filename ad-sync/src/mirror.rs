@@ -16,7 +16,7 @@ use passquorum_domain::ports::{
     ChangeMarker, Clock, ConnectionPoints, ContainerError, Fence, LeaderRead, LeaderReads, Leadership,
     PointsError, StorageContainer,
 };
-use passquorum_domain::projections::mirror::{MirrorDocument, shows_the_same};
+use passquorum_domain::projections::mirror::{MirrorDocument, has_same_projection};
 use passquorum_domain::projections::points::{self, PointAction};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::NodeId;
@@ -29,10 +29,11 @@ use tokio::sync::watch;
 /// Opens the container and the points that the configuration names.
 pub trait ContainerProvider: Send + Sync {
     /// The container, or `None` when the configuration names none.
-    fn container(&self, state: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError>;
+    fn open_container(&self, state: &RealmState)
+    -> Result<Option<Arc<dyn StorageContainer>>, ContainerError>;
 
     /// The service connection points of the container's domain, or `None` when it cannot have any.
-    fn points(&self, _: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
+    fn open_points(&self, _: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
         Ok(None)
     }
 }
@@ -45,9 +46,9 @@ pub struct MirrorTiming {
     /// The longest pause.
     pub retry_max: Duration,
     /// How often the mirror checks whether another writer has changed the container or the points.
-    pub poll: Duration,
+    pub poll_interval: Duration,
     /// How often the mirror reads everything again, changed or not.
-    pub recheck: Duration,
+    pub recheck_interval: Duration,
 }
 
 impl Default for MirrorTiming {
@@ -55,8 +56,8 @@ impl Default for MirrorTiming {
         Self {
             retry_min: Duration::from_secs(1),
             retry_max: Duration::from_secs(60),
-            poll: Duration::from_secs(5),
-            recheck: Duration::from_secs(60),
+            poll_interval: Duration::from_secs(5),
+            recheck_interval: Duration::from_secs(60),
         }
     }
 }
@@ -98,7 +99,7 @@ pub struct MirrorTask {
     /// Publishes the container's status.
     pub status: watch::Sender<MirrorStatus>,
     /// Publishes the status of the service connection points.
-    pub points: watch::Sender<MirrorStatus>,
+    pub points_status: watch::Sender<MirrorStatus>,
 }
 
 /// The container and the points after the last round, with marks that change when another writer changes them.
@@ -116,15 +117,15 @@ impl MirrorTask {
             let term = leadership.borrow_and_update().term_of(self.node);
             let ended = match term {
                 None => {
-                    self.report(MirrorStatus::Waiting, MirrorStatus::Waiting);
+                    self.publish_status(MirrorStatus::Waiting, MirrorStatus::Waiting);
                     leadership.changed().await.is_err()
                 }
                 Some(term) => {
-                    let over = leadership.wait_for(|now| now.term_of(self.node) != Some(term));
-                    let over = async { over.await.is_err() };
+                    let term_ended = leadership.wait_for(|current| current.term_of(self.node) != Some(term));
+                    let term_ended = async { term_ended.await.is_err() };
                     tokio::select! {
                         biased;
-                        ended = over => ended,
+                        ended = term_ended => ended,
                         () = self.keep_up_to_date(term) => true,
                     }
                 }
@@ -139,48 +140,49 @@ impl MirrorTask {
     /// future as soon as the node stops leading.
     async fn keep_up_to_date(&self, term: u64) {
         let mut states = self.states.clone();
-        let mut pause = self.timing.retry_min;
+        let mut backoff = self.timing.retry_min;
         loop {
-            let mut checked = MirrorCheckpoint::default();
+            let mut checkpoint = MirrorCheckpoint::default();
             let mut failed = true;
-            let shown = match self.reads.read_as_leader().await {
+            let mirrored = match self.reads.read_as_leader().await {
                 Ok(read) if read.term == term => {
-                    failed = !self.round(&read, &mut checked).await;
+                    failed = !self.sync_once(&read, &mut checkpoint).await;
                     read.state
                 }
                 _ => {
-                    self.report(MirrorStatus::unconfirmed(), MirrorStatus::unconfirmed());
+                    self.publish_status(MirrorStatus::unconfirmed(), MirrorStatus::unconfirmed());
                     states.borrow().clone()
                 }
             };
-            let wait = if failed { pause } else { self.timing.recheck };
-            pause = if failed {
-                pause.saturating_mul(2).min(self.timing.retry_max)
+            let wait = if failed { backoff } else { self.timing.recheck_interval };
+            backoff = if failed {
+                backoff.saturating_mul(2).min(self.timing.retry_max)
             } else {
                 self.timing.retry_min
             };
             tokio::select! {
                 biased;
-                changed = states.wait_for(|now| !shows_the_same(now, &shown)) => if changed.is_err() { return },
+                changed = states.wait_for(|current| !has_same_projection(current, &mirrored)) => if changed.is_err() { return },
                 () = tokio::time::sleep(wait) => {}
-                () = self.until_changed(&checked), if !failed => {}
+                () = self.wait_for_change(&checkpoint), if !failed => {}
             }
         }
     }
 
     /// Updates the container and the points to the state that was read. Returns whether both succeeded.
-    async fn round(&self, read: &LeaderRead, checked: &mut MirrorCheckpoint) -> bool {
-        let status = self.update_container(read, checked).await.unwrap_or_else(MirrorStatus::of);
+    async fn sync_once(&self, read: &LeaderRead, checkpoint: &mut MirrorCheckpoint) -> bool {
+        let status =
+            self.update_container(read, checkpoint).await.unwrap_or_else(MirrorStatus::from_container_error);
         let points = match &status {
             MirrorStatus::Current { .. } => {
-                self.update_points(read, checked).await.unwrap_or_else(MirrorStatus::of_points)
+                self.update_points(read, checkpoint).await.unwrap_or_else(MirrorStatus::from_points_error)
             }
             // An account that may not write the container may not write the points either.
             other => other.clone(),
         };
         let failed = |status: &MirrorStatus| matches!(status, MirrorStatus::Failing { .. });
         let done = !failed(&status) && !failed(&points);
-        self.report(status, points);
+        self.publish_status(status, points);
         done
     }
 
@@ -188,97 +190,100 @@ impl MirrorTask {
     async fn update_container(
         &self,
         read: &LeaderRead,
-        checked: &mut MirrorCheckpoint,
+        checkpoint: &mut MirrorCheckpoint,
     ) -> Result<MirrorStatus, ContainerError> {
-        let projection = MirrorDocument::of(&read.state, self.node);
-        let (Some(container), Some(projection)) = (self.containers.container(&read.state)?, projection)
+        let projection = MirrorDocument::from_state(&read.state, self.node);
+        let (Some(container), Some(projection)) = (self.containers.open_container(&read.state)?, projection)
         else {
             return Ok(MirrorStatus::Off);
         };
         let document = projection.to_document();
-        let own = Fence { term: read.term, index: read.index };
+        let fence = Fence { term: read.term, index: read.index };
         // The mark is read before the content, so that the next check notices a change in between.
-        let mark = container.mark().await?;
-        let held = container.read().await?;
-        checked.container = Some((Arc::clone(&container), mark));
-        let seen = held.as_ref().map(|held| held.fence);
-        if let Some(held) = held.filter(|held| held.fence.term == own.term && held.document == document) {
-            return Ok(MirrorStatus::Current { fence: held.fence });
+        let marker = container.change_marker().await?;
+        let content = container.read().await?;
+        checkpoint.container = Some((Arc::clone(&container), marker));
+        let expected = content.as_ref().map(|content| content.fence);
+        if let Some(content) =
+            content.filter(|content| content.fence.term == fence.term && content.document == document)
+        {
+            return Ok(MirrorStatus::Current { fence: content.fence });
         }
-        container.swap(seen, own, &document).await?;
-        tracing::info!(fence = %own, bytes = document.as_bytes().len(), "updated the realm's mirror in the directory");
-        Ok(MirrorStatus::Current { fence: own })
+        container.compare_and_swap(expected, fence, &document).await?;
+        tracing::info!(fence = %fence, bytes = document.as_bytes().len(), "updated the realm's mirror in the directory");
+        Ok(MirrorStatus::Current { fence })
     }
 
     /// Updates the points to the state that was read.
     async fn update_points(
         &self,
         read: &LeaderRead,
-        checked: &mut MirrorCheckpoint,
+        checkpoint: &mut MirrorCheckpoint,
     ) -> Result<MirrorStatus, PointsError> {
-        let (Some(realm), Some(points)) = (read.state.realm(), self.containers.points(&read.state)?) else {
+        let (Some(realm), Some(points)) = (read.state.realm(), self.containers.open_points(&read.state)?)
+        else {
             return Ok(MirrorStatus::Off);
         };
-        let own = Fence { term: read.term, index: read.index };
-        let mark = points.mark().await?;
+        let fence = Fence { term: read.term, index: read.index };
+        let marker = points.change_marker().await?;
         let found = points.list().await?;
-        checked.points = Some((Arc::clone(&points), mark));
-        let wanted = points::wanted(&read.state);
-        let mut without_room = None;
-        for step in points::plan(realm.id, wanted, &found, own, self.clock.now())? {
+        checkpoint.points = Some((Arc::clone(&points), marker));
+        let desired = points::desired_points(&read.state);
+        let mut too_long = None;
+        for step in points::plan_actions(realm.id, desired, &found, fence, self.clock.now())? {
             match step {
-                PointAction::Publish { seen, point, stamp } => {
-                    points.publish(seen, &point, stamp, own).await?;
+                PointAction::Publish { existing, point, stamp } => {
+                    points.publish(existing, &point, stamp, fence).await?;
                     tracing::info!(node = %point.node, url = point.url, "wrote the service connection point of a node");
                 }
                 PointAction::Withdraw(point) => {
                     points.remove(point).await?;
                     tracing::info!(dn = %point.dn, "removed the service connection point of a node that left");
                 }
-                PointAction::GiveUp(node) => without_room = Some(PointsError::TooLong { node }),
+                PointAction::GiveUp(node) => too_long = Some(PointsError::TooLong { node }),
             }
         }
-        if let Some(error) = without_room {
+        if let Some(error) = too_long {
             return Err(error);
         }
-        Ok(MirrorStatus::Current { fence: own })
+        Ok(MirrorStatus::Current { fence })
     }
 
     /// Waits until a mark has changed or cannot be read. A write of this node changes the mark too, which costs one
     /// more round without a write.
-    async fn until_changed(&self, checked: &MirrorCheckpoint) {
+    async fn wait_for_change(&self, checkpoint: &MirrorCheckpoint) {
         loop {
-            tokio::time::sleep(self.timing.poll).await;
-            if let Some((container, mark)) = &checked.container
-                && container.mark().await.ok() != Some(*mark)
+            tokio::time::sleep(self.timing.poll_interval).await;
+            if let Some((container, marker)) = &checkpoint.container
+                && container.change_marker().await.ok() != Some(*marker)
             {
                 return;
             }
-            if let Some((points, mark)) = &checked.points
-                && points.mark().await.ok() != Some(*mark)
+            if let Some((points, marker)) = &checkpoint.points
+                && points.change_marker().await.ok() != Some(*marker)
             {
                 return;
             }
         }
     }
 
-    fn report(&self, status: MirrorStatus, points: MirrorStatus) {
-        let log = |what: &str, status: MirrorStatus| match status {
+    fn publish_status(&self, status: MirrorStatus, points: MirrorStatus) {
+        let log = |target: &str, status: MirrorStatus| match status {
             MirrorStatus::Failing { error } => {
-                tracing::warn!(error, "cannot write {what} to the directory now")
+                tracing::warn!(error, "cannot write {target} to the directory now")
             }
             MirrorStatus::SteppedBack { found } => {
-                tracing::warn!(%found, "a newer leader has written {what}; this node stops writing it");
+                tracing::warn!(%found, "a newer leader has written {target}; this node stops writing it");
             }
             MirrorStatus::Waiting | MirrorStatus::Off | MirrorStatus::Current { .. } => {}
         };
         let replace = |sender: &watch::Sender<MirrorStatus>, status: MirrorStatus| {
-            sender.send_if_modified(|shown| std::mem::replace(shown, status.clone()) != *shown)
+            sender.send_if_modified(|current| std::mem::replace(current, status.clone()) != *current)
         };
         if replace(&self.status, status.clone()) {
             log("the storage container", status);
         }
-        if replace(&self.points, points.clone()) {
+        if replace(&self.points_status, points.clone()) {
             log("the service connection points", points);
         }
     }
@@ -297,14 +302,14 @@ impl fmt::Display for MirrorStatus {
 }
 
 impl MirrorStatus {
-    fn of(error: ContainerError) -> Self {
+    fn from_container_error(error: ContainerError) -> Self {
         match error {
             ContainerError::Stale { found, .. } => Self::SteppedBack { found },
             error => Self::Failing { error: error.to_string() },
         }
     }
 
-    fn of_points(error: PointsError) -> Self {
+    fn from_points_error(error: PointsError) -> Self {
         match error {
             PointsError::Stale { found, .. } => Self::SteppedBack { found },
             error => Self::Failing { error: error.to_string() },

@@ -52,7 +52,7 @@ pub(crate) struct BindAccount {
     pub(crate) name: String,
     pub(crate) password: SecretString,
     /// The schema and the search base of the users whom it serves.
-    pub(crate) users: (&'static LdapSchema, DistinguishedName),
+    pub(crate) user_scope: (&'static LdapSchema, DistinguishedName),
 }
 
 /// Whether a pool uses read-only controllers.
@@ -65,11 +65,11 @@ pub(crate) enum ReadOnlyControllers {
 }
 
 pub(crate) struct LdapPool {
-    roster: ControllerList,
+    controller_list: ControllerList,
     read_only: ReadOnlyControllers,
     tls: Arc<ClientConfig>,
     account: BindAccount,
-    refusal: Mutex<Option<(Instant, DirectoryError)>>,
+    bind_refusal: Mutex<Option<(Instant, DirectoryError)>>,
 }
 
 /// The controller on which a request runs, with the connection that the request uses.
@@ -101,8 +101,10 @@ impl ControllerLease<'_> {
         name: &str,
         password: &str,
     ) -> Result<(LdapResult, LdapConnection), LdapRequestError> {
-        let LdapPool { roster, tls, .. } = self.pool;
-        self.connection.bind_as(&self.controller.address, roster.names(), tls, name, password).await
+        let LdapPool { controller_list, tls, .. } = self.pool;
+        self.connection
+            .bind_as(&self.controller.address, controller_list.resolver(), tls, name, password)
+            .await
     }
 }
 
@@ -111,12 +113,13 @@ impl LdapPool {
     pub(crate) fn new(
         servers: Vec<ServerEntry>,
         read_only: ReadOnlyControllers,
-        names: Arc<DnsResolver>,
+        resolver: Arc<DnsResolver>,
         tls: Arc<ClientConfig>,
         account: BindAccount,
     ) -> Arc<Self> {
-        let roster = ControllerList::new(servers, names);
-        let pool = Arc::new(Self { roster, read_only, tls, account, refusal: Mutex::default() });
+        let controller_list = ControllerList::new(servers, resolver);
+        let pool =
+            Arc::new(Self { controller_list, read_only, tls, account, bind_refusal: Mutex::default() });
         tokio::spawn(maintain(Arc::downgrade(&pool)));
         pool
     }
@@ -125,7 +128,7 @@ impl LdapPool {
     pub(crate) async fn run<'a, T, F, Fut>(
         &'a self,
         operation: &'static str,
-        prefer: ControllerPreference<'_>,
+        preference: ControllerPreference<'_>,
         request: F,
     ) -> Result<T, DirectoryError>
     where
@@ -133,13 +136,13 @@ impl LdapPool {
         Fut: Future<Output = Result<T, LdapRequestError>>,
     {
         let mut first_failure: Option<DirectoryError> = None;
-        let begun = Instant::now();
-        for controller in self.roster.in_order(prefer).await {
-            if begun.elapsed() >= FAILOVER_TIMEOUT {
+        let started = Instant::now();
+        for controller in self.controller_list.by_preference(preference).await {
+            if started.elapsed() >= FAILOVER_TIMEOUT {
                 break;
             }
             match self.run_on(&controller, operation, &request).await {
-                Err(error) if can_go_elsewhere(&error) => {
+                Err(error) if can_fail_over(&error) => {
                     tracing::warn!(
                         dc = %error.dc, operation, reason = %error.reason,
                         "a domain controller failed; trying the next one"
@@ -155,17 +158,17 @@ impl LdapPool {
                 outcome => return outcome,
             }
         }
-        Err(first_failure.unwrap_or_else(|| error::because("", operation, DirectoryErrorKind::Unreachable)))
+        Err(first_failure.unwrap_or_else(|| error::from_kind("", operation, DirectoryErrorKind::Unreachable)))
     }
 
     /// The controllers, in order of preference.
     pub(crate) async fn controllers(&self) -> Vec<Arc<PooledController>> {
-        self.roster.controllers().await
+        self.controller_list.controllers().await
     }
 
     /// The controller with this name from a user's record.
-    pub(crate) async fn controller(&self, name: &str) -> Option<Arc<PooledController>> {
-        self.roster.all().await.into_iter().find(|controller| controller.name == name)
+    pub(crate) async fn find_controller(&self, name: &str) -> Option<Arc<PooledController>> {
+        self.controller_list.all().await.into_iter().find(|controller| controller.name == name)
     }
 
     /// Runs a request on this controller only. Returns an error at once when the controller was unreachable at the last
@@ -181,7 +184,7 @@ impl LdapPool {
         Fut: Future<Output = Result<T, LdapRequestError>>,
     {
         if controller.is_unreachable() {
-            return Err(error::because(&controller.name, operation, DirectoryErrorKind::Unreachable));
+            return Err(error::from_kind(&controller.name, operation, DirectoryErrorKind::Unreachable));
         }
         self.run_on(controller, operation, &request).await
     }
@@ -196,39 +199,39 @@ impl LdapPool {
         F: Fn(ControllerLease<'a>) -> Fut,
         Fut: Future<Output = Result<T, LdapRequestError>>,
     {
-        let end = Instant::now() + REQUEST_TIMEOUT;
-        let _permit = controller.permit(operation).await?;
+        let deadline = Instant::now() + REQUEST_TIMEOUT;
+        let _permit = controller.acquire_permit(operation).await?;
         loop {
-            let kept = controller.take_idle();
-            let is_fresh = kept.is_none();
-            let connection = match kept {
+            let idle = controller.take_idle();
+            let is_fresh = idle.is_none();
+            let connection = match idle {
                 Some(connection) => connection,
                 None => self.connect(controller, operation).await?,
             };
             let lease = ControllerLease {
                 pool: self,
                 controller: Arc::clone(controller),
-                connection: connection.until(end),
+                connection: connection.with_deadline(deadline),
             };
             let outcome = request(lease).await;
             if !matches!(outcome, Err(LdapRequestError::NotDone | LdapRequestError::NoResponse))
                 && !connection.is_reserved()
             {
-                controller.keep(connection);
+                controller.put_idle(connection);
             }
             return match outcome {
-                Ok(answer) => Ok(answer),
+                Ok(response) => Ok(response),
                 // The idle connection was dead. A new one shows whether the controller still answers.
-                Err(LdapRequestError::NotDone) if !is_fresh && Instant::now() < end => {
+                Err(LdapRequestError::NotDone) if !is_fresh && Instant::now() < deadline => {
                     lock(&controller.state).idle.clear();
                     continue;
                 }
-                Err(fault) => {
+                Err(error) => {
                     // After a request that used up its time, the controller may still be reachable.
-                    if matches!(fault, LdapRequestError::NotDone) && Instant::now() < end {
-                        controller.was_unreachable();
+                    if matches!(error, LdapRequestError::NotDone) && Instant::now() < deadline {
+                        controller.mark_unreachable();
                     }
-                    Err(error::of_fault(&controller.name, operation, fault))
+                    Err(error::from_request_error(&controller.name, operation, error))
                 }
             };
         }
@@ -239,85 +242,90 @@ impl LdapPool {
         controller: &PooledController,
         operation: &'static str,
     ) -> Result<LdapConnection, DirectoryError> {
-        if let Some((since, refusal)) = &*lock(&self.refusal)
+        if let Some((since, refusal)) = &*lock(&self.bind_refusal)
             && since.elapsed() < BIND_REFUSAL_TTL
         {
             return Err(DirectoryError { operation, ..refusal.clone() });
         }
         let dc = controller.name.as_str();
-        let because = |reason| error::because(dc, operation, reason);
+        let to_error = |reason| error::from_kind(dc, operation, reason);
         let failure = match self.open(controller).await {
             Ok(connection) => {
-                controller.was_reached();
+                controller.mark_reachable();
                 let is_unusable = connection.is_read_only() && self.read_only == ReadOnlyControllers::Skip;
                 lock(&controller.state).is_unusable = is_unusable;
-                return if is_unusable { Err(because(DirectoryErrorKind::ReadOnly)) } else { Ok(connection) };
+                return if is_unusable {
+                    Err(to_error(DirectoryErrorKind::ReadOnly))
+                } else {
+                    Ok(connection)
+                };
             }
             Err(LdapConnectError::BindRefused(result)) => {
-                let error = error::bind_refused(dc, operation, &result);
+                let error = error::from_bind_result(dc, operation, &result);
                 if error.reason == DirectoryErrorKind::BindRefused {
                     // The controller answers, and would refuse the next attempt too.
-                    controller.was_reached();
-                    *lock(&self.refusal) = Some((Instant::now(), error.clone()));
+                    controller.mark_reachable();
+                    *lock(&self.bind_refusal) = Some((Instant::now(), error.clone()));
                     return Err(error);
                 }
                 error
             }
-            Err(LdapConnectError::Untrusted(reason, why)) => {
-                tracing::warn!(dc, why, "the domain controller's certificate is not trusted");
-                because(reason)
+            Err(LdapConnectError::Untrusted(reason, detail)) => {
+                tracing::warn!(dc, why = detail, "the domain controller's certificate is not trusted");
+                to_error(reason)
             }
-            Err(LdapConnectError::Unsuitable(reason)) => because(reason),
-            Err(LdapConnectError::NoTls(why)) => {
-                tracing::warn!(dc, why, "cannot establish TLS with the domain controller");
-                because(DirectoryErrorKind::NoTls)
+            Err(LdapConnectError::Unsuitable(reason)) => to_error(reason),
+            Err(LdapConnectError::NoTls(detail)) => {
+                tracing::warn!(dc, why = detail, "cannot establish TLS with the domain controller");
+                to_error(DirectoryErrorKind::NoTls)
             }
-            Err(LdapConnectError::Unreachable(why)) => {
-                tracing::warn!(dc, why, "cannot reach the domain controller");
-                because(DirectoryErrorKind::Unreachable)
+            Err(LdapConnectError::Unreachable(detail)) => {
+                tracing::warn!(dc, why = detail, "cannot reach the domain controller");
+                to_error(DirectoryErrorKind::Unreachable)
             }
         };
-        controller.was_unreachable();
+        controller.mark_unreachable();
         Err(failure)
     }
 
     async fn open(&self, controller: &PooledController) -> Result<LdapConnection, LdapConnectError> {
         let password = self.account.password.expose_secret();
-        let names = self.roster.names();
-        let open = LdapConnection::open(&controller.address, names, &self.tls, &self.account.name, password);
-        let late = |_| Err(LdapConnectError::Unreachable("it took too long to answer".to_owned()));
-        let (schema, base) = &self.account.users;
-        tokio::time::timeout(OPEN_TIMEOUT, open).await.unwrap_or_else(late)?.for_users(schema, base)
+        let resolver = self.controller_list.resolver();
+        let open =
+            LdapConnection::open(&controller.address, resolver, &self.tls, &self.account.name, password);
+        let timed_out = |_| Err(LdapConnectError::Unreachable("it took too long to answer".to_owned()));
+        let (schema, base) = &self.account.user_scope;
+        tokio::time::timeout(OPEN_TIMEOUT, open).await.unwrap_or_else(timed_out)?.for_users(schema, base)
     }
 
     /// Checks over a new connection that a controller answers.
-    pub(crate) async fn check(&self, operation: &'static str) -> Result<(), DirectoryError> {
-        for controller in self.roster.all().await {
+    pub(crate) async fn check_connection(&self, operation: &'static str) -> Result<(), DirectoryError> {
+        for controller in self.controller_list.all().await {
             lock(&controller.state).idle.clear();
         }
-        *lock(&self.refusal) = None;
+        *lock(&self.bind_refusal) = None;
         self.run(operation, ControllerPreference::First, |_| async { Ok(()) }).await
     }
 
     /// Checks each controller over a new connection, one after the other. Stops when one refuses the access account,
     /// since each wrong password counts towards the domain's lockout.
-    pub(crate) async fn check_each(&self, operation: &'static str) -> Vec<ControllerCheck> {
-        *lock(&self.refusal) = None;
-        let begun = Instant::now();
-        let mut is_over = false;
+    pub(crate) async fn check_controllers(&self, operation: &'static str) -> Vec<ControllerCheck> {
+        *lock(&self.bind_refusal) = None;
+        let started = Instant::now();
+        let mut is_bind_refused = false;
         let mut checks = Vec::new();
-        for controller in self.roster.controllers().await {
-            let outcome = if is_over || begun.elapsed() >= FAILOVER_TIMEOUT {
+        for controller in self.controller_list.controllers().await {
+            let outcome = if is_bind_refused || started.elapsed() >= FAILOVER_TIMEOUT {
                 CheckOutcome::Skipped
             } else {
                 lock(&controller.state).idle.clear();
                 match self.connect(&controller, operation).await {
                     Ok(connection) => {
-                        controller.keep(connection);
+                        controller.put_idle(connection);
                         CheckOutcome::Healthy
                     }
                     Err(error) => {
-                        is_over = error.reason == DirectoryErrorKind::BindRefused;
+                        is_bind_refused = error.reason == DirectoryErrorKind::BindRefused;
                         CheckOutcome::Failed(error)
                     }
                 }
@@ -328,26 +336,26 @@ impl LdapPool {
     }
 
     /// Tries to connect to the unreachable controllers.
-    async fn try_again(&self) {
-        for controller in self.roster.all().await {
+    async fn retry_unreachable(&self) {
+        for controller in self.controller_list.all().await {
             if controller.is_unreachable()
                 && let Ok(connection) = self.connect(&controller, "reach again").await
             {
                 tracing::info!(dc = %controller.name, "the domain controller can be reached again");
-                controller.keep(connection);
+                controller.put_idle(connection);
             }
         }
     }
 }
 
-pub(crate) fn servers(
+pub(crate) fn parse_servers(
     connection: ConnectionId,
     settings: &LdapsSettings,
 ) -> Result<Vec<ServerEntry>, DirectoryError> {
     let server = |server: &String| {
-        ServerEntry::of_connection(server, &settings.base).map_err(|problem| {
+        ServerEntry::parse_with_base(server, &settings.base).map_err(|problem| {
             tracing::error!(%connection, server, %problem, "cannot use a server of the domain connection");
-            error::because(server, "open", DirectoryErrorKind::Unreachable)
+            error::from_kind(server, "open", DirectoryErrorKind::Unreachable)
         })
     };
     settings.servers.iter().map(server).collect()
@@ -360,19 +368,19 @@ pub(crate) fn open(
     schema: &'static LdapSchema,
     servers: Vec<ServerEntry>,
     read_only: ReadOnlyControllers,
-    names: Arc<DnsResolver>,
+    resolver: Arc<DnsResolver>,
     bind_password: SecretString,
 ) -> Result<Arc<LdapPool>, DirectoryError> {
     let tls = tls::client_config(&settings.authorities).map_err(|problem| {
         tracing::error!(%connection, %problem, "cannot use the certificate authorities of the domain connection");
-        error::because("the domain connection", "open", DirectoryErrorKind::UntrustedCertificate)
+        error::from_kind("the domain connection", "open", DirectoryErrorKind::UntrustedCertificate)
     })?;
     let account = BindAccount {
         name: settings.bind_name.clone(),
         password: bind_password,
-        users: (schema, settings.base.clone()),
+        user_scope: (schema, settings.base.clone()),
     };
-    Ok(LdapPool::new(servers, read_only, names, tls, account))
+    Ok(LdapPool::new(servers, read_only, resolver, tls, account))
 }
 
 /// Maintains a pool until it is dropped.
@@ -380,22 +388,22 @@ async fn maintain(pool: Weak<LdapPool>) {
     loop {
         sleep(HEALTH_CHECK_INTERVAL).await;
         let Some(pool) = pool.upgrade() else { return };
-        pool.roster.refresh().await;
-        pool.try_again().await;
+        pool.controller_list.refresh().await;
+        pool.retry_unreachable().await;
     }
 }
 
 /// Whether to try the next controller: this one is unreachable, untrusted, busy or read-only, and has changed nothing.
-fn can_go_elsewhere(error: &DirectoryError) -> bool {
+fn can_fail_over(error: &DirectoryError) -> bool {
     error.retry == RetrySafety::Safe || error.reason.is_untrusted()
 }
 
 impl PooledController {
     /// A slot for one request. A controller without a free slot in time counts as unreachable.
-    async fn permit(&self, operation: &'static str) -> Result<SemaphorePermit<'_>, DirectoryError> {
+    async fn acquire_permit(&self, operation: &'static str) -> Result<SemaphorePermit<'_>, DirectoryError> {
         match tokio::time::timeout(QUEUE_TIMEOUT, self.permits.acquire()).await {
             Ok(Ok(permit)) => Ok(permit),
-            _ => Err(error::because(&self.name, operation, DirectoryErrorKind::Unreachable)),
+            _ => Err(error::from_kind(&self.name, operation, DirectoryErrorKind::Unreachable)),
         }
     }
 
@@ -409,7 +417,7 @@ impl PooledController {
         None
     }
 
-    fn keep(&self, connection: LdapConnection) {
+    fn put_idle(&self, connection: LdapConnection) {
         lock(&self.state).idle.push((Instant::now(), connection));
     }
 }
@@ -429,19 +437,19 @@ mod tests {
         let account = BindAccount {
             name: "svc".to_owned(),
             password: "secret".into(),
-            users: (
+            user_scope: (
                 &LdapSchema::ACTIVE_DIRECTORY,
                 "DC=corp,DC=example,DC=test".to_owned().try_into().unwrap(),
             ),
         };
         let tls = tls::client_config(&authority).unwrap();
-        LdapPool::new(servers, ReadOnlyControllers::Skip, Arc::new(DnsResolver::of_host()), tls, account)
+        LdapPool::new(servers, ReadOnlyControllers::Skip, Arc::new(DnsResolver::from_system()), tls, account)
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_controller_without_a_free_slot_counts_as_unreachable() {
         let pool = pool(&["ldaps://a"]);
-        let controller = Arc::clone(&pool.roster.controllers().await[0]);
+        let controller = Arc::clone(&pool.controller_list.controllers().await[0]);
         let _busy = controller.permits.acquire_many(MAX_CONNECTIONS as u32).await.unwrap();
         let error = pool.run("find", ControllerPreference::First, |_| async { Ok(()) }).await.unwrap_err();
         assert_eq!(error.reason, DirectoryErrorKind::Unreachable);
@@ -451,8 +459,8 @@ mod tests {
     async fn after_a_refused_bind_the_account_is_not_tried_again_for_a_while() {
         // No program listens on this port, so an attempt to connect would return `Unreachable`.
         let pool = pool(&["ldaps://127.0.0.1:1"]);
-        let refusal = error::because("a", "find", DirectoryErrorKind::BindRefused);
-        *lock(&pool.refusal) = Some((Instant::now(), refusal));
+        let refusal = error::from_kind("a", "find", DirectoryErrorKind::BindRefused);
+        *lock(&pool.bind_refusal) = Some((Instant::now(), refusal));
         let attempt = || pool.run("read", ControllerPreference::First, |_| async { Ok(()) });
         let error = attempt().await.unwrap_err();
         assert_eq!((error.reason, error.operation), (DirectoryErrorKind::BindRefused, "read"));

@@ -38,7 +38,7 @@ struct CheckLabel {
 pub struct TestedDomain<'a> {
     pub connection: ConnectionId,
     pub settings: &'a LdapsSettings,
-    pub names: Arc<DnsResolver>,
+    pub resolver: Arc<DnsResolver>,
     pub bind_password: SecretString,
     pub attributes: ProfileAttributes,
 }
@@ -47,39 +47,42 @@ pub struct TestedDomain<'a> {
 struct SelfTestReporter<'a> {
     controller: &'a str,
     listener: &'a mut dyn SelfTestListener,
-    goes_on: bool,
+    should_continue: bool,
 }
 
 impl SelfTestReporter<'_> {
-    async fn report(&mut self, label: CheckLabel, checked: Result<ConformanceOutcome, ConformanceError>) {
+    async fn report(&mut self, label: CheckLabel, result: Result<ConformanceOutcome, ConformanceError>) {
         let CheckLabel { name: check, expected } = label;
-        let (outcome, expected, observed) = match checked {
+        let (outcome, expected, observed) = match result {
             Ok(ConformanceOutcome::Passed(observed)) => (SelfTestOutcome::Passed, expected, observed),
-            Ok(ConformanceOutcome::Skipped(why)) => (SelfTestOutcome::Skipped, expected, why.to_owned()),
-            Err(ConformanceError { rule, seen }) => {
-                (SelfTestOutcome::Failed, rule, seen.chars().take(MAX_OBSERVED_LEN).collect())
+            Ok(ConformanceOutcome::Skipped(reason)) => {
+                (SelfTestOutcome::Skipped, expected, reason.to_owned())
+            }
+            Err(ConformanceError { rule, observed }) => {
+                (SelfTestOutcome::Failed, rule, observed.chars().take(MAX_OBSERVED_LEN).collect())
             }
         };
         let controller = self.controller.to_owned();
         let check = check.to_owned();
         let expected = expected.to_owned();
-        self.goes_on &=
-            self.listener.take(SelfTestResult { controller, check, outcome, expected, observed }).await;
+        self.should_continue &=
+            self.listener.on_result(SelfTestResult { controller, check, outcome, expected, observed }).await;
     }
 }
 
 impl TestedDomain<'_> {
     /// # Errors
     /// The connection cannot be opened, or has none of the requested controllers. All else is a failed check.
-    pub async fn test(
+    pub async fn run_selftest(
         &self,
         request: &SelfTestRequest<'_>,
         listener: &mut dyn SelfTestListener,
     ) -> Result<(), DirectoryError> {
-        for controller in self.controllers(&request.controllers).await? {
-            let mut reporter = SelfTestReporter { controller: &controller.name, listener, goes_on: true };
-            self.test_one(&controller, request, &mut reporter).await?;
-            if !reporter.goes_on {
+        for controller in self.select_controllers(&request.controllers).await? {
+            let mut reporter =
+                SelfTestReporter { controller: &controller.name, listener, should_continue: true };
+            self.test_controller(&controller, request, &mut reporter).await?;
+            if !reporter.should_continue {
                 break;
             }
         }
@@ -87,23 +90,28 @@ impl TestedDomain<'_> {
     }
 
     /// Only the connection's own: no request may send the access account's password to another host.
-    async fn controllers(&self, wanted: &[String]) -> Result<Vec<Arc<PooledController>>, DirectoryError> {
-        let servers = pool::servers(self.connection, self.settings)?;
-        let mut all = self.pool(self.settings, servers, &self.bind_password)?.controllers().await;
+    async fn select_controllers(
+        &self,
+        requested: &[String],
+    ) -> Result<Vec<Arc<PooledController>>, DirectoryError> {
+        let servers = pool::parse_servers(self.connection, self.settings)?;
+        let mut all = self.open_pool(self.settings, servers, &self.bind_password)?.controllers().await;
         let is_named =
             |controller: &PooledController, name: &String| controller.name.eq_ignore_ascii_case(name);
         if let Some(unknown) =
-            wanted.iter().find(|name| !all.iter().any(|controller| is_named(controller, name)))
+            requested.iter().find(|name| !all.iter().any(|controller| is_named(controller, name)))
         {
-            return Err(error::because(
+            return Err(error::from_kind(
                 unknown,
                 "find it among the connection's controllers",
                 DirectoryErrorKind::NotFound,
             ));
         }
-        all.retain(|controller| wanted.is_empty() || wanted.iter().any(|name| is_named(controller, name)));
+        all.retain(|controller| {
+            requested.is_empty() || requested.iter().any(|name| is_named(controller, name))
+        });
         if all.is_empty() {
-            return Err(error::because(
+            return Err(error::from_kind(
                 "the domain",
                 "find its controllers",
                 DirectoryErrorKind::Unreachable,
@@ -112,7 +120,7 @@ impl TestedDomain<'_> {
         Ok(all)
     }
 
-    fn pool(
+    fn open_pool(
         &self,
         settings: &LdapsSettings,
         servers: Vec<ServerEntry>,
@@ -121,32 +129,32 @@ impl TestedDomain<'_> {
         pool::open(
             self.connection,
             settings,
-            kinds::of(settings.kind).schema(),
+            kinds::dialect_for(settings.kind).schema(),
             servers,
             ReadOnlyControllers::Skip,
-            Arc::clone(&self.names),
+            Arc::clone(&self.resolver),
             password.clone(),
         )
     }
 
-    async fn test_one(
+    async fn test_controller(
         &self,
         controller: &PooledController,
         request: &SelfTestRequest<'_>,
         reporter: &mut SelfTestReporter<'_>,
     ) -> Result<(), DirectoryError> {
-        let only = || vec![ServerEntry::Host(controller.address.clone())];
-        let as_creator = LdapsSettings { bind_name: request.creator.clone(), ..self.settings.clone() };
-        let own = self.pool(self.settings, only(), &self.bind_password)?;
+        let servers = || vec![ServerEntry::Host(controller.address.clone())];
+        let creator_settings = LdapsSettings { bind_name: request.creator.clone(), ..self.settings.clone() };
+        let access_pool = self.open_pool(self.settings, servers(), &self.bind_password)?;
         let objects = TestObjects {
-            pool: self.pool(&as_creator, only(), &request.password)?,
-            own: Arc::clone(&own),
+            creator_pool: self.open_pool(&creator_settings, servers(), &request.password)?,
+            access_pool: Arc::clone(&access_pool),
             ou: &request.ou,
-            dialect: kinds::of(self.settings.kind),
+            dialect: kinds::dialect_for(self.settings.kind),
             connection: self.connection,
         };
-        let left = match objects.remove_all().await {
-            Ok(left) => left,
+        let leftovers = match objects.remove_all().await {
+            Ok(leftovers) => leftovers,
             Err(error) if error.reason == DirectoryErrorKind::ReadOnly => {
                 reporter
                     .report(SETUP_CHECK, Ok(ConformanceOutcome::Skipped("the controller is read-only")))
@@ -154,18 +162,20 @@ impl TestedDomain<'_> {
                 return Ok(());
             }
             Err(error) => {
-                reporter.report(SETUP_CHECK, Err(test_objects::failure(SETUP_CHECK.expected, &error))).await;
+                reporter
+                    .report(SETUP_CHECK, Err(test_objects::setup_error(SETUP_CHECK.expected, &error)))
+                    .await;
                 // Each further try of a wrong password would count towards that account's lockout.
-                reporter.goes_on &= error.reason != DirectoryErrorKind::BindRefused;
+                reporter.should_continue &= error.reason != DirectoryErrorKind::BindRefused;
                 return Ok(());
             }
         };
         match objects.create(request).await {
             Ok((fixture, passwords, kind)) => {
-                let earlier = if left == 0 {
+                let earlier = if leftovers == 0 {
                     String::new()
                 } else {
-                    format!("; {left} objects of an earlier run were deleted")
+                    format!("; {leftovers} objects of an earlier run were deleted")
                 };
                 reporter
                     .report(
@@ -173,12 +183,14 @@ impl TestedDomain<'_> {
                         Ok(ConformanceOutcome::Passed(format!("created on {kind}{earlier}"))),
                     )
                     .await;
-                self.run_checks(own, &fixture, &passwords, reporter).await;
+                self.run_checks(access_pool, &fixture, &passwords, reporter).await;
             }
             Err(violation) => reporter.report(SETUP_CHECK, Err(violation)).await,
         }
-        let removed =
-            objects.remove_all().await.map_err(|error| test_objects::failure(CLEANUP_CHECK.expected, &error));
+        let removed = objects
+            .remove_all()
+            .await
+            .map_err(|error| test_objects::setup_error(CLEANUP_CHECK.expected, &error));
         reporter
             .report(
                 CLEANUP_CHECK,
@@ -195,20 +207,20 @@ impl TestedDomain<'_> {
         passwords: &PasswordSource,
         reporter: &mut SelfTestReporter<'_>,
     ) {
-        let directory = ldaps::over(self.connection, self.settings, self.attributes.clone(), pool);
+        let directory = ldaps::from_pool(self.connection, self.settings, self.attributes.clone(), pool);
         let suite = ConformanceSuite { directory: &directory, fixture, passwords };
         let mut is_connected = true;
-        for (place, check) in CHECKS.iter().enumerate() {
-            if !reporter.goes_on {
+        for (index, check) in CHECKS.iter().enumerate() {
+            if !reporter.should_continue {
                 return;
             }
-            let checked = if is_connected {
+            let result = if is_connected {
                 (check.run)(&suite).await
             } else {
                 Ok(ConformanceOutcome::Skipped("the connection has failed"))
             };
-            is_connected &= place > 0 || checked.is_ok();
-            reporter.report(CheckLabel { name: check.name, expected: check.expected }, checked).await;
+            is_connected &= index > 0 || result.is_ok();
+            reporter.report(CheckLabel { name: check.name, expected: check.expected }, result).await;
         }
     }
 }

@@ -27,18 +27,20 @@ impl BreachFile {
         BreachedPasswords::open(File::open(&self.0)?)
     }
 
-    pub(crate) fn told(&self, error: &io::Error) -> BreachListError {
+    pub(crate) fn error_with_path(&self, error: &io::Error) -> BreachListError {
         BreachListError(format!("{}: {error}", self.0.display()))
     }
 }
 
 impl BreachList for BreachFile {
-    fn holds(&self, password: &Password) -> Result<bool, BreachListError> {
-        self.open().and_then(|mut list| list.holds(password.expose())).map_err(|error| self.told(&error))
+    fn contains(&self, password: &Password) -> Result<bool, BreachListError> {
+        self.open()
+            .and_then(|mut list| list.contains(password.expose()))
+            .map_err(|error| self.error_with_path(&error))
     }
 
-    fn check(&self) -> Result<u64, BreachListError> {
-        self.open().map(|list| list.head().entries).map_err(|error| self.told(&error))
+    fn count_entries(&self) -> Result<u64, BreachListError> {
+        self.open().map(|list| list.header().entries).map_err(|error| self.error_with_path(&error))
     }
 }
 

@@ -45,7 +45,7 @@ pub struct NodeConfig {
     /// Load balancers that begin each connection to `site_address` with the PROXY protocol.
     pub proxy_protocol_from: Vec<IpNetwork>,
     /// What the node serves to the network, as far as its role allows it.
-    pub serves: Vec<ServedSite>,
+    pub served_sites: Vec<ServedSite>,
     /// The proxy for HTTPS requests to providers, issuers, webhooks and token servers.
     pub proxy: Option<OutgoingProxy>,
     /// A directory with the operator's own texts for the pages.
@@ -88,19 +88,19 @@ impl NodeConfig {
         site: HostPort,
         site_url: Option<SiteUrl>,
     ) -> Self {
-        let own_url = SiteUrl::from(&reachable(&site, &cluster));
+        let default_url = SiteUrl::from(&advertised_address(&site, &cluster));
         Self {
             data,
             name,
             cluster_address: cluster,
             cluster_listen: None,
             site_address: site,
-            site_url: site_url.unwrap_or(own_url),
+            site_url: site_url.unwrap_or(default_url),
             site_certificate: None,
             trusted_proxies: Vec::new(),
             plain_address: None,
             proxy_protocol_from: Vec::new(),
-            serves: ServedSite::ALL.into(),
+            served_sites: ServedSite::ALL.into(),
             proxy: None,
             site_locales: None,
             breached_passwords: None,
@@ -123,13 +123,13 @@ impl NodeConfig {
 
 /// The address at which others reach the node. It may listen on all addresses of the host, and nobody can connect to
 /// such a wildcard address.
-fn reachable(listen: &HostPort, cluster: &HostPort) -> HostPort {
-    let is_everywhere = listen.ip().is_some_and(|ip| ip.is_unspecified());
+fn advertised_address(listen: &HostPort, cluster: &HostPort) -> HostPort {
+    let is_wildcard = listen.ip().is_some_and(|ip| ip.is_unspecified());
     let parts = cluster.as_str().rsplit_once(':').zip(listen.as_str().rsplit_once(':'));
-    let named = parts
-        .filter(|_| is_everywhere)
+    let advertised = parts
+        .filter(|_| is_wildcard)
         .and_then(|((host, _), (_, port))| format!("{host}:{port}").parse().ok());
-    named.unwrap_or_else(|| listen.clone())
+    advertised.unwrap_or_else(|| listen.clone())
 }
 
 /// A certificate and its key for browsers. Both may be the same PKCS#12 file.
@@ -156,7 +156,7 @@ pub struct AllowedCommand {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SiteConnectionLimits {
     /// In total. Further connections have to wait.
-    pub in_all: usize,
+    pub total: usize,
     /// For one address that is not a trusted proxy. Also the limit of concurrent requests of one client behind a
     /// trusted proxy.
     pub per_source: usize,
@@ -164,7 +164,7 @@ pub struct SiteConnectionLimits {
 
 impl Default for SiteConnectionLimits {
     fn default() -> Self {
-        Self { in_all: 4096, per_source: 512 }
+        Self { total: 4096, per_source: 512 }
     }
 }
 
@@ -200,7 +200,7 @@ pub struct VoterPolicy {
     /// The same for a node without a vote.
     pub dead_learner_after: Option<Duration>,
     /// The fewest voters that a removal for silence may leave.
-    pub fewest: usize,
+    pub min_voters: usize,
 }
 
 impl Default for VoterPolicy {
@@ -209,7 +209,7 @@ impl Default for VoterPolicy {
             stabilisation: Duration::from_secs(2),
             dead_voter_after: None,
             dead_learner_after: None,
-            fewest: 3,
+            min_voters: 3,
         }
     }
 }
@@ -235,9 +235,9 @@ pub struct LogFileSettings {
     /// The current file. Older ones have `.1`, `.2`, … after their name.
     pub path: PathBuf,
     /// The size limit of each file in bytes.
-    pub most_bytes: u64,
+    pub max_bytes: u64,
     /// How many older files are kept.
-    pub keep: usize,
+    pub max_old_files: usize,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -248,16 +248,16 @@ pub enum LogFormat {
 }
 
 /// Parses a time span of the settings or the command line.
-pub(crate) fn span(text: &str) -> Result<Span, String> {
-    let bad = || "use a number with its unit: 90s, 30m, 24h or 90d".to_owned();
-    let (number, unit) = text.split_at_checked(text.len().saturating_sub(1)).ok_or_else(bad)?;
-    let number: u64 = number.parse().map_err(|_| bad())?;
+pub(crate) fn parse_span(text: &str) -> Result<Span, String> {
+    let invalid = || "use a number with its unit: 90s, 30m, 24h or 90d".to_owned();
+    let (number, unit) = text.split_at_checked(text.len().saturating_sub(1)).ok_or_else(invalid)?;
+    let number: u64 = number.parse().map_err(|_| invalid())?;
     match unit {
         "s" => Ok(Span::seconds(number)),
         "m" => Ok(Span::minutes(number)),
         "h" => Ok(Span::hours(number)),
         "d" => Ok(Span::hours(number.saturating_mul(24))),
-        _ => Err(bad()),
+        _ => Err(invalid()),
     }
 }
 
@@ -269,7 +269,7 @@ mod tests {
     #[test]
     fn a_node_that_listens_everywhere_is_reached_at_the_host_that_its_peers_know() {
         let url = |cluster: &str, site: &str| {
-            let data = DataDir::at(Path::new("d"));
+            let data = DataDir::new(Path::new("d"));
             let config =
                 NodeConfig::new(data, "n".to_owned(), cluster.parse().unwrap(), site.parse().unwrap(), None);
             config.site_url.to_string()
@@ -281,10 +281,10 @@ mod tests {
 
     #[test]
     fn spans_need_their_unit() {
-        assert_eq!(span("24h"), Ok(Span::hours(24)));
-        assert_eq!(span("2d"), Ok(Span::hours(48)));
-        for bad in ["", "h", "24", "-1h", "1w", "1é"] {
-            assert!(span(bad).is_err(), "{bad}");
+        assert_eq!(parse_span("24h"), Ok(Span::hours(24)));
+        assert_eq!(parse_span("2d"), Ok(Span::hours(48)));
+        for invalid in ["", "h", "24", "-1h", "1w", "1é"] {
+            assert!(parse_span(invalid).is_err(), "{invalid}");
         }
     }
 }

@@ -112,18 +112,18 @@ pub struct SerializeTreeError(#[from] toml::ser::Error);
 
 impl ConfigTree {
     /// Writes a configuration.
-    pub fn of(config: &RealmConfig) -> Result<Self, SerializeTreeError> {
-        write::tree(config)
+    pub fn from_config(config: &RealmConfig) -> Result<Self, SerializeTreeError> {
+        write::serialize_tree(config)
     }
 
     /// The same tree for another revision: only that line of `tree.toml` is another.
     #[must_use]
-    pub fn at_revision(mut self, revision: Revision) -> Self {
+    pub fn with_revision(mut self, revision: Revision) -> Self {
         if let Some(head) = self.0.get_mut(TREE_FILE)
-            && let Some(place) = locate::line_of(head, "revision")
+            && let Some(revision_line) = locate::line_of(head, "revision")
         {
             let line = |(number, line): (usize, &str)| {
-                if number == place { format!("revision = {revision}\n") } else { line.to_owned() }
+                if number == revision_line { format!("revision = {revision}\n") } else { line.to_owned() }
             };
             *head = (1..).zip(head.split_inclusive('\n')).map(line).collect();
         }
@@ -131,35 +131,35 @@ impl ConfigTree {
     }
 
     /// Reads the configuration. Sealed passwords are those of the present one.
-    pub fn parse(&self, present: &RealmConfig) -> Result<ParsedTree, ParseTreeError> {
-        parse::tree(self, present)
+    pub fn parse(&self, current: &RealmConfig) -> Result<ParsedTree, ParseTreeError> {
+        parse::parse_tree(self, current)
     }
 }
 
 /// Writes one thing as the files of a tree are written, with a comment at its head.
 pub(crate) fn to_text(comment: &str, content: &impl Serialize) -> Result<String, SerializeTreeError> {
-    write::text(comment, content)
+    write::serialize_file(comment, content)
 }
 
 /// Reads what [`to_text`] wrote; `file` is what a problem calls it.
 pub(crate) fn from_text<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, TreeProblem> {
-    content::content(file, text)
+    content::deserialize_file(file, text)
 }
 
 /// Writes settings for factors that name no connection, as `factors.toml` has them.
 pub(crate) fn factors_to_text(comment: &str, factors: &FactorSettings) -> Result<String, SerializeTreeError> {
     let mut document = toml::Table::try_from(factors)?;
-    notation::FACTORS_NOTATION.write(&mut document, str::to_owned);
-    Ok(print::file(comment, &document))
+    notation::FACTORS_NOTATION.encode(&mut document, str::to_owned);
+    Ok(print::format_file(comment, &document))
 }
 
 /// Reads a file like `factors.toml` alone. Its secrets open for no server.
 pub(crate) fn factors_from_text(
     file: &str,
     text: String,
-    present: &RealmConfig,
+    current: &RealmConfig,
 ) -> Result<FactorSettings, ParseTreeError> {
-    parse::factors_alone(file, text, present)
+    parse::parse_factors_file(file, text, current)
 }
 
 #[cfg(test)]

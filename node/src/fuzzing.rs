@@ -25,7 +25,7 @@ use crate::telemetry::otlp::{self, OtlpSignal};
 use bytes::Bytes;
 use http::Request;
 use http_body_util::Full;
-use passquorum_containment::contained;
+use passquorum_containment::contain_async;
 use passquorum_domain::ports::{Entropy, Vault};
 use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::types::blob::Blob;
@@ -69,7 +69,7 @@ pub fn tokens(data: &[u8]) {
     if let Ok(recipient) = text.parse::<Recipient>() {
         assert_eq!(recipient.to_string().parse().ok(), Some(recipient));
     }
-    drop(RecipientSecret::of_key_text(text));
+    drop(RecipientSecret::from_key_text(text));
     let _ = host_of(text);
 }
 
@@ -78,9 +78,9 @@ pub fn tokens(data: &[u8]) {
 pub fn sealed_values(data: &[u8]) {
     let ring = Keyring::create(Arc::new(ConstantEntropy), REALM_ID);
     assert!(ring.open(KeyPurpose::Session, b"x", &Sealed(Blob::from(data))).is_err());
-    let own = WrapKey::generate(&ConstantEntropy);
+    let wrap_key = WrapKey::generate(&ConstantEntropy);
     let wrap = KeyWrap { generation: 1, wrapped: Blob::from(data) };
-    assert!(Keyring::empty(Arc::new(ConstantEntropy)).unwrap_from(&own, REALM_ID, &wrap, 1).is_err());
+    assert!(Keyring::empty(Arc::new(ConstantEntropy)).load_wrap(&wrap_key, REALM_ID, &wrap, 1).is_err());
     if let Some(public) = data.first_chunk().and_then(WrapPublicKey::from_bytes) {
         drop(ring.wrap_for(&public));
     }
@@ -88,8 +88,8 @@ pub fn sealed_values(data: &[u8]) {
     assert_eq!(ring.open(KeyPurpose::Profile, data, &sealed).expect("it opens").as_slice(), data);
     assert!(ring.open(KeyPurpose::Session, data, &sealed).is_err());
     let mut changed = sealed.0.as_bytes().to_vec();
-    let place = data.first().map_or(0, |first| usize::from(*first) % changed.len());
-    if let Some(byte) = changed.get_mut(place) {
+    let index = data.first().map_or(0, |first| usize::from(*first) % changed.len());
+    if let Some(byte) = changed.get_mut(index) {
         *byte ^= 1;
     }
     assert!(ring.open(KeyPurpose::Profile, data, &Sealed(Blob::from(changed))).is_err());
@@ -110,10 +110,10 @@ fn header(recipient: Recipient) -> SealedFileHeader {
     }
 }
 
-fn sealed_file(key: &WrapKey, clear: &[u8]) -> Vec<u8> {
-    let begun = SealedFileWriter::begin(Vec::new(), &header(Recipient::of_key(key)), &ConstantEntropy);
-    let mut file = begun.expect("memory takes everything");
-    file.write_all(clear).and_then(|()| file.finish()).expect("memory takes everything")
+fn sealed_file(key: &WrapKey, plaintext: &[u8]) -> Vec<u8> {
+    let writer = SealedFileWriter::new(Vec::new(), &header(Recipient::from_key(key)), &ConstantEntropy);
+    let mut file = writer.expect("memory takes everything");
+    file.write_all(plaintext).and_then(|()| file.finish()).expect("memory takes everything")
 }
 
 /// Parses the bytes as a sealed file and as the contents of a backup. Then seals them as clear text, which must open
@@ -128,8 +128,8 @@ pub fn sealed_files(data: &[u8]) {
     let mut file = sealed_file(&key, data);
     assert_eq!(read(&file).expect("it is whole").as_slice(), data);
     drop(SealedFile::read(file.as_slice()).and_then(|file| Backup::read(file, &key)).map(drop));
-    let place = data.first().map_or(0, |first| usize::from(*first) % file.len());
-    if let Some(byte) = file.get_mut(place) {
+    let index = data.first().map_or(0, |first| usize::from(*first) % file.len());
+    if let Some(byte) = file.get_mut(index) {
         *byte ^= 1;
     }
     assert!(read(&file).is_err());
@@ -148,30 +148,31 @@ pub fn certificates(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     drop(pin_of_pem(text));
     let identity = PeerIdentity { realm: REALM_ID, epoch: 1, node: NodeId(4), role: NodeRole::Voter };
-    let valid = ValidityPeriod::lasting(Timestamp(1_800_000_000_000), Span::hours(1));
+    let validity = ValidityPeriod::with_lifetime(Timestamp(1_800_000_000_000), Span::hours(1));
     let hosts = [text.chars().take(300).collect::<String>()];
     for hosts in [&hosts[..], &[]] {
-        drop(REALM_CA.sign(text, &identity, hosts, [5; 16], valid));
+        drop(REALM_CA.sign(text, &identity, hosts, [5; 16], validity));
     }
 }
 
 /// Parses the settings file, headers for a collector and a filter for the log. Valid settings must survive writing and reading.
 pub fn node_settings(data: &[u8]) {
-    if let Ok(headers) = otlp::headers_in(data, Path::new("headers")) {
+    if let Ok(headers) = otlp::parse_headers(data, Path::new("headers")) {
         assert!(headers.values().all(http::HeaderValue::is_sensitive));
     }
     let Ok(text) = std::str::from_utf8(data) else { return };
-    drop(LogFilter::read(text).with_rules(&[], NodeId(1), false));
-    let directory = DataDir::at(Path::new("data"));
+    drop(LogFilter::parse(text).with_rules(&[], NodeId(1), false));
+    let directory = DataDir::new(Path::new("data"));
     let Ok(settings) = file::from_toml(&directory, text) else { return };
-    let again = file::from_toml(&directory, &file::render(&settings)).expect("written settings can be read");
-    assert_eq!(format!("{again:?}"), format!("{settings:?}"));
+    let reparsed =
+        file::from_toml(&directory, &file::render(&settings)).expect("written settings can be read");
+    assert_eq!(format!("{reparsed:?}"), format!("{settings:?}"));
 }
 
 /// Parses a file of the replaced product. Each element must be in one list, and the values of unknown elements must
 /// not be kept.
 pub fn former_config(data: &[u8]) {
-    let Ok(plan) = ImportPlan::of(&[("file".to_owned(), data.to_vec())]) else { return };
+    let Ok(plan) = ImportPlan::from_files(&[("file".to_owned(), data.to_vec())]) else { return };
     let inventory = &plan.inventory;
     assert!(inventory.unknown.iter().all(|item| item.value.is_none()));
     let lists = [&inventory.taken, &inventory.by_hand, &inventory.unknown];
@@ -192,8 +193,8 @@ pub fn answers_files(data: &[u8]) {
 /// Parses a text of workflows as if a trusted realm had sent it, and as if such a realm had signed it.
 pub fn bundles(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
-    drop(crate::realm::bundles::read(text, |_| true));
-    drop(crate::realm::bundles::workflows_in(text));
+    drop(crate::realm::bundles::read_bundle(text, |_| true));
+    drop(crate::realm::bundles::parse_workflows(text));
 }
 
 static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
@@ -204,29 +205,29 @@ static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
 /// Plays a mail server that sends these bytes, starting with its greeting. The library is contained as in the node,
 /// but a fuzzer still sees its panics.
 pub fn mail_answers(data: &[u8]) {
-    drop(RUNTIME.block_on(contained(email::fuzzing::answers(data))));
+    drop(RUNTIME.block_on(contain_async(email::fuzzing::send_with_replies(data))));
     // The same bytes as the commands of a client, to the tour's mail server.
-    RUNTIME.block_on(commands::Mailbox::default().receive(tokio::io::join(data, tokio::io::sink())));
+    RUNTIME.block_on(commands::Mailbox::default().serve_connection(tokio::io::join(data, tokio::io::sink())));
 }
 
 /// Plays a webhook or a collector that answers with these bytes. A collector's client also reads the body, which says
 /// what was refused.
 pub fn server_answers(data: &[u8]) {
-    let answer = RUNTIME.block_on(async {
-        let (near, mut far) = tokio::io::duplex(1 << 16);
+    let response = RUNTIME.block_on(async {
+        let (client_stream, mut server_stream) = tokio::io::duplex(1 << 16);
         let request = Request::post("/v1/logs").body(Full::new(Bytes::from_static(b"records")));
-        let asked = connection::ask(near, request.expect("a request"));
-        let said = async move {
+        let client = connection::send_request(client_stream, request.expect("a request"));
+        let server = async move {
             // The node may have closed the connection.
-            let _ = far.write_all(data).await;
-            let _ = far.shutdown().await;
-            let _ = far.read_to_end(&mut Vec::new()).await;
+            let _ = server_stream.write_all(data).await;
+            let _ = server_stream.shutdown().await;
+            let _ = server_stream.read_to_end(&mut Vec::new()).await;
         };
-        tokio::join!(asked, said).0
+        tokio::join!(client, server).0
     });
-    let body = answer.map_or_else(|_| data.to_vec(), |answer| answer.into_body().to_vec());
+    let body = response.map_or_else(|_| data.to_vec(), |response| response.into_body().to_vec());
     for signal in [OtlpSignal::Logs, OtlpSignal::Traces] {
-        let _ = otlp::refused(signal, &body);
+        let _ = otlp::rejected_count(signal, &body);
     }
 }
 
@@ -247,13 +248,13 @@ mod tests {
     fn every_input_of_tokens_passes() {
         let token = JoinTokenText {
             id: JoinTokenId(Uuid::from_u128(9)),
-            secret: TokenSecret::draw(&ConstantEntropy),
+            secret: TokenSecret::generate(&ConstantEntropy),
             pin: [3; 32],
         };
         let seeds = vec![
             ("join", token.reveal().into_bytes()),
             ("address", b"[::1]:7400".to_vec()),
-            ("recipient", Recipient::of_key(&WrapKey::generate(&ConstantEntropy)).to_string().into_bytes()),
+            ("recipient", Recipient::from_key(&WrapKey::generate(&ConstantEntropy)).to_string().into_bytes()),
             ("key", key_text(&WrapKey::generate(&ConstantEntropy)).as_bytes().to_vec()),
             ("url", b"https://pw.example.com:8443/".to_vec()),
         ];
@@ -264,7 +265,7 @@ mod tests {
     fn every_input_of_sealed_values_passes() {
         let other = Keyring::create(Arc::new(ConstantEntropy), RealmId(Uuid::from_u128(8)));
         let sealed = other.seal(KeyPurpose::Session, b"x", b"clear").unwrap();
-        let wrap = other.wrap_for(&WrapKey::generate(&ConstantEntropy).public()).unwrap();
+        let wrap = other.wrap_for(&WrapKey::generate(&ConstantEntropy).public_key()).unwrap();
         let seeds = vec![
             ("sealed", sealed.0.as_bytes().to_vec()),
             ("wrap", wrap.wrapped.as_bytes().to_vec()),
@@ -276,10 +277,10 @@ mod tests {
     #[test]
     fn every_input_of_sealed_files_passes() {
         let key = WrapKey::generate(&ConstantEntropy);
-        let header = header(Recipient::of_key(&key));
-        let begun = SealedFileWriter::begin(Vec::new(), &header, &ConstantEntropy).unwrap();
+        let header = header(Recipient::from_key(&key));
+        let sealer = SealedFileWriter::new(Vec::new(), &header, &ConstantEntropy).unwrap();
         let wrap = KeyWrap { generation: 1, wrapped: Blob::from(&b"wrapped"[..]) };
-        let whole = crate::background::backup::write(begun, &RealmState::default(), wrap).unwrap();
+        let whole = crate::background::backup::write_backup(sealer, &RealmState::default(), wrap).unwrap();
         let opened = SealedFile::read(whole.as_slice()).unwrap().open(&key, SealedFileKind::Backup).unwrap();
         let records = opened.read_all(1 << 20).unwrap().to_vec();
         replay(
@@ -295,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn every_input_of_mail_answers_passes() {
+    fn every_input_of_smtp_responses_passes() {
         let takes = "220 mail.example ESMTP\r\n250-mail.example\r\n250-8BITMIME\r\n250 AUTH PLAIN LOGIN\r\n235 in\r\n250 from\r\n\
                      250 to\r\n354 go on\r\n250 taken\r\n221 goodbye\r\n";
         let blanks = "220 mail.example\r\n250-mock\r\n250-  \r\n250 8BITMIME\r\n";
@@ -303,12 +304,12 @@ mod tests {
                      451-4.7.1 come\r\n451 4.7.1 back later\r\n";
         let sends = "EHLO n\r\nDATA\r\nSubject: s\r\n\r\n..text\r\n.\r\nQUIT\r\n";
         let seeds = [("sends", sends), ("takes", takes), ("blanks", blanks), ("later", later)];
-        let taken = RUNTIME.block_on(email::fuzzing::answers(takes.as_bytes()));
+        let taken = RUNTIME.block_on(email::fuzzing::send_with_replies(takes.as_bytes()));
         assert_eq!(taken, Ok(()), "the seed leads through a whole conversation");
         replay(
             "mail_answers",
             mail_answers,
-            seeds.map(|(name, said)| (name, said.as_bytes().to_vec())).into(),
+            seeds.map(|(name, input)| (name, input.as_bytes().to_vec())).into(),
         );
     }
 
@@ -320,7 +321,7 @@ mod tests {
             ("later", b"HTTP/1.1 103 Early\r\nLink: x\r\n\r\nHTTP/1.1 503 Busy\r\nRetry-After: 1\r\n\r\n"),
             ("http2", b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0"),
         ];
-        replay("server_answers", server_answers, seeds.map(|(name, said)| (name, said.to_vec())).into());
+        replay("server_answers", server_answers, seeds.map(|(name, input)| (name, input.to_vec())).into());
     }
 
     #[test]
@@ -342,7 +343,7 @@ mod tests {
     fn every_input_of_node_settings_passes() {
         let text = "name = \"one\"\n[cluster]\naddress = \"10.0.0.1:7400\"\n[site]\naddress = \"0.0.0.0:8443\"\n\
                     url = \"https://pw.example.com\"\ntrusted_proxies = [\"192.0.2.1\"]\n[log]\nformat = \"json\"\n";
-        assert!(file::from_toml(&DataDir::at(Path::new("data")), text).is_ok());
+        assert!(file::from_toml(&DataDir::new(Path::new("data")), text).is_ok());
         let headers = "# secret\r\nAuthorization: Bearer a:b\r\n\r\nX-Scope : 7\r\n";
         replay("node_settings", node_settings, vec![("small", text.into()), ("headers", headers.into())]);
     }

@@ -10,7 +10,7 @@ use passquorum_node::cli::commands::{self, CliExitCode};
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    passquorum_containment::end_process_on_panic();
+    passquorum_containment::abort_on_panic();
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
         Err(error) => {

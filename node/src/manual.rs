@@ -7,8 +7,8 @@ macro_rules! page {
         ManualPage {
             name: $name,
             text: include_str!(concat!("../../docs/", $name, ".md")),
-            parts: &[$($part),*],
-            pictures: &[$($(($picture, include_bytes!(concat!("../../docs/", $picture)))),+)?],
+            site_paths: &[$($part),*],
+            images: &[$($(($picture, include_bytes!(concat!("../../docs/", $picture)))),+)?],
         }
     };
 }
@@ -66,7 +66,7 @@ mod tests {
         for page in super::MANUAL_PAGES {
             let shown =
                 page.text.split("![").skip(1).filter_map(|rest| rest.split_once("](")?.1.split(')').next());
-            assert!(shown.eq(page.pictures.iter().map(|(name, _)| *name)), "{}", page.name);
+            assert!(shown.eq(page.images.iter().map(|(name, _)| *name)), "{}", page.name);
         }
     }
 }

@@ -66,7 +66,7 @@ pub struct ClusterSettings {
     /// The address at which peers reach this node.
     pub address: HostPort,
     /// Whether this node may start an election. Only voters may.
-    pub elections: bool,
+    pub can_campaign: bool,
 }
 
 /// The state of a member.
@@ -88,8 +88,8 @@ pub enum MemberPhase {
 }
 
 impl From<ExpulsionReason> for MemberPhase {
-    fn from(standing: ExpulsionReason) -> Self {
-        match standing {
+    fn from(reason: ExpulsionReason) -> Self {
+        match reason {
             ExpulsionReason::Diverged(_) => Self::Diverged,
             ExpulsionReason::Outdated => Self::Outdated,
         }
@@ -137,22 +137,22 @@ impl Cluster {
         tls: Arc<PeerTls>,
         clock: Arc<dyn Clock>,
     ) -> Result<Arc<Self>, ClusterStartError> {
-        let ClusterSettings { node, listen, tuning, address, elections } = settings;
-        let config = tuning.config()?;
+        let ClusterSettings { node, listen, tuning, address, can_campaign } = settings;
+        let config = tuning.to_openraft_config()?;
         let identity = tls.identity();
         if identity.node != node {
             return Err(ClusterStartError::OtherNode { node, certified: identity.node });
         }
         let published = store.state.subscribe();
         let state = published.borrow().machine.state();
-        if state.instance(node).is_some_and(|own| own.is_removed()) {
+        if state.instance(node).is_some_and(|instance| instance.is_removed()) {
             return Err(ClusterStartError::Removed(node));
         }
         if state.level() > FeatureLevel::CURRENT {
             return Err(ClusterStartError::ProgramTooOld { level: state.level() });
         }
         let records = store.log.records();
-        match store::standing(&records)? {
+        match store::load_expulsion(&records)? {
             None => {}
             Some(ExpulsionReason::Diverged(index)) => return Err(ClusterStartError::Diverged { index }),
             Some(ExpulsionReason::Outdated) => return Err(ClusterStartError::Outdated),
@@ -161,33 +161,34 @@ impl Cluster {
             .listen(&listen)
             .await
             .map_err(|source| ClusterStartError::Listen { address: listen.clone(), source })?;
-        store.log.belong_to(node.0);
+        store.log.set_owner(node.0);
         let incarnations = store::begin_incarnation(&records)?;
         let witnesses = Arc::new(WitnessTable::load(&records)?);
         drop(records);
         // Must be read before Raft starts, because Raft may add an entry.
         let vote = store.log.read_vote().await.map_err(|e| ClusterStartError::Raft(e.to_string()))?;
-        let reach = HighWaterMark::of_disk(vote, store.log.last_log_id(), published.borrow().last_applied);
-        let introduction = IntroductionRequest { incarnations, reach };
+        let high_water_mark =
+            HighWaterMark::from_disk(vote, store.log.last_log_id(), published.borrow().last_applied);
+        let introduction = IntroductionRequest { incarnations, high_water_mark };
         let refusals = RefusalCounters::new(Arc::clone(&clock));
         let peers = Arc::new(PeerPool::new(net, Arc::clone(&tls), Arc::clone(&refusals)));
-        let durable = store.log.durable();
-        let engine = store.log.engine();
-        let held_back = DeferredCommit::new();
+        let durable = store.log.watch_durability();
+        let engine = store.log.engine_probe();
+        let deferred_commit = DeferredCommit::new();
         let network = NetworkFactory {
             peers: Arc::clone(&peers),
             witnesses: Arc::clone(&witnesses),
             durable: durable.clone(),
-            held_back: Arc::clone(&held_back),
+            deferred_commit: Arc::clone(&deferred_commit),
         };
-        let books = IntegrityStore::open(&mut store.log).await;
+        let integrity_store = IntegrityStore::open(&mut store.log).await;
         let raft = Raft::new(node.0, Arc::new(config), network, store.log, store.state)
             .await
             .map_err(|e| ClusterStartError::Raft(e.to_string()))?;
         let (leaders, leadership) = watch::channel(Leadership::default());
         let limiter = HandshakeLimiter::new(Arc::clone(&refusals), Arc::clone(&clock));
-        let (reads, rounds) = read_index::gate(Arc::clone(&refusals));
-        let (queued, entries) = proposals::queue(Arc::clone(&refusals));
+        let (reads, rounds) = read_index::channel(Arc::clone(&refusals));
+        let (queued, entries) = proposals::channel(Arc::clone(&refusals));
         let member = Arc::new(Member {
             node,
             certified_role: identity.role,
@@ -203,35 +204,35 @@ impl Cluster {
             dispatcher: GatewayDispatcher::new(Arc::clone(&clock), Arc::clone(&refusals)),
             clock,
             tuning,
-            elections,
+            can_campaign,
             reads,
             proposals: queued,
             refusals,
-            heard: watch::Sender::new(None),
-            arriving: Default::default(),
-            handing_over: AtomicBool::new(false),
-            electing: Default::default(),
-            changing: Default::default(),
-            admitting: Default::default(),
-            integrity: IntegrityMonitor::new(books, peers, witnesses),
-            certifier: OnceLock::new(),
+            last_report: watch::Sender::new(None),
+            snapshot_receiver: Default::default(),
+            is_transferring: AtomicBool::new(false),
+            election_lock: Default::default(),
+            membership_lock: Default::default(),
+            admission_lock: Default::default(),
+            integrity: IntegrityMonitor::new(integrity_store, peers, witnesses),
+            signer: OnceLock::new(),
             history: OnceLock::new(),
         });
         let (state_sender, states) = watch::channel(state);
         let phase = watch::Sender::new(MemberPhase::Running);
         let mut tasks = JoinSet::new();
-        tasks.spawn(commits::run(held_back, Arc::downgrade(&member), durable));
+        tasks.spawn(commits::run(deferred_commit, Arc::downgrade(&member), durable));
         tasks.spawn(election::run(Arc::downgrade(&member)));
-        tasks.spawn(leadership::follow(raft, leaders));
+        tasks.spawn(leadership::publish(raft, leaders));
         tasks.spawn(rounds.run(Arc::downgrade(&member)));
         tasks.spawn(entries.run(Arc::downgrade(&member)));
-        tasks.spawn(status::follow_leader(Arc::downgrade(&member)));
+        tasks.spawn(status::poll_leader(Arc::downgrade(&member)));
         tasks.spawn(leader::run(Arc::downgrade(&member)));
         tasks.spawn(announce::run(Arc::downgrade(&member), address));
         tasks.spawn(reverse_stream::run(Arc::downgrade(&member)));
         tasks.spawn(introduction::run(Arc::downgrade(&member), introduction));
         tasks.spawn(comparison::run(Arc::downgrade(&member)));
-        tasks.spawn(comparison::take_notes(Arc::downgrade(&member)));
+        tasks.spawn(comparison::save_witnesses(Arc::downgrade(&member)));
         if member.own_engine().is_some() {
             tasks.spawn(engines::run(Arc::downgrade(&member)));
         }
@@ -258,8 +259,8 @@ impl Cluster {
             Err(error) => return Err(ClusterStartError::Raft(error.to_string())),
         }
         let mut leadership = self.leadership();
-        let leads = leadership.wait_for(|now| now.leader == Some(self.member.node));
-        match timeout(self.member.tuning.patience, leads).await {
+        let leads = leadership.wait_for(|current| current.leader == Some(self.member.node));
+        match timeout(self.member.tuning.request_timeout, leads).await {
             Ok(Ok(_)) => Ok(()),
             _ => Err(ClusterStartError::Raft("the first node did not become leader in time".into())),
         }
@@ -271,12 +272,12 @@ impl Cluster {
     /// Returns [`MembershipError`].
     pub async fn add_learner(&self, node: NodeId, cluster_address: &str) -> Result<(), MembershipError> {
         let change = MembershipChange::AddLearner { node, cluster_address: cluster_address.to_owned() };
-        self.member.change(change).await.map(drop)
+        self.member.change_membership(change).await.map(drop)
     }
 
     /// Sets the certifier that this member uses while it leads. Only the first call has an effect.
-    pub fn certify_with(&self, certifier: Arc<dyn CertificateSigner>) {
-        self.member.certifier.get_or_init(|| certifier);
+    pub fn set_certificate_signer(&self, signer: Arc<dyn CertificateSigner>) {
+        self.member.signer.get_or_init(|| signer);
     }
 
     /// Asks the leader to certify this node's new key. Takes a signing request (PKCS#10 in PEM) and returns the
@@ -285,7 +286,7 @@ impl Cluster {
     /// # Errors
     /// Returns [`MembershipError`]. Nothing was changed then, but there may be an audit record.
     pub async fn renew_certificate(&self, csr: String, actor: Actor) -> Result<String, MembershipError> {
-        self.member.renew(RenewalRequest { csr, actor }).await
+        self.member.renew_certificate(RenewalRequest { csr, actor }).await
     }
 
     /// Signs a certificate for this node's key on this node itself, for the case that the old one has expired and
@@ -293,8 +294,8 @@ impl Cluster {
     ///
     /// # Errors
     /// Returns [`MembershipError`], for example if this node does not have the realm's keys.
-    pub fn certify_itself(&self, csr: &str) -> Result<String, MembershipError> {
-        self.member.certify_itself(csr)
+    pub fn sign_own_certificate(&self, csr: &str) -> Result<String, MembershipError> {
+        self.member.sign_own_certificate(csr)
     }
 
     /// Has the state after each applied batch. It notifies of several batches together.
@@ -350,14 +351,14 @@ impl Cluster {
     }
 
     /// Whether Raft responds within this time, with or without a leader. If not, it is stuck or has stopped.
-    pub async fn answers(&self, within: Duration) -> bool {
-        matches!(timeout(within, self.member.raft.with_raft_state(|_| ())).await, Ok(Ok(())))
+    pub async fn is_responsive(&self, time_limit: Duration) -> bool {
+        matches!(timeout(time_limit, self.member.raft.with_raft_state(|_| ())).await, Ok(Ok(())))
     }
 
     /// Stops in order. A leader first transfers leadership, if there is another voter.
     pub async fn stop(&self) {
-        if self.member.leads() && self.member.voters().len() > 1 {
-            match timeout(TRANSFER_TIMEOUT, self.member.hand_over(None)).await {
+        if self.member.is_leader() && self.member.voters().len() > 1 {
+            match timeout(TRANSFER_TIMEOUT, self.member.transfer_leadership(None)).await {
                 Ok(Ok(leader)) => tracing::info!(%leader, "transferred leadership"),
                 Ok(Err(error)) => tracing::warn!(%error, "could not transfer leadership"),
                 Err(_) => tracing::warn!("could not transfer leadership in time"),
@@ -376,7 +377,7 @@ impl Cluster {
         if let Err(error) = self.member.raft.shutdown().await {
             tracing::warn!(%error, "Raft did not shut down cleanly");
         }
-        self.member.integrity.books.close().await;
+        self.member.integrity.store.close().await;
         // The storage is released when the last publisher of the state is gone.
         let mut published = self.member.published.clone();
         let released = async { while published.changed().await.is_ok() {} };
@@ -390,25 +391,25 @@ impl Cluster {
 async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
     let mut metrics = member.metrics.clone();
     let mut published = member.published.clone();
-    let mut outcast = member.peers.outcast();
-    let mut condemned = member.integrity.condemned.subscribe();
+    let mut removed_by_peers = member.peers.watch_removed();
+    let mut expulsion = member.integrity.expulsion.subscribe();
     // The storage stops together with Raft, possibly before the metrics show the reason.
-    let mut gone = false;
+    let mut is_closed = false;
     loop {
         let (removed_here, too_old) = {
             let published = published.borrow_and_update();
             let state = published.machine.view();
-            let removed = state.instance(member.node).is_some_and(|own| own.is_removed());
+            let removed = state.instance(member.node).is_some_and(|instance| instance.is_removed());
             (removed, state.level() > FeatureLevel::CURRENT)
         };
-        let standing = *condemned.borrow_and_update();
-        let next = if let Some(standing) = standing {
-            Some(standing.into())
-        } else if removed_here || *outcast.borrow_and_update() {
+        let reason = *expulsion.borrow_and_update();
+        let next = if let Some(reason) = reason {
+            Some(reason.into())
+        } else if removed_here || *removed_by_peers.borrow_and_update() {
             Some(MemberPhase::Removed)
         } else if too_old {
             Some(MemberPhase::ProgramTooOld)
-        } else if gone || metrics.borrow_and_update().running_state.is_err() {
+        } else if is_closed || metrics.borrow_and_update().running_state.is_err() {
             Some(MemberPhase::Failed)
         } else {
             None
@@ -425,15 +426,18 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
             drop(member.raft.shutdown().await);
             return;
         }
-        gone = tokio::select! {
+        is_closed = tokio::select! {
             biased;
             changed = published.changed() => changed.is_err(),
             changed = metrics.changed() => changed.is_err(),
-            changed = outcast.changed() => changed.is_err(),
-            changed = condemned.changed() => changed.is_err(),
+            changed = removed_by_peers.changed() => changed.is_err(),
+            changed = expulsion.changed() => changed.is_err(),
         };
-        if gone {
-            drop(timeout(STORAGE_RELEASE_TIMEOUT, metrics.wait_for(|now| now.running_state.is_err())).await);
+        if is_closed {
+            drop(
+                timeout(STORAGE_RELEASE_TIMEOUT, metrics.wait_for(|current| current.running_state.is_err()))
+                    .await,
+            );
         }
     }
 }

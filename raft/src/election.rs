@@ -39,80 +39,81 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 struct ElectionTimer {
     since: Instant,
     /// If the leader is silent.
-    full: Instant,
+    silent_deadline: Instant,
     /// If the leader is dead.
-    short: Instant,
-    dead: bool,
+    dead_deadline: Instant,
+    is_leader_dead: bool,
 }
 
 impl ElectionTimer {
-    fn begin(member: &Member, since: Instant) -> Self {
+    fn new(member: &Member, since: Instant) -> Self {
         let tuning = &member.tuning;
-        let full = if member.votes_alone() && !member.is_candidate() {
+        let silent_deadline = if member.is_only_voter() && !member.is_candidate() {
             // There is no leader to wait for.
             since
         } else {
-            since + drawn(tuning.election_min, tuning.election_max)
+            since + random_duration(tuning.election_min, tuning.election_max)
         };
-        let short = since + tuning.lease() + drawn(tuning.heartbeat / 8, tuning.heartbeat / 2);
-        Self { since, full, short, dead: false }
+        let dead_deadline =
+            since + tuning.lease() + random_duration(tuning.heartbeat / 8, tuning.heartbeat / 2);
+        Self { since, silent_deadline, dead_deadline, is_leader_dead: false }
     }
 
     /// The time for the next election.
-    fn due(&self) -> Instant {
-        if self.dead { self.short } else { self.full }
+    fn deadline(&self) -> Instant {
+        if self.is_leader_dead { self.dead_deadline } else { self.silent_deadline }
     }
 
     /// Delays the next attempt by a random time, so that two nodes which tried at once do not collide again. A
     /// pre-vote alone has no effect on others and may be repeated soon.
-    fn rest(&mut self, member: &Member, opened_a_term: bool) {
+    fn back_off(&mut self, member: &Member, started_term: bool) {
         let RaftTuning { heartbeat, election_min, .. } = member.tuning;
-        let span = if opened_a_term {
-            drawn(election_min / 2, election_min)
+        let span = if started_term {
+            random_duration(election_min / 2, election_min)
         } else {
-            drawn(heartbeat / 2, heartbeat)
+            random_duration(heartbeat / 2, heartbeat)
         };
         let next = Instant::now() + span;
-        (self.full, self.short) = (next, next);
+        (self.silent_deadline, self.dead_deadline) = (next, next);
     }
 }
 
 /// A random time between `min` and `max`.
-fn drawn(min: Duration, max: Duration) -> Duration {
+fn random_duration(min: Duration, max: Duration) -> Duration {
     min + (max.saturating_sub(min)).mul_f64(JitterRng.gen_range(0.0..=1.0))
 }
 
 /// Watches the leader as long as the member lives.
 pub(crate) async fn run(member: Weak<Member>) {
-    let mut silence: Option<ElectionTimer> = None;
-    let mut disk = DiskWatchdog { since: Instant::now(), durable: None, silenced: false };
+    let mut timer: Option<ElectionTimer> = None;
+    let mut disk = DiskWatchdog { since: Instant::now(), durable: None, heartbeats_stopped: false };
     loop {
         let wake = {
             let Some(member) = member.upgrade() else { return };
             let now = Instant::now();
             disk.observe(&member);
-            if member.stands() {
+            if member.may_campaign() {
                 let last = member.leader_contact.last();
-                let silence = match &mut silence {
-                    Some(silence) if silence.since == last => silence,
-                    old => old.insert(ElectionTimer::begin(&member, last)),
+                let timer = match &mut timer {
+                    Some(timer) if timer.since == last => timer,
+                    old => old.insert(ElectionTimer::new(&member, last)),
                 };
                 let overdue = last + member.tuning.heartbeat * 3 / 2;
-                if now >= silence.due() {
-                    let opened = member.stand().await;
-                    silence.rest(&member, opened);
-                    silence.due()
-                } else if silence.dead {
-                    silence.due()
+                if now >= timer.deadline() {
+                    let started_term = member.campaign().await;
+                    timer.back_off(&member, started_term);
+                    timer.deadline()
+                } else if timer.is_leader_dead {
+                    timer.deadline()
                 } else if now < overdue {
-                    overdue.min(silence.due())
+                    overdue.min(timer.deadline())
                 } else {
-                    let next = silence.due().min(now + member.tuning.heartbeat);
-                    silence.dead = member.leader_is_dead(next).await;
-                    if silence.dead { silence.due() } else { next }
+                    let next = timer.deadline().min(now + member.tuning.heartbeat);
+                    timer.is_leader_dead = member.is_leader_dead(next).await;
+                    if timer.is_leader_dead { timer.deadline() } else { next }
                 }
             } else {
-                silence = None;
+                timer = None;
                 now + member.tuning.heartbeat
             }
         };
@@ -124,17 +125,17 @@ pub(crate) async fn run(member: Weak<Member>) {
 struct DiskWatchdog {
     since: Instant,
     durable: Option<LogId<u64>>,
-    silenced: bool,
+    heartbeats_stopped: bool,
 }
 
 impl DiskWatchdog {
     /// Stops the heartbeats of a leader whose disk writes are stalled, and resumes them when the disk writes again.
     fn observe(&mut self, member: &Member) {
         let now = Instant::now();
-        let durable = member.durable.last();
-        if member.durable.is_behind() && durable == self.durable && member.is(ServerState::Leader) {
+        let durable = member.durable.last_durable();
+        if member.durable.is_behind() && durable == self.durable && member.is_in_state(ServerState::Leader) {
             if now > self.since + member.tuning.election_max {
-                if !std::mem::replace(&mut self.silenced, true) {
+                if !std::mem::replace(&mut self.heartbeats_stopped, true) {
                     tracing::error!("disk writes are stalled; the leader stops its heartbeats");
                 }
                 // Repeated each time, because a failed transfer of leadership switches the heartbeats on again.
@@ -143,86 +144,86 @@ impl DiskWatchdog {
             return;
         }
         (self.since, self.durable) = (now, durable);
-        if std::mem::take(&mut self.silenced) && !member.handing_over.load(Ordering::SeqCst) {
+        if std::mem::take(&mut self.heartbeats_stopped) && !member.is_transferring.load(Ordering::SeqCst) {
             member.raft.runtime_config().heartbeat(true);
         }
     }
 }
 
 impl Member {
-    fn is(&self, state: ServerState) -> bool {
+    fn is_in_state(&self, state: ServerState) -> bool {
         self.metrics.borrow().state == state
     }
 
     fn is_candidate(&self) -> bool {
-        self.is(ServerState::Candidate)
+        self.is_in_state(ServerState::Candidate)
     }
 
     /// Whether this node may start an election now.
-    fn stands(&self) -> bool {
-        let follows = self.is(ServerState::Follower) || self.is_candidate();
-        let sound = self.integrity.gate().is_open() && self.integrity.clock_lets_lead();
-        self.elections && sound && follows && self.voters().contains(&self.node.0)
+    fn may_campaign(&self) -> bool {
+        let follows = self.is_in_state(ServerState::Follower) || self.is_candidate();
+        let is_healthy = self.integrity.gate().is_open() && self.integrity.clock_allows_leading();
+        self.can_campaign && is_healthy && follows && self.voters().contains(&self.node.0)
     }
 
-    fn votes_alone(&self) -> bool {
+    fn is_only_voter(&self) -> bool {
         self.voters().len() == 1
     }
 
     /// Whether the leader's address refuses connections, as after the end of its process.
-    async fn leader_is_dead(&self, until: Instant) -> bool {
+    async fn is_leader_dead(&self, deadline: Instant) -> bool {
         let leader = self.metrics.borrow().current_leader.map(NodeId);
         let Some(address) = leader.and_then(|leader| self.address_of(leader)) else { return false };
-        timeout_at(until, self.peers.refuses(&address)).await.unwrap_or(false)
+        timeout_at(deadline, self.peers.is_connection_refused(&address)).await.unwrap_or(false)
     }
 
     /// Starts an election if a majority supports it. Returns whether it did.
-    async fn stand(&self) -> bool {
+    async fn campaign(&self) -> bool {
         let last = self.leader_contact.last();
-        let until = Instant::now() + self.tuning.lease();
-        if !timeout_at(until, self.wins_pre_vote()).await.unwrap_or(false) {
+        let deadline = Instant::now() + self.tuning.lease();
+        if !timeout_at(deadline, self.wins_pre_vote()).await.unwrap_or(false) {
             tracing::debug!("the pre-vote found no majority for an election");
             return false;
         }
         // In the meantime this node may have voted for another candidate or heard from a new leader. Its own next
         // term would end that leader's term.
-        self.leader_contact.last() == last && self.open_term().await
+        self.leader_contact.last() == last && self.start_term().await
     }
 
     /// Starts a new term, unless one is being started. Returns false if Raft has stopped. Returns only after this
     /// node's own vote is on its disk and the other voters were asked. An earlier attempt would start yet another
     /// term, in which the answers to this one do not count.
-    pub(crate) async fn open_term(&self) -> bool {
-        let Ok(_one_at_a_time) = self.electing.try_lock() else { return true };
+    pub(crate) async fn start_term(&self) -> bool {
+        let Ok(_one_at_a_time) = self.election_lock.try_lock() else { return true };
         self.raft.trigger().elect().await.is_ok() && self.raft.with_raft_state(|_| ()).await.is_ok()
     }
 
     /// Whether a majority would vote for this node.
     async fn wins_pre_vote(&self) -> bool {
         let groups = self.metrics.borrow().membership_config.membership().get_joint_config().clone();
-        let mut yes = BTreeSet::from([self.node.0]);
-        let majority = |yes: &BTreeSet<u64>| {
-            groups.iter().all(|group| group.intersection(yes).count() > group.len() / 2)
+        let mut granted = BTreeSet::from([self.node.0]);
+        let majority = |granted: &BTreeSet<u64>| {
+            groups.iter().all(|group| group.intersection(granted).count() > group.len() / 2)
         };
-        let question = PreVoteRequest { last: self.durable.appended() };
-        let question = &question;
-        let mut asked: FuturesUnordered<_> = self
+        let request = PreVoteRequest { last: self.durable.last_appended() };
+        let request = &request;
+        let mut pending: FuturesUnordered<_> = self
             .voters()
             .into_iter()
             .filter(|voter| *voter != self.node.0)
             .filter_map(|voter| {
                 let peer = self.peer(NodeId(voter), self.address_of(NodeId(voter))?);
-                let within = self.tuning.lease();
+                let time_limit = self.tuning.lease();
                 Some(async move {
-                    let answer =
-                        peer.ask::<_, PreVoteResponse>(PeerRequestKind::PreVote, question, within).await;
-                    (voter, answer.is_ok_and(|answer| answer.0))
+                    let response =
+                        peer.send::<_, PreVoteResponse>(PeerRequestKind::PreVote, request, time_limit).await;
+                    (voter, response.is_ok_and(|response| response.0))
                 })
             })
             .collect();
-        while !majority(&yes) {
-            match asked.next().await {
-                Some((voter, true)) => yes.insert(voter),
+        while !majority(&granted) {
+            match pending.next().await {
+                Some((voter, true)) => granted.insert(voter),
                 Some((_, false)) => continue,
                 None => return false,
             };
@@ -231,14 +232,14 @@ impl Member {
     }
 
     /// Whether this node would vote for a peer that has lost contact with the leader.
-    pub(crate) fn pre_vote(&self, request: &PreVoteRequest) -> PreVoteResponse {
-        let misses_leader = if self.is(ServerState::Leader) {
+    pub(crate) fn handle_pre_vote(&self, request: &PreVoteRequest) -> PreVoteResponse {
+        let misses_leader = if self.is_in_state(ServerState::Leader) {
             !self.has_quorum()
         } else {
             self.leader_contact.last() + self.tuning.lease() < Instant::now()
         };
         // Another term would end the one that this node is starting.
-        let stands = self.electing.try_lock().is_err();
-        PreVoteResponse(misses_leader && !stands && request.last >= self.durable.appended())
+        let is_campaigning = self.election_lock.try_lock().is_err();
+        PreVoteResponse(misses_leader && !is_campaigning && request.last >= self.durable.last_appended())
     }
 }

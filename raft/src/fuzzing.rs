@@ -29,12 +29,12 @@ impl Serialize for RawBytes<'_> {
 }
 
 /// A valid envelope with any payload.
-fn enveloped(kind: PayloadKind, payload: &[u8]) -> Vec<u8> {
+fn wrap_in_envelope(kind: PayloadKind, payload: &[u8]) -> Vec<u8> {
     codec::encode(kind, &RawBytes(payload)).expect("a fuzzer's input is small")
 }
 
 /// Splits an input into parts, each after its length (u16, little-endian). The last one may be shorter.
-fn parts(mut data: &[u8]) -> impl Iterator<Item = &[u8]> {
+fn split_parts(mut data: &[u8]) -> impl Iterator<Item = &[u8]> {
     std::iter::from_fn(move || {
         let (length, rest) = data.split_first_chunk::<2>()?;
         let (part, rest) = rest.split_at(rest.len().min(usize::from(u16::from_le_bytes(*length))));

@@ -10,7 +10,7 @@
 //! is sent to the next one.
 
 use crate::transport::client::{CallError, PeerPool};
-use crate::transport::refuse::refuse;
+use crate::transport::refuse::record_refusal;
 use crate::transport::request::{MAX_RESPONSE_BYTES, PeerRequestKind};
 use crate::wire::{GatewayResponse, WireMessage};
 use async_trait::async_trait;
@@ -44,7 +44,7 @@ const MAX_ENVELOPE_BYTES: usize = 1024;
 pub trait Gateway: Send + Sync {
     /// Carries out a step that a node in the perimeter has forwarded. Returns `None` if this node cannot serve now;
     /// nothing was done then.
-    async fn answer(&self, by_way_of: NodeId, ask: Zeroizing<Vec<u8>>) -> Option<Vec<u8>>;
+    async fn handle(&self, dmz_node: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>>;
 }
 
 /// Whether a step may be sent again if its outcome is unknown.
@@ -75,13 +75,13 @@ pub(crate) struct GatewayDispatcher {
     gateway: OnceLock<Arc<dyn Gateway>>,
     /// Whether new steps are refused. Each running step holds a read lock.
     closed: RwLock<bool>,
-    places: Arc<SourceSemaphore<NodeId>>,
-    steps: WindowLimiter<NodeId>,
+    semaphore: Arc<SourceSemaphore<NodeId>>,
+    limiter: WindowLimiter<NodeId>,
     clock: Arc<dyn Clock>,
     refusals: Arc<RefusalCounters>,
     turn: AtomicUsize,
     /// When each voter last showed that it cannot serve anybody.
-    idle: Mutex<BTreeMap<NodeId, Timestamp>>,
+    cooldowns: Mutex<BTreeMap<NodeId, Timestamp>>,
 }
 
 impl GatewayDispatcher {
@@ -89,12 +89,12 @@ impl GatewayDispatcher {
         Self {
             gateway: OnceLock::new(),
             closed: RwLock::new(false),
-            places: SourceSemaphore::of_each_source(MAX_CONCURRENT_STEPS),
-            steps: WindowLimiter::new(MAX_STEPS_PER_WINDOW, RATE_WINDOW),
+            semaphore: SourceSemaphore::new(MAX_CONCURRENT_STEPS),
+            limiter: WindowLimiter::new(MAX_STEPS_PER_WINDOW, RATE_WINDOW),
             clock,
             refusals,
             turn: AtomicUsize::new(0),
-            idle: Mutex::default(),
+            cooldowns: Mutex::default(),
         }
     }
 
@@ -105,57 +105,57 @@ impl GatewayDispatcher {
         }
     }
 
-    fn idle(&self) -> MutexGuard<'_, BTreeMap<NodeId, Timestamp>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock_cooldowns(&self) -> MutexGuard<'_, BTreeMap<NodeId, Timestamp>> {
+        self.cooldowns.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Makes a voter the last choice for a while.
-    fn pass_over(&self, voter: NodeId) {
-        self.idle().insert(voter, self.clock.now());
+    fn start_cooldown(&self, voter: NodeId) {
+        self.lock_cooldowns().insert(voter, self.clock.now());
     }
 
-    fn passes_over(&self, voter: NodeId, repeat: ResendSafety) -> bool {
-        let long = match repeat {
+    fn is_cooling_down(&self, voter: NodeId, resend: ResendSafety) -> bool {
+        let cooldown = match resend {
             ResendSafety::Safe => VOTER_COOLDOWN,
             ResendSafety::Unsafe => Span(VOTER_COOLDOWN.0 * 2),
         };
-        self.idle().get(&voter).is_some_and(|at| self.clock.now().since(*at) < long)
+        self.lock_cooldowns().get(&voter).is_some_and(|at| self.clock.now().since(*at) < cooldown)
     }
 
     /// All voters, starting with a different one each time. Voters to avoid come last.
-    fn in_turn(&self, voters: &BTreeSet<NodeId>, repeat: ResendSafety) -> Vec<NodeId> {
+    fn round_robin(&self, voters: &BTreeSet<NodeId>, resend: ResendSafety) -> Vec<NodeId> {
         let mut voters: Vec<_> = voters.iter().copied().collect();
         if !voters.is_empty() {
             let turn = self.turn.fetch_add(1, Ordering::Relaxed) % voters.len();
             voters.rotate_left(turn);
         }
-        voters.sort_by_cached_key(|voter| self.passes_over(*voter, repeat));
+        voters.sort_by_cached_key(|voter| self.is_cooling_down(*voter, resend));
         voters
     }
 
     /// Carries out a step of a node in the perimeter, unless that node has reached its limit.
-    pub(crate) async fn pass(&self, from: NodeId, ask: Zeroizing<Vec<u8>>) -> GatewayResponse {
+    pub(crate) async fn dispatch(&self, from: NodeId, request: Zeroizing<Vec<u8>>) -> GatewayResponse {
         let Some(gateway) = self.gateway.get() else { return GatewayResponse::NotNow };
         let Some(_open) = self.closed.try_read().ok().filter(|closed| !**closed) else {
             return GatewayResponse::NotNow;
         };
         let now = self.clock.now();
-        let place = match self.steps.refuses(from, now) {
+        let permit = match self.limiter.retry_after(from, now) {
             Some(_) => None,
-            None => self.places.take(from),
+            None => self.semaphore.try_acquire(from),
         };
-        let Some(_held) = place else {
-            refuse(&self.refusals, LimitKind::Gateway);
+        let Some(_permit) = permit else {
+            record_refusal(&self.refusals, LimitKind::Gateway);
             return GatewayResponse::Busy;
         };
-        self.steps.count(from, now);
-        match gateway.answer(from, ask).await {
-            Some(answer) if answer.len() < MAX_RESPONSE_BYTES - MAX_ENVELOPE_BYTES => {
-                GatewayResponse::Handled(answer)
+        self.limiter.record_failure(from, now);
+        match gateway.handle(from, request).await {
+            Some(response) if response.len() < MAX_RESPONSE_BYTES - MAX_ENVELOPE_BYTES => {
+                GatewayResponse::Handled(response)
             }
-            Some(answer) => {
+            Some(response) => {
                 tracing::error!(
-                    bytes = answer.len(),
+                    bytes = response.len(),
                     "cannot send an answer to a node in the perimeter: it is too large"
                 );
                 GatewayResponse::NotNow
@@ -164,44 +164,45 @@ impl GatewayDispatcher {
         }
     }
 
-    /// Sends a step to a voter; see `Cluster::ask_a_voter`.
-    pub(crate) async fn ask_a_voter(
+    /// Sends a step to a voter; see `Cluster::forward_to_voter`.
+    pub(crate) async fn forward_to_voter(
         &self,
         peers: &PeerPool,
-        ask: Zeroizing<Vec<u8>>,
-        repeat: ResendSafety,
+        request: Zeroizing<Vec<u8>>,
+        resend: ResendSafety,
         is_cut_off: fn(&[u8]) -> bool,
     ) -> Result<Vec<u8>, GatewayError> {
-        let ask = Bytes::from_owner(ask);
-        let mut why = GatewayError::NoVoter;
-        let mut useless = None;
-        let voters = self.in_turn(&peers.lenders().borrow(), repeat);
+        let request = Bytes::from_owner(request);
+        let mut error = GatewayError::NoVoter;
+        let mut fallback = None;
+        let voters = self.round_robin(&peers.connected_voters().borrow(), resend);
         for voter in voters {
             // This voter recently gave the same answer, and would take as long to give it again.
-            if useless.is_some() && self.passes_over(voter, ResendSafety::Unsafe) {
+            if fallback.is_some() && self.is_cooling_down(voter, ResendSafety::Unsafe) {
                 continue;
             }
-            let answer = peers.call(voter, "", PeerRequestKind::Gateway, ask.clone(), RESPONSE_TIMEOUT).await;
-            let answer = match answer.as_deref().map(GatewayResponse::decode) {
-                Ok(Ok(answer)) => answer,
+            let response =
+                peers.call(voter, "", PeerRequestKind::Gateway, request.clone(), RESPONSE_TIMEOUT).await;
+            let response = match response.as_deref().map(GatewayResponse::decode) {
+                Ok(Ok(response)) => response,
                 Err(CallError::NotSent(_) | CallError::Busy | CallError::Refused(_)) => continue,
-                Ok(Err(_)) | Err(CallError::Lost) if repeat == ResendSafety::Safe => continue,
+                Ok(Err(_)) | Err(CallError::Lost) if resend == ResendSafety::Safe => continue,
                 Ok(Err(_)) | Err(CallError::Lost) => return Err(GatewayError::Lost),
             };
-            match answer {
-                GatewayResponse::Handled(answer) if is_cut_off(&answer) => {
-                    self.pass_over(voter);
-                    if repeat == ResendSafety::Unsafe {
-                        return Ok(answer);
+            match response {
+                GatewayResponse::Handled(response) if is_cut_off(&response) => {
+                    self.start_cooldown(voter);
+                    if resend == ResendSafety::Unsafe {
+                        return Ok(response);
                     }
-                    useless = Some(answer);
+                    fallback = Some(response);
                 }
-                GatewayResponse::Handled(answer) => return Ok(answer),
-                GatewayResponse::Busy => why = GatewayError::Busy,
+                GatewayResponse::Handled(response) => return Ok(response),
+                GatewayResponse::Busy => error = GatewayError::Busy,
                 GatewayResponse::NotNow => {}
             }
         }
-        useless.ok_or(why)
+        fallback.ok_or(error)
     }
 
     /// Accepts no more steps, and waits for the running ones.
@@ -221,8 +222,8 @@ mod tests {
 
     #[async_trait]
     impl Gateway for Echo {
-        async fn answer(&self, _: NodeId, ask: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
-            Some(ask.to_vec())
+        async fn handle(&self, _: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
+            Some(request.to_vec())
         }
     }
 
@@ -236,51 +237,55 @@ mod tests {
         (dispatcher, clock)
     }
 
-    async fn pass(dispatcher: &GatewayDispatcher, node: u64) -> GatewayResponse {
-        dispatcher.pass(NodeId(node), Zeroizing::new(vec![1])).await
+    async fn dispatch(dispatcher: &GatewayDispatcher, node: u64) -> GatewayResponse {
+        dispatcher.dispatch(NodeId(node), Zeroizing::new(vec![1])).await
     }
 
     #[tokio::test]
     async fn a_node_that_asks_too_much_at_a_time_is_refused_and_another_is_not() {
         let (dispatcher, _) = dispatcher();
         let held: Vec<_> =
-            (0..MAX_CONCURRENT_STEPS).map(|_| dispatcher.places.take(NodeId(4)).unwrap()).collect();
-        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Busy);
+            (0..MAX_CONCURRENT_STEPS).map(|_| dispatcher.semaphore.try_acquire(NodeId(4)).unwrap()).collect();
+        assert_eq!(dispatch(&dispatcher, 4).await, GatewayResponse::Busy);
         assert_eq!(dispatcher.refusals.count(LimitKind::Gateway), 1);
-        assert_eq!(pass(&dispatcher, 5).await, GatewayResponse::Handled(vec![1]));
+        assert_eq!(dispatch(&dispatcher, 5).await, GatewayResponse::Handled(vec![1]));
         drop(held);
-        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
+        assert_eq!(dispatch(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
     }
 
     #[tokio::test]
     async fn a_node_that_asks_too_often_is_refused_until_its_time_is_over() {
         let (dispatcher, clock) = dispatcher();
         for _ in 0..MAX_STEPS_PER_WINDOW {
-            assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
+            assert_eq!(dispatch(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
         }
-        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Busy);
-        assert_eq!(pass(&dispatcher, 5).await, GatewayResponse::Handled(vec![1]), "another node has its own");
+        assert_eq!(dispatch(&dispatcher, 4).await, GatewayResponse::Busy);
+        assert_eq!(
+            dispatch(&dispatcher, 5).await,
+            GatewayResponse::Handled(vec![1]),
+            "another node has its own"
+        );
         clock.0.store(RATE_WINDOW.0, Ordering::Relaxed);
-        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
+        assert_eq!(dispatch(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
     }
 
     #[test]
     fn a_voter_that_can_do_nothing_comes_last_and_is_tried_again_first_by_what_may_be_repeated() {
         let (dispatcher, clock) = dispatcher();
         let voters: BTreeSet<_> = [1, 2, 3].map(NodeId).into();
-        let last = |repeat| -> BTreeSet<_> {
-            (0..3).filter_map(|_| dispatcher.in_turn(&voters, repeat).pop()).collect()
+        let last = |resend| -> BTreeSet<_> {
+            (0..3).filter_map(|_| dispatcher.round_robin(&voters, resend).pop()).collect()
         };
         assert_eq!(last(ResendSafety::Unsafe), voters, "in turn");
         let second = BTreeSet::from([NodeId(2)]);
-        dispatcher.pass_over(NodeId(2));
+        dispatcher.start_cooldown(NodeId(2));
         assert_eq!((last(ResendSafety::Unsafe), last(ResendSafety::Safe)), (second.clone(), second.clone()));
         clock.0.store(VOTER_COOLDOWN.0, Ordering::Relaxed);
         assert_eq!((last(ResendSafety::Unsafe), last(ResendSafety::Safe)), (second, voters.clone()));
         clock.0.store(VOTER_COOLDOWN.0 * 2, Ordering::Relaxed);
         assert_eq!(last(ResendSafety::Unsafe), voters);
         for voter in &voters {
-            dispatcher.pass_over(*voter);
+            dispatcher.start_cooldown(*voter);
         }
         assert_eq!(last(ResendSafety::Unsafe), voters, "there is no better one");
     }
@@ -290,9 +295,9 @@ mod tests {
 
     #[async_trait]
     impl Gateway for Slow {
-        async fn answer(&self, _: NodeId, ask: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
+        async fn handle(&self, _: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
             self.0.acquire().await.ok()?.forget();
-            Some(ask.to_vec())
+            Some(request.to_vec())
         }
     }
 
@@ -302,7 +307,7 @@ mod tests {
         let dispatcher = GatewayDispatcher::new(Arc::clone(&clock), RefusalCounters::new(clock));
         let slow = Arc::new(Slow(Semaphore::new(0)));
         assert!(dispatcher.gateway.set(Arc::clone(&slow) as _).is_ok());
-        let mut step = Box::pin(pass(&dispatcher, 4));
+        let mut step = Box::pin(dispatch(&dispatcher, 4));
         let mut closing = Box::pin(dispatcher.close());
         tokio::select! {
             biased;
@@ -310,17 +315,17 @@ mod tests {
             () = &mut closing => panic!("a step is under way"),
             () = ready(()) => {}
         }
-        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::NotNow);
+        assert_eq!(dispatch(&dispatcher, 4).await, GatewayResponse::NotNow);
         slow.0.add_permits(1);
         let (answered, ()) = tokio::join!(step, closing);
         assert_eq!(answered, GatewayResponse::Handled(vec![1]));
-        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::NotNow);
+        assert_eq!(dispatch(&dispatcher, 4).await, GatewayResponse::NotNow);
     }
 
     #[tokio::test]
     async fn a_node_whose_gateway_is_not_open_has_done_nothing() {
         let clock: Arc<dyn Clock> = Arc::new(Hand::default());
         let dispatcher = GatewayDispatcher::new(Arc::clone(&clock), RefusalCounters::new(clock));
-        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::NotNow);
+        assert_eq!(dispatch(&dispatcher, 4).await, GatewayResponse::NotNow);
     }
 }

@@ -23,33 +23,33 @@ use tokio::sync::watch;
 
 /// What a member knows about its own correctness.
 pub(crate) struct IntegrityMonitor {
-    pub(crate) books: IntegrityStore,
+    pub(crate) store: IntegrityStore,
     peers: Arc<PeerPool>,
     witnesses: Arc<WitnessTable>,
     /// Cleared as soon as a problem is found. From then on this member proposes and reads nothing, and does not lead.
-    serves: AtomicBool,
+    is_serving: AtomicBool,
     /// The highest log index at which a majority had the same state.
-    pub(crate) checked: watch::Sender<Option<u64>>,
+    pub(crate) verified_index: watch::Sender<Option<u64>>,
     /// The members that were asked in the last round, including this one, and whether they answered.
-    pub(crate) answers: watch::Sender<BTreeMap<NodeId, bool>>,
+    pub(crate) responsive: watch::Sender<BTreeMap<NodeId, bool>>,
     pub(crate) evidence: watch::Sender<Option<Arc<DivergenceEvidence>>>,
     pub(crate) clock: watch::Sender<ClockStatus>,
     /// Set when a member has done everything that is necessary before it leaves for good.
-    pub(crate) condemned: watch::Sender<Option<ExpulsionReason>>,
+    pub(crate) expulsion: watch::Sender<Option<ExpulsionReason>>,
 }
 
 impl IntegrityMonitor {
-    pub(crate) fn new(books: IntegrityStore, peers: Arc<PeerPool>, witnesses: Arc<WitnessTable>) -> Self {
+    pub(crate) fn new(store: IntegrityStore, peers: Arc<PeerPool>, witnesses: Arc<WitnessTable>) -> Self {
         Self {
-            books,
+            store,
             peers,
             witnesses,
-            serves: AtomicBool::new(true),
-            checked: watch::Sender::new(None),
-            answers: watch::Sender::new(BTreeMap::new()),
+            is_serving: AtomicBool::new(true),
+            verified_index: watch::Sender::new(None),
+            responsive: watch::Sender::new(BTreeMap::new()),
             evidence: watch::Sender::new(None),
             clock: watch::Sender::new(ClockStatus::default()),
-            condemned: watch::Sender::new(None),
+            expulsion: watch::Sender::new(None),
         }
     }
 
@@ -64,15 +64,15 @@ impl IntegrityMonitor {
     }
 
     /// Whether this member may answer requests.
-    pub(crate) fn serves(&self) -> bool {
-        self.serves.load(Ordering::SeqCst)
+    pub(crate) fn is_serving(&self) -> bool {
+        self.is_serving.load(Ordering::SeqCst)
     }
 
-    pub(crate) fn clock_lets_lead(&self) -> bool {
-        self.clock.borrow().lets_lead()
+    pub(crate) fn clock_allows_leading(&self) -> bool {
+        self.clock.borrow().allows_leading()
     }
 
     pub(crate) fn stop_serving(&self) {
-        self.serves.store(false, Ordering::SeqCst);
+        self.is_serving.store(false, Ordering::SeqCst);
     }
 }

@@ -42,8 +42,8 @@ mod transport;
 pub mod types;
 mod wire;
 
-pub use cluster::bootstrap::{LogEnd, RecoveredState, found, survey};
-pub use cluster::error::{ClusterStartError, coded, storage_code};
+pub use cluster::bootstrap::{LogEnd, RecoveredState, create_storage, recover_state};
+pub use cluster::error::{ClusterStartError, format_with_code, storage_code};
 #[cfg(feature = "planted")]
 pub use cluster::rogue;
 pub use cluster::{AppliedLogId, Cluster, ClusterSettings, MemberPhase, MemberProgress};
@@ -56,7 +56,7 @@ pub use member::tuning::{RaftTuning, TuningError};
 pub use passquorum_domain::ports::Leadership;
 pub use replication::state_machine::Replica;
 pub use transport::identity::{IdentityError, PeerIdentity};
-pub use transport::refuse::refuse;
+pub use transport::refuse::record_refusal;
 pub use transport::request::MAX_STEP_BYTES;
 pub use transport::tls::{PeerTls, PeerTlsError, RenewedCertificate};
 

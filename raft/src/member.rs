@@ -66,25 +66,25 @@ pub(crate) struct Member {
     pub(crate) leader_contact: LeaderContact,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) tuning: RaftTuning,
-    pub(crate) elections: bool,
+    pub(crate) can_campaign: bool,
     pub(crate) reads: ReadQueue,
     pub(crate) proposals: ProposalQueue,
     /// Counts what this node refused because of a limit.
     pub(crate) refusals: Arc<RefusalCounters>,
-    pub(crate) heard: watch::Sender<Option<ReceivedReport>>,
-    pub(crate) arriving: snapshot_stream::SnapshotReceiver,
+    pub(crate) last_report: watch::Sender<Option<ReceivedReport>>,
+    pub(crate) snapshot_receiver: snapshot_stream::SnapshotReceiver,
     /// Set while leadership is being transferred. This leader then accepts no proposals and no reads.
-    pub(crate) handing_over: AtomicBool,
+    pub(crate) is_transferring: AtomicBool,
     /// Held while this node starts a new term.
-    pub(crate) electing: Mutex<()>,
+    pub(crate) election_lock: Mutex<()>,
     /// Allows one membership change at a time.
-    pub(crate) changing: Mutex<()>,
+    pub(crate) membership_lock: Mutex<()>,
     /// Held for writing while all nodes are asked whether the feature level may rise, so that no node is admitted
     /// meanwhile.
-    pub(crate) admitting: RwLock<()>,
+    pub(crate) admission_lock: RwLock<()>,
     pub(crate) integrity: IntegrityMonitor,
     /// Signs certificates. The node sets it during its start.
-    pub(crate) certifier: OnceLock<Arc<dyn CertificateSigner>>,
+    pub(crate) signer: OnceLock<Arc<dyn CertificateSigner>>,
     /// Answers peers that copy the history. A node that holds keys sets it during its start.
     pub(crate) history: OnceLock<Arc<dyn HistorySource>>,
     pub(crate) dispatcher: GatewayDispatcher,
@@ -113,10 +113,16 @@ impl Member {
 
     pub(crate) fn role(&self) -> NodeRole {
         let published = self.published.borrow();
-        served_as(published.machine.view().instance(self.node).map_or(self.certified_role, |own| own.role))
+        effective_role(
+            published
+                .machine
+                .view()
+                .instance(self.node)
+                .map_or(self.certified_role, |instance| instance.role),
+        )
     }
 
-    pub(crate) fn lead(&self) -> LeaderLocation {
+    pub(crate) fn leader_location(&self) -> LeaderLocation {
         let metrics = self.metrics.borrow();
         match metrics.current_leader {
             Some(leader) if leader == self.node.0 => {
@@ -137,10 +143,10 @@ impl Member {
     }
 
     /// Whether this node leads and accepts requests.
-    pub(crate) fn leads(&self) -> bool {
-        matches!(self.lead(), LeaderLocation::Local)
-            && !self.handing_over.load(Ordering::SeqCst)
-            && self.integrity.serves()
+    pub(crate) fn is_leader(&self) -> bool {
+        matches!(self.leader_location(), LeaderLocation::Local)
+            && !self.is_transferring.load(Ordering::SeqCst)
+            && self.integrity.is_serving()
     }
 
     /// Whether this leader heard from a quorum within the lease.
@@ -173,19 +179,19 @@ impl Member {
         let metrics = self.metrics.borrow();
         let matched = metrics.replication.as_ref().and_then(|all| all.get(&node.0)).copied().flatten();
         matched.is_some_and(|log| {
-            metrics.last_log_index.unwrap_or(0).saturating_sub(log.index) <= self.tuning.caught_up_within
+            metrics.last_log_index.unwrap_or(0).saturating_sub(log.index) <= self.tuning.max_lag
         })
     }
 
     pub(crate) fn leading_term(&self) -> Option<u64> {
         let metrics = self.metrics.borrow();
-        let leads = metrics.state == ServerState::Leader && metrics.current_leader == Some(self.node.0);
-        leads.then_some(metrics.current_term)
+        let is_leader = metrics.state == ServerState::Leader && metrics.current_leader == Some(self.node.0);
+        is_leader.then_some(metrics.current_term)
     }
 
     /// The term in which this node leads, once it has applied an entry of that term. From then on its registry
     /// contains everything that earlier leaders decided.
-    pub(crate) fn informed_term(&self) -> Option<u64> {
+    pub(crate) fn established_term(&self) -> Option<u64> {
         let term = self.leading_term()?;
         let applied = self.published.borrow().last_applied?;
         (applied.leader_id.term == term && applied.leader_id.node_id == self.node.0).then_some(term)
@@ -217,7 +223,7 @@ impl Member {
 }
 
 /// The role that determines what a peer may do.
-pub(crate) fn served_as(role: NodeRole) -> NodeRole {
+pub(crate) fn effective_role(role: NodeRole) -> NodeRole {
     if planted::on(RaftBug::IgnoreLearnerRole) { NodeRole::Voter } else { role }
 }
 
@@ -238,8 +244,8 @@ mod tests {
     async fn a_member_whose_raft_has_ended_pauses_between_two_tries() {
         let (ended, leadership) = watch::channel(Leadership::default());
         drop(ended);
-        let begun = Instant::now();
+        let started_at = Instant::now();
         wait_for_change(leadership, RETRY_DELAY).await;
-        assert_eq!(begun.elapsed(), RETRY_DELAY);
+        assert_eq!(started_at.elapsed(), RETRY_DELAY);
     }
 }

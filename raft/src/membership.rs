@@ -15,7 +15,7 @@ mod quorum;
 pub(crate) mod renewal;
 pub(crate) mod upgrade;
 
-use crate::member::internal::{refused, rejected};
+use crate::member::internal::{refusal_error, rejection_error};
 use crate::member::{LeaderLocation, Member};
 use crate::planted::{self, RaftBug};
 use crate::replication::peer::PeerError;
@@ -59,8 +59,8 @@ impl From<ProposeError> for MembershipChangeError {
 }
 
 impl From<MembershipChangeError> for MembershipResponse {
-    fn from(halt: MembershipChangeError) -> Self {
-        match halt {
+    fn from(error: MembershipChangeError) -> Self {
+        match error {
             MembershipChangeError::NotLeader => Self::NotLeader,
             MembershipChangeError::Failed(error) => Self::Failed(error),
         }
@@ -69,54 +69,58 @@ impl From<MembershipChangeError> for MembershipResponse {
 
 impl Member {
     /// Requests a change, wherever the leader is.
-    pub(crate) async fn change(&self, change: MembershipChange) -> Result<NodeId, MembershipError> {
+    pub(crate) async fn change_membership(
+        &self,
+        change: MembershipChange,
+    ) -> Result<NodeId, MembershipError> {
         if self.role() != NodeRole::Voter {
-            return Err(self.forbidden().into());
+            return Err(self.forbidden_error().into());
         }
-        let stays = |node: &NodeId| self.state().instance(*node).is_none_or(|known| !known.is_removed());
-        let removes = change.removes().filter(stays);
-        let asked = Instant::now();
-        let deadline = asked + CHANGE_TIMEOUT;
+        let is_not_removed =
+            |node: &NodeId| self.state().instance(*node).is_none_or(|instance| !instance.is_removed());
+        let removed_node = change.removed_node().filter(is_not_removed);
+        let started_at = Instant::now();
+        let deadline = started_at + CHANGE_TIMEOUT;
         let mut in_doubt = false;
-        let mut begun = false;
+        let mut has_started = false;
         loop {
-            let answer = match self.lead() {
-                LeaderLocation::Local => Ok(self.change_here(change.clone()).await),
+            let response = match self.leader_location() {
+                LeaderLocation::Local => Ok(self.change_as_leader(change.clone()).await),
                 LeaderLocation::Unknown => Ok(MembershipResponse::NotLeader),
                 LeaderLocation::Remote { node, address } => {
-                    let within = deadline.saturating_duration_since(Instant::now());
-                    self.peer(node, address).ask(PeerRequestKind::Membership, &change, within).await
+                    let time_limit = deadline.saturating_duration_since(Instant::now());
+                    self.peer(node, address).send(PeerRequestKind::Membership, &change, time_limit).await
                 }
             };
-            match answer {
+            match response {
                 Ok(MembershipResponse::Done(node)) => return Ok(node),
                 // The next leader has already finished it.
                 Ok(MembershipResponse::Failed(MembershipError::NoSuchNode(node)))
-                    if begun && removes == Some(node) && self.state().instance(node).is_some() =>
+                    if has_started && removed_node == Some(node) && self.state().instance(node).is_some() =>
                 {
                     return Ok(node);
                 }
                 // A leader that was just elected or delayed has not heard from a quorum yet.
                 Ok(MembershipResponse::Failed(MembershipError::Propose(ProposeError::NoQuorum)))
-                    if in_doubt || asked.elapsed() < self.tuning.patience =>
+                    if in_doubt || started_at.elapsed() < self.tuning.request_timeout =>
                 {
-                    begun = true;
+                    has_started = true;
                 }
                 // A new leader also does not know yet how far each node is.
                 Ok(MembershipResponse::Failed(MembershipError::NotCaughtUp(_)))
-                    if begun && asked.elapsed() < self.tuning.patience => {}
+                    if has_started && started_at.elapsed() < self.tuning.request_timeout => {}
                 // Leadership was lost during the change. Only a transfer is complete then, and must not be repeated.
                 Ok(MembershipResponse::Failed(MembershipError::Propose(ProposeError::Unknown)))
                     if !matches!(change, MembershipChange::Transfer { .. }) =>
                 {
-                    (in_doubt, begun) = (true, true);
+                    (in_doubt, has_started) = (true, true);
                 }
                 Ok(MembershipResponse::Failed(error)) => return Err(error),
-                Ok(MembershipResponse::NotLeader) => begun = true,
+                Ok(MembershipResponse::NotLeader) => has_started = true,
                 Err(PeerError::Call(CallError::NotSent(_) | CallError::Busy | CallError::Refused(_))) => {}
                 // Every change may be repeated, because finished steps are skipped.
                 Err(PeerError::Call(CallError::Lost) | PeerError::Codec(_)) => {
-                    (in_doubt, begun) = (true, true)
+                    (in_doubt, has_started) = (true, true)
                 }
             }
             if !self.wait_to_retry(deadline).await {
@@ -127,28 +131,28 @@ impl Member {
     }
 
     /// Carries out a change on the leader.
-    pub(crate) async fn change_here(&self, change: MembershipChange) -> MembershipResponse {
-        if !self.leads() {
+    pub(crate) async fn change_as_leader(&self, change: MembershipChange) -> MembershipResponse {
+        if !self.is_leader() {
             return MembershipResponse::NotLeader;
         }
         if !self.has_quorum() {
             return MembershipResponse::Failed(ProposeError::NoQuorum.into());
         }
-        if change.removes() == Some(self.node) && self.votes_without(self.node) > 0 {
+        if change.removed_node() == Some(self.node) && self.other_voter_count(self.node) > 0 {
             // This leader is itself to be changed, so another node has to do it.
-            return match self.hand_over(None).await {
+            return match self.transfer_leadership(None).await {
                 Ok(_) => MembershipResponse::NotLeader,
                 Err(error) => MembershipResponse::Failed(error),
             };
         }
-        let _one_at_a_time = self.changing.lock().await;
-        self.carry_out(change).await.map_or_else(MembershipResponse::from, MembershipResponse::Done)
+        let _guard = self.membership_lock.lock().await;
+        self.execute_change(change).await.map_or_else(MembershipResponse::from, MembershipResponse::Done)
     }
 
     /// Completes an interrupted change of the voters, as the leader.
-    pub(crate) async fn settle(&self) -> MembershipResponse {
-        let _one_at_a_time = self.changing.lock().await;
-        if self.informed_term().is_none() {
+    pub(crate) async fn finish_joint_change(&self) -> MembershipResponse {
+        let _guard = self.membership_lock.lock().await;
+        if self.established_term().is_none() {
             return MembershipResponse::NotLeader;
         }
         self.leave_joint()
@@ -156,11 +160,11 @@ impl Member {
             .map_or_else(MembershipResponse::from, |()| MembershipResponse::Done(self.node))
     }
 
-    async fn carry_out(&self, change: MembershipChange) -> Result<NodeId, MembershipChangeError> {
+    async fn execute_change(&self, change: MembershipChange) -> Result<NodeId, MembershipChangeError> {
         if let MembershipChange::Transfer { to, actor } = change {
-            return self.transfer(to, actor).await;
+            return self.transfer_and_audit(to, actor).await;
         }
-        let term = self.informed_term().ok_or(MembershipChangeError::NotLeader)?;
+        let term = self.established_term().ok_or(MembershipChangeError::NotLeader)?;
         self.leave_joint().await?;
         match change {
             MembershipChange::AddLearner { node, cluster_address } => {
@@ -179,11 +183,15 @@ impl Member {
 
     /// Transfers leadership and adds an audit record. If a voter other than the requested one became leader, that
     /// leader has to pass leadership on.
-    async fn transfer(&self, to: Option<NodeId>, actor: Actor) -> Result<NodeId, MembershipChangeError> {
+    async fn transfer_and_audit(
+        &self,
+        to: Option<NodeId>,
+        actor: Actor,
+    ) -> Result<NodeId, MembershipChangeError> {
         if to == Some(self.node) {
             return Ok(self.node);
         }
-        let leader = self.hand_over(to).await?;
+        let leader = self.transfer_leadership(to).await?;
         if to.is_some_and(|to| to != leader) {
             return Err(MembershipChangeError::NotLeader);
         }
@@ -192,7 +200,7 @@ impl Member {
         Ok(leader)
     }
 
-    fn votes_without(&self, node: NodeId) -> usize {
+    fn other_voter_count(&self, node: NodeId) -> usize {
         self.voters().iter().filter(|voter| **voter != node.0).count()
     }
 
@@ -209,7 +217,7 @@ impl Member {
         node: NodeId,
         cluster_address: String,
     ) -> Result<NodeId, MembershipChangeError> {
-        self.active(node)?;
+        self.active_instance(node)?;
         if self.address_of(node).is_some_and(|known| known == cluster_address) {
             return Ok(node);
         }
@@ -231,21 +239,22 @@ impl Member {
         to: HostPort,
         actor: Actor,
     ) -> Result<NodeId, MembershipChangeError> {
-        if self.active(node)?.cluster_address != to.as_str() {
-            self.commit_here(actor, Action::MoveNode(node, to.clone())).await?;
+        if self.active_instance(node)?.cluster_address != to.as_str() {
+            self.commit_as_leader(actor, Action::MoveNode(node, to.clone())).await?;
         }
         self.add_learner(node, to.into()).await
     }
 
     /// A node that belongs to the realm and is not leaving.
-    fn active(&self, node: NodeId) -> Result<Instance, MembershipError> {
-        let forgets = planted::on(RaftBug::PromoteLeavingNode);
-        let stays = |instance: &&Instance| instance.is_active() || (forgets && !instance.is_removed());
-        self.state().instance(node).filter(stays).cloned().ok_or(MembershipError::NoSuchNode(node))
+    fn active_instance(&self, node: NodeId) -> Result<Instance, MembershipError> {
+        let allows_leaving = planted::on(RaftBug::PromoteLeavingNode);
+        let is_eligible =
+            |instance: &&Instance| instance.is_active() || (allows_leaving && !instance.is_removed());
+        self.state().instance(node).filter(is_eligible).cloned().ok_or(MembershipError::NoSuchNode(node))
     }
 
     async fn promote(&self, term: u64, node: NodeId, actor: Actor) -> Result<NodeId, MembershipChangeError> {
-        let role = self.active(node)?.role;
+        let role = self.active_instance(node)?.role;
         if role != NodeRole::Voter && !planted::on(RaftBug::PromoteLearner) {
             return Err(MembershipError::RoleForbids(node, role).into());
         }
@@ -255,7 +264,7 @@ impl Member {
         if !self.has_caught_up(node) {
             return Err(MembershipError::NotCaughtUp(node).into());
         }
-        self.commit_here(actor, Action::SetNodeRole(node, NodeRole::Voter)).await?;
+        self.commit_as_leader(actor, Action::SetNodeRole(node, NodeRole::Voter)).await?;
         if self.leading_term() != Some(term) {
             return Err(MembershipChangeError::NotLeader);
         }
@@ -270,30 +279,30 @@ impl Member {
         actor: Actor,
         removal: RemovalMode,
     ) -> Result<NodeId, MembershipChangeError> {
-        let standing = self.state().instance(node).map(|instance| instance.standing);
-        let standing = standing.ok_or(MembershipError::NoSuchNode(node))?;
-        let votes = self.voters().contains(&node.0);
-        match standing {
+        let status = self.state().instance(node).map(|instance| instance.status);
+        let status = status.ok_or(MembershipError::NoSuchNode(node))?;
+        let is_voter = self.voters().contains(&node.0);
+        match status {
             InstanceStatus::Active => {
-                if votes {
-                    self.refuse_to_lose_majority(node, removal).await?;
+                if is_voter {
+                    self.check_quorum_without(node, removal).await?;
                 }
-                self.commit_here(actor.clone(), Action::BeginRemoval(node)).await?;
+                self.commit_as_leader(actor.clone(), Action::BeginRemoval(node)).await?;
             }
             // The quorum was checked when the removal was decided. Later failures stop it only if the realm would
             // lose its majority.
-            InstanceStatus::Leaving(_) if votes => {
-                self.refuse_to_lose_majority(node, RemovalMode::Forced).await?
+            InstanceStatus::Leaving(_) if is_voter => {
+                self.check_quorum_without(node, RemovalMode::Forced).await?
             }
             InstanceStatus::Leaving(_) => {}
             InstanceStatus::Removed(_) if self.is_member(node) => {}
             InstanceStatus::Removed(_) => return Err(MembershipError::NoSuchNode(node).into()),
         }
-        if votes {
+        if is_voter {
             self.write_membership(ChangeMembers::RemoveVoters(BTreeSet::from([node.0]))).await?;
         }
-        if !matches!(standing, InstanceStatus::Removed(_)) {
-            self.commit_here(actor, Action::RemoveNode(node)).await?;
+        if !matches!(status, InstanceStatus::Removed(_)) {
+            self.commit_as_leader(actor, Action::RemoveNode(node)).await?;
         }
         if self.is_member(node) {
             self.write_membership(ChangeMembers::RemoveNodes(BTreeSet::from([node.0]))).await?;
@@ -306,35 +315,35 @@ impl Member {
         &self,
         change: ChangeMembers<u64, NodeInfo>,
     ) -> Result<(), MembershipChangeError> {
-        match timeout(self.tuning.patience, self.raft.change_membership(change, true)).await {
+        match timeout(self.tuning.request_timeout, self.raft.change_membership(change, true)).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(RaftError::APIError(ClientWriteError::ForwardToLeader(_)))) => {
                 Err(MembershipChangeError::NotLeader)
             }
-            Ok(Err(error)) => Err(refused(error).into()),
+            Ok(Err(error)) => Err(refusal_error(error).into()),
             Err(_) => Err(ProposeError::Unknown.into()),
         }
     }
 
     /// Commits a change of a node's status only on this leader. If it were forwarded, it could contradict a
     /// membership change of the other leader.
-    pub(crate) async fn commit_here(
+    pub(crate) async fn commit_as_leader(
         &self,
         actor: Actor,
         action: Action,
     ) -> Result<(), MembershipChangeError> {
-        let command = self.command(actor, action);
-        let size = command.encode().map_err(refused)?.len();
-        match self.propose_here(command, size, Instant::now() + self.tuning.patience).await {
-            ProposeResponse::Committed(outcome) => Ok(outcome.map(drop).map_err(rejected)?),
+        let command = self.new_command(actor, action);
+        let size = command.encode().map_err(refusal_error)?.len();
+        match self.propose_as_leader(command, size, Instant::now() + self.tuning.request_timeout).await {
+            ProposeResponse::Committed(outcome) => Ok(outcome.map(drop).map_err(rejection_error)?),
             ProposeResponse::NotLeader => Err(MembershipChangeError::NotLeader),
             ProposeResponse::NoQuorum => Err(ProposeError::NoQuorum.into()),
-            ProposeResponse::Forbidden => Err(self.forbidden().into()),
+            ProposeResponse::Forbidden => Err(self.forbidden_error().into()),
             ProposeResponse::ClockSkew => Err(ProposeError::ClockSkew.into()),
             ProposeResponse::Busy => Err(ProposeError::Busy.into()),
             // A leader proposes nothing here that its own feature level does not allow.
             ProposeResponse::LevelTooLow(level) => {
-                Err(refused(format!("the realm runs at feature level {level}")).into())
+                Err(refusal_error(format!("the realm runs at feature level {level}")).into())
             }
             ProposeResponse::Unknown => Err(ProposeError::Unknown.into()),
         }

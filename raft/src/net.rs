@@ -44,7 +44,7 @@ pub struct TcpNet;
 impl Net for TcpNet {
     async fn dial(&self, address: &str) -> io::Result<BoxStream> {
         let found: Vec<SocketAddr> = lookup_host(address).await?.collect();
-        let stream = first_of(&found, TcpStream::connect).await?;
+        let stream = connect_to_any(&found, TcpStream::connect).await?;
         stream.set_nodelay(true)?;
         Ok(Box::new(stream))
     }
@@ -57,28 +57,30 @@ impl Net for TcpNet {
 /// Connects to the first address that accepts. An address that refuses or is silent does not delay the others. If
 /// none accepts, the first error is returned: a refusal proves that the host is up, even if its other addresses
 /// cannot be reached from here.
-async fn first_of<S, F>(addresses: &[SocketAddr], dial: impl Fn(SocketAddr) -> F) -> io::Result<S>
+async fn connect_to_any<S, F>(addresses: &[SocketAddr], dial: impl Fn(SocketAddr) -> F) -> io::Result<S>
 where
     S: Send + 'static,
     F: Future<Output = io::Result<S>> + Send + 'static,
 {
     let mut rest = addresses.iter();
     let mut dials = JoinSet::new();
-    let mut why = None;
+    let mut first_error = None;
     loop {
-        let patience = match rest.next() {
+        let delay = match rest.next() {
             Some(address) => {
                 dials.spawn(dial(*address));
                 CONNECTION_ATTEMPT_DELAY
             }
             None => Duration::MAX,
         };
-        match timeout(patience, dials.join_next()).await {
+        match timeout(delay, dials.join_next()).await {
             Ok(Some(ended)) => match ended? {
                 Ok(stream) => return Ok(stream),
-                Err(error) => why = why.or(Some(error)),
+                Err(error) => first_error = first_error.or(Some(error)),
             },
-            Ok(None) => return Err(why.unwrap_or_else(|| io::Error::other("the host has no address"))),
+            Ok(None) => {
+                return Err(first_error.unwrap_or_else(|| io::Error::other("the host has no address")));
+            }
             Err(_) => {}
         }
     }
@@ -122,7 +124,7 @@ mod tests {
                     First::IsSilent => pending().await,
                 }
             };
-            let reached = timeout(LIMIT, first_of(&addresses, dial)).await;
+            let reached = timeout(LIMIT, connect_to_any(&addresses, dial)).await;
             assert_eq!(reached.unwrap().unwrap(), addresses[1], "{first:?}");
         }
     }
@@ -133,11 +135,11 @@ mod tests {
         let addresses = [1, 2].map(|host| SocketAddr::from(([192, 0, 2, host], 7400)));
         let dial = move |address: SocketAddr| async move {
             let is_first = address == addresses[0];
-            let why =
+            let first_error =
                 if is_first { io::ErrorKind::ConnectionRefused } else { io::ErrorKind::NetworkUnreachable };
-            Err::<(), _>(io::Error::from(why))
+            Err::<(), _>(io::Error::from(first_error))
         };
-        let error = first_of(&addresses, dial).await.unwrap_err();
+        let error = connect_to_any(&addresses, dial).await.unwrap_err();
         assert_eq!(error.kind(), io::ErrorKind::ConnectionRefused, "this identifies a dead leader");
     }
 }

@@ -16,7 +16,7 @@ pub enum RaftBug {
 }
 
 #[cfg(feature = "planted")]
-mod place {
+mod switch {
     use super::RaftBug;
     use std::cell::Cell;
 
@@ -25,22 +25,22 @@ mod place {
     }
 
     /// Enables a bug on this thread, or none.
-    pub fn set(plant: Option<RaftBug>) {
-        PLANTED.set(plant);
+    pub fn set(bug: Option<RaftBug>) {
+        PLANTED.set(bug);
     }
 
     #[must_use]
-    pub fn on(plant: RaftBug) -> bool {
-        PLANTED.get() == Some(plant)
+    pub fn on(bug: RaftBug) -> bool {
+        PLANTED.get() == Some(bug)
     }
 }
 
 #[cfg(feature = "planted")]
-pub use place::{on, set};
+pub use switch::{on, set};
 
 /// Without the feature there are no bugs.
 #[cfg(not(feature = "planted"))]
 #[must_use]
-pub(crate) const fn on(_plant: RaftBug) -> bool {
+pub(crate) const fn is_active(_plant: RaftBug) -> bool {
     false
 }

@@ -39,7 +39,7 @@ pub(crate) trait WireMessage: Serialize + DeserializeOwned {
     }
 
     /// Decodes a peer's request.
-    fn from_peer(bytes: &[u8]) -> Result<Self, PeerRefusal> {
+    fn decode_request(bytes: &[u8]) -> Result<Self, PeerRefusal> {
         Self::decode(bytes).map_err(|error| {
             tracing::warn!(%error, "cannot decode a peer's request");
             PeerRefusal::Malformed
@@ -47,7 +47,7 @@ pub(crate) trait WireMessage: Serialize + DeserializeOwned {
     }
 
     /// Encodes the answer for a peer.
-    fn into_answer(self) -> Result<Vec<u8>, PeerRefusal> {
+    fn into_response(self) -> Result<Vec<u8>, PeerRefusal> {
         codec::encode(Self::KIND, &self).map_err(|error| {
             tracing::error!(%error, "cannot encode an answer to a peer");
             PeerRefusal::NotRunning
@@ -254,7 +254,7 @@ pub(crate) enum MembershipChange {
 
 impl MembershipChange {
     /// The node that this change removes, if any.
-    pub(crate) fn removes(&self) -> Option<NodeId> {
+    pub(crate) fn removed_node(&self) -> Option<NodeId> {
         match self {
             Self::Remove { node, .. } | Self::ForceRemove { node, .. } => Some(*node),
             Self::AddLearner { .. }

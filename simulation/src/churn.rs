@@ -42,10 +42,11 @@ pub async fn work(stage: Arc<SimContext>) {
             1 => remove(&stage, through, voters.len(), &mut rng).await,
             _ => {
                 let to = voters.choose(&mut rng).map(|node| node.id).filter(|_| rng.r#gen());
-                let handed = through
-                    .ask(move |ports| async move { ports.cluster.transfer_leader(to, Actor::Realm).await });
+                let transfer = through.run_job(move |ports| async move {
+                    ports.cluster.transfer_leader(to, Actor::Realm).await
+                });
                 // The cluster may accept or refuse it.
-                drop(timeout(COMMAND_TIMEOUT, handed).await);
+                drop(timeout(COMMAND_TIMEOUT, transfer).await);
             }
         }
     }
@@ -58,7 +59,7 @@ async fn remove(stage: &SimContext, through: &SimulatedNode, voters: usize, rng:
     let Some(node) = removable.choose(rng).copied() else { return };
     let removal = if rng.r#gen() { RemovalMode::Safe } else { RemovalMode::Forced };
     let removed =
-        through.ask(move |ports| async move { ports.cluster.remove(node, removal, Actor::Realm).await });
+        through.run_job(move |ports| async move { ports.cluster.remove(node, removal, Actor::Realm).await });
     if let Ok(Ok(Ok(()) | Err(MembershipError::NoSuchNode(_)))) = timeout(COMMAND_TIMEOUT, removed).await {
         stage.take_off(node);
     }

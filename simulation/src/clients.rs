@@ -34,7 +34,7 @@ pub struct LabelClient {
     id: u32,
     rng: SmallRng,
     /// The last known revision of each label, for conditional writes.
-    told: Vec<Option<u64>>,
+    seen_revisions: Vec<Option<u64>>,
     written: u32,
 }
 
@@ -42,8 +42,8 @@ impl LabelClient {
     #[must_use]
     pub fn new(stage: Arc<SimContext>, id: u32) -> Self {
         let rng = stage.generator();
-        let told = vec![None; stage.plan.labels as usize];
-        Self { stage, id, rng, told, written: 0 }
+        let seen = vec![None; stage.plan.labels as usize];
+        Self { stage, id, rng, seen_revisions: seen, written: 0 }
     }
 
     /// Runs until the faults end.
@@ -51,7 +51,7 @@ impl LabelClient {
         while self.stage.act() == SimPhase::Faults {
             let pause = self.stage.plan.pause.mul_f64(self.rng.r#gen());
             sleep(pause).await;
-            let label = self.rng.gen_range(0..self.told.len());
+            let label = self.rng.gen_range(0..self.seen_revisions.len());
             let op = self.draw(label);
             let Some(node) = self.pick() else { continue };
             self.perform(label, op, node).await;
@@ -60,7 +60,7 @@ impl LabelClient {
 
     /// Reads every label through one node.
     pub async fn read_all(&mut self, node: &Arc<SimulatedNode>) {
-        for label in 0..self.told.len() {
+        for label in 0..self.seen_revisions.len() {
             self.perform(label, LabelOp::Get { key: key_of(label) }, Arc::clone(node)).await;
         }
     }
@@ -78,10 +78,10 @@ impl LabelClient {
     }
 
     fn draw(&mut self, label: usize) -> LabelOp {
-        let told = self.told.get(label).copied().flatten();
+        let seen = self.seen_revisions.get(label).copied().flatten();
         let condition = match self.rng.gen_range(0..10) {
             0 => WriteCondition::Absent,
-            1..=4 => told.map_or(WriteCondition::Absent, WriteCondition::Revision),
+            1..=4 => seen.map_or(WriteCondition::Absent, WriteCondition::Revision),
             _ => WriteCondition::Always,
         };
         match self.rng.gen_range(0..10) {
@@ -117,14 +117,14 @@ impl LabelClient {
             }
         };
         let answer = answer.flatten();
-        if let Some(told) = self.told.get_mut(label) {
+        if let Some(seen) = self.seen_revisions.get_mut(label) {
             match answer {
-                Some(OpResponse::Put(PutOutcome::Ok { revision })) => *told = Some(revision),
+                Some(OpResponse::Put(PutOutcome::Ok { revision })) => *seen = Some(revision),
                 Some(
                     OpResponse::Get { revision, .. }
                     | OpResponse::Put(PutOutcome::Refused(CurrentRevision { revision: Some(revision) })),
-                ) => *told = revision,
-                Some(OpResponse::Delete(_)) => *told = None,
+                ) => *seen = revision,
+                Some(OpResponse::Delete(_)) => *seen = None,
                 _ => {}
             }
         }
@@ -159,13 +159,13 @@ impl LabelClient {
 
 /// Proposes a command at a node. Returns none if the node went down or did not answer.
 pub async fn propose(node: &SimulatedNode, command: Command) -> Option<Result<CommandOutcome, ProposeError>> {
-    let answer = node.ask(move |ports| async move { ports.cluster.propose(command).await });
+    let answer = node.run_job(move |ports| async move { ports.cluster.propose(command).await });
     timeout(RESPONSE_TIMEOUT, answer).await.ok()?.ok()
 }
 
 /// Reads the linearizable state at a node. Returns none if the node went down or did not answer.
 pub async fn linearizable(node: &SimulatedNode) -> Option<Result<Arc<RealmState>, ReadError>> {
-    let answer = node.ask(|ports| async move { ports.cluster.read(Consistency::Linearizable).await });
+    let answer = node.run_job(|ports| async move { ports.cluster.read(Consistency::Linearizable).await });
     timeout(RESPONSE_TIMEOUT, answer).await.ok()?.ok()
 }
 

@@ -198,12 +198,17 @@ impl StorageContainer for SimulatedContainer {
         Err(failure("remove container", DirectoryErrorKind::Refused, RetrySafety::Pointless))
     }
 
-    async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
+    async fn compare_and_swap(
+        &self,
+        expected: Option<Fence>,
+        fence: Fence,
+        document: &Blob,
+    ) -> Result<(), ContainerError> {
         if !self.controller.blind {
-            fence.may_replace(seen)?;
+            fence.check_not_stale(expected)?;
         }
         let passage = self.controller.passage();
-        let write = InFlightWrite { by: self.node, seen, fence, document: document.clone() };
+        let write = InFlightWrite { by: self.node, seen: expected, fence, document: document.clone() };
         let (arrives, number) = self.controller.send(write, &passage);
         if !passage.arrives || passage.there > RESPONSE_TIMEOUT {
             sleep(RESPONSE_TIMEOUT).await;

@@ -83,7 +83,7 @@ impl EnrolledLaptop {
 
     #[must_use]
     pub fn pairing(self) -> Option<PairingKey> {
-        PairingKey::at_computer(uuid::Uuid::from_bytes_le(self.guid.0), &self.key(), &self.realm).ok()
+        PairingKey::for_computer(uuid::Uuid::from_bytes_le(self.guid.0), &self.key(), &self.realm).ok()
     }
 }
 
@@ -194,8 +194,8 @@ impl FactLog {
             }
         }
         // The realm may forget an old one.
-        let place = confirmed.checked_sub(1).filter(|place| passwords.len() - place < 10)?;
-        passwords.get(place).copied().cloned()
+        let index = confirmed.checked_sub(1).filter(|index| passwords.len() - index < 10)?;
+        passwords.get(index).copied().cloned()
     }
 
     fn lock(&self) -> MutexGuard<'_, Vec<Fact>> {
@@ -223,8 +223,8 @@ impl InvariantInput {
 
     /// All changes that were made, each with its place, the place where it was sent, the user and the change.
     pub fn changes(&self) -> impl Iterator<Item = (usize, usize, ObjectGuid, &AppliedChange)> {
-        self.facts.iter().enumerate().filter_map(|(place, fact)| match fact {
-            Fact::ChangeApplied(sent, guid, change) => Some((place, *sent, *guid, change)),
+        self.facts.iter().enumerate().filter_map(|(index, fact)| match fact {
+            Fact::ChangeApplied(sent, guid, change) => Some((index, *sent, *guid, change)),
             _ => None,
         })
     }

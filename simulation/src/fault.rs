@@ -122,7 +122,7 @@ impl FaultInjector {
             FaultKind::FullDisk => self.full_disk(victim),
             FaultKind::WrongClock => self.skew(victim),
         };
-        self.has_begun(description, now + length, what);
+        self.record_start(description, now + length, what);
     }
 
     fn draw_length(&mut self) -> Duration {
@@ -130,7 +130,7 @@ impl FaultInjector {
         length.mul_f64(self.rng.gen_range(0.3..1.5))
     }
 
-    fn has_begun(&mut self, description: String, until: Duration, what: Fault) {
+    fn record_start(&mut self, description: String, until: Duration, what: Fault) {
         self.faults += 1;
         self.stage.surroundings.trace.record(TraceEventKind::FaultStarted(self.faults, description));
         self.ongoing.push(ActiveFault { id: self.faults, until, what });
@@ -141,7 +141,7 @@ impl FaultInjector {
         for victim in self.stage.nodes().into_iter().filter(|node| node.is_up()) {
             let length = self.draw_length();
             let (description, what) = self.power_cut(sim, victim);
-            self.has_begun(description, now + length, what);
+            self.record_start(description, now + length, what);
         }
     }
 
@@ -172,7 +172,7 @@ impl FaultInjector {
             }
         }
         sim.crash(victim.host.as_str());
-        let unsynced = victim.disk.raft.unsynced();
+        let unsynced = victim.disk.raft.unsynced_count();
         let kept = self.rng.gen_range(0..=unsynced);
         victim.disk.crash(CrashMode::KeepFirst(kept));
         self.is_down(victim, format!("power cut, {kept} of {unsynced} unsynced batches kept"))
@@ -234,8 +234,8 @@ impl FaultInjector {
     }
 
     fn skew(&mut self, victim: Arc<SimulatedNode>) -> (String, Fault) {
-        let most = if self.rng.gen_bool(0.2) { 300_000 } else { 20_000 };
-        let offset = self.rng.gen_range(-most..most);
+        let max_millis = if self.rng.gen_bool(0.2) { 300_000 } else { 20_000 };
+        let offset = self.rng.gen_range(-max_millis..max_millis);
         victim.clock.set_offset(offset);
         (format!("clock of node {} off by {offset} ms", victim.id), Fault::Clock(victim))
     }

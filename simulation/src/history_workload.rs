@@ -43,10 +43,10 @@ struct SimulatedHistorySource(Arc<EmbeddedStore>, Option<InjectedBug>);
 
 #[async_trait]
 impl HistorySource for SimulatedHistorySource {
-    async fn answer(&self, question: &[u8]) -> Option<Vec<u8>> {
-        let answer = peer::answer(&*self.0, question).await?;
+    async fn handle(&self, request: &[u8]) -> Option<Vec<u8>> {
+        let answer = peer::handle_request(&*self.0, request).await?;
         let lines = answer.split_inclusive(|byte| *byte == b'\n').enumerate();
-        let sent = lines.filter(|(place, _)| *place != 1 || self.1 != Some(InjectedBug::CopySkipsEntry));
+        let sent = lines.filter(|(index, _)| *index != 1 || self.1 != Some(InjectedBug::CopySkipsEntry));
         Some(sent.flat_map(|(_, line)| line.iter().copied()).collect())
     }
 }
@@ -69,10 +69,10 @@ impl HistoryWorkload {
         if let Some(before) = self.store_of(ports.node) {
             let mut lot = [0];
             ports.entropy.fill(&mut lot);
-            let mut rows = before.rows(0, usize::MAX).await?;
+            let mut rows = before.rows_after(0, usize::MAX).await?;
             let lost = if lot[0] < 64 { rows.len() } else { usize::from(lot[0] % 32) };
             // An erasure reaches the disk at once.
-            let is_erased = |row: &passquorum_history::EntryRow| row.erases().is_some();
+            let is_erased = |row: &passquorum_history::EntryRow| row.erased_subject().is_some();
             let durable =
                 rows.iter().rposition(is_erased).filter(|_| lost < rows.len()).map_or(0, |at| at + 1);
             rows.truncate(rows.len().saturating_sub(lost).max(durable));
@@ -87,7 +87,7 @@ impl HistoryWorkload {
         ports.cluster.share_history(Arc::new(SimulatedHistorySource(Arc::clone(&store), self.plant)));
         let filler = HistoryFiller::new(Arc::clone(&ports.cluster), self.vault, store, None);
         loop {
-            if !matches!(filler.fill().await, Ok(FillProgress::More)) {
+            if !matches!(filler.fill_batch().await, Ok(FillProgress::More)) {
                 sleep(STEP_DELAY).await;
             }
         }
@@ -126,9 +126,9 @@ impl HistoryWorkload {
                     break;
                 }
             }
-            let Some(now) = now else { continue };
-            let last = goal.get_or_insert_with(|| Arc::clone(&now)).totals().audit_seq;
-            let stays = |id| now.instance(id).is_some_and(|node| node.is_active() && !node.is_leaving());
+            let Some(current) = now else { continue };
+            let last = goal.get_or_insert_with(|| Arc::clone(&current)).totals().audit_seq;
+            let stays = |id| current.instance(id).is_some_and(|node| node.is_active() && !node.is_leaving());
             let mut stores = Vec::new();
             for node in stage.nodes().iter().filter(|node| node.role.holds_keys() && stays(node.id)) {
                 stores.push((node.id, self.entries(node.id).await));
@@ -136,7 +136,7 @@ impl HistoryWorkload {
             if stores.iter().all(|(_, entries)| entries.last().is_some_and(|entry| entry.seq >= last)) {
                 return stores
                     .iter()
-                    .try_for_each(|(node, entries)| history_complete::check(*node, entries, &now));
+                    .try_for_each(|(node, entries)| history_complete::check(*node, entries, &current));
             }
         }
         Err(InvariantError::new(

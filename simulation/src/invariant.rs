@@ -46,7 +46,7 @@ pub struct InvariantError {
 
 impl InvariantError {
     #[must_use]
-    pub fn new(invariant: &'static str, what: impl Into<String>) -> Self {
-        Self { invariant, what: what.into(), shown_by: Vec::new() }
+    pub fn new(invariant: &'static str, message: impl Into<String>) -> Self {
+        Self { invariant, what: message.into(), shown_by: Vec::new() }
     }
 }

@@ -22,10 +22,10 @@ impl SimulatedKeys {
 
     /// The key ring of a node's process. It receives the realm key wrapped, as from the log.
     pub(crate) fn ring(&self, entropy: &Arc<dyn Entropy>) -> Result<Keyring, VaultError> {
-        let own = WrapKey::generate(entropy.as_ref());
-        let wrap = self.0.wrap_for(&own.public())?;
+        let wrap_key = WrapKey::generate(entropy.as_ref());
+        let wrap = self.0.wrap_for(&wrap_key.public_key())?;
         let ring = Keyring::empty(Arc::clone(entropy));
-        ring.unwrap_from(&own, REALM_ID, &wrap, wrap.generation)?;
+        ring.load_wrap(&wrap_key, REALM_ID, &wrap, wrap.generation)?;
         Ok(ring)
     }
 
@@ -35,7 +35,7 @@ impl SimulatedKeys {
     }
 
     pub(super) fn seal_offline_key(&self, key: &SecretKey) -> Result<Sealed, VaultError> {
-        self.0.seal(KeyPurpose::OfflineKey, &OfflineKey::context(key.public()), key.expose())
+        self.0.seal(KeyPurpose::OfflineKey, &OfflineKey::context(key.public_key()), key.expose())
     }
 
     /// Seals the list of a bulk task, as the Admin site would.

@@ -133,7 +133,9 @@ impl LinearizationSearch {
             // The first candidate goes onto the stack last, so that it is tried first.
             for index in choices.into_iter().rev() {
                 let Some(operation) = self.certain.get(index) else { continue };
-                for (label, used) in self.place(operation.step, now.label, &now.used, &[], first_return) {
+                for (label, used) in
+                    self.linearize_step(operation.step, now.label, &now.used, &[], first_return)
+                {
                     if self.is_too_late(&now, index, label) {
                         continue;
                     }
@@ -190,7 +192,7 @@ impl LinearizationSearch {
 
     /// All ways to place a step next. If it is impossible alone, unused unknown operations that make it possible come before it. They
     /// must have been invoked before any remaining certain operation returned.
-    fn place(
+    fn linearize_step(
         &self,
         step: ModelStep,
         label: LabelModel,
@@ -217,7 +219,7 @@ impl LinearizationSearch {
             }
             equals.push(unknown.step);
             let also_used = [also_used, &[at]].concat();
-            let before = self.place(unknown.step, label, used, &also_used, first_return);
+            let before = self.linearize_step(unknown.step, label, used, &also_used, first_return);
             ways.extend(before.into_iter().filter_map(|(label, used)| Some((label.after(step)?, used))));
         }
         ways

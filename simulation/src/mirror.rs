@@ -8,7 +8,7 @@ use futures::future::BoxFuture;
 use passquorum_ad_sync::mirror::{ContainerProvider, MirrorStatus, MirrorTask, MirrorTiming};
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
 use passquorum_domain::ports::{
-    Consensus as _, ContainerError, LeaderRead, LeaderReads, ReadError, StorageContainer, fresh_uuid,
+    Consensus as _, ContainerError, LeaderRead, LeaderReads, ReadError, StorageContainer, random_uuid,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -23,8 +23,8 @@ use tokio::time::sleep;
 const MIRROR_TIMING: MirrorTiming = MirrorTiming {
     retry_min: Duration::from_millis(100),
     retry_max: Duration::from_secs(2),
-    poll: Duration::from_secs(2),
-    recheck: Duration::from_secs(5),
+    poll_interval: Duration::from_secs(2),
+    recheck_interval: Duration::from_secs(5),
 };
 
 pub struct MirrorWorkload {
@@ -35,7 +35,7 @@ pub struct MirrorWorkload {
 struct SingleContainer(Arc<dyn StorageContainer>);
 
 impl ContainerProvider for SingleContainer {
-    fn container(&self, _: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
+    fn open_container(&self, _: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(Some(Arc::clone(&self.0)))
     }
 }
@@ -76,7 +76,7 @@ fn mirror(ports: &SimPorts, controller: &Arc<MirrorController>) -> MirrorTask {
         timing: MIRROR_TIMING,
         clock: Arc::clone(&ports.clock),
         status: watch::Sender::new(MirrorStatus::Waiting),
-        points: watch::Sender::new(MirrorStatus::Waiting),
+        points_status: watch::Sender::new(MirrorStatus::Waiting),
     }
 }
 
@@ -108,13 +108,13 @@ async fn administer(ports: &SimPorts, controller: &MirrorController) {
     while !controller.is_calm() {
         ports.entropy.fill(&mut draw);
         sleep(Duration::from_millis(200 + u64::from(u16::from_le_bytes(draw)) / 16)).await;
-        let state = ports.cluster.local();
+        let state = ports.cluster.local_state();
         let Some(config) = state.config() else { continue };
         let organisation = format!("Organisation {}", draw[0]);
         let general = GeneralSettings { organisation, ..config.general.clone() };
         let at = ports.clock.now();
         let command = Command {
-            request: RequestId::internal(at, fresh_uuid(ports.entropy.as_ref())),
+            request: RequestId::internal(at, random_uuid(ports.entropy.as_ref())),
             at,
             actor: Actor::Realm,
             detail: None,

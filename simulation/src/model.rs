@@ -96,7 +96,7 @@ impl ModelStep {
     #[must_use]
     pub fn needs(self) -> Option<u64> {
         match (self.what, self.answer) {
-            (_, Some(ModelResponse::Refused(CurrentRevision { revision: Some(told) }))) => told,
+            (_, Some(ModelResponse::Refused(CurrentRevision { revision: Some(reported) }))) => reported,
             (_, Some(ModelResponse::Refused(_))) => None,
             (
                 ModelOp::Put(_, WriteCondition::Revision(revision))
@@ -146,15 +146,15 @@ impl LabelModel {
         match (step.what, step.answer) {
             (ModelOp::Get, None) => Some(self),
             (ModelOp::Get, Some(ModelResponse::Found(value, revision))) => {
-                (self.value == Some(value)).then(|| self.told(Some(revision))).flatten()
+                (self.value == Some(value)).then(|| self.observe_revision(Some(revision))).flatten()
             }
-            (ModelOp::Get, Some(ModelResponse::Missing)) => self.told(None),
+            (ModelOp::Get, Some(ModelResponse::Missing)) => self.observe_revision(None),
             (
                 ModelOp::Put(_, condition) | ModelOp::Delete(condition),
                 Some(ModelResponse::Refused(present)),
             ) => {
                 let now = match present.revision {
-                    Some(told) => self.told(told)?,
+                    Some(reported) => self.observe_revision(reported)?,
                     None => self,
                 };
                 let deletes_nothing = matches!(step.what, ModelOp::Delete(_)) && now.value.is_none();
@@ -186,12 +186,12 @@ impl LabelModel {
     }
 
     /// Adds a revision from an answer. Returns none if the label cannot have it.
-    fn told(self, revision: Option<u64>) -> Option<Self> {
+    fn observe_revision(self, revision: Option<u64>) -> Option<Self> {
         match (self.value, self.revision, revision) {
             (None, _, None) => Some(self),
-            (Some(_), Some(known), Some(told)) => (known == told).then_some(self),
-            (Some(_), None, Some(told)) => {
-                (told >= self.floor).then_some(Self { revision: Some(told), floor: told, ..self })
+            (Some(_), Some(known), Some(reported)) => (known == reported).then_some(self),
+            (Some(_), None, Some(reported)) => {
+                (reported >= self.floor).then_some(Self { revision: Some(reported), floor: reported, ..self })
             }
             _ => None,
         }
@@ -202,7 +202,7 @@ impl LabelModel {
         match condition {
             WriteCondition::Always => Some(self),
             WriteCondition::Absent => self.value.is_none().then_some(self),
-            WriteCondition::Revision(revision) => self.told(Some(revision)),
+            WriteCondition::Revision(revision) => self.observe_revision(Some(revision)),
         }
     }
 

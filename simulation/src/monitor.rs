@@ -97,20 +97,20 @@ impl MonitorState {
 
 /// Reports the states and leaders of a node as long as its process runs.
 pub async fn follow(cluster: Arc<Cluster>, watch: Arc<InvariantMonitor>, trace: Arc<Trace>) {
-    let node = passquorum_domain::ports::Consensus::node(cluster.as_ref());
+    let node = passquorum_domain::ports::Consensus::node_id(cluster.as_ref());
     let mut states = cluster.states();
     let mut leadership = cluster.leadership();
     let mut led = None;
     let mut applied = None;
     let mut term = 0;
     loop {
-        let now = *leadership.borrow_and_update();
+        let current = *leadership.borrow_and_update();
         states.borrow_and_update();
-        if now.term != term {
-            term = now.term;
+        if current.term != term {
+            term = current.term;
             trace.record(TraceEventKind::Term(node, term));
         }
-        let leads = (now.leader == Some(node)).then_some(now.term);
+        let leads = (current.leader == Some(node)).then_some(current.term);
         if leads != led {
             trace.record(match leads {
                 Some(term) => TraceEventKind::BecameLeader(node, term),
@@ -121,7 +121,7 @@ pub async fn follow(cluster: Arc<Cluster>, watch: Arc<InvariantMonitor>, trace: 
         let progress = cluster.progress();
         let fresh = progress.applied != applied;
         applied = progress.applied;
-        if let Some((index, digest)) = watch.observe(node, now, fresh.then_some(&progress)) {
+        if let Some((index, digest)) = watch.observe(node, current, fresh.then_some(&progress)) {
             trace.record(TraceEventKind::Applied(node, index, digest));
         }
         let gone = tokio::select! {

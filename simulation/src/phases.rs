@@ -83,7 +83,7 @@ async fn bootstrap(stage: &Arc<SimContext>, rng: &mut SmallRng) -> Result<(), In
     let first = stage.bring_on(NodeId(1), NodeRole::Voter, host);
     until(deadline, || first.is_up().then_some(())).await.ok_or_else(|| late("no process came up"))?;
     let own = address.clone();
-    let made = first.ask(move |ports| async move { ports.cluster.initialize(&own).await });
+    let made = first.run_job(move |ports| async move { ports.cluster.initialize(&own).await });
     if !matches!(made.await, Ok(Ok(()))) {
         return Err(late("the first node did not become leader"));
     }
@@ -91,7 +91,7 @@ async fn bootstrap(stage: &Arc<SimContext>, rng: &mut SmallRng) -> Result<(), In
     stage.set_policy(config.policies.first().map(|policy| policy.id));
     let create = Action::CreateRealm(Box::new(CreateRealm {
         realm: REALM_ID,
-        authority: stage.surroundings.authority.certificate.clone(),
+        authority: stage.surroundings.ca.certificate.clone(),
         authority_key: Sealed(Blob::from(vec![1])),
         first: new_node(&first.host),
         wrap: wrap(),
@@ -132,7 +132,7 @@ async fn bootstrap(stage: &Arc<SimContext>, rng: &mut SmallRng) -> Result<(), In
 /// Raises a realm with one node to the newest feature level.
 async fn raise(first: &SimulatedNode, deadline: Instant) -> Option<()> {
     while Instant::now() < deadline {
-        let raised = first.ask(|ports| async move { ports.cluster.finalise_upgrade(Actor::Realm).await });
+        let raised = first.run_job(|ports| async move { ports.cluster.finalise_upgrade(Actor::Realm).await });
         if let Ok(Ok(level)) = raised.await
             && level == FeatureLevel::CURRENT
         {
@@ -144,7 +144,7 @@ async fn raise(first: &SimulatedNode, deadline: Instant) -> Option<()> {
 }
 
 async fn progress_of(node: &SimulatedNode) -> Option<MemberProgress> {
-    node.ask(|ports| async move { ports.cluster.progress() }).await.ok()
+    node.run_job(|ports| async move { ports.cluster.progress() }).await.ok()
 }
 
 fn take_off_removed(stage: &SimContext, seen: &MemberProgress) {
@@ -221,10 +221,11 @@ async fn mirrored(stage: &SimContext) -> Result<(), InvariantError> {
 async fn is_mirrored(stage: &SimContext) -> bool {
     let Some(held) = stage.surroundings.controller.settled() else { return false };
     for node in stage.nodes() {
-        let asked =
-            node.ask(|ports| async move { (ports.cluster.progress(), *ports.cluster.leadership().borrow()) });
-        let Ok((progress, belief)) = asked.await else { continue };
-        let shown = MirrorDocument::of(&progress.state, node.id).map(|projection| projection.to_document());
+        let request = node
+            .run_job(|ports| async move { (ports.cluster.progress(), *ports.cluster.leadership().borrow()) });
+        let Ok((progress, belief)) = request.await else { continue };
+        let shown =
+            MirrorDocument::from_state(&progress.state, node.id).map(|projection| projection.to_document());
         if belief.term_of(node.id) == Some(held.fence.term) && shown == Some(held.document.clone()) {
             return true;
         }

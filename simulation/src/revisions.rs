@@ -22,7 +22,7 @@ pub fn check(history: &[ClientOperation]) -> Result<(), RevisionOrderError> {
 fn one_label_each(history: &[ClientOperation]) -> Result<(), RevisionOrderError> {
     let mut written: BTreeMap<u64, (usize, &str, Option<&str>)> = BTreeMap::new();
     for (position, operation) in history.iter().enumerate() {
-        let Some(revision) = told(operation) else { continue };
+        let Some(revision) = reported_revision(operation) else { continue };
         let key = operation.op.key();
         let value = value(operation);
         let (first, its_key, its_value) = written.entry(revision).or_insert((position, key, value));
@@ -40,7 +40,7 @@ fn grow_in_time(history: &[ClientOperation]) -> Result<(), RevisionOrderError> {
     let mut answers: Vec<(u64, u64, usize)> = Vec::new();
     let mut writes: Vec<(u64, u64, usize)> = Vec::new();
     for (position, operation) in history.iter().enumerate() {
-        if let (Some(returned), Some(revision)) = (operation.returned, told(operation)) {
+        if let (Some(returned), Some(revision)) = (operation.returned, reported_revision(operation)) {
             answers.push((returned, revision, position));
         }
         if let Some(OpResponse::Put(PutOutcome::Ok { revision })) = operation.result {
@@ -52,11 +52,11 @@ fn grow_in_time(history: &[ClientOperation]) -> Result<(), RevisionOrderError> {
     let mut answers = answers.into_iter().peekable();
     let mut highest: Option<(u64, usize)> = None;
     for (invoked, revision, position) in writes {
-        while let Some((_, told, by)) = answers.next_if(|(returned, ..)| *returned < invoked) {
-            highest = highest.max(Some((told, by)));
+        while let Some((_, reported, by)) = answers.next_if(|(returned, ..)| *returned < invoked) {
+            highest = highest.max(Some((reported, by)));
         }
-        if let Some((told, by)) = highest.filter(|(told, _)| *told >= revision) {
-            let what = format!("written after a client knew revision {told}");
+        if let Some((reported, by)) = highest.filter(|(reported, _)| *reported >= revision) {
+            let what = format!("written after a client knew revision {reported}");
             return Err(RevisionOrderError { revision, what, shown_by: vec![by, position] });
         }
     }
@@ -64,7 +64,7 @@ fn grow_in_time(history: &[ClientOperation]) -> Result<(), RevisionOrderError> {
 }
 
 /// The revision in an answer.
-fn told(operation: &ClientOperation) -> Option<u64> {
+fn reported_revision(operation: &ClientOperation) -> Option<u64> {
     match operation.result.as_ref()? {
         OpResponse::Put(PutOutcome::Ok { revision }) => Some(*revision),
         OpResponse::Put(PutOutcome::Refused(CurrentRevision { revision }))

@@ -41,22 +41,23 @@ pub async fn work(stage: Arc<SimContext>) {
             .into_iter()
             .filter(|node| node.is_up())
             .partition(|node| node.role == NodeRole::Voter);
-        let (Some(rogue), Some(asked)) = (learners.choose(&mut rng), voters.choose(&mut rng)) else {
+        let (Some(rogue), Some(target)) = (learners.choose(&mut rng), voters.choose(&mut rng)) else {
             continue;
         };
         let (what, reply) = if rng.gen_bool(0.15) {
-            at_its_own_door(rogue, asked.id, &mut rng).await
+            call_own_node(rogue, target.id, &mut rng).await
         } else {
-            let demand = draw(rogue, asked.id, &mut rng);
+            let demand = draw(rogue, target.id, &mut rng);
             let what = name(&demand);
-            let of = asked.id;
-            let asking = rogue.ask(move |ports| async move { ports.cluster.demand(of, demand).await });
+            let of = target.id;
+            let asking =
+                rogue.run_job(move |ports| async move { ports.cluster.send_rogue_request(of, demand).await });
             (what, timeout(RESPONSE_TIMEOUT, asking).await.ok().and_then(Result::ok))
         };
         let reply = reply.unwrap_or(RogueResponse::NoResponse);
         stage.surroundings.trace.record(TraceEventKind::RogueRequest(
             rogue.id,
-            asked.id,
+            target.id,
             format!("{what}: {reply:?}"),
         ));
         if let Err(broken) = learners_refused::check(rogue.id, rogue.role, &what, &reply) {
@@ -66,7 +67,7 @@ pub async fn work(stage: Arc<SimContext>) {
 }
 
 /// Sends an operator's command to the learner itself, which must refuse it.
-async fn at_its_own_door(
+async fn call_own_node(
     rogue: &SimulatedNode,
     other: NodeId,
     rng: &mut SmallRng,
@@ -74,7 +75,7 @@ async fn at_its_own_door(
     let own = rogue.id;
     let removes = rng.r#gen();
     let actor = learners_refused::actor(own);
-    let asking = rogue.ask(move |ports| async move {
+    let asking = rogue.run_job(move |ports| async move {
         let done = if removes {
             ports.cluster.remove(other, RemovalMode::Forced, actor).await
         } else {
@@ -108,8 +109,8 @@ fn draw(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> RogueReques
 
 /// A command that a node with this role may not propose.
 fn forbidden(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> Command {
-    let most = if rogue.role == NodeRole::DmzLearner { 5 } else { 4 };
-    let action = match rng.gen_range(0..most) {
+    let choices = if rogue.role == NodeRole::DmzLearner { 5 } else { 4 };
+    let action = match rng.gen_range(0..choices) {
         0 => Action::SetNodeRole(rogue.id, NodeRole::Voter),
         1 => Action::RemoveNode(other),
         2 => Action::Sweep,

@@ -64,13 +64,13 @@ pub enum SeedCases {
 }
 
 impl SeedCases {
-    fn at(&self, place: u64) -> Option<SeedCase> {
+    fn at(&self, index: u64) -> Option<SeedCase> {
         match self {
             Self::Range(seeds) => {
-                let seed = seeds.start.checked_add(place).filter(|seed| *seed < seeds.end)?;
+                let seed = seeds.start.checked_add(index).filter(|seed| *seed < seeds.end)?;
                 Some(SeedCase { seed, arguments: Vec::new() })
             }
-            Self::List(cases) => cases.get(usize::try_from(place).ok()?).cloned(),
+            Self::List(cases) => cases.get(usize::try_from(index).ok()?).cloned(),
         }
     }
 
@@ -105,7 +105,7 @@ struct RunnerState {
 /// Runs the seeds. Returns their results in the order in which they ended.
 pub fn run(order: &RunnerOptions) -> std::io::Result<Vec<SeedResult>> {
     let program = std::env::current_exe()?;
-    let begun = now();
+    let started_at = now();
     let board = Mutex::new(RunnerState { next: 0, lines: Vec::new(), failed: false });
     let lock = || board.lock().unwrap_or_else(PoisonError::into_inner);
     std::thread::scope(|scope| {
@@ -114,7 +114,7 @@ pub fn run(order: &RunnerOptions) -> std::io::Result<Vec<SeedResult>> {
                 loop {
                     let case = {
                         let mut board = lock();
-                        let late = order.time.is_some_and(|time| now().saturating_sub(begun) > time);
+                        let late = order.time.is_some_and(|time| now().saturating_sub(started_at) > time);
                         let Some(mut case) = order.cases.at(board.next) else { return };
                         if late || (board.failed && !order.keep_going) {
                             return;
@@ -128,13 +128,13 @@ pub fn run(order: &RunnerOptions) -> std::io::Result<Vec<SeedResult>> {
                     report_failure(&line, &case);
                     board.failed |= line.broken.is_some();
                     board.lines.push(line);
-                    show_progress(&board, order, now().saturating_sub(begun));
+                    show_progress(&board, order, now().saturating_sub(started_at));
                 }
             });
         }
     });
     let lines = std::mem::take(&mut lock().lines);
-    summarise(&lines, now().saturating_sub(begun));
+    summarise(&lines, now().saturating_sub(started_at));
     Ok(lines)
 }
 

@@ -75,7 +75,7 @@ async fn try_users(stage: &SimContext) {
 
 /// Ends at the first command with an unknown outcome, since that may take effect at any later time.
 async fn carry_out(stage: &SimContext, rng: &mut SmallRng, trial: SafeguardScenario) -> Option<()> {
-    for (place, step) in trial.steps.into_iter().enumerate() {
+    for (index, step) in trial.steps.into_iter().enumerate() {
         sleep(MAX_STEP_DELAY.mul_f64(rng.r#gen())).await;
         if stage.act() != SimPhase::Faults {
             return None;
@@ -91,7 +91,7 @@ async fn carry_out(stage: &SimContext, rng: &mut SmallRng, trial: SafeguardScena
             }
         };
         if let Some(wrong) = wrong {
-            let what = format!("{}, but step {place} {wrong}", trial.promise);
+            let what = format!("{}, but step {index} {wrong}", trial.promise);
             stage.surroundings.watch.breaks(InvariantError::new("safeguards-hold", what));
         }
     }

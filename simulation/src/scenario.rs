@@ -123,13 +123,13 @@ impl Scenario {
             snapshot_every: rng.gen_range(20..200),
             keep_entries: rng.gen_range(0..60),
             append_entries: rng.gen_range(2..64),
-            patience: ms((election * 6).max(3000)),
-            caught_up_within: rng.gen_range(0..50),
+            request_timeout: ms((election * 6).max(3000)),
+            max_lag: rng.gen_range(0..50),
             // These come from the seed's number and not from the generator, so that they do not change the draws after them.
             stabilisation: ms(seed % 4 * 600),
             dead_voter_after: seed.is_multiple_of(3).then_some(ms(1500)),
             dead_learner_after: None,
-            fewest_voters: 3,
+            min_voters: 3,
         };
         let slow_net = rng.gen_bool(0.2);
         let fastest = rng.gen_range(0..3);

@@ -59,7 +59,7 @@ fn step_through(
     watch: &Arc<InvariantMonitor>,
     mut guests: Vec<Arc<dyn Workload>>,
 ) -> SimResult {
-    let authority = match SimulatedCa::new() {
+    let ca = match SimulatedCa::new() {
         Ok(authority) => authority,
         Err(error) => return Err((InvariantError::new("setup", error.to_string()), Vec::new())),
     };
@@ -69,7 +69,7 @@ fn step_through(
         guests.push(Arc::new(MirrorWorkload { controller: Arc::clone(&controller) }));
     }
     let surroundings = Arc::new(SimEnvironment {
-        authority,
+        ca,
         tuning: plan.tuning.clone(),
         trace: Arc::clone(trace),
         watch: Arc::clone(watch),

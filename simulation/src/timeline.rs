@@ -148,16 +148,16 @@ fn draw(page: &mut String, bars: &[TimelineBar], end: u64) {
         lanes.insert((kind.and_then(|kind| u8::try_from(kind).ok()).unwrap_or(9), &bar.lane), 0);
     }
     let tops: BTreeMap<&str, u64> =
-        lanes.keys().zip(1..).map(|((_, lane), place)| (*lane, place * LANE_HEIGHT)).collect();
+        lanes.keys().zip(1..).map(|((_, lane), position)| (*lane, position * LANE_HEIGHT)).collect();
     let height = (tops.len() as u64 + 2) * LANE_HEIGHT;
-    let place = |at: u64| LEFT_MARGIN as f64 + milliseconds(at) / 1000.0 * PIXELS_PER_SECOND;
+    let position = |at: u64| LEFT_MARGIN as f64 + milliseconds(at) / 1000.0 * PIXELS_PER_SECOND;
     let _ = write!(
         page,
         "<svg width={:.0} height={height} xmlns='http://www.w3.org/2000/svg'>",
-        place(end) + 20.0
+        position(end) + 20.0
     );
     for second in 0..=end / 1_000_000 {
-        let x = place(second * 1_000_000);
+        let x = position(second * 1_000_000);
         let _ = write!(
             page,
             "<path d='M{x:.0} 14V{height}' stroke='#e4e4e4'/><text x={x:.0} y=11>{second} s</text>"
@@ -169,8 +169,8 @@ fn draw(page: &mut String, bars: &[TimelineBar], end: u64) {
     for bar in bars {
         let top = tops.get(bar.lane.as_str()).copied().unwrap_or(0);
         let (inset, thick) = if bar.class == "leads" { (6, 10) } else { (2, 18) };
-        let x = place(bar.from);
-        let width = (place(bar.to) - place(bar.from)).max(1.0);
+        let x = position(bar.from);
+        let width = (position(bar.to) - position(bar.from)).max(1.0);
         let _ = write!(
             page,
             "<rect class={} x={x:.1} y={} width={width:.1} height={thick}><title>{}</title></rect>",

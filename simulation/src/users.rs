@@ -171,7 +171,7 @@ pub fn guests(plan: &Scenario) -> Vec<Arc<dyn Workload>> {
         let company = UserWorkload::of(seed, true, own).map(|company| UserWorkload { theme, ..company });
         return company.into_iter().map(|company| Arc::new(company) as Arc<dyn Workload>).collect();
     }
-    let needs_mail = plant.is_some_and(injected_bugs::needs_mail);
+    let needs_mail = plant.is_some_and(injected_bugs::needs_email);
     let shows = needs_mail || own.is_some() || plant.is_some_and(|plant| plant.name() == "replay-ticket");
     let may_send = plant.is_none_or(|plant| plant.name() == "keep-revoked-proofs");
     let sends_mail = needs_mail || (may_send && !lot.is_multiple_of(2));
@@ -308,7 +308,7 @@ impl UserWorkloadContext {
         let mut rng = self.stage.generator();
         while self.is_on() {
             for node in self.stage.nodes() {
-                let ask = node.ask(|ports| async move { ports.cluster.local() });
+                let ask = node.run_job(|ports| async move { ports.cluster.local_state() });
                 let Ok(Ok(state)) = timeout(MAX_THINK_TIME, ask).await else { continue };
                 let Some(config) = state.config() else { continue };
                 if config.policy(realm::POLICY_ID).is_some() {
@@ -340,7 +340,7 @@ impl UserWorkloadContext {
     fn configured(&self, config: &RealmConfig, threshold: u32) -> Option<RealmConfig> {
         let mut config = realm::add_to(config.clone(), threshold).ok()?;
         if self.sites.post.is_some() {
-            config.general.mail = Some(Box::new(realm::mail().ok()?));
+            config.general.email = Some(Box::new(realm::email_settings().ok()?));
             let policy = config.policies.iter_mut().find(|policy| policy.id == realm::POLICY_ID)?;
             policy.workflows.retain(|task| task.kind != WorkflowKind::UsePasscode);
             policy.workflows.extend(realm::tasks_with_codes());
@@ -411,14 +411,14 @@ impl UserWorkloadContext {
             let task = ATTACKED_TASKS.choose(&mut rng).copied().unwrap_or("forgot-password");
             let newer = self.newer_task(&mut rng);
             let floods = newer.is_some() && rng.r#gen();
-            let (manner, most) =
+            let (manner, max_steps) =
                 if floods { (UserBehaviour::Flooding, 8) } else { (UserBehaviour::Guessing, 5) };
             let task = newer.unwrap_or_else(|| task.to_owned());
             let bursts = (0..rng.gen_range(1..5)).map(|_| {
                 let browser = SimulatedBrowser::new(&self.stage, &self.sites);
                 let mut walk = WorkflowDriver::new(&self, browser, victim.clone(), manner);
                 let task = task.clone();
-                async move { walk.through(&task, most).await }
+                async move { walk.through(&task, max_steps).await }
             });
             join_all(bursts).await;
         }
@@ -467,8 +467,8 @@ impl UserWorkloadContext {
                 let known = self.ledger.facts().len();
                 let Some(Ok(state)) = clients::linearizable(&node).await else { continue };
                 // A mail that is set aside waits for an operator.
-                let rests = |mail: &QueuedEmail| {
-                    mail.content().is_none() || mail.tries.unfinished >= DeliveryAttempts::MAX_UNFINISHED
+                let rests = |email: &QueuedEmail| {
+                    email.content().is_none() || email.tries.unfinished >= DeliveryAttempts::MAX_UNFINISHED
                 };
                 if state.outbox().all(rests) {
                     return invariant::mails_delivered::check(&self.ledger.facts(), known, &state);

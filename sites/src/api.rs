@@ -108,65 +108,67 @@ const QUORUM_EXEMPT_PATHS: [&str; 2] = ["/api/v1/status", "/api/v1/nodes"];
 /// Every route, as `api/openapi.yaml` describes it.
 pub const ROUTES: &[ApiRoute] = &[
     route(Method::GET, "/api/v1/openapi.yaml", ApiAccess::Public, DEFAULT_BODY_LIMIT, || {
-        routing::get(openapi::show)
+        routing::get(openapi::get_document)
     }),
-    route(Method::GET, "/api/v1/status", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(status::show)),
+    route(Method::GET, "/api/v1/status", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(status::get_status)),
     route(Method::GET, "/api/v1/notices", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::get(status::list_notices)
     }),
     route(Method::GET, "/api/v1/labels/{key}", LABELS_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(labels::get)
+        routing::get(labels::get_label)
     }),
     route(Method::PUT, "/api/v1/labels/{key}", LABELS_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::put(labels::put)
+        routing::put(labels::put_label)
     }),
     route(Method::DELETE, "/api/v1/labels/{key}", LABELS_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::delete(labels::remove)
+        routing::delete(labels::delete_label)
     }),
-    route(Method::GET, "/api/v1/config", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(config::show)),
-    route(Method::PUT, "/api/v1/config", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || routing::put(config::replace)),
+    route(Method::GET, "/api/v1/config", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(config::get_config)),
+    route(Method::PUT, "/api/v1/config", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
+        routing::put(config::replace_config)
+    }),
     route(Method::POST, "/api/v1/config/portable", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(backup::configuration)
+        routing::post(backup::export_config)
     }),
     route(Method::PUT, "/api/v1/config/portable", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::put(connection::put_portable)
+        routing::put(connection::import_portable_config)
     }),
     route(Method::POST, "/api/v1/config/changes", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::post(config::change)
+        routing::post(config::submit_change)
     }),
     route(Method::GET, "/api/v1/config/revisions", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(history::list)
+        routing::get(history::list_revisions)
     }),
     route(Method::GET, "/api/v1/config/revisions/{id}", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(history::show)
+        routing::get(history::get_revision)
     }),
     route(Method::POST, "/api/v1/config/rollback", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(history::roll_back)
     }),
     route(Method::PUT, "/api/v1/connections/{id}", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::put(connection::put)
+        routing::put(connection::put_connection)
     }),
     route(Method::PUT, "/api/v1/connections/{id}/account", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::put(connection::put_account)
     }),
     route(Method::POST, "/api/v1/connections/{id}/rights", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(rights::check)
+        routing::post(rights::check_rights)
     }),
     route(Method::POST, "/api/v1/connections/{id}/selftest", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(selftest::run)
+        routing::post(selftest::run_self_test)
     }),
-    route(Method::GET, "/api/v1/nodes", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(nodes::list)),
+    route(Method::GET, "/api/v1/nodes", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(nodes::list_nodes)),
     route(Method::POST, "/api/v1/nodes/{id}/promote", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(nodes::promote)
+        routing::post(nodes::promote_node)
     }),
     route(Method::PUT, "/api/v1/nodes/{id}/address", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::put(nodes::move_to)
+        routing::put(nodes::set_cluster_address)
     }),
     route(Method::PUT, "/api/v1/nodes/{id}/site-url", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::put(nodes::set_site_url)
     }),
     route(Method::DELETE, "/api/v1/nodes/{id}", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::delete(nodes::remove)
+        routing::delete(nodes::remove_node)
     }),
     route(Method::POST, "/api/v1/leader/transfer", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(nodes::transfer_leader)
@@ -189,91 +191,113 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::DELETE, "/api/v1/api-tokens/{id}", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::delete(tokens::revoke_api_token)
     }),
-    route(Method::POST, "/api/v1/join", ApiAccess::Public, DEFAULT_BODY_LIMIT, || routing::post(join::join)),
-    route(Method::POST, "/api/v1/backups", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || routing::post(backup::make)),
-    route(Method::GET, "/api/v1/keys", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(keys::show)),
+    route(Method::POST, "/api/v1/join", ApiAccess::Public, DEFAULT_BODY_LIMIT, || {
+        routing::post(join::admit_node)
+    }),
+    route(Method::POST, "/api/v1/backups", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(backup::create_backup)
+    }),
+    route(Method::GET, "/api/v1/keys", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(keys::list_keys)),
     route(Method::POST, "/api/v1/keys/rotate", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(keys::rotate)
+        routing::post(keys::rotate_key)
     }),
     route(Method::DELETE, "/api/v1/keys/{id}", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::delete(keys::retire)
+        routing::delete(keys::retire_key)
     }),
     route(Method::POST, "/api/v1/certificate/renew", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(keys::renew_certificate)
     }),
-    route(Method::GET, "/api/v1/upgrade", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(upgrade::show)),
+    route(Method::GET, "/api/v1/upgrade", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(upgrade::get_status)
+    }),
     route(Method::POST, "/api/v1/upgrade/finalise", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(upgrade::finalise)
+        routing::post(upgrade::finalise_upgrade)
     }),
     route(Method::GET, "/api/v1/directory/points", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(directory::points)
+        routing::get(directory::list_points)
     }),
     route(Method::POST, "/api/v1/directory/points/remove", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(directory::remove_point)
     }),
     route(Method::GET, "/api/v1/directory/mirror", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(directory::mirror)
+        routing::get(directory::get_mirror)
     }),
     route(Method::POST, "/api/v1/directory/mirror/rebuild", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(directory::rebuild)
+        routing::post(directory::rebuild_mirror)
     }),
-    route(Method::PUT, "/api/v1/mail", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || routing::put(mail::put)),
-    route(Method::POST, "/api/v1/mail/test", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || routing::post(mail::test)),
-    route(Method::GET, "/api/v1/mail/queue", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(mail::queue)),
+    route(Method::PUT, "/api/v1/mail", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || routing::put(mail::put_settings)),
+    route(Method::POST, "/api/v1/mail/test", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(mail::send_test)
+    }),
+    route(Method::GET, "/api/v1/mail/queue", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(mail::list_queue)
+    }),
     route(Method::POST, "/api/v1/mail/queue/{id}/retry", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(mail::retry)
+        routing::post(mail::retry_email)
     }),
-    route(Method::GET, "/api/v1/webhooks", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(webhooks::list)),
+    route(Method::GET, "/api/v1/webhooks", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(webhooks::list_webhooks)
+    }),
     route(Method::PUT, "/api/v1/webhooks/{id}", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::put(webhooks::put)
+        routing::put(webhooks::put_webhook)
     }),
     route(Method::DELETE, "/api/v1/webhooks/{id}", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::delete(webhooks::remove)
+        routing::delete(webhooks::delete_webhook)
     }),
-    route(Method::GET, "/api/v1/factors", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(factors::show)),
-    route(Method::PUT, "/api/v1/factors", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || routing::put(factors::put)),
+    route(Method::GET, "/api/v1/factors", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(factors::get_factors)
+    }),
+    route(Method::PUT, "/api/v1/factors", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
+        routing::put(factors::put_factors)
+    }),
     route(Method::GET, "/api/v1/passwords/controllers", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(passwords::controllers)
+        routing::get(passwords::list_controllers)
     }),
     route(Method::POST, "/api/v1/passwords/explain", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(passwords::explain)
+        routing::post(passwords::explain_rules)
     }),
     route(Method::POST, "/api/v1/passwords/what-if", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::post(passwords::what_if)
+        routing::post(passwords::preview_change)
     }),
     route(Method::PUT, "/api/v1/connected-systems/{name}", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::put(connected_systems::put)
+        routing::put(connected_systems::put_system)
     }),
     route(Method::DELETE, "/api/v1/connected-systems/{name}", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::delete(connected_systems::remove)
+        routing::delete(connected_systems::delete_system)
     }),
     route(Method::POST, "/api/v1/connected-systems/{name}/check", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(connected_systems::check)
+        routing::post(connected_systems::check_system)
     }),
-    route(Method::GET, "/api/v1/offline", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(offline::show)),
+    route(Method::GET, "/api/v1/offline", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(offline::get_status)
+    }),
     route(Method::POST, "/api/v1/offline/keys", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(offline::rotate)
+        routing::post(offline::rotate_key)
     }),
     route(Method::DELETE, "/api/v1/offline/keys/{id}", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::delete(offline::retire)
+        routing::delete(offline::retire_key)
     }),
     route(Method::GET, "/api/v1/computers", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(offline::computers)
+        routing::get(offline::list_computers)
     }),
     route(Method::POST, "/api/v1/computers/revocation", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(offline::set_revoked)
     }),
-    route(Method::GET, "/api/v1/tasks", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(tasks::show)),
-    route(Method::POST, "/api/v1/tasks/run", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || routing::post(tasks::run)),
+    route(Method::GET, "/api/v1/tasks", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(tasks::list_tasks)),
+    route(Method::POST, "/api/v1/tasks/run", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(tasks::run_task)
+    }),
     route(Method::GET, "/api/v1/scripts/runs", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(scripts::runs)
+        routing::get(scripts::list_runs)
     }),
     route(Method::POST, "/api/v1/setup-link", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(setup::link)
+        routing::post(setup::create_link)
     }),
-    route(Method::POST, "/api/v1/drills", NODES_SCOPE, DEFAULT_BODY_LIMIT, || routing::post(drills::record)),
+    route(Method::POST, "/api/v1/drills", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(drills::record_drill)
+    }),
     route(Method::POST, "/api/v1/users/explain", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(users::why)
+        routing::post(users::explain_user)
     }),
     route(Method::POST, "/api/v1/users/forget-claim", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(users::forget_claim)
@@ -282,99 +306,106 @@ pub const ROUTES: &[ApiRoute] = &[
         routing::get(profiles::count_users)
     }),
     route(Method::POST, "/api/v1/methods/list", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(methods::list)
+        routing::post(methods::list_methods)
     }),
     route(Method::POST, "/api/v1/methods/remove", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(methods::remove)
+        routing::post(methods::remove_methods)
     }),
     // A passcode gets past the second factor of staff, so it needs the scope that can give roles.
     route(Method::POST, "/api/v1/methods/passcode", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(methods::passcode)
+        routing::post(methods::assign_passcode)
     }),
     route(Method::POST, "/api/v1/methods/withdraw-passcode", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(methods::withdraw_passcode)
     }),
     route(Method::POST, "/api/v1/first-password", FIRST_PASSWORD_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(first_password::send)
+        routing::post(first_password::send_link)
     }),
     route(Method::GET, "/api/v1/methods/report", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(methods::report)
+        routing::get(methods::report_questions_only)
     }),
     route(Method::POST, "/api/v1/profiles/migrate", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(profiles::migrate)
+        routing::post(profiles::migrate_profiles)
     }),
     route(Method::POST, "/api/v1/profiles/unregister", PROFILES_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::post(profiles::unregister)
+        routing::post(profiles::unregister_users)
     }),
     route(Method::POST, "/api/v1/profiles/import", PROFILES_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::post(profiles::import)
+        routing::post(profiles::import_profiles)
     }),
     route(Method::POST, "/api/v1/workflows/export", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(workflows::export)
+        routing::post(workflows::export_workflows)
     }),
     route(Method::POST, "/api/v1/workflows/plan", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::post(workflows::plan)
+        routing::post(workflows::plan_import)
     }),
     route(Method::POST, "/api/v1/workflows/run", WORKFLOWS_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(runs::begin)
+        routing::post(runs::start_run)
     }),
     route(Method::POST, "/api/v1/workflows/step", WORKFLOWS_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(runs::step)
+        routing::post(runs::submit_step)
     }),
     route(Method::POST, "/api/v1/helpdesk/sign-in", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(helpdesk::sign_in)
     }),
     route(Method::POST, "/api/v1/helpdesk/sign-in/factor", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(helpdesk::pass_factor)
+        routing::post(helpdesk::submit_factor)
     }),
     route(Method::POST, "/api/v1/helpdesk/sign-out", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(sign_out::sign_out)
     }),
     route(Method::POST, "/api/v1/helpdesk/person", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(helpdesk::find)
+        routing::post(helpdesk::find_user)
     }),
     route(Method::POST, "/api/v1/helpdesk/answers", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(helpdesk::show_answers)
     }),
     route(Method::POST, "/api/v1/helpdesk/verify", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(helpdesk::verify)
+        routing::post(helpdesk::verify_caller)
     }),
     route(Method::POST, "/api/v1/helpdesk/withdraw-passcode", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(helpdesk::withdraw_passcode)
     }),
     route(Method::POST, "/api/v1/helpdesk/task", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(helpdesk::act)
+        routing::post(helpdesk::run_task)
     }),
     route(Method::POST, "/api/v1/helpdesk/workflow", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(helpdesk::run)
+        routing::post(helpdesk::run_workflow)
     }),
     route(Method::GET, "/api/v1/history", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(history_store::status)
+        routing::get(history_store::get_status)
     }),
     route(Method::POST, "/api/v1/history/verify", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(history_store::verify)
+        routing::post(history_store::verify_stores)
     }),
     route(Method::POST, "/api/v1/history/erase", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(history_store::erase)
+        routing::post(history_store::erase_user)
     }),
     route(Method::POST, "/api/v1/history/move", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
-        routing::post(history_store::move_to)
+        routing::post(history_store::move_history)
     }),
-    route(Method::GET, "/api/v1/audit", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(audit::list)),
-    route(Method::GET, "/api/v1/reports", REPORTS_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(reports::list)),
+    route(Method::GET, "/api/v1/audit", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(audit::list_records)),
+    route(Method::GET, "/api/v1/reports", REPORTS_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(reports::list_reports)
+    }),
     route(Method::POST, "/api/v1/reports/run", REPORTS_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::post(reports::run)
+        routing::post(reports::run_report)
     }),
 ];
 
 /// Guards each route of a router with [`ApiAccess::Monitor`].
-pub(crate) fn for_monitors(monitoring: Router, ports: Ports, sources: SourceLimits) -> Router {
-    let uses = auth::TokenUseCache::default();
-    let guard =
-        auth::ApiGuard { ports: Arc::new(ports), sources, uses, access: ApiAccess::Monitor, lease: None };
-    let pass =
-        async |State(guard): State<Arc<auth::ApiGuard>>, request, next| guard.pass(request, next).await;
-    monitoring.route_layer(from_fn_with_state(Arc::new(guard), pass))
+pub(crate) fn guard_monitoring(monitoring: Router, ports: Ports, sources: SourceLimits) -> Router {
+    let token_uses = auth::TokenUseCache::default();
+    let guard = auth::ApiGuard {
+        ports: Arc::new(ports),
+        sources,
+        token_uses,
+        access: ApiAccess::Monitor,
+        lease: None,
+    };
+    let middleware =
+        async |State(guard): State<Arc<auth::ApiGuard>>, request, next| guard.handle(request, next).await;
+    monitoring.route_layer(from_fn_with_state(Arc::new(guard), middleware))
 }
 
 const fn route(
@@ -392,39 +423,46 @@ struct RouteMiddleware {
     guard: auth::ApiGuard,
     app: App,
     limits: profiles::TaskLimits,
-    body: DefaultBodyLimit,
+    body_limit: DefaultBodyLimit,
 }
 
-async fn enter(State(parts): State<Arc<RouteMiddleware>>, mut request: Request, next: Next) -> Response {
-    parts.body.apply(&mut request);
-    request.extensions_mut().insert(parts.limits.clone());
-    request.extensions_mut().insert(parts.app.clone());
-    parts.guard.pass(request, next).await
+async fn run_middleware(
+    State(middleware): State<Arc<RouteMiddleware>>,
+    mut request: Request,
+    next: Next,
+) -> Response {
+    middleware.body_limit.apply(&mut request);
+    request.extensions_mut().insert(middleware.limits.clone());
+    request.extensions_mut().insert(middleware.app.clone());
+    middleware.guard.handle(request, next).await
 }
 
 pub(crate) fn router(app: &App) -> Router {
-    let shared: ApiState = Arc::new(app.ports.clone());
+    let state: ApiState = Arc::new(app.ports.clone());
     let sources = &app.sources;
     let limits = profiles::TaskLimits::new(sources);
-    let uses = auth::TokenUseCache::default();
+    let token_uses = auth::TokenUseCache::default();
     let lease = lease::StateLease::default();
     ROUTES
         .iter()
         .fold(Router::new(), |router, route| {
-            let ports = Arc::clone(&shared);
+            let ports = Arc::clone(&state);
             let sources = sources.clone();
-            let uses = uses.clone();
+            let token_uses = token_uses.clone();
             let lease = (!QUORUM_EXEMPT_PATHS.contains(&route.path)).then(|| lease.clone());
-            let guard = auth::ApiGuard { ports, sources, uses, access: route.access, lease };
+            let guard = auth::ApiGuard { ports, sources, token_uses, access: route.access, lease };
             let app = app.clone();
             let limits = limits.clone();
-            let body = DefaultBodyLimit::max(route.body_limit);
-            let layer = from_fn_with_state(Arc::new(RouteMiddleware { guard, app, limits, body }), enter);
+            let body_limit = DefaultBodyLimit::max(route.body_limit);
+            let layer = from_fn_with_state(
+                Arc::new(RouteMiddleware { guard, app, limits, body_limit }),
+                run_middleware,
+            );
             router.route(route.path, (route.handler)().route_layer(layer))
         })
         .route("/api", routing::any(problem::no_such_route))
         .route("/api/", routing::any(problem::no_such_route))
         .route("/api/{*rest}", routing::any(problem::no_such_route))
         .method_not_allowed_fallback(problem::no_such_method)
-        .with_state(shared)
+        .with_state(state)
 }

@@ -36,7 +36,7 @@ use zeroize::{Zeroize, Zeroizing};
 #[derive(Debug, Clone)]
 pub(crate) struct RequestContext {
     /// Names the request on error pages and in the log.
-    pub(crate) request: Uuid,
+    pub(crate) request_id: Uuid,
     pub(crate) browser: BrowserId,
     /// The network source of the request.
     pub(crate) source: VisitorOrigin,
@@ -49,50 +49,54 @@ pub(crate) struct RequestContext {
     /// The request's headers with cookies.
     pub(crate) cookies: HeaderMap,
     /// The visitor's language and its texts.
-    pub(crate) spoken: Locale,
+    pub(crate) locale: Locale,
     /// The domain controller of the visitor's computer, from the URL.
     pub(crate) computer: ComputerParams,
     /// The task of this browser window, from the URL.
     pub(crate) tab: BrowserTab,
     /// What was wrong with the form that was sent from this page.
-    pub(crate) wrong: Option<RejectedForm>,
+    pub(crate) rejected_form: Option<RejectedForm>,
 }
 
 impl RequestContext {
     /// The visitor, as the engine knows them.
     pub(crate) fn visitor(&self) -> Visitor {
-        Visitor::new(self.request, self.browser, self.source)
+        Visitor::new(self.request_id, self.browser, self.source)
     }
 
     /// Whether the page is translated. The pages of the Admin site are not.
-    pub(crate) fn has_languages(&self) -> bool {
-        speaks(&self.path)
+    pub(crate) fn is_translated(&self) -> bool {
+        is_translated_path(&self.path)
     }
 
     /// An administrator's text, in the visitor's language if a translation exists.
-    pub(crate) fn written(&self, text: &str) -> String {
-        self.spoken.texts.written(text)
+    pub(crate) fn translate(&self, text: &str) -> String {
+        self.locale.texts.translate_default(text)
     }
 
-    /// Like [`Self::written`], for a text that has its own translations.
-    pub(crate) fn said(&self, text: &str, texts: &Translations) -> String {
-        self.spoken.texts.said(text, texts)
+    /// Like [`Self::translate`], for a text that has its own translations.
+    pub(crate) fn localize(&self, text: &str, texts: &Translations) -> String {
+        self.locale.texts.translate_custom(text, texts)
     }
 
     /// The URL of this page, with only the query parameters for the controller and the task.
-    pub(crate) fn own_address(&self) -> String {
-        self.tab.onto(format!("{}{}", self.path, self.computer.query()))
+    pub(crate) fn page_url(&self) -> String {
+        self.tab.append_to(format!("{}{}", self.path, self.computer.query_string()))
     }
 
     /// A link to this page in another language. It is relative, so that no path from a visitor gets into a link.
-    pub(crate) fn in_language(&self, language: &Language) -> String {
+    pub(crate) fn language_url(&self, language: &Language) -> String {
         // A helpdesk page that answers a POST cannot be loaded by GET.
         let is_posted = self.path.starts_with("/helpdesk/")
             && self.path != "/helpdesk/sign-in"
             && !self.path.starts_with("/helpdesk/user/");
-        let query = if is_posted { "/helpdesk/".to_owned() } else { self.tab.onto(self.computer.query()) };
-        let mark = if !query.contains('?') { '?' } else { '&' };
-        format!("{query}{mark}{LANGUAGE_PARAM}={language}")
+        let query = if is_posted {
+            "/helpdesk/".to_owned()
+        } else {
+            self.tab.append_to(self.computer.query_string())
+        };
+        let separator = if !query.contains('?') { '?' } else { '&' };
+        format!("{query}{separator}{LANGUAGE_PARAM}={language}")
     }
 }
 
@@ -100,8 +104,8 @@ impl RequestContext {
 pub(crate) const LANGUAGE_PARAM: &str = "lang";
 
 /// Whether the page at a path is translated.
-pub(crate) fn speaks(path: &str) -> bool {
-    !["/admin", "/api/", "/static/"].iter().any(|start| path.starts_with(start))
+pub(crate) fn is_translated_path(path: &str) -> bool {
+    !["/admin", "/api/", "/static/"].iter().any(|prefix| path.starts_with(prefix))
 }
 
 impl<S: Sync> FromRequestParts<S> for RequestContext {
@@ -124,9 +128,9 @@ impl FromRequest<App> for CsrfCheckedForm {
 
     async fn from_request(request: Request, app: &App) -> Result<Self, PageError> {
         let (mut parts, body) = request.into_parts();
-        let visit = RequestContext::from_request_parts(&mut parts, app).await?;
+        let request_context = RequestContext::from_request_parts(&mut parts, app).await?;
         let CsrfUnchecked(form) = CsrfUnchecked::from_request(Request::from_parts(parts, body), app).await?;
-        csrf::check(&app.ports, visit.browser, form.text(csrf::TOKEN_FIELD))?;
+        csrf::check(&app.ports, request_context.browser, form.text(csrf::TOKEN_FIELD))?;
         Ok(Self(form))
     }
 }
@@ -139,11 +143,14 @@ impl<S: Sync> FromRequest<S> for CsrfUnchecked<FormData> {
 
     async fn from_request(request: Request, _: &S) -> Result<Self, PageError> {
         let (parts, body) = request.into_parts();
-        let is_form =
-            parts.headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).is_some_and(
-                |kind| kind.split(';').next().unwrap_or("").trim().eq_ignore_ascii_case(FORM_CONTENT_TYPE),
-            );
-        let bytes = bounded(body, source::form_limit(&parts.uri)).await?;
+        let is_form = parts
+            .headers
+            .get(header::CONTENT_TYPE)
+            .and_then(|value| value.to_str().ok())
+            .is_some_and(|content_type| {
+                content_type.split(';').next().unwrap_or("").trim().eq_ignore_ascii_case(FORM_CONTENT_TYPE)
+            });
+        let bytes = read_limited(body, source::form_limit(&parts.uri)).await?;
         if !is_form {
             return Err(AppError::bad_input(MessageKey("bad-not-a-form")).into());
         }
@@ -155,27 +162,27 @@ const FORM_CONTENT_TYPE: &str = "application/x-www-form-urlencoded";
 
 /// Reads the whole body, or fails if it is longer than `limit`. The excess is read and dropped, up to a bound, so that
 /// the client can read the response.
-pub(crate) async fn bounded(body: Body, limit: usize) -> Result<Zeroizing<Vec<u8>>, AppError> {
+pub(crate) async fn read_limited(body: Body, limit: usize) -> Result<Zeroizing<Vec<u8>>, AppError> {
     let mut body = body;
     let mut bytes = Zeroizing::new(Vec::new());
-    let mut seen = 0_usize;
+    let mut total_len = 0_usize;
     while let Some(frame) = body.frame().await {
         let frame =
-            frame.map_err(|error| AppError::bad_input(MessageKey("bad-broken-off")).because(error))?;
+            frame.map_err(|error| AppError::bad_input(MessageKey("bad-broken-off")).with_cause(error))?;
         let Ok(data) = frame.into_data() else { continue };
-        seen = seen.saturating_add(data.len());
-        if seen > source::MAX_DRAIN_BYTES {
+        total_len = total_len.saturating_add(data.len());
+        if total_len > source::MAX_DRAIN_BYTES {
             break;
         }
-        if seen <= limit {
-            append(&mut bytes, &data);
+        if total_len <= limit {
+            append_zeroizing(&mut bytes, &data);
         }
     }
-    if seen > limit { Err(AppError::new(ErrorCode::TooLarge)) } else { Ok(bytes) }
+    if total_len > limit { Err(AppError::new(ErrorCode::TooLarge)) } else { Ok(bytes) }
 }
 
 /// Grows by moving to a new buffer and wiping the old one, where `extend` would leave copies behind.
-fn append(bytes: &mut Zeroizing<Vec<u8>>, data: &Bytes) {
+fn append_zeroizing(bytes: &mut Zeroizing<Vec<u8>>, data: &Bytes) {
     if bytes.capacity() - bytes.len() < data.len() {
         let mut larger = Zeroizing::new(Vec::with_capacity((bytes.len() + data.len()) * 2));
         larger.extend_from_slice(bytes);

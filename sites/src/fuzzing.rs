@@ -16,12 +16,12 @@ use passquorum_sites_engine::ports::SiteSettings;
 use passquorum_sites_engine::run::RunProgress;
 use passquorum_sites_engine::staff::sign_in::openid::AuthorizationRequest;
 use passquorum_sites_engine::visitor::FormData;
-use passquorum_sites_engine::visitor::session::{StaffSession, opened, sealed, store};
+use passquorum_sites_engine::visitor::session::{StaffSession, decode_sealed, parse_unexpired, store};
 
 /// The body of a form, read as fields of the Self-Service site and as the Admin site's form of a policy.
 pub fn forms(data: &[u8]) {
-    drop(svg::plain(data.to_vec()));
-    drop(path_prefix::with_prefix("/pw", &String::from_utf8_lossy(data)));
+    drop(svg::normalize(data.to_vec()));
+    drop(path_prefix::prefix_urls("/pw", &String::from_utf8_lossy(data)));
     let Ok(form) = FormData::parse(data) else { return };
     for name in ["name", "csrf", "step", "answer-0", "password"] {
         form.text(name);
@@ -35,27 +35,31 @@ pub fn forms(data: &[u8]) {
 /// Parses the bytes as a `Cookie` header, and as the plaintext of a sealed cookie. Only a holder of the realm key or
 /// another release could produce such a plaintext.
 pub fn cookies(data: &[u8]) {
-    let headers = with(header::COOKIE, data);
-    cookies::browser(&headers);
-    if let Some(run) = cookies::run(&headers) {
+    let headers = single_header(header::COOKIE, data);
+    cookies::browser_id(&headers);
+    if let Some(run) = cookies::sealed_run(&headers) {
         assert!(cookies::set_run(run).is_ok(), "what a browser carries can be kept");
     }
     drop((
-        cookies::return_path(&headers).map(cookies::set_return),
+        cookies::return_path(&headers).map(cookies::set_return_path),
         cookies::language(&headers).as_ref().map(cookies::set_language),
     ));
-    if let Ok(held) = str::from_utf8(data) {
-        drop((sealed(held), store::reference(held), AuthorizationRequest::parse(held, Site::Admin)));
+    if let Ok(text) = str::from_utf8(data) {
+        drop((
+            decode_sealed(text),
+            store::parse_reference(text),
+            AuthorizationRequest::parse(text, Site::Admin),
+        ));
     }
     // A browser carries the failure of its last form without a seal.
-    if let Ok(failure) = serde_json::from_slice::<AppError>(data) {
-        drop((failure.http_status(), failure.remedy(Site::SelfService), failure.said_in(&Texts::english())));
+    if let Ok(error) = serde_json::from_slice::<AppError>(data) {
+        drop((error.http_status(), error.remedy(Site::SelfService), error.localize(&Texts::english())));
     }
-    if let Some(progress) = opened::<RunProgress>(data, Timestamp(0)) {
-        progress.marker();
+    if let Some(progress) = parse_unexpired::<RunProgress>(data, Timestamp(0)) {
+        progress.step_marker();
         progress.with_next_ticket();
     }
-    if let Some(staff) = opened::<StaffSession>(data, Timestamp(0)) {
+    if let Some(staff) = parse_unexpired::<StaffSession>(data, Timestamp(0)) {
         let _ = staff.actor();
     }
 }
@@ -63,23 +67,24 @@ pub fn cookies(data: &[u8]) {
 /// Parses the bytes as the headers that carry the caller's token, source address, codings and preconditions, and as the request's URL.
 pub fn api_headers(data: &[u8]) {
     if let Ok(uri) = Uri::try_from(data) {
-        drop(path_prefix::without("/pw", &uri));
-        let query = ComputerParams::of(&uri).query();
-        let again = Uri::try_from(format!("/{query}")).map(|uri| ComputerParams::of(&uri).query());
-        assert_eq!(again.ok(), Some(query));
-        drop(BrowserTab::of(&uri).cookie());
+        drop(path_prefix::strip_prefix("/pw", &uri));
+        let query = ComputerParams::from_uri(&uri).query_string();
+        let reparsed =
+            Uri::try_from(format!("/{query}")).map(|uri| ComputerParams::from_uri(&uri).query_string());
+        assert_eq!(reparsed.ok(), Some(query));
+        drop(BrowserTab::from_uri(&uri).cookie());
     }
-    api::fuzzing::headers(&|name| with(name, data));
-    negotiation::preferred_coding(&with(header::ACCEPT_ENCODING, data));
-    negotiation::is_cached(&with(header::IF_NONE_MATCH, data), "\"12\"");
+    api::fuzzing::headers(&|name| single_header(name, data));
+    negotiation::preferred_coding(&single_header(header::ACCEPT_ENCODING, data));
+    negotiation::is_cached(&single_header(header::IF_NONE_MATCH, data), "\"12\"");
     let mut request = Request::new(());
-    *request.headers_mut() = with(header::HeaderName::from_static("x-forwarded-for"), data);
+    *request.headers_mut() = single_header(header::HeaderName::from_static("x-forwarded-for"), data);
     let mut settings = SiteSettings::new("node");
     settings.trusted_proxies =
         [[0, 0, 0, 0], [192, 0, 2, 1]].map(|address| std::net::IpAddr::from(address).into()).into();
-    source::source_of(&request, &settings);
+    source::client_ip(&request, &settings);
 }
 
-fn with(name: header::HeaderName, data: &[u8]) -> HeaderMap {
+fn single_header(name: header::HeaderName, data: &[u8]) -> HeaderMap {
     HeaderValue::from_bytes(data).map(|value| HeaderMap::from_iter([(name, value)])).unwrap_or_default()
 }

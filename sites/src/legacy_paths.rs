@@ -21,30 +21,30 @@ const SELF_SERVICE_REDIRECTS: [(&str, EntryPoint); 4] = [
 const STAFF_REDIRECTS: [(&str, &str); 2] = [("pmhelpdesk", "/helpdesk/"), ("pmadmin", "/admin/")];
 
 /// Redirects the old paths of every site. Any other path is answered with *not found*.
-pub(crate) async fn every_site(method: Method, uri: Uri) -> Response {
-    lead(&method, self_service(&uri).or_else(|| staff(&uri)))
+pub(crate) async fn redirect_all_sites(method: Method, uri: Uri) -> Response {
+    redirect_or_not_found(&method, self_service_target(&uri).or_else(|| staff_target(&uri)))
 }
 
 /// The same on a node that serves the Self-Service site only.
-pub(crate) async fn self_service_only(method: Method, uri: Uri) -> Response {
-    lead(&method, self_service(&uri))
+pub(crate) async fn redirect_self_service(method: Method, uri: Uri) -> Response {
+    redirect_or_not_found(&method, self_service_target(&uri))
 }
 
-fn self_service(uri: &Uri) -> Option<String> {
-    let door = behind(uri, &SELF_SERVICE_REDIRECTS)?;
-    Some(format!("{}{}", door.home(), ComputerParams::of(uri).query()))
+fn self_service_target(uri: &Uri) -> Option<String> {
+    let entry_point = find_target(uri, &SELF_SERVICE_REDIRECTS)?;
+    Some(format!("{}{}", entry_point.home_path(), ComputerParams::from_uri(uri).query_string()))
 }
 
-fn staff(uri: &Uri) -> Option<String> {
-    behind(uri, &STAFF_REDIRECTS).map(str::to_owned)
+fn staff_target(uri: &Uri) -> Option<String> {
+    find_target(uri, &STAFF_REDIRECTS).map(str::to_owned)
 }
 
-fn behind<T: Copy>(uri: &Uri, old: &[(&str, T)]) -> Option<T> {
-    let first = uri.path().split('/').nth(1).unwrap_or_default();
-    old.iter().find(|(name, _)| name.eq_ignore_ascii_case(first)).map(|(_, target)| *target)
+fn find_target<T: Copy>(uri: &Uri, redirects: &[(&str, T)]) -> Option<T> {
+    let first_segment = uri.path().split('/').nth(1).unwrap_or_default();
+    redirects.iter().find(|(name, _)| name.eq_ignore_ascii_case(first_segment)).map(|(_, target)| *target)
 }
 
-fn lead(method: &Method, target: Option<String>) -> Response {
+fn redirect_or_not_found(method: &Method, target: Option<String>) -> Response {
     let target = target.filter(|_| [Method::GET, Method::HEAD].contains(method));
     match target.map(HeaderValue::try_from) {
         Some(Ok(target)) => (StatusCode::FOUND, [(header::LOCATION, target)]).into_response(),

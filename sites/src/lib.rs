@@ -26,11 +26,11 @@ mod staff;
 mod static_files;
 pub mod view;
 
-pub use crate::extract::path_prefix::under_prefix;
+pub use crate::extract::path_prefix::mount_under_prefix;
 pub use crate::extract::source::{LocalOperator, PeerAddress};
-pub use crate::headers::{guard as guard_headers, page_response};
+pub use crate::headers::{add_security_headers as guard_headers, page_response};
 pub use crate::staff::{RouteAccess, StaffRoute};
-pub use crate::static_files::built_in as built_in_files;
+pub use crate::static_files::static_routes as built_in_files;
 pub use passquorum_sites_engine::app::source_limits::SourceLimits;
 pub use passquorum_sites_engine::daily_tasks::DailyTasks;
 pub use passquorum_sites_engine::error::AppError;
@@ -71,35 +71,36 @@ impl Sites {
     /// each request. If a [`LimitKind`](passquorum_domain::rate_limit::Limit) refused the request, it is in the extensions
     /// of the response.
     pub fn router(&self) -> Router {
-        self.router_of(&ServedSite::ALL)
+        self.router_for(&ServedSite::ALL)
     }
 
-    fn router_of(&self, served: &[ServedSite]) -> Router {
+    fn router_for(&self, served_sites: &[ServedSite]) -> Router {
         let app = &self.app;
-        let mut sites = common_routes(app, self.self_service(), served).fallback(legacy_paths::every_site);
-        for (part, site, routes) in [
+        let mut sites =
+            common_routes(app, self.self_service(), served_sites).fallback(legacy_paths::redirect_all_sites);
+        for (served_site, site, routes) in [
             (ServedSite::Helpdesk, Site::Helpdesk, helpdesk::ROUTES),
             (ServedSite::Admin, Site::Admin, admin::ROUTES),
         ] {
-            if served.contains(&part) {
-                let without_slash = format!("/{part}");
-                let home = Redirect::permanent(&format!("/{part}/"));
+            if served_sites.contains(&served_site) {
+                let without_slash = format!("/{served_site}");
+                let home = Redirect::permanent(&format!("/{served_site}/"));
                 sites = sites.merge(staff::router(app, site, routes)).route(&without_slash, get(home));
             }
         }
-        let sites = headers::wrap(sites, app.clone());
-        if served.contains(&ServedSite::Api) { sites.merge(self.api()) } else { sites }
+        let sites = headers::with_middleware(sites, app.clone());
+        if served_sites.contains(&ServedSite::Api) { sites.merge(self.api_router()) } else { sites }
     }
 
     /// The operators' API alone.
-    pub fn api(&self) -> Router {
+    pub fn api_router(&self) -> Router {
         api::router(&self.app)
     }
 
     /// Like [`Self::router`] for some of the sites, with monitoring routes. These are open to the node's host, the realm's nodes, the
     /// configured monitors, and tokens with the scope to read.
-    pub fn router_with(&self, served: &[ServedSite], monitoring: Router) -> Router {
-        self.router_of(served).merge(api::for_monitors(
+    pub fn router_with_monitoring(&self, served_sites: &[ServedSite], monitoring: Router) -> Router {
+        self.router_for(served_sites).merge(api::guard_monitoring(
             monitoring,
             self.ports.clone(),
             self.app.sources.clone(),
@@ -124,46 +125,49 @@ impl Sites {
 }
 
 /// The operators' API of a perimeter node. It refuses every request and names the voters to use instead.
-pub fn perimeter_api(ports: &Ports) -> Router {
+pub fn dmz_api_router(ports: &Ports) -> Router {
     let consensus = Arc::clone(&ports.consensus);
     Router::new().fallback(move || async move {
-        ApiError::from(ProposeError::Forbidden { voters: consensus.local().voter_sites() })
+        ApiError::from(ProposeError::Forbidden { voters: consensus.local_state().voter_sites() })
     })
 }
 
 /// The router of a node that holds no key: only the Self-Service site, without the other sites or the operators' API.
 /// `port` carries out the requests of its pages.
-pub fn perimeter_router(ports: Ports, settings: SiteSettings, port: Arc<dyn SelfService>) -> Router {
+pub fn dmz_router(ports: Ports, settings: SiteSettings, port: Arc<dyn SelfService>) -> Router {
     let app = App::new(ports, SourceLimits::new(Arc::new(settings)));
     let sites =
-        common_routes(&app, port, &[ServedSite::SelfService]).fallback(legacy_paths::self_service_only);
-    headers::wrap(sites, app)
+        common_routes(&app, port, &[ServedSite::SelfService]).fallback(legacy_paths::redirect_self_service);
+    headers::with_middleware(sites, app)
 }
 
 /// The routes that need no key. `/` leads to the first site that the node serves.
-fn common_routes(app: &App, port: Arc<dyn SelfService>, served: &[ServedSite]) -> Router<App> {
-    let first = served.iter().min().filter(|site| **site != ServedSite::Api);
-    let files = static_files::built_in().merge(view::branding::routes());
-    let mut routes = files.merge(self_service::issuer_return(app, Arc::clone(&port)));
-    if let Some(site) = first {
+fn common_routes(app: &App, port: Arc<dyn SelfService>, served_sites: &[ServedSite]) -> Router<App> {
+    let first_site = served_sites.iter().min().filter(|site| **site != ServedSite::Api);
+    let files = static_files::static_routes().merge(view::branding::routes());
+    let mut routes = files.merge(self_service::openid_callback_routes(app, Arc::clone(&port)));
+    if let Some(site) = first_site {
         routes = routes.route("/", get(Redirect::temporary(&format!("/{site}/"))));
     }
-    match served.contains(&ServedSite::SelfService) {
-        true => routes.merge(front_doors()).merge(self_service::routes(app, port)),
+    match served_sites.contains(&ServedSite::SelfService) {
+        true => routes.merge(entry_redirects()).merge(self_service::routes(app, port)),
         false => routes,
     }
 }
 
 /// Redirects for paths without their trailing slash, and for the URL at which password managers look for the
 /// page that changes a password (<https://w3c.github.io/webappsec-change-password-url/>).
-fn front_doors() -> Router<App> {
-    let front = Router::new().route("/.well-known/change-password", get(self_service::to_change_password));
-    EntryPoint::ALL.into_iter().fold(front, |doors, door| doors.route(door.typed(), to_door(door)))
+fn entry_redirects() -> Router<App> {
+    let router =
+        Router::new().route("/.well-known/change-password", get(self_service::redirect_to_change_password));
+    EntryPoint::ALL.into_iter().fold(router, |router, entry_point| {
+        router.route(entry_point.base_path(), redirect_to_home(entry_point))
+    })
 }
 
 /// Redirects to the front page of a door, and keeps `?dc=NAME`.
-fn to_door(door: EntryPoint) -> MethodRouter<App> {
+fn redirect_to_home(entry_point: EntryPoint) -> MethodRouter<App> {
     get(move |computer: ComputerParams| async move {
-        Redirect::permanent(&format!("{}{}", door.home(), computer.query()))
+        Redirect::permanent(&format!("{}{}", entry_point.home_path(), computer.query_string()))
     })
 }

@@ -19,14 +19,14 @@ impl<E: Into<AppError>> From<E> for PageError {
 
 impl IntoResponse for PageError {
     fn into_response(self) -> Response {
-        let Self(failure) = self;
-        let mut response = status(&failure).into_response();
-        response.extensions_mut().insert(failure);
+        let Self(error) = self;
+        let mut response = status_code(&error).into_response();
+        response.extensions_mut().insert(error);
         response
     }
 }
 
 /// The HTTP status of a failure.
-pub(crate) fn status(failure: &AppError) -> StatusCode {
-    StatusCode::from_u16(failure.http_status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
+pub(crate) fn status_code(error: &AppError) -> StatusCode {
+    StatusCode::from_u16(error.http_status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
 }

@@ -44,10 +44,10 @@ use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::session::SealedRun;
 use std::sync::Arc;
 
-fn with_language(form: FormData, visit: &RequestContext) -> FormData {
-    let Locale { texts, wanted } = &visit.spoken;
-    form.with(LANGUAGE_FIELD, wanted.clone().map(String::from))
-        .with(PAGE_LANGUAGE_FIELD, Some(texts.language().to_string()))
+fn with_language(form: FormData, request_context: &RequestContext) -> FormData {
+    let Locale { texts, preferred } = &request_context.locale;
+    form.with_field(LANGUAGE_FIELD, preferred.clone().map(String::from))
+        .with_field(PAGE_LANGUAGE_FIELD, Some(texts.language().to_string()))
 }
 
 /// Everything that the handlers of one door need.
@@ -55,87 +55,109 @@ fn with_language(form: FormData, visit: &RequestContext) -> FormData {
 struct SiteContext {
     app: App,
     port: Arc<dyn SelfService>,
-    door: EntryPoint,
+    entry_point: EntryPoint,
 }
 
 pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
-    let front_of = |door| SiteContext { app: app.clone(), port: Arc::clone(&port), door };
+    let context_for = |entry_point| SiteContext { app: app.clone(), port: Arc::clone(&port), entry_point };
     let links = Router::new()
-        .route(LINK_PATH, get(first_password::show).post(first_password::submit))
-        .route(record::PAGE_PATH, get(identify::offline))
-        .with_state(front_of(EntryPoint::Browser));
-    EntryPoint::ALL.into_iter().fold(links, |doors, door| {
-        let front = front_of(door);
-        let start = format!("{}start/{{task}}", door.home());
-        let search = format!("{}search/{{task}}", door.home());
-        let behind = Router::new()
-            .route(door.home(), get(home::show))
-            .route(&start, get(identify::show).post(identify::submit))
-            .route(&search, get(search_page::show).post(search_page::submit))
-            .route_layer(from_fn_with_state(front.clone(), leave::leave))
-            .route(door.step(), get(step::show).post(step::submit));
-        doors.merge(behind.with_state(front))
+        .route(LINK_PATH, get(first_password::show_page).post(first_password::submit_code))
+        .route(record::PAGE_PATH, get(identify::redirect_to_offline_reset))
+        .with_state(context_for(EntryPoint::Browser));
+    EntryPoint::ALL.into_iter().fold(links, |router, entry_point| {
+        let context = context_for(entry_point);
+        let start = format!("{}start/{{task}}", entry_point.home_path());
+        let search = format!("{}search/{{task}}", entry_point.home_path());
+        let pages = Router::new()
+            .route(entry_point.home_path(), get(home::show_home))
+            .route(&start, get(identify::show_form).post(identify::submit_form))
+            .route(&search, get(search_page::show_search).post(search_page::submit_search))
+            .route_layer(from_fn_with_state(context.clone(), leave::end_run_middleware))
+            .route(entry_point.step_path(), get(step::show_step).post(step::submit_step));
+        router.merge(pages.with_state(context))
     })
 }
 
 /// The page to which identity providers return. The staff sites need it too.
-pub(crate) fn issuer_return(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
-    let front = SiteContext { app: app.clone(), port, door: EntryPoint::Browser };
-    Router::new().route(RETURN_PATH, get(openid_callback::show)).with_state(front)
+pub(crate) fn openid_callback_routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
+    let context = SiteContext { app: app.clone(), port, entry_point: EntryPoint::Browser };
+    Router::new().route(RETURN_PATH, get(openid_callback::show_callback)).with_state(context)
 }
 
 /// Redirects a password manager or its user to the task that changes a password, or to the list of tasks if no policy offers it.
-pub(crate) async fn to_change_password(State(app): State<App>) -> Redirect {
+pub(crate) async fn redirect_to_change_password(State(app): State<App>) -> Redirect {
     let kind = WorkflowKind::ManagePasswords;
     let config = app.ports.local_config();
     let is_offered =
         config.iter().flat_map(|config| &config.policies).any(|policy| policy.workflow(kind).is_some());
     let name = TASK_SLUGS.iter().find(|(task, _)| *task == kind && is_offered).map(|(_, name)| *name);
-    let home = EntryPoint::Browser.home();
+    let home = EntryPoint::Browser.home_path();
     Redirect::to(&name.map_or_else(|| home.to_owned(), |name| format!("{home}start/{name}")))
 }
 
 impl SiteContext {
-    async fn enter(&self, visit: &RequestContext) -> Result<String, AppError> {
-        self.port.csrf_token(&visit.visitor()).await
+    async fn fetch_csrf_token(&self, request_context: &RequestContext) -> Result<String, AppError> {
+        self.port.csrf_token(&request_context.visitor()).await
     }
 
-    async fn begin(
+    async fn start_run(
         &self,
-        visit: &RequestContext,
+        request_context: &RequestContext,
         task: RequestedTask,
         form: FormData,
     ) -> Result<SealedRun, AppError> {
-        self.port.start_run(&visit.visitor(), task, with_language(form, visit)).await
+        self.port.start_run(&request_context.visitor(), task, with_language(form, request_context)).await
     }
 
-    fn to_first_step(&self, visit: &RequestContext, run: SealedRun) -> Result<Response, PageError> {
-        let tab = BrowserTab::new(visit.request);
-        let mut response = view::go_to(&tab.onto(self.door.step().to_owned()), Some(cookies::set_run(run)?));
+    fn redirect_to_first_step(
+        &self,
+        request_context: &RequestContext,
+        run: SealedRun,
+    ) -> Result<Response, PageError> {
+        let tab = BrowserTab::new(request_context.request_id);
+        let mut response = view::see_other(
+            &tab.append_to(self.entry_point.step_path().to_owned()),
+            Some(cookies::set_run(run)?),
+        );
         response.headers_mut().append(header::SET_COOKIE, tab.cookie());
         Ok(response)
     }
 
-    async fn search(&self, visit: &RequestContext, form: FormData) -> Result<SearchOutcome, AppError> {
-        self.port.search(&visit.visitor(), with_language(form, visit)).await
-    }
-
-    async fn show(&self, visit: &RequestContext, run: SealedRun) -> Result<Box<CurrentStep>, AppError> {
-        let language = visit.spoken.texts.language().clone();
-        self.port.show_step(&visit.visitor(), language, run).await
-    }
-
-    async fn submit(
+    async fn search_users(
         &self,
-        visit: &RequestContext,
+        request_context: &RequestContext,
+        form: FormData,
+    ) -> Result<SearchOutcome, AppError> {
+        self.port.search(&request_context.visitor(), with_language(form, request_context)).await
+    }
+
+    async fn fetch_step(
+        &self,
+        request_context: &RequestContext,
+        run: SealedRun,
+    ) -> Result<Box<CurrentStep>, AppError> {
+        let language = request_context.locale.texts.language().clone();
+        self.port.show_step(&request_context.visitor(), language, run).await
+    }
+
+    async fn submit_step(
+        &self,
+        request_context: &RequestContext,
         run: SealedRun,
         form: FormData,
     ) -> Result<SubmitResponse, AppError> {
-        self.port.submit_step(&visit.visitor(), self.door.only(), run, with_language(form, visit)).await
+        self.port
+            .submit_step(
+                &request_context.visitor(),
+                self.entry_point.only_task(),
+                run,
+                with_language(form, request_context),
+            )
+            .await
     }
 
     /// Whether this door offers workflows that administrators defined.
-    fn offers_own(&self) -> bool {
-        self.door.offers(WorkflowKind::Custom)
+    fn offers_custom_workflows(&self) -> bool {
+        self.entry_point.offers(WorkflowKind::Custom)
     }
 }

@@ -12,11 +12,11 @@ mod session_cache;
 mod session_start;
 mod sign_in_page;
 
-pub(crate) use sign_in_page::{admitted, show_sign_in, sign_in};
+pub(crate) use sign_in_page::{continue_sign_in, show_sign_in, submit_sign_in};
 
 use crate::extract::{RequestContext, cookies};
 use crate::page_error::PageError;
-use crate::view::go;
+use crate::view::see_other_static;
 use axum::Router;
 use axum::extract::path::RawPathParams;
 use axum::extract::rejection::RawPathParamsRejection;
@@ -101,7 +101,11 @@ impl StaffRoute {
     }
 
     /// A route for anyone.
-    pub(crate) const fn open(method: Method, path: &'static str, handler: fn() -> MethodRouter<App>) -> Self {
+    pub(crate) const fn public(
+        method: Method,
+        path: &'static str,
+        handler: fn() -> MethodRouter<App>,
+    ) -> Self {
         Self {
             method,
             path,
@@ -113,56 +117,56 @@ impl StaffRoute {
     }
 
     /// Restricts the route to users with this permission.
-    pub(crate) const fn takes(mut self, permission: Permission) -> Self {
+    pub(crate) const fn require_permission(mut self, permission: Permission) -> Self {
         self.permission = Some(permission);
         self
     }
 
     /// Demands a fresh proof. On a GET route this asks for it before the user fills in the page's form.
-    pub(crate) const fn fresh(mut self) -> Self {
+    pub(crate) const fn require_fresh_proof(mut self) -> Self {
         self.needs_fresh_proof = true;
         self
     }
 
     /// Whether these rights allow the route, for the policy that its URL names. An Admin route that names no permission
     /// needs the full role.
-    fn is_open_to(&self, rights: &AdminRights, policy: Option<PolicyId>) -> bool {
+    fn permits(&self, rights: &AdminRights, policy: Option<PolicyId>) -> bool {
         self.access == RouteAccess::Public
-            || rights.permit(self.permission.unwrap_or(Permission::Administer), policy)
+            || rights.allows(self.permission.unwrap_or(Permission::Administer), policy)
     }
 
     /// The names and values of the path parameters in `address`. `None` if it does not match this route.
-    fn parts<'a>(&self, address: &'a str) -> Option<Vec<(&'static str, &'a str)>> {
-        let own = self.path.split('/');
-        let given = address.split('/');
-        if own.clone().count() != given.clone().count() {
+    fn match_path<'a>(&self, url: &'a str) -> Option<Vec<(&'static str, &'a str)>> {
+        let pattern = self.path.split('/');
+        let actual = url.split('/');
+        if pattern.clone().count() != actual.clone().count() {
             return None;
         }
-        let mut parts = Vec::new();
-        for (own, given) in own.zip(given) {
-            match own.strip_prefix('{').and_then(|own| own.strip_suffix('}')) {
-                Some(name) => parts.push((name, given)),
-                None if own == given => {}
+        let mut params = Vec::new();
+        for (pattern, actual) in pattern.zip(actual) {
+            match pattern.strip_prefix('{').and_then(|pattern| pattern.strip_suffix('}')) {
+                Some(name) => params.push((name, actual)),
+                None if pattern == actual => {}
                 None => return None,
             }
         }
-        Some(parts)
+        Some(params)
     }
 }
 
 /// Whether these rights allow a request to a URL. Pages use it to hide links and buttons that would be refused.
-pub(crate) fn is_open(routes: &[StaffRoute], method: &Method, address: &str, rights: &AdminRights) -> bool {
-    let address = address.split(['?', '#']).next().unwrap_or(address);
-    let fitting = routes.iter().filter(|route| route.method == *method);
-    let fitting = fitting.filter_map(|route| Some((route, route.parts(address)?)));
+pub(crate) fn is_permitted(routes: &[StaffRoute], method: &Method, url: &str, rights: &AdminRights) -> bool {
+    let url = url.split(['?', '#']).next().unwrap_or(url);
+    let matching = routes.iter().filter(|route| route.method == *method);
+    let matching = matching.filter_map(|route| Some((route, route.match_path(url)?)));
     // Like the router, prefer a literal segment to a parameter.
-    let meant = fitting.min_by_key(|(_, parts)| parts.len());
-    meant.is_some_and(|(route, parts)| route.is_open_to(rights, policy_in(parts)))
+    let best_match = matching.min_by_key(|(_, params)| params.len());
+    best_match.is_some_and(|(route, params)| route.permits(rights, policy_param(params)))
 }
 
 /// The policy that the path parameters name, if any.
-fn policy_in<'a>(parts: impl IntoIterator<Item = (&'a str, &'a str)>) -> Option<PolicyId> {
-    parts.into_iter().find(|(name, _)| *name == "id").and_then(|(_, id)| id.parse().ok())
+fn policy_param<'a>(params: impl IntoIterator<Item = (&'a str, &'a str)>) -> Option<PolicyId> {
+    params.into_iter().find(|(name, _)| *name == "id").and_then(|(_, id)| id.parse().ok())
 }
 
 /// The guard of one route.
@@ -171,69 +175,74 @@ struct StaffGuard {
     app: App,
     site: Site,
     route: &'static StaffRoute,
-    watch: SessionCheckCache,
+    session_cache: SessionCheckCache,
 }
 
 /// Builds a site's router from its route table.
 pub(crate) fn router(app: &App, site: Site, routes: &'static [StaffRoute]) -> Router<App> {
-    let watch = SessionCheckCache::default();
+    let session_cache = SessionCheckCache::default();
     routes.iter().fold(Router::new(), |router, route| {
         let handler = (route.handler)();
         let handler = match route.access {
             RouteAccess::Public => handler,
             RouteAccess::SignedIn => {
-                let guard = StaffGuard { app: app.clone(), site, route, watch: watch.clone() };
-                handler.route_layer(from_fn_with_state(guard, let_in))
+                let guard =
+                    StaffGuard { app: app.clone(), site, route, session_cache: session_cache.clone() };
+                handler.route_layer(from_fn_with_state(guard, require_session))
             }
         };
         router.route(route.path, handler)
     })
 }
 
-async fn let_in(
+async fn require_session(
     State(guard): State<StaffGuard>,
-    parts: Result<RawPathParams, RawPathParamsRejection>,
-    visit: RequestContext,
+    params: Result<RawPathParams, RawPathParamsRejection>,
+    request_context: RequestContext,
     mut request: Request,
     next: Next,
 ) -> Response {
     let StaffGuard { app, site, route, .. } = &guard;
-    let reads = request.method() == Method::GET;
-    let Some(staff) = visit.staff(app, *site) else {
-        let refused = || {
-            PageError(AppError::new(ErrorCode::Unauthenticated).again(sign_in_path(*site))).into_response()
+    let is_read = request.method() == Method::GET;
+    let Some(staff) = request_context.staff_session(app, *site) else {
+        let unauthenticated = || {
+            PageError(AppError::new(ErrorCode::Unauthenticated).with_retry_path(sign_in_path(*site)))
+                .into_response()
         };
-        return if reads { go(sign_in_path(*site), None) } else { refused() };
+        return if is_read { see_other_static(sign_in_path(*site), None) } else { unauthenticated() };
     };
-    let check = match guard.check_session(&visit, &staff, reads).await {
-        Ok(SessionCheck::Ended) => return signed_out(app, &visit, &staff, reads).await,
+    let check = match guard.check_session(&request_context, &staff, is_read).await {
+        Ok(SessionCheck::Ended) => return force_sign_out(app, &request_context, &staff, is_read).await,
         Ok(check) => check,
-        Err(_) if route.path == home(Site::Admin) => return go(CLUSTER_PAGE_PATH, None),
-        Err(failure) => return PageError(failure.again(home(*site))).into_response(),
+        Err(_) if route.path == home_path(Site::Admin) => return see_other_static(CLUSTER_PAGE_PATH, None),
+        Err(error) => return PageError(error.with_retry_path(home_path(*site))).into_response(),
     };
     // The Helpdesk site checks the roles itself, since they depend on the user who is being helped.
     if *site == Site::Admin {
-        let policy = parts.ok().and_then(|parts| policy_in(&parts));
-        match guard.rights(&staff, check) {
-            Ok(rights) if rights.is_none() => return signed_out(app, &visit, &staff, reads).await,
-            Ok(rights) if !route.is_open_to(&rights, policy) => {
-                let what = format!("{} {}", route.method, route.path);
-                return PageError(not_permitted(app, &staff, &what).await).into_response();
+        let policy = params.ok().and_then(|params| policy_param(&params));
+        match guard.session_rights(&staff, check) {
+            Ok(rights) if rights.is_empty() => {
+                return force_sign_out(app, &request_context, &staff, is_read).await;
+            }
+            Ok(rights) if !route.permits(&rights, policy) => {
+                let action = format!("{} {}", route.method, route.path);
+                return PageError(deny_access(app, &staff, &action).await).into_response();
             }
             Ok(rights) => {
                 // The page that reports a saved change must not turn into the sign-in page.
                 let is_report =
-                    reads && request.uri().query().is_some_and(|query| query.starts_with("saved="));
+                    is_read && request.uri().query().is_some_and(|query| query.starts_with("saved="));
                 if route.needs_fresh_proof
                     && !is_report
                     && let Some(response) =
-                        reauthentication::demand(app, &visit, &staff, &rights, route).await
+                        reauthentication::require_fresh_proof(app, &request_context, &staff, &rights, route)
+                            .await
                 {
                     return response;
                 }
                 request.extensions_mut().insert(rights);
             }
-            Err(failure) => return PageError(failure.again(home(*site))).into_response(),
+            Err(error) => return PageError(error.with_retry_path(home_path(*site))).into_response(),
         }
     }
     request.extensions_mut().insert(staff);
@@ -242,8 +251,8 @@ async fn let_in(
 
 impl RequestContext {
     /// Who is signed in on a site.
-    fn staff(&self, app: &App, site: Site) -> Option<StaffSession> {
-        cookies::staff(&app.ports, self.browser, &self.cookies, site)
+    fn staff_session(&self, app: &App, site: Site) -> Option<StaffSession> {
+        cookies::staff_session(&app.ports, self.browser, &self.cookies, site)
     }
 }
 
@@ -253,82 +262,91 @@ impl StaffGuard {
     /// A read may use an answer that is a few seconds old.
     async fn check_session(
         &self,
-        visit: &RequestContext,
+        request_context: &RequestContext,
         staff: &StaffSession,
-        reads: bool,
+        is_read: bool,
     ) -> Result<SessionCheck, AppError> {
         let ports = &self.app.ports;
-        let changes = !reads && !self.route.path.ends_with("/sign-out");
-        let needs_quorum = changes || !QUORUM_EXEMPT_PATHS.contains(&self.route.path);
-        let state = if needs_quorum { ports.current().await? } else { ports.consensus.local() };
-        let config = state.config().filter(|_| !cookies::has_ended(ports, &state, &visit.cookies, staff));
+        let is_write = !is_read && !self.route.path.ends_with("/sign-out");
+        let needs_quorum = is_write || !QUORUM_EXEMPT_PATHS.contains(&self.route.path);
+        let state = if needs_quorum { ports.current_state().await? } else { ports.consensus.local_state() };
+        let config = state
+            .config()
+            .filter(|_| !cookies::has_session_ended(ports, &state, &request_context.cookies, staff));
         Ok(match config {
             None => SessionCheck::Ended,
-            Some(config) if changes && self.site == Site::Admin => {
+            Some(config) if is_write && self.site == Site::Admin => {
                 sign_in::check_session(ports, config, staff).await
             }
-            Some(config) => self.watch.check_session(ports, config, staff).await,
+            Some(config) => self.session_cache.check_session(ports, config, staff).await,
         })
     }
 
     /// The session's rights on the Admin site under the present configuration.
-    fn rights(&self, staff: &StaffSession, check: SessionCheck) -> Result<AdminRights, AppError> {
+    fn session_rights(&self, staff: &StaffSession, check: SessionCheck) -> Result<AdminRights, AppError> {
         match self.app.ports.local_config() {
-            Some(config) => sign_in::rights_on(&self.app.ports, &config, staff, check),
+            Some(config) => sign_in::rights_from_check(&self.app.ports, &config, staff, check),
             None => Ok(AdminRights::default()),
         }
     }
 }
 
 /// Records in the audit that a user's roles do not permit an action, and returns the failure to show.
-pub(crate) async fn not_permitted(app: &App, staff: &StaffSession, what: &str) -> AppError {
-    let note = format!("{what}, by {}", staff.display_name);
+pub(crate) async fn deny_access(app: &App, staff: &StaffSession, action: &str) -> AppError {
+    let note = format!("{action}, by {}", staff.display_name);
     let event = AuditEvent::AccessRefused(staff.site);
-    match app.ports.record(staff.actor(), event, Some(staff.subject), &note).await {
-        Ok(()) => AppError::new(ErrorCode::Forbidden).saying("Your role on this site does not allow this."),
-        Err(failure) => failure,
+    match app.ports.record_audit(staff.actor(), event, Some(staff.subject), &note).await {
+        Ok(()) => {
+            AppError::new(ErrorCode::Forbidden).with_message("Your role on this site does not allow this.")
+        }
+        Err(error) => error,
     }
 }
 
 /// Responds to a user whose account no longer supports their session, and ends the session on every node.
-async fn signed_out(app: &App, visit: &RequestContext, staff: &StaffSession, reads: bool) -> Response {
+async fn force_sign_out(
+    app: &App,
+    request_context: &RequestContext,
+    staff: &StaffSession,
+    is_read: bool,
+) -> Response {
     const DENIAL_REASON: &str = "signed in, but no longer in the role, or without its second factor";
-    let ended = cookies::end_session(&app.ports, &visit.cookies, staff, DENIAL_REASON).await;
-    let cookie = cookies::sign_out(staff.site);
-    if reads {
-        if let Err(failure) = ended {
+    let ended = cookies::end_session(&app.ports, &request_context.cookies, staff, DENIAL_REASON).await;
+    let cookie = cookies::clear_session(staff.site);
+    if is_read {
+        if let Err(error) = ended {
             // Logging is enough: the guard checks the account again on each request.
-            failure.log(visit.request);
+            error.log(request_context.request_id);
         }
-        return go(sign_in_path(staff.site), Some(cookie));
+        return see_other_static(sign_in_path(staff.site), Some(cookie));
     }
     let event = AuditEvent::SignInRefused(staff.site);
-    let noted = app.ports.record(staff.actor(), event, Some(staff.subject), DENIAL_REASON).await;
-    let failure = noted.err().unwrap_or_else(|| AppError::new(ErrorCode::Unauthenticated));
-    with_cookie(PageError(failure.again(sign_in_path(staff.site))), cookie)
+    let recorded = app.ports.record_audit(staff.actor(), event, Some(staff.subject), DENIAL_REASON).await;
+    let error = recorded.err().unwrap_or_else(|| AppError::new(ErrorCode::Unauthenticated));
+    with_cookie(PageError(error.with_retry_path(sign_in_path(staff.site))), cookie)
 }
 
-fn with_cookie(answer: impl IntoResponse, cookie: HeaderValue) -> Response {
-    let mut answer = answer.into_response();
-    answer.headers_mut().append(header::SET_COOKIE, cookie);
-    answer
+fn with_cookie(response: impl IntoResponse, cookie: HeaderValue) -> Response {
+    let mut response = response.into_response();
+    response.headers_mut().append(header::SET_COOKIE, cookie);
+    response
 }
 
 /// The signed-in user, from the guard before the route.
-pub(crate) fn signed_in(parts: &Parts) -> Result<StaffSession, AppError> {
+pub(crate) fn extract_session(parts: &Parts) -> Result<StaffSession, AppError> {
     let staff = parts.extensions.get::<StaffSession>().cloned();
     staff.ok_or_else(|| AppError::internal("no staff: the route has no guard"))
 }
 
 /// The signed-in user's rights on the Admin site.
-pub(crate) fn rights(parts: &Parts) -> Result<AdminRights, AppError> {
+pub(crate) fn extract_rights(parts: &Parts) -> Result<AdminRights, AppError> {
     let rights = parts.extensions.get::<AdminRights>().cloned();
     rights.ok_or_else(|| AppError::internal("no rights: the route has no guard"))
 }
 
 /// The site that a request is for.
-pub(crate) fn site_of(visit: &RequestContext) -> Site {
-    if visit.path.starts_with("/helpdesk/") { Site::Helpdesk } else { Site::Admin }
+pub(crate) fn request_site(request_context: &RequestContext) -> Site {
+    if request_context.path.starts_with("/helpdesk/") { Site::Helpdesk } else { Site::Admin }
 }
 
 pub(crate) fn sign_in_path(site: Site) -> &'static str {
@@ -338,7 +356,7 @@ pub(crate) fn sign_in_path(site: Site) -> &'static str {
     }
 }
 
-fn home(site: Site) -> &'static str {
+fn home_path(site: Site) -> &'static str {
     match site {
         Site::Helpdesk => "/helpdesk/",
         Site::Admin | Site::SelfService => "/admin/",
@@ -346,13 +364,18 @@ fn home(site: Site) -> &'static str {
 }
 
 /// Signs out on every node. If that cannot be committed, it still clears the cookie and shows the failure.
-pub(crate) async fn sign_out(app: App, visit: RequestContext, _: FormData, site: Site) -> Response {
-    let page = match visit.staff(&app, site) {
-        Some(staff) => match cookies::end_session(&app.ports, &visit.cookies, &staff, "signed out").await {
-            Ok(()) => openid::signed_out(&app, &visit, &staff).await,
-            Err(failure) => Some(PageError(failure.again(sign_in_path(site))).into_response()),
-        },
+pub(crate) async fn sign_out(app: App, request_context: RequestContext, _: FormData, site: Site) -> Response {
+    let page = match request_context.staff_session(&app, site) {
+        Some(staff) => {
+            match cookies::end_session(&app.ports, &request_context.cookies, &staff, "signed out").await {
+                Ok(()) => openid::render_signed_out_page(&app, &request_context, &staff).await,
+                Err(error) => Some(PageError(error.with_retry_path(sign_in_path(site))).into_response()),
+            }
+        }
         None => None,
     };
-    with_cookie(page.unwrap_or_else(|| go(sign_in_path(site), None)), cookies::sign_out(site))
+    with_cookie(
+        page.unwrap_or_else(|| see_other_static(sign_in_path(site), None)),
+        cookies::clear_session(site),
+    )
 }

@@ -74,8 +74,8 @@ impl StaticFile {
         })
     }
 
-    fn response(&self, uri: &Uri, request: &HeaderMap) -> Response {
-        let caching = match uri.query().and_then(|query| query.strip_prefix("v=")) {
+    fn respond(&self, uri: &Uri, request: &HeaderMap) -> Response {
+        let cache_control = match uri.query().and_then(|query| query.strip_prefix("v=")) {
             None => "public, max-age=300",
             Some(hash) if hash == self.hash() => CACHE_CONTROL_IMMUTABLE,
             // The page is from a node of another release. This file serves it better than none.
@@ -83,7 +83,7 @@ impl StaticFile {
         };
         let tag = format!("\"{}\"", self.hash());
         let headers = [
-            (header::CACHE_CONTROL, caching.to_owned()),
+            (header::CACHE_CONTROL, cache_control.to_owned()),
             (header::VARY, "Accept-Encoding".to_owned()),
             // Weak, since all codings share it.
             (header::ETAG, format!("W/{tag}")),
@@ -108,9 +108,9 @@ pub(crate) fn url(name: &str) -> String {
 }
 
 /// The files that need no realm.
-pub fn built_in<S: Clone + Send + Sync + 'static>() -> Router<S> {
+pub fn static_routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
     STATIC_FILES.iter().fold(Router::new(), |router, file: &'static StaticFile| {
-        let serve = move |uri: Uri, request: HeaderMap| async move { file.response(&uri, &request) };
+        let serve = move |uri: Uri, request: HeaderMap| async move { file.respond(&uri, &request) };
         router.route(&format!("/static/{}", file.name), get(serve))
     })
 }

@@ -31,7 +31,7 @@ use passquorum_sites_engine::visitor::csrf;
 /// What the shell of a page shows; every page template has it as its field `page`.
 pub(crate) struct PageLayout {
     pub(crate) site: Site,
-    door: EntryPoint,
+    entry_point: EntryPoint,
     pub(crate) title: String,
     pub(crate) organisation: String,
     pub(crate) branding: BrandingView,
@@ -48,13 +48,13 @@ pub(crate) struct PageLayout {
     pub(crate) languages: Vec<LanguageChoice>,
     texts: Texts,
     /// What the browser loads on reload and *Back*, if the page answers a form.
-    pub(crate) address: Option<String>,
+    pub(crate) reload_url: Option<String>,
     /// Set if the page is a preview, on which nothing can be submitted.
     pub(crate) preview: Option<PreviewBar>,
     /// The user's rights on the Admin site.
     pub(crate) rights: AdminRights,
     /// The other pages of that site.
-    map: Option<&'static SiteMap>,
+    site_map: Option<&'static SiteMap>,
     shortcuts: Vec<ShortcutLink>,
 }
 
@@ -65,8 +65,8 @@ pub(crate) struct LanguageChoice {
     pub(crate) name: String,
     pub(crate) direction: &'static str,
     /// The URL of this page in that language.
-    pub(crate) address: String,
-    pub(crate) is_here: bool,
+    pub(crate) url: String,
+    pub(crate) is_current: bool,
 }
 
 /// The bar above a previewed page: its number among the pages, and the form that leads to the others.
@@ -74,65 +74,65 @@ pub(crate) struct PreviewBar {
     pub(crate) action: String,
     pub(crate) csrf: String,
     /// The hidden fields that each button sends.
-    pub(crate) carried: Vec<(String, String)>,
+    pub(crate) hidden_fields: Vec<(String, String)>,
     pub(crate) number: usize,
-    pub(crate) of: usize,
+    pub(crate) total: usize,
     /// The value of the button for the previous page, if any.
-    pub(crate) earlier: Option<String>,
+    pub(crate) previous: Option<String>,
     /// The value of the button for the next page, if any.
-    pub(crate) later: Option<String>,
+    pub(crate) next: Option<String>,
 }
 
 impl PageLayout {
     /// Turns the page into a preview under this bar.
-    pub(crate) fn under(self, preview: PreviewBar) -> Self {
+    pub(crate) fn with_preview(self, preview: PreviewBar) -> Self {
         Self { preview: Some(preview), ..self }
     }
 
     /// The shell of a page for this visit.
     pub(crate) fn new(
         app: &App,
-        visit: &RequestContext,
+        request: &RequestContext,
         site: Site,
         title: impl Into<Message>,
     ) -> Result<Self, AppError> {
-        let csrf = csrf::token(&app.ports, visit.browser)?;
-        Ok(Self::with_token(app, visit, site, title, csrf))
+        let csrf = csrf::token(&app.ports, request.browser)?;
+        Ok(Self::with_token(app, request, site, title, csrf))
     }
 
     /// The shell of a page without forms: a node that does not hold the realm key can show it too.
     pub(crate) fn without_forms(
         app: &App,
-        visit: &RequestContext,
+        request: &RequestContext,
         site: Site,
         title: impl Into<Message>,
     ) -> Self {
-        Self::with_token(app, visit, site, title, String::new())
+        Self::with_token(app, request, site, title, String::new())
     }
 
     /// The shell of a page whose forms carry this token.
     pub(crate) fn with_token(
         app: &App,
-        visit: &RequestContext,
+        request: &RequestContext,
         site: Site,
         title: impl Into<Message>,
         csrf: String,
     ) -> Self {
-        let texts = visit.spoken.texts.clone();
-        let title = texts.say(&title.into());
+        let texts = request.locale.texts.clone();
+        let title = texts.format(&title.into());
         let signed_in = (site != Site::SelfService)
-            .then(|| cookies::staff(&app.ports, visit.browser, &visit.cookies, site))
+            .then(|| cookies::staff_session(&app.ports, request.browser, &request.cookies, site))
             .flatten()
             .map(|staff| app.ports.personal_data().display_name(&staff.display_name).into_owned());
         let organisation = app.ports.organisation();
-        let branding = BrandingView::of(app.ports.local_config().as_deref());
+        let branding = BrandingView::from_config(app.ports.local_config().as_deref());
         let node = app.settings.node_name.clone();
-        let node_id = app.ports.consensus.node();
-        let door = EntryPoint::of(&visit.path);
-        let languages = offers(app, visit, &texts);
+        let node_id = app.ports.consensus.node_id();
+        let entry_point = EntryPoint::from_path(&request.path);
+        let languages = language_choices(app, request, &texts);
         Self {
             site,
-            door,
+            entry_point,
             title,
             organisation,
             branding,
@@ -143,53 +143,53 @@ impl PageLayout {
             signed_in,
             languages,
             texts,
-            address: None,
+            reload_url: None,
             preview: None,
             rights: AdminRights::default(),
-            map: None,
+            site_map: None,
             shortcuts: Vec::new(),
         }
     }
 
     /// The same page for a user with these rights on a site.
-    pub(crate) fn for_rights(self, rights: AdminRights, map: &'static SiteMap) -> Self {
-        Self { rights, map: Some(map), ..self }
+    pub(crate) fn with_rights(self, rights: AdminRights, site_map: &'static SiteMap) -> Self {
+        Self { rights, site_map: Some(site_map), ..self }
     }
 
-    pub(crate) fn reloaded_from(self, address: String) -> Self {
-        Self { address: Some(address), ..self }
+    pub(crate) fn with_reload_url(self, url: String) -> Self {
+        Self { reload_url: Some(url), ..self }
     }
 
     /// Adds those shortcuts that the user may follow.
     pub(crate) fn with_shortcuts(mut self, shortcuts: Vec<ShortcutLink>) -> Self {
-        self.shortcuts = shortcuts.into_iter().filter(|shortcut| self.opens(&shortcut.address)).collect();
+        self.shortcuts = shortcuts.into_iter().filter(|shortcut| self.can_open(&shortcut.url)).collect();
         self
     }
 
     pub(crate) fn shortcut_groups(&self) -> Vec<&[ShortcutLink]> {
-        self.shortcuts.chunk_by(|one, next| one.group == next.group).collect()
+        self.shortcuts.chunk_by(|previous, next| previous.group == next.group).collect()
     }
 
     /// The sections of the menu, each with the pages that the user may open.
     pub(crate) fn menu(&self) -> Vec<(&'static MenuSection, Vec<(&'static str, &'static str)>)> {
-        let open = |section: &'static MenuSection| {
-            (section, section.pages.iter().copied().filter(|(path, _)| self.opens(path)).collect())
+        let permitted_pages = |section: &'static MenuSection| {
+            (section, section.pages.iter().copied().filter(|(path, _)| self.can_open(path)).collect())
         };
-        self.map.into_iter().flat_map(|map| map.sections).map(open).collect()
+        self.site_map.into_iter().flat_map(|site_map| site_map.sections).map(permitted_pages).collect()
     }
 
     /// Whether the user may open a URL of the Admin site.
-    pub(crate) fn opens(&self, address: impl AsRef<str>) -> bool {
-        self.is_open(&Method::GET, address.as_ref())
+    pub(crate) fn can_open(&self, url: impl AsRef<str>) -> bool {
+        self.is_permitted(&Method::GET, url.as_ref())
     }
 
     /// Whether the user may post a form to a URL of the Admin site.
-    pub(crate) fn sends(&self, address: impl AsRef<str>) -> bool {
-        self.is_open(&Method::POST, address.as_ref())
+    pub(crate) fn can_post(&self, url: impl AsRef<str>) -> bool {
+        self.is_permitted(&Method::POST, url.as_ref())
     }
 
-    fn is_open(&self, method: &Method, address: &str) -> bool {
-        self.map.is_some_and(|map| (map.is_open)(method, address, &self.rights))
+    fn is_permitted(&self, method: &Method, url: &str) -> bool {
+        self.site_map.is_some_and(|site_map| (site_map.is_permitted)(method, url, &self.rights))
     }
 
     /// The site's name.
@@ -217,18 +217,23 @@ impl PageLayout {
     }
 
     /// A text of the catalogue with one placeholder filled in.
-    pub(crate) fn with(&self, key: &'static str, name: &'static str, value: impl Into<MessageArg>) -> String {
-        self.texts.say(&MessageKey(key).with(name, value))
+    pub(crate) fn t_with(
+        &self,
+        key: &'static str,
+        name: &'static str,
+        value: impl Into<MessageArg>,
+    ) -> String {
+        self.texts.format(&MessageKey(key).with(name, value))
     }
 
     /// A message in the page's language.
-    pub(crate) fn say(&self, message: &Message) -> String {
-        self.texts.say(message)
+    pub(crate) fn format_message(&self, message: &Message) -> String {
+        self.texts.format(message)
     }
 
     /// What the user can do about a failure.
-    pub(crate) fn remedy(&self, failure: &AppError) -> String {
-        self.say(&failure.remedy(self.site))
+    pub(crate) fn remedy(&self, error: &AppError) -> String {
+        self.format_message(&error.remedy(self.site))
     }
 
     /// The texts in the page's language.
@@ -236,55 +241,55 @@ impl PageLayout {
         &self.texts
     }
 
-    pub(crate) fn time(&self, at: &Timestamp) -> String {
-        self.texts.time(*at)
+    pub(crate) fn format_time(&self, at: &Timestamp) -> String {
+        self.texts.format_time(*at)
     }
 
     /// An administrator's text, in the page's language if a translation exists.
-    pub(crate) fn written(&self, text: &str) -> String {
-        self.texts.written(text)
+    pub(crate) fn translate(&self, text: &str) -> String {
+        self.texts.translate_default(text)
     }
 
     /// The label of a field in the error summary above a form.
-    pub(crate) fn label(&self, field: &str) -> Option<String> {
-        text::field_label(field).map(|label| self.say(&label))
+    pub(crate) fn field_label(&self, field: &str) -> Option<String> {
+        text::field_label(field).map(|label| self.format_message(&label))
     }
 
     /// The URL of a file in `sites/static`.
-    pub(crate) fn file(&self, name: &str) -> String {
+    pub(crate) fn static_url(&self, name: &str) -> String {
         static_files::url(name)
     }
 
     /// The site's front page.
-    pub(crate) fn home(&self) -> &'static str {
+    pub(crate) fn home_path(&self) -> &'static str {
         match self.site {
             // Only the bar may lead out of a preview.
             _ if self.preview.is_some() => "#",
-            Site::SelfService => self.door.home(),
+            Site::SelfService => self.entry_point.home_path(),
             Site::Helpdesk => "/helpdesk/",
             Site::Admin => "/admin/",
         }
     }
 
     /// Whether it is for the small window of a logon screen.
-    pub(crate) fn is_small(&self) -> bool {
-        self.door.is_small()
+    pub(crate) fn is_logon_screen(&self) -> bool {
+        self.entry_point.is_logon_screen()
     }
 }
 
 /// The languages to offer for this page. Empty if the page is not translated.
-fn offers(app: &App, visit: &RequestContext, texts: &Texts) -> Vec<LanguageChoice> {
-    if !visit.has_languages() {
+fn language_choices(app: &App, request: &RequestContext, texts: &Texts) -> Vec<LanguageChoice> {
+    if !request.is_translated() {
         return Vec::new();
     }
-    let offer = |offered: &Texts| LanguageChoice {
-        tag: offered.language().to_string(),
-        name: offered.name().to_owned(),
-        direction: offered.direction(),
-        address: visit.in_language(offered.language()),
-        is_here: offered.language() == texts.language(),
+    let to_choice = |candidate: &Texts| LanguageChoice {
+        tag: candidate.language().to_string(),
+        name: candidate.name().to_owned(),
+        direction: candidate.direction(),
+        url: request.language_url(candidate.language()),
+        is_current: candidate.language() == texts.language(),
     };
-    app.locales().all().map(offer).collect()
+    app.locales().offered().map(to_choice).collect()
 }
 
 /// The start of the tag by which a page for a new password loads the rules. Users' text cannot contain it, since it is escaped.
@@ -303,36 +308,39 @@ pub(crate) enum CspException {
 /// Renders a page.
 pub(crate) fn render(template: &impl Template) -> Result<Response, PageError> {
     let html = template.render().map_err(AppError::internal)?;
-    let marks =
+    let markers =
         [(RULES_SCRIPT_TAG, CspException::WebAssembly), (LOGO_PREVIEW_TAG, CspException::InlineImages)];
-    let exception = marks.into_iter().find(|(mark, _)| html.contains(mark));
+    let exception = markers.into_iter().find(|(marker, _)| html.contains(marker));
     Ok((exception.map(|(_, exception)| Extension(exception)), Html(html)).into_response())
 }
 
 /// Renders a page with another status than 200: 422 for a form that has problems.
-pub(crate) fn render_as(status: StatusCode, template: &impl Template) -> Result<Response, PageError> {
+pub(crate) fn render_with_status(
+    status: StatusCode,
+    template: &impl Template,
+) -> Result<Response, PageError> {
     let mut response = render(template)?;
     *response.status_mut() = status;
     Ok(response)
 }
 
 /// The status of a form's page: 422 if it has problems, or else 200.
-pub(crate) fn status_with(problems: &FieldErrors) -> StatusCode {
+pub(crate) fn form_status(problems: &FieldErrors) -> StatusCode {
     if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }
 }
 
 /// Redirects with 303, and sets the cookie if there is one.
-pub(crate) fn go(path: &'static str, cookie: Option<HeaderValue>) -> Response {
-    go_to(path, cookie)
+pub(crate) fn see_other_static(path: &'static str, cookie: Option<HeaderValue>) -> Response {
+    see_other(path, cookie)
 }
 
-/// Like [`go`], for a URL that is built at run time.
-pub(crate) fn go_to(address: &str, cookie: Option<HeaderValue>) -> Response {
-    let Ok(address) = HeaderValue::try_from(address) else {
+/// Like [`see_other_static`], for a URL that is built at run time.
+pub(crate) fn see_other(url: &str, cookie: Option<HeaderValue>) -> Response {
+    let Ok(url) = HeaderValue::try_from(url) else {
         return PageError(AppError::internal("an address that no header can hold")).into_response();
     };
     let mut response = StatusCode::SEE_OTHER.into_response();
-    response.headers_mut().insert(header::LOCATION, address);
+    response.headers_mut().insert(header::LOCATION, url);
     if let Some(cookie) = cookie {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
@@ -343,46 +351,46 @@ pub(crate) fn go_to(address: &str, cookie: Option<HeaderValue>) -> Response {
 #[template(path = "layout/failure.html")]
 struct FailurePage<'p> {
     page: PageLayout,
-    what: String,
+    message: String,
     remedy: Option<String>,
     code: &'p str,
-    request: String,
+    request_id: String,
     until: Option<String>,
-    again: Option<String>,
+    retry_url: Option<String>,
 }
 
 /// The page for a failure. It needs no key and no quorum.
-pub(crate) fn failure_page(app: &App, visit: &RequestContext, failure: &AppError) -> Response {
-    let site = match visit.path.as_str() {
+pub(crate) fn render_error_page(app: &App, request: &RequestContext, error: &AppError) -> Response {
+    let site = match request.path.as_str() {
         path if path.starts_with("/admin") => Site::Admin,
         path if path.starts_with("/helpdesk") => Site::Helpdesk,
         _ => Site::SelfService,
     };
-    let page = PageLayout::without_forms(app, visit, site, text::failure_title(failure.code));
-    let until = |until: Timestamp| page.say(&text::lock_ends(until, app.ports.now()));
-    let what = page.say(&failure.what());
+    let page = PageLayout::without_forms(app, request, site, text::error_title(error.code));
+    let until = |until: Timestamp| page.format_message(&text::describe_lock_end(until, app.ports.now()));
+    let message = page.format_message(&error.user_message());
     // The engine returns its messages translated, so there is no key to compare.
     let has_own_remedy = [text::PASSCODE_NOT_FOR_STAFF, text::STANDING_UNKNOWN]
         .into_iter()
-        .any(|key| what == page.say(&key.into()));
+        .any(|key| message == page.format_message(&key.into()));
     let template = FailurePage {
-        what,
-        remedy: (!has_own_remedy).then(|| page.remedy(failure)),
-        code: failure.code.as_str(),
-        request: visit.request.to_string(),
-        until: failure.until.map(until),
-        again: failure.again.map(|path| visit.tab.onto(path.to_owned())),
+        message,
+        remedy: (!has_own_remedy).then(|| page.remedy(error)),
+        code: error.code.as_str(),
+        request_id: request.request_id.to_string(),
+        until: error.until.map(until),
+        retry_url: error.retry_path.map(|path| request.tab.append_to(path.to_owned())),
         page,
     };
-    let status = page_error::status(failure);
+    let status = page_error::status_code(error);
     let mut response = match template.render() {
         Ok(html) => (status, Html(html)).into_response(),
         Err(error) => {
-            tracing::error!(request = %visit.request, %error, "the error page itself failed");
+            tracing::error!(request = %request.request_id, %error, "the error page itself failed");
             status.into_response()
         }
     };
-    if let Some(until) = failure.until {
+    if let Some(until) = error.until {
         let seconds = until.since(app.ports.now()).0.div_ceil(1000);
         response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(seconds));
     } else if status == StatusCode::SERVICE_UNAVAILABLE {

@@ -101,9 +101,9 @@ impl Run {
                 batch.put(index.to_be_bytes(), vec![b'.'; ENTRY]);
             }
             self.next += self.entries;
-            let begun = Instant::now();
+            let started_at = Instant::now();
             self.engine.write(batch, Durability::Synced)?;
-            self.latencies.push(begun.elapsed());
+            self.latencies.push(started_at.elapsed());
             while self.next - self.first > KEPT + PURGED {
                 let mut purge = WriteBatch::default();
                 purge.delete_range(self.first.to_be_bytes(), (self.first + PURGED).to_be_bytes());

@@ -4,11 +4,11 @@
 use crate::error::StoreError;
 
 /// Runs the work on a blocking thread if it blocks, and otherwise in place.
-pub(crate) async fn off_task<T: Send + 'static>(
-    blocks: bool,
+pub(crate) async fn spawn_if_blocking<T: Send + 'static>(
+    is_blocking: bool,
     work: impl FnOnce() -> Result<T, StoreError> + Send + 'static,
 ) -> Result<T, StoreError> {
-    if !blocks {
+    if !is_blocking {
         return work();
     }
     tokio::task::spawn_blocking(work)

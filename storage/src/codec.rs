@@ -57,8 +57,8 @@ pub enum CodecError {
     #[error("a payload of {size} bytes is over the limit of {MAX_PAYLOAD_BYTES}")]
     TooLarge { size: u64 },
     /// There are fewer bytes than the envelope announces.
-    #[error("{have} bytes of an envelope of {need}")]
-    Truncated { have: usize, need: usize },
+    #[error("{actual} bytes of an envelope of {expected}")]
+    Truncated { actual: usize, expected: usize },
     /// There are more bytes than the envelope announces.
     #[error("{extra} bytes follow the value")]
     TrailingBytes { extra: usize },
@@ -128,16 +128,16 @@ pub fn encode<T: Serialize + ?Sized>(kind: PayloadKind, value: &T) -> Result<Vec
 /// # Errors
 /// Each possible defect of the bytes has its own [`CodecError`].
 pub fn decode<T: DeserializeOwned>(kind: PayloadKind, bytes: &[u8]) -> Result<T, CodecError> {
-    let (found, payload) = open(bytes)?;
+    let (found, payload) = parse_envelope(bytes)?;
     if found.id != kind.id {
         return Err(CodecError::WrongKind { expected: kind, found });
     }
     if found.version != kind.version {
         return Err(CodecError::UnknownVersion { expected: kind, found });
     }
-    let (value, used) = bincode::serde::decode_from_slice(payload, BINCODE_CONFIG)
+    let (value, consumed) = bincode::serde::decode_from_slice(payload, BINCODE_CONFIG)
         .map_err(|e| CodecError::Decode { kind, reason: e.to_string() })?;
-    match payload.len().saturating_sub(used) {
+    match payload.len().saturating_sub(consumed) {
         0 => Ok(value),
         extra => Err(CodecError::TrailingBytes { extra }),
     }
@@ -147,10 +147,10 @@ pub fn decode<T: DeserializeOwned>(kind: PayloadKind, bytes: &[u8]) -> Result<T,
 ///
 /// # Errors
 /// As [`decode`], without the kind.
-pub fn open(bytes: &[u8]) -> Result<(PayloadKind, &[u8]), CodecError> {
+pub fn parse_envelope(bytes: &[u8]) -> Result<(PayloadKind, &[u8]), CodecError> {
     let (header, rest) = bytes
         .split_first_chunk::<HEADER_LEN>()
-        .ok_or(CodecError::Truncated { have: bytes.len(), need: ENVELOPE_OVERHEAD })?;
+        .ok_or(CodecError::Truncated { actual: bytes.len(), expected: ENVELOPE_OVERHEAD })?;
     let [m0, m1, format, k0, k1, v0, v1, flags, l0, l1, l2, l3] = *header;
     let magic = u16::from_be_bytes([m0, m1]);
     if magic != MAGIC {
@@ -167,11 +167,12 @@ pub fn open(bytes: &[u8]) -> Result<(PayloadKind, &[u8]), CodecError> {
     if size > MAX_PAYLOAD_BYTES {
         return Err(CodecError::TooLarge { size: length.into() });
     }
-    let need = size + ENVELOPE_OVERHEAD;
+    let expected = size + ENVELOPE_OVERHEAD;
     let (payload, rest) =
-        rest.split_at_checked(size).ok_or(CodecError::Truncated { have: bytes.len(), need })?;
-    let (stored, rest) =
-        rest.split_first_chunk::<CHECKSUM_LEN>().ok_or(CodecError::Truncated { have: bytes.len(), need })?;
+        rest.split_at_checked(size).ok_or(CodecError::Truncated { actual: bytes.len(), expected })?;
+    let (stored, rest) = rest
+        .split_first_chunk::<CHECKSUM_LEN>()
+        .ok_or(CodecError::Truncated { actual: bytes.len(), expected })?;
     if !rest.is_empty() {
         return Err(CodecError::TrailingBytes { extra: rest.len() });
     }

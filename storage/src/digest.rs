@@ -18,24 +18,24 @@ pub struct CellsDigest([u64; 4]);
 impl CellsDigest {
     /// Calculates the digest of these cells.
     #[must_use]
-    pub fn of(cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Self {
-        let mut all = Self::default();
+    pub fn from_cells(cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Self {
+        let mut digest = Self::default();
         for (key, value) in cells {
-            all.add(&key, &value);
+            digest.add(&key, &value);
         }
-        all
+        digest
     }
 
     /// Adds a cell.
     pub fn add(&mut self, key: &[u8], value: &[u8]) {
-        for (lane, part) in self.0.iter_mut().zip(lanes(key, value)) {
+        for (lane, part) in self.0.iter_mut().zip(hash_cell(key, value)) {
             *lane = lane.wrapping_add(part);
         }
     }
 
     /// Removes a cell, which must have this value.
     pub fn remove(&mut self, key: &[u8], value: &[u8]) {
-        for (lane, part) in self.0.iter_mut().zip(lanes(key, value)) {
+        for (lane, part) in self.0.iter_mut().zip(hash_cell(key, value)) {
             *lane = lane.wrapping_sub(part);
         }
     }
@@ -44,8 +44,8 @@ impl CellsDigest {
     #[must_use]
     pub fn to_bytes(self) -> [u8; 32] {
         let mut bytes = [0; 32];
-        for (to, lane) in bytes.chunks_exact_mut(8).zip(self.0) {
-            to.copy_from_slice(&lane.to_be_bytes());
+        for (chunk, lane) in bytes.chunks_exact_mut(8).zip(self.0) {
+            chunk.copy_from_slice(&lane.to_be_bytes());
         }
         bytes
     }
@@ -53,7 +53,7 @@ impl CellsDigest {
     /// Reads the stored form.
     #[must_use]
     pub fn from_bytes(bytes: [u8; 32]) -> Self {
-        Self(split(&bytes))
+        Self(split_lanes(&bytes))
     }
 }
 
@@ -63,18 +63,18 @@ impl fmt::Display for CellsDigest {
     }
 }
 
-fn lanes(key: &[u8], value: &[u8]) -> [u64; 4] {
+fn hash_cell(key: &[u8], value: &[u8]) -> [u64; 4] {
     let mut hash = Sha256::new();
     hash.update((key.len() as u64).to_be_bytes());
     hash.update(key);
     hash.update(value);
-    split(&hash.finalize().into())
+    split_lanes(&hash.finalize().into())
 }
 
-fn split(bytes: &[u8; 32]) -> [u64; 4] {
+fn split_lanes(bytes: &[u8; 32]) -> [u64; 4] {
     let mut lanes = [0; 4];
-    for (lane, from) in lanes.iter_mut().zip(bytes.chunks_exact(8)) {
-        *lane = from.iter().fold(0, |number, byte| number << 8 | u64::from(*byte));
+    for (lane, chunk) in lanes.iter_mut().zip(bytes.chunks_exact(8)) {
+        *lane = chunk.iter().fold(0, |number, byte| number << 8 | u64::from(*byte));
     }
     lanes
 }
@@ -91,13 +91,14 @@ mod tests {
         followed.remove(b"a", b"1");
         followed.add(b"a", b"3");
         let cell = |key: &[u8], value: &[u8]| (key.to_vec(), value.to_vec());
-        assert_eq!(followed, CellsDigest::of([cell(b"a", b"3"), cell(b"b", b"2")].into_iter()));
+        assert_eq!(followed, CellsDigest::from_cells([cell(b"a", b"3"), cell(b"b", b"2")].into_iter()));
         assert_eq!(CellsDigest::from_bytes(followed.to_bytes()), followed);
     }
 
     #[test]
     fn moving_a_byte_between_key_and_value_changes_the_digest() {
-        let cell = |key: &[u8], value: &[u8]| CellsDigest::of([(key.to_vec(), value.to_vec())].into_iter());
+        let cell =
+            |key: &[u8], value: &[u8]| CellsDigest::from_cells([(key.to_vec(), value.to_vec())].into_iter());
         assert_ne!(cell(b"ab", b"c"), cell(b"a", b"bc"));
         assert_ne!(cell(b"a", b"b"), CellsDigest::default());
     }

@@ -26,13 +26,13 @@ pub enum StoreError {
     },
     /// Stored data is missing or damaged.
     #[error(
-        "corrupt {what} ({place}): move the data directory aside for inspection and let the node join again \
+        "corrupt {component} ({detail}): move the data directory aside for inspection and let the node join again \
          under a new id; never start it again on a repaired or emptied directory"
     )]
     Corrupt {
-        what: &'static str,
+        component: &'static str,
         /// The place and the kind of damage.
-        place: String,
+        detail: String,
     },
     /// The operating system refused an operation.
     #[error("{operation} {} failed: {source}; check the disk (space, health, permissions), then restart", path.display())]
@@ -51,8 +51,8 @@ pub enum StoreError {
 }
 
 impl StoreError {
-    pub(crate) fn corrupt(what: &'static str, place: impl Into<String>) -> Self {
-        Self::Corrupt { what, place: place.into() }
+    pub(crate) fn corrupt(component: &'static str, detail: impl Into<String>) -> Self {
+        Self::Corrupt { component, detail: detail.into() }
     }
 
     pub(crate) fn io(operation: &'static str, path: &Path) -> impl FnOnce(io::Error) -> Self {
@@ -61,7 +61,7 @@ impl StoreError {
     }
 
     /// Converts the error to one of openraft that stops the node.
-    pub(crate) fn fatal(&self, subject: ErrorSubject<u64>, verb: ErrorVerb) -> StorageError<u64> {
+    pub(crate) fn to_raft_error(&self, subject: ErrorSubject<u64>, verb: ErrorVerb) -> StorageError<u64> {
         StorageIOError::new(subject, verb, AnyError::error(self)).into()
     }
 }

@@ -28,20 +28,20 @@ pub(crate) struct StorageFormat {
 
 impl StorageFormat {
     #[cfg(feature = "testing")]
-    pub(crate) fn memory() -> Self {
+    pub(crate) fn in_memory() -> Self {
         Self { directory: None, version: AtomicU32::new(INITIAL_VERSION) }
     }
 
     /// Checks the version of a directory. In a new directory, writes the version before any other file.
     pub(crate) fn open(directory: &Path) -> Result<Self, StoreError> {
         let path = directory.join("FORMAT");
-        let there = |path: &Path| path.try_exists().map_err(StoreError::io("look for", path));
-        let version = if there(&path)? {
-            read(&path, directory)?
+        let exists = |path: &Path| path.try_exists().map_err(StoreError::io("look for", path));
+        let version = if exists(&path)? {
+            read_version(&path, directory)?
         } else if has_log(directory)? {
             return Err(StoreError::corrupt("data directory", format!("{} is missing", path.display())));
         } else {
-            write(directory, INITIAL_VERSION)?;
+            write_version(directory, INITIAL_VERSION)?;
             INITIAL_VERSION
         };
         Ok(Self { directory: Some(directory.to_owned()), version: AtomicU32::new(version) })
@@ -52,25 +52,25 @@ impl StorageFormat {
     }
 
     /// Raises the version. Must be called before the directory contains data that needs it.
-    pub(crate) fn raise(&self, to: u32) -> Result<(), StoreError> {
-        if to <= self.version() {
+    pub(crate) fn raise_to(&self, version: u32) -> Result<(), StoreError> {
+        if version <= self.version() {
             return Ok(());
         }
         if let Some(directory) = &self.directory {
-            write(directory, to)?;
+            write_version(directory, version)?;
         }
-        self.version.store(to, Ordering::Release);
+        self.version.store(version, Ordering::Release);
         Ok(())
     }
 }
 
 /// Whether the directory has a log in either engine.
 pub(crate) fn has_log(directory: &Path) -> Result<bool, StoreError> {
-    let there = |name| directory.join(name).try_exists().map_err(StoreError::io("look into", directory));
-    Ok(there(JOURNAL_FOLDER)? || there(SLED_FOLDER)?)
+    let exists = |name| directory.join(name).try_exists().map_err(StoreError::io("look into", directory));
+    Ok(exists(JOURNAL_FOLDER)? || exists(SLED_FOLDER)?)
 }
 
-fn read(path: &Path, directory: &Path) -> Result<u32, StoreError> {
+fn read_version(path: &Path, directory: &Path) -> Result<u32, StoreError> {
     let text = std::fs::read_to_string(path).map_err(StoreError::io("read", path))?;
     let found = text.trim_end().strip_prefix(VERSION_PREFIX).and_then(|number| number.parse().ok());
     match found {
@@ -82,16 +82,16 @@ fn read(path: &Path, directory: &Path) -> Result<u32, StoreError> {
     }
 }
 
-fn write(directory: &Path, version: u32) -> Result<(), StoreError> {
+fn write_version(directory: &Path, version: u32) -> Result<(), StoreError> {
     let path = directory.join("FORMAT");
-    let unfinished = directory.join("FORMAT.part");
-    File::create(&unfinished)
+    let temp_path = directory.join("FORMAT.part");
+    File::create(&temp_path)
         .and_then(|mut file| {
             writeln!(file, "{VERSION_PREFIX}{version}")?;
             file.sync_all()
         })
-        .map_err(StoreError::io("write", &unfinished))?;
-    std::fs::rename(&unfinished, &path).map_err(StoreError::io("rename to", &path))?;
+        .map_err(StoreError::io("write", &temp_path))?;
+    std::fs::rename(&temp_path, &path).map_err(StoreError::io("rename to", &path))?;
     sync_directory(directory)
 }
 

@@ -2,7 +2,7 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use crate::codec::{ENVELOPE_OVERHEAD, PayloadKind, decode, encode, open};
+use crate::codec::{ENVELOPE_OVERHEAD, PayloadKind, decode, encode, parse_envelope};
 use crate::engine::journal::record;
 use std::collections::BTreeMap;
 
@@ -12,21 +12,21 @@ type FuzzValue = (u8, bool, Option<i64>, String, Vec<u8>, BTreeMap<String, Vec<O
 
 /// Reads `data` as an envelope. Then puts it into a valid envelope and changes one byte.
 pub fn envelopes(data: &[u8]) {
-    if let Ok((kind, payload)) = open(data) {
+    if let Ok((kind, payload)) = parse_envelope(data) {
         assert_eq!(data.len(), payload.len() + ENVELOPE_OVERHEAD);
         drop(decode::<FuzzValue>(kind, data));
     }
-    let Some(([place, flip], content)) = data.split_first_chunk::<2>() else { return };
+    let Some(([index, flip], content)) = data.split_first_chunk::<2>() else { return };
     let envelope = encode(FUZZ_KIND, content).expect("a small value is encoded");
-    let back: Vec<u8> = decode(FUZZ_KIND, &envelope).expect("what was encoded is decoded");
-    assert_eq!(back, content);
+    let decoded: Vec<u8> = decode(FUZZ_KIND, &envelope).expect("what was encoded is decoded");
+    assert_eq!(decoded, content);
     drop(decode::<FuzzValue>(FUZZ_KIND, &envelope));
 
     let mut changed = envelope;
-    let place = usize::from(*place) % changed.len();
-    if let Some(byte) = changed.get_mut(place).filter(|_| *flip != 0) {
+    let index = usize::from(*index) % changed.len();
+    if let Some(byte) = changed.get_mut(index).filter(|_| *flip != 0) {
         *byte ^= flip;
-        assert!(open(&changed).is_err(), "a changed byte is not noticed");
+        assert!(parse_envelope(&changed).is_err(), "a changed byte is not noticed");
     }
 }
 
@@ -35,14 +35,16 @@ pub fn journal_records(data: &[u8]) {
     let Ok(length) = u32::try_from(data.len()) else { return };
     let checked = [&length.to_be_bytes(), data].concat();
     for bytes in [data, &[&crc32c::crc32c(&checked).to_be_bytes(), &checked[..]].concat()] {
-        let Some(read) = record::decode(bytes) else { continue };
+        let Some(decoded) = record::decode(bytes) else { continue };
         let mut changes = Vec::new();
-        for (key, value) in read.changes {
-            assert!(value.is_none_or(|(at, value)| bytes.get(at..at + value.len()) == Some(value)));
+        for (key, value) in decoded.changes {
+            assert!(
+                value.is_none_or(|(offset, value)| bytes.get(offset..offset + value.len()) == Some(value))
+            );
             changes.push((key.to_vec(), value.map(|(_, value)| value.to_vec())));
         }
-        if let Ok(again) = record::encode(read.number, read.oldest, &changes) {
-            assert_eq!(Some(&again[..]), bytes.get(..read.length));
+        if let Ok(encoded) = record::encode(decoded.number, decoded.oldest_segment, &changes) {
+            assert_eq!(Some(&encoded[..]), bytes.get(..decoded.length));
         }
     }
 }

@@ -55,7 +55,7 @@ pub struct LogStore<C: RaftConfig> {
     writer: LogWriter<C>,
     shared: Arc<SharedLog<C>>,
     /// The last purge with its record, until the writer gets it.
-    purge: Option<(LogId<u64>, Vec<u8>)>,
+    pending_purge: Option<(LogId<u64>, Vec<u8>)>,
 }
 
 /// Entries that are encoded and readable, but not yet written.
@@ -65,7 +65,7 @@ struct EncodedEntries {
     /// The last entry of the log, including these entries.
     last: Option<LogId<u64>>,
     /// Whether this node proposed them as the leader.
-    own: bool,
+    is_own_proposal: bool,
 }
 
 /// Reads the log. Each replication stream has its own reader.
@@ -78,22 +78,22 @@ impl<C: RaftConfig> LogStore<C> {
     ///
     /// # Errors
     /// [`StoreError::Corrupt`] if an entry is missing or damaged.
-    pub fn threaded(engine: Arc<dyn KvEngine>) -> Result<Self, StoreError> {
+    pub fn open_threaded(engine: Arc<dyn KvEngine>) -> Result<Self, StoreError> {
         let shared = Arc::new(SharedLog::open(engine)?);
-        Ok(Self { writer: LogWriter::thread(Arc::clone(&shared))?, shared, purge: None })
+        Ok(Self { writer: LogWriter::spawn_thread(Arc::clone(&shared))?, shared, pending_purge: None })
     }
 
     /// Opens the log without a thread, for an engine that never blocks.
     ///
     /// # Errors
-    /// As [`LogStore::threaded`].
-    pub fn inline(engine: Arc<dyn KvEngine>) -> Result<Self, StoreError> {
+    /// As [`LogStore::open_threaded`].
+    pub fn open_inline(engine: Arc<dyn KvEngine>) -> Result<Self, StoreError> {
         let shared = Arc::new(SharedLog::open(engine)?);
-        Ok(Self { writer: LogWriter::inline(Arc::clone(&shared)), shared, purge: None })
+        Ok(Self { writer: LogWriter::inline(Arc::clone(&shared)), shared, pending_purge: None })
     }
 
     #[must_use]
-    pub fn engine(&self) -> EngineProbe {
+    pub fn engine_probe(&self) -> EngineProbe {
         EngineProbe(Arc::downgrade(&self.shared.engine))
     }
 
@@ -110,13 +110,13 @@ impl<C: RaftConfig> LogStore<C> {
 
     /// Sets the node to which this log belongs. Must be called before Raft starts. [The module](self) explains the
     /// consequences.
-    pub fn belong_to(&mut self, node: u64) {
-        self.shared.cache().belong_to(node);
+    pub fn set_owner(&mut self, node: u64) {
+        self.shared.cache().set_owner(node);
     }
 
     /// Follows how far the log is durable.
     #[must_use]
-    pub fn durable(&self) -> DurabilityWatch {
+    pub fn watch_durability(&self) -> DurabilityWatch {
         DurabilityWatch::new(self.shared.progress.subscribe())
     }
 
@@ -128,7 +128,7 @@ impl<C: RaftConfig> LogStore<C> {
 
     /// Submits an operation, after the pending purge.
     fn submit(&mut self, operation: LogOperation<C>) -> Result<(), StoreError> {
-        if let Some((upto, bytes)) = self.purge.take() {
+        if let Some((upto, bytes)) = self.pending_purge.take() {
             self.writer.submit(LogOperation::Purge { upto, bytes })?;
         }
         self.writer.submit(operation)
@@ -139,14 +139,17 @@ impl<C: RaftConfig> LogStore<C> {
         &mut self,
         operation: impl FnOnce(batch_writer::CompletionSender) -> LogOperation<C>,
     ) -> Result<(), StoreError> {
-        let (done, waiting) = oneshot::channel();
+        let (done, receiver) = oneshot::channel();
         self.submit(operation(done))?;
-        waiting.await.unwrap_or_else(|_| Err(StoreError::Stopped("the log writer has ended".into())))
+        receiver.await.unwrap_or_else(|_| Err(StoreError::Stopped("the log writer has ended".into())))
     }
 
     /// Encodes the entries and makes them readable. If one of them cannot be stored, nothing changes. Skips entries
     /// that are already purged, since a snapshot contains them.
-    fn accept(&self, entries: impl IntoIterator<Item = Entry<C>>) -> Result<EncodedEntries, StoreError> {
+    fn stage_entries(
+        &self,
+        entries: impl IntoIterator<Item = Entry<C>>,
+    ) -> Result<EncodedEntries, StoreError> {
         let mut pairs = Vec::new();
         let mut accepted = Vec::new();
         let mut bytes = 0;
@@ -164,17 +167,17 @@ impl<C: RaftConfig> LogStore<C> {
         if let Some(failure) = &cache.failure {
             return Err(StoreError::Stopped(failure.clone()));
         }
-        let own = cache.are_own_proposals(accepted.iter().map(|(entry, _)| entry));
+        let is_own_proposal = cache.are_own_proposals(accepted.iter().map(|(entry, _)| entry));
         for (entry, size) in accepted {
             cache.push(entry, size)?;
         }
         let last = cache.last;
-        self.shared.ends_at(last);
-        Ok(EncodedEntries { pairs, bytes, last, own })
+        self.shared.publish_appended(last);
+        Ok(EncodedEntries { pairs, bytes, last, is_own_proposal })
     }
 
     /// Removes all entries up to `upto` from the log, since a snapshot contains them or soon will.
-    pub(crate) fn continue_after(&mut self, upto: LogId<u64>) -> Result<(), StoreError> {
+    pub(crate) fn purge_upto(&mut self, upto: LogId<u64>) -> Result<(), StoreError> {
         if self.shared.cache().purged.is_some_and(|purged| purged.index >= upto.index) {
             return Ok(());
         }
@@ -185,8 +188,8 @@ impl<C: RaftConfig> LogStore<C> {
             cache.purge(upto);
             cache.last
         };
-        self.shared.starts_after(upto, last);
-        self.purge = Some((upto, bytes));
+        self.shared.publish_purged(upto, last);
+        self.pending_purge = Some((upto, bytes));
         Ok(())
     }
 
@@ -200,12 +203,12 @@ impl<C: RaftConfig> LogStore<C> {
     }
 }
 
-fn read_failed(error: &StoreError) -> StorageError<u64> {
-    error.fatal(ErrorSubject::Logs, ErrorVerb::Read)
+fn read_error(error: &StoreError) -> StorageError<u64> {
+    error.to_raft_error(ErrorSubject::Logs, ErrorVerb::Read)
 }
 
-fn write_failed(error: &StoreError) -> StorageError<u64> {
-    error.fatal(ErrorSubject::Logs, ErrorVerb::Write)
+fn write_error(error: &StoreError) -> StorageError<u64> {
+    error.to_raft_error(ErrorSubject::Logs, ErrorVerb::Write)
 }
 
 impl<C: RaftConfig> SharedLog<C> {
@@ -239,7 +242,7 @@ impl<C: RaftConfig> RaftLogReader<C> for LogReader<C> {
         &mut self,
         range: RB,
     ) -> Result<Vec<Entry<C>>, StorageError<u64>> {
-        self.shared.read_range(&range).map_err(|e| read_failed(&e))
+        self.shared.read_range(&range).map_err(|e| read_error(&e))
     }
 
     async fn limited_get_log_entries(
@@ -247,7 +250,7 @@ impl<C: RaftConfig> RaftLogReader<C> for LogReader<C> {
         start: u64,
         end: u64,
     ) -> Result<Vec<Entry<C>>, StorageError<u64>> {
-        self.shared.read_limited(start, end).map_err(|e| read_failed(&e))
+        self.shared.read_limited(start, end).map_err(|e| read_error(&e))
     }
 }
 
@@ -256,7 +259,7 @@ impl<C: RaftConfig> RaftLogReader<C> for LogStore<C> {
         &mut self,
         range: RB,
     ) -> Result<Vec<Entry<C>>, StorageError<u64>> {
-        self.shared.read_range(&range).map_err(|e| read_failed(&e))
+        self.shared.read_range(&range).map_err(|e| read_error(&e))
     }
 
     async fn limited_get_log_entries(
@@ -264,7 +267,7 @@ impl<C: RaftConfig> RaftLogReader<C> for LogStore<C> {
         start: u64,
         end: u64,
     ) -> Result<Vec<Entry<C>>, StorageError<u64>> {
-        self.shared.read_limited(start, end).map_err(|e| read_failed(&e))
+        self.shared.read_limited(start, end).map_err(|e| read_error(&e))
     }
 }
 
@@ -281,10 +284,10 @@ impl<C: RaftConfig> RaftLogStorage<C> for LogStore<C> {
     }
 
     async fn save_vote(&mut self, vote: &Vote<u64>) -> Result<(), StorageError<u64>> {
-        let failed = |e: StoreError| e.fatal(ErrorSubject::Vote, ErrorVerb::Write);
+        let map_error = |e: StoreError| e.to_raft_error(ErrorSubject::Vote, ErrorVerb::Write);
         let bytes = codec::encode(layout::VOTE_KIND, vote)
-            .map_err(|e| failed(StoreError::Refused(format!("the vote cannot be stored: {e}"))))?;
-        self.submit_and_wait(|done| LogOperation::Vote { bytes, done }).await.map_err(failed)?;
+            .map_err(|e| map_error(StoreError::Refused(format!("the vote cannot be stored: {e}"))))?;
+        self.submit_and_wait(|done| LogOperation::Vote { bytes, done }).await.map_err(map_error)?;
         self.shared.cache().vote = Some(*vote);
         Ok(())
     }
@@ -296,7 +299,7 @@ impl<C: RaftConfig> RaftLogStorage<C> for LogStore<C> {
     async fn save_committed(&mut self, committed: Option<LogId<u64>>) -> Result<(), StorageError<u64>> {
         let mut cache = self.shared.cache();
         cache.committed = committed;
-        cache.committed_is_new = true;
+        cache.is_commit_dirty = true;
         Ok(())
     }
 
@@ -309,30 +312,31 @@ impl<C: RaftConfig> RaftLogStorage<C> for LogStore<C> {
         I: IntoIterator<Item = Entry<C>> + OptionalSend,
         I::IntoIter: OptionalSend,
     {
-        let EncodedEntries { pairs, bytes, last, own } =
-            self.accept(entries).map_err(|e| write_failed(&e))?;
-        let (now, later) = if own { (Some(callback), None) } else { (None, Some(callback)) };
-        self.submit(LogOperation::Append { pairs, bytes, last, callback: later })
-            .map_err(|e| write_failed(&e))?;
-        if let Some(callback) = now {
+        let EncodedEntries { pairs, bytes, last, is_own_proposal } =
+            self.stage_entries(entries).map_err(|e| write_error(&e))?;
+        let (immediate, deferred) =
+            if is_own_proposal { (Some(callback), None) } else { (None, Some(callback)) };
+        self.submit(LogOperation::Append { pairs, bytes, last, callback: deferred })
+            .map_err(|e| write_error(&e))?;
+        if let Some(callback) = immediate {
             callback.log_io_completed(Ok(()));
         }
         Ok(())
     }
 
     async fn truncate(&mut self, log_id: LogId<u64>) -> Result<(), StorageError<u64>> {
-        let failed = |e: StoreError| e.fatal(ErrorSubject::Log(log_id), ErrorVerb::Delete);
+        let map_error = |e: StoreError| e.to_raft_error(ErrorSubject::Log(log_id), ErrorVerb::Delete);
         let from = log_id.index;
         if self.last_log_id().is_none_or(|last| last.index < from) {
             return Ok(());
         }
-        let before = self.id_before(from).map_err(failed)?;
-        self.shared.cache().truncate(from, before);
-        self.shared.ends_at(before);
-        self.submit_and_wait(|done| LogOperation::Truncate { from, before, done }).await.map_err(failed)
+        let new_last = self.id_before(from).map_err(map_error)?;
+        self.shared.cache().truncate(from, new_last);
+        self.shared.publish_appended(new_last);
+        self.submit_and_wait(|done| LogOperation::Truncate { from, new_last, done }).await.map_err(map_error)
     }
 
     async fn purge(&mut self, log_id: LogId<u64>) -> Result<(), StorageError<u64>> {
-        self.continue_after(log_id).map_err(|e| e.fatal(ErrorSubject::Log(log_id), ErrorVerb::Delete))
+        self.purge_upto(log_id).map_err(|e| e.to_raft_error(ErrorSubject::Log(log_id), ErrorVerb::Delete))
     }
 }

@@ -1,4 +1,4 @@
-//! Deliberate storage bugs that the simulation must detect. Only the simulation enables the feature. Without it, [`on`]
+//! Deliberate storage bugs that the simulation must detect. Only the simulation enables the feature. Without it, [`is_active`]
 //! returns `false` at compile time.
 
 #[cfg_attr(not(feature = "planted"), allow(dead_code, unreachable_pub, reason = "in use with the feature"))]
@@ -30,17 +30,17 @@ mod switch {
 
     /// Whether this bug is enabled on this thread.
     #[must_use]
-    pub fn on(plant: StorageBug) -> bool {
+    pub fn is_active(plant: StorageBug) -> bool {
         PLANTED.get() == Some(plant)
     }
 }
 
 #[cfg(feature = "planted")]
-pub use switch::{on, set};
+pub use switch::{is_active, set};
 
 /// Without the feature, no bug is ever enabled.
 #[cfg(not(feature = "planted"))]
 #[must_use]
-pub(crate) const fn on(_plant: StorageBug) -> bool {
+pub(crate) const fn is_active(_plant: StorageBug) -> bool {
     false
 }

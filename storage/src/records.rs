@@ -33,7 +33,7 @@ impl MemberRecords {
     /// # Errors
     /// [`StoreError::Corrupt`] if the record is damaged or of another kind.
     pub fn read<T: DeserializeOwned>(&self, kind: PayloadKind, name: &str) -> Result<Option<T>, StoreError> {
-        let Some(bytes) = self.0.get(&key(name))? else { return Ok(None) };
+        let Some(bytes) = self.0.get(&record_key(name))? else { return Ok(None) };
         let value = codec::decode(kind, &bytes);
         value.map(Some).map_err(|e| StoreError::corrupt("record", format!("{name}: {e}")))
     }
@@ -58,12 +58,12 @@ impl MemberRecords {
             )));
         }
         let mut batch = WriteBatch::default();
-        batch.put(key(name), bytes);
+        batch.put(record_key(name), bytes);
         self.0.write(batch, durability)
     }
 }
 
-fn key(name: &str) -> Vec<u8> {
+fn record_key(name: &str) -> Vec<u8> {
     let mut key = vec![KEY_PREFIX];
     key.extend_from_slice(name.as_bytes());
     key

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::blocking::off_task;
+use crate::blocking::spawn_if_blocking;
 use crate::error::StoreError;
 
 /// A sync of the log may have to wait for this many bytes of a snapshot.
@@ -60,7 +60,7 @@ impl Drop for PartialSnapshot {
 }
 
 impl SnapshotBody {
-    fn kept(path: PathBuf) -> Result<Self, StoreError> {
+    fn open(path: PathBuf) -> Result<Self, StoreError> {
         let file = File::open(&path).map_err(StoreError::io("open the snapshot", &path))?;
         let length = file.metadata().map_err(StoreError::io("stat the snapshot", &path))?.len();
         Ok(Self(SnapshotSource::Stored { file, path, length }))
@@ -71,7 +71,7 @@ impl SnapshotBody {
     pub fn len(&self) -> u64 {
         match &self.0 {
             SnapshotSource::Stored { length, .. } => *length,
-            SnapshotSource::Partial(arriving) => arriving.length,
+            SnapshotSource::Partial(partial) => partial.length,
             #[cfg(feature = "testing")]
             SnapshotSource::StoredInMemory(bytes) => bytes.len() as u64,
             #[cfg(feature = "testing")]
@@ -96,11 +96,11 @@ impl SnapshotBody {
         };
         match &self.0 {
             SnapshotSource::Stored { file, path, .. } => read(file, path, &mut bytes)?,
-            SnapshotSource::Partial(arriving) => read(&arriving.file, &arriving.path, &mut bytes)?,
+            SnapshotSource::Partial(partial) => read(&partial.file, &partial.path, &mut bytes)?,
             #[cfg(feature = "testing")]
-            SnapshotSource::StoredInMemory(all) => copy_from(all, offset, &mut bytes),
+            SnapshotSource::StoredInMemory(data) => copy_from(data, offset, &mut bytes),
             #[cfg(feature = "testing")]
-            SnapshotSource::PartialInMemory(all) => copy_from(all, offset, &mut bytes),
+            SnapshotSource::PartialInMemory(data) => copy_from(data, offset, &mut bytes),
         }
         Ok(bytes)
     }
@@ -116,17 +116,17 @@ impl SnapshotBody {
             return Err(StoreError::Refused(format!("snapshot bytes for {offset} where {length} come next")));
         }
         match &mut self.0 {
-            SnapshotSource::Partial(arriving) => {
-                arriving
+            SnapshotSource::Partial(partial) => {
+                partial
                     .file
                     .write_all_at(bytes, offset)
-                    .map_err(StoreError::io("write the snapshot", &arriving.path))?;
-                arriving.length += bytes.len() as u64;
+                    .map_err(StoreError::io("write the snapshot", &partial.path))?;
+                partial.length += bytes.len() as u64;
                 Ok(())
             }
             #[cfg(feature = "testing")]
-            SnapshotSource::PartialInMemory(all) => {
-                all.extend_from_slice(bytes);
+            SnapshotSource::PartialInMemory(data) => {
+                data.extend_from_slice(bytes);
                 Ok(())
             }
             _ => Err(StoreError::Refused("the snapshot is complete".into())),
@@ -136,9 +136,9 @@ impl SnapshotBody {
     /// Keeps the writing of a large snapshot from delaying the log, which needs the same disk and processors. Call it
     /// after each piece, with the length before that.
     #[expect(clippy::disallowed_methods, reason = "a file is written on a thread of its own")]
-    fn give_way(&self, before: u64) -> Result<(), StoreError> {
+    fn throttle(&self, previous_len: u64) -> Result<(), StoreError> {
         let SnapshotSource::Partial(PartialSnapshot { file, path, length }) = &self.0 else { return Ok(()) };
-        if before / SYNC_INTERVAL_BYTES != length / SYNC_INTERVAL_BYTES {
+        if previous_len / SYNC_INTERVAL_BYTES != length / SYNC_INTERVAL_BYTES {
             file.sync_data().map_err(StoreError::io("sync the snapshot", path))?;
         }
         std::thread::sleep(CHUNK_DELAY);
@@ -158,16 +158,16 @@ impl SnapshotBody {
     ///
     /// # Errors
     /// As [`SnapshotBody::verify`].
-    pub async fn verified(self: Box<Self>) -> Result<Box<Self>, StoreError> {
-        let blocks = matches!(self.0, SnapshotSource::Stored { .. } | SnapshotSource::Partial(_));
-        off_task(blocks, move || self.verify().map(|()| self)).await
+    pub async fn verify_async(self: Box<Self>) -> Result<Box<Self>, StoreError> {
+        let is_blocking = matches!(self.0, SnapshotSource::Stored { .. } | SnapshotSource::Partial(_));
+        spawn_if_blocking(is_blocking, move || self.verify().map(|()| self)).await
     }
 }
 
 #[cfg(feature = "testing")]
-fn copy_from(all: &[u8], offset: u64, bytes: &mut [u8]) {
+fn copy_from(data: &[u8], offset: u64, bytes: &mut [u8]) {
     let from = usize::try_from(offset).unwrap_or(usize::MAX);
-    if let Some(part) = all.get(from..).and_then(|rest| rest.get(..bytes.len())) {
+    if let Some(part) = data.get(from..).and_then(|rest| rest.get(..bytes.len())) {
         bytes.copy_from_slice(part);
     }
 }
@@ -184,23 +184,23 @@ mod tests {
 
     /// An empty snapshot, which fails its verification.
     fn empty(snapshots: &SnapshotStore) -> Box<SnapshotBody> {
-        Box::new(snapshots.begin().unwrap())
+        Box::new(snapshots.create_partial().unwrap())
     }
 
     #[test]
-    fn a_file_is_verified_on_another_thread_and_a_snapshot_in_memory_in_place() {
+    fn only_file_snapshots_are_verified_on_another_thread() {
         let runtime = tokio::runtime::Builder::new_current_thread().max_blocking_threads(1).build().unwrap();
         let _entered = runtime.enter();
         let (go_on, wait) = std::sync::mpsc::channel::<()>();
         let busy = runtime.spawn_blocking(move || wait.recv().is_ok());
 
-        let memory = SnapshotStore::memory(MemorySnapshots::default());
-        let in_place = pin!(empty(&memory).verified());
-        assert!(matches!(poll_once(in_place), Poll::Ready(Err(StoreError::Corrupt { .. }))));
+        let memory = SnapshotStore::in_memory(MemorySnapshots::default());
+        let in_memory = pin!(empty(&memory).verify_async());
+        assert!(matches!(poll_once(in_memory), Poll::Ready(Err(StoreError::Corrupt { .. }))));
 
         let directory = tempfile::tempdir().unwrap();
-        let on_disk = SnapshotStore::directory(directory.path()).unwrap();
-        let mut beside = pin!(empty(&on_disk).verified());
+        let on_disk = SnapshotStore::open(directory.path()).unwrap();
+        let mut beside = pin!(empty(&on_disk).verify_async());
         assert!(poll_once(beside.as_mut()).is_pending(), "the only blocking thread is busy");
         go_on.send(()).unwrap();
         assert!(matches!(runtime.block_on(beside), Err(StoreError::Corrupt { .. })));

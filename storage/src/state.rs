@@ -14,7 +14,7 @@ use openraft::{
 use tokio::sync::watch;
 
 use crate::RaftConfig;
-use crate::blocking::off_task;
+use crate::blocking::spawn_if_blocking;
 use crate::error::StoreError;
 use crate::format::StorageFormat;
 use crate::log::DurabilityWatch;
@@ -51,19 +51,19 @@ pub struct StateStore<C: RaftConfig, M> {
 
 impl<C: RaftConfig, M: StateMachine> PublishedState<C, M> {
     /// Stores a snapshot of this state durably.
-    fn keep_in(&self, snapshots: &SnapshotStore) -> Result<(), StoreError> {
+    fn save_snapshot(&self, snapshots: &SnapshotStore) -> Result<(), StoreError> {
         let meta = SnapshotMeta {
             last_log_id: self.last_applied,
-            last_membership: if planted::on(StorageBug::SnapshotWithoutMembership) {
+            last_membership: if planted::is_active(StorageBug::SnapshotWithoutMembership) {
                 StoredMembership::default()
             } else {
                 self.membership.clone()
             },
             snapshot_id: self.last_applied.map_or_else(|| "empty".into(), |id| id.to_string()),
         };
-        let mut body = snapshots.begin()?;
+        let mut body = snapshots.create_partial()?;
         snapshot_format::write::<C>(&mut body, &meta, self.machine.cells(), self.machine.digest())?;
-        snapshots.keep::<C>(body)
+        snapshots.persist::<C>(body)
     }
 }
 
@@ -92,8 +92,8 @@ where
                 (machine, LastApplied { last: meta.last_log_id, membership: meta.last_membership })
             }
         };
-        format.raise(machine.format())?;
-        let (published, _) = watch::channel(Arc::new(publish(&machine, &applied)));
+        format.raise_to(machine.format_version())?;
+        let (published, _) = watch::channel(Arc::new(copy_state(&machine, &applied)));
         Ok(Self { snapshots: Arc::new(snapshots), format, applied, machine, published, durable })
     }
 
@@ -110,8 +110,8 @@ where
 
     /// Replaces the empty state by this one. Its snapshot is durable when this returns.
     pub(crate) fn replace_empty(&mut self, state: PublishedState<C, M>) -> Result<(), StoreError> {
-        self.format.raise(state.machine.format())?;
-        state.keep_in(&self.snapshots)?;
+        self.format.raise_to(state.machine.format_version())?;
+        state.save_snapshot(&self.snapshots)?;
         let PublishedState { machine, last_applied, membership } = state;
         self.applied = LastApplied { last: last_applied, membership };
         self.machine = machine;
@@ -127,29 +127,29 @@ where
                 return Err(StoreError::Refused(format!("entry {} is applied already", id.index)));
             }
             outcomes.push(match entry.payload {
-                EntryPayload::Blank => M::blank(),
+                EntryPayload::Blank => M::blank_outcome(),
                 EntryPayload::Normal(command) => {
                     let position = CommandPosition { term: id.leader_id.term, index: id.index };
                     self.machine.apply(position, command)
                 }
                 EntryPayload::Membership(membership) => {
                     self.applied.membership = StoredMembership::new(Some(id), membership);
-                    M::blank()
+                    M::blank_outcome()
                 }
             });
             self.applied.last = Some(id);
         }
-        self.format.raise(self.machine.format())?;
+        self.format.raise_to(self.machine.format_version())?;
         self.publish();
         Ok(outcomes)
     }
 
     fn publish(&self) {
-        self.published.send_replace(Arc::new(publish(&self.machine, &self.applied)));
+        self.published.send_replace(Arc::new(copy_state(&self.machine, &self.applied)));
     }
 }
 
-fn publish<C: RaftConfig, M: Clone>(machine: &M, applied: &LastApplied<C>) -> PublishedState<C, M> {
+fn copy_state<C: RaftConfig, M: Clone>(machine: &M, applied: &LastApplied<C>) -> PublishedState<C, M> {
     PublishedState {
         machine: machine.clone(),
         last_applied: applied.last,
@@ -159,27 +159,27 @@ fn publish<C: RaftConfig, M: Clone>(machine: &M, applied: &LastApplied<C>) -> Pu
 
 /// The machine in a snapshot. It must have the same digest as the machine that wrote the snapshot.
 fn restore<C: RaftConfig, M: StateMachine>(
-    present: &M,
+    current: &M,
     body: &SnapshotBody,
 ) -> Result<(M, SnapshotMeta<u64, C::Node>), StoreError> {
-    let SnapshotContents { meta, made, digest } =
-        snapshot_format::read::<C, _>(body, |cells| present.restore(cells))?;
-    let machine = made.map_err(|e| StoreError::corrupt("applied state", e.to_string()))?;
+    let SnapshotContents { meta, value: restored, digest } =
+        snapshot_format::read::<C, _>(body, |cells| current.restore(cells))?;
+    let machine = restored.map_err(|e| StoreError::corrupt("applied state", e.to_string()))?;
     match digest {
-        Some(carried) if carried != machine.digest() => {
-            let place = format!("its cells have digest {}, its writer had {carried}", machine.digest());
-            Err(StoreError::corrupt("snapshot", place))
+        Some(expected) if expected != machine.digest() => {
+            let detail = format!("its cells have digest {}, its writer had {expected}", machine.digest());
+            Err(StoreError::corrupt("snapshot", detail))
         }
         _ => Ok((machine, meta)),
     }
 }
 
-fn snapshot_of<C: RaftConfig>(body: SnapshotBody) -> Result<Snapshot<C>, StoreError> {
+fn to_raft_snapshot<C: RaftConfig>(body: SnapshotBody) -> Result<Snapshot<C>, StoreError> {
     Ok(Snapshot { meta: snapshot_format::read_meta::<C>(&body)?, snapshot: Box::new(body) })
 }
 
-fn snapshot_failed(error: &StoreError, verb: ErrorVerb) -> StorageError<u64> {
-    error.fatal(ErrorSubject::Snapshot(None), verb)
+fn snapshot_error(error: &StoreError, verb: ErrorVerb) -> StorageError<u64> {
+    error.to_raft_error(ErrorSubject::Snapshot(None), verb)
 }
 
 impl<C, M> RaftStateMachine<C> for StateStore<C, M>
@@ -200,12 +200,12 @@ where
         I: IntoIterator<Item = Entry<C>> + OptionalSend,
         I::IntoIter: OptionalSend,
     {
-        let failed = |e: StoreError| e.fatal(ErrorSubject::StateMachine, ErrorVerb::Write);
+        let map_error = |e: StoreError| e.to_raft_error(ErrorSubject::StateMachine, ErrorVerb::Write);
         let entries: Vec<Entry<C>> = entries.into_iter().collect();
         if let Some(last) = entries.last() {
-            self.durable.reach(last.log_id).await.map_err(failed)?;
+            self.durable.wait_for(last.log_id).await.map_err(map_error)?;
         }
-        self.apply_all(entries).map_err(failed)
+        self.apply_all(entries).map_err(map_error)
     }
 
     async fn get_snapshot_builder(&mut self) -> SnapshotBuilder<C, M> {
@@ -216,7 +216,7 @@ where
     }
 
     async fn begin_receiving_snapshot(&mut self) -> Result<Box<SnapshotBody>, StorageError<u64>> {
-        self.snapshots.begin().map(Box::new).map_err(|e| snapshot_failed(&e, ErrorVerb::Write))
+        self.snapshots.create_partial().map(Box::new).map_err(|e| snapshot_error(&e, ErrorVerb::Write))
     }
 
     async fn install_snapshot(
@@ -227,27 +227,28 @@ where
         let meta = meta.clone();
         let snapshots = Arc::clone(&self.snapshots);
         let format = Arc::clone(&self.format);
-        let present = self.machine.clone();
-        let installed = off_task(self.snapshots.blocks(), move || {
+        let current = self.machine.clone();
+        let installed = spawn_if_blocking(self.snapshots.is_blocking(), move || {
             let found = snapshot_format::read_meta::<C>(&snapshot)?;
             if found != meta {
                 return Err(StoreError::corrupt("snapshot", format!("it is {found}, announced as {meta}")));
             }
-            let (machine, _) = restore::<C, M>(&present, &snapshot)?;
+            let (machine, _) = restore::<C, M>(&current, &snapshot)?;
             // The format rises before the snapshot is stored. Otherwise an older release would report a damaged
             // snapshot.
-            format.raise(machine.format())?;
-            snapshots.keep::<C>(*snapshot)?;
+            format.raise_to(machine.format_version())?;
+            snapshots.persist::<C>(*snapshot)?;
             Ok((machine, LastApplied { last: meta.last_log_id, membership: meta.last_membership }))
         });
-        (self.machine, self.applied) = installed.await.map_err(|e| snapshot_failed(&e, ErrorVerb::Write))?;
+        (self.machine, self.applied) = installed.await.map_err(|e| snapshot_error(&e, ErrorVerb::Write))?;
         self.publish();
         Ok(())
     }
 
     async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot<C>>, StorageError<u64>> {
-        let newest = self.snapshots.newest::<C>().and_then(|body| body.map(snapshot_of::<C>).transpose());
-        newest.map_err(|e| snapshot_failed(&e, ErrorVerb::Read))
+        let newest =
+            self.snapshots.newest::<C>().and_then(|body| body.map(to_raft_snapshot::<C>).transpose());
+        newest.map_err(|e| snapshot_error(&e, ErrorVerb::Read))
     }
 }
 
@@ -255,13 +256,13 @@ impl<C: RaftConfig, M: StateMachine> RaftSnapshotBuilder<C> for SnapshotBuilder<
     async fn build_snapshot(&mut self) -> Result<Snapshot<C>, StorageError<u64>> {
         let snapshots = Arc::clone(&self.snapshots);
         let state = Arc::clone(&self.state);
-        let built = off_task(self.snapshots.blocks(), move || {
-            state.keep_in(&snapshots)?;
+        let built = spawn_if_blocking(self.snapshots.is_blocking(), move || {
+            state.save_snapshot(&snapshots)?;
             let newest = snapshots.newest::<C>()?;
             newest
                 .ok_or_else(|| StoreError::corrupt("snapshot", "it is gone just after it was written"))
-                .and_then(snapshot_of::<C>)
+                .and_then(to_raft_snapshot::<C>)
         });
-        built.await.map_err(|e| snapshot_failed(&e, ErrorVerb::Write))
+        built.await.map_err(|e| snapshot_error(&e, ErrorVerb::Write))
     }
 }

@@ -44,11 +44,11 @@ pub trait StateMachine: Clone + Send + Sync + 'static {
 
     /// The digest of all cells. A machine can update the digest with each change and return it at once.
     fn digest(&self) -> CellsDigest {
-        CellsDigest::of(self.cells())
+        CellsDigest::from_cells(self.cells())
     }
 
     /// The storage format that the state needs. Releases that only know older formats cannot read it. It never falls.
-    fn format(&self) -> u32 {
+    fn format_version(&self) -> u32 {
         crate::format::INITIAL_VERSION
     }
 
@@ -56,5 +56,5 @@ pub trait StateMachine: Clone + Send + Sync + 'static {
     fn apply(&mut self, position: CommandPosition, command: Self::Command) -> Self::Outcome;
 
     /// The outcome of an entry without a command: a blank entry, or a change of the membership.
-    fn blank() -> Self::Outcome;
+    fn blank_outcome() -> Self::Outcome;
 }

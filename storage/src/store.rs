@@ -58,16 +58,16 @@ where
             .mode(0o700)
             .create(directory)
             .map_err(StoreError::io("create", directory))?;
-        let lock = Arc::new(lock(directory)?);
+        let lock = Arc::new(lock_directory(directory)?);
         let format = Arc::new(StorageFormat::open(directory)?);
         let snapshots = directory.join("snapshots");
         if snapshots.try_exists().map_err(StoreError::io("look for", &snapshots))? && !has_log(directory)? {
             return Err(StoreError::corrupt("log", format!("{} has none", directory.display())));
         }
         let raft = DiskEngine::open(directory, preferred, Arc::clone(&format), lock)?;
-        let snapshots = SnapshotStore::directory(&snapshots)?;
+        let snapshots = SnapshotStore::open(&snapshots)?;
         sync_directory(directory)?;
-        Self::assemble(LogStore::threaded(Arc::new(raft))?, snapshots, format)
+        Self::from_parts(LogStore::open_threaded(Arc::new(raft))?, snapshots, format)
     }
 
     /// Creates a data directory with this state, as if a snapshot had replaced all earlier entries. The first member of
@@ -76,7 +76,7 @@ where
     ///
     /// # Errors
     /// [`StoreError::Refused`] if the directory already contains a member; otherwise as [`RaftStore::open`].
-    pub async fn found(
+    pub async fn create_with_state(
         directory: &Path,
         node: u64,
         last: LogId<u64>,
@@ -89,31 +89,31 @@ where
         }
         let membership = openraft::StoredMembership::new(Some(last), membership);
         store.state.replace_empty(PublishedState { machine, last_applied: Some(last), membership })?;
-        let failed = |error: openraft::StorageError<u64>| StoreError::Stopped(error.to_string());
-        store.log.purge(last).await.map_err(failed)?;
+        let map_error = |error: openraft::StorageError<u64>| StoreError::Stopped(error.to_string());
+        store.log.purge(last).await.map_err(map_error)?;
         // The pending purge is written before the vote, and becomes durable with it.
-        store.log.save_vote(&Vote::new(last.leader_id.term, node)).await.map_err(failed)
+        store.log.save_vote(&Vote::new(last.leader_id.term, node)).await.map_err(map_error)
     }
 
-    fn assemble(
+    fn from_parts(
         mut log: LogStore<C>,
         snapshots: SnapshotStore,
         format: Arc<StorageFormat>,
     ) -> Result<Self, StoreError> {
-        let state = StateStore::open(snapshots, format, log.durable())?;
+        let state = StateStore::open(snapshots, format, log.watch_durability())?;
         let purged = log.last_purged();
         let applied = state.last_applied();
         // A log is purged only up to its snapshot.
         if purged > applied {
-            let place = format!("the log begins after {purged:?}, which no snapshot covers");
-            return Err(StoreError::corrupt("applied state", place));
+            let detail = format!("the log begins after {purged:?}, which no snapshot covers");
+            return Err(StoreError::corrupt("applied state", detail));
         }
         // After a crash between the two writes, the log may end before the snapshot. Its entries can have a later term
         // than the snapshot's last entry. Then openraft would take the log for the newer of the two.
         let ends_before =
             |applied: &LogId<u64>| log.last_log_id().is_none_or(|last| last.index < applied.index);
         if let Some(applied) = applied.filter(ends_before) {
-            log.continue_after(applied)?;
+            log.purge_upto(applied)?;
         }
         Ok(Self { log, state })
     }
@@ -122,7 +122,7 @@ where
 /// Locks the data directory. Waits a moment for a holder that will soon release the lock: a process that is ending, or
 /// a child process that has not started its own program yet and still shares this one's open files.
 #[expect(clippy::disallowed_methods, reason = "a real disk is opened once, before anything runs beside it")]
-fn lock(directory: &Path) -> Result<File, StoreError> {
+fn lock_directory(directory: &Path) -> Result<File, StoreError> {
     let path = directory.join("LOCK");
     let file = File::options()
         .create(true)

@@ -71,7 +71,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn two_processes_that_start_at_the_same_place_have_no_port_in_common() {
+    fn processes_with_the_same_offset_share_no_port() {
         let mut one = Slots::new();
         let mut other = Slots::new();
         let mut given = BTreeSet::new();

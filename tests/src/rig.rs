@@ -92,8 +92,8 @@ pub enum RigError {
 }
 
 impl RigError {
-    pub(crate) fn io(what: impl Into<String>) -> impl FnOnce(std::io::Error) -> Self {
-        let what = what.into();
+    pub(crate) fn io(message: impl Into<String>) -> impl FnOnce(std::io::Error) -> Self {
+        let what = message.into();
         |source| Self::Io { what, source }
     }
 }

@@ -4,7 +4,7 @@ use std::future::Future;
 use std::time::Duration;
 
 const SHORTEST_PAUSE: Duration = Duration::from_millis(25);
-const LONGEST_PAUSE: Duration = Duration::from_millis(500);
+const MAX_POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The condition did not come true before the deadline.
 #[derive(Debug, thiserror::Error)]
@@ -23,13 +23,13 @@ pub async fn until<T, F>(what: &str, deadline: Duration, mut probe: impl FnMut()
 where
     F: Future<Output = Option<T>>,
 {
-    let begun = tokio::time::Instant::now();
+    let started_at = tokio::time::Instant::now();
     let polling = async {
         loop {
             if let Some(value) = probe().await {
                 return value;
             }
-            tokio::time::sleep((begun.elapsed() / 20).clamp(SHORTEST_PAUSE, LONGEST_PAUSE)).await;
+            tokio::time::sleep((started_at.elapsed() / 20).clamp(SHORTEST_PAUSE, MAX_POLL_INTERVAL)).await;
         }
     };
     tokio::time::timeout(deadline, polling).await.map_err(|_| Elapsed { what: what.to_owned(), deadline })

@@ -2,7 +2,7 @@
 
 use crate::RpcError;
 use crate::rpc::{NDR_SYNTAX, RpcConnection, SAMR_SYNTAX, SyntaxId};
-use crate::wire::{WireReader, length, pad};
+use crate::wire::{WireReader, length_u16, pad};
 use tokio::io::{AsyncRead, AsyncWrite};
 
 /// The TCP port of the endpoint mapper.
@@ -30,10 +30,10 @@ const CONTEXT_HANDLE_LEN: usize = 20;
 pub async fn find_port(stream: impl AsyncRead + AsyncWrite + Unpin + Send) -> Result<u16, RpcError> {
     let mut connection = RpcConnection::new(stream);
     connection.bind_anonymously(&EPM_INTERFACE).await?;
-    port(&connection.call(OPNUM_EPT_MAP, &arguments()?).await?)
+    parse_port(&connection.call(OPNUM_EPT_MAP, &encode_request()?).await?)
 }
 
-fn arguments() -> Result<Vec<u8>, RpcError> {
+fn encode_request() -> Result<Vec<u8>, RpcError> {
     let syntax =
         |[id @ .., low, high]: SyntaxId| ([[PROTOCOL_UUID].as_slice(), &id].concat(), vec![low, high]);
     let any = |protocol, size| (vec![protocol], vec![0; size]);
@@ -44,12 +44,12 @@ fn arguments() -> Result<Vec<u8>, RpcError> {
         any(PROTOCOL_TCP, 2),
         any(PROTOCOL_IP, 4),
     ];
-    let mut tower = length(floors.len())?.to_le_bytes().to_vec();
+    let mut tower = length_u16(floors.len())?.to_le_bytes().to_vec();
     for side in floors.into_iter().flat_map(<[_; 2]>::from) {
-        tower.extend(length(side.len())?.to_le_bytes());
+        tower.extend(length_u16(side.len())?.to_le_bytes());
         tower.extend(side);
     }
-    let size = u32::from(length(tower.len())?).to_le_bytes();
+    let size = u32::from(length_u16(tower.len())?).to_le_bytes();
     let object_pointer = [1, 0, 0, 0];
     let no_object = [0; 16];
     let tower_pointer = [2, 0, 0, 0];
@@ -57,12 +57,12 @@ fn arguments() -> Result<Vec<u8>, RpcError> {
         [object_pointer.as_slice(), &no_object, &tower_pointer, &size, &size, &tower].concat();
     pad(&mut arguments, 4);
     arguments.extend([0; CONTEXT_HANDLE_LEN]);
-    let most_towers = 1_u32;
-    arguments.extend(most_towers.to_le_bytes());
+    let max_towers = 1_u32;
+    arguments.extend(max_towers.to_le_bytes());
     Ok(arguments)
 }
 
-pub(crate) fn port(results: &[u8]) -> Result<u16, RpcError> {
+pub(crate) fn parse_port(results: &[u8]) -> Result<u16, RpcError> {
     let mut reader = WireReader::new("answer of the endpoint mapper", results);
     let status = reader.status()?;
     let _handle = reader.take(CONTEXT_HANDLE_LEN)?;
@@ -76,7 +76,9 @@ pub(crate) fn port(results: &[u8]) -> Result<u16, RpcError> {
     let _pointer = reader.take(4)?;
     let _tower_sizes = reader.take(8)?;
     for _ in 0..reader.u16()? {
-        if let ([PROTOCOL_TCP], &[high, low]) = (reader.counted()?, reader.counted()?) {
+        if let ([PROTOCOL_TCP], &[high, low]) =
+            (reader.take_length_prefixed()?, reader.take_length_prefixed()?)
+        {
             return Some(u16::from_be_bytes([high, low]))
                 .filter(|port| *port != 0)
                 .ok_or(RpcError::NoEndpoint);

@@ -12,18 +12,23 @@ use std::task::{Context, Poll, Waker};
 pub fn rpc_answers(data: &[u8]) {
     drop(port_from(data));
     assert!(verdicts_from(data, *b"not known to the fuzzer.", 1).is_err());
-    drop(endpoint_mapper::port(data));
-    drop(validation::verdict(data));
+    drop(endpoint_mapper::parse_port(data));
+    drop(validation::parse_status(data));
 }
 
-fn port_from(answers: &[u8]) -> Result<u16, RpcError> {
-    at_once(find_port(tokio::io::join(answers, Vec::new())))
+fn port_from(responses: &[u8]) -> Result<u16, RpcError> {
+    poll_once(find_port(tokio::io::join(responses, Vec::new())))
 }
 
-fn verdicts_from(answers: &[u8], random: [u8; 24], calls: usize) -> Result<Vec<ValidationStatus>, RpcError> {
-    at_once(async {
+fn verdicts_from(
+    responses: &[u8],
+    random: [u8; 24],
+    calls: usize,
+) -> Result<Vec<ValidationStatus>, RpcError> {
+    poll_once(async {
         let account = NtlmCredentials { domain: "CORP", user: "svc-sspr", password: "any" };
-        let mut samr = SamrClient::bind(tokio::io::join(answers, Vec::new()), "dc1", account, random).await?;
+        let mut samr =
+            SamrClient::bind(tokio::io::join(responses, Vec::new()), "dc1", account, random).await?;
         let mut verdicts = Vec::new();
         for _ in 0..calls {
             verdicts.push(samr.validate("a", "b").await?);
@@ -32,8 +37,8 @@ fn verdicts_from(answers: &[u8], random: [u8; 24], calls: usize) -> Result<Vec<V
     })
 }
 
-fn at_once<T>(work: impl Future<Output = T>) -> T {
-    match pin!(work).poll(&mut Context::from_waker(Waker::noop())) {
+fn poll_once<T>(future: impl Future<Output = T>) -> T {
+    match pin!(future).poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(result) => result,
         Poll::Pending => unreachable!("bytes in memory are always ready"),
     }

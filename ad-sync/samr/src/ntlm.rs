@@ -7,7 +7,7 @@ mod tests;
 pub(crate) use session::{NtlmSession, SIGNATURE_LENGTH};
 
 use crate::RpcError;
-use crate::wire::{WireReader, length, utf16};
+use crate::wire::{WireReader, length_u16, utf16};
 use md4::{Digest as _, Md4};
 use session::{NtlmKey, encrypt_key, hmac_md5};
 
@@ -57,9 +57,9 @@ impl NtlmCredentials<'_> {
     fn response_key(&self) -> NtlmKey {
         let hash = NtlmKey::new(Md4::digest(&*utf16(self.password)).into());
         // Windows maps one letter to one letter, so it keeps `ß`.
-        let upper = |letter: char| match letter.to_uppercase() {
-            upper if upper.len() == 1 => upper.last().unwrap_or(letter),
-            _ => letter,
+        let upper = |character: char| match character.to_uppercase() {
+            upper if upper.len() == 1 => upper.last().unwrap_or(character),
+            _ => character,
         };
         let user: String = self.user.chars().map(upper).collect();
         hmac_md5(&hash, &[&utf16(&user), &utf16(self.domain)])
@@ -91,7 +91,7 @@ pub(crate) fn authenticate(
     let session_key = NtlmKey::new(random.array()?);
     let (time, attributes) = client_attributes(challenge.target_info, service)?;
     let (response, base_key) =
-        respond(&account.response_key(), challenge.nonce, client_nonce, time, &attributes);
+        compute_response(&account.response_key(), challenge.nonce, client_nonce, time, &attributes);
 
     let domain = utf16(account.domain);
     let user = utf16(account.user);
@@ -102,8 +102,8 @@ pub(crate) fn authenticate(
     let mut header = [NTLM_MAGIC.as_slice(), &AUTHENTICATE_MESSAGE.to_le_bytes()].concat();
     let mut payload = Vec::new();
     for field in fields {
-        let size = length(field.len())?.to_le_bytes();
-        let offset = u32::from(length(AUTHENTICATE_HEADER_LEN + payload.len())?);
+        let size = length_u16(field.len())?.to_le_bytes();
+        let offset = u32::from(length_u16(AUTHENTICATE_HEADER_LEN + payload.len())?);
         header.extend([size.as_slice(), &size, &offset.to_le_bytes()].concat());
         payload.extend(field);
     }
@@ -147,11 +147,11 @@ fn client_attributes(target_info: &[u8], service: &str) -> Result<([u8; 8], Vec<
     let mut time = None;
     let mut attributes = Vec::new();
     let mut add = |id: u16, value: &[u8]| {
-        length(value.len())
+        length_u16(value.len())
             .map(|size| attributes.extend([&id.to_le_bytes(), &size.to_le_bytes(), value].concat()))
     };
     loop {
-        match (reader.u16()?, reader.counted()?) {
+        match (reader.u16()?, reader.take_length_prefixed()?) {
             (AV_EOL, _) => break,
             // A server that could set these could have the response made out for another service.
             (AV_FLAGS | AV_TARGET_NAME | AV_CHANNEL_BINDINGS, _) => {}
@@ -172,7 +172,7 @@ fn client_attributes(target_info: &[u8], service: &str) -> Result<([u8; 8], Vec<
 }
 
 /// Returns the `NtChallengeResponse` and the `SessionBaseKey` (3.3.2).
-fn respond(
+fn compute_response(
     key: &NtlmKey,
     server_nonce: [u8; 8],
     client_nonce: [u8; 8],

@@ -2,7 +2,7 @@
 
 use crate::RpcError;
 use crate::ntlm::{NtlmSession, SIGNATURE_LENGTH};
-use crate::wire::{WireReader, length};
+use crate::wire::{WireReader, length_u16};
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 use zeroize::Zeroizing;
 
@@ -78,7 +78,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> RpcConnection<S> {
     }
 
     /// Sends NTLM's first message, and returns the server's challenge.
-    pub(crate) async fn bind_with(
+    pub(crate) async fn bind_with_token(
         &mut self,
         interface: &SyntaxId,
         token: &[u8],
@@ -94,7 +94,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> RpcConnection<S> {
     pub(crate) async fn call(&mut self, operation: u16, arguments: &[u8]) -> Result<Vec<u8>, RpcError> {
         let start = self.next_call(operation, arguments)?;
         self.send(PDU_REQUEST, &[&start, arguments].concat(), None).await?;
-        let response = self.response().await?;
+        let response = self.receive_response().await?;
         let mut reader = WireReader::new("RPC response", &response.body);
         reader.take(CALL_HEADER_LEN)?;
         Ok(reader.rest().to_vec())
@@ -115,7 +115,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> RpcConnection<S> {
         let signature = session.seal(&before, &mut body, &after);
         self.write(&[&before, &body, &after, &signature]).await?;
 
-        let response = match self.response().await {
+        let response = match self.receive_response().await {
             // Samba answers the first call in this way when the logon has failed.
             Err(RpcError::Failed(FAULT_PROTOCOL_ERROR)) if self.call_id == 2 => Err(RpcError::AccessDenied),
             response => response,
@@ -138,14 +138,14 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> RpcConnection<S> {
         let body =
             [size.as_slice(), &size, &new_group, &one_context, &with_one_encoding, interface, &NDR_SYNTAX];
         self.send(PDU_BIND, &body.concat(), token).await?;
-        let answer = self.receive().await?;
-        let mut reader = WireReader::new("answer to the RPC binding", &answer.body);
-        if answer.kind == PDU_BIND_NAK {
+        let response = self.receive().await?;
+        let mut reader = WireReader::new("answer to the RPC binding", &response.body);
+        if response.kind == PDU_BIND_NAK {
             return Err(RpcError::BindRefused(reader.u16()?));
         }
-        reader.require(answer.kind == PDU_BIND_ACK)?;
+        reader.require(response.kind == PDU_BIND_ACK)?;
         let _sizes_and_group = reader.take(8)?;
-        let _address = reader.counted()?;
+        let _address = reader.take_length_prefixed()?;
         reader.align(4)?;
         let [contexts, _, _, _] = reader.array()?;
         let result = reader.u16()?;
@@ -155,20 +155,20 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> RpcConnection<S> {
         }
         let encoding = reader.array()?;
         reader.require(contexts == 1 && encoding == NDR_SYNTAX)?;
-        Ok(answer)
+        Ok(response)
     }
 
     /// Starts a call, and returns what stands between its header and its arguments.
     fn next_call(&mut self, operation: u16, arguments: &[u8]) -> Result<Vec<u8>, RpcError> {
         self.call_id = self.call_id.wrapping_add(1);
-        let size = u32::from(length(arguments.len())?);
+        let size = u32::from(length_u16(arguments.len())?);
         let context = [0; 2];
         Ok([size.to_le_bytes().as_slice(), &context, &operation.to_le_bytes()].concat())
     }
 
     fn header(&self, kind: u8, body: usize, token: Option<usize>) -> Result<Vec<u8>, RpcError> {
-        let size = length(HEADER_LEN + body + token.map_or(0, |token| TRAILER_LEN + token))?;
-        let token = length(token.unwrap_or(0))?;
+        let size = length_u16(HEADER_LEN + body + token.map_or(0, |token| TRAILER_LEN + token))?;
+        let token = length_u16(token.unwrap_or(0))?;
         let start = [RPC_VERSION, 0, kind, FIRST_AND_LAST_FRAGMENT, LITTLE_ENDIAN, 0, 0, 0];
         Ok([start.as_slice(), &size.to_le_bytes(), &token.to_le_bytes(), &self.call_id.to_le_bytes()]
             .concat())
@@ -187,7 +187,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> RpcConnection<S> {
         Ok(self.stream.flush().await?)
     }
 
-    async fn response(&mut self) -> Result<RpcPacket, RpcError> {
+    async fn receive_response(&mut self) -> Result<RpcPacket, RpcError> {
         let packet = self.receive().await?;
         if packet.kind == PDU_RESPONSE { Ok(packet) } else { Err(RpcError::Malformed("RPC response")) }
     }

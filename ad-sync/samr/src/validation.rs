@@ -3,7 +3,7 @@
 use crate::RpcError;
 use crate::ntlm::{self, NtlmCredentials, NtlmSession};
 use crate::rpc::{RpcConnection, SAMR_SYNTAX};
-use crate::wire::{WireReader, length, pad, utf16};
+use crate::wire::{WireReader, length_u16, pad, utf16};
 use std::fmt;
 use tokio::io::{AsyncRead, AsyncWrite};
 use zeroize::Zeroizing;
@@ -62,7 +62,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> SamrClient<S> {
         random: [u8; 24],
     ) -> Result<Self, RpcError> {
         let mut connection = RpcConnection::new(stream);
-        let challenge = connection.bind_with(&SAMR_SYNTAX, &ntlm::negotiate()).await?;
+        let challenge = connection.bind_with_token(&SAMR_SYNTAX, &ntlm::negotiate()).await?;
         let (response, session) = ntlm::authenticate(&challenge, &format!("host/{host}"), account, random)?;
         connection.authenticate(&response).await?;
         Ok(Self { connection, session })
@@ -74,13 +74,15 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> SamrClient<S> {
     /// # Errors
     /// [`RpcError::AccessDenied`] when the logon has failed, or the controller does not allow the call.
     pub async fn validate(&mut self, account: &str, password: &str) -> Result<ValidationStatus, RpcError> {
-        let arguments = arguments(account, password)?;
-        verdict(&self.connection.call_sealed(&mut self.session, OPNUM_VALIDATE_PASSWORD, &arguments).await?)
+        let arguments = encode_request(account, password)?;
+        parse_status(
+            &self.connection.call_sealed(&mut self.session, OPNUM_VALIDATE_PASSWORD, &arguments).await?,
+        )
     }
 }
 
 /// Encodes the type and `SAM_VALIDATE_PASSWORD_RESET_INPUT_ARG`.
-fn arguments(account: &str, password: &str) -> Result<Zeroizing<Vec<u8>>, RpcError> {
+fn encode_request(account: &str, password: &str) -> Result<Zeroizing<Vec<u8>>, RpcError> {
     let texts = [utf16(password), utf16(account)];
     if texts.iter().any(|text| text.len() > MAX_STRING_BYTES) {
         return Err(RpcError::TooLong);
@@ -91,7 +93,7 @@ fn arguments(account: &str, password: &str) -> Result<Zeroizing<Vec<u8>>, RpcErr
     pad(&mut bytes, 8);
     bytes.extend([0; PERSISTED_FIELDS_LEN]);
     for (pointer, text) in (1_u32..).zip(&texts) {
-        bytes.extend([length(text.len())?.to_le_bytes(); 2].concat());
+        bytes.extend([length_u16(text.len())?.to_le_bytes(); 2].concat());
         bytes.extend(pointer.to_le_bytes());
     }
     let no_hash = [0; 8];
@@ -101,7 +103,7 @@ fn arguments(account: &str, password: &str) -> Result<Zeroizing<Vec<u8>>, RpcErr
     bytes.extend([must_change, clear_lockout]);
     for text in &texts {
         pad(&mut bytes, 4);
-        let units = u32::from(length(text.len() / 2)?);
+        let units = u32::from(length_u16(text.len() / 2)?);
         let offset = 0;
         bytes.extend([units, offset, units].map(u32::to_le_bytes).concat());
         bytes.extend(text.iter());
@@ -110,7 +112,7 @@ fn arguments(account: &str, password: &str) -> Result<Zeroizing<Vec<u8>>, RpcErr
 }
 
 /// Decodes `SAM_VALIDATE_STANDARD_OUTPUT_ARG`. Windows appends a password history, which is skipped.
-pub(crate) fn verdict(results: &[u8]) -> Result<ValidationStatus, RpcError> {
+pub(crate) fn parse_status(results: &[u8]) -> Result<ValidationStatus, RpcError> {
     let mut reader = WireReader::new("answer to SamrValidatePassword", results);
     match reader.status()? {
         0 => {}
@@ -141,17 +143,17 @@ mod tests {
 
     #[test]
     fn the_verdict_is_read_with_or_without_a_history_behind_it() {
-        assert_eq!(verdict(&results(10, &[], 0)).unwrap(), ValidationStatus::FilterRefused);
-        assert_eq!(verdict(&results(0, &[1; 12], 0)).unwrap(), ValidationStatus::Accepted);
+        assert_eq!(parse_status(&results(10, &[], 0)).unwrap(), ValidationStatus::FilterRefused);
+        assert_eq!(parse_status(&results(0, &[1; 12], 0)).unwrap(), ValidationStatus::Accepted);
     }
 
     #[test]
     fn a_failed_or_short_answer_is_no_verdict() {
-        assert!(matches!(verdict(&results(0, &[], 0xc000_0022)), Err(RpcError::AccessDenied)));
-        assert!(matches!(verdict(&results(0, &[], 0xc000_00bb)), Err(RpcError::Failed(0xc000_00bb))));
-        assert!(matches!(verdict(&[0; 60]), Err(RpcError::Malformed(_))));
+        assert!(matches!(parse_status(&results(0, &[], 0xc000_0022)), Err(RpcError::AccessDenied)));
+        assert!(matches!(parse_status(&results(0, &[], 0xc000_00bb)), Err(RpcError::Failed(0xc000_00bb))));
+        assert!(matches!(parse_status(&[0; 60]), Err(RpcError::Malformed(_))));
         assert!(matches!(
-            verdict(&[&results(0, &[], 0)[..52], &[0; 4]].concat()),
+            parse_status(&[&results(0, &[], 0)[..52], &[0; 4]].concat()),
             Err(RpcError::Malformed(_))
         ));
     }

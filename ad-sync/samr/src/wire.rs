@@ -19,8 +19,8 @@ impl<'a> WireReader<'a> {
         RpcError::Malformed(self.name)
     }
 
-    pub(crate) fn require(&self, holds: bool) -> Result<(), RpcError> {
-        if holds { Ok(()) } else { Err(self.malformed()) }
+    pub(crate) fn require(&self, condition: bool) -> Result<(), RpcError> {
+        if condition { Ok(()) } else { Err(self.malformed()) }
     }
 
     pub(crate) fn take(&mut self, count: usize) -> Result<&'a [u8], RpcError> {
@@ -40,14 +40,14 @@ impl<'a> WireReader<'a> {
     }
 
     /// Reads a length of two bytes, and then that many bytes.
-    pub(crate) fn counted(&mut self) -> Result<&'a [u8], RpcError> {
+    pub(crate) fn take_length_prefixed(&mut self) -> Result<&'a [u8], RpcError> {
         let length = self.u16()?;
         self.take(length.into())
     }
 
-    pub(crate) fn align(&mut self, to: usize) -> Result<(), RpcError> {
+    pub(crate) fn align(&mut self, alignment: usize) -> Result<(), RpcError> {
         let read = self.length - self.rest.len();
-        self.take(read.next_multiple_of(to) - read).map(drop)
+        self.take(read.next_multiple_of(alignment) - read).map(drop)
     }
 
     /// Reads the last four bytes, where each call has its status.
@@ -63,12 +63,12 @@ impl<'a> WireReader<'a> {
     }
 }
 
-pub(crate) fn length(bytes: usize) -> Result<u16, RpcError> {
+pub(crate) fn length_u16(bytes: usize) -> Result<u16, RpcError> {
     u16::try_from(bytes).map_err(|_| RpcError::TooLong)
 }
 
-pub(crate) fn pad(bytes: &mut Vec<u8>, to: usize) {
-    bytes.resize(bytes.len().next_multiple_of(to), 0);
+pub(crate) fn pad(bytes: &mut Vec<u8>, alignment: usize) {
+    bytes.resize(bytes.len().next_multiple_of(alignment), 0);
 }
 
 pub(crate) fn utf16(text: &str) -> Zeroizing<Vec<u8>> {

@@ -54,16 +54,16 @@ async fn a_controller_judges_passwords_by_its_own_rules_or_by_its_script() {
 
 async fn the_domains_rules_decide() {
     let mut samr = bind(SERVICE).await;
-    let longest = "Aa1-".repeat(64);
+    let max_len_password = "Aa1-".repeat(64);
     for (password, expected) in [
         (format!("{PADDING}refuse").as_str(), ValidationStatus::Accepted),
         ("Ab1-", ValidationStatus::Other(6)),
         ("onlysmallletters", ValidationStatus::NotComplex),
-        (&longest, ValidationStatus::Accepted),
+        (&max_len_password, ValidationStatus::Accepted),
     ] {
         assert_eq!(samr.validate(PROBE, password).await.unwrap(), expected, "{password}");
     }
-    assert!(matches!(samr.validate(PROBE, &format!("{longest}x")).await, Err(RpcError::TooLong)));
+    assert!(matches!(samr.validate(PROBE, &format!("{max_len_password}x")).await, Err(RpcError::TooLong)));
 }
 
 async fn only_the_right_password_logs_on() {

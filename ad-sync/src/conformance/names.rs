@@ -1,6 +1,9 @@
 //! Conformance rules for finding users, groups and containers.
 
-use super::{ConformanceError, ConformanceResult, ConformanceSuite, passed, refused, same, seen, typed};
+use super::{
+    ConformanceError, ConformanceResult, ConformanceSuite, expect_eq, expect_error, expect_ok,
+    parse_login_name, passed,
+};
 use passquorum_domain::directory::{
     AccountStatus, DistinguishedName, LoginName, ObjectGuid, PersonQuery, UserRecord, UserRef, implicit_upn,
 };
@@ -9,140 +12,160 @@ use passquorum_domain::ports::{DirectoryErrorKind, UserLookup};
 use std::collections::BTreeSet;
 
 impl ConformanceSuite<'_> {
-    pub(super) async fn names(&self) -> ConformanceResult {
-        let known = &self.fixture.ordinary;
-        let user = self.user(known).await?;
+    pub(super) async fn check_names(&self) -> ConformanceResult {
+        let fixture_user = &self.fixture.ordinary;
+        let user = self.find_user(fixture_user).await?;
         let rule = "every name of a user, in any case, finds the same user";
-        let qualified = format!("SOMEWHERE\\{}", known.account);
-        let upn = self.fixture.is_of_microsoft.then_some(&known.upn);
-        for name in [&known.mail, &qualified, &known.account.to_uppercase()].into_iter().chain(upn) {
-            same(rule, &self.one(name).await?, &user)?;
+        let qualified = format!("SOMEWHERE\\{}", fixture_user.account);
+        let upn = self.fixture.is_microsoft.then_some(&fixture_user.upn);
+        for name in
+            [&fixture_user.email, &qualified, &fixture_user.account.to_uppercase()].into_iter().chain(upn)
+        {
+            expect_eq(rule, &self.find_by_name(name).await?, &user)?;
         }
         let rule = "`account@domain` finds a user, whatever the UPN is";
-        if let Some(implicit) = implicit_upn(&known.account.to_uppercase(), &user.dn) {
-            same(rule, &self.one(&implicit).await?, &user)?;
+        if let Some(implicit) = implicit_upn(&fixture_user.account.to_uppercase(), &user.dn) {
+            expect_eq(rule, &self.find_by_name(&implicit).await?, &user)?;
         }
-        same("the record has the account", &user.account, &known.account)?;
-        same("the record has the UPN", &user.upn.as_ref(), &upn)?;
-        same("the record has the mail address", &user.mail.as_ref(), &Some(&known.mail))?;
-        same("an ordinary account has no restriction", &user.status, &AccountStatus::default())?;
+        expect_eq("the record has the account", &user.account, &fixture_user.account)?;
+        expect_eq("the record has the UPN", &user.upn.as_ref(), &upn)?;
+        expect_eq("the record has the mail address", &user.email.as_ref(), &Some(&fixture_user.email))?;
+        expect_eq("an ordinary account has no restriction", &user.status, &AccountStatus::default())?;
 
-        let by = |attribute: &str, value: &str| LoginName::Value {
+        let by_attribute = |attribute: &str, value: &str| LoginName::Value {
             domain: None,
             attribute: attribute.to_owned(),
             value: value.to_owned(),
         };
         let rule = "the whole value of an attribute finds only the user who has it";
-        for (name, leads) in [
-            (by("sAMAccountName", &known.account.to_uppercase()), true),
-            (by("mail", &known.mail), true),
-            (by("mail", &known.account), false),
-            (by("mail", "*"), false),
+        for (name, should_match) in [
+            (by_attribute("sAMAccountName", &fixture_user.account.to_uppercase()), true),
+            (by_attribute("mail", &fixture_user.email), true),
+            (by_attribute("mail", &fixture_user.account), false),
+            (by_attribute("mail", "*"), false),
         ] {
-            let found = seen(rule, self.directory.find(&name).await)?;
-            let expected = if leads { UserLookup::One(Box::new(user.clone())) } else { UserLookup::NotFound };
-            same(rule, &found, &expected)?;
+            let found = expect_ok(rule, self.directory.find_user(&name).await)?;
+            let expected =
+                if should_match { UserLookup::One(Box::new(user.clone())) } else { UserLookup::NotFound };
+            expect_eq(rule, &found, &expected)?;
         }
-        let shared = by("mail", &self.fixture.shared_mail);
-        same(rule, &seen(rule, self.directory.find(&shared).await)?, &UserLookup::Ambiguous)?;
+        let shared = by_attribute("mail", &self.fixture.shared_email);
+        expect_eq(rule, &expect_ok(rule, self.directory.find_user(&shared).await)?, &UserLookup::Ambiguous)?;
 
         let rule = "a search by address keeps to the limit and treats filter syntax as text";
-        let search = async |query: PersonQuery, most| {
-            let found = seen(rule, self.directory.search(&query, &["mail"], most).await)?;
+        let search = async |query: PersonQuery, limit| {
+            let found = expect_ok(rule, self.directory.search_users(&query, &["mail"], limit).await)?;
             Ok::<_, ConformanceError>(
-                found.into_iter().map(|one| (one.record.user.guid, one.shown)).collect::<Vec<_>>(),
+                found.into_iter().map(|hit| (hit.record.user.guid, hit.attribute_values)).collect::<Vec<_>>(),
             )
         };
-        let mine = vec![(user.user.guid, vec![known.mail.clone()])];
-        same(rule, &search(PersonQuery::Email(known.mail.to_uppercase()), 9).await?, &mine)?;
-        let shared = PersonQuery::Email(self.fixture.shared_mail.clone());
-        same(rule, &search(shared.clone(), 9).await?.len(), &2)?;
-        same(rule, &search(shared, 1).await?.len(), &1)?;
+        let expected_hits = vec![(user.user.guid, vec![fixture_user.email.clone()])];
+        expect_eq(
+            rule,
+            &search(PersonQuery::Email(fixture_user.email.to_uppercase()), 9).await?,
+            &expected_hits,
+        )?;
+        let shared = PersonQuery::Email(self.fixture.shared_email.clone());
+        expect_eq(rule, &search(shared.clone(), 9).await?.len(), &2)?;
+        expect_eq(rule, &search(shared, 1).await?.len(), &1)?;
         for unmatched in [PersonQuery::Email("*".to_owned()), PersonQuery::Names(vec!["*)(cn=".to_owned()])] {
-            same(rule, &search(unmatched, 9).await?, &Vec::new())?;
+            expect_eq(rule, &search(unmatched, 9).await?, &Vec::new())?;
         }
 
         let rule = "a name that no user has finds no user, whatever characters it has";
-        let start = known.account.chars().next().map_or_else(String::new, |first| format!("{first}*"));
+        let start = fixture_user.account.chars().next().map_or_else(String::new, |first| format!("{first}*"));
         for name in
             ["*", &start, "*)(objectClass=*", "nobody-has-this", "nobody@has.this", "*@*", "dc1$", "\u{fffd}"]
         {
-            same(rule, &seen(rule, self.directory.find(&typed(name)?).await)?, &UserLookup::NotFound)?;
+            expect_eq(
+                rule,
+                &expect_ok(rule, self.directory.find_user(&parse_login_name(name)?).await)?,
+                &UserLookup::NotFound,
+            )?;
         }
         let rule = "a name that two users have finds neither";
-        let shared = typed(&self.fixture.shared_mail)?;
-        same(rule, &seen(rule, self.directory.find(&shared).await)?, &UserLookup::Ambiguous)?;
+        let shared = parse_login_name(&self.fixture.shared_email)?;
+        expect_eq(rule, &expect_ok(rule, self.directory.find_user(&shared).await)?, &UserLookup::Ambiguous)?;
 
         let rule = "an address that is one user's UPN and another's mail address finds the user with the UPN";
-        if self.fixture.is_of_microsoft {
+        if self.fixture.is_microsoft {
             let owner = &self.fixture.strict;
-            same(
+            expect_eq(
                 rule,
-                &seen(rule, self.directory.find(&by("mail", &owner.upn)).await)?,
+                &expect_ok(rule, self.directory.find_user(&by_attribute("mail", &owner.upn)).await)?,
                 &UserLookup::Ambiguous,
             )?;
-            same(rule, &self.one(&owner.upn.to_uppercase()).await?.account, &owner.account)?;
+            expect_eq(rule, &self.find_by_name(&owner.upn.to_uppercase()).await?.account, &owner.account)?;
         }
 
         let rule = "a user is read again by identity";
-        same(rule, &seen(rule, self.directory.read(&user.user).await)?, &user)?;
-        let wanted: BTreeSet<_> =
+        expect_eq(rule, &expect_ok(rule, self.directory.read_user(&user.user).await)?, &user)?;
+        let requested: BTreeSet<_> =
             ["mail", "sAMAccountName", "title"].into_iter().filter_map(|name| name.parse().ok()).collect();
         let rule = "only the requested attributes are returned, without those that are not set";
-        let found = seen(rule, self.directory.attributes(&user.user, &wanted).await)?;
+        let found = expect_ok(rule, self.directory.read_attributes(&user.user, &requested).await)?;
         let found: Vec<_> = found.iter().map(|(name, value)| (name.name(), value.as_str())).collect();
-        same(rule, &found, &vec![("mail", known.mail.as_str()), ("sAMAccountName", user.account.as_str())])?;
+        expect_eq(
+            rule,
+            &found,
+            &vec![("mail", fixture_user.email.as_str()), ("sAMAccountName", user.account.as_str())],
+        )?;
         let unknown = UserRef { guid: ObjectGuid([7; 16]), ..user.user };
         let rule = "reading an unknown identity is an error";
-        refused(rule, self.directory.read(&unknown).await, DirectoryErrorKind::NotFound)?;
+        expect_error(rule, self.directory.read_user(&unknown).await, DirectoryErrorKind::NotFound)?;
         passed(if upn.is_some() { "found by account, UPN and email" } else { "found by account and email" })
     }
 
-    pub(super) async fn groups(&self) -> ConformanceResult {
+    pub(super) async fn check_groups(&self) -> ConformanceResult {
         let fixture = self.fixture;
-        let ask = [&fixture.outer_group, &fixture.inner_group, &fixture.other_group];
-        let ask: Vec<DistinguishedName> = ask.into_iter().chain(&fixture.primary_group).cloned().collect();
+        let groups = [&fixture.outer_group, &fixture.inner_group, &fixture.other_group];
+        let groups: Vec<DistinguishedName> =
+            groups.into_iter().chain(&fixture.primary_group).cloned().collect();
         let rule = "membership is direct, through groups, or by the primary group";
-        let ordinary = self.user(&fixture.ordinary).await?;
-        let found = self.groups_of(rule, &ordinary, &ask).await?;
-        same(
+        let ordinary = self.find_user(&fixture.ordinary).await?;
+        let found = self.read_groups(rule, &ordinary, &groups).await?;
+        expect_eq(
             rule,
             &found,
             &[&fixture.outer_group].into_iter().chain(&fixture.primary_group).cloned().collect(),
         )?;
-        let nested = self.user(&fixture.nested).await?;
-        let found = self.groups_of(rule, &nested, &ask).await?;
+        let nested = self.find_user(&fixture.nested).await?;
+        let found = self.read_groups(rule, &nested, &groups).await?;
         let expected = [&fixture.outer_group, &fixture.inner_group]
             .into_iter()
             .chain(&fixture.primary_group)
             .cloned()
             .collect();
-        same(rule, &found, &expected)?;
+        expect_eq(rule, &found, &expected)?;
 
         let rule = "a group's DN compares without case and is returned as the caller wrote it";
-        let upper = dn(rule, &fixture.outer_group.as_str().to_uppercase())?;
-        let asked = vec![upper];
-        same(rule, &self.groups_of(rule, &ordinary, &asked).await?, &asked)?;
+        let upper = parse_dn(rule, &fixture.outer_group.as_str().to_uppercase())?;
+        let requested = vec![upper];
+        expect_eq(rule, &self.read_groups(rule, &ordinary, &requested).await?, &requested)?;
 
         let rule = "a missing group is reported, and the other groups are still checked";
-        let gone = dn(rule, &fixture.other_group.as_str().replacen("CN=", "CN=Gone", 1))?;
-        let asked = [gone.clone(), fixture.outer_group.clone()];
-        let belonging = seen(rule, self.directory.belonging(&ordinary, &asked, &[]).await)?;
-        same(
+        let missing = parse_dn(rule, &fixture.other_group.as_str().replacen("CN=", "CN=Gone", 1))?;
+        let requested = [missing.clone(), fixture.outer_group.clone()];
+        let memberships = expect_ok(rule, self.directory.read_memberships(&ordinary, &requested, &[]).await)?;
+        expect_eq(
             rule,
-            &belonging,
+            &memberships,
             &ScopeMemberships {
-                to: vec![fixture.outer_group.clone()],
-                gone: vec![gone],
+                member_of: vec![fixture.outer_group.clone()],
+                not_found: vec![missing],
                 ..ScopeMemberships::default()
             },
         )?;
         let rule = "missing objects are reported, be they groups, containers or users";
-        let people = dn(rule, ordinary.dn.as_str().split_once(',').unwrap_or_default().1)?;
-        let names = [asked.to_vec(), vec![people, ordinary.dn.clone()]].concat();
-        same(rule, &seen(rule, self.directory.missing(&names).await)?, &vec![asked[0].clone()])?;
-        let none = seen(rule, self.directory.belonging(&ordinary, &[], &[]).await)?;
-        same("an ordinary user is not protected", &none, &ScopeMemberships::default())?;
+        let people = parse_dn(rule, ordinary.dn.as_str().split_once(',').unwrap_or_default().1)?;
+        let names = [requested.to_vec(), vec![people, ordinary.dn.clone()]].concat();
+        expect_eq(
+            rule,
+            &expect_ok(rule, self.directory.find_missing(&names).await)?,
+            &vec![requested[0].clone()],
+        )?;
+        let none = expect_ok(rule, self.directory.read_memberships(&ordinary, &[], &[]).await)?;
+        expect_eq("an ordinary user is not protected", &none, &ScopeMemberships::default())?;
         passed(if fixture.primary_group.is_some() {
             "all three count"
         } else {
@@ -150,35 +173,43 @@ impl ConformanceSuite<'_> {
         })
     }
 
-    pub(super) async fn containers(&self) -> ConformanceResult {
+    pub(super) async fn check_containers(&self) -> ConformanceResult {
         let rule = "a user belongs to each container above, in any spelling, and missing ones are reported";
-        let user = self.user(&self.fixture.ordinary).await?;
-        let (_, around) = user.dn.as_str().split_once(',').unwrap_or_default();
-        let elsewhere = self.fixture.other_group.as_str().split_once(',').unwrap_or_default().1;
-        let parent = dn(rule, around)?;
-        let spelled = dn(rule, &around.to_lowercase().replace(',', " , "))?;
-        let gone = dn(rule, &format!("OU=Gone,{around}"))?;
-        let mut asked = vec![parent.clone(), spelled.clone(), gone.clone()];
-        asked.extend((!user.dn.is_within(&dn(rule, elsewhere)?)).then(|| dn(rule, elsewhere)).transpose()?);
-        let belonging = seen(rule, self.directory.belonging(&user, &[], &asked).await)?;
-        same(
+        let user = self.find_user(&self.fixture.ordinary).await?;
+        let (_, parent_text) = user.dn.as_str().split_once(',').unwrap_or_default();
+        let other_parent = self.fixture.other_group.as_str().split_once(',').unwrap_or_default().1;
+        let parent = parse_dn(rule, parent_text)?;
+        let spelled = parse_dn(rule, &parent_text.to_lowercase().replace(',', " , "))?;
+        let missing = parse_dn(rule, &format!("OU=Gone,{parent_text}"))?;
+        let mut requested = vec![parent.clone(), spelled.clone(), missing.clone()];
+        requested.extend(
+            (!user.dn.is_within(&parse_dn(rule, other_parent)?))
+                .then(|| parse_dn(rule, other_parent))
+                .transpose()?,
+        );
+        let memberships = expect_ok(rule, self.directory.read_memberships(&user, &[], &requested).await)?;
+        expect_eq(
             rule,
-            &belonging,
-            &ScopeMemberships { to: vec![parent, spelled], gone: vec![gone], ..ScopeMemberships::default() },
+            &memberships,
+            &ScopeMemberships {
+                member_of: vec![parent, spelled],
+                not_found: vec![missing],
+                ..ScopeMemberships::default()
+            },
         )?;
         passed("it does")
     }
 
-    async fn groups_of(
+    async fn read_groups(
         &self,
         rule: &'static str,
         user: &UserRecord,
-        asked: &[DistinguishedName],
+        requested: &[DistinguishedName],
     ) -> Result<Vec<DistinguishedName>, ConformanceError> {
-        Ok(seen(rule, self.directory.belonging(user, asked, &[]).await)?.to)
+        Ok(expect_ok(rule, self.directory.read_memberships(user, requested, &[]).await)?.member_of)
     }
 }
 
-fn dn(rule: &'static str, text: &str) -> Result<DistinguishedName, ConformanceError> {
-    DistinguishedName::parse(text).map_err(|error| ConformanceError { rule, seen: error.to_string() })
+fn parse_dn(rule: &'static str, text: &str) -> Result<DistinguishedName, ConformanceError> {
+    DistinguishedName::parse(text).map_err(|error| ConformanceError { rule, observed: error.to_string() })
 }

@@ -13,46 +13,52 @@ const DEFAULT_LENGTH: u32 = 20;
 
 pub(crate) struct PasswordSource {
     seed: [u8; 32],
-    drawn: AtomicU64,
+    counter: AtomicU64,
     length: u32,
 }
 
 impl PasswordSource {
     pub(crate) fn new(seed: [u8; 32]) -> Self {
-        Self { seed, drawn: AtomicU64::new(0), length: DEFAULT_LENGTH }
+        Self { seed, counter: AtomicU64::new(0), length: DEFAULT_LENGTH }
     }
 
-    pub(crate) fn require(&mut self, min_length: u32) {
+    pub(crate) fn require_min_length(&mut self, min_length: u32) {
         self.length = self.length.max(min_length);
     }
 
     /// A new one that the domain's rules accept.
-    pub(crate) fn good(&self) -> Result<Password, ConformanceError> {
-        self.of_length(self.length)
+    pub(crate) fn generate(&self) -> Result<Password, ConformanceError> {
+        self.generate_with_length(self.length)
     }
 
-    pub(super) fn of_length(&self, length: u32) -> Result<Password, ConformanceError> {
-        self.draw(&CHARACTER_CLASSES, length, "")
+    pub(super) fn generate_with_length(&self, length: u32) -> Result<Password, ConformanceError> {
+        self.generate_from(&CHARACTER_CLASSES, length, "")
     }
 
-    pub(super) fn lower_case(&self) -> Result<Password, ConformanceError> {
-        self.draw(&[LOWER_CASE], self.length, "")
+    pub(super) fn generate_lower_case(&self) -> Result<Password, ConformanceError> {
+        self.generate_from(&[LOWER_CASE], self.length, "")
     }
 
-    pub(super) fn ending_with(&self, end: &str) -> Result<Password, ConformanceError> {
-        self.draw(&CHARACTER_CLASSES, self.length, end)
+    pub(super) fn generate_with_suffix(&self, suffix: &str) -> Result<Password, ConformanceError> {
+        self.generate_from(&CHARACTER_CLASSES, self.length, suffix)
     }
 
-    fn draw(&self, kinds: &[&[u8]], length: u32, end: &str) -> Result<Password, ConformanceError> {
-        let character = |kind: &&[u8]| {
-            let number = self.drawn.fetch_add(1, Ordering::Relaxed).to_le_bytes();
+    fn generate_from(
+        &self,
+        classes: &[&[u8]],
+        length: u32,
+        suffix: &str,
+    ) -> Result<Password, ConformanceError> {
+        let character = |class: &&[u8]| {
+            let number = self.counter.fetch_add(1, Ordering::Relaxed).to_le_bytes();
             let hash: [u8; 32] = Sha256::new().chain_update(self.seed).chain_update(number).finalize().into();
-            kind.get(usize::from(u16::from_le_bytes([hash[0], hash[1]])) % kind.len())
+            class
+                .get(usize::from(u16::from_le_bytes([hash[0], hash[1]])) % class.len())
                 .copied()
                 .map(char::from)
         };
-        let drawn = kinds.iter().cycle().take(length as usize).filter_map(character);
-        Password::parse(drawn.chain(end.chars()).collect())
-            .map_err(|error| ConformanceError { rule: "passwords parse", seen: error.to_string() })
+        let characters = classes.iter().cycle().take(length as usize).filter_map(character);
+        Password::parse(characters.chain(suffix.chars()).collect())
+            .map_err(|error| ConformanceError { rule: "passwords parse", observed: error.to_string() })
     }
 }

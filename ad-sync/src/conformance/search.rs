@@ -1,58 +1,66 @@
 //! Conformance rules for the searches of operators.
 
-use super::{ConformanceError, ConformanceResult, ConformanceSuite, passed, same, seen};
+use super::{ConformanceError, ConformanceResult, ConformanceSuite, expect_eq, expect_ok, passed};
 use passquorum_domain::directory::PersonQuery;
 use passquorum_domain::ports::UserFilter;
 
 impl ConformanceSuite<'_> {
-    pub(super) async fn searches(&self) -> ConformanceResult {
-        let known = &self.fixture.ordinary;
+    pub(super) async fn check_searches(&self) -> ConformanceResult {
+        let fixture_user = &self.fixture.ordinary;
         let rule = "the quick search finds the beginning of a name, and the slow one any part";
-        let start = known.mail.to_uppercase();
-        let middle = known.mail.chars().skip(1).collect::<String>();
-        let mine = vec![known.account.clone()];
-        same(rule, &self.found(rule, &start, 9).await?, &[mine.clone(), mine.clone()])?;
-        same(rule, &self.found(rule, &middle, 9).await?, &[Vec::new(), mine])?;
+        let start = fixture_user.email.to_uppercase();
+        let middle = fixture_user.email.chars().skip(1).collect::<String>();
+        let expected_accounts = vec![fixture_user.account.clone()];
+        expect_eq(
+            rule,
+            &self.search_accounts(rule, &start, 9).await?,
+            &[expected_accounts.clone(), expected_accounts.clone()],
+        )?;
+        expect_eq(rule, &self.search_accounts(rule, &middle, 9).await?, &[Vec::new(), expected_accounts])?;
 
         let rule = "an operator's search needs every word, and treats filter syntax as text";
         let unmatched = format!("{start} nobody-has-this");
         for text in [&unmatched, "al?ce", "*)(mail=*", "al\\69ce"] {
-            same(rule, &self.found(rule, text, 9).await?, &[Vec::new(), Vec::new()])?;
+            expect_eq(rule, &self.search_accounts(rule, text, 9).await?, &[Vec::new(), Vec::new()])?;
         }
 
         let rule = "a list has the searched values on request only";
-        for (searched, expected) in [(true, Some(known.mail.clone())), (false, None)] {
-            let mut pages =
-                seen(rule, self.directory.list(&UserFilter { searched, ..self.everybody() }).await)?;
-            let mut mails = Vec::new();
-            while let Some(page) = seen(rule, pages.next().await)? {
-                let own = page.into_iter().filter(|listed| listed.account == known.account);
-                mails.extend(own.map(|listed| listed.searched.get("mail").cloned()));
+        for (with_search_values, expected) in [(true, Some(fixture_user.email.clone())), (false, None)] {
+            let mut pages = expect_ok(
+                rule,
+                self.directory
+                    .list_users(&UserFilter { with_search_values, ..self.all_users_filter() })
+                    .await,
+            )?;
+            let mut emails = Vec::new();
+            while let Some(page) = expect_ok(rule, pages.next_page().await)? {
+                let matching = page.into_iter().filter(|listed| listed.account == fixture_user.account);
+                emails.extend(matching.map(|listed| listed.search_values.get("mail").cloned()));
             }
-            same(rule, &mails, &vec![expected])?;
+            expect_eq(rule, &emails, &vec![expected])?;
         }
 
         let rule = "an operator's search keeps to the limit";
-        for (most, expected) in [(9, 2), (1, 1)] {
-            let found = self.found(rule, &self.fixture.shared_mail, most).await?;
-            same(rule, &found.map(|accounts| accounts.len()), &[expected; 2])?;
+        for (limit, expected) in [(9, 2), (1, 1)] {
+            let found = self.search_accounts(rule, &self.fixture.shared_email, limit).await?;
+            expect_eq(rule, &found.map(|accounts| accounts.len()), &[expected; 2])?;
         }
         passed("found")
     }
 
     /// The accounts that the quick and the slow search find.
-    async fn found(
+    async fn search_accounts(
         &self,
         rule: &'static str,
         text: &str,
-        most: u32,
+        limit: u32,
     ) -> Result<[Vec<String>; 2], ConformanceError> {
         let queries = PersonQuery::for_operator(text)
-            .map_err(|error| ConformanceError { rule, seen: error.to_string() })?;
+            .map_err(|error| ConformanceError { rule, observed: error.to_string() })?;
         let mut accounts = [Vec::new(), Vec::new()];
         for (query, accounts) in queries.iter().zip(&mut accounts) {
-            let found = seen(rule, self.directory.search(query, &[], most).await)?;
-            accounts.extend(found.into_iter().map(|one| one.record.account));
+            let found = expect_ok(rule, self.directory.search_users(query, &[], limit).await)?;
+            accounts.extend(found.into_iter().map(|hit| hit.record.account));
         }
         Ok(accounts)
     }

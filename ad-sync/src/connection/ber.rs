@@ -9,26 +9,26 @@ const POLICY_WARNING: u8 = 0xa0;
 const POLICY_ERROR: u8 = 0x81;
 
 /// Whether a message is the successful answer to the extended request with id 1.
-pub(crate) fn starts_tls(message: &[u8]) -> bool {
+pub(crate) fn is_start_tls_success(message: &[u8]) -> bool {
     let code = || {
-        let (id, rest) = element(element(message, SEQUENCE)?.0, INTEGER)?;
-        Some((id, element(element(rest, EXTENDED_RESPONSE)?.0, ENUMERATED)?.0))
+        let (id, rest) = split_element(split_element(message, SEQUENCE)?.0, INTEGER)?;
+        Some((id, split_element(split_element(rest, EXTENDED_RESPONSE)?.0, ENUMERATED)?.0))
     };
     matches!(code(), Some(([1], [0])))
 }
 
 /// The error in the value of a password policy control: `SEQUENCE { [0] warning OPTIONAL, [1] ENUMERATED OPTIONAL }`.
-pub(crate) fn policy_error(value: &[u8]) -> Option<u8> {
-    let (inner, _) = element(value, SEQUENCE)?;
-    let rest = element(inner, POLICY_WARNING).map_or(inner, |(_, rest)| rest);
-    match element(rest, POLICY_ERROR)?.0 {
+pub(crate) fn parse_policy_error(value: &[u8]) -> Option<u8> {
+    let (inner, _) = split_element(value, SEQUENCE)?;
+    let rest = split_element(inner, POLICY_WARNING).map_or(inner, |(_, rest)| rest);
+    match split_element(rest, POLICY_ERROR)?.0 {
         [code] => Some(*code),
         _ => None,
     }
 }
 
 /// The content of an element with this tag, and the bytes after it.
-pub(super) fn element(bytes: &[u8], tag: u8) -> Option<(&[u8], &[u8])> {
+pub(super) fn split_element(bytes: &[u8], tag: u8) -> Option<(&[u8], &[u8])> {
     let rest = bytes.strip_prefix(&[tag])?;
     let (&first, rest) = rest.split_first()?;
     let (length, rest) = if first < 0x80 {
@@ -49,17 +49,17 @@ mod tests {
     fn only_a_success_for_the_request_starts_tls() {
         let answer = |id, code| [0x30, 12, 2, 1, id, 0x78, 7, 10, 1, code, 4, 0, 4, 0];
         assert_eq!(
-            [(1, 0), (1, 2), (0, 0)].map(|(id, code)| starts_tls(&answer(id, code))),
+            [(1, 0), (1, 2), (0, 0)].map(|(id, code)| is_start_tls_success(&answer(id, code))),
             [true, false, false]
         );
-        assert!(!starts_tls(&answer(1, 0)[..9]));
+        assert!(!is_start_tls_success(&answer(1, 0)[..9]));
     }
 
     #[test]
     fn the_error_of_a_policy_is_read_in_both_servers_notations_and_behind_a_warning() {
-        assert_eq!(policy_error(&[0x30, 3, 0x81, 1, 6]), Some(6));
-        assert_eq!(policy_error(&[0x30, 0x84, 0, 0, 0, 3, 0x81, 1, 5]), Some(5));
-        assert_eq!(policy_error(&[0x30, 8, 0xa0, 3, 0x80, 1, 9, 0x81, 1, 2]), Some(2));
-        assert_eq!(policy_error(&[0x30, 5, 0xa0, 3, 0x81, 1, 9]), None, "these are grace logins");
+        assert_eq!(parse_policy_error(&[0x30, 3, 0x81, 1, 6]), Some(6));
+        assert_eq!(parse_policy_error(&[0x30, 0x84, 0, 0, 0, 3, 0x81, 1, 5]), Some(5));
+        assert_eq!(parse_policy_error(&[0x30, 8, 0xa0, 3, 0x80, 1, 9, 0x81, 1, 2]), Some(2));
+        assert_eq!(parse_policy_error(&[0x30, 5, 0xa0, 3, 0x81, 1, 9]), None, "these are grace logins");
     }
 }

@@ -17,10 +17,16 @@ pub(crate) enum AttributeChange<'a> {
 impl AttributeChange<'_> {
     pub(super) fn into_mod(self, schema: &LdapSchema) -> Mod<Vec<u8>> {
         match self {
-            Self::Add(name, value) => Mod::Add(schema.name(name).into(), HashSet::from([value])),
-            Self::Set(name, value) => Mod::Replace(schema.name(name).into(), HashSet::from([value])),
-            Self::SetAll(name, values) => Mod::Replace(schema.name(name).into(), HashSet::from_iter(values)),
-            Self::Delete(name, value) => Mod::Delete(schema.name(name).into(), HashSet::from([value])),
+            Self::Add(name, value) => Mod::Add(schema.attribute_name(name).into(), HashSet::from([value])),
+            Self::Set(name, value) => {
+                Mod::Replace(schema.attribute_name(name).into(), HashSet::from([value]))
+            }
+            Self::SetAll(name, values) => {
+                Mod::Replace(schema.attribute_name(name).into(), HashSet::from_iter(values))
+            }
+            Self::Delete(name, value) => {
+                Mod::Delete(schema.attribute_name(name).into(), HashSet::from([value]))
+            }
         }
     }
 }

@@ -4,7 +4,7 @@ use super::dns::DnsResolver;
 use super::tls::TlsHandshakeError;
 use super::{ber, guard};
 use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, StdStream};
-use passquorum_containment::contained;
+use passquorum_containment::contain_async;
 use passquorum_domain::directory::ControllerAddress;
 use passquorum_domain::ports::DirectoryErrorKind;
 use rustls::ClientConfig;
@@ -38,45 +38,45 @@ pub(crate) enum LdapConnectError {
 
 pub(super) async fn connect(
     address: &ControllerAddress,
-    names: &DnsResolver,
+    resolver: &DnsResolver,
     tls: &Arc<ClientConfig>,
 ) -> Result<Ldap, LdapConnectError> {
-    let unreachable = |why: io::Error| LdapConnectError::Unreachable(why.to_string());
-    let stream = tokio::time::timeout(CONNECT_TIMEOUT, names.connect(address)).await;
-    let mut stream = stream.map_err(|late| unreachable(late.into()))?.map_err(unreachable)?;
+    let unreachable = |cause: io::Error| LdapConnectError::Unreachable(cause.to_string());
+    let stream = tokio::time::timeout(CONNECT_TIMEOUT, resolver.connect(address)).await;
+    let mut stream = stream.map_err(|elapsed| unreachable(elapsed.into()))?.map_err(unreachable)?;
     if address.starts_tls() {
         let agreed = tokio::time::timeout(CONNECT_TIMEOUT, start_tls(&mut stream)).await;
-        if !agreed.map_err(|late| unreachable(late.into()))?.map_err(unreachable)? {
+        if !agreed.map_err(|elapsed| unreachable(elapsed.into()))?.map_err(unreachable)? {
             return Err(LdapConnectError::Unsuitable(DirectoryErrorKind::NoStartTls));
         }
     }
-    let certified = ServerName::try_from(address.certified().to_owned())
+    let server_name = ServerName::try_from(address.certificate_name().to_owned())
         .map_err(|_| LdapConnectError::Unreachable("no certificate can be for this name".to_owned()))?;
-    let handshake = TlsConnector::from(Arc::clone(tls)).connect(certified, stream);
+    let handshake = TlsConnector::from(Arc::clone(tls)).connect(server_name, stream);
     let stream = tokio::time::timeout(CONNECT_TIMEOUT, handshake).await;
-    let stream = stream.map_err(|late| unreachable(late.into()))?.map_err(|error| {
-        let why = error.to_string();
-        match TlsHandshakeError::of(&error) {
-            TlsHandshakeError::Untrusted(reason) => LdapConnectError::Untrusted(reason, why),
-            TlsHandshakeError::NegotiationFailed => LdapConnectError::NoTls(why),
+    let stream = stream.map_err(|elapsed| unreachable(elapsed.into()))?.map_err(|error| {
+        let cause = error.to_string();
+        match TlsHandshakeError::from_io_error(&error) {
+            TlsHandshakeError::Untrusted(reason) => LdapConnectError::Untrusted(reason, cause),
+            TlsHandshakeError::NegotiationFailed => LdapConnectError::NoTls(cause),
         }
     })?;
-    client_of(stream).await.map_err(|error| LdapConnectError::Unreachable(error.to_string()))
+    spawn_client(stream).await.map_err(|error| LdapConnectError::Unreachable(error.to_string()))
 }
 
-pub(super) async fn client_of(
+pub(super) async fn spawn_client(
     controller: impl AsyncRead + AsyncWrite + Send + 'static,
 ) -> Result<Ldap, LdapError> {
     let settings = LdapConnSettings::new().set_std_stream(StdStream::Unix(guard::start(controller)?));
     let (driver, ldap) = LdapConnAsync::with_settings(settings, "ldapi:///").await?;
     // The task ends when the last handle is dropped or the controller closes the connection. The handles notice the
     // latter themselves.
-    tokio::spawn(contained(async move { driver.drive().await.ok() }));
+    tokio::spawn(contain_async(async move { driver.drive().await.ok() }));
     Ok(ldap)
 }
 
 /// Whether the server agrees. It reads no byte beyond the answer, so that nothing sent in clear counts as protected.
 async fn start_tls(stream: &mut TcpStream) -> io::Result<bool> {
     stream.write_all(START_TLS_REQUEST).await?;
-    Ok(ber::starts_tls(&guard::short_message(stream).await?))
+    Ok(ber::is_start_tls_success(&guard::read_short_message(stream).await?))
 }

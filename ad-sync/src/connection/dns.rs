@@ -11,7 +11,7 @@ use hickory_resolver::config::{ConnectionConfig, NameServerConfig, ResolverConfi
 use hickory_resolver::net::NetError;
 use hickory_resolver::proto::rr::rdata::SRV;
 use hickory_resolver::proto::rr::{Name, RData};
-use passquorum_containment::contained;
+use passquorum_containment::contain_async;
 use passquorum_domain::directory::{AdSite, ControllerAddress};
 use runtime::ContainedRuntime;
 use std::cmp::Reverse;
@@ -38,7 +38,7 @@ const DC_SRV_PREFIX: &str = "_ldap._tcp.dc._msdcs";
 pub struct DnsResolver {
     resolver: Result<Resolver<ContainedRuntime>, String>,
     /// Whether to look up host names there too, instead of with the operating system's resolver.
-    own_servers: bool,
+    has_custom_servers: bool,
     /// The AD site of this host, if configured.
     site: Option<AdSite>,
 }
@@ -64,30 +64,30 @@ pub enum DnsError {
 impl DnsResolver {
     /// Uses the host's own name servers.
     #[must_use]
-    pub fn of_host() -> Self {
+    pub fn from_system() -> Self {
         let built = Resolver::builder(ContainedRuntime::default()).and_then(|builder| builder.build());
-        Self { resolver: built.map_err(|error| error.to_string()), own_servers: false, site: None }
+        Self { resolver: built.map_err(|error| error.to_string()), has_custom_servers: false, site: None }
     }
 
     /// Uses these name servers, for hosts whose own do not know the domain.
     #[must_use]
-    pub fn of_servers(servers: &[SocketAddr]) -> Self {
-        let server = |at: &SocketAddr| {
+    pub fn from_servers(servers: &[SocketAddr]) -> Self {
+        let server = |address: &SocketAddr| {
             let with_port = |mut connection: ConnectionConfig| {
-                connection.port = at.port();
+                connection.port = address.port();
                 connection
             };
-            let ways = vec![with_port(ConnectionConfig::udp()), with_port(ConnectionConfig::tcp())];
-            NameServerConfig::new(at.ip(), true, ways)
+            let transports = vec![with_port(ConnectionConfig::udp()), with_port(ConnectionConfig::tcp())];
+            NameServerConfig::new(address.ip(), true, transports)
         };
         let config = ResolverConfig::from_name_servers(servers.iter().map(server).collect());
         let built = Resolver::builder_with_config(config, ContainedRuntime::default()).build();
-        Self { resolver: built.map_err(|error| error.to_string()), own_servers: true, site: None }
+        Self { resolver: built.map_err(|error| error.to_string()), has_custom_servers: true, site: None }
     }
 
     /// The same, for a host in this AD site.
     #[must_use]
-    pub fn in_site(self, site: Option<AdSite>) -> Self {
+    pub fn with_site(self, site: Option<AdSite>) -> Self {
         Self { site, ..self }
     }
 
@@ -101,21 +101,21 @@ impl DnsResolver {
     }
 
     /// The controllers of a domain, those of the site first.
-    pub(crate) async fn controllers(
+    pub(crate) async fn lookup_controllers(
         &self,
         domain: &str,
         site: Option<&AdSite>,
     ) -> Result<Vec<ControllerAddress>, DnsError> {
         let mut found = Vec::new();
         if let Some(site) = site {
-            match self.of_site(domain, site).await {
-                Ok(near) => found = near,
+            match self.lookup_site_controllers(domain, site).await {
+                Ok(in_site) => found = in_site,
                 Err(error) => {
                     tracing::warn!(%error, "cannot find the domain controllers of the AD site in DNS")
                 }
             }
         }
-        match self.domain_controllers(domain, DC_SRV_PREFIX, MAX_CONTROLLERS).await {
+        match self.lookup_controller_srv(domain, DC_SRV_PREFIX, MAX_CONTROLLERS).await {
             Ok(all) => found.extend(all),
             Err(error) if found.is_empty() => return Err(error),
             Err(error) => {
@@ -126,36 +126,40 @@ impl DnsResolver {
     }
 
     /// Only the controllers of this site.
-    pub(crate) async fn of_site(
+    pub(crate) async fn lookup_site_controllers(
         &self,
         domain: &str,
         site: &AdSite,
     ) -> Result<Vec<ControllerAddress>, DnsError> {
-        self.domain_controllers(domain, &format!("_ldap._tcp.{site}._sites.dc._msdcs"), MAX_CONTROLLERS).await
+        self.lookup_controller_srv(domain, &format!("_ldap._tcp.{site}._sites.dc._msdcs"), MAX_CONTROLLERS)
+            .await
     }
 
     /// Every controller of a domain, in any order.
-    pub(crate) async fn every_controller(&self, domain: &str) -> Result<Vec<ControllerAddress>, DnsError> {
-        self.domain_controllers(domain, DC_SRV_PREFIX, MAX_KNOWN_CONTROLLERS).await
+    pub(crate) async fn lookup_all_controllers(
+        &self,
+        domain: &str,
+    ) -> Result<Vec<ControllerAddress>, DnsError> {
+        self.lookup_controller_srv(domain, DC_SRV_PREFIX, MAX_KNOWN_CONTROLLERS).await
     }
 
     /// The controller with the PDC emulator role.
-    pub(crate) async fn primary(&self, domain: &str) -> Result<Vec<ControllerAddress>, DnsError> {
-        self.domain_controllers(domain, "_ldap._tcp.pdc._msdcs", 1).await
+    pub(crate) async fn lookup_pdc(&self, domain: &str) -> Result<Vec<ControllerAddress>, DnsError> {
+        self.lookup_controller_srv(domain, "_ldap._tcp.pdc._msdcs", 1).await
     }
 
     /// Ignores the records' port, which is that of unencrypted LDAP.
-    async fn domain_controllers(
+    async fn lookup_controller_srv(
         &self,
         domain: &str,
         service: &str,
-        most: usize,
+        limit: usize,
     ) -> Result<Vec<ControllerAddress>, DnsError> {
         let name = format!("{service}.{domain}.");
-        let services = self.services(&name).await?;
+        let services = self.lookup_srv(&name).await?;
         let located =
-            services.iter().filter_map(|service| ControllerAddress::located(&service.host, domain).ok());
-        let addresses: Vec<_> = located.take(most).collect();
+            services.iter().filter_map(|service| ControllerAddress::from_dns(&service.host, domain).ok());
+        let addresses: Vec<_> = located.take(limit).collect();
         if addresses.is_empty() { Err(DnsError::Empty(name)) } else { Ok(addresses) }
     }
 
@@ -163,33 +167,33 @@ impl DnsResolver {
     ///
     /// # Errors
     /// When the lookup fails, or no record names a host. A record for the root says that there is no such service.
-    pub async fn services(&self, name: &str) -> Result<Vec<SrvTarget>, DnsError> {
-        let bad = |reason: String| DnsError::Lookup { name: name.to_owned(), reason };
+    pub async fn lookup_srv(&self, name: &str) -> Result<Vec<SrvTarget>, DnsError> {
+        let lookup_error = |reason: String| DnsError::Lookup { name: name.to_owned(), reason };
         // Windows writes a site's name as it is, with spaces and UTF-8 letters, and not in the form for the Internet.
         let labels = name.trim_end_matches('.').split('.').map(str::as_bytes);
-        let asked = Name::from_labels(labels).map_err(|error| bad(error.to_string()))?;
-        let found = contained(self.resolver()?.srv_lookup(asked)).await;
-        let found = found.map_err(|panicked| bad(panicked.to_string()))?;
-        let found = found.map_err(|error| bad(error.to_string()))?;
+        let query_name = Name::from_labels(labels).map_err(|error| lookup_error(error.to_string()))?;
+        let found = contain_async(self.resolver()?.srv_lookup(query_name)).await;
+        let found = found.map_err(|panicked| lookup_error(panicked.to_string()))?;
+        let found = found.map_err(|error| lookup_error(error.to_string()))?;
         let records = found.answers().iter().filter_map(|record| match &record.data {
             RData::SRV(record) => Some(record),
             _ => None,
         });
-        let services = in_order(records.collect());
+        let services = sort_targets(records.collect());
         if services.is_empty() { Err(DnsError::Empty(name.to_owned())) } else { Ok(services) }
     }
 
     /// Connects to a host by name or address.
     pub(crate) async fn connect(&self, address: &ControllerAddress) -> io::Result<TcpStream> {
-        let found: Vec<SocketAddr> = if self.own_servers {
+        let found: Vec<SocketAddr> = if self.has_custom_servers {
             let resolver = self.resolver().map_err(io::Error::other)?;
-            let found = contained(resolver.lookup_ip(address.host())).await.map_err(io::Error::other)?;
-            let found = found.map_err(unresolved)?;
+            let found = contain_async(resolver.lookup_ip(address.host())).await.map_err(io::Error::other)?;
+            let found = found.map_err(not_found_error)?;
             found.iter().map(|ip| SocketAddr::new(ip, address.port())).collect()
         } else {
             lookup_host((address.host(), address.port())).await?.collect()
         };
-        let stream = first_of(&found, TcpStream::connect).await?;
+        let stream = connect_first(&found, TcpStream::connect).await?;
         // Without this, the bind waits until the controller acknowledges the end of the handshake: 40 ms with Samba.
         stream.set_nodelay(true)?;
         Ok(stream)
@@ -199,40 +203,42 @@ impl DnsResolver {
 /// Connects to the first address that accepts. An address that refuses or stays silent does not delay the others. When
 /// all fail, returns the first error. The `raft` crate connects to peers in the same way, but this crate must not
 /// depend on it.
-async fn first_of<S, F>(addresses: &[SocketAddr], dial: impl Fn(SocketAddr) -> F) -> io::Result<S>
+async fn connect_first<S, F>(addresses: &[SocketAddr], dial: impl Fn(SocketAddr) -> F) -> io::Result<S>
 where
     S: Send + 'static,
     F: Future<Output = io::Result<S>> + Send + 'static,
 {
     let mut rest = addresses.iter();
     let mut dials = JoinSet::new();
-    let mut why = None;
+    let mut first_error = None;
     loop {
-        let patience = match rest.next() {
+        let delay = match rest.next() {
             Some(address) => {
                 dials.spawn(dial(*address));
                 CONNECT_ATTEMPT_DELAY
             }
             None => Duration::MAX,
         };
-        match timeout(patience, dials.join_next()).await {
-            Ok(Some(ended)) => match ended? {
+        match timeout(delay, dials.join_next()).await {
+            Ok(Some(joined)) => match joined? {
                 Ok(stream) => return Ok(stream),
-                Err(error) => why = why.or(Some(error)),
+                Err(error) => first_error = first_error.or(Some(error)),
             },
-            Ok(None) => return Err(why.unwrap_or_else(|| io::Error::other("the host has no address"))),
+            Ok(None) => {
+                return Err(first_error.unwrap_or_else(|| io::Error::other("the host has no address")));
+            }
             Err(_) => {}
         }
     }
 }
 
-fn unresolved(error: NetError) -> io::Error {
+fn not_found_error(error: NetError) -> io::Error {
     io::Error::new(io::ErrorKind::NotFound, error.to_string())
 }
 
 /// The lowest priority first, then the greatest weight. Equal records are sorted by name, so that a node keeps to the
 /// same host.
-fn in_order(mut records: Vec<&SRV>) -> Vec<SrvTarget> {
+fn sort_targets(mut records: Vec<&SRV>) -> Vec<SrvTarget> {
     let service = |record: &&SRV| {
         let host = record.target.to_utf8().trim_end_matches('.').to_owned();
         (!host.is_empty()).then_some(SrvTarget { host, port: record.port })
@@ -260,7 +266,7 @@ pub(crate) mod tests {
     /// A name server with these records. A test can change them at any time.
     pub(crate) async fn name_server(records: Records) -> DnsResolver {
         let socket = UdpSocket::bind("127.0.0.1:0").await.unwrap();
-        let at = socket.local_addr().unwrap();
+        let address = socket.local_addr().unwrap();
         tokio::spawn(async move {
             let mut buffer = [0; 1500];
             while let Ok((length, from)) = socket.recv_from(&mut buffer).await {
@@ -281,7 +287,7 @@ pub(crate) mod tests {
                 socket.send_to(&message.to_vec().unwrap(), from).await.unwrap();
             }
         });
-        DnsResolver::of_servers(&[at])
+        DnsResolver::from_servers(&[address])
     }
 
     #[tokio::test(start_paused = true)]
@@ -291,7 +297,7 @@ pub(crate) mod tests {
             if address == addresses[0] { pending().await } else { Ok::<_, io::Error>(address) }
         };
         // The time limit for a connection.
-        let reached = timeout(Duration::from_secs(4), first_of(&addresses, dial)).await;
+        let reached = timeout(Duration::from_secs(4), connect_first(&addresses, dial)).await;
         assert_eq!(reached.unwrap().unwrap(), addresses[1]);
     }
 
@@ -300,7 +306,7 @@ pub(crate) mod tests {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address =
             ControllerAddress::parse(&format!("ldaps://{}", listener.local_addr().unwrap())).unwrap();
-        assert!(DnsResolver::of_host().connect(&address).await.unwrap().nodelay().unwrap());
+        assert!(DnsResolver::from_system().connect(&address).await.unwrap().nodelay().unwrap());
     }
 
     fn shown(found: Result<Vec<ControllerAddress>, DnsError>) -> Vec<String> {
@@ -326,14 +332,14 @@ pub(crate) mod tests {
             ("_ldap._tcp.pdc._msdcs.corp.example.", vec![srv(0, 100, "dc2.corp.example.")]),
             ("_ldap._tcp.zürich (alt)._sites.dc._msdcs.corp.example.", vec![srv(0, 1, "dc5.corp.example.")]),
         ]);
-        let names = name_server(records).await;
+        let resolver = name_server(records).await;
         let site = |name| Some(AdSite::parse(name).unwrap());
         assert_eq!(
-            shown(names.controllers("corp.example", None).await),
+            shown(resolver.lookup_controllers("corp.example", None).await),
             ["dc2.corp.example", "dc9.corp.example"]
         );
         assert_eq!(
-            shown(names.controllers("corp.example", site("Berlin").as_ref()).await),
+            shown(resolver.lookup_controllers("corp.example", site("Berlin").as_ref()).await),
             [
                 "dc8.corp.example",
                 "dc7.corp.example",
@@ -343,14 +349,17 @@ pub(crate) mod tests {
             ]
         );
         assert_eq!(
-            shown(names.controllers("corp.example", site("Bonn").as_ref()).await),
+            shown(resolver.lookup_controllers("corp.example", site("Bonn").as_ref()).await),
             ["dc2.corp.example", "dc9.corp.example"],
             "a site without a controller"
         );
         let zurich = AdSite::parse("Zürich (alt)").unwrap();
-        assert_eq!(shown(names.of_site("corp.example", &zurich).await), ["dc5.corp.example"]);
-        assert_eq!(shown(names.primary("corp.example").await), ["dc2.corp.example"]);
-        let unknown = names.controllers("other.example", None).await.unwrap_err();
+        assert_eq!(
+            shown(resolver.lookup_site_controllers("corp.example", &zurich).await),
+            ["dc5.corp.example"]
+        );
+        assert_eq!(shown(resolver.lookup_pdc("corp.example").await), ["dc2.corp.example"]);
+        let unknown = resolver.lookup_controllers("other.example", None).await.unwrap_err();
         assert!(unknown.to_string().contains("_ldap._tcp.dc._msdcs.other.example."), "{unknown}");
     }
 }

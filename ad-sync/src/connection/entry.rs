@@ -13,7 +13,7 @@ impl LdapEntry {
     }
 
     /// Roughly the bytes of memory that it takes, with the overhead of each value.
-    pub(super) fn weight(&self) -> usize {
+    pub(super) fn estimated_bytes(&self) -> usize {
         let texts = self.0.attrs.values().flatten().map(String::len);
         let binaries = self.0.bin_attrs.values().flatten().map(Vec::len);
         texts.chain(binaries).map(|length| length + size_of::<String>()).sum()
@@ -26,7 +26,7 @@ impl LdapEntry {
 
     /// The values, if they are text.
     pub(crate) fn texts(&self, attribute: &str) -> &[String] {
-        let attribute = self.1.name(attribute);
+        let attribute = self.1.attribute_name(attribute);
         let found = self.0.attrs.iter().find(|(name, _)| name.eq_ignore_ascii_case(attribute));
         found.map_or(&[], |(_, values)| values)
     }
@@ -38,8 +38,11 @@ impl LdapEntry {
 
     /// All values as bytes.
     pub(crate) fn values(&self, attribute: &str) -> Vec<&[u8]> {
-        let binary =
-            self.0.bin_attrs.iter().find(|(name, _)| name.eq_ignore_ascii_case(self.1.name(attribute)));
+        let binary = self
+            .0
+            .bin_attrs
+            .iter()
+            .find(|(name, _)| name.eq_ignore_ascii_case(self.1.attribute_name(attribute)));
         match binary {
             Some((_, values)) => values.iter().map(Vec::as_slice).collect(),
             None => self.texts(attribute).iter().map(String::as_bytes).collect(),
@@ -47,7 +50,7 @@ impl LdapEntry {
     }
 
     pub(crate) fn guid(&self) -> Option<ObjectGuid> {
-        self.1.identity.read(self.values("objectGUID").first()?)
+        self.1.guid_format.decode(self.values("objectGUID").first()?)
     }
 
     /// Whether the first value is `TRUE` or `on`.

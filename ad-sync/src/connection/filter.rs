@@ -4,7 +4,7 @@ use super::schema::LdapSchema;
 use passquorum_domain::directory::{ComputerName, DistinguishedName, LoginName, ObjectGuid, PersonQuery};
 use passquorum_domain::ports::{ObjectKind, ObjectQuery};
 
-pub(crate) const USER: &str = LdapSchema::ACTIVE_DIRECTORY.users;
+pub(crate) const USER: &str = LdapSchema::ACTIVE_DIRECTORY.user_filter;
 
 pub(crate) const ANY_OBJECT: &str = "(objectClass=*)";
 pub(crate) const COMPUTER: &str = "(objectCategory=computer)";
@@ -16,93 +16,101 @@ pub(crate) const WRITABLE_CONTROLLER: &str =
 
 /// The users whom a login name may mean. In the domain with this DNS name, every account is also known as
 /// `account@domain`.
-pub(crate) fn user_named(schema: &LdapSchema, name: &LoginName, domain: Option<&str>) -> String {
-    let own = schema.name("sAMAccountName");
+pub(crate) fn user_by_name(schema: &LdapSchema, name: &LoginName, domain: Option<&str>) -> String {
+    let account_attribute = schema.attribute_name("sAMAccountName");
     match name {
-        LoginName::Account { account, .. } => users_among(schema, &[format!("({own}={})", value(account))]),
+        LoginName::Account { account, .. } => {
+            users_where_selective(schema, &[format!("({account_attribute}={})", escape(account))])
+        }
         LoginName::Address(address) => {
             let in_domain = address
                 .rsplit_once('@')
                 .filter(|(_, suffix)| domain.is_some_and(|domain| suffix.to_lowercase() == domain))
-                .map(|(account, _)| format!("({own}={})", value(account)));
-            let address = value(address);
+                .map(|(account, _)| format!("({account_attribute}={})", escape(account)));
+            let address = escape(address);
             let implicit = in_domain.unwrap_or_default();
-            users_among(schema, &[format!("(|(userPrincipalName={address})(mail={address}){implicit})")])
+            users_where_selective(
+                schema,
+                &[format!("(|(userPrincipalName={address})(mail={address}){implicit})")],
+            )
         }
         // The attribute's name comes from the configuration, which accepts only valid names.
-        LoginName::Value { attribute, value: wanted, .. } => {
-            users_among(schema, &[format!("({}={})", schema.name(attribute), value(wanted))])
-        }
+        LoginName::Value { attribute, value, .. } => users_where_selective(
+            schema,
+            &[format!("({}={})", schema.attribute_name(attribute), escape(value))],
+        ),
     }
 }
 
 /// The users who match a search. For a telephone number it matches more: those who have its digits in this order, with
 /// anything between them.
-pub(crate) fn users_like(schema: &LdapSchema, query: &PersonQuery) -> String {
-    let each = |words: &[String], attributes: &[&str], before: &str| -> Vec<String> {
-        let has = |word: &String| {
-            any_of(
-                attributes
-                    .iter()
-                    .map(|attribute| format!("({}={before}{}*)", schema.name(attribute), value(word))),
-            )
-        };
-        words.iter().map(has).collect()
+pub(crate) fn user_search(schema: &LdapSchema, query: &PersonQuery) -> String {
+    let word_filters = |words: &[String], attributes: &[&str], prefix: &str| -> Vec<String> {
+        let word_filter =
+            |word: &String| {
+                any_of(attributes.iter().map(|attribute| {
+                    format!("({}={prefix}{}*)", schema.attribute_name(attribute), escape(word))
+                }))
+            };
+        words.iter().map(word_filter).collect()
     };
     match query {
-        PersonQuery::Email(address) => users_among(schema, &[format!("(mail={})", value(address))]),
+        PersonQuery::Email(address) => {
+            users_where_selective(schema, &[format!("(mail={})", escape(address))])
+        }
         PersonQuery::Names(words) => {
-            users_among(schema, &each(words, &["givenName", "sn", "displayName"], ""))
+            users_where_selective(schema, &word_filters(words, &["givenName", "sn", "displayName"], ""))
         }
         PersonQuery::Prefixes(words) => {
-            let aliases = each(words, &[PersonQuery::ALIAS_ATTRIBUTE], "smtp:");
-            let both = each(words, &PersonQuery::INDEXED_ATTRIBUTES, "").into_iter().zip(aliases);
-            users_among(
+            let aliases = word_filters(words, &[PersonQuery::ALIAS_ATTRIBUTE], "smtp:");
+            let both = word_filters(words, &PersonQuery::INDEXED_ATTRIBUTES, "").into_iter().zip(aliases);
+            users_where_selective(
                 schema,
                 &both.map(|(name, alias)| any_of([name, alias].into_iter())).collect::<Vec<_>>(),
             )
         }
         PersonQuery::Substrings { words, digits } => {
-            let named = format!("(&{})", each(words, &PersonQuery::SCANNED_ATTRIBUTES, "*").concat());
-            let called = digits.iter().flat_map(|digits| {
-                let spaced: String = digits.bytes().map(|digit| value([digit]) + "*").collect();
+            let by_name =
+                format!("(&{})", word_filters(words, &PersonQuery::SCANNED_ATTRIBUTES, "*").concat());
+            let by_phone = digits.iter().flat_map(|digits| {
+                let spaced: String = digits.bytes().map(|digit| escape([digit]) + "*").collect();
                 PersonQuery::PHONE_ATTRIBUTES.map(|attribute| format!("({attribute}=*{spaced})"))
             });
-            users_among(schema, &[any_of(std::iter::once(named).chain(called))])
+            users_where_selective(schema, &[any_of(std::iter::once(by_name).chain(by_phone))])
         }
     }
 }
 
 /// Members of the group, directly or through other groups (LDAP_MATCHING_RULE_IN_CHAIN, MS-ADTS 3.1.1.3.4.4.3).
 pub(crate) fn member_in_chain(group: &DistinguishedName) -> String {
-    format!("(memberOf:1.2.840.113556.1.4.1941:={})", value(group.as_str()))
+    format!("(memberOf:1.2.840.113556.1.4.1941:={})", escape(group.as_str()))
 }
 
 pub(crate) fn with_sid(sid: &[u8]) -> String {
-    format!("(objectSid={})", value(sid))
+    format!("(objectSid={})", escape(sid))
 }
 
 /// The users and groups with this description whose names begin with this text.
-pub(crate) fn described_as(schema: &LdapSchema, description: &str, name: &str) -> String {
+pub(crate) fn with_description(schema: &LdapSchema, description: &str, name: &str) -> String {
     format!(
         "(&(description={})(cn={}*)(|{}{}))",
-        value(description),
-        value(name),
-        schema.users,
+        escape(description),
+        escape(name),
+        schema.user_filter,
         schema.groups.0
     )
 }
 
-pub(crate) fn users_that(schema: &LdapSchema, conditions: &[String]) -> String {
-    format!("(&{}{})", schema.users, conditions.concat())
+pub(crate) fn users_where(schema: &LdapSchema, conditions: &[String]) -> String {
+    format!("(&{}{})", schema.user_filter, conditions.concat())
 }
 
 /// The same for conditions that few objects meet. They come first: Samba works from left to right, and would else begin with all users.
-fn users_among(schema: &LdapSchema, conditions: &[String]) -> String {
-    format!("(&{}{})", conditions.concat(), schema.users)
+fn users_where_selective(schema: &LdapSchema, conditions: &[String]) -> String {
+    format!("(&{}{})", conditions.concat(), schema.user_filter)
 }
 
-pub(crate) fn groups_that(condition: &str) -> String {
+pub(crate) fn groups_where(condition: &str) -> String {
     format!("(&(objectCategory=group){condition})")
 }
 
@@ -117,28 +125,28 @@ pub(crate) fn primary_group(rid: u32) -> String {
 
 /// Objects whose value of the attribute begins with one of these texts. The attribute's name comes from the
 /// configuration, which accepts only valid names.
-pub(crate) fn begins_with(attribute: &str, texts: &[&str]) -> String {
-    any_of(texts.iter().map(|text| format!("({attribute}={}*)", value(text))))
+pub(crate) fn with_prefix(attribute: &str, texts: &[&str]) -> String {
+    any_of(texts.iter().map(|text| format!("({attribute}={}*)", escape(text))))
 }
 
 /// Objects whose value of the attribute begins with none of these texts.
-pub(crate) fn begins_otherwise(attribute: &str, texts: &[&str]) -> String {
-    format!("({attribute}=*)(!{})", begins_with(attribute, texts))
+pub(crate) fn without_prefix(attribute: &str, texts: &[&str]) -> String {
+    format!("({attribute}=*)(!{})", with_prefix(attribute, texts))
 }
 
 /// Objects whose value begins with `text`, but not with `longer`.
-pub(crate) fn begins_with_but(attribute: &str, text: &str, longer: &str) -> String {
-    let begins = |text: &str| format!("({attribute}={}*)", value(text));
-    format!("(&{}(!{}))", begins(text), begins(longer))
+pub(crate) fn with_prefix_except(attribute: &str, text: &str, excluded: &str) -> String {
+    let prefix_filter = |text: &str| format!("({attribute}={}*)", escape(text));
+    format!("(&{}(!{}))", prefix_filter(text), prefix_filter(excluded))
 }
 
 /// The schema's object for the attribute with this name.
-pub(crate) fn attribute_named(name: &str) -> String {
-    format!("(lDAPDisplayName={})", value(name))
+pub(crate) fn attribute_by_name(name: &str) -> String {
+    format!("(lDAPDisplayName={})", escape(name))
 }
 
 /// An assertion value. Every byte that is not a letter, a digit or known to be harmless is written as `\xx`.
-fn value(bytes: impl AsRef<[u8]>) -> String {
+fn escape(bytes: impl AsRef<[u8]>) -> String {
     let bytes = bytes.as_ref();
     let mut out = String::with_capacity(bytes.len());
     for &byte in bytes {
@@ -152,38 +160,41 @@ fn value(bytes: impl AsRef<[u8]>) -> String {
 }
 
 /// The groups, or the OUs and containers, with this name or with this part of a name.
-pub(crate) fn objects_like(schema: &LdapSchema, query: &ObjectQuery) -> String {
-    let any = if query.is_whole { "" } else { "*" };
+pub(crate) fn object_search(schema: &LdapSchema, query: &ObjectQuery) -> String {
+    let wildcard = if query.is_exact { "" } else { "*" };
     let (class, name) = match query.kind {
         ObjectKind::Group => schema.groups,
         ObjectKind::Ou => schema.containers,
     };
-    format!("(&{class}({name}={any}{}{any}))", value(&query.name))
+    format!("(&{class}({name}={wildcard}{}{wildcard}))", escape(&query.name))
 }
 
-pub(crate) fn point_named(name: &str) -> String {
-    format!("(&(objectClass=serviceConnectionPoint)(cn={}))", value(name))
+pub(crate) fn point_by_name(name: &str) -> String {
+    format!("(&(objectClass=serviceConnectionPoint)(cn={}))", escape(name))
 }
 
-pub(crate) fn computer_named(name: &ComputerName) -> String {
-    computers_that(&format!("(sAMAccountName={})", value(format!("{name}$"))))
+pub(crate) fn computer_by_name(name: &ComputerName) -> String {
+    computers_where(&format!("(sAMAccountName={})", escape(format!("{name}$"))))
 }
 
-pub(crate) fn computers_that(condition: &str) -> String {
+pub(crate) fn computers_where(condition: &str) -> String {
     format!("(&{COMPUTER}{condition})")
 }
 
 /// The user with this identity.
-pub(crate) fn user_with(schema: &LdapSchema, guid: ObjectGuid) -> String {
-    users_among(schema, &[equal(schema.name("objectGUID"), schema.identity.written(guid))])
+pub(crate) fn user_by_guid(schema: &LdapSchema, guid: ObjectGuid) -> String {
+    users_where_selective(
+        schema,
+        &[equal(schema.attribute_name("objectGUID"), schema.guid_format.encode(guid))],
+    )
 }
 
-pub(crate) fn equal(attribute: &str, wanted: impl AsRef<[u8]>) -> String {
-    format!("({attribute}={})", value(wanted))
+pub(crate) fn equal(attribute: &str, value: impl AsRef<[u8]>) -> String {
+    format!("({attribute}={})", escape(value))
 }
 
 /// True if the bound account may search by the attribute, and undefined otherwise (RFC 4511, 4.5.1.7).
-pub(crate) fn is_visible(attribute: &str) -> String {
+pub(crate) fn visibility_probe(attribute: &str) -> String {
     format!("(|({attribute}=*)(!({attribute}=*)))")
 }
 
@@ -216,24 +227,24 @@ mod tests {
 
     #[test]
     fn filter_syntax_in_a_name_is_only_text() {
-        let filter = user_named(&LdapSchema::ACTIVE_DIRECTORY, &account("*)(uid=*".to_owned()), None);
+        let filter = user_by_name(&LdapSchema::ACTIVE_DIRECTORY, &account("*)(uid=*".to_owned()), None);
         assert!(filter.contains("(sAMAccountName=\\2a\\29\\28uid\\3d\\2a)(&"), "{filter}");
         let typed = LoginName::Address("a*)(mail=*@B".to_owned());
-        let filter = user_named(&LdapSchema::ACTIVE_DIRECTORY, &typed, Some("b"));
+        let filter = user_by_name(&LdapSchema::ACTIVE_DIRECTORY, &typed, Some("b"));
         assert_eq!(filter.matches('*').count(), 0, "{filter}");
         assert!(filter.contains("(sAMAccountName=a\\2a\\29\\28mail\\3d\\2a))(&"), "{filter}");
         assert!(
-            !user_named(&LdapSchema::ACTIVE_DIRECTORY, &typed, Some("c")).contains("sAMAccountName="),
+            !user_by_name(&LdapSchema::ACTIVE_DIRECTORY, &typed, Some("c")).contains("sAMAccountName="),
             "of another domain"
         );
-        let filter = user_named(&LdapSchema::ACTIVE_DIRECTORY, &employee("1*)(cn=*".to_owned()), None);
+        let filter = user_by_name(&LdapSchema::ACTIVE_DIRECTORY, &employee("1*)(cn=*".to_owned()), None);
         assert!(filter.contains("(employeeID=1\\2a\\29\\28cn\\3d\\2a)(&"), "{filter}");
     }
 
     proptest! {
         #[test]
         fn any_text_survives_as_itself_and_adds_no_syntax(text in any::<String>()) {
-            let escaped = value(&text);
+            let escaped = escape(&text);
             prop_assert!(!escaped.contains(['*', '(', ')', '\0', '=']));
             prop_assert_eq!(unescape(&escaped), text.as_bytes());
         }
@@ -243,8 +254,8 @@ mod tests {
             let shape = |filter: &str| filter.matches(['(', ')', '&', '|', '!']).collect::<String>();
             for name in [account, LoginName::Address, employee] {
                 let (name, plain) = (name(text.clone()), name("x".to_owned()));
-                let filter = user_named(&LdapSchema::ACTIVE_DIRECTORY, &name, None);
-                prop_assert_eq!(shape(&filter), shape(&user_named(&LdapSchema::ACTIVE_DIRECTORY, &plain, None)));
+                let filter = user_by_name(&LdapSchema::ACTIVE_DIRECTORY, &name, None);
+                prop_assert_eq!(shape(&filter), shape(&user_by_name(&LdapSchema::ACTIVE_DIRECTORY, &plain, None)));
                 prop_assert!(ldap3::parse_filter(&filter).is_ok(), "{}", filter);
             }
             let queries: [fn(String) -> PersonQuery; 4] = [
@@ -254,7 +265,7 @@ mod tests {
                 |word| PersonQuery::Substrings { words: vec![word], digits: Some("123".to_owned()) },
             ];
             for query in queries {
-                let (filter, plain) = (users_like(&LdapSchema::ACTIVE_DIRECTORY, &query(text.clone())), users_like(&LdapSchema::ACTIVE_DIRECTORY, &query("x".to_owned())));
+                let (filter, plain) = (user_search(&LdapSchema::ACTIVE_DIRECTORY, &query(text.clone())), user_search(&LdapSchema::ACTIVE_DIRECTORY, &query("x".to_owned())));
                 prop_assert_eq!(shape(&filter), shape(&plain));
                 prop_assert_eq!(filter.matches('*').count(), plain.matches('*').count());
                 prop_assert!(ldap3::parse_filter(&filter).is_ok(), "{}", filter);

@@ -1,38 +1,40 @@
 //! A controller that answers with given bytes, for the fuzz target.
 
-use super::guard::{LdapGuardError, MAX_REQUEST_BYTES, MAX_RESPONSE_BYTES, message, pass_on, read_message};
+use super::guard::{
+    LdapGuardError, MAX_REQUEST_BYTES, MAX_RESPONSE_BYTES, message, read_message, write_message,
+};
 use crate::connection::schema::LdapSchema;
-use crate::connection::{LdapConnection, RootDseInfo, dial::client_of};
+use crate::connection::{LdapConnection, RootDseInfo, dial::spawn_client};
 use ldap3::LdapError;
 
 use tokio::io::DuplexStream;
 
 /// A bound connection to a controller that sends the next of `answers` for each request, and then closes it.
-pub(crate) async fn answered_with(
+pub(crate) async fn scripted_connection(
     domain: &str,
     schema: &'static LdapSchema,
-    answers: Vec<u8>,
+    responses: Vec<u8>,
 ) -> Result<LdapConnection, LdapError> {
-    let (near, far) = tokio::io::duplex(1 << 16);
-    tokio::spawn(async move { answer(far, &answers).await });
+    let (client, server) = tokio::io::duplex(1 << 16);
+    tokio::spawn(async move { replay_responses(server, &responses).await });
     let root = RootDseInfo {
         domain: domain.to_owned(),
         policy_hints: true,
         password_policy: true,
         ..RootDseInfo::default()
     };
-    Ok(LdapConnection { schema, ..LdapConnection::new(client_of(near).await?, root) })
+    Ok(LdapConnection { schema, ..LdapConnection::new(spawn_client(client).await?, root) })
 }
 
-async fn answer(mut client: DuplexStream, mut answers: &[u8]) -> Result<(), LdapGuardError> {
+async fn replay_responses(mut client: DuplexStream, mut responses: &[u8]) -> Result<(), LdapGuardError> {
     while read_message(&mut client, MAX_REQUEST_BYTES).await?.is_some() {
         loop {
-            let rest = answers;
-            let Ok(Some(whole)) = read_message(&mut answers, MAX_RESPONSE_BYTES).await else {
-                return pass_on(&mut client, rest).await;
+            let rest = responses;
+            let Ok(Some(bytes)) = read_message(&mut responses, MAX_RESPONSE_BYTES).await else {
+                return write_message(&mut client, rest).await;
             };
-            pass_on(&mut client, &whole).await?;
-            if message::answer(&whole)?.is_last {
+            write_message(&mut client, &bytes).await?;
+            if message::validate_response(&bytes)?.is_last {
                 break;
             }
         }

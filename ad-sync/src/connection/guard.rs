@@ -45,20 +45,20 @@ pub(crate) fn start<S>(controller: S) -> io::Result<StdUnixStream>
 where
     S: AsyncRead + AsyncWrite + Send + 'static,
 {
-    let (library, own) = StdUnixStream::pair()?;
-    own.set_nonblocking(true)?;
-    let own = UnixStream::from_std(own)?;
+    let (library, socket) = StdUnixStream::pair()?;
+    socket.set_nonblocking(true)?;
+    let socket = UnixStream::from_std(socket)?;
     tokio::spawn(async move {
-        let asked = Mutex::new(PendingRequests::default());
+        let pending = Mutex::new(PendingRequests::default());
         let (from_controller, to_controller) = tokio::io::split(controller);
-        let (from_library, to_library) = own.into_split();
-        let end = tokio::select! {
-            end = requests(from_library, to_controller, &asked) => end,
-            end = answers(from_controller, to_library, &asked) => end,
+        let (from_library, to_library) = socket.into_split();
+        let result = tokio::select! {
+            result = relay_requests(from_library, to_controller, &pending) => result,
+            result = relay_responses(from_controller, to_library, &pending) => result,
         };
-        match end {
+        match result {
             Ok(()) | Err(LdapGuardError::Io(_)) => {}
-            Err(broken) => tracing::warn!(%broken, "closed a connection to a domain controller"),
+            Err(error) => tracing::warn!(broken = %error, "closed a connection to a domain controller"),
         }
     });
     Ok(library)
@@ -69,19 +69,19 @@ where
 struct PendingRequests(BTreeMap<u32, LdapOperation>);
 
 impl PendingRequests {
-    fn request(&mut self, id: u32, kind: Option<LdapOperation>) {
+    fn record_request(&mut self, id: u32, kind: Option<LdapOperation>) {
         if let Some(kind) = kind {
             self.0.insert(id, kind);
         }
     }
 
-    fn answer(&mut self, id: u32, kind: LdapOperation, is_last: bool) -> Result<(), LdapGuardError> {
+    fn record_response(&mut self, id: u32, kind: LdapOperation, is_last: bool) -> Result<(), LdapGuardError> {
         if id == 0 {
             return Err(LdapGuardError::Disconnection);
         }
         match self.0.get(&id) {
             None => Err(LdapGuardError::Unrequested),
-            Some(asked) if *asked != kind => Err(LdapGuardError::KindMismatch),
+            Some(expected) if *expected != kind => Err(LdapGuardError::KindMismatch),
             Some(_) => {
                 if is_last {
                     self.0.remove(&id);
@@ -92,48 +92,51 @@ impl PendingRequests {
     }
 }
 
-async fn requests(
+async fn relay_requests(
     mut library: impl AsyncRead + Unpin,
     mut controller: impl AsyncWrite + Unpin,
-    asked: &Mutex<PendingRequests>,
+    pending: &Mutex<PendingRequests>,
 ) -> Result<(), LdapGuardError> {
-    while let Some(whole) = read_message(&mut library, MAX_REQUEST_BYTES).await? {
-        let (id, kind) = message::request(&whole)?;
-        asked.lock().unwrap_or_else(PoisonError::into_inner).request(id, kind);
-        pass_on(&mut controller, &whole).await?;
+    while let Some(bytes) = read_message(&mut library, MAX_REQUEST_BYTES).await? {
+        let (id, kind) = message::parse_request(&bytes)?;
+        pending.lock().unwrap_or_else(PoisonError::into_inner).record_request(id, kind);
+        write_message(&mut controller, &bytes).await?;
     }
     Ok(())
 }
 
-async fn answers(
+async fn relay_responses(
     mut controller: impl AsyncRead + Unpin,
     mut library: impl AsyncWrite + Unpin,
-    asked: &Mutex<PendingRequests>,
+    pending: &Mutex<PendingRequests>,
 ) -> Result<(), LdapGuardError> {
-    while let Some(whole) = read_message(&mut controller, MAX_RESPONSE_BYTES).await? {
-        let answer = message::answer(&whole)?;
-        asked.lock().unwrap_or_else(PoisonError::into_inner).answer(
-            answer.id,
-            answer.kind,
-            answer.is_last,
+    while let Some(bytes) = read_message(&mut controller, MAX_RESPONSE_BYTES).await? {
+        let response = message::validate_response(&bytes)?;
+        pending.lock().unwrap_or_else(PoisonError::into_inner).record_response(
+            response.id,
+            response.kind,
+            response.is_last,
         )?;
-        pass_on(&mut library, &whole).await?;
+        write_message(&mut library, &bytes).await?;
     }
     Ok(())
 }
 
-pub(super) async fn pass_on(to: &mut (impl AsyncWrite + Unpin), bytes: &[u8]) -> Result<(), LdapGuardError> {
+pub(super) async fn write_message(
+    writer: &mut (impl AsyncWrite + Unpin),
+    bytes: &[u8],
+) -> Result<(), LdapGuardError> {
     let write = async {
-        to.write_all(bytes).await?;
-        to.flush().await
+        writer.write_all(bytes).await?;
+        writer.flush().await
     };
     tokio::time::timeout(WRITE_TIMEOUT, write).await.map_err(io::Error::from)??;
     Ok(())
 }
 
 /// One short answer, as it comes before TLS.
-pub(super) async fn short_message(from: &mut (impl AsyncRead + Unpin)) -> io::Result<Vec<u8>> {
-    read_message(from, 4096)
+pub(super) async fn read_short_message(reader: &mut (impl AsyncRead + Unpin)) -> io::Result<Vec<u8>> {
+    read_message(reader, 4096)
         .await
         .map_err(io::Error::other)?
         .ok_or_else(|| io::ErrorKind::UnexpectedEof.into())
@@ -142,18 +145,18 @@ pub(super) async fn short_message(from: &mut (impl AsyncRead + Unpin)) -> io::Re
 /// The next message, or `None` at the end of the stream. Allocates memory only for bytes that have arrived, whatever
 /// length the message announces.
 pub(super) async fn read_message(
-    from: &mut (impl AsyncRead + Unpin),
-    most: usize,
+    reader: &mut (impl AsyncRead + Unpin),
+    max_len: usize,
 ) -> Result<Option<Vec<u8>>, LdapGuardError> {
-    let mut whole = Vec::with_capacity(64);
-    if from.take(2).read_to_end(&mut whole).await? == 0 {
+    let mut bytes = Vec::with_capacity(64);
+    if reader.take(2).read_to_end(&mut bytes).await? == 0 {
         return Ok(None);
     }
-    let more = message::length_bytes(&whole)?;
-    from.take(more as u64).read_to_end(&mut whole).await?;
-    let length = message::content_length(&whole, most)?;
-    let read = from.take(length as u64).read_to_end(&mut whole).await?;
-    if read < length { Err(LdapMessageError::Truncated.into()) } else { Ok(Some(whole)) }
+    let length_bytes = message::length_bytes(&bytes)?;
+    reader.take(length_bytes as u64).read_to_end(&mut bytes).await?;
+    let length = message::content_length(&bytes, max_len)?;
+    let read = reader.take(length as u64).read_to_end(&mut bytes).await?;
+    if read < length { Err(LdapMessageError::Truncated.into()) } else { Ok(Some(bytes)) }
 }
 
 #[cfg(test)]
@@ -166,15 +169,15 @@ mod tests {
 
     /// Sends `asked` as the library and `sent` as the controller. Returns the bytes that reach the library before the
     /// connection ends.
-    async fn exchange(asked: &[u8], sent: &[u8]) -> Vec<u8> {
+    async fn exchange(request: &[u8], sent: &[u8]) -> Vec<u8> {
         let (controller, mut far) = tokio::io::duplex(1024);
         let near = start(controller).unwrap();
         near.set_nonblocking(true).unwrap();
         let mut near = UnixStream::from_std(near).unwrap();
-        near.write_all(asked).await.unwrap();
-        let mut seen = vec![0; asked.len()];
+        near.write_all(request).await.unwrap();
+        let mut seen = vec![0; request.len()];
         far.read_exact(&mut seen).await.unwrap();
-        assert_eq!(seen, asked);
+        assert_eq!(seen, request);
         far.write_all(sent).await.unwrap();
         drop(far);
         let mut heard = Vec::new();
@@ -183,7 +186,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_answer_passes_once_and_only_to_what_was_asked() {
+    async fn response_passes_once_and_must_match_a_request() {
         let delete = |id| vec![0x30, 5, 2, 1, id, 0x4a, 0];
         let good = result(1, 0x6b);
         assert_eq!(exchange(&delete(1), &good).await, good);

@@ -30,23 +30,25 @@ impl RootDseInfo {
         "vendorName",
     ];
 
-    pub(super) fn of(root: &LdapEntry) -> Self {
-        let has =
-            |attribute, value: &str| root.texts(attribute).iter().any(|one| one.eq_ignore_ascii_case(value));
-        let signs = [
+    pub(super) fn from_entry(root: &LdapEntry) -> Self {
+        let has = |attribute, value: &str| {
+            root.texts(attribute).iter().any(|text| text.eq_ignore_ascii_case(value))
+        };
+        let candidates = [
             (DirectoryKind::AdLds, has("supportedCapabilities", CAP_AD_LDS)),
             (DirectoryKind::ActiveDirectory, has("supportedCapabilities", CAP_ACTIVE_DIRECTORY)),
             (DirectoryKind::Openldap, has("objectClass", "OpenLDAProotDSE")),
             (DirectoryKind::Ds389, has("vendorName", "389 Project")),
         ];
         // AD LDS lists its configuration and its schema too.
-        let is_own = |context: &&String| {
-            root.text("configurationNamingContext").is_some_and(|own| context.ends_with(own))
+        let is_internal = |context: &&String| {
+            root.text("configurationNamingContext")
+                .is_some_and(|config_context| context.ends_with(config_context))
         };
         let contexts: Vec<_> =
-            root.texts("namingContexts").iter().filter(|context| !is_own(context)).cloned().collect();
+            root.texts("namingContexts").iter().filter(|context| !is_internal(context)).cloned().collect();
         Self {
-            kind: signs.into_iter().find_map(|(kind, is_it)| is_it.then_some(kind)),
+            kind: candidates.into_iter().find_map(|(kind, matches)| matches.then_some(kind)),
             domain: root
                 .text("defaultNamingContext")
                 .or(contexts.first().map(String::as_str))
@@ -60,11 +62,11 @@ impl RootDseInfo {
     }
 
     /// With the nearest suffix above `base` as its domain.
-    pub(super) fn around(&self, base: &DistinguishedName) -> Self {
-        let holds = |context: &&String| {
+    pub(super) fn for_base(&self, base: &DistinguishedName) -> Self {
+        let contains_base = |context: &&String| {
             DistinguishedName::parse(context).is_ok_and(|context| base.is_within(&context))
         };
-        let nearest = self.contexts.iter().filter(holds).max_by_key(|context| context.len());
+        let nearest = self.contexts.iter().filter(contains_base).max_by_key(|context| context.len());
         Self { domain: nearest.map_or(base.as_str(), String::as_str).to_owned(), ..self.clone() }
     }
 }

@@ -8,14 +8,14 @@ use uuid::Uuid;
 pub(crate) struct LdapSchema {
     pub(crate) kind: DirectoryKind,
     /// The filter for user accounts.
-    pub(crate) users: &'static str,
+    pub(crate) user_filter: &'static str,
     /// The filter for groups, and the attribute with a group's own name.
     pub(crate) groups: (&'static str, &'static str),
     /// The same for the objects that hold users.
     pub(crate) containers: (&'static str, &'static str),
     /// Names in Active Directory, each with the one that this server has instead.
-    pub(crate) renamed: &'static [(&'static str, &'static str)],
-    pub(crate) identity: GuidFormat,
+    pub(crate) attribute_map: &'static [(&'static str, &'static str)],
+    pub(crate) guid_format: GuidFormat,
 }
 
 /// How a server writes what stands for `objectGUID`.
@@ -31,28 +31,31 @@ impl LdapSchema {
     pub(crate) const ACTIVE_DIRECTORY: Self = Self {
         kind: DirectoryKind::ActiveDirectory,
         // SAM_NORMAL_USER_ACCOUNT (MS-SAMR 2.2.1.9): no contacts, computers or trusts.
-        users: "(&(objectCategory=person)(objectClass=user)(sAMAccountType=805306368))",
+        user_filter: "(&(objectCategory=person)(objectClass=user)(sAMAccountType=805306368))",
         groups: ("(objectCategory=group)", "name"),
         containers: (
             "(|(objectCategory=organizationalUnit)(&(objectCategory=container)(!(showInAdvancedViewOnly=TRUE))))",
             "name",
         ),
-        renamed: &[],
-        identity: GuidFormat::Binary,
+        attribute_map: &[],
+        guid_format: GuidFormat::Binary,
     };
 
-    pub(crate) fn name<'n>(&self, name: &'n str) -> &'n str {
-        self.renamed.iter().find(|(theirs, _)| theirs.eq_ignore_ascii_case(name)).map_or(name, |(_, own)| own)
+    pub(crate) fn attribute_name<'n>(&self, name: &'n str) -> &'n str {
+        self.attribute_map
+            .iter()
+            .find(|(ad_name, _)| ad_name.eq_ignore_ascii_case(name))
+            .map_or(name, |(_, native_name)| native_name)
     }
 
     /// Whether it has Microsoft's `objectGUID`, principal names and versions of attributes.
-    pub(crate) fn is_of_microsoft(&self) -> bool {
-        self.identity == GuidFormat::Binary
+    pub(crate) fn is_microsoft(&self) -> bool {
+        self.guid_format == GuidFormat::Binary
     }
 }
 
 impl GuidFormat {
-    pub(super) fn read(self, value: &[u8]) -> Option<ObjectGuid> {
+    pub(super) fn decode(self, value: &[u8]) -> Option<ObjectGuid> {
         match self {
             Self::Binary => value.try_into().ok().map(ObjectGuid),
             Self::Text(_) => {
@@ -62,10 +65,10 @@ impl GuidFormat {
         }
     }
 
-    pub(super) fn written(self, guid: ObjectGuid) -> Vec<u8> {
+    pub(super) fn encode(self, guid: ObjectGuid) -> Vec<u8> {
         let Self::Text(hyphens) = self else { return guid.0.to_vec() };
         let digits = Uuid::from_bytes_le(guid.0).simple().to_string();
-        let digit = |(place, digit)| hyphens.contains(&place).then_some(b'-').into_iter().chain([digit]);
+        let digit = |(index, digit)| hyphens.contains(&index).then_some(b'-').into_iter().chain([digit]);
         digits.bytes().enumerate().flat_map(digit).collect()
     }
 }

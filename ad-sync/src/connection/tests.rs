@@ -45,22 +45,22 @@ async fn a_host_that_dns_names_needs_a_certificate_for_the_domain() {
             ("_ldap._tcp.dc._msdcs.corp.example.", vec![srv(0, 0, HOST)]),
             (HOST, vec![RData::A(A(at))]),
         ]);
-        let names = name_server(records).await;
-        let located = names.controllers("corp.example", None).await.unwrap();
+        let resolver = name_server(records).await;
+        let located = resolver.lookup_controllers("corp.example", None).await.unwrap();
         assert_eq!(located[0].port(), 636);
         // Only root can listen on that port.
         let listener = TcpListener::bind((at, 0)).unwrap();
         let host = format!("{}:{}", located[0].host(), listener.local_addr().unwrap().port());
-        let address = ControllerAddress::located(&host, located[0].certified()).unwrap();
+        let address = ControllerAddress::from_dns(&host, located[0].certificate_name()).unwrap();
         let tls = tls::client_config(&host_with_a_certificate(listener, certified)).unwrap();
-        let fault = LdapConnection::open(&address, &names, &tls, "svc", "secret").await.unwrap_err();
-        let seen = match &fault {
+        let error = LdapConnection::open(&address, &resolver, &tls, "svc", "secret").await.unwrap_err();
+        let seen = match &error {
             LdapConnectError::Untrusted(..) => false,
             LdapConnectError::Unreachable(why) | LdapConnectError::NoTls(why) => {
                 why == "the bind was not answered"
             }
-            LdapConnectError::BindRefused(_) | LdapConnectError::Unsuitable(_) => panic!("{fault:?}"),
+            LdapConnectError::BindRefused(_) | LdapConnectError::Unsuitable(_) => panic!("{error:?}"),
         };
-        assert_eq!(seen, trusted, "{certified}: {fault:?}");
+        assert_eq!(seen, trusted, "{certified}: {error:?}");
     }
 }

@@ -28,18 +28,18 @@ pub(crate) enum LdapTlsConfigError {
     Setup(rustls::Error),
 }
 
-pub(crate) fn client_config(authorities: &str) -> Result<Arc<ClientConfig>, LdapTlsConfigError> {
+pub(crate) fn client_config(ca_pem: &str) -> Result<Arc<ClientConfig>, LdapTlsConfigError> {
     let mut roots = RootCertStore::empty();
-    let read = match CertificateFile::read(authorities.as_bytes()) {
+    let file = match CertificateFile::parse(ca_pem.as_bytes()) {
         Err(ParseCertificateError::None) => return Err(LdapTlsConfigError::Empty),
-        read => read.map_err(|_| LdapTlsConfigError::NotCertificates)?,
+        file => file.map_err(|_| LdapTlsConfigError::NotCertificates)?,
     };
-    for certificate in &read.der {
+    for certificate in &file.der {
         roots
             .add(CertificateDer::from(certificate.as_slice()))
             .map_err(|_| LdapTlsConfigError::NotCertificates)?;
     }
-    config_with(TrustMode::Configured { roots, certificates: read.der }).map_err(LdapTlsConfigError::Setup)
+    build_config(TrustMode::Configured { roots, certificates: file.der }).map_err(LdapTlsConfigError::Setup)
 }
 
 /// The certificates that a server has presented, in DER.
@@ -47,16 +47,16 @@ pub(crate) type PresentedChain = Arc<OnceLock<Vec<Vec<u8>>>>;
 
 /// Accepts any certificate and notes it. No credentials may go over such a connection.
 pub(crate) fn unverified_config(presented: PresentedChain) -> Result<Arc<ClientConfig>, rustls::Error> {
-    config_with(TrustMode::AcceptAny(presented))
+    build_config(TrustMode::AcceptAny(presented))
 }
 
 pub(crate) fn is_certified_for(certificate: &[u8], name: &str) -> bool {
     let certificate = CertificateDer::from(certificate);
-    let both = ParsedCertificate::try_from(&certificate).ok().zip(ServerName::try_from(name).ok());
-    both.is_some_and(|(certificate, name)| verify_server_name(&certificate, &name).is_ok())
+    let parsed = ParsedCertificate::try_from(&certificate).ok().zip(ServerName::try_from(name).ok());
+    parsed.is_some_and(|(certificate, name)| verify_server_name(&certificate, &name).is_ok())
 }
 
-fn config_with(trust: TrustMode) -> Result<Arc<ClientConfig>, rustls::Error> {
+fn build_config(trust: TrustMode) -> Result<Arc<ClientConfig>, rustls::Error> {
     let provider = Arc::new(p521::provider());
     let verifier = ControllerVerifier { trust, algorithms: provider.signature_verification_algorithms };
     let config = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
@@ -80,30 +80,31 @@ struct ControllerVerifier {
 impl ServerCertVerifier for ControllerVerifier {
     fn verify_server_cert(
         &self,
-        own: &CertificateDer<'_>,
-        others: &[CertificateDer<'_>],
+        end_entity: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
         name: &ServerName<'_>,
         _: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, rustls::Error> {
         match &self.trust {
             TrustMode::AcceptAny(presented) => {
-                presented
-                    .get_or_init(|| std::iter::once(own).chain(others).map(|der| der.to_vec()).collect());
+                presented.get_or_init(|| {
+                    std::iter::once(end_entity).chain(intermediates).map(|der| der.to_vec()).collect()
+                });
             }
             TrustMode::Configured { roots, certificates } => {
-                let parsed = ParsedCertificate::try_from(own)?;
+                let parsed = ParsedCertificate::try_from(end_entity)?;
                 match verify_server_cert_signed_by_trust_anchor(
                     &parsed,
                     roots,
-                    others,
+                    intermediates,
                     now,
                     self.algorithms.all,
                 ) {
                     // The dates and the purpose are checked before the issuer. A certificate that is configured itself identifies
                     // its holder under any name.
                     Err(rustls::Error::InvalidCertificate(CertificateError::UnknownIssuer))
-                        if certificates.iter().any(|known| known == own.as_ref()) => {}
+                        if certificates.iter().any(|pinned| pinned == end_entity.as_ref()) => {}
                     signed => signed.and_then(|()| verify_server_name(&parsed, name))?,
                 }
             }
@@ -144,10 +145,10 @@ pub(crate) enum TlsHandshakeError {
 }
 
 impl TlsHandshakeError {
-    pub(crate) fn of(error: &io::Error) -> Self {
+    pub(crate) fn from_io_error(error: &io::Error) -> Self {
         let rustls = error.get_ref().and_then(|inner| inner.downcast_ref::<rustls::Error>());
         match rustls {
-            Some(rustls::Error::InvalidCertificate(why)) => Self::Untrusted(match why {
+            Some(rustls::Error::InvalidCertificate(cause)) => Self::Untrusted(match cause {
                 CertificateError::Expired
                 | CertificateError::ExpiredContext { .. }
                 | CertificateError::NotValidYet
@@ -175,9 +176,9 @@ mod tests {
         authority.distinguished_name.push(rcgen::DnType::CommonName, "CA");
         let authority = rcgen::Issuer::new(authority, rcgen::KeyPair::generate().unwrap());
         let issue = || {
-            let mut own = rcgen::CertificateParams::new(vec!["dc1.corp.example".to_owned()]).unwrap();
-            own.not_after = rcgen::date_time_ymd(2030, 1, 1);
-            own.signed_by(&rcgen::KeyPair::generate().unwrap(), &authority).unwrap().der().clone()
+            let mut end_entity = rcgen::CertificateParams::new(vec!["dc1.corp.example".to_owned()]).unwrap();
+            end_entity.not_after = rcgen::date_time_ymd(2030, 1, 1);
+            end_entity.signed_by(&rcgen::KeyPair::generate().unwrap(), &authority).unwrap().der().clone()
         };
         let confirmed = issue();
         let other = issue();
@@ -196,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn authorities_must_be_pem_certificates() {
+    fn cas_must_be_pem_certificates() {
         assert!(matches!(client_config(""), Err(LdapTlsConfigError::Empty)));
         let damaged = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
         assert!(matches!(client_config(damaged), Err(LdapTlsConfigError::NotCertificates)));

@@ -23,7 +23,7 @@ pub(super) enum LogonOutcome {
 impl LogonOutcome {
     /// The result of a logon with this password. Only a caller with the right password learns that the account is
     /// disabled.
-    pub(super) fn logon(self, user: &DemoUser, now: Timestamp) -> PasswordCheck {
+    pub(super) fn to_password_check(self, user: &DemoUser, now: Timestamp) -> PasswordCheck {
         match self {
             Self::Wrong => PasswordCheck::Wrong,
             Self::Locked => PasswordCheck::Barred(BarredReason::Locked),
@@ -36,14 +36,14 @@ impl LogonOutcome {
 }
 
 impl DemoUser {
-    pub(super) fn record(&self, user: UserRef, rules: &DemoPolicy, now: Timestamp) -> UserRecord {
+    pub(super) fn to_record(&self, user: UserRef, rules: &DemoPolicy, now: Timestamp) -> UserRecord {
         UserRecord {
             user,
             dn: self.dn.clone(),
             account: self.account.clone(),
             upn: Some(self.upn.clone()),
             display_name: self.display_name.clone(),
-            mail: self.mail.clone(),
+            email: self.mail.clone(),
             status: AccountStatus {
                 locked: self.is_locked(rules, now),
                 disabled: self.disabled,
@@ -55,17 +55,20 @@ impl DemoUser {
     }
 
     /// Refuses a change when the access account may only read this user.
-    pub(super) fn must_be_served(&self) -> Result<(), DirectoryErrorKind> {
+    pub(super) fn ensure_writable(&self) -> Result<(), DirectoryErrorKind> {
         if self.protected { Err(DirectoryErrorKind::AccessDenied) } else { Ok(()) }
     }
 
-    pub(super) fn held_profile(&self) -> DirectoryProfile {
+    pub(super) fn stored_profile(&self) -> DirectoryProfile {
         let value = self.profile.clone().map(|sealed| ProfileValue { sealed, digest: self.profile_digest });
         let version = Some(self.profile_version);
-        DirectoryProfile::in_one(value, AttributeVersion { attribute: PROFILE_ATTRIBUTE.to_owned(), version })
+        DirectoryProfile::in_single_attribute(
+            value,
+            AttributeVersion { attribute: PROFILE_ATTRIBUTE.to_owned(), version },
+        )
     }
 
-    pub(super) fn put_profile(&mut self, value: Option<ProfileValue>) {
+    pub(super) fn store_profile(&mut self, value: Option<ProfileValue>) {
         self.profile_digest = value.as_ref().and_then(|value| value.digest);
         self.profile = value.map(|value| value.sealed);
         self.profile_version = self.profile_version.saturating_add(1);
@@ -94,14 +97,15 @@ impl DemoUser {
         if self.is_locked(rules, now) {
             return LogonOutcome::Locked;
         }
-        if self.password.is_of(password) {
+        if self.password.verify(password) {
             self.unlock();
             return LogonOutcome::Correct;
         }
-        let forgotten = self.last_wrong_password.is_none_or(|last| now.since(last) >= rules.lockout_window)
-            || self.locked_at.is_some();
+        let restarts_count =
+            self.last_wrong_password.is_none_or(|last| now.since(last) >= rules.lockout_window)
+                || self.locked_at.is_some();
         self.locked_at = None;
-        self.wrong_passwords = if forgotten { 1 } else { self.wrong_passwords.saturating_add(1) };
+        self.wrong_passwords = if restarts_count { 1 } else { self.wrong_passwords.saturating_add(1) };
         self.last_wrong_password = Some(now);
         if self.wrong_passwords >= rules.lockout_threshold {
             self.locked_at = Some(now);
@@ -130,18 +134,18 @@ impl DemoUser {
         rules: &DemoPolicy,
         now: Timestamp,
     ) -> Result<(), DirectoryErrorKind> {
-        let own = self.password_rules(rules);
-        let is_long = new.expose().encode_utf16().count() >= own.min_length as usize;
-        let is_complex = !own.complexity || is_complex(new.expose(), &self.account, &self.display_name);
-        let history = own.history as usize;
+        let effective = self.password_rules(rules);
+        let is_long = new.expose().encode_utf16().count() >= effective.min_length as usize;
+        let is_complex = !effective.complexity || is_complex(new.expose(), &self.account, &self.display_name);
+        let history = effective.history as usize;
         let is_used = std::iter::once(&self.password)
             .chain(&self.earlier)
             .take(history)
-            .any(|earlier| earlier.is_of(new));
+            .any(|earlier| earlier.verify(new));
         if !is_long || !is_complex || is_used {
             return Err(DirectoryErrorKind::PasswordPolicy);
         }
-        let old = std::mem::replace(&mut self.password, PasswordHash::of(new)?);
+        let old = std::mem::replace(&mut self.password, PasswordHash::new(new)?);
         self.password_set = self.password_set.and(Some(now));
         self.earlier.insert(0, old);
         self.earlier.truncate(history.saturating_sub(1));

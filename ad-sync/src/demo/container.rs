@@ -1,7 +1,7 @@
 //! The storage container in the demonstration directory. The file's lock makes each swap atomic.
 
 use super::{DemoDirectory, domain};
-use crate::container::{decode, encode};
+use crate::container::{decode_fence, encode_fence};
 use async_trait::async_trait;
 use domain::StoredContainer;
 use passquorum_domain::directory::DistinguishedName;
@@ -21,7 +21,7 @@ impl DemoContainer {
     /// Opens the container with this name. Reads nothing yet.
     #[must_use]
     pub fn open(directory: DemoDirectory, realm: RealmId, dn: &DistinguishedName) -> Self {
-        Self { directory, realm, key: domain::folded(dn) }
+        Self { directory, realm, key: domain::normalize_dn(dn) }
     }
 }
 
@@ -30,10 +30,10 @@ impl StorageContainer for DemoContainer {
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         let realm = self.realm;
         let key = self.key.clone();
-        let read = self.directory.run("read container", move |domain, _| {
-            let Some(kept) = domain.containers.get(&key) else { return Ok(None) };
-            let fence = decode(realm, kept.fence.as_bytes())?;
-            Ok(Some(ContainerContent { fence, document: kept.document.clone() }))
+        let read = self.directory.with_domain("read container", move |domain, _| {
+            let Some(stored) = domain.containers.get(&key) else { return Ok(None) };
+            let fence = decode_fence(realm, stored.fence.as_bytes())?;
+            Ok(Some(ContainerContent { fence, document: stored.document.clone() }))
         });
         Ok(read.await?)
     }
@@ -41,9 +41,9 @@ impl StorageContainer for DemoContainer {
     async fn remove(&self) -> Result<(), ContainerError> {
         let realm = self.realm;
         let key = self.key.clone();
-        let remove = self.directory.run("remove container", move |domain, _| {
-            if let Some(kept) = domain.containers.get(&key) {
-                decode(realm, kept.fence.as_bytes())?;
+        let remove = self.directory.with_domain("remove container", move |domain, _| {
+            if let Some(stored) = domain.containers.get(&key) {
+                decode_fence(realm, stored.fence.as_bytes())?;
                 domain.containers.remove(&key);
             }
             Ok(())
@@ -51,17 +51,22 @@ impl StorageContainer for DemoContainer {
         Ok(remove.await?)
     }
 
-    async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
-        fence.may_replace(seen)?;
+    async fn compare_and_swap(
+        &self,
+        expected: Option<Fence>,
+        fence: Fence,
+        document: &Blob,
+    ) -> Result<(), ContainerError> {
+        fence.check_not_stale(expected)?;
         let realm = self.realm;
         let key = self.key.clone();
-        let kept = StoredContainer { fence: encode(realm, fence), document: document.clone() };
-        let swap = self.directory.run("write container", move |domain, _| {
-            let present = domain.containers.get(&key).map(|present| present.fence.clone());
-            if present != seen.map(|seen| encode(realm, seen)) {
+        let stored = StoredContainer { fence: encode_fence(realm, fence), document: document.clone() };
+        let swap = self.directory.with_domain("write container", move |domain, _| {
+            let current = domain.containers.get(&key).map(|current| current.fence.clone());
+            if current != expected.map(|expected| encode_fence(realm, expected)) {
                 return Err(DirectoryErrorKind::Changed);
             }
-            domain.containers.insert(key, kept);
+            domain.containers.insert(key, stored);
             Ok(())
         });
         Ok(swap.await?)

@@ -95,19 +95,19 @@ pub(super) struct DemoGroup {
 }
 
 /// A DN in the form for comparison.
-pub(super) fn folded(dn: &DistinguishedName) -> String {
+pub(super) fn normalize_dn(dn: &DistinguishedName) -> String {
     dn.as_str().to_lowercase()
 }
 
 impl DemoDomain {
     /// The group's folded DN, if the group exists.
-    pub(super) fn group(&self, dn: &DistinguishedName) -> Option<String> {
-        let dn = folded(dn);
-        self.groups.iter().any(|group| folded(&group.dn) == dn).then_some(dn)
+    pub(super) fn find_group(&self, dn: &DistinguishedName) -> Option<String> {
+        let dn = normalize_dn(dn);
+        self.groups.iter().any(|group| normalize_dn(&group.dn) == dn).then_some(dn)
     }
 
     /// Whether the container exists. This directory has no empty ones.
-    pub(super) fn holds(&self, container: &DistinguishedName) -> bool {
+    pub(super) fn has_container(&self, container: &DistinguishedName) -> bool {
         let objects = self.users.iter().map(|user| &user.dn).chain(self.groups.iter().map(|group| &group.dn));
         objects.into_iter().any(|dn| dn.is_within(container))
     }
@@ -115,13 +115,13 @@ impl DemoDomain {
     /// The folded DNs of the user's groups: the primary one, direct ones, and those that contain them.
     pub(super) fn groups_of(&self, user: &DemoUser) -> BTreeSet<String> {
         let mut found = BTreeSet::new();
-        let mut open = vec![folded(&user.dn), folded(&user.primary_group)];
-        found.insert(folded(&user.primary_group));
-        while let Some(member) = open.pop() {
+        let mut pending = vec![normalize_dn(&user.dn), normalize_dn(&user.primary_group)];
+        found.insert(normalize_dn(&user.primary_group));
+        while let Some(member) = pending.pop() {
             for group in &self.groups {
-                let holds = group.members.iter().any(|dn| folded(dn) == member);
-                if holds && found.insert(folded(&group.dn)) {
-                    open.push(folded(&group.dn));
+                let is_member = group.members.iter().any(|dn| normalize_dn(dn) == member);
+                if is_member && found.insert(normalize_dn(&group.dn)) {
+                    pending.push(normalize_dn(&group.dn));
                 }
             }
         }
@@ -135,23 +135,24 @@ impl DemoUser {
     }
 
     /// Whether the typed name means this user. Names compare without case.
-    pub(super) fn is_called(&self, name: &LoginName) -> bool {
-        let is = |own: &str, typed: &str| own.to_lowercase() == typed.to_lowercase();
+    pub(super) fn matches_name(&self, name: &LoginName) -> bool {
+        let equals = |stored: &str, input: &str| stored.to_lowercase() == input.to_lowercase();
         match name {
-            LoginName::Account { account, .. } => is(&self.account, account),
+            LoginName::Account { account, .. } => equals(&self.account, account),
             LoginName::Address(address) => {
                 let implicit = implicit_upn(&self.account, &self.dn);
                 let others = [self.mail.as_deref(), implicit.as_deref()];
-                is(&self.upn, address) || others.into_iter().flatten().any(|own| is(own, address))
+                equals(&self.upn, address)
+                    || others.into_iter().flatten().any(|stored| equals(stored, address))
             }
             LoginName::Value { attribute, value, .. } => {
-                self.value(attribute).is_some_and(|own| is(own, value))
+                self.attribute_value(attribute).is_some_and(|stored| equals(stored, value))
             }
         }
     }
 
     /// The value of one of the attributes that this directory supports.
-    pub(super) fn value(&self, attribute: &str) -> Option<&str> {
+    pub(super) fn attribute_value(&self, attribute: &str) -> Option<&str> {
         match attribute.to_lowercase().as_str() {
             "samaccountname" => Some(&self.account),
             "userprincipalname" => Some(&self.upn),

@@ -14,22 +14,22 @@ pub(super) struct PasswordHash {
 }
 
 impl PasswordHash {
-    pub(super) fn of(password: &Password) -> Result<Self, DirectoryErrorKind> {
+    pub(super) fn new(password: &Password) -> Result<Self, DirectoryErrorKind> {
         let salt = uuid::Uuid::new_v4().into_bytes();
-        Ok(Self { salt, hash: derive(password, &salt)? })
+        Ok(Self { salt, hash: hash_password(password, &salt)? })
     }
 
-    pub(super) fn is_of(&self, password: &Password) -> bool {
+    pub(super) fn verify(&self, password: &Password) -> bool {
         // No constant-time comparison is needed: anyone who could measure the time can also read the file with the
         // hash.
-        derive(password, &self.salt).is_ok_and(|hash| hash == self.hash)
+        hash_password(password, &self.salt).is_ok_and(|hash| hash == self.hash)
     }
 }
 
 /// Memory in KiB. This is little, since this directory holds no real accounts.
 const MEMORY_COST_KIB: u32 = 256;
 
-fn derive(password: &Password, salt: &[u8; 16]) -> Result<[u8; 32], DirectoryErrorKind> {
+fn hash_password(password: &Password, salt: &[u8; 16]) -> Result<[u8; 32], DirectoryErrorKind> {
     let params = Params::new(MEMORY_COST_KIB, 1, 1, Some(32)).map_err(|_| DirectoryErrorKind::Refused)?;
     let argon2 = Argon2::new(Algorithm::Argon2id, Version::V0x13, params);
     let mut hash = [0; 32];
@@ -61,10 +61,10 @@ mod tests {
     #[test]
     fn a_hash_is_salted_and_knows_its_password() {
         let password = |text: &str| Password::parse(text.to_owned()).unwrap();
-        let hash = PasswordHash::of(&password("Winter-Harbor-1")).unwrap();
-        assert!(hash.is_of(&password("Winter-Harbor-1")));
-        assert!(!hash.is_of(&password("winter-harbor-1")));
-        assert!(hash != PasswordHash::of(&password("Winter-Harbor-1")).unwrap());
+        let hash = PasswordHash::new(&password("Winter-Harbor-1")).unwrap();
+        assert!(hash.verify(&password("Winter-Harbor-1")));
+        assert!(!hash.verify(&password("winter-harbor-1")));
+        assert!(hash != PasswordHash::new(&password("Winter-Harbor-1")).unwrap());
     }
 
     #[test]

@@ -34,7 +34,7 @@ pub struct SeedUser {
     pub account: String,
     pub display_name: String,
     /// The mail address, if it differs from the UPN.
-    pub mail: Option<String>,
+    pub email: Option<String>,
     pub department: Option<String>,
     pub telephone: Option<String>,
     /// The initial password. It need not obey the password rules.
@@ -55,7 +55,7 @@ impl SeedUser {
         Self {
             account: account.to_owned(),
             display_name: display_name.to_owned(),
-            mail: None,
+            email: None,
             department: None,
             telephone: None,
             password: SecretString::from(password),
@@ -69,7 +69,7 @@ impl SeedUser {
 
     /// The same user with a department and a telephone number.
     #[must_use]
-    pub fn working_in(self, department: &str, telephone: &str) -> Self {
+    pub fn with_contact_details(self, department: &str, telephone: &str) -> Self {
         Self { department: Some(department.to_owned()), telephone: Some(telephone.to_owned()), ..self }
     }
 }
@@ -77,9 +77,9 @@ impl SeedUser {
 /// The content of a new directory.
 #[derive(Debug, Clone)]
 pub struct DemoSeed {
-    pub people: Vec<SeedUser>,
+    pub users: Vec<SeedUser>,
     /// Nested groups: the name of the inner group, then that of the outer.
-    pub nested: Vec<(String, String)>,
+    pub nested_groups: Vec<(String, String)>,
 }
 
 impl DemoSeed {
@@ -94,16 +94,17 @@ impl DemoSeed {
         dave.disabled = true;
         let mut ada = SeedUser::new("ada", "Ada Field", "Marble-Lantern-5", &["SSPR-Admins"]);
         ada.protected = true;
-        let people = vec![
+        let users = vec![
             SeedUser::new("alice", "Alice Marsh", "Winter-Harbor-1", staff)
-                .working_in("Sales", "+44 20 7946 0101"),
-            SeedUser::new("bob", "Bob Wood", "Amber-Bridge-2", staff).working_in("Sales", "+44 20 7946 0102"),
-            carol.working_in("Finance", "+44 20 7946 0203"),
-            dave.working_in("Warehouse", "+44 20 7946 0304"),
+                .with_contact_details("Sales", "+44 20 7946 0101"),
+            SeedUser::new("bob", "Bob Wood", "Amber-Bridge-2", staff)
+                .with_contact_details("Sales", "+44 20 7946 0102"),
+            carol.with_contact_details("Finance", "+44 20 7946 0203"),
+            dave.with_contact_details("Warehouse", "+44 20 7946 0304"),
             ada,
             SeedUser::new("hugo", "Hugo Hill", "Velvet-Anchor-6", &["SSPR-Helpdesk"]),
         ];
-        Self { people, nested: Vec::new() }
+        Self { users, nested_groups: Vec::new() }
     }
 }
 
@@ -129,17 +130,17 @@ pub enum SeedError {
 /// # Errors
 /// When the seed is not valid, or the file cannot be written.
 pub fn seed(path: &Path, seed: &DemoSeed) -> Result<bool, SeedError> {
-    let users = seed.people.iter().map(user).collect::<Result<Vec<_>, _>>()?;
+    let users = seed.users.iter().map(build_user).collect::<Result<Vec<_>, _>>()?;
     let mut members: BTreeMap<&str, Vec<DistinguishedName>> = BTreeMap::new();
     for fixed in ["Domain Users", "SSPR-Admins", "SSPR-Helpdesk", "SSPR-Users"] {
         members.entry(fixed).or_default();
     }
-    for (person, user) in seed.people.iter().zip(&users) {
-        for group in &person.groups {
+    for (seed_user, user) in seed.users.iter().zip(&users) {
+        for group in &seed_user.groups {
             members.entry(group).or_default().push(user.dn.clone());
         }
     }
-    for (inner, outer) in &seed.nested {
+    for (inner, outer) in &seed.nested_groups {
         members.entry(inner).or_default();
         members.entry(outer).or_default().push(group_dn(inner)?);
     }
@@ -166,27 +167,27 @@ fn group_dn(name: &str) -> Result<DistinguishedName, NameError> {
     DistinguishedName::parse(&format!("CN={name},{GROUPS_OU}"))
 }
 
-fn user(person: &SeedUser) -> Result<DemoUser, SeedError> {
-    let upn = format!("{}@{EMAIL_DOMAIN}", person.account);
-    let password = Password::parse(person.password.expose_secret().to_owned())?;
+fn build_user(seed_user: &SeedUser) -> Result<DemoUser, SeedError> {
+    let upn = format!("{}@{EMAIL_DOMAIN}", seed_user.account);
+    let password = Password::parse(seed_user.password.expose_secret().to_owned())?;
     let strict = || -> Result<DemoPso, NameError> {
         Ok(DemoPso { dn: DistinguishedName::parse(STRICT_PSO)?, min_length: STRICT_MIN_LENGTH })
     };
     Ok(DemoUser {
         guid: uuid::Uuid::new_v4(),
-        dn: DistinguishedName::parse(&format!("CN={},{USERS_OU}", person.account))?,
-        account: person.account.clone(),
-        display_name: person.display_name.clone(),
-        mail: Some(person.mail.clone().unwrap_or_else(|| upn.clone())),
-        department: person.department.clone(),
-        telephone: person.telephone.clone(),
+        dn: DistinguishedName::parse(&format!("CN={},{USERS_OU}", seed_user.account))?,
+        account: seed_user.account.clone(),
+        display_name: seed_user.display_name.clone(),
+        mail: Some(seed_user.email.clone().unwrap_or_else(|| upn.clone())),
+        department: seed_user.department.clone(),
+        telephone: seed_user.telephone.clone(),
         upn,
         primary_group: DistinguishedName::parse(USERS_GROUP)?,
-        password: PasswordHash::of(&password).map_err(|_| SeedError::Hash)?,
-        password_set: person.password_set,
+        password: PasswordHash::new(&password).map_err(|_| SeedError::Hash)?,
+        password_set: seed_user.password_set,
         earlier: Vec::new(),
         must_change: false,
-        disabled: person.disabled,
+        disabled: seed_user.disabled,
         expires: None,
         wrong_passwords: 0,
         last_wrong_password: None,
@@ -194,7 +195,7 @@ fn user(person: &SeedUser) -> Result<DemoUser, SeedError> {
         profile: None,
         profile_digest: None,
         profile_version: 0,
-        protected: person.protected,
-        pso: person.strict.then(strict).transpose()?,
+        protected: seed_user.protected,
+        pso: seed_user.strict.then(strict).transpose()?,
     })
 }

@@ -28,12 +28,12 @@ impl DemoStore {
     /// Runs `act` on the domain under the lock, and saves the changes if it succeeds.
     pub(super) fn transact<T>(
         &self,
-        act: impl FnOnce(&mut DemoDomain) -> Result<T, DirectoryErrorKind>,
+        action: impl FnOnce(&mut DemoDomain) -> Result<T, DirectoryErrorKind>,
     ) -> Result<Result<T, DirectoryErrorKind>, DemoStoreError> {
         let _lock = self.lock().map_err(DemoStoreError::NotDone)?;
         let before = self.load().map_err(DemoStoreError::NotDone)?;
         let mut after = before.clone();
-        let outcome = act(&mut after);
+        let outcome = action(&mut after);
         if outcome.is_ok() && after != before {
             self.save(&after)?;
         }

@@ -16,7 +16,7 @@ use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
     AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
-    TestAccounts, TestUser, member_values, single,
+    TestAccounts, TestUser, member_values, single_valued,
 };
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
@@ -39,33 +39,33 @@ impl LdapDialect for ActiveDirectory {
         state::attributes(part)
     }
 
-    async fn states(
+    async fn account_states(
         &self,
         connection: &LdapConnection,
         users: &[LdapEntry],
     ) -> Result<Vec<AccountState>, LdapRequestError> {
         let mut states = Vec::new();
         for user in users {
-            states.push(state::of(connection, user).await?);
+            states.push(state::account_state(connection, user).await?);
         }
         Ok(states)
     }
 
-    async fn groups_of(
+    async fn read_memberships(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
         groups: &[DistinguishedName],
     ) -> Result<ScopeMemberships, LdapRequestError> {
-        groups::of_user(connection, guid, groups).await
+        groups::read_memberships(connection, guid, groups).await
     }
 
-    async fn members(
+    async fn group_members(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
     ) -> Result<GroupMembers, LdapRequestError> {
-        groups::members(connection, group).await.map(GroupMembers::Filter)
+        groups::members_filter(connection, group).await.map(GroupMembers::Filter)
     }
 
     async fn check_password(
@@ -77,7 +77,7 @@ impl LdapDialect for ActiveDirectory {
         password::check(lease, guid, password).await
     }
 
-    async fn reset(
+    async fn reset_password(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -87,7 +87,7 @@ impl LdapDialect for ActiveDirectory {
         password::reset(connection, guid, new, options).await
     }
 
-    async fn change(
+    async fn change_password(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
@@ -101,7 +101,7 @@ impl LdapDialect for ActiveDirectory {
         password::unlock(connection, guid).await
     }
 
-    async fn may_change(
+    async fn may_change_password(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -109,7 +109,7 @@ impl LdapDialect for ActiveDirectory {
         password::may_change(connection, guid).await
     }
 
-    async fn may_write_own(
+    async fn may_write_own_attribute(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
@@ -131,7 +131,7 @@ impl LdapDialect for ActiveDirectory {
         password::set_must_change(connection, guid).await
     }
 
-    async fn rules(
+    async fn password_rules(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -139,21 +139,21 @@ impl LdapDialect for ActiveDirectory {
         password_rules::read(connection, guid).await
     }
 
-    async fn owner(
+    async fn password_owner(
         &self,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
         guid: ObjectGuid,
     ) -> Result<PasswordOwner, LdapRequestError> {
-        password::owner(self, connection, origin, guid).await
+        password::read_owner(self, connection, origin, guid).await
     }
 
-    async fn ages(
+    async fn password_ages(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
     ) -> Result<DomainPasswordAges, LdapRequestError> {
-        password_rules::ages(connection, guid).await
+        password_rules::read_ages(connection, guid).await
     }
 
     async fn strictest_lockout(
@@ -171,24 +171,29 @@ impl LdapDialect for ActiveDirectory {
         state::account_use(connection, guid).await
     }
 
-    async fn rights(
+    async fn check_rights(
         &self,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
-        question: &RightsCheckParams<'_>,
+        params: &RightsCheckParams<'_>,
     ) -> Result<RightsReport, LdapRequestError> {
-        rights::check(self, connection, origin, question).await
+        rights::check(self, connection, origin, params).await
     }
 }
 
 #[async_trait]
 impl TestAccounts for ActiveDirectory {
-    fn group(&self, name: &str, _: &DistinguishedName, members: &[DistinguishedName]) -> NewAttributes {
-        [single([("objectClass", "group"), ("sAMAccountName", name)]), member_values(members)].concat()
+    fn group_attributes(
+        &self,
+        name: &str,
+        _: &DistinguishedName,
+        members: &[DistinguishedName],
+    ) -> NewAttributes {
+        [single_valued([("objectClass", "group"), ("sAMAccountName", name)]), member_values(members)].concat()
     }
 
-    async fn describe(&self, connection: &LdapConnection) -> Result<String, LdapRequestError> {
-        test_objects::describe(connection).await
+    async fn describe_server(&self, connection: &LdapConnection) -> Result<String, LdapRequestError> {
+        test_objects::describe_server(connection).await
     }
 
     async fn add_user(
@@ -216,11 +221,11 @@ impl TestAccounts for ActiveDirectory {
         test_objects::primary_group(connection, user.user.guid).await.map(Some)
     }
 
-    async fn protect(
+    async fn deny_changes(
         &self,
         connection: &LdapConnection,
         user: &DistinguishedName,
     ) -> Result<(), LdapRequestError> {
-        test_objects::protect(connection, user).await
+        test_objects::deny_changes(connection, user).await
     }
 }

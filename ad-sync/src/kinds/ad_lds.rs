@@ -3,17 +3,19 @@
 //! Passwords, locks and groups work as in a domain. Attributes of their own replace the flags of `userAccountControl`, and `cn` stands
 //! for the account name. The password policy is that of the host, which LDAP does not show.
 
-use super::active_directory::rights::{ALLOWED_ATTRIBUTES_ATTR, RESET_PASSWORD_RIGHT, class_of, held, names};
+use super::active_directory::rights::{
+    ALLOWED_ATTRIBUTES_ATTR, RESET_PASSWORD_RIGHT, class_guid, has_value, held_if,
+};
 use super::active_directory::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor};
 use super::active_directory::{groups, password, self_rights, state, test_objects};
 use super::sampled_rights::RightsSample;
 use crate::connection::schema::LdapSchema;
-use crate::connection::{AttributeChange, LdapConnection, LdapEntry, dn_of, filter};
+use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter, guid_dn};
 use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
     AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
-    TestAccounts, TestUser, member_values, single,
+    TestAccounts, TestUser, member_values, single_valued,
 };
 use crate::users::{find, identity, time};
 use async_trait::async_trait;
@@ -38,8 +40,8 @@ const NEVER_EXPIRES_ATTR: &str = "msDS-UserDontExpirePassword";
 const SCHEMA: LdapSchema = LdapSchema {
     kind: DirectoryKind::AdLds,
     // A userProxy has no password of its own.
-    users: "(&(objectCategory=person)(objectClass=user))",
-    renamed: &[("sAMAccountName", "cn")],
+    user_filter: "(&(objectCategory=person)(objectClass=user))",
+    attribute_map: &[("sAMAccountName", "cn")],
     ..LdapSchema::ACTIVE_DIRECTORY
 };
 
@@ -60,7 +62,7 @@ impl LdapDialect for AdLds {
         }
     }
 
-    async fn states(
+    async fn account_states(
         &self,
         connection: &LdapConnection,
         users: &[LdapEntry],
@@ -73,32 +75,32 @@ impl LdapDialect for AdLds {
                 expired: state::has_expired(connection, user.number("accountExpires")).await?,
                 must_change_password: user.is_true(PASSWORD_EXPIRED_ATTR),
             };
-            let password_set = user.number("pwdLastSet").and_then(time::instant_of);
+            let password_set = user.number("pwdLastSet").and_then(time::from_file_time);
             states.push(AccountState {
                 status,
                 password_set,
                 password_expires: None,
-                can_be_demanded: !user.is_true(NEVER_EXPIRES_ATTR),
+                can_require_change: !user.is_true(NEVER_EXPIRES_ATTR),
             });
         }
         Ok(states)
     }
 
-    async fn groups_of(
+    async fn read_memberships(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
         groups: &[DistinguishedName],
     ) -> Result<ScopeMemberships, LdapRequestError> {
-        groups::of_user(connection, guid, groups).await
+        groups::read_memberships(connection, guid, groups).await
     }
 
-    async fn members(
+    async fn group_members(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
     ) -> Result<GroupMembers, LdapRequestError> {
-        groups::members(connection, group).await.map(GroupMembers::Filter)
+        groups::members_filter(connection, group).await.map(GroupMembers::Filter)
     }
 
     async fn check_password(
@@ -110,7 +112,7 @@ impl LdapDialect for AdLds {
         password::check(lease, guid, password).await
     }
 
-    async fn reset(
+    async fn reset_password(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -121,7 +123,7 @@ impl LdapDialect for AdLds {
         password::replace(connection, guid, new, options, Vec::new()).await
     }
 
-    async fn change(
+    async fn change_password(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
@@ -135,7 +137,7 @@ impl LdapDialect for AdLds {
         password::unlock(connection, guid).await
     }
 
-    async fn may_change(
+    async fn may_change_password(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -143,7 +145,7 @@ impl LdapDialect for AdLds {
         password::may_change(connection, guid).await
     }
 
-    async fn may_write_own(
+    async fn may_write_own_attribute(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
@@ -154,11 +156,11 @@ impl LdapDialect for AdLds {
     }
 
     async fn enable(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
-        if !identity::read(connection, guid, &[DISABLED_ATTR]).await?.is_true(DISABLED_ATTR) {
+        if !identity::read_entry(connection, guid, &[DISABLED_ATTR]).await?.is_true(DISABLED_ATTR) {
             return Ok(());
         }
         connection
-            .modify(&dn_of(guid), vec![AttributeChange::Set(DISABLED_ATTR, b"FALSE".to_vec())], Vec::new())
+            .modify(&guid_dn(guid), vec![AttributeChange::Set(DISABLED_ATTR, b"FALSE".to_vec())], Vec::new())
             .await
     }
 
@@ -167,13 +169,13 @@ impl LdapDialect for AdLds {
         connection: &LdapConnection,
         guid: ObjectGuid,
     ) -> Result<(), LdapRequestError> {
-        if identity::read(connection, guid, &[NEVER_EXPIRES_ATTR]).await?.is_true(NEVER_EXPIRES_ATTR) {
+        if identity::read_entry(connection, guid, &[NEVER_EXPIRES_ATTR]).await?.is_true(NEVER_EXPIRES_ATTR) {
             return Err(LdapRequestError::Reason(DirectoryErrorKind::NeverDemanded));
         }
-        password::demand_change(connection, guid).await
+        password::require_change(connection, guid).await
     }
 
-    async fn rules(
+    async fn password_rules(
         &self,
         _: &LdapConnection,
         _: ObjectGuid,
@@ -181,20 +183,24 @@ impl LdapDialect for AdLds {
         Ok(DomainPasswordRules::UNREADABLE)
     }
 
-    async fn owner(
+    async fn password_owner(
         &self,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
         guid: ObjectGuid,
     ) -> Result<PasswordOwner, LdapRequestError> {
         Ok(PasswordOwner {
-            record: find::read(self, connection, origin, guid).await?,
+            record: find::read_user(self, connection, origin, guid).await?,
             may_change: password::may_change(connection, guid).await?,
             rules: DomainPasswordRules::UNREADABLE,
         })
     }
 
-    async fn ages(&self, _: &LdapConnection, _: ObjectGuid) -> Result<DomainPasswordAges, LdapRequestError> {
+    async fn password_ages(
+        &self,
+        _: &LdapConnection,
+        _: ObjectGuid,
+    ) -> Result<DomainPasswordAges, LdapRequestError> {
         Ok(DomainPasswordAges::default())
     }
 
@@ -202,56 +208,56 @@ impl LdapDialect for AdLds {
         Ok(None)
     }
 
-    async fn rights(
+    async fn check_rights(
         &self,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
-        question: &RightsCheckParams<'_>,
+        params: &RightsCheckParams<'_>,
     ) -> Result<RightsReport, LdapRequestError> {
         let root = connection.read("", filter::ANY_OBJECT, &["tokenGroups"]).await?;
         let token = root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
-        let (mut sample, users) = RightsSample::take(self, connection, origin, question).await?;
+        let (mut sample, users) = RightsSample::collect(self, connection, origin, params).await?;
         for sampled in &users {
-            let wanted = ["objectClass", ALLOWED_ATTRIBUTES_ATTR, security::DESCRIPTOR_ATTR];
+            let attributes = ["objectClass", ALLOWED_ATTRIBUTES_ATTR, security::DESCRIPTOR_ATTR];
             let found = connection
-                .search_with(
+                .search_with_controls(
                     sampled.user.as_str(),
                     Scope::Base,
                     filter::ANY_OBJECT,
-                    &wanted,
+                    &attributes,
                     1,
-                    vec![security::list_only()],
+                    vec![security::dacl_control()],
                 )
                 .await?;
             let Some(user) = found.first() else { continue };
             let descriptor =
                 user.values(security::DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
-            let standing = |right| match descriptor
+            let status_of = |right| match descriptor
                 .as_ref()
-                .map(|rights| rights.grants(&token, CONTROL_ACCESS, &[right], class_of(user)))
+                .map(|rights| rights.check_access(&token, CONTROL_ACCESS, &[right], class_guid(user)))
             {
                 Some(AccessDecision::Allowed) => RightStatus::Held,
                 Some(AccessDecision::Denied) if !token.is_empty() => RightStatus::Missing,
                 _ => RightStatus::Unknown,
             };
-            sample.note(sampled, AccessRight::ResetPassword, standing(RESET_PASSWORD_RIGHT));
+            sample.record_user(sampled, AccessRight::ResetPassword, status_of(RESET_PASSWORD_RIGHT));
             // A domain grants it to everyone, which an instance need not do.
             let warning = format!(
                 "{}: the account lacks the right Change Password, so users cannot change theirs",
-                sampled.place
+                sampled.base
             );
-            if standing(password::CHANGE_PASSWORD_RIGHT) == RightStatus::Missing
+            if status_of(password::CHANGE_PASSWORD_RIGHT) == RightStatus::Missing
                 && !sample.report.warnings.contains(&warning)
             {
                 sample.report.warnings.push(warning);
             }
             for attribute in
-                ["lockoutTime", "pwdLastSet", DISABLED_ATTR].into_iter().chain(question.profiles.names())
+                ["lockoutTime", "pwdLastSet", DISABLED_ATTR].into_iter().chain(params.profiles.names())
             {
-                sample.note(
+                sample.record_user(
                     sampled,
                     AccessRight::Write(attribute.to_owned()),
-                    held(names(user, ALLOWED_ATTRIBUTES_ATTR, attribute)),
+                    held_if(has_value(user, ALLOWED_ATTRIBUTES_ATTR, attribute)),
                 );
             }
         }
@@ -261,11 +267,16 @@ impl LdapDialect for AdLds {
 
 #[async_trait]
 impl TestAccounts for AdLds {
-    fn group(&self, _: &str, _: &DistinguishedName, members: &[DistinguishedName]) -> NewAttributes {
-        [single([("objectClass", "group")]), member_values(members)].concat()
+    fn group_attributes(
+        &self,
+        _: &str,
+        _: &DistinguishedName,
+        members: &[DistinguishedName],
+    ) -> NewAttributes {
+        [single_valued([("objectClass", "group")]), member_values(members)].concat()
     }
 
-    async fn describe(&self, _: &LdapConnection) -> Result<String, LdapRequestError> {
+    async fn describe_server(&self, _: &LdapConnection) -> Result<String, LdapRequestError> {
         Ok(DirectoryKind::AdLds.to_string())
     }
 
@@ -275,9 +286,12 @@ impl TestAccounts for AdLds {
         user: &TestUser<'_>,
         common: NewAttributes,
     ) -> Result<(), LdapRequestError> {
-        let own = single([(DISABLED_ATTR, if user.is_disabled { "TRUE" } else { "FALSE" })]);
+        let specific = single_valued([(DISABLED_ATTR, if user.is_disabled { "TRUE" } else { "FALSE" })]);
         connection
-            .add(user.dn.as_str(), [common, own, test_objects::bindable(connection, user).await?].concat())
+            .add(
+                user.dn.as_str(),
+                [common, specific, test_objects::logon_attributes(connection, user).await?].concat(),
+            )
             .await
     }
 

@@ -3,7 +3,8 @@
 //! The server writes the date on which a password expires into the user's entry. The first second of 1970 there demands a change.
 
 use super::standard::server::{
-    CONTAINER_SCHEMA, GROUP_SCHEMA, ServerPolicy, StandardServer, USER_POLICY_ATTR, duration, positive,
+    CONTAINER_SCHEMA, GROUP_SCHEMA, ServerPolicy, StandardServer, USER_POLICY_ATTR, parse_duration,
+    parse_positive,
 };
 use crate::connection::schema::{GuidFormat, LdapSchema};
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
@@ -27,18 +28,18 @@ const EPOCH_TIME: &str = "19700101000000Z";
 
 const SCHEMA: LdapSchema = LdapSchema {
     kind: DirectoryKind::Ds389,
-    users: "(&(|(objectClass=inetOrgPerson)(objectClass=nsOrgPerson))(uid=*))",
+    user_filter: "(&(|(objectClass=inetOrgPerson)(objectClass=nsOrgPerson))(uid=*))",
     groups: GROUP_SCHEMA,
     containers: CONTAINER_SCHEMA,
     // Entries that are older than the plug-in for entryUUID lack that attribute, and every entry has nsUniqueId.
-    renamed: &[
+    attribute_map: &[
         ("objectGUID", "nsUniqueId"),
         ("sAMAccountName", "uid"),
         ("whenCreated", "createTimestamp"),
         ("department", "departmentNumber"),
         ("employeeID", "employeeNumber"),
     ],
-    identity: GuidFormat::Text(&[8, 16, 24]),
+    guid_format: GuidFormat::Text(&[8, 16, 24]),
 };
 
 const POLICY_ATTRS: &[&str] = &[
@@ -95,15 +96,15 @@ impl StandardServer for Ds389 {
         ]
     }
 
-    fn policies(&self) -> (&'static str, &'static [&'static str]) {
+    fn policy_search(&self) -> (&'static str, &'static [&'static str]) {
         ("(&(objectClass=ldapSubEntry)(objectClass=passwordPolicy))", POLICY_ATTRS)
     }
 
     /// What a policy of a subtree or a user leaves out has the server's default.
-    fn policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy {
+    fn parse_policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy {
         let count = |switch, attribute, default: u32| {
             let number = if entry.text(attribute).is_some() {
-                positive(entry, attribute)
+                parse_positive(entry, attribute)
             } else {
                 Some(default).filter(|number| *number > 0)
             };
@@ -126,7 +127,7 @@ impl StandardServer for Ds389 {
         let further = [Rule::Required(required), Rule::Repetition(repetition)]
             .into_iter()
             .filter(|rule| !rule.requirements().is_empty());
-        let window = duration(entry, "passwordResetFailureCount").unwrap_or(Span::minutes(10));
+        let window = parse_duration(entry, "passwordResetFailureCount").unwrap_or(Span::minutes(10));
         ServerPolicy {
             rules: DomainPasswordRules {
                 source,
@@ -135,17 +136,17 @@ impl StandardServer for Ds389 {
                 history: count("passwordHistory", "passwordInHistory", 6).unwrap_or(0),
                 further: further.collect(),
             },
-            minimum_age: duration(entry, "passwordMinAge"),
+            minimum_age: parse_duration(entry, "passwordMinAge"),
             maximum_age: entry
                 .is_true("passwordExp")
-                .then(|| duration(entry, "passwordMaxAge").unwrap_or(Span::hours(24 * 100))),
+                .then(|| parse_duration(entry, "passwordMaxAge").unwrap_or(Span::hours(24 * 100))),
             lockout: count("passwordLockout", "passwordMaxFailure", 3)
                 .map(|threshold| DomainLockout { threshold, window }),
             lock_duration: None,
             forbids_resets: false,
-            demands_change: entry.is_true("passwordMustChange"),
+            enforces_must_change: entry.is_true("passwordMustChange"),
             users_may_change: entry.text("passwordChange").is_none() || entry.is_true("passwordChange"),
-            allows_own: entry.is_true("nsslapd-pwpolicy-local"),
+            allows_user_policy: entry.is_true("nsslapd-pwpolicy-local"),
         }
     }
 
@@ -154,55 +155,57 @@ impl StandardServer for Ds389 {
             .read("cn=config", filter::ANY_OBJECT, POLICY_ATTRS)
             .await?
             .filter(|entry| entry.text("passwordCheckSyntax").is_some());
-        Ok(entry.map_or(ServerPolicy::UNREADABLE, |entry| self.policy(&entry, RulesSource::Domain)))
+        Ok(entry.map_or(ServerPolicy::UNREADABLE, |entry| self.parse_policy(&entry, RulesSource::Domain)))
     }
 
-    fn state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState {
-        let at = |attribute| user.text(attribute).and_then(time::instant);
+    fn account_state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState {
+        let time_of = |attribute| user.text(attribute).and_then(time::parse_generalized);
         let is_epoch = |attribute| user.text(attribute) == Some(EPOCH_TIME);
         let threshold = policy.lockout.map_or(1, |lockout| lockout.threshold);
-        let password_expires = at(EXPIRATION_TIME_ATTR)
+        let password_expires = time_of(EXPIRATION_TIME_ATTR)
             .filter(|_| policy.maximum_age.is_some() && !is_epoch(EXPIRATION_TIME_ATTR));
         let status = AccountStatus {
-            locked: positive(user, RETRY_COUNT_ATTR).is_some_and(|failures| failures >= threshold)
-                && (is_epoch(UNLOCK_TIME_ATTR) || at(UNLOCK_TIME_ATTR).is_some_and(|end| now < end)),
+            locked: parse_positive(user, RETRY_COUNT_ATTR).is_some_and(|failures| failures >= threshold)
+                && (is_epoch(UNLOCK_TIME_ATTR) || time_of(UNLOCK_TIME_ATTR).is_some_and(|end| now < end)),
             disabled: user.is_true(DISABLED_ATTR),
             expired: false,
-            must_change_password: (policy.demands_change && is_epoch(EXPIRATION_TIME_ATTR))
+            must_change_password: (policy.enforces_must_change && is_epoch(EXPIRATION_TIME_ATTR))
                 || password_expires.is_some_and(|end| end <= now),
         };
         AccountState {
             status,
-            password_set: at("pwdUpdateTime"),
+            password_set: time_of("pwdUpdateTime"),
             password_expires,
-            can_be_demanded: policy.demands_change && policy.users_may_change,
+            can_require_change: policy.enforces_must_change && policy.users_may_change,
         }
     }
 
-    fn unlocking(&self, _: &LdapEntry) -> Vec<AttributeChange<'static>> {
+    fn changes_to_unlock(&self, _: &LdapEntry) -> Vec<AttributeChange<'static>> {
         vec![
             AttributeChange::Set(RETRY_COUNT_ATTR, b"0".to_vec()),
             AttributeChange::SetAll(UNLOCK_TIME_ATTR, Vec::new()),
         ]
     }
 
-    fn enabling(&self) -> AttributeChange<'static> {
+    fn change_to_enable(&self) -> AttributeChange<'static> {
         AttributeChange::SetAll(DISABLED_ATTR, Vec::new())
     }
 
-    fn disabling(&self) -> AttributeChange<'static> {
+    fn change_to_disable(&self) -> AttributeChange<'static> {
         AttributeChange::Set(DISABLED_ATTR, b"true".to_vec())
     }
 
-    fn demanding(&self) -> AttributeChange<'static> {
+    fn set_must_change_flag(&self) -> AttributeChange<'static> {
         AttributeChange::Set(EXPIRATION_TIME_ATTR, EPOCH_TIME.into())
     }
 
     /// Without a date the server writes one at the next bind.
-    fn not_demanding(&self, policy: &ServerPolicy, now: Timestamp) -> AttributeChange<'static> {
+    fn clear_must_change_flag(&self, policy: &ServerPolicy, now: Timestamp) -> AttributeChange<'static> {
         AttributeChange::SetAll(
             EXPIRATION_TIME_ATTR,
-            Vec::from_iter(policy.maximum_age.map(|age| time::generalized(now.plus(age)).into_bytes())),
+            Vec::from_iter(
+                policy.maximum_age.map(|age| time::format_generalized(now.plus(age)).into_bytes()),
+            ),
         )
     }
 

@@ -4,7 +4,8 @@
 //! reset, and an unlock deletes only the value that it has read.
 
 use super::standard::server::{
-    CONTAINER_SCHEMA, GROUP_SCHEMA, ServerPolicy, StandardServer, USER_POLICY_ATTR, duration, positive,
+    CONTAINER_SCHEMA, GROUP_SCHEMA, ServerPolicy, StandardServer, USER_POLICY_ATTR, parse_duration,
+    parse_positive,
 };
 use crate::connection::schema::{GuidFormat, LdapSchema};
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
@@ -28,17 +29,17 @@ const MUST_CHANGE_ATTR: &str = "pwdReset";
 
 const SCHEMA: LdapSchema = LdapSchema {
     kind: DirectoryKind::Openldap,
-    users: "(&(objectClass=inetOrgPerson)(uid=*))",
+    user_filter: "(&(objectClass=inetOrgPerson)(uid=*))",
     groups: GROUP_SCHEMA,
     containers: CONTAINER_SCHEMA,
-    renamed: &[
+    attribute_map: &[
         ("objectGUID", "entryUUID"),
         ("sAMAccountName", "uid"),
         ("whenCreated", "createTimestamp"),
         ("department", "departmentNumber"),
         ("employeeID", "employeeNumber"),
     ],
-    identity: GuidFormat::Text(&[8, 12, 16, 20]),
+    guid_format: GuidFormat::Text(&[8, 12, 16, 20]),
 };
 
 const POLICY_ATTRS: &[&str] = &[
@@ -80,15 +81,16 @@ impl StandardServer for OpenLdap {
         &[(LOCKED_TIME_ATTR, NO_LOCK), (MUST_CHANGE_ATTR, "FALSE")]
     }
 
-    fn policies(&self) -> (&'static str, &'static [&'static str]) {
+    fn policy_search(&self) -> (&'static str, &'static [&'static str]) {
         ("(objectClass=pwdPolicy)", POLICY_ATTRS)
     }
 
-    fn policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy {
-        let min_length = positive(entry, "pwdCheckQuality").and(positive(entry, "pwdMinLength")).unwrap_or(0);
-        let history = positive(entry, "pwdInHistory").unwrap_or(0);
+    fn parse_policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy {
+        let min_length =
+            parse_positive(entry, "pwdCheckQuality").and(parse_positive(entry, "pwdMinLength")).unwrap_or(0);
+        let history = parse_positive(entry, "pwdInHistory").unwrap_or(0);
         // Without an interval only a successful bind clears the failures.
-        let window = duration(entry, "pwdFailureCountInterval").unwrap_or(Span::hours(24 * 30));
+        let window = parse_duration(entry, "pwdFailureCountInterval").unwrap_or(Span::hours(24 * 30));
         ServerPolicy {
             rules: DomainPasswordRules {
                 source,
@@ -97,82 +99,87 @@ impl StandardServer for OpenLdap {
                 history,
                 further: Vec::new(),
             },
-            minimum_age: duration(entry, "pwdMinAge"),
-            maximum_age: duration(entry, "pwdMaxAge"),
-            lockout: positive(entry, "pwdMaxFailure")
+            minimum_age: parse_duration(entry, "pwdMinAge"),
+            maximum_age: parse_duration(entry, "pwdMaxAge"),
+            lockout: parse_positive(entry, "pwdMaxFailure")
                 .filter(|_| entry.is_true("pwdLockout"))
                 .map(|threshold| DomainLockout { threshold, window }),
-            lock_duration: duration(entry, "pwdLockoutDuration"),
-            demands_change: entry.is_true("pwdMustChange"),
+            lock_duration: parse_duration(entry, "pwdLockoutDuration"),
+            enforces_must_change: entry.is_true("pwdMustChange"),
             users_may_change: entry.text("pwdAllowUserChange").is_none()
                 || entry.is_true("pwdAllowUserChange"),
             forbids_resets: entry.is_true("pwdSafeModify"),
-            allows_own: true,
+            allows_user_policy: true,
         }
     }
 
     /// Only the server's configuration names it: in the overlay of the users' database, or in a global one.
     async fn default_policy(&self, connection: &LdapConnection) -> Result<ServerPolicy, LdapRequestError> {
         const DEFAULT_POLICY_ATTR: &str = "olcPPolicyDefault";
-        let wanted = "(|(olcSuffix=*)(olcPPolicyDefault=*))";
+        let config_filter = "(|(olcSuffix=*)(olcPPolicyDefault=*))";
         let settings = match connection
-            .search("cn=config", Scope::Subtree, wanted, &["olcSuffix", DEFAULT_POLICY_ATTR], 100)
+            .search("cn=config", Scope::Subtree, config_filter, &["olcSuffix", DEFAULT_POLICY_ATTR], 100)
             .await
         {
             Err(LdapRequestError::Refused(_)) => Vec::new(),
             found => found?,
         };
-        let name = |text: &str| DistinguishedName::parse(text).ok();
-        let is_ours = |suffix: &String| {
-            name(suffix).zip(name(connection.domain())).is_some_and(|(one, other)| one.is_same(&other))
+        let parse_dn = |text: &str| DistinguishedName::parse(text).ok();
+        let is_user_suffix = |suffix: &String| {
+            parse_dn(suffix)
+                .zip(parse_dn(connection.domain()))
+                .is_some_and(|(one, other)| one.is_same(&other))
         };
-        let Some(database) = settings.iter().find(|entry| entry.texts("olcSuffix").iter().any(is_ours))
+        let Some(database) =
+            settings.iter().find(|entry| entry.texts("olcSuffix").iter().any(is_user_suffix))
         else {
             return Ok(ServerPolicy::UNREADABLE);
         };
-        let below = |parent: &str| {
+        let policy_under = |parent: &str| {
             settings
                 .iter()
                 .filter(|entry| entry.dn().ends_with(parent))
-                .find_map(|entry| name(entry.text(DEFAULT_POLICY_ATTR)?))
+                .find_map(|entry| parse_dn(entry.text(DEFAULT_POLICY_ATTR)?))
         };
-        let Some(default) = below(database.dn()).or_else(|| below("olcDatabase={-1}frontend,cn=config"))
+        let Some(default) =
+            policy_under(database.dn()).or_else(|| policy_under("olcDatabase={-1}frontend,cn=config"))
         else {
             let rules =
                 DomainPasswordRules { source: RulesSource::Domain, ..DomainPasswordRules::UNREADABLE };
-            return Ok(ServerPolicy { rules, demands_change: false, ..ServerPolicy::UNREADABLE });
+            return Ok(ServerPolicy { rules, enforces_must_change: false, ..ServerPolicy::UNREADABLE });
         };
         let entry =
-            scope::object(connection, &default, &filter::is_visible("pwdMinLength"), POLICY_ATTRS).await?;
-        Ok(entry.map_or(ServerPolicy::UNREADABLE, |entry| self.policy(&entry, RulesSource::Domain)))
+            scope::read_object(connection, &default, &filter::visibility_probe("pwdMinLength"), POLICY_ATTRS)
+                .await?;
+        Ok(entry.map_or(ServerPolicy::UNREADABLE, |entry| self.parse_policy(&entry, RulesSource::Domain)))
     }
 
-    fn state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState {
-        let at = |attribute| user.text(attribute).and_then(time::instant);
+    fn account_state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState {
+        let time_of = |attribute| user.text(attribute).and_then(time::parse_generalized);
         let disabled = is_disabled(user);
-        let has_ended = at(LOCKED_TIME_ATTR)
+        let has_ended = time_of(LOCKED_TIME_ATTR)
             .zip(policy.lock_duration)
             .is_some_and(|(since, duration)| since.plus(duration) <= now);
-        let password_set = at("pwdChangedTime");
+        let password_set = time_of("pwdChangedTime");
         let password_expires = password_set.zip(policy.maximum_age).map(|(set, age)| set.plus(age));
         let status = AccountStatus {
             locked: user.text(LOCKED_TIME_ATTR).is_some() && !disabled && !has_ended,
             disabled,
-            expired: at("pwdEndTime").is_some_and(|end| end <= now)
-                || at("pwdStartTime").is_some_and(|start| now < start),
-            must_change_password: (policy.demands_change && user.is_true(MUST_CHANGE_ATTR))
+            expired: time_of("pwdEndTime").is_some_and(|end| end <= now)
+                || time_of("pwdStartTime").is_some_and(|start| now < start),
+            must_change_password: (policy.enforces_must_change && user.is_true(MUST_CHANGE_ATTR))
                 || password_expires.is_some_and(|end| end <= now),
         };
         AccountState {
             status,
             password_set,
             password_expires,
-            can_be_demanded: policy.demands_change && policy.users_may_change,
+            can_require_change: policy.enforces_must_change && policy.users_may_change,
         }
     }
 
     /// The server is asked once more, by a filter: an attribute that the access account may not see would look empty.
-    async fn guard_reset(
+    async fn ensure_resettable(
         &self,
         connection: &LdapConnection,
         user: &LdapEntry,
@@ -189,26 +196,26 @@ impl StandardServer for OpenLdap {
         Ok(())
     }
 
-    fn unlocking(&self, user: &LdapEntry) -> Vec<AttributeChange<'static>> {
+    fn changes_to_unlock(&self, user: &LdapEntry) -> Vec<AttributeChange<'static>> {
         vec![AttributeChange::Delete(
             LOCKED_TIME_ATTR,
             user.text(LOCKED_TIME_ATTR).filter(|_| !is_disabled(user)).unwrap_or(NO_LOCK).into(),
         )]
     }
 
-    fn enabling(&self) -> AttributeChange<'static> {
+    fn change_to_enable(&self) -> AttributeChange<'static> {
         AttributeChange::SetAll(LOCKED_TIME_ATTR, Vec::new())
     }
 
-    fn disabling(&self) -> AttributeChange<'static> {
+    fn change_to_disable(&self) -> AttributeChange<'static> {
         AttributeChange::Set(LOCKED_TIME_ATTR, PERMANENT_LOCK.into())
     }
 
-    fn demanding(&self) -> AttributeChange<'static> {
+    fn set_must_change_flag(&self) -> AttributeChange<'static> {
         AttributeChange::Set(MUST_CHANGE_ATTR, b"TRUE".to_vec())
     }
 
-    fn not_demanding(&self, _: &ServerPolicy, _: Timestamp) -> AttributeChange<'static> {
+    fn clear_must_change_flag(&self, _: &ServerPolicy, _: Timestamp) -> AttributeChange<'static> {
         AttributeChange::SetAll(MUST_CHANGE_ATTR, Vec::new())
     }
 

@@ -16,37 +16,37 @@ pub(super) struct RightsSample {
 }
 
 pub(super) struct SampledUser {
-    pub(super) place: DistinguishedName,
+    pub(super) base: DistinguishedName,
     pub(super) user: DistinguishedName,
 }
 
 impl RightsSample {
     /// Also notes whether the users can be read.
-    pub(super) async fn take(
+    pub(super) async fn collect(
         dialect: &dyn LdapDialect,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
-        question: &RightsCheckParams<'_>,
+        params: &RightsCheckParams<'_>,
     ) -> Result<(Self, Vec<SampledUser>), LdapRequestError> {
-        let account = question.account.to_owned();
+        let account = params.account.to_owned();
         let dc = origin.dc.to_owned();
         let checks = Vec::new();
         let protected = Vec::new();
         let mut warnings = Vec::new();
-        let mut places = question.asked.below.clone();
-        for name in &question.asked.users {
-            match find::find(dialect, connection, origin, question.base, name).await? {
-                UserLookup::One(user) => places.push(user.dn),
+        let mut bases = params.query.user_containers.clone();
+        for name in &params.query.users {
+            match find::find_user(dialect, connection, origin, params.base, name).await? {
+                UserLookup::One(user) => bases.push(user.dn),
                 UserLookup::NotFound => warnings.push(format!("no user is called {name}")),
                 UserLookup::Ambiguous => warnings.push(format!("more than one user is called {name}")),
             }
         }
         let mut sample = Self { report: RightsReport { account, dc, users: 0, checks, protected, warnings } };
         let mut users = Vec::new();
-        for place in places {
-            let wanted = ["objectGUID", "sAMAccountName"];
+        for base in bases {
+            let attributes = ["objectGUID", "sAMAccountName"];
             let found = match connection
-                .search(place.as_str(), Scope::Subtree, dialect.schema().users, &wanted, SAMPLE_SIZE)
+                .search(base.as_str(), Scope::Subtree, dialect.schema().user_filter, &attributes, SAMPLE_SIZE)
                 .await
             {
                 Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => Vec::new(),
@@ -56,17 +56,17 @@ impl RightsSample {
                 sample
                     .report
                     .warnings
-                    .push(format!("{place}: there are no users, or the account may not see them"));
-                sample.note_at(&place, AccessRight::ReadUser, RightStatus::Unknown);
+                    .push(format!("{base}: there are no users, or the account may not see them"));
+                sample.record_check(&base, AccessRight::ReadUser, RightStatus::Unknown);
             }
             for entry in found {
                 let Ok(user) = DistinguishedName::parse(entry.dn()) else { continue };
-                let sampled = SampledUser { place: place.clone(), user };
-                let is_read = entry.guid().is_some() && entry.text("sAMAccountName").is_some();
-                sample.note(
+                let sampled = SampledUser { base: base.clone(), user };
+                let is_readable = entry.guid().is_some() && entry.text("sAMAccountName").is_some();
+                sample.record_user(
                     &sampled,
                     AccessRight::ReadUser,
-                    if is_read { RightStatus::Held } else { RightStatus::Missing },
+                    if is_readable { RightStatus::Held } else { RightStatus::Missing },
                 );
                 sample.report.users += 1;
                 users.push(sampled);
@@ -75,33 +75,44 @@ impl RightsSample {
         Ok((sample, users))
     }
 
-    pub(super) fn note_at(&mut self, at: &DistinguishedName, right: AccessRight, standing: RightStatus) {
-        self.report.checks.push(RightCheck { right, at: at.clone(), standing, lacking: 0, example: None });
+    pub(super) fn record_check(
+        &mut self,
+        object: &DistinguishedName,
+        right: AccessRight,
+        status: RightStatus,
+    ) {
+        self.report.checks.push(RightCheck {
+            right,
+            object: object.clone(),
+            status,
+            lacking: 0,
+            example: None,
+        });
     }
 
     /// The worst result of a place counts.
-    pub(super) fn note(
+    pub(super) fn record_user(
         &mut self,
-        SampledUser { place, user }: &SampledUser,
+        SampledUser { base, user }: &SampledUser,
         right: AccessRight,
-        standing: RightStatus,
+        status: RightStatus,
     ) {
-        let is_it = |check: &RightCheck| check.right == right && check.at == *place;
-        if !self.report.checks.iter().any(is_it) {
-            self.note_at(place, right.clone(), RightStatus::Held);
+        let matches = |check: &RightCheck| check.right == right && check.object == *base;
+        if !self.report.checks.iter().any(matches) {
+            self.record_check(base, right.clone(), RightStatus::Held);
         }
         let Some(check) = self
             .report
             .checks
             .iter_mut()
-            .find(|check| is_it(check))
-            .filter(|_| standing != RightStatus::Held)
+            .find(|check| matches(check))
+            .filter(|_| status != RightStatus::Held)
         else {
             return;
         };
         check.lacking += 1;
-        if check.standing != RightStatus::Missing {
-            (check.standing, check.example) = (standing, Some(user.clone()));
+        if check.status != RightStatus::Missing {
+            (check.status, check.example) = (status, Some(user.clone()));
         }
     }
 }

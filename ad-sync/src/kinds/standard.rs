@@ -13,7 +13,7 @@ use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
     AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
-    TestAccounts, TestUser, member_values, single,
+    TestAccounts, TestUser, member_values, single_valued,
 };
 use crate::users::find;
 use async_trait::async_trait;
@@ -40,7 +40,7 @@ impl LdapDialect for StandardDialect {
         self.0.state_attributes()
     }
 
-    async fn states(
+    async fn account_states(
         &self,
         connection: &LdapConnection,
         users: &[LdapEntry],
@@ -48,26 +48,26 @@ impl LdapDialect for StandardDialect {
         let mut policies = ServerPolicyCache::read(self.0, connection).await?;
         let mut states = Vec::new();
         for user in users {
-            states.push(self.0.state(user, &policies.of(user).await?, now()));
+            states.push(self.0.account_state(user, &policies.policy_for(user).await?, now()));
         }
         Ok(states)
     }
 
-    async fn groups_of(
+    async fn read_memberships(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
         groups: &[DistinguishedName],
     ) -> Result<ScopeMemberships, LdapRequestError> {
-        groups::of_user(connection, guid, groups).await
+        groups::read_memberships(connection, guid, groups).await
     }
 
-    async fn members(
+    async fn group_members(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
     ) -> Result<GroupMembers, LdapRequestError> {
-        groups::members(connection, group).await.map(GroupMembers::Known)
+        groups::read_members(connection, group).await.map(GroupMembers::Known)
     }
 
     async fn check_password(
@@ -77,10 +77,10 @@ impl LdapDialect for StandardDialect {
         password: &Password,
     ) -> Result<PasswordCheck, LdapRequestError> {
         let user = PolicyUser::read(self.0, &lease.connection, guid, &[]).await?;
-        Ok(password::bind(lease, &user, password).await?.0)
+        Ok(password::bind_as_user(lease, &user, password).await?.0)
     }
 
-    async fn reset(
+    async fn reset_password(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -91,7 +91,7 @@ impl LdapDialect for StandardDialect {
         password::reset(self.0, connection, &user, new, options.must_change).await
     }
 
-    async fn change(
+    async fn change_password(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
@@ -104,7 +104,7 @@ impl LdapDialect for StandardDialect {
 
     async fn unlock(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
-        match connection.modify(user.entry.dn(), self.0.unlocking(&user.entry), Vec::new()).await {
+        match connection.modify(user.entry.dn(), self.0.changes_to_unlock(&user.entry), Vec::new()).await {
             // It is not locked, or not any more.
             Err(LdapRequestError::Refused(result)) if result.rc == rights::NO_SUCH_ATTRIBUTE => Ok(()),
             outcome => outcome,
@@ -116,7 +116,7 @@ impl LdapDialect for StandardDialect {
         if !user.state.status.disabled {
             return Ok(());
         }
-        connection.modify(user.entry.dn(), vec![self.0.enabling()], Vec::new()).await?;
+        connection.modify(user.entry.dn(), vec![self.0.change_to_enable()], Vec::new()).await?;
         // A role can disable its members, whatever their own entries say.
         if PolicyUser::read(self.0, connection, guid, &[]).await?.state.status.disabled {
             return Err(LdapRequestError::Reason(DirectoryErrorKind::AccountDisabled));
@@ -130,16 +130,16 @@ impl LdapDialect for StandardDialect {
         guid: ObjectGuid,
     ) -> Result<(), LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
-        if !user.policy.demands_change {
+        if !user.policy.enforces_must_change {
             return Err(LdapRequestError::Reason(DirectoryErrorKind::NeverDemanded));
         }
         if !user.policy.users_may_change {
             return Err(LdapRequestError::Reason(DirectoryErrorKind::CannotChange));
         }
-        connection.modify(user.entry.dn(), vec![self.0.demanding()], Vec::new()).await
+        connection.modify(user.entry.dn(), vec![self.0.set_must_change_flag()], Vec::new()).await
     }
 
-    async fn may_change(
+    async fn may_change_password(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -148,7 +148,7 @@ impl LdapDialect for StandardDialect {
         Ok(user.policy.users_may_change)
     }
 
-    async fn may_write_own(
+    async fn may_write_own_attribute(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
@@ -158,14 +158,16 @@ impl LdapDialect for StandardDialect {
         let Some(password) = password else { return Ok(false) };
         let user = PolicyUser::read(self.0, &lease.connection, guid, &[]).await?;
         // A user who must change the password is refused everything, whatever their rights.
-        let (PasswordCheck::Right, Some(own)) = password::bind(lease, &user, password).await? else {
+        let (PasswordCheck::Right, Some(user_connection)) =
+            password::bind_as_user(lease, &user, password).await?
+        else {
             return Err(LdapRequestError::Reason(DirectoryErrorKind::WrongPassword));
         };
-        Ok(rights::may_write(&own, user.entry.dn(), attribute, rights::PROBE_VALUE).await?
+        Ok(rights::probe_write(&user_connection, user.entry.dn(), attribute, rights::PROBE_VALUE).await?
             != RightStatus::Missing)
     }
 
-    async fn rules(
+    async fn password_rules(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -174,7 +176,7 @@ impl LdapDialect for StandardDialect {
         Ok(user.policy.rules)
     }
 
-    async fn owner(
+    async fn password_owner(
         &self,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
@@ -183,21 +185,21 @@ impl LdapDialect for StandardDialect {
         let PolicyUser { entry, policy, state } =
             PolicyUser::read(self.0, connection, guid, &find::record_attributes(self)).await?;
         Ok(PasswordOwner {
-            record: find::record_with(origin, &entry, state)?,
+            record: find::build_record(origin, &entry, state)?,
             may_change: policy.users_may_change,
             rules: policy.rules,
         })
     }
 
-    async fn ages(
+    async fn password_ages(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
     ) -> Result<DomainPasswordAges, LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         Ok(DomainPasswordAges {
-            least: user.policy.minimum_age,
-            most: user.policy.maximum_age,
+            min_age: user.policy.minimum_age,
+            max_age: user.policy.maximum_age,
             resets_obey_history: true,
         })
     }
@@ -209,25 +211,30 @@ impl LdapDialect for StandardDialect {
         ServerPolicyCache::read(self.0, connection).await?.strictest_lockout().await
     }
 
-    async fn rights(
+    async fn check_rights(
         &self,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
-        question: &RightsCheckParams<'_>,
+        params: &RightsCheckParams<'_>,
     ) -> Result<RightsReport, LdapRequestError> {
-        rights::check(self, self.0, connection, origin, question).await
+        rights::check(self, self.0, connection, origin, params).await
     }
 }
 
 #[async_trait]
 impl TestAccounts for StandardDialect {
     /// Such a group needs a member, so an empty one holds itself.
-    fn group(&self, name: &str, dn: &DistinguishedName, members: &[DistinguishedName]) -> NewAttributes {
+    fn group_attributes(
+        &self,
+        name: &str,
+        dn: &DistinguishedName,
+        members: &[DistinguishedName],
+    ) -> NewAttributes {
         let members = if members.is_empty() { std::slice::from_ref(dn) } else { members };
-        [single([("objectClass", "groupOfNames"), ("cn", name)]), member_values(members)].concat()
+        [single_valued([("objectClass", "groupOfNames"), ("cn", name)]), member_values(members)].concat()
     }
 
-    async fn describe(&self, connection: &LdapConnection) -> Result<String, LdapRequestError> {
+    async fn describe_server(&self, connection: &LdapConnection) -> Result<String, LdapRequestError> {
         let root = connection.read("", filter::ANY_OBJECT, &["vendorVersion"]).await?;
         Ok(root
             .as_ref()
@@ -243,18 +250,20 @@ impl TestAccounts for StandardDialect {
     ) -> Result<(), LdapRequestError> {
         let dn = user.dn.as_str();
         let name = user.account;
-        let own = single([("objectClass", "inetOrgPerson"), ("cn", name), ("sn", name), ("uid", name)]);
-        connection.add(dn, [common, own].concat()).await?;
+        let specific =
+            single_valued([("objectClass", "inetOrgPerson"), ("cn", name), ("sn", name), ("uid", name)]);
+        connection.add(dn, [common, specific].concat()).await?;
         if let Some(new) = user.password {
             let added = connection
                 .read(dn, filter::ANY_OBJECT, &["objectGUID"])
                 .await?
                 .and_then(|added| added.guid());
             let guid = added.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
-            self.reset(connection, guid, new, ResetOptions { unlock: false, must_change: false }).await?;
+            self.reset_password(connection, guid, new, ResetOptions { unlock: false, must_change: false })
+                .await?;
         }
         if user.is_disabled {
-            connection.modify(dn, vec![self.0.disabling()], Vec::new()).await?;
+            connection.modify(dn, vec![self.0.change_to_disable()], Vec::new()).await?;
         }
         Ok(())
     }

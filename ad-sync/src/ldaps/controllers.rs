@@ -32,7 +32,7 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub struct LdapsControllers {
     pool: Arc<LdapPool>,
-    names: Arc<DnsResolver>,
+    resolver: Arc<DnsResolver>,
     tls: Arc<ClientConfig>,
     bind_name: String,
     bind_password: SecretString,
@@ -58,50 +58,57 @@ impl LdapsControllers {
     pub fn open(
         connection: ConnectionId,
         settings: &LdapsSettings,
-        names: Arc<DnsResolver>,
+        resolver: Arc<DnsResolver>,
         bind_password: SecretString,
     ) -> Result<Self, DirectoryError> {
-        let servers = pool::servers(connection, settings)?;
+        let servers = pool::parse_servers(connection, settings)?;
         let pool = pool::open(
             connection,
             settings,
             &LdapSchema::ACTIVE_DIRECTORY,
             servers,
             ReadOnlyControllers::Skip,
-            Arc::clone(&names),
+            Arc::clone(&resolver),
             bind_password.clone(),
         )?;
         let untrusted =
-            |_| error::because("the domain connection", "open", DirectoryErrorKind::UntrustedCertificate);
+            |_| error::from_kind("the domain connection", "open", DirectoryErrorKind::UntrustedCertificate);
         let tls = tls::client_config(&settings.authorities).map_err(untrusted)?;
-        Ok(Self { pool, names, tls, bind_name: settings.bind_name.clone(), bind_password })
+        Ok(Self { pool, resolver, tls, bind_name: settings.bind_name.clone(), bind_password })
     }
 
     /// Looks at each writable controller. With `asked`, each gets the questions about that version of the rules.
     ///
     /// # Errors
     /// The controllers cannot be listed.
-    pub async fn sightings(
+    pub async fn observe_all(
         &self,
-        asked: Option<&RulesVersion>,
+        probe_version: Option<&RulesVersion>,
         entropy: &dyn Entropy,
     ) -> Result<Vec<ControllerObservation>, DirectoryError> {
         // One bind first: with an outdated password, a logon at every controller would lock the access account.
-        self.pool.check("list the controllers").await?;
+        self.pool.check_connection("list the controllers").await?;
         let list = self.pool.run("list the controllers", ControllerPreference::First, |lease| async move {
-            Ok((listed(&lease.connection).await?, self.logon(&lease.connection).await?))
+            Ok((
+                list_controllers(&lease.connection).await?,
+                self.resolve_logon_name(&lease.connection).await?,
+            ))
         });
-        let (listed, logon) = list.await?;
+        let (controllers, logon) = list.await?;
         let logon = &logon;
-        let sight = |listed: ControllerAccount| async move {
-            let answers = async { Some(self.answers(&listed.host, logon, asked?, entropy).await) };
-            let (report, answers) = tokio::join!(self.report(&listed), answers);
-            ControllerObservation { name: listed.host, report, answers }
+        let observe = |controller: ControllerAccount| async move {
+            let results =
+                async { Some(self.run_probes(&controller.host, logon, probe_version?, entropy).await) };
+            let (report, results) = tokio::join!(self.fetch_report(&controller), results);
+            ControllerObservation { name: controller.host, report, probe: results }
         };
-        Ok(stream::iter(listed).map(sight).buffered(MAX_CONCURRENT_PROBES).collect().await)
+        Ok(stream::iter(controllers).map(observe).buffered(MAX_CONCURRENT_PROBES).collect().await)
     }
 
-    async fn logon(&self, connection: &LdapConnection) -> Result<NtlmLogonName, LdapRequestError> {
+    async fn resolve_logon_name(
+        &self,
+        connection: &LdapConnection,
+    ) -> Result<NtlmLogonName, LdapRequestError> {
         if !self.bind_name.contains('=') {
             let (domain, user) = self.bind_name.split_once('\\').unwrap_or(("", &self.bind_name));
             return Ok(NtlmLogonName { domain: domain.to_owned(), user: user.to_owned() });
@@ -117,26 +124,26 @@ impl LdapsControllers {
     }
 
     /// Reads the report on the controller itself, where it is newest. Otherwise reads the copy on another controller.
-    async fn report(&self, listed: &ControllerAccount) -> Option<AgentReport> {
-        let there = async {
-            let address = ControllerAddress::parse(&format!("ldaps://{}", listed.host)).ok()?;
+    async fn fetch_report(&self, controller: &ControllerAccount) -> Option<AgentReport> {
+        let direct = async {
+            let address = ControllerAddress::parse(&format!("ldaps://{}", controller.host)).ok()?;
             let password = self.bind_password.expose_secret();
             let connection =
-                LdapConnection::open(&address, &self.names, &self.tls, &self.bind_name, password)
+                LdapConnection::open(&address, &self.resolver, &self.tls, &self.bind_name, password)
                     .await
                     .ok()?;
-            report_on(&connection, listed).await.ok()
+            read_report(&connection, controller).await.ok()
         };
-        if let Ok(Some(report)) = timeout(PROBE_TIMEOUT, there).await {
+        if let Ok(Some(report)) = timeout(PROBE_TIMEOUT, direct).await {
             return report;
         }
         let copy = self.pool.run("read an agent's report", ControllerPreference::First, |lease| async move {
-            report_on(&lease.connection, listed).await
+            read_report(&lease.connection, controller).await
         });
         copy.await.ok()?
     }
 
-    async fn answers(
+    async fn run_probes(
         &self,
         host: &str,
         logon: &NtlmLogonName,
@@ -145,7 +152,7 @@ impl LdapsControllers {
     ) -> Result<ProbeResults, String> {
         let mut random = [0; 24];
         entropy.fill(&mut random);
-        let ask = async {
+        let request = async {
             let port = find_port(self.connect(host, ENDPOINT_MAPPER_PORT).await?).await?;
             let account = NtlmCredentials {
                 domain: &logon.domain,
@@ -154,37 +161,37 @@ impl LdapsControllers {
             };
             let mut samr = SamrClient::bind(self.connect(host, port).await?, host, account, random).await?;
             let mut validations = Vec::new();
-            for question in [
+            for kind in [
                 ProbeKind::Acceptable,
                 ProbeKind::Unacceptable,
                 ProbeKind::HasVersion(version.clone()),
                 ProbeKind::AgentRuns,
             ] {
-                validations.push(samr.validate(probe::PROBE_ACCOUNT, &question.password()).await?);
+                validations.push(samr.validate(probe::PROBE_ACCOUNT, &kind.password()).await?);
             }
             Ok::<_, RpcError>(validations)
         };
-        let why = match timeout(PROBE_TIMEOUT, ask).await {
-            Ok(Ok(validations)) => match answers_in(&validations) {
-                Some(answers) => return Ok(answers),
+        let reason = match timeout(PROBE_TIMEOUT, request).await {
+            Ok(Ok(validations)) => match to_probe_results(&validations) {
+                Some(results) => return Ok(results),
                 None => "the domain's own rules refuse the passwords that the leader asks about".to_owned(),
             },
             Ok(Err(error)) => error.to_string(),
             Err(_) => "it did not answer in time; open TCP port 135 and the dynamic RPC ports for the voters"
                 .to_owned(),
         };
-        Err(format!("The leader cannot ask it for a proof: {why}."))
+        Err(format!("The leader cannot ask it for a proof: {reason}."))
     }
 
     async fn connect(&self, host: &str, port: u16) -> std::io::Result<TcpStream> {
         let address =
             ControllerAddress::parse(&format!("ldaps://{host}:{port}")).map_err(std::io::Error::other)?;
-        self.names.connect(&address).await
+        self.resolver.connect(&address).await
     }
 }
 
 /// `None` if a rule of the domain, and no filter, has decided.
-fn answers_in(validations: &[ValidationStatus]) -> Option<ProbeResults> {
+fn to_probe_results(validations: &[ValidationStatus]) -> Option<ProbeResults> {
     let is_accepted = |validation: &ValidationStatus| match validation {
         ValidationStatus::Accepted => Some(true),
         // Samba reports the refusal of its check as a lack of complexity.
@@ -196,25 +203,26 @@ fn answers_in(validations: &[ValidationStatus]) -> Option<ProbeResults> {
     Some(ProbeResults { acceptable, unacceptable, has_version, agent_runs })
 }
 
-async fn listed(connection: &LdapConnection) -> Result<Vec<ControllerAccount>, LdapRequestError> {
+async fn list_controllers(connection: &LdapConnection) -> Result<Vec<ControllerAccount>, LdapRequestError> {
     let attributes = ["dNSHostName"];
     let accounts =
         connection.search_all(connection.domain(), filter::WRITABLE_CONTROLLER, &attributes).await?;
-    let one = |account: &LdapEntry| {
+    let parse = |account: &LdapEntry| {
         Some(ControllerAccount {
             host: account.text("dNSHostName")?.to_lowercase(),
             report_dn: format!("{},{}", report::REPORT_RDN, account.dn()),
         })
     };
-    let mut listed: Vec<_> = accounts.iter().filter_map(one).collect();
-    listed.sort_by(|one, other| one.host.cmp(&other.host));
-    Ok(listed)
+    let mut controllers: Vec<_> = accounts.iter().filter_map(parse).collect();
+    controllers.sort_by(|one, other| one.host.cmp(&other.host));
+    Ok(controllers)
 }
 
-async fn report_on(
+async fn read_report(
     connection: &LdapConnection,
-    listed: &ControllerAccount,
+    controller: &ControllerAccount,
 ) -> Result<Option<AgentReport>, LdapRequestError> {
-    let entry = connection.read(&listed.report_dn, filter::ANY_OBJECT, &[report::REPORT_ATTRIBUTE]).await?;
+    let entry =
+        connection.read(&controller.report_dn, filter::ANY_OBJECT, &[report::REPORT_ATTRIBUTE]).await?;
     Ok(entry.and_then(|entry| serde_json::from_str(entry.text(report::REPORT_ATTRIBUTE)?).ok()))
 }

@@ -4,7 +4,7 @@
 use super::*;
 use crate::connection::tls;
 use crate::pool::BindAccount;
-use fake_controller::{Act, Asked, FakeController, MODIFY, SEARCH, entry, honest, result};
+use fake_controller::{Act, FakeController, LdapRequest, MODIFY, SEARCH, entry, honest, result};
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::types::blob::Blob;
@@ -25,8 +25,8 @@ const LIMIT: Duration = Duration::from_secs(60);
 type Fetched = Arc<Mutex<Vec<String>>>;
 
 /// The value in a modification of `replicateSingleObject`, up to the first byte that is not text.
-fn fetched(asked: &Asked) -> Option<String> {
-    let text = String::from_utf8_lossy(&asked.raw).into_owned();
+fn fetched(request: &LdapRequest) -> Option<String> {
+    let text = String::from_utf8_lossy(&request.raw).into_owned();
     let (_, value) = text.split_once("replicateSingleObject")?;
     let value = value.get(value.find("CN=NTDS Settings")?..)?;
     value.split(|c: char| !(' '..='~').contains(&c)).next().map(str::to_owned)
@@ -40,11 +40,11 @@ fn settings_of(name: &str) -> String {
 async fn controller(
     name: &'static str,
     capability: &'static str,
-    act: impl Fn(&Asked) -> Act + Send + Sync + 'static,
+    act: impl Fn(&LdapRequest) -> Act + Send + Sync + 'static,
 ) -> (FakeController, Fetched) {
     let requests = Fetched::default();
     let kept = Arc::clone(&requests);
-    let script = move |asked: &Asked| {
+    let script = move |request: &LdapRequest| {
         let root = || {
             let settings = settings_of(name);
             let attributes: [(&str, &[u8]); 3] = [
@@ -52,33 +52,33 @@ async fn controller(
                 ("dsServiceName", settings.as_bytes()),
                 ("supportedCapabilities", capability.as_bytes()),
             ];
-            [entry(asked.id, "", &attributes), result(asked.id, 0x65, 0, None)].concat()
+            [entry(request.id, "", &attributes), result(request.id, 0x65, 0, None)].concat()
         };
-        match (asked.operation, fetched(asked)) {
-            (SEARCH, _) if asked.base.is_empty() => vec![Act::Send(root())],
+        match (request.operation, fetched(request)) {
+            (SEARCH, _) if request.base.is_empty() => vec![Act::Send(root())],
             (MODIFY, Some(value)) => {
                 kept.lock().unwrap().push(value);
-                vec![act(asked)]
+                vec![act(request)]
             }
-            _ => vec![Act::Send(honest(asked))],
+            _ => vec![Act::Send(honest(request))],
         }
     };
     (FakeController::start(Vec::new(), script).await, requests)
 }
 
-fn fetches(asked: &Asked) -> Act {
-    Act::Send(result(asked.id, 0x67, 0, None))
+fn fetches(request: &LdapRequest) -> Act {
+    Act::Send(result(request.id, 0x67, 0, None))
 }
 
 fn directory(source: &FakeController, targets: &[&FakeController]) -> LdapsDirectory {
     let all = std::iter::once(&source).chain(targets);
-    let tls = tls::client_config(&all.map(|controller| controller.authority()).collect::<String>()).unwrap();
+    let tls = tls::client_config(&all.map(|controller| controller.ca_pem()).collect::<String>()).unwrap();
     let pool = |controllers: &[&FakeController], read_only| {
         let servers = controllers.iter().map(|controller| ServerEntry::parse(&controller.url()).unwrap());
         let account = BindAccount {
             name: "svc".to_owned(),
             password: "Svc-Passw0rd-1".into(),
-            users: (
+            user_scope: (
                 &crate::connection::schema::LdapSchema::ACTIVE_DIRECTORY,
                 "DC=corp,DC=example,DC=test".to_owned().try_into().unwrap(),
             ),
@@ -86,21 +86,21 @@ fn directory(source: &FakeController, targets: &[&FakeController]) -> LdapsDirec
         LdapPool::new(
             servers.collect(),
             read_only,
-            Arc::new(DnsResolver::of_host()),
+            Arc::new(DnsResolver::from_system()),
             Arc::clone(&tls),
             account,
         )
     };
     let own = pool(&[source], ReadOnlyControllers::Skip);
     LdapsDirectory {
-        dialect: kinds::of(Default::default()),
+        dialect: kinds::dialect_for(Default::default()),
         connection: CONNECTION,
         base: DistinguishedName::parse("DC=corp,DC=example,DC=test").unwrap(),
         attributes: ProfileAttributes::new("comment", None),
         pool: Arc::clone(&own),
-        protected: Vec::new(),
+        protected_groups: Vec::new(),
         push_sites: Vec::new(),
-        pushes: Some(ChangePusher::new(own, pool(targets, ReadOnlyControllers::Include))),
+        pusher: Some(ChangePusher::new(own, pool(targets, ReadOnlyControllers::Include))),
     }
 }
 
@@ -119,7 +119,7 @@ async fn until(what: &str, holds: impl Fn() -> bool) {
 }
 
 fn outcome_at(directory: &LdapsDirectory, target: &FakeController) -> Option<Result<(), DirectoryErrorKind>> {
-    let last = directory.pushes().unwrap().last;
+    let last = directory.push_report().unwrap().last_results;
     let (_, outcome) = last.into_iter().find(|(dc, _)| *dc == target.dc())?;
     Some(outcome.map_err(|error| error.reason))
 }
@@ -168,27 +168,27 @@ async fn each_change_is_fetched_by_each_controller_from_the_one_that_took_it() {
     assert_eq!(outcome_at(&directory, &source), None);
     until("the push is reported", || outcome_at(&directory, &far) == Some(Ok(()))).await;
     until("the push is reported", || outcome_at(&directory, &read_only) == Some(Ok(()))).await;
-    assert_eq!(directory.pushes().unwrap().left_out, 0);
+    assert_eq!(directory.push_report().unwrap().skipped, 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_controller_that_refuses_and_one_that_never_answers_do_not_delay_the_user() {
     let (source, _) = controller("DC1", "", fetches).await;
     // insufficientAccessRights
-    let (refuses, _) = controller("DC2", "", |asked| Act::Send(result(asked.id, 0x67, 50, None))).await;
+    let (refuses, _) = controller("DC2", "", |request| Act::Send(result(request.id, 0x67, 50, None))).await;
     let (hangs, requests) = controller("DC3", "", |_| Act::Silence).await;
     let (serves, _) = controller("DC4", "", fetches).await;
     let directory = directory(&source, &[&refuses, &hangs, &serves]);
-    let begun = Instant::now();
+    let started_at = Instant::now();
     directory.unlock(&alice(&source)).await.unwrap();
-    assert!(begun.elapsed() < Duration::from_secs(1), "the user waited {:?}", begun.elapsed());
+    assert!(started_at.elapsed() < Duration::from_secs(1), "the user waited {:?}", started_at.elapsed());
     until("one has it", || outcome_at(&directory, &serves) == Some(Ok(()))).await;
     until("one refuses", || outcome_at(&directory, &refuses) == Some(Err(DirectoryErrorKind::AccessDenied)))
         .await;
     until("one is given up", || outcome_at(&directory, &hangs) == Some(Err(DirectoryErrorKind::NoResponse)))
         .await;
     assert_eq!(requests.lock().unwrap().len(), 1, "a push that may have happened is not repeated");
-    assert!(begun.elapsed() < Duration::from_secs(21), "{:?}", begun.elapsed());
+    assert!(started_at.elapsed() < Duration::from_secs(21), "{:?}", started_at.elapsed());
 }
 
 #[tokio::test(start_paused = true)]
@@ -211,9 +211,9 @@ async fn a_controller_that_gave_no_answer_gets_no_push_for_half_a_minute() {
 
 #[tokio::test(start_paused = true)]
 async fn a_refused_change_is_not_pushed_and_too_many_at_a_time_are_left_out() {
-    let refuses = FakeController::start(Vec::new(), |asked| match asked.operation {
-        MODIFY => vec![Act::Send(result(asked.id, 0x67, 50, None))],
-        _ => vec![Act::Send(honest(asked))],
+    let refuses = FakeController::start(Vec::new(), |request| match request.operation {
+        MODIFY => vec![Act::Send(result(request.id, 0x67, 50, None))],
+        _ => vec![Act::Send(honest(request))],
     });
     let refuses = refuses.await;
     let (hangs, requests) = controller("DC3", "", |_| Act::Silence).await;
@@ -225,19 +225,19 @@ async fn a_refused_change_is_not_pushed_and_too_many_at_a_time_are_left_out() {
     for _ in 0..19 {
         directory.unlock(&alice(&source)).await.unwrap();
     }
-    assert_eq!(directory.pushes().unwrap().left_out, 11, "half of the places are for passwords");
+    assert_eq!(directory.push_report().unwrap().skipped, 11, "half of the places are for passwords");
     let new = Password::parse("New-Harbor-1".to_owned()).unwrap();
     let options = ResetOptions { unlock: true, must_change: false };
     for _ in 0..8 {
         directory.reset_password(&alice(&source), &new, options).await.unwrap();
     }
-    assert_eq!(directory.pushes().unwrap().left_out, 11, "no password is left out");
+    assert_eq!(directory.push_report().unwrap().skipped, 11, "no password is left out");
     directory.reset_password(&alice(&source), &new, options).await.unwrap();
-    assert_eq!(directory.pushes().unwrap().left_out, 12);
+    assert_eq!(directory.push_report().unwrap().skipped, 12);
     until("the pushes end", || outcome_at(&directory, &hangs).is_some()).await;
     assert!(
         requests.lock().unwrap().iter().all(|value| value.starts_with(&settings_of("DC1"))),
         "{requests:?}"
     );
-    assert_eq!(refused.pushes().unwrap().last, []);
+    assert_eq!(refused.push_report().unwrap().last_results, []);
 }

@@ -49,17 +49,17 @@ impl PooledController {
     }
 
     /// Whether requests try every other controller first.
-    fn comes_last(&self) -> bool {
+    fn is_last_resort(&self) -> bool {
         self.is_unreachable() || lock(&self.state).is_unusable
     }
 
-    pub(super) fn was_unreachable(&self) {
+    pub(super) fn mark_unreachable(&self) {
         let mut state = lock(&self.state);
         state.idle.clear();
         state.unreachable_since.get_or_insert_with(Instant::now);
     }
 
-    pub(super) fn was_reached(&self) {
+    pub(super) fn mark_reachable(&self) {
         lock(&self.state).unreachable_since = None;
     }
 }
@@ -77,10 +77,10 @@ pub(crate) enum ControllerPreference<'a> {
 
 pub(super) struct ControllerList {
     servers: Vec<ServerEntry>,
-    names: Arc<DnsResolver>,
-    known: Mutex<ControllerCache>,
+    resolver: Arc<DnsResolver>,
+    cache: Mutex<ControllerCache>,
     /// Held during a DNS lookup, so that concurrent requests share one lookup.
-    locating: tokio::sync::Mutex<()>,
+    lookup_lock: tokio::sync::Mutex<()>,
 }
 
 #[derive(Default)]
@@ -91,9 +91,9 @@ struct ControllerCache {
     client_named: Vec<Arc<PooledController>>,
     /// The addresses of each server entry by the last successful lookup. For a `client` entry these are the controllers
     /// that a user's computer may choose.
-    located: Vec<ResolvedAddresses>,
-    at: Option<Instant>,
-    tried: Option<Instant>,
+    resolved: Vec<ResolvedAddresses>,
+    resolved_at: Option<Instant>,
+    attempted_at: Option<Instant>,
 }
 
 enum ResolvedAddresses {
@@ -102,8 +102,8 @@ enum ResolvedAddresses {
 }
 
 impl ControllerList {
-    pub(super) fn new(servers: Vec<ServerEntry>, names: Arc<DnsResolver>) -> Self {
-        let located = servers
+    pub(super) fn new(servers: Vec<ServerEntry>, resolver: Arc<DnsResolver>) -> Self {
+        let resolved = servers
             .iter()
             .map(|server| match server {
                 ServerEntry::Host(address) => ResolvedAddresses::Listed(vec![address.clone()]),
@@ -114,72 +114,79 @@ impl ControllerList {
                 ServerEntry::Client { .. } => ResolvedAddresses::Eligible(Vec::new()),
             })
             .collect();
-        let mut known = ControllerCache { located, ..ControllerCache::default() };
-        known.list();
+        let mut cache = ControllerCache { resolved, ..ControllerCache::default() };
+        cache.rebuild();
         if servers.iter().all(|server| matches!(server, ServerEntry::Host(_))) {
-            known.at = Some(Instant::now());
+            cache.resolved_at = Some(Instant::now());
         }
-        Self { servers, names, known: Mutex::new(known), locating: tokio::sync::Mutex::default() }
+        Self { servers, resolver, cache: Mutex::new(cache), lookup_lock: tokio::sync::Mutex::default() }
     }
 
-    pub(super) fn names(&self) -> &DnsResolver {
-        &self.names
+    pub(super) fn resolver(&self) -> &DnsResolver {
+        &self.resolver
     }
 
     /// The listed controllers. While none is known, concurrent callers wait for one shared DNS lookup.
     pub(super) async fn controllers(&self) -> Vec<Arc<PooledController>> {
-        if self.is_unknown() {
-            let _turn = self.locating.lock().await;
-            if self.is_unknown() {
-                self.locate().await;
+        if self.needs_lookup() {
+            let _guard = self.lookup_lock.lock().await;
+            if self.needs_lookup() {
+                self.resolve_all().await;
             }
         }
-        lock(&self.known).listed.iter().map(|(_, controller)| Arc::clone(controller)).collect()
+        lock(&self.cache).listed.iter().map(|(_, controller)| Arc::clone(controller)).collect()
     }
 
     /// The listed controllers and those that users' computers named.
     pub(super) async fn all(&self) -> Vec<Arc<PooledController>> {
         let mut all = self.controllers().await;
-        all.extend(lock(&self.known).client_named.iter().cloned());
+        all.extend(lock(&self.cache).client_named.iter().cloned());
         all
     }
 
-    fn is_unknown(&self) -> bool {
-        let known = lock(&self.known);
-        known.at.is_none() && known.tried.is_none_or(|tried| tried.elapsed() >= LOOKUP_RETRY_DELAY)
+    fn needs_lookup(&self) -> bool {
+        let cache = lock(&self.cache);
+        cache.resolved_at.is_none()
+            && cache.attempted_at.is_none_or(|tried| tried.elapsed() >= LOOKUP_RETRY_DELAY)
     }
 
     /// Asks DNS again when the last answer is old, or when no controller can be used.
     pub(super) async fn refresh(&self) {
         let is_due = {
-            let known = lock(&self.known);
-            let is_old = known.at.is_none_or(|at| at.elapsed() >= DNS_CACHE_TTL);
-            is_old || known.listed.iter().all(|(_, controller)| controller.comes_last())
+            let cache = lock(&self.cache);
+            let is_old = cache.resolved_at.is_none_or(|at| at.elapsed() >= DNS_CACHE_TTL);
+            is_old || cache.listed.iter().all(|(_, controller)| controller.is_last_resort())
         };
         if is_due {
-            let _turn = self.locating.lock().await;
-            self.locate().await;
+            let _guard = self.lookup_lock.lock().await;
+            self.resolve_all().await;
         }
     }
 
     /// Looks up all server entries. An entry whose lookup fails keeps its former addresses.
-    async fn locate(&self) {
-        let mut any = false;
-        for (place, server) in self.servers.iter().enumerate() {
+    async fn resolve_all(&self) {
+        let mut any_resolved = false;
+        for (index, server) in self.servers.iter().enumerate() {
             let found = match server {
                 ServerEntry::Host(_) => continue,
-                ServerEntry::Dns { domain, site } => self.names.controllers(domain, site.as_ref()).await,
-                ServerEntry::Default { domain } => self.names.controllers(domain, self.names.site()).await,
-                ServerEntry::InSite { domain, site } => self.names.of_site(domain, site).await,
-                ServerEntry::Primary { domain } => self.names.primary(domain).await,
-                ServerEntry::Client { domain } => self.names.every_controller(domain).await,
+                ServerEntry::Dns { domain, site } => {
+                    self.resolver.lookup_controllers(domain, site.as_ref()).await
+                }
+                ServerEntry::Default { domain } => {
+                    self.resolver.lookup_controllers(domain, self.resolver.site()).await
+                }
+                ServerEntry::InSite { domain, site } => {
+                    self.resolver.lookup_site_controllers(domain, site).await
+                }
+                ServerEntry::Primary { domain } => self.resolver.lookup_pdc(domain).await,
+                ServerEntry::Client { domain } => self.resolver.lookup_all_controllers(domain).await,
             };
             match found {
                 Ok(addresses) => {
-                    any = true;
-                    match lock(&self.known).located.get_mut(place) {
-                        Some(ResolvedAddresses::Listed(known) | ResolvedAddresses::Eligible(known)) => {
-                            *known = addresses
+                    any_resolved = true;
+                    match lock(&self.cache).resolved.get_mut(index) {
+                        Some(ResolvedAddresses::Listed(cache) | ResolvedAddresses::Eligible(cache)) => {
+                            *cache = addresses
                         }
                         None => {}
                     }
@@ -187,74 +194,78 @@ impl ControllerList {
                 Err(error) => tracing::warn!(%error, "cannot look up the domain's controllers in DNS"),
             }
         }
-        let mut known = lock(&self.known);
-        known.list();
-        known.tried = Some(Instant::now());
-        if any || !known.listed.is_empty() {
-            known.at = Some(Instant::now());
+        let mut cache = lock(&self.cache);
+        cache.rebuild();
+        cache.attempted_at = Some(Instant::now());
+        if any_resolved || !cache.listed.is_empty() {
+            cache.resolved_at = Some(Instant::now());
         }
     }
 
     /// The controllers in the order to try them.
-    pub(super) async fn in_order(&self, prefer: ControllerPreference<'_>) -> Vec<Arc<PooledController>> {
+    pub(super) async fn by_preference(
+        &self,
+        preference: ControllerPreference<'_>,
+    ) -> Vec<Arc<PooledController>> {
         self.controllers().await;
-        let mut known = lock(&self.known);
-        let mut order = known.listed.clone();
-        let preferred = match prefer {
+        let mut cache = lock(&self.cache);
+        let mut order = cache.listed.clone();
+        let preferred = match preference {
             ControllerPreference::First => None,
             ControllerPreference::Named(name) => {
-                known.find(|address| address.to_string() == name).map(|found| (0, found))
+                cache.find_or_insert(|address| address.to_string() == name).map(|found| (0, found))
             }
-            ControllerPreference::Client(client) => known
-                .place_of_clients()
-                .and_then(|place| Some((place, known.find(|address| client.is(address.host()))?))),
+            ControllerPreference::Client(client) => cache.client_entry_index().and_then(|index| {
+                Some((index, cache.find_or_insert(|address| client.matches_host(address.host()))?))
+            }),
         };
-        drop(known);
-        if let Some((place, preferred)) = preferred
-            && !order.iter().any(|(other, listed)| *other < place && Arc::ptr_eq(listed, &preferred))
+        drop(cache);
+        if let Some((index, preferred)) = preferred
+            && !order.iter().any(|(other, listed)| *other < index && Arc::ptr_eq(listed, &preferred))
         {
             order.retain(|(_, listed)| !Arc::ptr_eq(listed, &preferred));
-            let at = order.partition_point(|(other, _)| *other < place);
-            order.insert(at, (place, preferred));
+            let position = order.partition_point(|(other, _)| *other < index);
+            order.insert(position, (index, preferred));
         }
         let mut order: Vec<_> = order.into_iter().map(|(_, controller)| controller).collect();
-        order.sort_by_cached_key(|controller| controller.comes_last());
+        order.sort_by_cached_key(|controller| controller.is_last_resort());
         order
     }
 }
 
 impl ControllerCache {
-    fn list(&mut self) {
+    fn rebuild(&mut self) {
         let mut listed: Vec<(usize, Arc<PooledController>)> = Vec::new();
-        for (place, located) in self.located.iter().enumerate() {
-            let ResolvedAddresses::Listed(addresses) = located else { continue };
+        for (index, resolved) in self.resolved.iter().enumerate() {
+            let ResolvedAddresses::Listed(addresses) = resolved else { continue };
             for address in addresses {
-                if listed.iter().any(|(_, controller)| controller.address.is_at(address)) {
+                if listed.iter().any(|(_, controller)| controller.address.is_same_endpoint(address)) {
                     continue;
                 }
-                let mut present =
+                let mut existing =
                     self.listed.iter().map(|(_, controller)| controller).chain(&self.client_named);
-                let present = present.find(|controller| controller.address == *address);
+                let existing = existing.find(|controller| controller.address == *address);
                 listed.push((
-                    place,
-                    present.map_or_else(|| PooledController::new(address.clone()), Arc::clone),
+                    index,
+                    existing.map_or_else(|| PooledController::new(address.clone()), Arc::clone),
                 ));
             }
         }
         let mut client_named = std::mem::take(&mut self.client_named);
         client_named.retain(|controller| {
-            let is_listed = listed.iter().any(|(_, listed)| listed.address.is_at(&controller.address));
+            let is_listed =
+                listed.iter().any(|(_, listed)| listed.address.is_same_endpoint(&controller.address));
             !is_listed && self.eligible().any(|address| *address == controller.address)
         });
         (self.listed, self.client_named) = (listed, client_named);
     }
 
-    fn place_of_clients(&self) -> Option<usize> {
-        self.located.iter().position(|located| matches!(located, ResolvedAddresses::Eligible(_)))
+    fn client_entry_index(&self) -> Option<usize> {
+        self.resolved.iter().position(|resolved| matches!(resolved, ResolvedAddresses::Eligible(_)))
     }
 
     fn eligible(&self) -> impl Iterator<Item = &ControllerAddress> {
-        let eligible = self.located.iter().filter_map(|located| match located {
+        let eligible = self.resolved.iter().filter_map(|resolved| match resolved {
             ResolvedAddresses::Eligible(addresses) => Some(addresses),
             ResolvedAddresses::Listed(_) => None,
         });
@@ -262,12 +273,15 @@ impl ControllerCache {
     }
 
     /// Finds a listed controller, or one that a user's computer may choose.
-    fn find(&mut self, is_it: impl Fn(&ControllerAddress) -> bool) -> Option<Arc<PooledController>> {
-        let mut present = self.listed.iter().map(|(_, controller)| controller).chain(&self.client_named);
-        if let Some(present) = present.find(|controller| is_it(&controller.address)) {
-            return Some(Arc::clone(present));
+    fn find_or_insert(
+        &mut self,
+        matches: impl Fn(&ControllerAddress) -> bool,
+    ) -> Option<Arc<PooledController>> {
+        let mut existing = self.listed.iter().map(|(_, controller)| controller).chain(&self.client_named);
+        if let Some(existing) = existing.find(|controller| matches(&controller.address)) {
+            return Some(Arc::clone(existing));
         }
-        let address = self.eligible().find(|address| is_it(address))?.clone();
+        let address = self.eligible().find(|address| matches(address))?.clone();
         let controller = PooledController::new(address);
         if self.client_named.len() >= MAX_CLIENT_NAMED {
             self.client_named.remove(0);
@@ -283,14 +297,14 @@ mod tests {
     use crate::connection::dns::tests::{Records, name_server, srv};
     use passquorum_domain::directory::{AdSite, DistinguishedName};
 
-    fn roster(servers: &[&str], names: DnsResolver) -> ControllerList {
+    fn controller_list(servers: &[&str], resolver: DnsResolver) -> ControllerList {
         let base = DistinguishedName::parse("OU=People,DC=corp,DC=example").unwrap();
-        let server = |text: &&str| ServerEntry::of_connection(text, &base).unwrap();
-        ControllerList::new(servers.iter().map(server).collect(), Arc::new(names))
+        let server = |text: &&str| ServerEntry::parse_with_base(text, &base).unwrap();
+        ControllerList::new(servers.iter().map(server).collect(), Arc::new(resolver))
     }
 
-    async fn order(roster: &ControllerList, prefer: ControllerPreference<'_>) -> Vec<String> {
-        roster.in_order(prefer).await.iter().map(|controller| controller.name.clone()).collect()
+    async fn order(list: &ControllerList, preference: ControllerPreference<'_>) -> Vec<String> {
+        list.by_preference(preference).await.iter().map(|controller| controller.name.clone()).collect()
     }
 
     const ALL: &str = "_ldap._tcp.dc._msdcs.corp.example.";
@@ -301,56 +315,59 @@ mod tests {
 
     #[tokio::test]
     async fn the_preferred_controller_comes_first_and_an_unreachable_one_last() {
-        let roster =
-            roster(&["ldaps://a", "ldaps://b", "ldaps://c", "ldaps://a"], DnsResolver::of_servers(&[]));
-        assert_eq!(order(&roster, ControllerPreference::First).await, ["a", "b", "c"]);
-        assert_eq!(order(&roster, ControllerPreference::Named("b")).await, ["b", "a", "c"]);
-        assert_eq!(order(&roster, ControllerPreference::Named("elsewhere")).await, ["a", "b", "c"]);
-        let second = Arc::clone(&roster.controllers().await[1]);
-        second.was_unreachable();
-        assert_eq!(order(&roster, ControllerPreference::Named("b")).await, ["a", "c", "b"]);
-        second.was_reached();
-        assert_eq!(order(&roster, ControllerPreference::Named("b")).await, ["b", "a", "c"]);
+        let list = controller_list(
+            &["ldaps://a", "ldaps://b", "ldaps://c", "ldaps://a"],
+            DnsResolver::from_servers(&[]),
+        );
+        assert_eq!(order(&list, ControllerPreference::First).await, ["a", "b", "c"]);
+        assert_eq!(order(&list, ControllerPreference::Named("b")).await, ["b", "a", "c"]);
+        assert_eq!(order(&list, ControllerPreference::Named("elsewhere")).await, ["a", "b", "c"]);
+        let second = Arc::clone(&list.controllers().await[1]);
+        second.mark_unreachable();
+        assert_eq!(order(&list, ControllerPreference::Named("b")).await, ["a", "c", "b"]);
+        second.mark_reachable();
+        assert_eq!(order(&list, ControllerPreference::Named("b")).await, ["b", "a", "c"]);
     }
 
     #[tokio::test]
-    async fn controllers_from_dns_take_the_place_of_their_entry_and_follow_dns() {
+    async fn dns_entry_expands_to_its_current_controllers() {
         let records = Records::default();
         records
             .lock()
             .unwrap()
             .insert(ALL, vec![srv(0, 9, "dc1.corp.example."), srv(0, 1, "dc2.corp.example.")]);
-        let names = name_server(Arc::clone(&records)).await;
-        let roster = roster(&["ldaps://dc2.corp.example", "dns://corp.example", "ldaps://far"], names);
+        let resolver = name_server(Arc::clone(&records)).await;
+        let list =
+            controller_list(&["ldaps://dc2.corp.example", "dns://corp.example", "ldaps://far"], resolver);
         assert_eq!(
-            order(&roster, ControllerPreference::First).await,
+            order(&list, ControllerPreference::First).await,
             ["dc2.corp.example", "dc1.corp.example", "far"]
         );
-        let first = Arc::clone(&roster.controllers().await[0]);
+        let first = Arc::clone(&list.controllers().await[0]);
 
         records.lock().unwrap().insert(ALL, vec![srv(0, 1, "dc3.corp.example.")]);
-        roster.refresh().await;
+        list.refresh().await;
         assert_eq!(
-            order(&roster, ControllerPreference::First).await,
+            order(&list, ControllerPreference::First).await,
             ["dc2.corp.example", "dc1.corp.example", "far"],
             "not yet due"
         );
-        for controller in roster.controllers().await {
-            controller.was_unreachable();
+        for controller in list.controllers().await {
+            controller.mark_unreachable();
         }
-        roster.refresh().await;
-        let listed = roster.controllers().await;
+        list.refresh().await;
+        let listed = list.controllers().await;
         assert_eq!(listed[1].name, "dc3.corp.example");
         assert!(Arc::ptr_eq(&listed[0], &first), "a listed controller keeps its value");
         assert_eq!(
-            order(&roster, ControllerPreference::First).await,
+            order(&list, ControllerPreference::First).await,
             ["dc3.corp.example", "dc2.corp.example", "far"]
         );
 
         records.lock().unwrap().clear();
-        listed[1].was_unreachable();
-        roster.refresh().await;
-        assert_eq!(roster.controllers().await.len(), 3, "a failed lookup removes no controller");
+        listed[1].mark_unreachable();
+        list.refresh().await;
+        assert_eq!(list.controllers().await.len(), 3, "a failed lookup removes no controller");
     }
 
     #[tokio::test]
@@ -365,24 +382,24 @@ mod tests {
             domain: "corp.example".to_owned(),
             site: AdSite::parse(name).unwrap(),
         };
-        let names = Arc::new(name_server(records).await);
-        let roster = ControllerList::new(vec![site("Bonn"), site("Berlin")], names);
-        assert_eq!(order(&roster, ControllerPreference::First).await, ["dc2.corp.example"]);
+        let resolver = Arc::new(name_server(records).await);
+        let list = ControllerList::new(vec![site("Bonn"), site("Berlin")], resolver);
+        assert_eq!(order(&list, ControllerPreference::First).await, ["dc2.corp.example"]);
     }
 
     #[tokio::test]
     async fn after_a_failed_lookup_a_later_request_asks_dns_again() {
         let records = Records::default();
-        let names = name_server(Arc::clone(&records)).await;
-        let roster = roster(&["dns://corp.example"], names);
-        assert!(order(&roster, ControllerPreference::First).await.is_empty());
+        let resolver = name_server(Arc::clone(&records)).await;
+        let list = controller_list(&["dns://corp.example"], resolver);
+        assert!(order(&list, ControllerPreference::First).await.is_empty());
         records.lock().unwrap().insert(ALL, vec![srv(0, 0, "dc1.corp.example.")]);
         assert!(
-            order(&roster, ControllerPreference::First).await.is_empty(),
+            order(&list, ControllerPreference::First).await.is_empty(),
             "a request right after the failed lookup does not ask again"
         );
-        lock(&roster.known).tried = Instant::now().checked_sub(LOOKUP_RETRY_DELAY);
-        assert_eq!(order(&roster, ControllerPreference::First).await, ["dc1.corp.example"]);
+        lock(&list.cache).attempted_at = Instant::now().checked_sub(LOOKUP_RETRY_DELAY);
+        assert_eq!(order(&list, ControllerPreference::First).await, ["dc1.corp.example"]);
     }
     #[tokio::test]
     async fn the_default_entry_lists_the_own_domain_with_this_hosts_site_first() {
@@ -391,54 +408,58 @@ mod tests {
             (ALL, vec![srv(0, 9, "dc1.corp.example."), srv(0, 1, "dc2.corp.example.")]),
             ("_ldap._tcp.bonn._sites.dc._msdcs.corp.example.", vec![srv(0, 1, "dc2.corp.example.")]),
         ]);
-        let names = || name_server(Arc::clone(&records));
+        let resolver = || name_server(Arc::clone(&records));
         assert_eq!(
-            order(&roster(&["ldaps://far", "default"], names().await), ControllerPreference::First).await,
+            order(
+                &controller_list(&["ldaps://far", "default"], resolver().await),
+                ControllerPreference::First
+            )
+            .await,
             ["far", "dc1.corp.example", "dc2.corp.example"]
         );
-        let in_bonn = names().await.in_site(Some(AdSite::parse("Bonn").unwrap()));
+        let in_bonn = resolver().await.with_site(Some(AdSite::parse("Bonn").unwrap()));
         assert_eq!(
-            order(&roster(&["default"], in_bonn), ControllerPreference::First).await,
+            order(&controller_list(&["default"], in_bonn), ControllerPreference::First).await,
             ["dc2.corp.example", "dc1.corp.example"]
         );
     }
 
     #[tokio::test]
-    async fn the_controller_of_the_users_computer_takes_the_place_of_the_client_entry() {
+    async fn client_entry_expands_to_the_computers_controller() {
         let records = Records::default();
         records
             .lock()
             .unwrap()
             .insert(ALL, vec![srv(0, 9, "dc1.corp.example."), srv(0, 1, "dc2.corp.example.")]);
-        let names = name_server(Arc::clone(&records)).await;
-        let roster = roster(&["ldaps://near", "client", "ldaps://far"], names);
+        let resolver = name_server(Arc::clone(&records)).await;
+        let list = controller_list(&["ldaps://near", "client", "ldaps://far"], resolver);
         let first = computer("\\\\DC2");
-        assert_eq!(order(&roster, ControllerPreference::First).await, ["near", "far"]);
+        assert_eq!(order(&list, ControllerPreference::First).await, ["near", "far"]);
         assert_eq!(
-            order(&roster, ControllerPreference::Client(&first)).await,
+            order(&list, ControllerPreference::Client(&first)).await,
             ["near", "dc2.corp.example", "far"]
         );
-        assert_eq!(order(&roster, ControllerPreference::Client(&computer("far"))).await, ["near", "far"]);
-        assert_eq!(order(&roster, ControllerPreference::Client(&computer("near"))).await, ["near", "far"]);
+        assert_eq!(order(&list, ControllerPreference::Client(&computer("far"))).await, ["near", "far"]);
+        assert_eq!(order(&list, ControllerPreference::Client(&computer("near"))).await, ["near", "far"]);
         assert_eq!(
-            order(&roster, ControllerPreference::First).await,
+            order(&list, ControllerPreference::First).await,
             ["near", "far"],
             "the choice of one user's computer does not affect other users"
         );
         // Later steps of the workflow name the controller from the user's record, also on a node that does not know the
         // computer.
         assert_eq!(
-            order(&roster, ControllerPreference::Named("dc1.corp.example")).await,
+            order(&list, ControllerPreference::Named("dc1.corp.example")).await,
             ["dc1.corp.example", "near", "far"]
         );
-        let client_named = Arc::clone(&roster.in_order(ControllerPreference::Client(&first)).await[1]);
-        client_named.was_unreachable();
+        let client_named = Arc::clone(&list.by_preference(ControllerPreference::Client(&first)).await[1]);
+        client_named.mark_unreachable();
         assert_eq!(
-            order(&roster, ControllerPreference::Client(&first)).await,
+            order(&list, ControllerPreference::Client(&first)).await,
             ["near", "far", "dc2.corp.example"]
         );
         assert!(
-            roster.all().await.iter().any(|one| Arc::ptr_eq(one, &client_named)),
+            list.all().await.iter().any(|one| Arc::ptr_eq(one, &client_named)),
             "the background task tries it again"
         );
     }
@@ -449,32 +470,33 @@ mod tests {
             (0..MAX_CLIENT_NAMED + 4).map(|number| format!("dc{number}.corp.example.")).collect();
         let records = Records::default();
         records.lock().unwrap().insert(ALL, targets.iter().map(|target| srv(0, 1, target)).collect());
-        let names = name_server(Arc::clone(&records)).await;
-        let roster = roster(&["client", "ldaps://near"], names);
+        let resolver = name_server(Arc::clone(&records)).await;
+        let list = controller_list(&["client", "ldaps://near"], resolver);
         for target in &targets {
             let name = target.trim_end_matches('.');
-            assert_eq!(order(&roster, ControllerPreference::Client(&computer(name))).await, [name, "near"]);
+            assert_eq!(order(&list, ControllerPreference::Client(&computer(name))).await, [name, "near"]);
         }
-        assert_eq!(lock(&roster.known).client_named.len(), MAX_CLIENT_NAMED);
+        assert_eq!(lock(&list.cache).client_named.len(), MAX_CLIENT_NAMED);
     }
 
     #[tokio::test]
     async fn an_unknown_controller_name_and_one_without_a_client_entry_are_ignored() {
         let records = Records::default();
         records.lock().unwrap().insert(ALL, vec![srv(0, 9, "dc1.corp.example.")]);
-        let names = name_server(Arc::clone(&records)).await;
-        let asked = roster(&["client", "default"], names);
-        let not_asked = roster(&["ldaps://dc1.corp.example", "ldaps://dc2"], DnsResolver::of_servers(&[]));
+        let resolver = name_server(Arc::clone(&records)).await;
+        let with_client = controller_list(&["client", "default"], resolver);
+        let without_client =
+            controller_list(&["ldaps://dc1.corp.example", "ldaps://dc2"], DnsResolver::from_servers(&[]));
         for name in ["evil.example", "dc1.evil.example", "127.0.0.1", "dc1.corp.example.evil.example", "dc"] {
             assert_eq!(
-                order(&asked, ControllerPreference::Client(&computer(name))).await,
+                order(&with_client, ControllerPreference::Client(&computer(name))).await,
                 ["dc1.corp.example"],
                 "{name}"
             );
-            assert!(lock(&asked.known).client_named.is_empty(), "{name}");
+            assert!(lock(&with_client.cache).client_named.is_empty(), "{name}");
         }
         assert_eq!(
-            order(&not_asked, ControllerPreference::Client(&computer("dc2"))).await,
+            order(&without_client, ControllerPreference::Client(&computer("dc2"))).await,
             ["dc1.corp.example", "dc2"]
         );
     }

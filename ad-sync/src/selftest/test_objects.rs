@@ -2,11 +2,11 @@
 //!
 //! An object is deleted only if it lies directly in the test's OU, and has both the name's prefix and the description as its mark.
 
-use crate::conformance::{ConformanceError, DirectoryFixture, FixtureUser, PasswordSource, described};
+use crate::conformance::{ConformanceError, DirectoryFixture, FixtureUser, PasswordSource, describe_error};
 use crate::connection::{LdapConnection, filter};
 use crate::error::LdapRequestError;
 use crate::pool::{ControllerPreference, LdapPool};
-use crate::users::dialect::{LdapDialect, ResponseOrigin, TestUser, single};
+use crate::users::dialect::{LdapDialect, ResponseOrigin, TestUser, single_valued};
 use crate::users::find;
 use ldap3::Scope;
 use passquorum_domain::authentication::secret::Password;
@@ -23,16 +23,16 @@ const SETUP_RULE: &str = super::SETUP_CHECK.expected;
 
 pub(super) struct TestObjects<'a> {
     /// Bound as the account that creates them.
-    pub(super) pool: Arc<LdapPool>,
+    pub(super) creator_pool: Arc<LdapPool>,
     pub(super) ou: &'a DistinguishedName,
     /// Bound as the access account. Outside Windows only that one may be able to read the server's policy.
-    pub(super) own: Arc<LdapPool>,
+    pub(super) access_pool: Arc<LdapPool>,
     pub(super) dialect: &'static dyn LdapDialect,
     pub(super) connection: ConnectionId,
 }
 
 /// The usual texts speak of the access account.
-pub(super) fn failure(rule: &'static str, error: &DirectoryError) -> ConformanceError {
+pub(super) fn setup_error(rule: &'static str, error: &DirectoryError) -> ConformanceError {
     let advice = match error.reason {
         DirectoryErrorKind::BindRefused => {
             "the controller refuses the account that creates the users; check its name and password"
@@ -44,15 +44,15 @@ pub(super) fn failure(rule: &'static str, error: &DirectoryError) -> Conformance
         DirectoryErrorKind::PasswordPolicy | DirectoryErrorKind::PasswordRule(_) => {
             "the domain refuses random passwords of the test; exempt the OU from its password filter"
         }
-        _ => return ConformanceError { rule, seen: described(error) },
+        _ => return ConformanceError { rule, observed: describe_error(error) },
     };
-    ConformanceError { rule, seen: advice.to_owned() }
+    ConformanceError { rule, observed: advice.to_owned() }
 }
 
 /// What the users of one run share.
 struct TestUserBatch {
     /// The prefix with a random part, so that no name is that of another object.
-    name: String,
+    prefix: String,
     domain: String,
 
     passwords: PasswordSource,
@@ -60,18 +60,18 @@ struct TestUserBatch {
 
 impl TestUserBatch {
     fn account(&self, role: &str) -> String {
-        format!("{}-{role}", self.name)
+        format!("{}-{role}", self.prefix)
     }
 
-    fn mail(&self, role: &str) -> String {
+    fn email(&self, role: &str) -> String {
         format!("{}@{EMAIL_DOMAIN}", self.account(role))
     }
 
     fn user(&self, role: &str) -> Result<FixtureUser, ConformanceError> {
         let account = self.account(role);
         let upn = format!("{account}@{}", self.domain);
-        let mail = self.mail(role);
-        Ok(FixtureUser { account, upn, mail, password: self.passwords.good()? })
+        let email = self.email(role);
+        Ok(FixtureUser { account, upn, email, password: self.passwords.generate()? })
     }
 }
 
@@ -84,10 +84,10 @@ impl TestObjects<'_> {
     where
         Fut: Future<Output = Result<T, LdapRequestError>>,
     {
-        self.pool.run(operation, ControllerPreference::First, |lease| request(lease.connection)).await
+        self.creator_pool.run(operation, ControllerPreference::First, |lease| request(lease.connection)).await
     }
 
-    async fn step<T, Fut>(
+    async fn run_setup_step<T, Fut>(
         &self,
         operation: &'static str,
         request: impl Fn(LdapConnection) -> Fut,
@@ -95,14 +95,14 @@ impl TestObjects<'_> {
     where
         Fut: Future<Output = Result<T, LdapRequestError>>,
     {
-        self.run(operation, request).await.map_err(|error| failure(SETUP_RULE, &error))
+        self.run(operation, request).await.map_err(|error| setup_error(SETUP_RULE, &error))
     }
 
     /// Also those of earlier runs. Returns how many it has deleted. One that is refused does not keep the others.
     pub(super) async fn remove_all(&self) -> Result<usize, DirectoryError> {
-        let marked = &filter::described_as(self.dialect.schema(), MARKER_DESCRIPTION, NAME_PREFIX);
+        let marker_filter = &filter::with_description(self.dialect.schema(), MARKER_DESCRIPTION, NAME_PREFIX);
         let list = |connection: LdapConnection| async move {
-            connection.search(self.ou.as_str(), Scope::OneLevel, marked, &["objectGUID"], 1000).await
+            connection.search(self.ou.as_str(), Scope::OneLevel, marker_filter, &["objectGUID"], 1000).await
         };
         let found = self.run("list the test's objects", list).await?;
         let mut outcome = Ok(());
@@ -125,30 +125,34 @@ impl TestObjects<'_> {
     ) -> Result<(DirectoryFixture, PasswordSource, String), ConformanceError> {
         let dialect = self.dialect;
         let kind = self
-            .step("read the root entry", |connection| async move { dialect.describe(&connection).await })
+            .run_setup_step("read the root entry", |connection| async move {
+                dialect.describe_server(&connection).await
+            })
             .await?;
         let mut seed = [0; 32];
         let mut name = [0; 4];
         request.entropy.fill(&mut seed);
         request.entropy.fill(&mut name);
         let mut batch = TestUserBatch {
-            name: format!("{NAME_PREFIX}{:08x}", u32::from_le_bytes(name)),
+            prefix: format!("{NAME_PREFIX}{:08x}", u32::from_le_bytes(name)),
             domain: self.ou.dns_domain().unwrap_or_default(),
 
             passwords: PasswordSource::new(seed),
         };
         // A PSO may apply to all users, so only a user shows the rules. This one is disabled, and needs no password.
-        let sharing = batch.mail("both");
-        let first = self.add_user(&FixtureUser { mail: sharing.clone(), ..batch.user("one")? }, None).await?;
+        let shared_email = batch.email("both");
+        let first =
+            self.add_user(&FixtureUser { email: shared_email.clone(), ..batch.user("one")? }, None).await?;
         let (rules, lockout_threshold, primary_group) = {
-            let reader = if dialect.schema().is_of_microsoft() { &self.pool } else { &self.own };
+            let reader = if dialect.schema().is_microsoft() { &self.creator_pool } else { &self.access_pool };
             let read = reader.run("read the password rules", ControllerPreference::First, |lease| {
-                self.rules_of(lease.connection, &first)
+                self.read_rules(lease.connection, &first)
             });
-            read.await.map_err(|error| ConformanceError { rule: SETUP_RULE, seen: described(&error) })?
+            read.await
+                .map_err(|error| ConformanceError { rule: SETUP_RULE, observed: describe_error(&error) })?
         };
-        batch.passwords.require(rules.min_length);
-        self.add_user(&FixtureUser { mail: sharing.clone(), ..batch.user("two")? }, None).await?;
+        batch.passwords.require_min_length(rules.min_length);
+        self.add_user(&FixtureUser { email: shared_email.clone(), ..batch.user("two")? }, None).await?;
 
         let [ordinary, changing, lockable, strict, nested, disabled, protected] =
             ["main", "chng", "lock", "upn", "nest", "off", "deny"].map(|role| batch.user(role));
@@ -158,30 +162,30 @@ impl TestObjects<'_> {
         let strict = strict?;
         let nested = nested?;
         let disabled = disabled?;
-        let strict = FixtureUser { upn: strict.mail.clone(), ..strict };
-        let protected = FixtureUser { mail: strict.upn.clone(), ..protected? };
+        let strict = FixtureUser { upn: strict.email.clone(), ..strict };
+        let protected = FixtureUser { email: strict.upn.clone(), ..protected? };
         for user in [&ordinary, &changing, &lockable, &strict, &nested, &protected] {
             self.add_user(user, Some((&user.password, false))).await?;
         }
         self.add_user(&disabled, Some((&disabled.password, true))).await?;
-        let protected_dn = &self.dn(&protected.account)?;
-        let is_protected =
-            self.run("protect a user", |connection| async move {
-                dialect.protect(&connection, protected_dn).await
+        let protected_dn = &self.child_dn(&protected.account)?;
+        let is_protected = self
+            .run("protect a user", |connection| async move {
+                dialect.deny_changes(&connection, protected_dn).await
             })
             .await
             .is_ok();
-        let inner_group = self.add_group(&batch.account("in"), &[self.dn(&nested.account)?]).await?;
+        let inner_group = self.add_group(&batch.account("in"), &[self.child_dn(&nested.account)?]).await?;
         let outer_group = self
-            .add_group(&batch.account("out"), &[self.dn(&ordinary.account)?, inner_group.clone()])
+            .add_group(&batch.account("out"), &[self.child_dn(&ordinary.account)?, inner_group.clone()])
             .await?;
         let fixture = DirectoryFixture {
             other_group: self.add_group(&batch.account("else"), &[]).await?,
             protected: is_protected.then_some(protected),
-            shared_mail: sharing,
+            shared_email,
             strict_rules: None,
-            is_of_microsoft: dialect.schema().is_of_microsoft(),
-            listed: Some(self.ou.clone()),
+            is_microsoft: dialect.schema().is_microsoft(),
+            list_base: Some(self.ou.clone()),
             // A profile is stored in base64, behind a short head.
             profile_bytes: (request.profile_size as usize * 3 / 4).saturating_sub(64).max(256),
             ordinary,
@@ -203,19 +207,19 @@ impl TestObjects<'_> {
     /// that creates an object, so no object is ever without it.
     async fn add_user(
         &self,
-        known: &FixtureUser,
+        fixture_user: &FixtureUser,
         logon: Option<(&Password, bool)>,
     ) -> Result<DistinguishedName, ConformanceError> {
-        let dn = self.dn(&known.account)?;
+        let dn = self.child_dn(&fixture_user.account)?;
         let user = &TestUser {
             dn: &dn,
-            account: &known.account,
-            upn: &known.upn,
+            account: &fixture_user.account,
+            upn: &fixture_user.upn,
             password: logon.map(|(password, _)| password),
             is_disabled: logon.is_none_or(|(_, is_disabled)| is_disabled),
         };
-        let common = || single([("description", MARKER_DESCRIPTION), ("mail", &known.mail)]);
-        self.step("create an object", |connection| async move {
+        let common = || single_valued([("description", MARKER_DESCRIPTION), ("mail", &fixture_user.email)]);
+        self.run_setup_step("create an object", |connection| async move {
             self.dialect.add_user(&connection, user, common()).await
         })
         .await?;
@@ -227,29 +231,32 @@ impl TestObjects<'_> {
         name: &str,
         members: &[DistinguishedName],
     ) -> Result<DistinguishedName, ConformanceError> {
-        let dn = self.dn(name)?;
-        let place = dn.as_str();
-        let attributes =
-            &[self.dialect.group(name, &dn, members), single([("description", MARKER_DESCRIPTION)])].concat();
-        self.step(
-            "create an object",
-            |connection| async move { connection.add(place, attributes.clone()).await },
-        )
+        let dn = self.child_dn(name)?;
+        let dn_text = dn.as_str();
+        let attributes = &[
+            self.dialect.group_attributes(name, &dn, members),
+            single_valued([("description", MARKER_DESCRIPTION)]),
+        ]
+        .concat();
+        self.run_setup_step("create an object", |connection| async move {
+            connection.add(dn_text, attributes.clone()).await
+        })
         .await?;
         Ok(dn)
     }
 
     /// A user's password rules, lockout threshold and primary group.
-    async fn rules_of(
+    async fn read_rules(
         &self,
         connection: LdapConnection,
         user: &DistinguishedName,
     ) -> Result<(DomainPasswordRules, u32, Option<DistinguishedName>), LdapRequestError> {
         let dialect = self.dialect;
         let origin = ResponseOrigin { connection: self.connection, dc: "" };
-        let entry =
-            connection.read(user.as_str(), dialect.schema().users, &find::record_attributes(dialect)).await?;
-        let user = find::record(
+        let entry = connection
+            .read(user.as_str(), dialect.schema().user_filter, &find::record_attributes(dialect))
+            .await?;
+        let user = find::load_record(
             dialect,
             &connection,
             origin,
@@ -257,14 +264,14 @@ impl TestObjects<'_> {
         )
         .await?;
         Ok((
-            dialect.rules(&connection, user.user.guid).await?,
+            dialect.password_rules(&connection, user.user.guid).await?,
             dialect.lockout_threshold(&connection, user.user.guid).await?,
             dialect.primary_group(&connection, &user).await?,
         ))
     }
 
-    fn dn(&self, name: &str) -> Result<DistinguishedName, ConformanceError> {
+    fn child_dn(&self, name: &str) -> Result<DistinguishedName, ConformanceError> {
         DistinguishedName::parse(&format!("CN={name},{}", self.ou.as_str()))
-            .map_err(|error| ConformanceError { rule: SETUP_RULE, seen: error.to_string() })
+            .map_err(|error| ConformanceError { rule: SETUP_RULE, observed: error.to_string() })
     }
 }

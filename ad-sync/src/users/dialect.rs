@@ -39,7 +39,7 @@ pub(crate) struct AccountState {
     pub(crate) password_set: Option<Timestamp>,
     pub(crate) password_expires: Option<Timestamp>,
     /// Whether the server would make the user change the password on request.
-    pub(crate) can_be_demanded: bool,
+    pub(crate) can_require_change: bool,
 }
 
 /// The members of a group, with those of the groups in it.
@@ -55,7 +55,7 @@ pub(crate) struct KnownMembers {
     /// Account names in small letters.
     pub(crate) accounts: BTreeSet<String>,
     /// The values of `gidNumber` that make one of the groups a user's primary group.
-    pub(crate) numbers: BTreeSet<i64>,
+    pub(crate) gid_numbers: BTreeSet<i64>,
 }
 
 /// The account and the objects whose rights to check.
@@ -66,7 +66,7 @@ pub(crate) struct RightsCheckParams<'a> {
     pub(crate) profiles: &'a ProfileAttributes,
     /// The AD sites to which changes are pushed.
     pub(crate) push_sites: &'a [AdSite],
-    pub(crate) asked: &'a RightsQuery,
+    pub(crate) query: &'a RightsQuery,
 }
 
 /// The methods are those of the `Directory` port, on one connection.
@@ -74,24 +74,24 @@ pub(crate) struct RightsCheckParams<'a> {
 pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
     fn schema(&self) -> &'static LdapSchema;
 
-    /// The attributes that [`Self::states`] needs.
+    /// The attributes that [`Self::account_states`] needs.
     fn state_attributes(&self, part: StatePart) -> &'static [&'static str];
 
     /// One for each user, in their order.
-    async fn states(
+    async fn account_states(
         &self,
         connection: &LdapConnection,
         users: &[LdapEntry],
     ) -> Result<Vec<AccountState>, LdapRequestError>;
 
-    async fn groups_of(
+    async fn read_memberships(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
         groups: &[DistinguishedName],
     ) -> Result<ScopeMemberships, LdapRequestError>;
 
-    async fn members(
+    async fn group_members(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
@@ -104,7 +104,7 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         password: &Password,
     ) -> Result<PasswordCheck, LdapRequestError>;
 
-    async fn reset(
+    async fn reset_password(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -112,7 +112,7 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         options: ResetOptions,
     ) -> Result<(), LdapRequestError>;
 
-    async fn change(
+    async fn change_password(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
@@ -130,13 +130,13 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         guid: ObjectGuid,
     ) -> Result<(), LdapRequestError>;
 
-    async fn may_change(
+    async fn may_change_password(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
     ) -> Result<bool, LdapRequestError>;
 
-    async fn may_write_own(
+    async fn may_write_own_attribute(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
@@ -144,20 +144,20 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         attribute: &str,
     ) -> Result<bool, LdapRequestError>;
 
-    async fn rules(
+    async fn password_rules(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
     ) -> Result<DomainPasswordRules, LdapRequestError>;
 
-    async fn owner(
+    async fn password_owner(
         &self,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
         guid: ObjectGuid,
     ) -> Result<PasswordOwner, LdapRequestError>;
 
-    async fn ages(
+    async fn password_ages(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
@@ -173,11 +173,11 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         Ok(AccountUse { created: None, has_logged_on: true })
     }
 
-    async fn rights(
+    async fn check_rights(
         &self,
         connection: &LdapConnection,
         origin: ResponseOrigin<'_>,
-        question: &RightsCheckParams<'_>,
+        params: &RightsCheckParams<'_>,
     ) -> Result<RightsReport, LdapRequestError>;
 }
 
@@ -198,7 +198,7 @@ pub(crate) struct TestUser<'a> {
 #[async_trait]
 pub(crate) trait TestAccounts {
     /// The server's product and version, for a bug report.
-    async fn describe(&self, connection: &LdapConnection) -> Result<String, LdapRequestError>;
+    async fn describe_server(&self, connection: &LdapConnection) -> Result<String, LdapRequestError>;
 
     /// `common` has the attributes that every kind gets.
     async fn add_user(
@@ -209,7 +209,12 @@ pub(crate) trait TestAccounts {
     ) -> Result<(), LdapRequestError>;
 
     /// The attributes of a group, apart from its description.
-    fn group(&self, name: &str, dn: &DistinguishedName, members: &[DistinguishedName]) -> NewAttributes;
+    fn group_attributes(
+        &self,
+        name: &str,
+        dn: &DistinguishedName,
+        members: &[DistinguishedName],
+    ) -> NewAttributes;
 
     /// How many wrong passwords lock this user; 0 if none do, or if the server does not say.
     async fn lockout_threshold(
@@ -227,13 +232,13 @@ pub(crate) trait TestAccounts {
     }
 
     /// Keeps everybody from changing the user.
-    async fn protect(&self, _: &LdapConnection, _: &DistinguishedName) -> Result<(), LdapRequestError> {
+    async fn deny_changes(&self, _: &LdapConnection, _: &DistinguishedName) -> Result<(), LdapRequestError> {
         Err(LdapRequestError::Reason(DirectoryErrorKind::Refused))
     }
 }
 
 /// Attributes with one value each.
-pub(crate) fn single<const N: usize>(values: [(&'static str, &str); N]) -> NewAttributes {
+pub(crate) fn single_valued<const N: usize>(values: [(&'static str, &str); N]) -> NewAttributes {
     values.into_iter().map(|(attribute, value)| (attribute, vec![value.into()])).collect()
 }
 

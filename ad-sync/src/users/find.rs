@@ -19,102 +19,112 @@ const NAME_ATTRS: &[&str] = &["objectGUID", "sAMAccountName", "userPrincipalName
 /// The most users with the same name to read, when looking for the one who owns it.
 const MAX_NAME_MATCHES: i32 = 16;
 
-/// What [`record`] needs.
+/// What [`load_record`] needs.
 pub(crate) fn record_attributes(dialect: &dyn LdapDialect) -> Vec<&'static str> {
     [NAME_ATTRS, dialect.state_attributes(StatePart::Status)].concat()
 }
 
 /// Finds the user with this name below `base`.
-pub(crate) async fn find(
+pub(crate) async fn find_user(
     dialect: &dyn LdapDialect,
     connection: &LdapConnection,
     origin: ResponseOrigin<'_>,
     base: &DistinguishedName,
     name: &LoginName,
 ) -> Result<UserLookup, LdapRequestError> {
-    let domain = dn(connection.domain()).and_then(|domain| domain.dns_domain());
-    let filter = filter::user_named(connection.schema(), name, domain.as_deref());
+    let domain = parse_dn(connection.domain()).and_then(|domain| domain.dns_domain());
+    let filter = filter::user_by_name(connection.schema(), name, domain.as_deref());
     let entries = connection
         .search(base.as_str(), Scope::Subtree, &filter, &record_attributes(dialect), MAX_NAME_MATCHES)
         .await?;
-    let implicit = |entry: &LdapEntry| implicit_upn(entry.text("sAMAccountName")?, &dn(entry.dn())?);
-    match name.owners(entries, |entry| entry.text("userPrincipalName"), implicit).as_slice() {
+    let implicit = |entry: &LdapEntry| implicit_upn(entry.text("sAMAccountName")?, &parse_dn(entry.dn())?);
+    match name.best_matches(entries, |entry| entry.text("userPrincipalName"), implicit).as_slice() {
         [] => Ok(UserLookup::NotFound),
-        [entry] => Ok(UserLookup::One(Box::new(record(dialect, connection, origin, entry).await?))),
+        [entry] => Ok(UserLookup::One(Box::new(load_record(dialect, connection, origin, entry).await?))),
         _ => Ok(UserLookup::Ambiguous),
     }
 }
 
-fn dn(text: &str) -> Option<DistinguishedName> {
+fn parse_dn(text: &str) -> Option<DistinguishedName> {
     DistinguishedName::parse(text).ok()
 }
 
 /// Finds the users below `base` that match a search.
-pub(crate) async fn search(
+pub(crate) async fn search_users(
     dialect: &dyn LdapDialect,
     connection: &LdapConnection,
     origin: ResponseOrigin<'_>,
     base: &DistinguishedName,
     query: &PersonQuery,
-    shown: &[&'static str],
-    most: u32,
+    extra_attributes: &[&'static str],
+    max_entries: u32,
 ) -> Result<Vec<UserCandidate>, LdapRequestError> {
-    let mut attributes: BTreeSet<&str> = record_attributes(dialect).iter().chain(shown).copied().collect();
-    let most = i32::try_from(most).unwrap_or(i32::MAX);
-    let filter = filter::users_like(connection.schema(), query);
+    let mut attributes: BTreeSet<&str> =
+        record_attributes(dialect).iter().chain(extra_attributes).copied().collect();
+    let max_entries = i32::try_from(max_entries).unwrap_or(i32::MAX);
+    let filter = filter::user_search(connection.schema(), query);
     let entries = if let PersonQuery::Substrings { digits, .. } = query {
         attributes.extend(PersonQuery::SCANNED_ATTRIBUTES.into_iter().chain(PersonQuery::PHONE_ATTRIBUTES));
         // No filter can say that only spaces and signs may stand between the digits of a number.
-        let is_meant =
+        let matches =
             |entry: &LdapEntry| digits.is_none() || query.matches(|attribute| entry.text(attribute));
         let attributes = Vec::from_iter(attributes);
-        let limit = Duration::from_millis(PersonQuery::SCAN_TIMEOUT.0);
-        connection.scan(base.as_str(), &filter, &attributes, most, limit, is_meant).await?
+        let time_limit = Duration::from_millis(PersonQuery::SCAN_TIMEOUT.0);
+        connection.scan(base.as_str(), &filter, &attributes, max_entries, time_limit, matches).await?
     } else {
         // Reads one page, since Samba ignores the size limit of a search.
-        connection.page(base.as_str(), &filter, &Vec::from_iter(attributes), most, Vec::new()).await?.entries
+        connection
+            .search_page(base.as_str(), &filter, &Vec::from_iter(attributes), max_entries, Vec::new())
+            .await?
+            .entries
     };
     let mut found = Vec::new();
-    for (entry, state) in entries.iter().zip(dialect.states(connection, &entries).await?) {
-        let record = record_with(origin, entry, state)?;
-        let values = shown.iter().filter_map(|name| entry.text(name)).filter(|value| !value.is_empty());
-        found.push(UserCandidate { record, shown: values.map(str::to_owned).collect() });
+    for (entry, state) in entries.iter().zip(dialect.account_states(connection, &entries).await?) {
+        let record = build_record(origin, entry, state)?;
+        let values =
+            extra_attributes.iter().filter_map(|name| entry.text(name)).filter(|value| !value.is_empty());
+        found.push(UserCandidate { record, attribute_values: values.map(str::to_owned).collect() });
     }
     Ok(found)
 }
 
 /// Reads the first value of each of these attributes.
-pub(crate) async fn attributes(
+pub(crate) async fn read_attributes(
     connection: &LdapConnection,
     guid: ObjectGuid,
-    wanted: &BTreeSet<UserAttribute>,
+    requested: &BTreeSet<UserAttribute>,
 ) -> Result<BTreeMap<UserAttribute, String>, LdapRequestError> {
-    let names: Vec<_> = wanted.iter().map(|attribute| attribute.name()).collect();
-    let entry = identity::read(connection, guid, &names).await?;
+    let names: Vec<_> = requested.iter().map(|attribute| attribute.name()).collect();
+    let entry = identity::read_entry(connection, guid, &names).await?;
     let value = |attribute: &UserAttribute| Some((*attribute, entry.text(attribute.name())?.to_owned()));
-    Ok(wanted.iter().filter_map(value).collect())
+    Ok(requested.iter().filter_map(value).collect())
 }
 
 /// Reads all values of these attributes that are text.
-pub(crate) async fn values(
+pub(crate) async fn read_attribute_values(
     connection: &LdapConnection,
     guid: ObjectGuid,
-    wanted: &BTreeSet<AttributeName>,
+    requested: &BTreeSet<AttributeName>,
 ) -> Result<BTreeMap<AttributeName, Vec<String>>, LdapRequestError> {
-    let names: Vec<_> = wanted.iter().map(AttributeName::as_str).collect();
-    let entry = identity::read(connection, guid, &names).await?;
-    let all = wanted.iter().map(|attribute| (attribute.clone(), entry.texts(attribute.as_str()).to_vec()));
+    let names: Vec<_> = requested.iter().map(AttributeName::as_str).collect();
+    let entry = identity::read_entry(connection, guid, &names).await?;
+    let all = requested.iter().map(|attribute| (attribute.clone(), entry.texts(attribute.as_str()).to_vec()));
     Ok(all.filter(|(_, values)| !values.is_empty()).collect())
 }
 
-pub(crate) async fn read(
+pub(crate) async fn read_user(
     dialect: &dyn LdapDialect,
     connection: &LdapConnection,
     origin: ResponseOrigin<'_>,
     guid: ObjectGuid,
 ) -> Result<UserRecord, LdapRequestError> {
-    record(dialect, connection, origin, &identity::read(connection, guid, &record_attributes(dialect)).await?)
-        .await
+    load_record(
+        dialect,
+        connection,
+        origin,
+        &identity::read_entry(connection, guid, &record_attributes(dialect)).await?,
+    )
+    .await
 }
 
 pub(crate) async fn password_expiry(
@@ -122,24 +132,24 @@ pub(crate) async fn password_expiry(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<Option<Timestamp>, LdapRequestError> {
-    let user = identity::read(connection, guid, dialect.state_attributes(StatePart::Expiry)).await?;
-    Ok(dialect.states(connection, &[user]).await?.pop().and_then(|state| state.password_expires))
+    let user = identity::read_entry(connection, guid, dialect.state_attributes(StatePart::Expiry)).await?;
+    Ok(dialect.account_states(connection, &[user]).await?.pop().and_then(|state| state.password_expires))
 }
 
-pub(crate) async fn record(
+pub(crate) async fn load_record(
     dialect: &dyn LdapDialect,
     connection: &LdapConnection,
     origin: ResponseOrigin<'_>,
     entry: &LdapEntry,
 ) -> Result<UserRecord, LdapRequestError> {
-    record_with(
+    build_record(
         origin,
         entry,
-        dialect.states(connection, std::slice::from_ref(entry)).await?.pop().unwrap_or_default(),
+        dialect.account_states(connection, std::slice::from_ref(entry)).await?.pop().unwrap_or_default(),
     )
 }
 
-pub(crate) fn record_with(
+pub(crate) fn build_record(
     origin: ResponseOrigin<'_>,
     entry: &LdapEntry,
     state: AccountState,
@@ -155,7 +165,7 @@ pub(crate) fn record_with(
         display_name: text("displayName").or_else(|| text("cn")).unwrap_or_else(|| account.clone()),
         account,
         upn: text("userPrincipalName"),
-        mail: text("mail"),
+        email: text("mail"),
         status: state.status,
         password_set: state.password_set,
     })

@@ -27,11 +27,11 @@ pub(crate) struct UserCursor {
     base: DistinguishedName,
     filter: String,
     /// The place where the next page begins.
-    place: ListPosition,
-    empty: u32,
+    position: ListPosition,
+    empty_pages: u32,
     /// Whether to read when each password was set and expires.
-    expiry: bool,
-    searched: Vec<&'static str>,
+    with_expiry: bool,
+    search_attributes: Vec<&'static str>,
 }
 
 enum ListPosition {
@@ -42,98 +42,98 @@ enum ListPosition {
 
 impl UserCursor {
     /// Prepares a list. Asks the controller only for the groups that the list needs.
-    pub(crate) async fn begin(
+    pub(crate) async fn open(
         dialect: &'static dyn LdapDialect,
         connection: &LdapConnection,
         base: &DistinguishedName,
-        listing: &UserFilter,
+        user_filter: &UserFilter,
         profiles: &ProfileAttributes,
     ) -> Result<Self, LdapRequestError> {
         let mut conditions = Vec::new();
-        let mut place = ListPosition::Start;
+        let mut position = ListPosition::Start;
         let mut members = None;
-        if let Some(group) = &listing.member_of {
-            match dialect.members(connection, group).await? {
+        if let Some(group) = &user_filter.member_of {
+            match dialect.group_members(connection, group).await? {
                 GroupMembers::Filter(filter) => conditions.push(filter),
-                GroupMembers::Known(known) => members = Some(known),
+                GroupMembers::Known(group_members) => members = Some(group_members),
             }
         }
-        match listing.profile {
+        match user_filter.profile {
             ProfileFilter::Any => {}
             ProfileFilter::InEitherAttribute => {
-                conditions.push(filter::any_of(profiles.names().map(profile::in_attribute)));
+                conditions.push(filter::any_of(profiles.names().map(profile::presence_filter)));
             }
             ProfileFilter::InCurrentAttribute => {
-                conditions.extend(profiles.names().next().map(profile::in_attribute));
+                conditions.extend(profiles.names().next().map(profile::presence_filter));
             }
             ProfileFilter::InFormerAttribute => match profiles.former() {
-                Some(former) => conditions.push(profile::in_attribute(former)),
-                None => place = ListPosition::End,
+                Some(former) => conditions.push(profile::presence_filter(former)),
+                None => position = ListPosition::End,
             },
             ProfileFilter::DigestOtherThan(digest) => {
-                let made = profiles.names().map(|name| profile::made_under_others(name, digest));
-                conditions.push(filter::any_of(made));
+                let filters = profiles.names().map(|name| profile::other_digest_filter(name, digest));
+                conditions.push(filter::any_of(filters));
             }
         }
-        conditions.extend(listing.foreign_in.as_deref().map(profile::none_in_attribute));
-        let base = match &listing.below {
-            Some(below) if !below.is_within(base) => {
+        conditions.extend(user_filter.foreign_value_in.as_deref().map(profile::foreign_value_filter));
+        let base = match &user_filter.base {
+            Some(subtree) if !subtree.is_within(base) => {
                 return Err(LdapRequestError::Reason(DirectoryErrorKind::NotFound));
             }
-            Some(below) => below.clone(),
+            Some(subtree) => subtree.clone(),
             None => base.clone(),
         };
-        let filter = filter::users_that(connection.schema(), &conditions);
-        let expiry = listing.expiry;
-        let searched = listing.searched_attributes();
+        let filter = filter::users_where(connection.schema(), &conditions);
+        let with_expiry = user_filter.with_expiry;
+        let search_attributes = user_filter.search_attributes();
         Ok(Self {
             dialect,
             members,
             connection: connection.clone(),
             base,
             filter,
-            place,
-            empty: 0,
-            expiry,
-            searched,
+            position,
+            empty_pages: 0,
+            with_expiry,
+            search_attributes,
         })
     }
 
     /// The next page; `None` after the last.
-    pub(crate) async fn next(
+    pub(crate) async fn next_page(
         &mut self,
         connection: ConnectionId,
         dc: &str,
     ) -> Result<Option<Vec<ListedUser>>, LdapRequestError> {
-        let cookie = match std::mem::replace(&mut self.place, ListPosition::End) {
+        let cookie = match std::mem::replace(&mut self.position, ListPosition::End) {
             ListPosition::Start => Vec::new(),
             ListPosition::After(cookie) => cookie,
             ListPosition::End => return Ok(None),
         };
-        let always = ["objectGUID", "sAMAccountName", "whenCreated"];
-        let of_password =
-            self.dialect.state_attributes(StatePart::Expiry).iter().copied().filter(|_| self.expiry);
-        let of_password = of_password.chain(self.members.as_ref().map(|_| "gidNumber"));
-        let attributes = always.into_iter().chain(of_password).chain(self.searched.iter().copied());
+        let required = ["objectGUID", "sAMAccountName", "whenCreated"];
+        let optional =
+            self.dialect.state_attributes(StatePart::Expiry).iter().copied().filter(|_| self.with_expiry);
+        let optional = optional.chain(self.members.as_ref().map(|_| "gidNumber"));
+        let attributes = required.into_iter().chain(optional).chain(self.search_attributes.iter().copied());
         let attributes = Vec::from_iter(attributes.collect::<BTreeSet<&str>>());
         let page = self
             .connection
-            .page(self.base.as_str(), &self.filter, &attributes, MAX_PAGE_SIZE, cookie)
+            .search_page(self.base.as_str(), &self.filter, &attributes, MAX_PAGE_SIZE, cookie)
             .await?;
         if !page.cookie.is_empty() {
             self.connection.reserve();
-            self.place = ListPosition::After(page.cookie);
+            self.position = ListPosition::After(page.cookie);
         }
         if page.entries.is_empty() {
-            self.empty += 1;
+            self.empty_pages += 1;
         }
-        if self.empty > MAX_EMPTY_PAGES {
+        if self.empty_pages > MAX_EMPTY_PAGES {
             return Err(LdapRequestError::NotDone);
         }
         let mut users = page.entries;
-        users.retain(|user| self.members.as_ref().is_none_or(|members| is_among(user, members)));
-        let states = if self.expiry {
-            self.dialect.states(&self.connection, &users).await?
+        users.retain(|user| self.members.as_ref().is_none_or(|members| is_member(user, members)));
+        let states = if self.with_expiry {
+            self.dialect.account_states(&self.connection, &users).await?
         } else {
             vec![AccountState::default(); users.len()]
         };
@@ -141,39 +141,41 @@ impl UserCursor {
             users
                 .iter()
                 .zip(states)
-                .filter_map(|(user, state)| listed(user, state, connection, dc, &self.searched))
+                .filter_map(|(user, state)| {
+                    to_listed_user(user, state, connection, dc, &self.search_attributes)
+                })
                 .collect(),
         ))
     }
 }
 
-fn is_among(user: &LdapEntry, members: &KnownMembers) -> bool {
-    DistinguishedName::parse(user.dn()).is_ok_and(|dn| members.names.contains(&dn.normalised()))
+fn is_member(user: &LdapEntry, members: &KnownMembers) -> bool {
+    DistinguishedName::parse(user.dn()).is_ok_and(|dn| members.names.contains(&dn.normalized()))
         || user
             .texts("sAMAccountName")
             .iter()
             .any(|account| members.accounts.contains(&account.to_lowercase()))
-        || user.number("gidNumber").is_some_and(|number| members.numbers.contains(&number))
+        || user.number("gidNumber").is_some_and(|number| members.gid_numbers.contains(&number))
 }
 
 /// Of the aliases it is all email addresses, with a space between two.
-fn searched_value(entry: &LdapEntry, name: &str) -> Option<String> {
+fn search_value(entry: &LdapEntry, name: &str) -> Option<String> {
     if name != PersonQuery::ALIAS_ATTRIBUTE {
         return entry.text(name).map(str::to_owned);
     }
-    let typed = entry.texts(name).iter().filter_map(|alias| alias.split_once(':'));
+    let aliases = entry.texts(name).iter().filter_map(|alias| alias.split_once(':'));
     let addresses: Vec<_> =
-        typed.filter(|(kind, _)| kind.eq_ignore_ascii_case("smtp")).map(|(_, to)| to).collect();
+        aliases.filter(|(kind, _)| kind.eq_ignore_ascii_case("smtp")).map(|(_, address)| address).collect();
     (!addresses.is_empty()).then(|| addresses.join(" "))
 }
 
 /// Leaves out a user who cannot be read, so that one broken object does not end a task for all others.
-fn listed(
+fn to_listed_user(
     entry: &LdapEntry,
     state: AccountState,
     connection: ConnectionId,
     dc: &str,
-    searched: &[&'static str],
+    search_attributes: &[&'static str],
 ) -> Option<ListedUser> {
     let read = || {
         let user = UserRef { connection, guid: entry.guid()?, dc: dc.to_owned() };
@@ -183,12 +185,12 @@ fn listed(
             user,
             dn,
             account: entry.text("sAMAccountName")?.to_owned(),
-            created: entry.text("whenCreated").and_then(time::instant),
+            created: entry.text("whenCreated").and_then(time::parse_generalized),
             password_expires: state.password_expires.filter(|_| is_enabled),
-            password_set: state.password_set.filter(|_| is_enabled && state.can_be_demanded),
-            searched: searched
+            password_set: state.password_set.filter(|_| is_enabled && state.can_require_change),
+            search_values: search_attributes
                 .iter()
-                .filter_map(|name| Some((*name, searched_value(entry, name)?)))
+                .filter_map(|name| Some((*name, search_value(entry, name)?)))
                 .collect(),
         })
     };

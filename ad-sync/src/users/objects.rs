@@ -10,11 +10,11 @@ use passquorum_domain::ports::ObjectQuery;
 pub(crate) async fn search(
     connection: &LdapConnection,
     query: &ObjectQuery,
-    most: u32,
+    limit: u32,
 ) -> Result<Vec<DistinguishedName>, LdapRequestError> {
-    let filter = filter::objects_like(connection.schema(), query);
-    let most = i32::try_from(most).unwrap_or(i32::MAX);
+    let filter = filter::object_search(connection.schema(), query);
+    let limit = i32::try_from(limit).unwrap_or(i32::MAX);
     let found =
-        connection.search(connection.domain(), Scope::Subtree, &filter, &["objectGUID"], most).await?;
+        connection.search(connection.domain(), Scope::Subtree, &filter, &["objectGUID"], limit).await?;
     Ok(found.iter().filter_map(|entry| DistinguishedName::parse(entry.dn()).ok()).collect())
 }

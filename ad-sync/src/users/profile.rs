@@ -35,25 +35,25 @@ const SINGLE_VALUE_ERROR_CODES: [u32; 2] = [19, 65];
 const MAX_VALUE_BYTES: usize = 1_400_000;
 
 /// The filter for users with a profile in this attribute.
-pub(crate) fn in_attribute(attribute: &str) -> String {
-    filter::begins_with(attribute, &PROFILE_PREFIXES)
+pub(crate) fn presence_filter(attribute: &str) -> String {
+    filter::with_prefix(attribute, &PROFILE_PREFIXES)
 }
 
 /// The filter for users with a foreign value in this attribute.
-pub(crate) fn none_in_attribute(attribute: &str) -> String {
-    filter::begins_otherwise(attribute, &PROFILE_PREFIXES)
+pub(crate) fn foreign_value_filter(attribute: &str) -> String {
+    filter::without_prefix(attribute, &PROFILE_PREFIXES)
 }
 
 /// The filter for users whose profile in this attribute has another digest, so that they made it under other
 /// requirements.
-pub(crate) fn made_under_others(attribute: &str, digest: RequirementsDigest) -> String {
-    filter::begins_with_but(attribute, V2_PREFIX, &format!("{V2_PREFIX}{digest}:"))
+pub(crate) fn other_digest_filter(attribute: &str, digest: RequirementsDigest) -> String {
+    filter::with_prefix_except(attribute, V2_PREFIX, &format!("{V2_PREFIX}{digest}:"))
 }
 
 /// The attributes that hold profiles.
 #[derive(Debug, Clone)]
 pub struct ProfileAttributes {
-    present: String,
+    current: String,
     former: Option<String>,
     numbers: Arc<AttributeNumberCache>,
 }
@@ -61,16 +61,16 @@ pub struct ProfileAttributes {
 impl ProfileAttributes {
     /// The attributes that a domain connection names.
     #[must_use]
-    pub fn of(connection: &DomainConnection) -> Self {
+    pub fn for_connection(connection: &DomainConnection) -> Self {
         Self::new(&connection.profile_attribute, connection.former_profile_attribute.as_deref())
     }
 
     /// The attributes with these names.
     #[must_use]
-    pub fn new(present: &str, former: Option<&str>) -> Self {
-        let present = present.to_owned();
+    pub fn new(current: &str, former: Option<&str>) -> Self {
+        let current = current.to_owned();
         let former = former.map(str::to_owned);
-        Self { present, former, numbers: Arc::default() }
+        Self { current, former, numbers: Arc::default() }
     }
 
     pub(crate) fn former(&self) -> Option<&str> {
@@ -78,57 +78,57 @@ impl ProfileAttributes {
     }
 
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
-        std::iter::once(self.present.as_str()).chain(self.former.as_deref())
+        std::iter::once(self.current.as_str()).chain(self.former.as_deref())
     }
 
     /// The replication numbers of [`Self::names`].
-    pub(crate) async fn numbers(
+    pub(crate) async fn replication_numbers(
         &self,
         connection: &LdapConnection,
     ) -> Result<Vec<Option<versions::AttributeNumber>>, LdapRequestError> {
-        self.numbers.of(connection, &self.names().collect::<Vec<_>>()).await
+        self.numbers.get_or_load(connection, &self.names().collect::<Vec<_>>()).await
     }
 }
 
 /// The content of both attributes of one user.
 struct ProfileAttributeValues {
-    present: Option<ProfileValue>,
+    current: Option<ProfileValue>,
     former: Option<ProfileValue>,
-    places: Vec<AttributeVersion>,
+    versions: Vec<AttributeVersion>,
     /// Whether the present and the former attribute have [`COMPANION_VALUE`].
     companions: (bool, bool),
-    target: String,
+    target_dn: String,
 }
 
 impl ProfileAttributeValues {
     /// The user's profile. The former attribute counts only while the new one is empty.
     fn profile(&self) -> Option<&ProfileValue> {
-        self.present.as_ref().or(self.former.as_ref())
+        self.current.as_ref().or(self.former.as_ref())
     }
 
     fn into_profile(self, attributes: &ProfileAttributes) -> DirectoryProfile {
-        let mut places = self.places.into_iter();
-        let nowhere = || AttributeVersion { attribute: attributes.present.clone(), version: None };
-        let next = places.next().unwrap_or_else(nowhere);
-        let at = match (&self.present, &self.former) {
-            (None, Some(_)) => places.next().unwrap_or_else(nowhere),
-            _ => next.clone(),
+        let mut versions = self.versions.into_iter();
+        let unversioned = || AttributeVersion { attribute: attributes.current.clone(), version: None };
+        let write_to = versions.next().unwrap_or_else(unversioned);
+        let read_from = match (&self.current, &self.former) {
+            (None, Some(_)) => versions.next().unwrap_or_else(unversioned),
+            _ => write_to.clone(),
         };
-        DirectoryProfile { value: self.present.or(self.former), at, next }
+        DirectoryProfile { value: self.current.or(self.former), read_from, write_to }
     }
 }
 
-async fn held(
+async fn read_values(
     connection: &LdapConnection,
     guid: ObjectGuid,
     attributes: &ProfileAttributes,
 ) -> Result<ProfileAttributeValues, LdapRequestError> {
-    let numbers = attributes.numbers(connection).await?;
-    let wanted: Vec<&str> = attributes.names().chain([versions::METADATA_ATTR]).collect();
-    let entry = identity::read(connection, guid, &wanted).await?;
+    let numbers = attributes.replication_numbers(connection).await?;
+    let names: Vec<&str> = attributes.names().chain([versions::METADATA_ATTR]).collect();
+    let entry = identity::read_entry(connection, guid, &names).await?;
     let has_companion = |attribute: &str| entry.values(attribute).contains(&COMPANION_VALUE);
     let value = |attribute: &str| match Vec::from_iter(
-        entry.values(attribute).into_iter().filter(|one| *one != COMPANION_VALUE),
+        entry.values(attribute).into_iter().filter(|bytes| *bytes != COMPANION_VALUE),
     )
     .as_slice()
     {
@@ -136,17 +136,17 @@ async fn held(
         [value] => decode(value).map(Some),
         _ => Err(DirectoryErrorKind::ForeignValue),
     };
-    let place = |(name, number): (&str, _)| AttributeVersion {
+    let to_version = |(name, number): (&str, _)| AttributeVersion {
         attribute: name.to_owned(),
-        version: versions::of(&entry, number),
+        version: versions::attribute_version(&entry, number),
     };
     Ok(ProfileAttributeValues {
-        present: value(&attributes.present).map_err(LdapRequestError::Reason)?,
+        current: value(&attributes.current).map_err(LdapRequestError::Reason)?,
         // A foreign value in the former attribute stays there.
         former: attributes.former.as_deref().and_then(|former| value(former).ok().flatten()),
-        places: attributes.names().zip(numbers).map(place).collect(),
-        companions: (has_companion(&attributes.present), attributes.former().is_some_and(has_companion)),
-        target: identity::target(connection, guid, &entry),
+        versions: attributes.names().zip(numbers).map(to_version).collect(),
+        companions: (has_companion(&attributes.current), attributes.former().is_some_and(has_companion)),
+        target_dn: identity::target_dn(connection, guid, &entry),
     })
 }
 
@@ -155,7 +155,7 @@ pub(crate) async fn read(
     guid: ObjectGuid,
     attributes: &ProfileAttributes,
 ) -> Result<DirectoryProfile, LdapRequestError> {
-    Ok(held(connection, guid, attributes).await?.into_profile(attributes))
+    Ok(read_values(connection, guid, attributes).await?.into_profile(attributes))
 }
 
 pub(crate) async fn write(
@@ -170,43 +170,45 @@ pub(crate) async fn write(
         return Err(LdapRequestError::Reason(DirectoryErrorKind::TooLarge));
     }
     // This read distinguishes a foreign value from a changed profile. The modification below is the real check.
-    let held = held(connection, guid, attributes).await?;
+    let stored = read_values(connection, guid, attributes).await?;
     // A profile is sealed for one version of the attribute. With another version, a later read would reject it.
-    let moved_on = held.places.first().is_none_or(|place| place.version != expected.next.version);
-    if held.profile() != expected.value.as_ref() || (new.is_some() && moved_on) {
+    let version_changed =
+        stored.versions.first().is_none_or(|current| current.version != expected.write_to.version);
+    if stored.profile() != expected.value.as_ref() || (new.is_some() && version_changed) {
         return Err(LdapRequestError::Reason(DirectoryErrorKind::Changed));
     }
     let changes = |adds_companion: bool| {
-        let present = attributes.present.as_str();
+        let current = attributes.current.as_str();
         let mut changes = Vec::new();
-        if held.present.as_ref() != new {
+        if stored.current.as_ref() != new {
             changes
-                .extend(held.present.as_ref().map(|value| AttributeChange::Delete(present, encode(value))));
-            changes.extend(encoded.clone().map(|value| AttributeChange::Add(present, value)));
-            changes.extend(adds_companion.then(|| AttributeChange::Add(present, COMPANION_VALUE.to_vec())));
+                .extend(stored.current.as_ref().map(|value| AttributeChange::Delete(current, encode(value))));
+            changes.extend(encoded.clone().map(|value| AttributeChange::Add(current, value)));
+            changes.extend(adds_companion.then(|| AttributeChange::Add(current, COMPANION_VALUE.to_vec())));
             changes.extend(
-                (new.is_none() && held.companions.0)
-                    .then(|| AttributeChange::Delete(present, COMPANION_VALUE.to_vec())),
+                (new.is_none() && stored.companions.0)
+                    .then(|| AttributeChange::Delete(current, COMPANION_VALUE.to_vec())),
             );
         }
-        if let (Some(former), Some(value)) = (&attributes.former, &held.former) {
+        if let (Some(former), Some(value)) = (&attributes.former, &stored.former) {
             changes.push(AttributeChange::Delete(former, encode(value)));
-            changes
-                .extend(held.companions.1.then(|| AttributeChange::Delete(former, COMPANION_VALUE.to_vec())));
+            changes.extend(
+                stored.companions.1.then(|| AttributeChange::Delete(former, COMPANION_VALUE.to_vec())),
+            );
         }
         changes
     };
     let adds_companion =
-        !connection.schema().is_of_microsoft() && held.present.is_none() && !held.companions.0;
+        !connection.schema().is_microsoft() && stored.current.is_none() && !stored.companions.0;
     let first = changes(adds_companion);
     if first.is_empty() {
         return Ok(());
     }
-    match connection.modify(&held.target, first, Vec::new()).await {
+    match connection.modify(&stored.target_dn, first, Vec::new()).await {
         Err(LdapRequestError::Refused(result))
             if adds_companion && SINGLE_VALUE_ERROR_CODES.contains(&result.rc) =>
         {
-            connection.modify(&held.target, changes(false), Vec::new()).await
+            connection.modify(&stored.target_dn, changes(false), Vec::new()).await
         }
         outcome => outcome,
     }

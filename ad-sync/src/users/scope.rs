@@ -16,7 +16,7 @@ const INVALID_DN_SYNTAX: u32 = 34;
 /// The attribute of a group whose members are the result of a search.
 pub(crate) const MEMBER_URL_ATTR: &str = "memberURL";
 
-pub(crate) async fn belonging(
+pub(crate) async fn read_memberships(
     dialect: &dyn LdapDialect,
     connection: &LdapConnection,
     user: &UserRecord,
@@ -26,49 +26,51 @@ pub(crate) async fn belonging(
 ) -> Result<ScopeMemberships, LdapRequestError> {
     let mut all_groups = groups.to_vec();
     all_groups.extend(protected_groups.iter().filter(|group| !groups.contains(group)).cloned());
-    let placed = containers.iter().map(|container| async move {
+    let containment = containers.iter().map(|container| async move {
         if user.dn.is_within(container) {
             return Ok(Some(true));
         }
-        let object = object(connection, container, filter::ANY_OBJECT, &["objectGUID"]).await?;
-        let written = object.map(|object| DistinguishedName::parse(object.dn()));
+        let object = read_object(connection, container, filter::ANY_OBJECT, &["objectGUID"]).await?;
+        let canonical = object.map(|object| DistinguishedName::parse(object.dn()));
         Ok::<_, LdapRequestError>(
-            written.map(|written| written.is_ok_and(|written| user.dn.is_within(&written))),
+            canonical.map(|canonical| canonical.is_ok_and(|canonical| user.dn.is_within(&canonical))),
         )
     });
-    let (belonging, placed) =
-        join(dialect.groups_of(connection, user.user.guid, &all_groups), try_join_all(placed)).await;
-    let mut belonging = belonging?;
+    let (memberships, containment) =
+        join(dialect.read_memberships(connection, user.user.guid, &all_groups), try_join_all(containment))
+            .await;
+    let mut memberships = memberships?;
     for group in protected_groups {
-        let is_gone = belonging.gone.contains(group);
-        if is_gone {
+        let is_missing = memberships.not_found.contains(group);
+        if is_missing {
             tracing::warn!(%group, "a protected group is missing, so every account counts as protected");
         }
-        belonging.is_protected |= is_gone || belonging.to.contains(group);
+        memberships.is_protected |= is_missing || memberships.member_of.contains(group);
     }
-    for names in [&mut belonging.to, &mut belonging.gone, &mut belonging.unproven] {
+    for names in [&mut memberships.member_of, &mut memberships.not_found, &mut memberships.unproven] {
         names.retain(|name| groups.contains(name));
     }
-    for (container, lies_in) in containers.iter().zip(placed?) {
-        belonging.add(container, lies_in);
+    for (container, is_inside) in containers.iter().zip(containment?) {
+        memberships.add(container, is_inside);
     }
-    Ok(belonging)
+    Ok(memberships)
 }
 
 /// The names without an object. A dynamic group counts as missing, since its members are unknown.
-pub(crate) async fn missing(
+pub(crate) async fn find_missing(
     connection: &LdapConnection,
     names: &[DistinguishedName],
 ) -> Result<Vec<DistinguishedName>, LdapRequestError> {
-    let looked = names.iter().map(|name| async move {
-        let object = object(connection, name, filter::ANY_OBJECT, &["objectGUID", MEMBER_URL_ATTR]).await?;
-        let is_there = object.is_some_and(|object| object.text(MEMBER_URL_ATTR).is_none());
-        Ok::<_, LdapRequestError>((!is_there).then(|| name.clone()))
+    let lookups = names.iter().map(|name| async move {
+        let object =
+            read_object(connection, name, filter::ANY_OBJECT, &["objectGUID", MEMBER_URL_ATTR]).await?;
+        let exists = object.is_some_and(|object| object.text(MEMBER_URL_ATTR).is_none());
+        Ok::<_, LdapRequestError>((!exists).then(|| name.clone()))
     });
-    Ok(try_join_all(looked).await?.into_iter().flatten().collect())
+    Ok(try_join_all(lookups).await?.into_iter().flatten().collect())
 }
 
-pub(crate) async fn object(
+pub(crate) async fn read_object(
     connection: &LdapConnection,
     name: &DistinguishedName,
     filter: &str,

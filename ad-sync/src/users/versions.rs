@@ -41,64 +41,64 @@ pub(crate) struct AttributeNumberCache(OnceCell<Vec<Option<AttributeNumber>>>);
 
 impl AttributeNumberCache {
     /// The numbers in the order of `names`. Every call must pass the same names.
-    pub(crate) async fn of(
+    pub(crate) async fn get_or_load(
         &self,
         connection: &LdapConnection,
         names: &[&str],
     ) -> Result<Vec<Option<AttributeNumber>>, LdapRequestError> {
-        if !connection.schema().is_of_microsoft() {
+        if !connection.schema().is_microsoft() {
             return Ok(vec![None; names.len()]);
         }
-        let ask = || async {
+        let load = || async {
             let root = connection.read("", filter::ANY_OBJECT, &[SCHEMA_CONTEXT_ATTR]).await?;
             let schema = root.as_ref().and_then(|root| root.text(SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
             let mut numbers = Vec::new();
             for name in names {
-                numbers.push(number(connection, schema, name).await?);
+                numbers.push(read_attribute_number(connection, schema, name).await?);
             }
             Ok(numbers)
         };
-        match self.0.get_or_try_init(ask).await {
+        match self.0.get_or_try_init(load).await {
             Ok(numbers) => Ok(numbers.clone()),
             // A refusal is not cached, so the next call asks again.
             Err(LdapRequestError::Refused(_)) => Ok(vec![None; names.len()]),
-            Err(fault) => Err(fault),
+            Err(error) => Err(error),
         }
     }
 }
 
-async fn number(
+async fn read_attribute_number(
     connection: &LdapConnection,
     schema: &str,
     name: &str,
 ) -> Result<Option<AttributeNumber>, LdapRequestError> {
-    let filter = filter::attribute_named(name);
-    let wanted = ["attributeID", "msDS-IntId"];
-    let found = connection.search(schema, Scope::OneLevel, &filter, &wanted, 1).await?;
+    let filter = filter::attribute_by_name(name);
+    let attributes = ["attributeID", "msDS-IntId"];
+    let found = connection.search(schema, Scope::OneLevel, &filter, &attributes, 1).await?;
     Ok(found.first().and_then(|entry| match entry.number("msDS-IntId") {
         // The directory stores it as a signed number.
         Some(number) => i32::try_from(number).ok().map(|number| AttributeNumber(number.cast_unsigned())),
-        None => of_identifier(entry.text("attributeID")?),
+        None => number_from_oid(entry.text("attributeID")?),
     }))
 }
 
 /// The most characters that the schema allows in an attribute; `None` when it sets no limit.
-pub(crate) async fn longest(
+pub(crate) async fn read_max_len(
     connection: &LdapConnection,
     schema: &str,
     name: &str,
 ) -> Result<Option<i64>, LdapRequestError> {
-    let filter = filter::attribute_named(name);
+    let filter = filter::attribute_by_name(name);
     match connection.search(schema, Scope::OneLevel, &filter, &["rangeUpper"], 1).await {
         Ok(found) => Ok(found.first().and_then(|entry| entry.number("rangeUpper"))),
         // The access account may not read the schema.
         Err(LdapRequestError::Refused(_)) => Ok(None),
-        Err(fault) => Err(fault),
+        Err(error) => Err(error),
     }
 }
 
 /// The names that the schema has no attribute for. None if the access account cannot read it.
-pub(crate) async fn unknown(
+pub(crate) async fn unknown_attributes(
     connection: &LdapConnection,
     names: &[String],
 ) -> Result<Vec<String>, LdapRequestError> {
@@ -112,7 +112,7 @@ pub(crate) async fn unknown(
             .search(
                 schema,
                 Scope::OneLevel,
-                &filter::attribute_named(connection.schema().name(name)),
+                &filter::attribute_by_name(connection.schema().attribute_name(name)),
                 &["cn"],
                 1,
             )
@@ -120,29 +120,29 @@ pub(crate) async fn unknown(
         {
             Ok(found) => unknown.extend(found.is_empty().then(|| name.clone())),
             Err(LdapRequestError::Refused(_)) => return Ok(Vec::new()),
-            Err(fault) => return Err(fault),
+            Err(error) => return Err(error),
         }
     }
     Ok(unknown)
 }
 
-fn of_identifier(identifier: &str) -> Option<AttributeNumber> {
+fn number_from_oid(identifier: &str) -> Option<AttributeNumber> {
     let (prefix, last) = identifier.rsplit_once('.')?;
     let last: u32 = last.parse().ok().filter(|last| *last <= MAX_LAST_ARC)?;
-    let (_, number) = OID_PREFIXES.iter().find(|(known, _)| *known == prefix)?;
+    let (_, number) = OID_PREFIXES.iter().find(|(candidate, _)| *candidate == prefix)?;
     Some(AttributeNumber(number << 16 | last))
 }
 
 /// The version of an attribute, from an entry that was read with [`METADATA_ATTR`]. It is 0 when the attribute was never
 /// written.
-pub(crate) fn of(entry: &LdapEntry, number: Option<AttributeNumber>) -> Option<u32> {
+pub(crate) fn attribute_version(entry: &LdapEntry, number: Option<AttributeNumber>) -> Option<u32> {
     let values = entry.values(METADATA_ATTR);
-    version(values.first()?, number?)
+    parse_version(values.first()?, number?)
 }
 
-fn version(vector: &[u8], AttributeNumber(wanted): AttributeNumber) -> Option<u32> {
-    let word = |bytes: &[u8], at: usize| {
-        bytes.get(at..at + 4).and_then(|word| word.try_into().ok()).map(u32::from_le_bytes)
+fn parse_version(vector: &[u8], AttributeNumber(number): AttributeNumber) -> Option<u32> {
+    let word = |bytes: &[u8], offset: usize| {
+        bytes.get(offset..offset + 4).and_then(|word| word.try_into().ok()).map(u32::from_le_bytes)
     };
     let form = word(vector, 0)?;
     let count = usize::try_from(word(vector, 8)?).ok()?;
@@ -150,8 +150,8 @@ fn version(vector: &[u8], AttributeNumber(wanted): AttributeNumber) -> Option<u3
     if form != 1 || count.checked_mul(STAMP_LEN) != Some(stamps.len()) {
         return None;
     }
-    let of_wanted = stamps.chunks_exact(STAMP_LEN).find(|stamp| word(stamp, 0) == Some(wanted));
-    of_wanted.map_or(Some(0), |stamp| word(stamp, 4))
+    let found = stamps.chunks_exact(STAMP_LEN).find(|stamp| word(stamp, 0) == Some(number));
+    found.map_or(Some(0), |stamp| word(stamp, 4))
 }
 
 #[cfg(test)]
@@ -170,9 +170,9 @@ mod tests {
 
     #[test]
     fn the_version_of_an_attribute_is_read_and_one_never_written_has_none_yet() {
-        assert_eq!(version(&vector(), AttributeNumber(0x9009C)), Some(15));
-        assert_eq!(version(&vector(), AttributeNumber(0x9009D)), Some(0));
-        assert_eq!(version(&vector()[..100], AttributeNumber(0x9009C)), None, "cut short");
+        assert_eq!(parse_version(&vector(), AttributeNumber(0x9009C)), Some(15));
+        assert_eq!(parse_version(&vector(), AttributeNumber(0x9009D)), Some(0));
+        assert_eq!(parse_version(&vector()[..100], AttributeNumber(0x9009C)), None, "cut short");
     }
 
     #[test]
@@ -186,21 +186,21 @@ mod tests {
             ("1.3.6.1.4.1.99999.1", None),
             ("x", None),
         ] {
-            assert_eq!(of_identifier(identifier), number.map(AttributeNumber), "{identifier}");
+            assert_eq!(number_from_oid(identifier), number.map(AttributeNumber), "{identifier}");
         }
     }
 
     proptest! {
         #[test]
         fn any_vector_is_read_without_a_panic(bytes in any::<Vec<u8>>(), number: u32) {
-            version(&bytes, AttributeNumber(number));
+            parse_version(&bytes, AttributeNumber(number));
         }
 
         #[test]
         fn a_vector_of_the_wrong_length_has_no_versions(by in 1_usize..96) {
             let whole = vector();
-            prop_assert_eq!(version(&whole[..whole.len() - by], AttributeNumber(0)), None);
-            prop_assert_eq!(version(&[whole, vec![0; by]].concat(), AttributeNumber(0)), None);
+            prop_assert_eq!(parse_version(&whole[..whole.len() - by], AttributeNumber(0)), None);
+            prop_assert_eq!(parse_version(&[whole, vec![0; by]].concat(), AttributeNumber(0)), None);
         }
     }
 }

@@ -14,10 +14,10 @@ use std::sync::Mutex;
 
 async fn start(instance: LdsInstance) -> (FakeController, LdapsSettings) {
     let instance = Mutex::new(instance);
-    let answer = move |asked: &_| vec![Act::Send(instance.lock().unwrap().answer(asked))];
+    let answer = move |request: &_| vec![Act::Send(instance.lock().unwrap().answer(request))];
     let server = FakeController::start(Vec::new(), answer).await;
     let settings =
-        settings(DirectoryKind::AdLds, server.url(), server.authority().to_owned(), format!("svc@{DOMAIN}"));
+        settings(DirectoryKind::AdLds, server.url(), server.ca_pem().to_owned(), format!("svc@{DOMAIN}"));
     (server, settings)
 }
 
@@ -47,9 +47,10 @@ async fn an_instance_conforms() {
 #[tokio::test]
 async fn an_instance_is_detected_and_is_no_domain() {
     let (server, settings) = start(LdsInstance::new()).await;
-    let found = discover(&names(), &ControllerAddress::parse(&server.url()).unwrap()).await.unwrap();
-    assert_eq!((found.kind, found.base), (DirectoryKind::AdLds, dn(BASE)));
-    let refused = open(&LdapsSettings { kind: DirectoryKind::ActiveDirectory, ..settings }).check().await;
+    let discovery = discover(&names(), &ControllerAddress::parse(&server.url()).unwrap()).await.unwrap();
+    assert_eq!((discovery.kind, discovery.base), (DirectoryKind::AdLds, dn(BASE)));
+    let refused =
+        open(&LdapsSettings { kind: DirectoryKind::ActiveDirectory, ..settings }).check_connection().await;
     assert_eq!(refused.unwrap_err().reason, DirectoryErrorKind::KindMismatch(DirectoryKind::AdLds));
 }
 

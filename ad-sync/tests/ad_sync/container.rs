@@ -43,8 +43,8 @@ async fn the_demonstration_directorys_container_conforms() {
     let open = |realm| DemoContainer::open(DemoDirectory::open(&path, CONNECTION), realm, &dn(CONTAINER_DN));
     let one = open(REALM);
     let other = open(REALM);
-    let stranger = open(OTHER_REALM);
+    let other_realm = open(OTHER_REALM);
     let editor = FileEditor(path.clone());
-    let parties = ContainerFixture { one: &one, other: &other, stranger: &stranger, editor: &editor };
+    let parties = ContainerFixture { node: &one, peer: &other, foreign_node: &other_realm, editor: &editor };
     verify(&parties).await.unwrap();
 }

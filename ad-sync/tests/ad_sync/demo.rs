@@ -15,9 +15,9 @@ fn seed() -> DemoSeed {
     let person =
         |account: &str, groups: &[&str]| SeedUser::new(account, account, &first_password(account), groups);
     let shared =
-        |account: &str| SeedUser { mail: Some("shared@demo.example".into()), ..person(account, &[]) };
+        |account: &str| SeedUser { email: Some("shared@demo.example".into()), ..person(account, &[]) };
     DemoSeed {
-        people: vec![
+        users: vec![
             person("alice", &["SSPR-Users"]),
             person("bob", &["SSPR-Users"]),
             person("carol", &["SSPR-Staff"]),
@@ -26,14 +26,14 @@ fn seed() -> DemoSeed {
             shared("frank"),
             shared("grace"),
             SeedUser { disabled: true, ..person("heidi", &[]) },
-            SeedUser { protected: true, mail: Some("erin@demo.example".into()), ..person("ivan", &[]) },
+            SeedUser { protected: true, email: Some("erin@demo.example".into()), ..person("ivan", &[]) },
         ],
-        nested: vec![("SSPR-Staff".into(), "SSPR-Users".into())],
+        nested_groups: vec![("SSPR-Staff".into(), "SSPR-Users".into())],
     }
 }
 
 const LAYOUT: Layout<'_> = Layout {
-    mail_domain: "demo.example",
+    email_domain: "demo.example",
     base: demo::BASE_DN,
     groups: demo::GROUPS_OU,
     admins: demo::ADMIN_GROUP,
@@ -84,10 +84,14 @@ async fn the_demo_users_have_their_roles_and_passwords() {
     let roles = [dn(demo::ADMIN_GROUP), dn(demo::HELPDESK_GROUP)];
     for (account, expected) in [("ada", &roles[..1]), ("hugo", &roles[1..]), ("alice", &[])] {
         let user = one(&directory, account).await;
-        assert_eq!(directory.belonging(&user, &roles, &[]).await.unwrap().to, expected, "{account}");
+        assert_eq!(
+            directory.read_memberships(&user, &roles, &[]).await.unwrap().member_of,
+            expected,
+            "{account}"
+        );
         assert!(user.dn.is_within(&dn(demo::USERS_OU)));
     }
-    for person in DemoSeed::demo().people {
+    for person in DemoSeed::demo().users {
         let user = one(&directory, &person.account).await;
         let expected = if person.disabled {
             PasswordCheck::Barred(BarredReason::Disabled)
@@ -108,7 +112,7 @@ async fn an_absent_or_damaged_file_is_unreachable_and_safe_to_retry() {
         if let Some(content) = content {
             std::fs::write(&path, content).unwrap();
         }
-        let error = directory.check().await.unwrap_err();
+        let error = directory.check_connection().await.unwrap_err();
         assert_eq!((error.reason, error.retry), (DirectoryErrorKind::Unreachable, RetrySafety::Safe));
     }
 }
@@ -172,8 +176,8 @@ async fn the_demonstration_directory_finds_by_department_and_number() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("directory.json");
     let person = |(account, department, number)| {
-        SeedUser::new(account, account, "any", &[]).working_in(department, number)
+        SeedUser::new(account, account, "any", &[]).with_contact_details(department, number)
     };
-    demo::seed(&path, &DemoSeed { people: PEOPLE.map(person).into(), nested: Vec::new() }).unwrap();
+    demo::seed(&path, &DemoSeed { users: PEOPLE.map(person).into(), nested_groups: Vec::new() }).unwrap();
     finds_by_department_and_number(&DemoDirectory::open(path, CONNECTION)).await;
 }

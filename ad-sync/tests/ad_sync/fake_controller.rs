@@ -18,7 +18,7 @@ pub(crate) const MODIFY: u8 = 0x66;
 
 /// A request to the fake controller.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Asked {
+pub(crate) struct LdapRequest {
     pub(crate) id: u32,
     pub(crate) operation: u8,
     /// The base DN of a search.
@@ -27,7 +27,7 @@ pub(crate) struct Asked {
     pub(crate) raw: Vec<u8>,
 }
 
-impl Asked {
+impl LdapRequest {
     /// Whether the request contains these bytes.
     pub(crate) fn has(&self, bytes: &[u8]) -> bool {
         self.raw.windows(bytes.len()).any(|part| part == bytes)
@@ -48,11 +48,11 @@ pub(crate) enum Act {
     Close,
 }
 
-type Script = Arc<dyn Fn(&Asked) -> Vec<Act> + Send + Sync>;
+type Script = Arc<dyn Fn(&LdapRequest) -> Vec<Act> + Send + Sync>;
 
 pub(crate) struct FakeController {
     address: SocketAddr,
-    authority: String,
+    ca_pem: String,
     sent: Arc<AtomicUsize>,
     accepting: tokio::task::JoinHandle<()>,
 }
@@ -61,9 +61,9 @@ impl FakeController {
     /// Sends `greeting` before the first request.
     pub(crate) async fn start(
         greeting: Vec<Act>,
-        script: impl Fn(&Asked) -> Vec<Act> + Send + Sync + 'static,
+        script: impl Fn(&LdapRequest) -> Vec<Act> + Send + Sync + 'static,
     ) -> Self {
-        let (authority, acceptor) = identity();
+        let (ca_pem, acceptor) = identity();
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
         let address = listener.local_addr().unwrap();
         let sent = Arc::new(AtomicUsize::new(0));
@@ -75,11 +75,11 @@ impl FakeController {
                 tokio::spawn(serve);
             }
         });
-        Self { address, authority, sent, accepting }
+        Self { address, ca_pem, sent, accepting }
     }
 
     pub(crate) async fn honest() -> Self {
-        Self::start(Vec::new(), |asked| vec![Act::Send(honest(asked))]).await
+        Self::start(Vec::new(), |request| vec![Act::Send(honest(request))]).await
     }
 
     pub(crate) fn url(&self) -> String {
@@ -91,8 +91,8 @@ impl FakeController {
         self.address.to_string()
     }
 
-    pub(crate) fn authority(&self) -> &str {
-        &self.authority
+    pub(crate) fn ca_pem(&self) -> &str {
+        &self.ca_pem
     }
 
     /// How many bytes the other side has accepted.
@@ -138,8 +138,8 @@ async fn serve(
     let mut stream = acceptor.accept(stream).await.ok()?;
     perform(&mut stream, greeting, &sent).await?;
     loop {
-        let asked = read(&mut stream).await?;
-        perform(&mut stream, script(&asked), &sent).await?;
+        let request = read(&mut stream).await?;
+        perform(&mut stream, script(&request), &sent).await?;
     }
 }
 
@@ -172,7 +172,7 @@ async fn send(stream: &mut TlsStream<TcpStream>, bytes: &[u8], sent: &AtomicUsiz
 }
 
 /// Reads a request. It trusts the LDAP library to send well-formed ones, and the tests to keep them short.
-async fn read(stream: &mut TlsStream<TcpStream>) -> Option<Asked> {
+async fn read(stream: &mut TlsStream<TcpStream>) -> Option<LdapRequest> {
     let mut head = [0; 2];
     stream.read_exact(&mut head).await.ok()?;
     let mut length = usize::from(head[1]);
@@ -191,7 +191,7 @@ async fn read(stream: &mut TlsStream<TcpStream>) -> Option<Asked> {
         SEARCH => body[operand + 2..][..usize::from(body[operand + 1])].to_vec(),
         _ => Vec::new(),
     };
-    Some(Asked { id, operation, base: String::from_utf8(base).unwrap(), raw: body })
+    Some(LdapRequest { id, operation, base: String::from_utf8(base).unwrap(), raw: body })
 }
 
 /// One BER element.
@@ -251,13 +251,13 @@ pub(crate) fn person(id: u32) -> Vec<u8> {
 }
 
 /// Answers every request with success, and every search for a user with alice.
-pub(crate) fn honest(asked: &Asked) -> Vec<u8> {
-    match asked.operation {
-        SEARCH if asked.base.is_empty() => {
-            let root = entry(asked.id, "", &[("defaultNamingContext", b"DC=corp,DC=example,DC=test")]);
-            [root, result(asked.id, 0x65, 0, None)].concat()
+pub(crate) fn honest(request: &LdapRequest) -> Vec<u8> {
+    match request.operation {
+        SEARCH if request.base.is_empty() => {
+            let root = entry(request.id, "", &[("defaultNamingContext", b"DC=corp,DC=example,DC=test")]);
+            [root, result(request.id, 0x65, 0, None)].concat()
         }
-        SEARCH => [person(asked.id), result(asked.id, 0x65, 0, None)].concat(),
-        operation => result(asked.id, operation + 1, 0, None),
+        SEARCH => [person(request.id), result(request.id, 0x65, 0, None)].concat(),
+        operation => result(request.id, operation + 1, 0, None),
     }
 }

@@ -2,8 +2,8 @@
 //! must do no harm. The clock is paused, so that time limits are exact.
 
 use crate::fake_controller::{
-    Act, Asked, BIND, FakeController, MODIFY, PERSON, SEARCH, element, empty_page, entry, honest, message,
-    person, result, text,
+    Act, BIND, FakeController, LdapRequest, MODIFY, PERSON, SEARCH, element, empty_page, entry, honest,
+    message, person, result, text,
 };
 use crate::ldaps::open;
 use crate::people::{CONNECTION, dn, one, password};
@@ -25,7 +25,7 @@ const DEADLINE: Duration = Duration::from_secs(21);
 const PLAIN: ResetOptions = ResetOptions { unlock: false, must_change: false };
 
 pub(crate) fn directory(controllers: &[&FakeController]) -> Arc<dyn Directory> {
-    let authorities: String = controllers.iter().map(|controller| controller.authority()).collect();
+    let authorities: String = controllers.iter().map(|controller| controller.ca_pem()).collect();
     let settings = LdapsSettings {
         servers: controllers.iter().map(|controller| controller.url()).collect(),
         base: dn("DC=corp,DC=example,DC=test"),
@@ -41,10 +41,10 @@ pub(crate) fn directory(controllers: &[&FakeController]) -> Arc<dyn Directory> {
 }
 
 /// A controller that answers correctly until a search for a user, which it answers with `acts`.
-async fn hostile(acts: impl Fn(&Asked) -> Vec<Act> + Send + Sync + 'static) -> FakeController {
-    let script = move |asked: &Asked| match asked.operation {
-        SEARCH if !asked.base.is_empty() => acts(asked),
-        _ => vec![Act::Send(honest(asked))],
+async fn hostile(acts: impl Fn(&LdapRequest) -> Vec<Act> + Send + Sync + 'static) -> FakeController {
+    let script = move |ldap_request: &LdapRequest| match ldap_request.operation {
+        SEARCH if !ldap_request.base.is_empty() => acts(ldap_request),
+        _ => vec![Act::Send(honest(ldap_request))],
     };
     FakeController::start(Vec::new(), script).await
 }
@@ -55,27 +55,28 @@ fn alice() -> LoginName {
 
 /// Expects that this controller is reported as unreachable in time, that no more than `most` bytes of it are read, and
 /// that the next controller serves.
-async fn is_skipped(name: &str, controller: FakeController, most: usize) {
-    let begun = Instant::now();
-    let error = directory(&[&controller]).find(&alice()).await.unwrap_err();
+async fn is_skipped(name: &str, controller: FakeController, max_bytes: usize) {
+    let started_at = Instant::now();
+    let error = directory(&[&controller]).find_user(&alice()).await.unwrap_err();
     assert_eq!((error.reason, error.retry), (DirectoryErrorKind::Unreachable, RetrySafety::Safe), "{name}");
     assert_eq!(error.dc, controller.dc(), "{name}");
     let second = FakeController::honest().await;
-    let found = directory(&[&controller, &second]).find(&alice()).await;
+    let found = directory(&[&controller, &second]).find_user(&alice()).await;
     let Ok(UserLookup::One(record)) = &found else { panic!("{name}: {found:?}") };
     assert_eq!(record.user.dc, second.dc(), "{name}");
-    assert!(begun.elapsed() < 2 * DEADLINE, "{name}: {:?}", begun.elapsed());
-    assert!(controller.sent() < most, "{name}: {} bytes", controller.sent());
+    assert!(started_at.elapsed() < 2 * DEADLINE, "{name}: {:?}", started_at.elapsed());
+    assert!(controller.sent() < max_bytes, "{name}: {} bytes", controller.sent());
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_invalid_answer_is_an_error_in_time_and_the_next_controller_serves() {
     const LITTLE: usize = 64 * 1024;
-    let sends =
-        |bytes: fn(u32) -> Vec<u8>| hostile(move |asked| vec![Act::Send(bytes(asked.id)), Act::Silence]);
+    let sends = |bytes: fn(u32) -> Vec<u8>| {
+        hostile(move |ldap_request| vec![Act::Send(bytes(ldap_request.id)), Act::Silence])
+    };
     is_skipped("silence", hostile(|_| vec![Act::Silence]).await, LITTLE).await;
     is_skipped("a closed door", hostile(|_| vec![Act::Close]).await, LITTLE).await;
-    is_skipped("drips", hostile(|asked| vec![Act::Drip(person(asked.id))]).await, LITTLE).await;
+    is_skipped("drips", hostile(|ldap_request| vec![Act::Drip(person(ldap_request.id))]).await, LITTLE).await;
     is_skipped("another's id", sends(|id| person(id + 1)).await, LITTLE).await;
     let bind_again = |id| result(id, 0x61, 0, None);
     is_skipped("an answer of another kind", sends(bind_again).await, LITTLE).await;
@@ -91,7 +92,7 @@ async fn an_invalid_answer_is_an_error_in_time_and_the_next_controller_serves() 
     let cut = |id| person(id)[..40].to_vec();
     is_skipped(
         "half an answer",
-        hostile(move |asked| vec![Act::Send(cut(asked.id)), Act::Close]).await,
+        hostile(move |ldap_request| vec![Act::Send(cut(ldap_request.id)), Act::Close]).await,
         LITTLE,
     )
     .await;
@@ -106,9 +107,17 @@ async fn an_invalid_answer_is_an_error_in_time_and_the_next_controller_serves() 
 async fn an_answer_that_is_too_long_is_not_read_to_its_end() {
     // More than the sockets buffer before the connection is closed.
     const MUCH: usize = 64 * 1024 * 1024;
-    is_skipped("entries", hostile(|asked| vec![Act::Flood(person(asked.id))]).await, MUCH).await;
-    let reference = |asked: &Asked| message(asked.id, element(0x73, &[text("ldap://elsewhere.example")]));
-    is_skipped("references", hostile(move |asked| vec![Act::Flood(reference(asked))]).await, MUCH).await;
+    is_skipped("entries", hostile(|ldap_request| vec![Act::Flood(person(ldap_request.id))]).await, MUCH)
+        .await;
+    let reference = |ldap_request: &LdapRequest| {
+        message(ldap_request.id, element(0x73, &[text("ldap://elsewhere.example")]))
+    };
+    is_skipped(
+        "references",
+        hostile(move |ldap_request| vec![Act::Flood(reference(ldap_request))]).await,
+        MUCH,
+    )
+    .await;
     let endless =
         hostile(|_| vec![Act::Send(vec![0x30, 0x84, 0, 0xff, 0xff, 0xff]), Act::Flood(vec![4; 8192])]);
     is_skipped("one endless answer", endless.await, MUCH).await;
@@ -118,34 +127,34 @@ async fn an_answer_that_is_too_long_is_not_read_to_its_end() {
 #[tokio::test]
 async fn a_page_of_a_list_is_not_read_to_its_end_when_it_takes_too_much_memory() {
     const EACH: usize = 8 * 1024 * 1024;
-    let heavy = |asked: &Asked| {
+    let heavy = |ldap_request: &LdapRequest| {
         let account = vec![b'a'; EACH];
-        entry(asked.id, PERSON, &[("objectGUID", &[7; 16]), ("sAMAccountName", &account)])
+        entry(ldap_request.id, PERSON, &[("objectGUID", &[7; 16]), ("sAMAccountName", &account)])
     };
-    let controller = hostile(move |asked| vec![Act::Flood(heavy(asked))]).await;
-    let listed = directory(&[&controller]).list(&UserFilter::default()).await.map(drop);
+    let controller = hostile(move |ldap_request| vec![Act::Flood(heavy(ldap_request))]).await;
+    let listed = directory(&[&controller]).list_users(&UserFilter::default()).await.map(drop);
     assert_eq!(listed.unwrap_err().reason, DirectoryErrorKind::Unreachable);
     assert!(controller.sent() < 16 * EACH, "{} bytes", controller.sent());
 }
 
 #[tokio::test]
 async fn an_endless_list_of_empty_pages_ends_with_an_error() {
-    let asked_for = Arc::new(AtomicU32::new(0));
-    let count = Arc::clone(&asked_for);
-    let empty = hostile(move |asked| match count.fetch_add(1, Ordering::SeqCst) {
-        0..2000 => vec![Act::Send(empty_page(asked.id))],
+    let request_count = Arc::new(AtomicU32::new(0));
+    let count = Arc::clone(&request_count);
+    let empty = hostile(move |ldap_request| match count.fetch_add(1, Ordering::SeqCst) {
+        0..2000 => vec![Act::Send(empty_page(ldap_request.id))],
         _ => vec![Act::Close],
     });
     let empty = empty.await;
-    let mut list = directory(&[&empty]).list(&UserFilter::default()).await.unwrap();
+    let mut list = directory(&[&empty]).list_users(&UserFilter::default()).await.unwrap();
     let error = loop {
-        match list.next().await {
+        match list.next_page().await {
             Ok(page) => assert_eq!(page, Some(Vec::new())),
             Err(error) => break error,
         }
     };
     assert_eq!(error.dc, empty.dc());
-    assert_eq!(asked_for.load(Ordering::SeqCst), 1001);
+    assert_eq!(request_count.load(Ordering::SeqCst), 1001);
 }
 
 #[tokio::test(start_paused = true)]
@@ -153,9 +162,9 @@ async fn a_bind_that_is_answered_before_it_is_sent_is_no_bind() {
     let greeting = vec![Act::Send(result(1, 0x61, 0, None))];
     let eager = FakeController::start(greeting, |_| vec![Act::Silence]).await;
     is_skipped("an answer to no bind", eager, 1024).await;
-    let mute = FakeController::start(Vec::new(), |asked| match asked.operation {
+    let mute = FakeController::start(Vec::new(), |ldap_request| match ldap_request.operation {
         BIND => vec![Act::Silence],
-        _ => vec![Act::Send(honest(asked))],
+        _ => vec![Act::Send(honest(ldap_request))],
     });
     is_skipped("a bind without an answer", mute.await, 1024).await;
 }
@@ -165,13 +174,15 @@ async fn a_referral_is_an_answer_and_is_not_followed() {
     let elsewhere = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("ldap://{}/DC=corp", elsewhere.local_addr().unwrap());
     let at_the_end = url.clone();
-    let refers = hostile(move |asked| vec![Act::Send(result(asked.id, 0x65, 10, Some(&at_the_end)))]).await;
-    let error = directory(&[&refers]).find(&alice()).await.unwrap_err();
+    let refers =
+        hostile(move |ldap_request| vec![Act::Send(result(ldap_request.id, 0x65, 10, Some(&at_the_end)))])
+            .await;
+    let error = directory(&[&refers]).find_user(&alice()).await.unwrap_err();
     assert_eq!((error.reason, error.ad_code), (DirectoryErrorKind::Refused, Some(10)));
 
-    let beside = hostile(move |asked| {
-        let reference = message(asked.id, element(0x73, &[text(&url)]));
-        vec![Act::Send([reference, honest(asked)].concat())]
+    let beside = hostile(move |ldap_request| {
+        let reference = message(ldap_request.id, element(0x73, &[text(&url)]));
+        vec![Act::Send([reference, honest(ldap_request)].concat())]
     });
     let beside = beside.await;
     assert_eq!(one(directory(&[&beside]).as_ref(), "alice").await.account, "alice");
@@ -182,14 +193,16 @@ async fn a_referral_is_an_answer_and_is_not_followed() {
 #[tokio::test(start_paused = true)]
 async fn a_controller_that_is_busy_or_stopping_is_skipped_for_changes_too() {
     for code in [51, 52] {
-        let busy = FakeController::start(Vec::new(), move |asked| match asked.operation {
-            SEARCH if !asked.base.is_empty() => vec![Act::Send(result(asked.id, 0x65, code, None))],
-            MODIFY => vec![Act::Send(result(asked.id, 0x67, code, None))],
-            _ => vec![Act::Send(honest(asked))],
+        let busy = FakeController::start(Vec::new(), move |ldap_request| match ldap_request.operation {
+            SEARCH if !ldap_request.base.is_empty() => {
+                vec![Act::Send(result(ldap_request.id, 0x65, code, None))]
+            }
+            MODIFY => vec![Act::Send(result(ldap_request.id, 0x67, code, None))],
+            _ => vec![Act::Send(honest(ldap_request))],
         });
         let busy = busy.await;
         let second = FakeController::honest().await;
-        let error = directory(&[&busy]).find(&alice()).await.unwrap_err();
+        let error = directory(&[&busy]).find_user(&alice()).await.unwrap_err();
         let expected = (DirectoryErrorKind::Refused, Some(u32::from(code)), RetrySafety::Safe);
         assert_eq!((error.reason, error.ad_code, error.retry), expected);
         let directory = directory(&[&busy, &second]);
@@ -203,10 +216,12 @@ async fn a_controller_that_is_busy_or_stopping_is_skipped_for_changes_too() {
 #[tokio::test(start_paused = true)]
 async fn attributes_with_malformed_values_are_an_error() {
     let strange: [(&str, &[u8]); 2] = [("objectGUID", &[7; 3]), ("sAMAccountName", b"\xff\xfe")];
-    let strange = hostile(move |asked| {
-        vec![Act::Send([entry(asked.id, PERSON, &strange), result(asked.id, 0x65, 0, None)].concat())]
+    let strange = hostile(move |ldap_request| {
+        vec![Act::Send(
+            [entry(ldap_request.id, PERSON, &strange), result(ldap_request.id, 0x65, 0, None)].concat(),
+        )]
     });
-    let error = directory(&[&strange.await]).find(&alice()).await.unwrap_err();
+    let error = directory(&[&strange.await]).find_user(&alice()).await.unwrap_err();
     assert_eq!((error.reason, error.retry), (DirectoryErrorKind::AccessDenied, RetrySafety::Pointless));
 }
 
@@ -214,10 +229,11 @@ async fn attributes_with_malformed_values_are_an_error() {
 async fn a_change_that_is_answered_with_nonsense_may_have_happened() {
     for nonsense in [|id| person(id), |_| vec![0x30, 0x84, 0xff, 0xff, 0xff, 0xff], |_| Vec::new()] {
         let nonsense: fn(u32) -> Vec<u8> = nonsense;
-        let controller = FakeController::start(Vec::new(), move |asked| match asked.operation {
-            MODIFY => vec![Act::Send(nonsense(asked.id)), Act::Silence],
-            _ => vec![Act::Send(honest(asked))],
-        });
+        let controller =
+            FakeController::start(Vec::new(), move |ldap_request| match ldap_request.operation {
+                MODIFY => vec![Act::Send(nonsense(ldap_request.id)), Act::Silence],
+                _ => vec![Act::Send(honest(ldap_request))],
+            });
         let controller = controller.await;
         let second = FakeController::honest().await;
         let directory = directory(&[&controller, &second]);
@@ -229,14 +245,16 @@ async fn a_change_that_is_answered_with_nonsense_may_have_happened() {
 
 #[tokio::test(start_paused = true)]
 async fn many_slow_answers_have_one_deadline() {
-    let slow = hostile(|asked| vec![Act::Wait(Duration::from_secs(9)), Act::Send(honest(asked))]).await;
+    let slow =
+        hostile(|ldap_request| vec![Act::Wait(Duration::from_secs(9)), Act::Send(honest(ldap_request))])
+            .await;
     let directory = directory(&[&slow]);
     let user = one(directory.as_ref(), "alice").await;
     let groups = vec![dn("CN=a,DC=corp"); 20];
-    let begun = Instant::now();
-    let error = directory.belonging(&user, &groups, &[]).await.unwrap_err();
+    let started_at = Instant::now();
+    let error = directory.read_memberships(&user, &groups, &[]).await.unwrap_err();
     assert_eq!(error.reason, DirectoryErrorKind::Unreachable);
-    assert!(begun.elapsed() < DEADLINE, "{:?}", begun.elapsed());
+    assert!(started_at.elapsed() < DEADLINE, "{:?}", started_at.elapsed());
 }
 
 #[tokio::test(start_paused = true)]
@@ -250,23 +268,23 @@ async fn a_slow_controller_does_not_hold_up_requests_to_another() {
         .map(|_| {
             let directory = Arc::clone(&directory);
             let user = user(slow.dc());
-            tokio::spawn(async move { directory.read(&user).await })
+            tokio::spawn(async move { directory.read_user(&user).await })
         })
         .collect();
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let begun = Instant::now();
+    let started_at = Instant::now();
     for _ in 0..20 {
-        let record = directory.read(&user(quick.dc())).await.unwrap();
+        let record = directory.read_user(&user(quick.dc())).await.unwrap();
         assert_eq!(record.user.dc, quick.dc());
     }
-    assert!(begun.elapsed() < Duration::from_secs(1), "{:?}", begun.elapsed());
+    assert!(started_at.elapsed() < Duration::from_secs(1), "{:?}", started_at.elapsed());
     // The other controller serves the waiting requests in the end.
     for read in waiting {
         assert_eq!(read.await.unwrap().unwrap().user.dc, quick.dc());
     }
-    let begun = Instant::now();
-    directory.find(&alice()).await.unwrap();
-    assert!(begun.elapsed() < Duration::from_secs(1), "the silent controller is tried last");
+    let started_at = Instant::now();
+    directory.find_user(&alice()).await.unwrap();
+    assert!(started_at.elapsed() < Duration::from_secs(1), "the silent controller is tried last");
 }
 
 const ROOT: [(&str, &[u8]); 2] =
@@ -279,16 +297,18 @@ async fn a_reset_carries_policy_hints_where_they_are_offered_and_their_refusal_i
         [&[0x04, 23][..], b"1.2.840.113556.1.4.2239", &[1, 1, 0xff, 4, 5, 0x30, 3, 2, 1, 1]].concat();
     let requests = Arc::new(Mutex::new(Vec::new()));
     let kept = Arc::clone(&requests);
-    let refuses = FakeController::start(Vec::new(), move |asked| match asked.operation {
-        SEARCH if asked.base.is_empty() => {
-            vec![Act::Send([entry(asked.id, "", &ROOT), result(asked.id, 0x65, 0, None)].concat())]
+    let refuses = FakeController::start(Vec::new(), move |ldap_request| match ldap_request.operation {
+        SEARCH if ldap_request.base.is_empty() => {
+            vec![Act::Send(
+                [entry(ldap_request.id, "", &ROOT), result(ldap_request.id, 0x65, 0, None)].concat(),
+            )]
         }
         MODIFY => {
-            kept.lock().unwrap().push(asked.raw.clone());
+            kept.lock().unwrap().push(ldap_request.raw.clone());
             // unavailableCriticalExtension
-            vec![Act::Send(result(asked.id, 0x67, 12, None))]
+            vec![Act::Send(result(ldap_request.id, 0x67, 12, None))]
         }
-        _ => vec![Act::Send(honest(asked))],
+        _ => vec![Act::Send(honest(ldap_request))],
     });
     let refuses = refuses.await;
     let directory = directory(&[&refuses]);

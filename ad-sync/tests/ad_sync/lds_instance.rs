@@ -4,7 +4,7 @@
 //! this. The clock stands still. Every request has the rights of the access account, which may change all but `ou=Protected`.
 
 use crate::connections::{BASE, DOMAIN};
-use crate::fake_controller::{Asked, BIND, MODIFY, SEARCH, element, message, text};
+use crate::fake_controller::{BIND, LdapRequest, MODIFY, SEARCH, element, message, text};
 use crate::ldaps::SERVICE_PASSWORD;
 use crate::lds_requests::{Values, attribute, lower, matches, number, parts};
 use crate::people::first_password;
@@ -185,7 +185,7 @@ impl LdsInstance {
         self.objects.last_mut().unwrap()
     }
 
-    fn place(&self, dn: &[u8]) -> Result<usize, Refusal> {
+    fn index_of(&self, dn: &[u8]) -> Result<usize, Refusal> {
         let dn = lower(dn).replace(" , ", ",");
         let guid =
             |object: &Object| ObjectGuid(object.attributes["objectguid"][0].clone().try_into().unwrap());
@@ -242,7 +242,8 @@ impl LdsInstance {
 
     fn search(&self, request: &[(u8, &[u8])]) -> Result<Values, Refusal> {
         let root = Self::root();
-        let base = if request[0].1.is_empty() { &root } else { &self.objects[self.place(request[0].1)?] };
+        let base =
+            if request[0].1.is_empty() { &root } else { &self.objects[self.index_of(request[0].1)?] };
         let is_in_scope = |object: &&Object| match request[1].1[0] {
             0 => object.dn == base.dn,
             1 => object.dn.split_once(',').is_some_and(|(_, parent)| parent == base.dn),
@@ -289,13 +290,13 @@ impl LdsInstance {
     }
 
     fn modify(&mut self, request: &[(u8, &[u8])], has_hints: bool) -> Result<(), Refusal> {
-        let place = self.place(request[0].1)?;
-        let mut changed = self.objects[place].clone();
+        let index = self.index_of(request[0].1)?;
+        let mut changed = self.objects[index].clone();
         if !changed.is_writable() {
             return Err(refusal(50, 0x2098));
         }
         changed.change(&parts(request[1].1), has_hints)?;
-        self.objects[place] = changed;
+        self.objects[index] = changed;
         Ok(())
     }
 
@@ -312,33 +313,34 @@ impl LdsInstance {
         password.map_or(Ok(()), |new| object.set_password(&new[0], false))
     }
 
-    pub(crate) fn answer(&mut self, asked: &Asked) -> Vec<u8> {
-        let whole = parts(&asked.raw);
-        let request = if asked.operation == DELETE { Vec::new() } else { parts(whole[1].1) };
+    pub(crate) fn answer(&mut self, ldap_request: &LdapRequest) -> Vec<u8> {
+        let whole = parts(&ldap_request.raw);
+        let request = if ldap_request.operation == DELETE { Vec::new() } else { parts(whole[1].1) };
         let controls =
             Vec::from_iter(whole.get(2).into_iter().flat_map(|all| parts(all.1)).map(|one| parts(one.1)));
         let control = |name: &str| Some(controls.iter().find(|one| one[0].1 == name.as_bytes())?.last()?.1);
         let mut entries = Vec::new();
         let mut answered_controls = Vec::new();
-        let (tag, outcome) = match asked.operation {
+        let (tag, outcome) = match ldap_request.operation {
             BIND => (0x61, self.bind(request[1].1, request[2].1)),
             SEARCH => (0x65, self.search(&request).map(|found| entries = found)),
             MODIFY => (0x67, self.modify(&request, control(POLICY_HINTS).is_some())),
             ADD => (0x69, self.add(&request)),
-            DELETE => (0x6b, self.place(whole[1].1).map(|place| drop(self.objects.remove(place)))),
+            DELETE => (0x6b, self.index_of(whole[1].1).map(|index| drop(self.objects.remove(index)))),
             _ => return Vec::new(),
         };
-        let (mut code, said) = outcome.err().unwrap_or_default();
+        let (mut code, diagnostic) = outcome.err().unwrap_or_default();
         if let Some(page) = control(PAGED) {
             // No test reads a second page.
             entries.truncate(number(parts(parts(page)[0].1)[0].1));
             let value = element(0x30, &[vec![2, 1, 0], text("")]);
             answered_controls = element(0xa0, &[element(0x30, &[text(PAGED), text(value)])]);
-        } else if asked.operation == SEARCH && (1..entries.len()).contains(&number(request[3].1)) {
+        } else if ldap_request.operation == SEARCH && (1..entries.len()).contains(&number(request[3].1)) {
             entries.truncate(number(request[3].1));
             code = 4;
         }
-        let done = [element(tag, &[vec![10, 1, code], text(""), text(said)]), answered_controls].concat();
-        entries.into_iter().chain([done]).flat_map(|operation| message(asked.id, operation)).collect()
+        let done =
+            [element(tag, &[vec![10, 1, code], text(""), text(diagnostic)]), answered_controls].concat();
+        entries.into_iter().chain([done]).flat_map(|operation| message(ldap_request.id, operation)).collect()
     }
 }

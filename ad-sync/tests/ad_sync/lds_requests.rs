@@ -32,8 +32,9 @@ pub(crate) fn attribute(bytes: &[u8]) -> (String, Values) {
 /// `None` means undefined, as for an attribute for which `values` knows nothing. For the one matching rule that is
 /// supported, LDAP_MATCHING_RULE_IN_CHAIN, `values` is asked for the attribute's name with `;chain`.
 pub(crate) fn matches((tag, content): (u8, &[u8]), values: &dyn Fn(&str) -> Option<Values>) -> Option<bool> {
-    let equal =
-        |name: &str, wanted: &[u8]| Some(values(name)?.iter().any(|one| one.eq_ignore_ascii_case(wanted)));
+    let equal = |name: &str, expected: &[u8]| {
+        Some(values(name)?.iter().any(|one| one.eq_ignore_ascii_case(expected)))
+    };
     if tag == 0x87 {
         return Some(values(&lower(content)).is_some_and(|values| !values.is_empty()));
     }
@@ -59,10 +60,10 @@ pub(crate) fn matches((tag, content): (u8, &[u8]), values: &dyn Fn(&str) -> Opti
 }
 
 fn has_pieces(value: &str, pieces: &[u8]) -> bool {
-    let rest = parts(pieces).into_iter().try_fold(value, |rest, (place, piece)| match place {
-        0x80 => rest.strip_prefix(&lower(piece)),
-        0x81 => rest.split_once(&lower(piece)).map(|(_, after)| after),
-        _ => rest.strip_suffix(&lower(piece)),
+    let rest = parts(pieces).into_iter().try_fold(value, |rest, (tag, substring)| match tag {
+        0x80 => rest.strip_prefix(&lower(substring)),
+        0x81 => rest.split_once(&lower(substring)).map(|(_, after)| after),
+        _ => rest.strip_suffix(&lower(substring)),
     });
     rest.is_some()
 }

@@ -35,8 +35,8 @@ const OTHER: NodeId = NodeId(2);
 const TIMING: MirrorTiming = MirrorTiming {
     retry_min: Duration::from_secs(1),
     retry_max: Duration::from_secs(4),
-    poll: Duration::from_secs(7),
-    recheck: Duration::from_secs(100),
+    poll_interval: Duration::from_secs(7),
+    recheck_interval: Duration::from_secs(100),
 };
 
 /// The fault of the next call to the container.
@@ -78,9 +78,9 @@ impl StorageContainer for FakeContainer {
         Ok(self.held.lock().unwrap().clone())
     }
 
-    async fn mark(&self) -> Result<ChangeMarker, ContainerError> {
+    async fn change_marker(&self) -> Result<ChangeMarker, ContainerError> {
         let held = self.held.lock().unwrap();
-        Ok(ChangeMarker::of(&held.as_ref().map(|held| (held.fence, held.document.as_bytes()))))
+        Ok(ChangeMarker::from_hash(&held.as_ref().map(|held| (held.fence, held.document.as_bytes()))))
     }
 
     async fn remove(&self) -> Result<(), ContainerError> {
@@ -88,11 +88,16 @@ impl StorageContainer for FakeContainer {
         Ok(())
     }
 
-    async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
-        fence.may_replace(seen)?;
+    async fn compare_and_swap(
+        &self,
+        expected: Option<Fence>,
+        fence: Fence,
+        document: &Blob,
+    ) -> Result<(), ContainerError> {
+        fence.check_not_stale(expected)?;
         self.turn().await?;
         let mut held = self.held.lock().unwrap();
-        if held.as_ref().map(|held| held.fence) != seen {
+        if held.as_ref().map(|held| held.fence) != expected {
             return Err(ContainerError::Changed);
         }
         *held = Some(ContainerContent { fence, document: document.clone() });
@@ -113,11 +118,11 @@ impl Clock for PausedClock {
 struct Always(Arc<FakeContainer>, Arc<FakePoints>);
 
 impl ContainerProvider for Always {
-    fn container(&self, _: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
+    fn open_container(&self, _: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(Some(Arc::clone(&self.0) as _))
     }
 
-    fn points(&self, _: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
+    fn open_points(&self, _: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
         Ok(Some(Arc::clone(&self.1) as _))
     }
 }
@@ -187,7 +192,7 @@ impl Realm {
     }
 
     fn document(&self) -> Blob {
-        MirrorDocument::of(&self.states.borrow(), NODE).unwrap().to_document()
+        MirrorDocument::from_state(&self.states.borrow(), NODE).unwrap().to_document()
     }
 }
 
@@ -222,7 +227,7 @@ impl World {
             timing: TIMING,
             clock: Arc::new(PausedClock(Instant::now())),
             status: status_sender,
-            points: points_sender,
+            points_status: points_sender,
         };
         Self { realm, container, points, status, published, run: tokio::spawn(mirror.run()) }
     }
@@ -286,12 +291,12 @@ async fn only_the_leader_writes_and_only_changes() {
     let mut world = World::start();
     world.realm.lead(OTHER, 1);
     world.realm.rename("while another leads");
-    world.pass(TIMING.recheck).await;
+    world.pass(TIMING.recheck_interval).await;
     assert_eq!(world.writes(), []);
     world.realm.lead(NODE, 2);
     world.until_written(2, 2).await;
     world.realm.apply(put_label("not shown"));
-    world.pass(TIMING.recheck * 3).await;
+    world.pass(TIMING.recheck_interval * 3).await;
     assert_eq!(world.writes(), [(2, 2)]);
     world.realm.rename("news");
     world.until_written(2, 4).await;
@@ -314,7 +319,7 @@ async fn without_a_quorum_nothing_is_written() {
     world.realm.quorum.send_replace(false);
     world.realm.lead(NODE, 2);
     world.until(|status| matches!(status, MirrorStatus::Failing { .. })).await;
-    world.pass(TIMING.recheck).await;
+    world.pass(TIMING.recheck_interval).await;
     assert!(world.container.calls.lock().unwrap().is_empty());
     world.realm.quorum.send_replace(true);
     world.until_written(2, 1).await;
@@ -325,11 +330,11 @@ async fn a_lost_leadership_ends_a_write_that_hangs() {
     let mut world = World::start();
     world.container.turns.lock().unwrap().push_back(Turn::Hang);
     world.realm.lead(NODE, 2);
-    world.pass(TIMING.recheck).await;
+    world.pass(TIMING.recheck_interval).await;
     assert_eq!(world.container.calls.lock().unwrap().len(), 1);
     world.realm.lead(OTHER, 3);
     world.realm.rename("of the other");
-    world.pass(TIMING.recheck).await;
+    world.pass(TIMING.recheck_interval).await;
     assert_eq!(world.container.calls.lock().unwrap().len(), 1);
     world.realm.lead(NODE, 4);
     world.until_written(4, 2).await;
@@ -344,7 +349,7 @@ async fn a_higher_fence_makes_this_node_step_back() {
     world.realm.lead(NODE, 2);
     world.until(|status| *status == MirrorStatus::SteppedBack { found }).await;
     world.realm.rename("not to be seen");
-    world.pass(TIMING.recheck * 3).await;
+    world.pass(TIMING.recheck_interval * 3).await;
     assert_eq!(world.writes(), []);
     world.realm.lead(NODE, 10);
     world.until_written(10, 2).await;
@@ -368,10 +373,10 @@ async fn a_change_by_another_writer_is_corrected() {
     world.realm.lead(NODE, 2);
     world.until_written(2, 1).await;
     world.container.held.lock().unwrap().as_mut().unwrap().document = Blob::from(&b"edited"[..]);
-    world.pass(TIMING.recheck + TIMING.retry_min).await;
+    world.pass(TIMING.recheck_interval + TIMING.retry_min).await;
     world.until_written(2, 1).await;
     *world.container.held.lock().unwrap() = None;
-    world.pass(TIMING.recheck + TIMING.retry_min).await;
+    world.pass(TIMING.recheck_interval + TIMING.retry_min).await;
     world.until_written(2, 1).await;
 }
 
@@ -381,18 +386,18 @@ async fn a_change_by_another_writer_is_noticed_at_the_next_poll() {
     world.realm.lead(NODE, 2);
     world.until_written(2, 1).await;
     // The leader's own write causes one more round.
-    world.pass(TIMING.poll * 2).await;
+    world.pass(TIMING.poll_interval * 2).await;
     for _ in 0..2 {
         *world.container.held.lock().unwrap() = None;
         let before = Instant::now();
-        world.pass(TIMING.poll + Duration::from_millis(1)).await;
+        world.pass(TIMING.poll_interval + Duration::from_millis(1)).await;
         world.until_written(2, 1).await;
-        assert!(before.elapsed() < TIMING.poll * 2);
+        assert!(before.elapsed() < TIMING.poll_interval * 2);
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn it_ends_with_the_cluster() {
+async fn mirror_task_ends_with_the_cluster() {
     let World { realm, run, .. } = World::start();
     realm.lead(NODE, 2);
     drop(realm);

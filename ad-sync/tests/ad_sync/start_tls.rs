@@ -21,7 +21,7 @@ async fn a_server_that_refuses_start_tls_gets_no_password() {
         stream.read_to_end(&mut received).await.unwrap();
         received
     };
-    let (checked, received) = tokio::join!(directory.check(), refusing);
+    let (checked, received) = tokio::join!(directory.check_connection(), refusing);
     assert_eq!(checked.unwrap_err().reason, DirectoryErrorKind::NoStartTls);
     assert_eq!(received, b"\x30\x1d\x02\x01\x01\x77\x18\x80\x161.3.6.1.4.1.1466.20037");
 }

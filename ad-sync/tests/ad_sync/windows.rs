@@ -1,6 +1,8 @@
 //! Tests behaviour that only Windows domain controllers have, with fake controllers that follow a script.
 
-use crate::fake_controller::{Act, Asked, FakeController, MODIFY, PERSON, SEARCH, entry, honest, result};
+use crate::fake_controller::{
+    Act, FakeController, LdapRequest, MODIFY, PERSON, SEARCH, entry, honest, result,
+};
 use crate::hostile::directory;
 use crate::ldaps::open;
 use crate::people::{CONNECTION, dn, one, password};
@@ -20,8 +22,8 @@ const DOMAIN: &str = "DC=corp,DC=example,DC=test";
 const HINTS: &[u8] = b"1.2.840.113556.1.4.2239";
 
 /// The answer to a search with one result.
-fn answer(asked: &Asked, dn: &str, attributes: &[(&str, &[u8])]) -> Vec<Act> {
-    vec![Act::Send([entry(asked.id, dn, attributes), result(asked.id, 0x65, 0, None)].concat())]
+fn answer(request: &LdapRequest, dn: &str, attributes: &[(&str, &[u8])]) -> Vec<Act> {
+    vec![Act::Send([entry(request.id, dn, attributes), result(request.id, 0x65, 0, None)].concat())]
 }
 
 fn alice(at: &FakeController) -> UserRef {
@@ -32,13 +34,13 @@ fn alice(at: &FakeController) -> UserRef {
 async fn a_read_only_controller_is_skipped() {
     // The first controller reports that it is read-only. The second one only answers each change with a referral.
     for capability in ["1.2.840.113556.1.4.1920", "1.2.840.113556.1.4.800"] {
-        let read_only = FakeController::start(Vec::new(), move |asked| match asked.operation {
-            SEARCH if asked.base.is_empty() => {
+        let read_only = FakeController::start(Vec::new(), move |request| match request.operation {
+            SEARCH if request.base.is_empty() => {
                 let capability = ("supportedCapabilities", capability.as_bytes());
-                answer(asked, "", &[("defaultNamingContext", DOMAIN.as_bytes()), capability])
+                answer(request, "", &[("defaultNamingContext", DOMAIN.as_bytes()), capability])
             }
-            MODIFY => vec![Act::Send(result(asked.id, 0x67, 10, Some("ldap://dc1.corp.example.test")))],
-            _ => vec![Act::Send(honest(asked))],
+            MODIFY => vec![Act::Send(result(request.id, 0x67, 10, Some("ldap://dc1.corp.example.test")))],
+            _ => vec![Act::Send(honest(request))],
         });
         let read_only = read_only.await;
         let writable = FakeController::honest().await;
@@ -46,7 +48,7 @@ async fn a_read_only_controller_is_skipped() {
         both.reset_password(&alice(&read_only), &password("New-Harbor-1"), PLAIN).await.unwrap();
         let says_so = capability.ends_with("1920");
         assert_eq!(one(both.as_ref(), "alice").await.user.dc == writable.dc(), says_so, "{capability}");
-        let checks = both.check_each().await;
+        let checks = both.check_controllers().await;
         assert_eq!(checks[0].outcome != CheckOutcome::Healthy, says_so, "{checks:?}");
         assert_eq!(checks[1].outcome, CheckOutcome::Healthy);
 
@@ -58,14 +60,14 @@ async fn a_read_only_controller_is_skipped() {
 #[tokio::test]
 async fn a_user_whose_password_never_expires_need_not_change_it() {
     for (control, never) in [("512", false), ("66048", true), ("262656", true)] {
-        let controller = FakeController::start(Vec::new(), move |asked| match asked.operation {
-            SEARCH if !asked.base.is_empty() => {
+        let controller = FakeController::start(Vec::new(), move |request| match request.operation {
+            SEARCH if !request.base.is_empty() => {
                 let identity: [(&str, &[u8]); 2] = [("objectGUID", &[7; 16]), ("sAMAccountName", b"alice")];
                 let state: [(&str, &[u8]); 2] =
                     [("userAccountControl", control.as_bytes()), ("pwdLastSet", b"0")];
-                answer(asked, PERSON, &[identity, state].concat())
+                answer(request, PERSON, &[identity, state].concat())
             }
-            _ => vec![Act::Send(honest(asked))],
+            _ => vec![Act::Send(honest(request))],
         });
         let controller = controller.await;
         let directory = directory(&[&controller]);
@@ -86,21 +88,21 @@ async fn obeys_the_history(password_set: &'static str, pso: &'static str, must_c
     let held = Arc::new(AtomicBool::new(false));
     let seen = Arc::clone(&held);
     let controller =
-        FakeController::start(Vec::new(), move |asked| match (asked.operation, asked.base.as_str()) {
+        FakeController::start(Vec::new(), move |request| match (request.operation, request.base.as_str()) {
             (SEARCH, "") => {
                 let domain = ("defaultNamingContext", DOMAIN.as_bytes());
                 let hints = ("supportedControl", HINTS);
-                answer(asked, "", &[domain, hints, ("currentTime", b"20260102120000.0Z")])
+                answer(request, "", &[domain, hints, ("currentTime", b"20260102120000.0Z")])
             }
-            (SEARCH, DOMAIN) => answer(asked, DOMAIN, &[("minPwdAge", DAY)]),
-            (SEARCH, STRICT) => answer(asked, STRICT, &[("msDS-MinimumPasswordAge", THREE_DAYS)]),
+            (SEARCH, DOMAIN) => answer(request, DOMAIN, &[("minPwdAge", DAY)]),
+            (SEARCH, STRICT) => answer(request, STRICT, &[("msDS-MinimumPasswordAge", THREE_DAYS)]),
             (SEARCH, _) => {
                 let set = ("pwdLastSet", password_set.as_bytes());
-                answer(asked, PERSON, &[set, ("msDS-ResultantPSO", pso.as_bytes())])
+                answer(request, PERSON, &[set, ("msDS-ResultantPSO", pso.as_bytes())])
             }
             _ => {
-                seen.fetch_or(asked.has(HINTS), Ordering::SeqCst);
-                vec![Act::Send(honest(asked))]
+                seen.fetch_or(request.has(HINTS), Ordering::SeqCst);
+                vec![Act::Send(honest(request))]
             }
         });
     let controller = controller.await;
@@ -134,30 +136,30 @@ async fn a_direct_member_is_recognised_although_member_of_is_not_readable() {
     let looks = Arc::new(AtomicUsize::new(0));
     let count = Arc::clone(&looks);
     let hides =
-        FakeController::start(Vec::new(), move |asked| match (asked.operation, asked.base.as_str()) {
-            (SEARCH, STAFF) => answer(asked, STAFF, &[("objectSid", &[5; 28])]),
-            (SEARCH, OTHERS) => answer(asked, OTHERS, &[("objectSid", &[6; 28])]),
+        FakeController::start(Vec::new(), move |request| match (request.operation, request.base.as_str()) {
+            (SEARCH, STAFF) => answer(request, STAFF, &[("objectSid", &[5; 28])]),
+            (SEARCH, OTHERS) => answer(request, OTHERS, &[("objectSid", &[6; 28])]),
             // The search by `memberOf` finds nothing, since the account may not read that attribute.
-            (SEARCH, _) if asked.has(b"1.2.840.113556.1.4.1941") => {
-                vec![Act::Send(result(asked.id, 0x65, 0, None))]
+            (SEARCH, _) if request.has(b"1.2.840.113556.1.4.1941") => {
+                vec![Act::Send(result(request.id, 0x65, 0, None))]
             }
-            (SEARCH, DOMAIN) if asked.has(b"member") => {
-                assert!(asked.has(PERSON.as_bytes()) || asked.has(STAFF.as_bytes()));
+            (SEARCH, DOMAIN) if request.has(b"member") => {
+                assert!(request.has(PERSON.as_bytes()) || request.has(STAFF.as_bytes()));
                 count.fetch_add(1, Ordering::SeqCst);
-                answer(asked, STAFF, &[("objectSid", &[5; 28])])
+                answer(request, STAFF, &[("objectSid", &[5; 28])])
             }
-            _ => vec![Act::Send(honest(asked))],
+            _ => vec![Act::Send(honest(request))],
         });
     let hides = hides.await;
     let directory = directory(&[&hides]);
     let alice = one(directory.as_ref(), "alice").await;
-    let belonging = directory.belonging(&alice, &[dn(OTHERS), dn(STAFF)], &[]).await.unwrap();
-    assert_eq!(belonging, ScopeMemberships { to: vec![dn(STAFF)], ..ScopeMemberships::default() });
+    let belonging = directory.read_memberships(&alice, &[dn(OTHERS), dn(STAFF)], &[]).await.unwrap();
+    assert_eq!(belonging, ScopeMemberships { member_of: vec![dn(STAFF)], ..ScopeMemberships::default() });
     assert_eq!(looks.load(Ordering::SeqCst), 2, "one search for each level");
 }
 
 #[tokio::test]
-async fn groups_and_protection_take_one_round_trip() {
+async fn groups_and_protection_need_one_request() {
     const BACKUP_OPERATORS: &[u8] = &[1, 2, 0, 0, 0, 0, 0, 5, 32, 0, 0, 0, 0x27, 2, 0, 0];
     const STAFF: &str = "CN=Staff,DC=corp,DC=example,DC=test";
     const SALES: &str = "OU=Sales,DC=corp,DC=example,DC=test";
@@ -178,7 +180,7 @@ async fn groups_and_protection_take_one_round_trip() {
     let controller = controller.await;
     let directory = directory(&[&controller]);
     let alice = one(directory.as_ref(), "alice").await;
-    let belonging = directory.belonging(&alice, &[dn(STAFF)], &[dn(SALES)]).await.unwrap();
+    let belonging = directory.read_memberships(&alice, &[dn(STAFF)], &[dn(SALES)]).await.unwrap();
     assert_eq!(belonging, ScopeMemberships { is_protected: true, ..ScopeMemberships::default() });
 }
 
@@ -200,7 +202,7 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
         let settings = LdapsSettings {
             servers: vec![url, trusted.url()],
             base: dn(DOMAIN),
-            authorities: trusted.authority().to_owned(),
+            authorities: trusted.ca_pem().to_owned(),
             bind_name: "svc".to_owned(),
             bind_password: Sealed(Blob::from(Vec::new())),
             push_sites: Vec::new(),
@@ -209,10 +211,10 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
             protected_groups: Vec::new(),
         };
         let alone = LdapsSettings { servers: settings.servers[..1].to_vec(), ..settings.clone() };
-        let error = open(&alone, "Svc-Passw0rd-1").check().await.unwrap_err();
+        let error = open(&alone, "Svc-Passw0rd-1").check_connection().await.unwrap_err();
         assert_eq!((error.reason, error.retry), (DirectoryErrorKind::NoTls, RetrySafety::Safe), "{answer:?}");
         assert!(error.to_string().contains("TLS"), "{error}");
-        open(&settings, "Svc-Passw0rd-1").check().await.unwrap();
+        open(&settings, "Svc-Passw0rd-1").check_connection().await.unwrap();
     }
 }
 
@@ -220,22 +222,22 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
 #[tokio::test]
 async fn too_many_users_with_one_name_are_no_outage() {
     const PAGED: &[u8] = b"1.2.840.113556.1.4.319";
-    let samba = FakeController::start(Vec::new(), |asked| match asked.operation {
-        SEARCH if asked.base == DOMAIN => {
-            let size = if asked.has(PAGED) { 16 } else { 17 };
+    let samba = FakeController::start(Vec::new(), |request| match request.operation {
+        SEARCH if request.base == DOMAIN => {
+            let size = if request.has(PAGED) { 16 } else { 17 };
             let people = (0..size).map(|number| {
                 let account = format!("u{number}");
                 let identity: [(&str, &[u8]); 2] =
                     [("objectGUID", &[number; 16]), ("sAMAccountName", account.as_bytes())];
-                entry(asked.id, format!("CN={account},{DOMAIN}"), &identity)
+                entry(request.id, format!("CN={account},{DOMAIN}"), &identity)
             });
-            vec![Act::Send([people.collect::<Vec<_>>().concat(), result(asked.id, 0x65, 0, None)].concat())]
+            vec![Act::Send([people.collect::<Vec<_>>().concat(), result(request.id, 0x65, 0, None)].concat())]
         }
-        _ => vec![Act::Send(honest(asked))],
+        _ => vec![Act::Send(honest(request))],
     });
     let samba = samba.await;
     let name = LoginName::parse("info@corp.example.test").unwrap();
-    assert_eq!(directory(&[&samba]).find(&name).await, Ok(UserLookup::Ambiguous));
+    assert_eq!(directory(&[&samba]).find_user(&name).await, Ok(UserLookup::Ambiguous));
 }
 
 /// No document says that a controller accepts a removal and an addition in one modification of this attribute.
@@ -243,13 +245,13 @@ async fn too_many_users_with_one_name_are_no_outage() {
 async fn an_account_is_enabled_by_replacing_the_whole_value() {
     let seen = Arc::new(Mutex::new(Vec::new()));
     let kept = Arc::clone(&seen);
-    let controller = FakeController::start(Vec::new(), move |asked| match asked.operation {
-        SEARCH if !asked.base.is_empty() => answer(asked, PERSON, &[("userAccountControl", b"514")]),
+    let controller = FakeController::start(Vec::new(), move |request| match request.operation {
+        SEARCH if !request.base.is_empty() => answer(request, PERSON, &[("userAccountControl", b"514")]),
         MODIFY => {
-            kept.lock().unwrap().push(asked.raw.clone());
-            vec![Act::Send(honest(asked))]
+            kept.lock().unwrap().push(request.raw.clone());
+            vec![Act::Send(honest(request))]
         }
-        _ => vec![Act::Send(honest(asked))],
+        _ => vec![Act::Send(honest(request))],
     });
     let controller = controller.await;
     directory(&[&controller]).enable(&alice(&controller)).await.unwrap();

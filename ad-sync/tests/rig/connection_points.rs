@@ -83,17 +83,17 @@ async fn they_are_found_by_clients_and_replaced_only_by_a_writer_that_read_them(
     let urls = samba.values(&folder(), filter, "serviceBindingInformation").await;
     assert_eq!(urls, ["https://n1.example:8443/PMUser/"]);
 
-    let seen = one(points, 1).await.unwrap();
-    assert_eq!((seen.fence, seen.stamp()), (Some(fence(3, 1)), Some(NOW)));
+    let existing = one(points, 1).await.unwrap();
+    assert_eq!((existing.fence, existing.timestamp()), (Some(fence(3, 1)), Some(NOW)));
     let later = Timestamp(NOW.0 + 3_600_000);
     // A second node that creates the point, and a second one that replaces the same point, both fail.
     let again = points.publish(None, &point(1), NOW, fence(3, 1)).await;
     assert_eq!(reason(again), Some(DirectoryErrorKind::Changed));
-    points.publish(Some(&seen), &point(1), later, fence(3, 2)).await.unwrap();
-    let late = points.publish(Some(&seen), &point(1), NOW, fence(3, 2)).await;
+    points.publish(Some(&existing), &point(1), later, fence(3, 2)).await.unwrap();
+    let late = points.publish(Some(&existing), &point(1), NOW, fence(3, 2)).await;
     assert_eq!(reason(late), Some(DirectoryErrorKind::Changed));
     let now = one(points, 1).await.unwrap();
-    assert_eq!((now.fence, now.stamp(), now.keywords.len()), (Some(fence(3, 2)), Some(later), 5));
+    assert_eq!((now.fence, now.timestamp(), now.keywords.len()), (Some(fence(3, 2)), Some(later), 5));
     // A refresh without a change of the state writes the same fence again.
     points.publish(Some(&now), &point(1), later, fence(3, 2)).await.unwrap();
     points.remove(&now).await.unwrap();
@@ -108,13 +108,13 @@ async fn a_write_that_is_held_up_until_a_newer_leader_has_written_changes_nothin
     let old = open(samba, &relay.url());
     let new = open(samba, &samba.url());
     new.publish(None, &point(2), NOW, fence(10, 1)).await.unwrap();
-    let seen = one(old.as_ref(), 2).await.unwrap();
+    let existing = one(old.as_ref(), 2).await.unwrap();
     relay.hold_requests();
     let moved = ConnectionPoint { url: "https://of.the.old.leader/PMUser/".to_owned(), ..point(2) };
-    let held_up = seen.clone();
+    let held_up = existing.clone();
     let late = tokio::spawn(async move { old.publish(Some(&held_up), &moved, NOW, fence(10, 9)).await });
     relay.a_request_is_held().await;
-    new.publish(Some(&seen), &point(2), NOW, fence(11, 1)).await.unwrap();
+    new.publish(Some(&existing), &point(2), NOW, fence(11, 1)).await.unwrap();
     relay.let_requests_go();
     assert_eq!(reason(late.await.unwrap()), Some(DirectoryErrorKind::Changed));
     let now = one(new.as_ref(), 2).await.unwrap();
@@ -125,9 +125,9 @@ async fn a_point_with_a_damaged_fence_is_replaced(samba: &DomainController, poin
     let dn = one(points, 2).await.unwrap().dn;
     for change in ["replace: adminDescription\nadminDescription: nonsense\n", "delete: adminDescription\n"] {
         samba.modify(&format!("dn: {dn}\nchangetype: modify\n{change}")).await;
-        let seen = one(points, 2).await.unwrap();
-        assert_eq!(seen.fence, None);
-        points.publish(Some(&seen), &point(2), NOW, fence(12, 1)).await.unwrap();
+        let existing = one(points, 2).await.unwrap();
+        assert_eq!(existing.fence, None);
+        points.publish(Some(&existing), &point(2), NOW, fence(12, 1)).await.unwrap();
         assert_eq!(one(points, 2).await.unwrap().fence, Some(fence(12, 1)));
     }
 }
@@ -149,19 +149,19 @@ async fn foreign_ones_are_listed_whatever_their_number(
     let foreign: Vec<_> = found.iter().filter(|found| found.owner(REALM) == PointOwner::Foreign).collect();
     assert_eq!(foreign.len(), 210);
     let first = foreign.iter().find(|found| found.name == "Old 7").unwrap();
-    assert_eq!((first.urls(), first.stamp()), (vec!["https://old7.example/PMUser/"], None));
+    assert_eq!((first.urls(), first.timestamp()), (vec!["https://old7.example/PMUser/"], None));
     points.remove(first).await.unwrap();
     assert_eq!(points.list().await.unwrap().len(), found.len() - 1);
 }
 
 async fn each_change_changes_the_mark(samba: &DomainController, points: &dyn ConnectionPoints) {
-    let before = points.mark().await.unwrap();
-    assert_eq!(points.mark().await.unwrap(), before);
+    let before = points.change_marker().await.unwrap();
+    assert_eq!(points.change_marker().await.unwrap(), before);
     let dn = one(points, 2).await.unwrap().dn;
     samba.modify(&format!("dn: {dn}\nchangetype: modify\nreplace: keywords\nkeywords: edited\n")).await;
-    let edited = points.mark().await.unwrap();
+    let edited = points.change_marker().await.unwrap();
     samba.modify(&format!("dn: {dn}\nchangetype: delete\n")).await;
-    let deleted = points.mark().await.unwrap();
+    let deleted = points.change_marker().await.unwrap();
     assert!(before != edited && edited != deleted && deleted != before);
 }
 

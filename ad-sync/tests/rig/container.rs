@@ -52,11 +52,11 @@ async fn a_real_domain_controllers_container_conforms() {
     let samba = DomainController::start(ADDRESS).await;
     let one = open(&samba, REALM, &samba.url());
     let other = open(&samba, REALM, &samba.url());
-    let stranger = open(&samba, OTHER_REALM, &samba.url());
+    let other_realm = open(&samba, OTHER_REALM, &samba.url());
     let parties = ContainerFixture {
-        one: one.as_ref(),
-        other: other.as_ref(),
-        stranger: stranger.as_ref(),
+        node: one.as_ref(),
+        peer: other.as_ref(),
+        foreign_node: other_realm.as_ref(),
         editor: &samba,
     };
     verify(&parties).await.unwrap();
@@ -81,11 +81,12 @@ async fn a_write_that_is_held_up_until_a_newer_leader_has_written_changes_nothin
     let relay = Relay::start(ADDRESS, SocketAddr::from((ADDRESS, 636))).await;
     let old = open(samba, REALM, &relay.url());
     let new = open(samba, REALM, &samba.url());
-    let seen = old.read().await.unwrap().map(|held| held.fence);
+    let expected = old.read().await.unwrap().map(|held| held.fence);
     relay.hold_requests();
-    let late = tokio::spawn(async move { old.swap(seen, fence(300, 1), &document("old")).await });
+    let late =
+        tokio::spawn(async move { old.compare_and_swap(expected, fence(300, 1), &document("old")).await });
     relay.a_request_is_held().await;
-    new.swap(seen, fence(301, 1), &document("new")).await.unwrap();
+    new.compare_and_swap(expected, fence(301, 1), &document("new")).await.unwrap();
     relay.let_requests_go();
     assert_eq!(late.await.unwrap(), Err(ContainerError::Changed));
     let expected = ContainerContent { fence: fence(301, 1), document: document("new") };
@@ -96,20 +97,23 @@ async fn a_write_without_an_answer_is_unknown_and_a_repetition_is_harmless(samba
     let relay = Relay::start(ADDRESS, SocketAddr::from((ADDRESS, 636))).await;
     let unheard = open(samba, REALM, &relay.url());
     let heard = open(samba, REALM, &samba.url());
-    let seen = unheard.read().await.unwrap().map(|held| held.fence);
+    let expected = unheard.read().await.unwrap().map(|held| held.fence);
     relay.swallow_answers();
-    let outcome = unheard.swap(seen, fence(302, 1), &document("unheard")).await;
+    let outcome = unheard.compare_and_swap(expected, fence(302, 1), &document("unheard")).await;
     assert!(matches!(outcome, Err(ContainerError::Unknown(_))), "{outcome:?}");
     // The write succeeded, so its repetition is refused.
     assert_eq!(heard.read().await.unwrap().unwrap().fence, fence(302, 1));
-    assert_eq!(heard.swap(seen, fence(302, 1), &document("again")).await, Err(ContainerError::Changed));
+    assert_eq!(
+        heard.compare_and_swap(expected, fence(302, 1), &document("again")).await,
+        Err(ContainerError::Changed)
+    );
 }
 
 async fn a_large_document_is_read_back_whole_and_a_damaged_one_as_empty(samba: &DomainController) {
     let container = open(samba, REALM, &samba.url());
-    let seen = container.read().await.unwrap().map(|held| held.fence);
+    let expected = container.read().await.unwrap().map(|held| held.fence);
     let large = document(&"größer als ein Wert; ".repeat(50_000));
-    container.swap(seen, fence(400, 1), &large).await.unwrap();
+    container.compare_and_swap(expected, fence(400, 1), &large).await.unwrap();
     let held = container.read().await.unwrap();
     assert!(
         held == Some(ContainerContent { fence: fence(400, 1), document: large.clone() }),
@@ -124,32 +128,32 @@ async fn a_large_document_is_read_back_whole_and_a_damaged_one_as_empty(samba: &
     samba.modify(&ldif).await;
     let torn = ContainerContent { fence: fence(400, 1), document: document("") };
     assert_eq!(container.read().await.unwrap(), Some(torn));
-    container.swap(Some(fence(400, 1)), fence(400, 2), &large).await.unwrap();
+    container.compare_and_swap(Some(fence(400, 1)), fence(400, 2), &large).await.unwrap();
     assert!(container.read().await.unwrap().is_some_and(|held| held.document == large));
-    container.swap(Some(fence(400, 2)), fence(400, 3), &document("small again")).await.unwrap();
+    container.compare_and_swap(Some(fence(400, 2)), fence(400, 3), &document("small again")).await.unwrap();
     let values = samba.values(name().as_str(), "(objectClass=*)", attribute).await;
     assert_eq!(values, ["small again"]);
     let huge = document(&"x".repeat(9 << 20));
-    let outcome = container.swap(Some(fence(400, 3)), fence(400, 4), &huge).await;
+    let outcome = container.compare_and_swap(Some(fence(400, 3)), fence(400, 4), &huge).await;
     let too_large = |error: &ContainerError| matches!(error, ContainerError::Refused(error) if error.reason == DirectoryErrorKind::TooLarge);
     assert!(outcome.as_ref().is_err_and(too_large), "{outcome:?}");
 }
 
 async fn it_can_be_removed_and_created_again_and_each_change_changes_the_mark(samba: &DomainController) {
     let container = open(samba, REALM, &samba.url());
-    let stranger = open(samba, OTHER_REALM, &samba.url());
-    let before = container.mark().await.unwrap();
-    assert_eq!(container.mark().await.unwrap(), before);
+    let other_realm = open(samba, OTHER_REALM, &samba.url());
+    let before = container.change_marker().await.unwrap();
+    assert_eq!(container.change_marker().await.unwrap(), before);
     samba.replace_document(b"edited").await;
-    let edited = container.mark().await.unwrap();
-    let refused = stranger.remove().await;
+    let edited = container.change_marker().await.unwrap();
+    let refused = other_realm.remove().await;
     assert!(matches!(refused, Err(ContainerError::Foreign(_))), "{refused:?}");
     container.remove().await.unwrap();
     container.remove().await.unwrap();
     assert_eq!(container.read().await, Ok(None));
-    let gone = container.mark().await.unwrap();
+    let gone = container.change_marker().await.unwrap();
     assert!(before != edited && edited != gone && gone != before);
-    container.swap(None, fence(500, 1), &document("again")).await.unwrap();
+    container.compare_and_swap(None, fence(500, 1), &document("again")).await.unwrap();
 }
 
 async fn an_object_of_another_program_is_left_alone(samba: &DomainController) {
@@ -169,12 +173,12 @@ async fn an_account_without_the_right_is_denied(samba: &DomainController) {
     let container =
         container::open(REALM, CONNECTION, &settings, names(), SERVICE_PASSWORD.into(), &elsewhere).unwrap();
     assert_eq!(container.read().await, Ok(None));
-    let outcome = container.swap(None, fence(1, 1), &document("x")).await;
+    let outcome = container.compare_and_swap(None, fence(1, 1), &document("x")).await;
     assert!(matches!(&outcome, Err(ContainerError::Denied(_))), "{outcome:?}");
     let nowhere = dn(&format!("CN=_QPMStorageContainer,OU=Nowhere,{BASE}"));
     let container =
         container::open(REALM, CONNECTION, &settings, names(), SERVICE_PASSWORD.into(), &nowhere).unwrap();
-    let outcome = container.swap(None, fence(1, 1), &document("x")).await;
+    let outcome = container.compare_and_swap(None, fence(1, 1), &document("x")).await;
     let missing = |outcome| matches!(outcome, Err(ContainerError::Refused(error)) if error.reason == DirectoryErrorKind::NotFound);
     assert!(missing(outcome.clone()), "{outcome:?}");
 }

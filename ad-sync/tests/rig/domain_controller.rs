@@ -74,7 +74,7 @@ impl DomainController {
     }
 
     /// The PEM file of the authority that signed the controller's certificate.
-    pub(crate) fn authority(&self) -> PathBuf {
+    pub(crate) fn ca_file(&self) -> PathBuf {
         self.directory().join("tls/ca.crt")
     }
 
@@ -174,7 +174,7 @@ impl DomainController {
         // The password goes through standard input, so that no process list shows it.
         command.args(["-x", "-o", "nettimeout=10", "-y", "/dev/stdin", "-H", &self.url()]);
         command.args(["-D", &format!("{user}@{DOMAIN}")]).args(arguments);
-        command.env("LDAPTLS_CACERT", self.authority());
+        command.env("LDAPTLS_CACERT", self.ca_file());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().unwrap();
         child.stdin.take().unwrap().write_all(password.as_bytes()).await.unwrap();

@@ -8,7 +8,7 @@ use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::ports::Directory;
 use std::net::Ipv4Addr;
 
-const MAIL: &str = "bf967961-0de6-11d0-a285-00aa003049e2";
+const EMAIL_ATTRIBUTE_GUID: &str = "bf967961-0de6-11d0-a285-00aa003049e2";
 const PUBLIC_INFORMATION: &str = "e48d0154-bcf8-11d1-8702-00c04fb96050";
 
 fn person(name: &str) -> String {
@@ -30,13 +30,14 @@ async fn writable_attributes_are_found_without_a_password(
     directory: &dyn Directory,
 ) {
     for (account, entry) in [
-        ("alice", format!("(OA;;WP;{MAIL};;PS)")),
+        ("alice", format!("(OA;;WP;{EMAIL_ATTRIBUTE_GUID};;PS)")),
         ("bob", format!("(OA;;WP;{PUBLIC_INFORMATION};;DU)")),
         ("carol", "(A;;WD;;;PS)".to_owned()),
     ] {
         let user = one(directory, account).await.user;
         directory.set_must_change(&user).await.unwrap();
-        let may_write = async |attribute| directory.may_write_own(&user, None, attribute).await.unwrap();
+        let may_write =
+            async |attribute| directory.may_write_own_attribute(&user, None, attribute).await.unwrap();
         assert!(!may_write(IdentifyingAttribute::Mail).await, "{account}");
         let object = format!("--objectdn={}", person(account));
         let sddl = format!("--sddl={entry}");
@@ -51,7 +52,10 @@ async fn a_distribution_group_counts_the_primary_group(samba: &DomainController,
     let member = format!("member: CN=Domain Users,CN=Users,{BASE}");
     samba.modify(&format!("dn: {list}\nchangetype: add\nobjectClass: group\ngroupType: 2\n{member}\n")).await;
     let groups = [dn(&list)];
-    assert_eq!(directory.belonging(&one(directory, "alice").await, &groups, &[]).await.unwrap().to, groups);
+    assert_eq!(
+        directory.read_memberships(&one(directory, "alice").await, &groups, &[]).await.unwrap().member_of,
+        groups
+    );
 }
 
 async fn membership_protects_without_admin_count(samba: &DomainController, directory: &dyn Directory) {
@@ -69,7 +73,7 @@ async fn membership_protects_without_admin_count(samba: &DomainController, direc
     samba.modify(&format!("dn: {}\n{change}\n", person("dave"))).await;
     for account in ["alice", "bob", "carol", "dave"] {
         assert!(samba.attribute(account, "adminCount").await.is_empty(), "{account}");
-        let belonging = directory.belonging(&one(directory, account).await, &[], &[]).await.unwrap();
+        let belonging = directory.read_memberships(&one(directory, account).await, &[], &[]).await.unwrap();
         assert_eq!(belonging.is_protected, account != "alice", "{account}");
     }
 }

@@ -41,7 +41,7 @@ struct Shared {
 
 impl Relay {
     /// Listens on a free port of `on` and passes on to `to`.
-    pub(crate) async fn start(on: Ipv4Addr, to: SocketAddr) -> Self {
+    pub(crate) async fn start(on: Ipv4Addr, target: SocketAddr) -> Self {
         let listener = TcpListener::bind((on, 0)).await.unwrap();
         let address = listener.local_addr().unwrap();
         let (answers, answers_now) = watch::channel(Answers::PassedOn);
@@ -56,7 +56,7 @@ impl Relay {
         let accepting = tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 seen.fetch_add(1, Ordering::SeqCst);
-                tokio::spawn(pass_on(client, to, shared.clone()));
+                tokio::spawn(pass_on(client, target, shared.clone()));
             }
         });
         Self { address, answers, way_forth, held, kept, requests, visits, accepting }
@@ -110,9 +110,9 @@ impl Drop for Relay {
     }
 }
 
-async fn pass_on(client: TcpStream, to: SocketAddr, shared: Shared) {
+async fn pass_on(client: TcpStream, target: SocketAddr, shared: Shared) {
     let Shared { answers: what, kept, mut forth, holding, requests: count } = shared;
-    let Ok(server) = TcpStream::connect(to).await else { return };
+    let Ok(server) = TcpStream::connect(target).await else { return };
     let (mut from_client, mut to_client) = client.into_split();
     let (mut from_server, mut to_server) = server.into_split();
     let requests = async {
@@ -162,7 +162,7 @@ impl Records {
 
     /// How many records of application data begin in the next bytes of the stream.
     fn of_application(&mut self, mut bytes: &[u8]) -> usize {
-        let mut begun = 0;
+        let mut data_records = 0;
         while !bytes.is_empty() {
             if self.left > 0 {
                 let step = self.left.min(bytes.len());
@@ -174,10 +174,10 @@ impl Records {
             bytes = &bytes[1..];
             if let [kind, _, _, high, low] = self.head[..] {
                 self.left = usize::from(u16::from_be_bytes([high, low]));
-                begun += usize::from(kind == Self::APPLICATION_DATA);
+                data_records += usize::from(kind == Self::APPLICATION_DATA);
                 self.head.clear();
             }
         }
-        begun
+        data_records
     }
 }

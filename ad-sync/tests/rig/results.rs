@@ -20,22 +20,22 @@ const YEAR_1970: &str = "116444736000000000";
 struct Seen(BTreeSet<(String, String, String)>);
 
 impl Seen {
-    fn note(&mut self, asked: &str, account: &str, answer: String) {
-        self.0.insert((asked.to_owned(), account.to_owned(), answer));
+    fn note(&mut self, operation: &str, account: &str, answer: String) {
+        self.0.insert((operation.to_owned(), account.to_owned(), answer));
     }
 
     fn check(&mut self, account: &str, outcome: Result<PasswordCheck, DirectoryError>) {
         self.note("try a password", account, format!("{:?}", outcome.unwrap()));
     }
 
-    fn outcome(&mut self, asked: &str, account: &str, outcome: Result<(), DirectoryError>) {
+    fn outcome(&mut self, operation: &str, account: &str, outcome: Result<(), DirectoryError>) {
         let answer = match outcome {
             Ok(()) => "done".to_owned(),
             Err(DirectoryError { reason, ad_code, .. }) => {
                 format!("{reason:?}, {}", ad_code.map_or("no code".to_owned(), |code| format!("0x{code:X}")))
             }
         };
-        self.note(asked, account, answer);
+        self.note(operation, account, answer);
     }
 }
 
@@ -85,8 +85,8 @@ async fn every_answer_of_a_real_controller_is_in_the_table() {
     set(&samba, &person("carol"), "userAccountControl", " 514").await;
     samba.protect(&person("carol")).await;
     let carol = one(directory, "carol").await;
-    assert!(directory.belonging(&carol, &[], &[]).await.unwrap().is_protected);
-    assert!(!directory.belonging(&ivan, &[], &[]).await.unwrap().is_protected);
+    assert!(directory.read_memberships(&carol, &[], &[]).await.unwrap().is_protected);
+    assert!(!directory.read_memberships(&ivan, &[], &[]).await.unwrap().is_protected);
     outside(directory, &carol, "protected (adminCount)", &mut seen).await;
 
     set(&samba, &person("bob"), "userAccountControl", " 66048").await;
@@ -95,7 +95,7 @@ async fn every_answer_of_a_real_controller_is_in_the_table() {
 
     assert!(directory.may_change_password(&alice.user).await.unwrap());
     let owner = directory.password_owner(&alice.user).await.unwrap();
-    assert_eq!((owner.record, owner.may_change), (directory.read(&alice.user).await.unwrap(), true));
+    assert_eq!((owner.record, owner.may_change), (directory.read_user(&alice.user).await.unwrap(), true));
     samba.forbid_password_change(&person("alice")).await;
     assert!(!directory.password_owner(&alice.user).await.unwrap().may_change);
     assert!(!directory.may_change_password(&alice.user).await.unwrap());
@@ -118,7 +118,7 @@ async fn every_answer_of_a_real_controller_is_in_the_table() {
     });
 
     let impostor = open(&settings(&samba, &[&samba.url()]), "Not-The-Password-1");
-    seen.outcome("sign in as the access account", "wrong password", impostor.check().await);
+    seen.outcome("sign in as the access account", "wrong password", impostor.check_connection().await);
 
     samba.modify(&format!("dn: {}\nchangetype: delete\n", person("dave"))).await;
     seen.outcome("reset", "deleted meanwhile", directory.reset_password(&dave.user, &third, PLAIN).await);
@@ -128,7 +128,10 @@ async fn every_answer_of_a_real_controller_is_in_the_table() {
 }
 
 fn as_table(seen: &Seen) -> String {
-    seen.0.iter().map(|(asked, account, answer)| format!("| {asked} | {account} | {answer} |\n")).collect()
+    seen.0
+        .iter()
+        .map(|(operation, account, answer)| format!("| {operation} | {account} | {answer} |\n"))
+        .collect()
 }
 
 async fn outside(directory: &dyn Directory, user: &UserRecord, account: &str, seen: &mut Seen) {
@@ -159,7 +162,7 @@ async fn every_state(samba: &DomainController, directory: &dyn Directory, seen: 
         ("must change", "pwdLastSet", " 0", " -1"),
         ("locked", "lockoutTime", "", " 0"),
     ];
-    let mut present = password(&first_password("frank"));
+    let mut current = password(&first_password("frank"));
     for (turn, (state, attribute, value, back)) in states.into_iter().enumerate() {
         let frank = one(directory, "frank").await;
         if state == "locked" {
@@ -167,23 +170,23 @@ async fn every_state(samba: &DomainController, directory: &dyn Directory, seen: 
         } else {
             set(samba, &dn, attribute, value).await;
         }
-        seen.check(state, directory.check_password(&frank, &present).await);
+        seen.check(state, directory.check_password(&frank, &current).await);
         let next = password(&format!("Turning-Orchard-{turn}a"));
-        let changed = directory.change_password(&frank.user, &present, &next).await;
+        let changed = directory.change_password(&frank.user, &current, &next).await;
         if changed.is_ok() {
-            present = next;
+            current = next;
         }
         seen.outcome("change", state, changed);
         if state == "must change" {
             set(samba, &dn, attribute, value).await;
         }
         if state == "locked" {
-            seen.check("locked, after a change", directory.check_password(&frank, &present).await);
+            seen.check("locked, after a change", directory.check_password(&frank, &current).await);
         }
         let next = password(&format!("Turning-Orchard-{turn}b"));
         seen.outcome("reset", state, directory.reset_password(&frank.user, &next, PLAIN).await);
-        present = next;
-        seen.check(&format!("{state}, after a reset"), directory.check_password(&frank, &present).await);
+        current = next;
+        seen.check(&format!("{state}, after a reset"), directory.check_password(&frank, &current).await);
         seen.outcome("unlock", state, directory.unlock(&frank.user).await);
         if state == "disabled" {
             seen.outcome("enable", state, directory.enable(&frank.user).await);
@@ -193,7 +196,7 @@ async fn every_state(samba: &DomainController, directory: &dyn Directory, seen: 
             set(samba, &dn, attribute, back).await;
         }
         assert_eq!(
-            directory.check_password(&frank, &present).await.unwrap(),
+            directory.check_password(&frank, &current).await.unwrap(),
             PasswordCheck::Right,
             "{state}"
         );

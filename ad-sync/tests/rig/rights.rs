@@ -38,9 +38,9 @@ fn pushing(samba: &DomainController) -> Arc<dyn Directory> {
     open(&settings, PASSWORD)
 }
 
-fn asked() -> RightsQuery {
+fn rights_query() -> RightsQuery {
     RightsQuery {
-        below: vec![dn(&format!("OU=People,{BASE}")), dn(&format!("{ODD},{BASE}"))],
+        user_containers: vec![dn(&format!("OU=People,{BASE}")), dn(&format!("{ODD},{BASE}"))],
         users: vec![LoginName::parse("alice").unwrap()],
         containers: vec![dn(&format!("OU=Svc,{BASE}"))],
         mirror: Some(dn(&format!("CN=_QPMStorageContainer,OU=Svc,{BASE}"))),
@@ -50,12 +50,12 @@ fn asked() -> RightsQuery {
 }
 
 async fn report(directory: &dyn Directory) -> RightsReport {
-    directory.rights(&asked()).await.unwrap().unwrap()
+    directory.check_rights(&rights_query()).await.unwrap().unwrap()
 }
 
-fn with(report: &RightsReport, standing: RightStatus) -> Vec<String> {
-    let checks = report.checks.iter().filter(|check| check.standing == standing);
-    checks.map(|check| format!("{}: {}", check.right, check.at)).collect()
+fn with(report: &RightsReport, status: RightStatus) -> Vec<String> {
+    let checks = report.checks.iter().filter(|check| check.status == status);
+    checks.map(|check| format!("{}: {}", check.right, check.object)).collect()
 }
 
 /// An account that may read the container but not list its content sees no policy.
@@ -110,10 +110,10 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     let people = format!("OU=People,{BASE}");
     let odd = format!("{ODD},{BASE}");
     let mut missing = Vec::new();
-    for place in [&people, &odd, &format!("CN=alice,{people}")] {
-        missing.push(format!("reset passwords of users: {place}"));
+    for target in [&people, &odd, &format!("CN=alice,{people}")] {
+        missing.push(format!("reset passwords of users: {target}"));
         for attribute in ["lockoutTime", "pwdLastSet", "userAccountControl", "comment"] {
-            missing.push(format!("write {attribute} of users: {place}"));
+            missing.push(format!("write {attribute} of users: {target}"));
         }
     }
     missing.extend([
@@ -145,12 +145,14 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     assert!(unseen(&after) && after.protected.is_empty(), "{after:?}");
     a_short_attribute_and_the_global_catalog_are_reported(&samba).await;
     // In an OU without a delegation the account has none of the rights.
-    let outside = RightsQuery { below: vec![dn(&format!("OU=Outside,{BASE}"))], ..RightsQuery::default() };
-    let outside = directory.rights(&outside).await.unwrap().unwrap();
+    let outside =
+        RightsQuery { user_containers: vec![dn(&format!("OU=Outside,{BASE}"))], ..RightsQuery::default() };
+    let outside = directory.check_rights(&outside).await.unwrap().unwrap();
     assert_eq!(with(&outside, RightStatus::Missing).len(), 5, "{outside:?}");
 
-    let nowhere = RightsQuery { below: vec![dn(&format!("OU=Nobody,{BASE}"))], ..RightsQuery::default() };
-    let nowhere = directory.rights(&nowhere).await.unwrap().unwrap();
+    let nowhere =
+        RightsQuery { user_containers: vec![dn(&format!("OU=Nobody,{BASE}"))], ..RightsQuery::default() };
+    let nowhere = directory.check_rights(&nowhere).await.unwrap().unwrap();
     assert!(
         !nowhere.is_complete() && nowhere.warnings.len() == 1,
         "without a user the report is not complete: {nowhere:?}"
@@ -158,7 +160,7 @@ async fn the_script_grants_what_was_missing_and_no_more() {
 
     // The suite's rule on refused changes uses a user outside the delegated OU.
     let layout = Layout {
-        mail_domain: DOMAIN,
+        email_domain: DOMAIN,
         base: BASE,
         groups: &people,
         admins: &format!("CN=SSPR-Admins,OU=Svc,{BASE}"),
@@ -199,6 +201,10 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     assert_eq!(with(&hardened, RightStatus::Missing), unread);
     let alice = one(directory.as_ref(), "alice").await;
     let group = [dn(&format!("CN=SSPR-Users,{people}"))];
-    assert_eq!(directory.belonging(&alice, &group, &[]).await.unwrap().to, group, "a direct member");
+    assert_eq!(
+        directory.read_memberships(&alice, &group, &[]).await.unwrap().member_of,
+        group,
+        "a direct member"
+    );
     samba.stop().await;
 }

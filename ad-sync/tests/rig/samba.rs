@@ -23,7 +23,7 @@ pub(crate) fn settings(samba: &DomainController, servers: &[&str]) -> LdapsSetti
     LdapsSettings {
         servers: servers.iter().map(|&server| server.to_owned()).collect(),
         base: dn(BASE),
-        authorities: std::fs::read_to_string(samba.authority()).unwrap(),
+        authorities: std::fs::read_to_string(samba.ca_file()).unwrap(),
         bind_name: format!("{SERVICE_ACCOUNT}@{DOMAIN}"),
         bind_password: Sealed(Blob::from(Vec::new())),
         push_sites: Vec::new(),
@@ -38,7 +38,7 @@ async fn a_real_domain_controller_conforms() {
     let samba = DomainController::start(Ipv4Addr::new(127, 0, 0, 41)).await;
     let directory = open(&settings(&samba, &[&samba.url()]), SERVICE_PASSWORD);
     let layout = Layout {
-        mail_domain: DOMAIN,
+        email_domain: DOMAIN,
         base: BASE,
         groups: &format!("OU=People,{BASE}"),
         admins: &format!("CN=SSPR-Admins,OU=Svc,{BASE}"),
@@ -77,14 +77,14 @@ async fn nothing_typed_is_filter_syntax(directory: &dyn Directory) {
     for name in typed {
         // A name that does not parse never reaches the directory.
         if let Ok(name) = LoginName::parse(name) {
-            assert_eq!(directory.find(&name).await.unwrap(), UserLookup::NotFound, "{name}");
+            assert_eq!(directory.find_user(&name).await.unwrap(), UserLookup::NotFound, "{name}");
         }
     }
     let alice = one(directory, "alice").await;
     let group = dn("CN=*,OU=People,DC=corp,DC=example,DC=test");
-    let asked = [group];
-    let absent = directory.belonging(&alice, &asked, &asked).await.unwrap();
-    assert_eq!(absent.gone, [&asked[..], &asked].concat());
+    let groups = [group];
+    let absent = directory.read_memberships(&alice, &groups, &groups).await.unwrap();
+    assert_eq!(absent.not_found, [&groups[..], &groups].concat());
 }
 
 async fn a_foreign_value_is_never_overwritten(samba: &DomainController, directory: &dyn Directory) {
@@ -93,7 +93,7 @@ async fn a_foreign_value_is_never_overwritten(samba: &DomainController, director
     let frank = one(directory, "frank").await.user;
     let profile = Blob::from(vec![1, 2, 3]).into();
     let held = |value| {
-        DirectoryProfile::in_one(
+        DirectoryProfile::in_single_attribute(
             value,
             AttributeVersion { attribute: "comment".to_owned(), version: Some(0) },
         )
@@ -146,8 +146,8 @@ async fn a_profile_moves_to_another_attribute_and_stays_readable(
     before.write(None, Some(&first)).await.unwrap();
     assert_eq!(after.value().await, Some(first.clone()), "it is not moved yet");
     let unmoved = || async {
-        let listing = UserFilter { profile: ProfileFilter::InFormerAttribute, ..UserFilter::default() };
-        let listed = after.0.list(&listing).await.unwrap().next().await.unwrap().unwrap();
+        let filter = UserFilter { profile: ProfileFilter::InFormerAttribute, ..UserFilter::default() };
+        let listed = after.0.list_users(&filter).await.unwrap().next_page().await.unwrap().unwrap();
         listed.into_iter().map(|listed| listed.account).collect::<Vec<_>>()
     };
     assert_eq!(unmoved().await, ["bob"]);
@@ -183,18 +183,18 @@ async fn a_long_list_comes_in_pages_and_has_everyone_once(
 ) {
     let crowd = format!("OU=Crowd,{BASE}");
     samba.crowd(1100).await;
-    let listing = UserFilter { below: Some(dn(&crowd)), ..UserFilter::default() };
-    let mut pages = directory.list(&listing).await.unwrap();
+    let filter = UserFilter { base: Some(dn(&crowd)), ..UserFilter::default() };
+    let mut pages = directory.list_users(&filter).await.unwrap();
     let mut sizes = Vec::new();
     let mut accounts = BTreeSet::new();
-    while let Some(page) = pages.next().await.unwrap() {
+    while let Some(page) = pages.next_page().await.unwrap() {
         sizes.push(page.len());
         accounts.extend(page.into_iter().map(|user| user.account));
     }
     assert_eq!((sizes.as_slice(), accounts.len()), (&[1000, 100][..], 1100));
 
     let part = LdapsSettings { base: dn(&format!("OU=People,{BASE}")), ..settings(samba, &[&samba.url()]) };
-    let outside = open(&part, SERVICE_PASSWORD).list(&listing).await.map(drop).unwrap_err();
+    let outside = open(&part, SERVICE_PASSWORD).list_users(&filter).await.map(drop).unwrap_err();
     assert_eq!(outside.reason, DirectoryErrorKind::NotFound, "it is not below the connection's base");
 }
 
@@ -207,9 +207,9 @@ async fn a_password_expires_by_the_domains_rules_or_the_pso(
         samba.modify(&rules).await;
         let mut ends = Vec::new();
         for name in ["grace", "erin"] {
-            let below = Some(one(directory, name).await.dn);
-            let listing = UserFilter { below, expiry: true, ..UserFilter::default() };
-            let page = directory.list(&listing).await.unwrap().next().await.unwrap().unwrap();
+            let base = Some(one(directory, name).await.dn);
+            let filter = UserFilter { base, with_expiry: true, ..UserFilter::default() };
+            let page = directory.list_users(&filter).await.unwrap().next_page().await.unwrap().unwrap();
             assert!(page[0].created.is_some());
             ends.push(page[0].password_expires);
         }
@@ -242,12 +242,19 @@ async fn an_account_expires_by_the_controllers_clock(samba: &DomainController, d
 async fn a_group_that_contains_the_primary_group_counts(samba: &DomainController, directory: &dyn Directory) {
     let helpdesk = dn(&format!("CN=SSPR-Helpdesk,OU=Svc,{BASE}"));
     let grace = one(directory, "grace").await;
-    assert!(directory.belonging(&grace, std::slice::from_ref(&helpdesk), &[]).await.unwrap().to.is_empty());
+    assert!(
+        directory
+            .read_memberships(&grace, std::slice::from_ref(&helpdesk), &[])
+            .await
+            .unwrap()
+            .member_of
+            .is_empty()
+    );
     let ldif =
         format!("dn: {helpdesk}\nchangetype: modify\nadd: member\nmember: CN=Domain Users,CN=Users,{BASE}\n");
     samba.modify(&ldif).await;
-    let asked = vec![helpdesk];
-    assert_eq!(directory.belonging(&grace, &asked, &[]).await.unwrap().to, asked);
+    let groups = vec![helpdesk];
+    assert_eq!(directory.read_memberships(&grace, &groups, &[]).await.unwrap().member_of, groups);
 }
 
 async fn a_pso_that_the_account_may_not_read_is_reported(samba: &DomainController) {
@@ -265,9 +272,9 @@ async fn a_pso_that_the_account_may_not_read_is_reported(samba: &DomainControlle
 async fn a_controller_tells_its_domain_and_certificate_without_a_bind() {
     let samba = DomainController::start(Ipv4Addr::new(127, 0, 0, 78)).await;
     let address = ControllerAddress::parse(&samba.url()).unwrap();
-    let found = discovery::discover(&names(), &address).await.unwrap();
-    assert_eq!((found.base, found.is_in_dns), (dn(BASE), false));
-    assert_eq!((&found.controllers[0].address, found.controllers[0].chain.len()), (&address, 1));
+    let discovery = discovery::discover(&names(), &address).await.unwrap();
+    assert_eq!((discovery.base, discovery.is_in_dns), (dn(BASE), false));
+    assert_eq!((&discovery.controllers[0].address, discovery.controllers[0].chain.len()), (&address, 1));
 }
 
 async fn a_domain_controller_finds_by_department_and_number(
@@ -292,7 +299,12 @@ async fn a_domain_controller_finds_by_department_and_number(
         let mut found = Vec::new();
         for query in PersonQuery::for_operator(typed).unwrap() {
             found.extend(
-                directory.search(&query, &[], 9).await.unwrap().into_iter().map(|one| one.record.account),
+                directory
+                    .search_users(&query, &[], 9)
+                    .await
+                    .unwrap()
+                    .into_iter()
+                    .map(|hit| hit.record.account),
             );
         }
         found.dedup();

@@ -20,14 +20,14 @@ const DEAD_TOO: &str = "ldaps://127.0.0.42:10";
 const PLAIN: ResetOptions = ResetOptions { unlock: false, must_change: false };
 
 async fn find_alice(directory: &dyn Directory) -> (DirectoryErrorKind, RetrySafety) {
-    let error = directory.find(&LoginName::parse("alice").unwrap()).await.unwrap_err();
+    let error = directory.find_user(&LoginName::parse("alice").unwrap()).await.unwrap_err();
     (error.reason, error.retry)
 }
 
 #[tokio::test]
 async fn each_fault_has_its_own_error() {
     let samba = DomainController::start(ADDRESS).await;
-    a_certificate_of_another_authority_is_refused(&samba).await;
+    a_certificate_of_another_ca_is_refused(&samba).await;
     a_certificate_for_another_host_is_refused(&samba).await;
     a_wrong_bind_password_is_reported_and_does_not_lock_the_account(&samba).await;
     the_next_controller_serves_when_the_first_is_dead(&samba).await;
@@ -36,7 +36,7 @@ async fn each_fault_has_its_own_error() {
     samba.stop().await;
 }
 
-async fn a_certificate_of_another_authority_is_refused(samba: &DomainController) {
+async fn a_certificate_of_another_ca_is_refused(samba: &DomainController) {
     let key = rcgen::KeyPair::generate().unwrap();
     let mut parameters = rcgen::CertificateParams::new(Vec::new()).unwrap();
     parameters.is_ca = rcgen::IsCa::Ca(rcgen::BasicConstraints::Unconstrained);
@@ -45,7 +45,10 @@ async fn a_certificate_of_another_authority_is_refused(samba: &DomainController)
     let directory = open(&foreign, SERVICE_PASSWORD);
     let untrusted = (DirectoryErrorKind::UntrustedCertificate, RetrySafety::Pointless);
     assert_eq!(find_alice(directory.as_ref()).await, untrusted);
-    assert_eq!(directory.check().await.unwrap_err().reason, DirectoryErrorKind::UntrustedCertificate);
+    assert_eq!(
+        directory.check_connection().await.unwrap_err().reason,
+        DirectoryErrorKind::UntrustedCertificate
+    );
 }
 
 async fn a_certificate_for_another_host_is_refused(samba: &DomainController) {
@@ -58,13 +61,14 @@ async fn a_wrong_bind_password_is_reported_and_does_not_lock_the_account(samba: 
     let directory = open(&settings(samba, &[&samba.url()]), "Not-The-Password-1");
     // This is more often than the domain's lockout threshold.
     for _ in 0..8 {
-        let error = directory.find(&LoginName::parse("alice").unwrap()).await.unwrap_err();
+        let error = directory.find_user(&LoginName::parse("alice").unwrap()).await.unwrap_err();
         assert_eq!((error.reason, error.retry), (DirectoryErrorKind::BindRefused, RetrySafety::Pointless));
         assert_eq!(error.ad_code, Some(0x52E));
     }
     assert!(samba.bind_works(SERVICE_ACCOUNT, SERVICE_PASSWORD).await);
-    let checks =
-        open(&settings(samba, &[DEAD, &samba.url(), DEAD_TOO]), "Not-The-Password-1").check_each().await;
+    let checks = open(&settings(samba, &[DEAD, &samba.url(), DEAD_TOO]), "Not-The-Password-1")
+        .check_controllers()
+        .await;
     let outcomes: Vec<_> = checks.into_iter().map(|check| check.outcome).collect();
     let [CheckOutcome::Failed(dead), CheckOutcome::Failed(refused), CheckOutcome::Skipped] = &outcomes[..]
     else {
@@ -72,7 +76,7 @@ async fn a_wrong_bind_password_is_reported_and_does_not_lock_the_account(samba: 
     };
     let reasons = (dead.reason, refused.reason);
     assert_eq!(reasons, (DirectoryErrorKind::Unreachable, DirectoryErrorKind::BindRefused));
-    let checks = open(&settings(samba, &[DEAD, &samba.url()]), SERVICE_PASSWORD).check_each().await;
+    let checks = open(&settings(samba, &[DEAD, &samba.url()]), SERVICE_PASSWORD).check_controllers().await;
     assert_eq!(checks[1].outcome, CheckOutcome::Healthy);
     let without = open(&settings(samba, &[&samba.url()]), "");
     assert_eq!(find_alice(without.as_ref()).await.0, DirectoryErrorKind::BindRefused);
@@ -87,7 +91,7 @@ async fn the_next_controller_serves_when_the_first_is_dead(samba: &DomainControl
     let new = password("Second-Harbor-1");
     directory.reset_password(&alice.user, &new, PLAIN).await.unwrap();
     assert_eq!(directory.check_password(&alice, &new).await.unwrap(), PasswordCheck::Right);
-    directory.check().await.unwrap();
+    directory.check_connection().await.unwrap();
 }
 
 async fn an_answer_that_does_not_come_is_unknown(samba: &DomainController) {
@@ -103,7 +107,7 @@ async fn an_answer_that_does_not_come_is_unknown(samba: &DomainController) {
     // The reset succeeded, so it must not be reported as failed.
     assert!(samba.bind_works("dave", new.expose()).await);
     // A read without an answer has changed nothing, so it goes to the next controller.
-    assert_eq!(directory.read(&dave.user).await.unwrap().user.dc, ADDRESS.to_string());
+    assert_eq!(directory.read_user(&dave.user).await.unwrap().user.dc, ADDRESS.to_string());
 }
 
 async fn a_controller_that_stops_is_unreachable_and_served_again_when_back(samba: &DomainController) {

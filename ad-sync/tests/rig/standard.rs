@@ -54,8 +54,12 @@ on_both! {
 
 async fn a_real_server_conforms(server: &LdapServer) {
     let before = open(&server.settings());
-    let asked = before.rights(&Default::default()).await;
-    assert_eq!(asked.unwrap_err().reason, DirectoryErrorKind::NoSuchBase, "without rights it sees nothing");
+    let rights_result = before.check_rights(&Default::default()).await;
+    assert_eq!(
+        rights_result.unwrap_err().reason,
+        DirectoryErrorKind::NoSuchBase,
+        "without rights it sees nothing"
+    );
     server.delegate().await;
     // The script can be run again.
     let directory = server.delegate().await;
@@ -76,7 +80,7 @@ async fn a_real_server_conforms(server: &LdapServer) {
     };
     let strict = RulesSource::Pso(dn(&format!("cn=strict,ou=Policies,{BASE}")));
     let fixture = DirectoryFixture {
-        is_of_microsoft: false,
+        is_microsoft: false,
         rules: rules(RulesSource::Domain, 10),
         strict_rules: Some(rules(strict, 16)),
         ..people()
@@ -123,8 +127,8 @@ async fn the_selftest_follows_the_policy(server: &LdapServer) {
 
 async fn the_kind_is_detected_also_by_start_tls(server: &LdapServer) {
     for url in [format!("ldaps://{}:3636", server.address), format!("ldap://{}:3635", server.address)] {
-        let found = discover(&names(), &ControllerAddress::parse(&url).unwrap()).await.unwrap();
-        assert_eq!((found.kind, found.base), (server.kind, dn(BASE)));
+        let discovery = discover(&names(), &ControllerAddress::parse(&url).unwrap()).await.unwrap();
+        assert_eq!((discovery.kind, discovery.base), (server.kind, dn(BASE)));
         let settings = LdapsSettings { servers: vec![url], ..server.settings() };
         let directory = open(&settings);
         let hugo = one(directory.as_ref(), "hugo").await;
@@ -132,11 +136,12 @@ async fn the_kind_is_detected_also_by_start_tls(server: &LdapServer) {
         assert_eq!(check.unwrap(), PasswordCheck::Right);
 
         for kind in DirectoryKind::ALL.into_iter().filter(|kind| *kind != server.kind) {
-            let refused = open(&LdapsSettings { kind, ..settings.clone() }).check().await.unwrap_err();
+            let refused =
+                open(&LdapsSettings { kind, ..settings.clone() }).check_connection().await.unwrap_err();
             assert_eq!(refused.reason, DirectoryErrorKind::KindMismatch(server.kind));
         }
         let authorities = rcgen::generate_simple_self_signed(["other".to_owned()]).unwrap().cert.pem();
-        let refused = open(&LdapsSettings { authorities, ..settings }).check().await.unwrap_err();
+        let refused = open(&LdapsSettings { authorities, ..settings }).check_connection().await.unwrap_err();
         assert_eq!(refused.reason, DirectoryErrorKind::UntrustedCertificate);
     }
 }
@@ -168,7 +173,7 @@ async fn a_disabled_account_stays_disabled(server: &LdapServer, directory: &dyn 
     let change = directory.change_password(&frank, &password(&present), &password(NEWER)).await;
     assert_eq!(change.unwrap_err().reason, DirectoryErrorKind::AccountDisabled);
     directory.unlock(&frank).await.unwrap();
-    let status = directory.read(&frank).await.unwrap().status;
+    let status = directory.read_user(&frank).await.unwrap().status;
     assert!(status.disabled && !status.locked);
     assert!(!server.bind_works("frank", &present).await);
     directory.enable(&frank).await.unwrap();
@@ -226,11 +231,11 @@ async fn a_demanded_change_ends_with_the_change(server: &LdapServer, directory: 
 async fn an_expired_password_can_be_changed(server: &LdapServer, directory: &dyn Directory) {
     let dave = one(directory, "dave").await.user;
     directory.reset_password(&dave, &password(NEW), PLAIN).await.unwrap();
-    let set = directory.read(&dave).await.unwrap().password_set.unwrap();
+    let set = directory.read_user(&dave).await.unwrap().password_set.unwrap();
     let expires = directory.password_expiry(&dave).await.unwrap().unwrap();
     assert_eq!(expires.since(set).0 / Span::hours(24).0, 90);
-    let listing = UserFilter { below: Some(dn(&person("dave"))), expiry: true, ..UserFilter::default() };
-    let listed = directory.list(&listing).await.unwrap().next().await.unwrap().unwrap();
+    let filter = UserFilter { base: Some(dn(&person("dave"))), with_expiry: true, ..UserFilter::default() };
+    let listed = directory.list_users(&filter).await.unwrap().next_page().await.unwrap().unwrap();
     assert_eq!((listed[0].password_set, listed[0].password_expires), (Some(set), Some(expires)));
 
     let date = server.either("pwdChangedTime", "passwordExpirationTime");
@@ -250,7 +255,8 @@ async fn an_expired_password_can_be_changed(server: &LdapServer, directory: &dyn
 async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn Directory) {
     let hugo = one(directory, "hugo").await.user;
     let right = password(&first_password("hugo"));
-    let may_write = async |attribute| directory.may_write_own(&hugo, Some(&right), attribute).await.unwrap();
+    let may_write =
+        async |attribute| directory.may_write_own_attribute(&hugo, Some(&right), attribute).await.unwrap();
     assert!(!may_write(IdentifyingAttribute::Mail).await);
     server
         .modify(&server.either(
@@ -271,7 +277,8 @@ async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn D
     ] {
         assert!(!may_write(other).await, "{other:?}");
     }
-    let guessed = directory.may_write_own(&hugo, Some(&password(NEW)), IdentifyingAttribute::Mail).await;
+    let guessed =
+        directory.may_write_own_attribute(&hugo, Some(&password(NEW)), IdentifyingAttribute::Mail).await;
     assert_eq!(guessed.unwrap_err().reason, DirectoryErrorKind::WrongPassword);
 }
 
@@ -316,7 +323,7 @@ async fn the_rules_are_read_and_a_refusal_names_the_rule(server: &LdapServer) {
     }
 
     server.set_policy(MINIMUM_AGE, "3600").await;
-    assert_eq!(directory.password_ages(&alice).await.unwrap().least, Some(Span::hours(1)));
+    assert_eq!(directory.password_ages(&alice).await.unwrap().min_age, Some(Span::hours(1)));
     assert_eq!(reset(&alice, "Young-Passw0rd-3vw").await, Ok(()));
     assert_eq!(change("Young-Passw0rd-3vw", "Other-Passw0rd-5hj").await, broken(PasswordRuleError::TooYoung));
     assert_eq!(reset(&alice, NEW).await, broken(PasswordRuleError::UsedBefore));
@@ -354,10 +361,15 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
             group("SSPR-Users")
         ))
         .await;
-    let asked = [all.clone(), helpdesk.clone(), dynamic.clone()];
-    for (account, groups) in [("carol", &asked[..1]), ("grace", &asked[..2]), ("hugo", &[])] {
-        let belonging = directory.belonging(&one(directory, account).await, &asked, &[]).await.unwrap();
-        assert_eq!((belonging.to.as_slice(), belonging.gone.as_slice()), (groups, &asked[2..]), "{account}");
+    let queried = [all.clone(), helpdesk.clone(), dynamic.clone()];
+    for (account, groups) in [("carol", &queried[..1]), ("grace", &queried[..2]), ("hugo", &[])] {
+        let belonging =
+            directory.read_memberships(&one(directory, account).await, &queried, &[]).await.unwrap();
+        assert_eq!(
+            (belonging.member_of.as_slice(), belonging.not_found.as_slice()),
+            (groups, &queried[2..]),
+            "{account}"
+        );
     }
     let of = |group| UserFilter { member_of: Some(group), ..UserFilter::default() };
     assert_eq!(accounts(directory, &of(all)).await, ["alice", "bob", "carol", "dave", "grace", "heidi"]);
@@ -368,11 +380,11 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
     server.hide(group("SSPR-Users").as_str(), "member").await;
     let hidden = [helpdesk, group("SSPR-Users")];
     let alice = one(directory, "alice").await;
-    assert_eq!(directory.belonging(&alice, &hidden, &[]).await.unwrap().gone, hidden);
+    assert_eq!(directory.read_memberships(&alice, &hidden, &[]).await.unwrap().not_found, hidden);
 
     let moved = "changetype: modrdn\nnewrdn: uid=alicia\ndeleteoldrdn: 1";
     server.modify(&format!("dn: {}\n{moved}\n", person("alice"))).await;
-    assert_eq!(directory.read(&alice.user).await.unwrap().account, "alicia");
+    assert_eq!(directory.read_user(&alice.user).await.unwrap().account, "alicia");
 
     // More than a page, and more than OpenLDAP's default limit.
     let user = |number| {
@@ -381,9 +393,10 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
     };
     let before = accounts(directory, &UserFilter::default()).await.len();
     server.modify(&(0..1010).map(user).collect::<String>()).await;
-    let mut pages = directory.list(&UserFilter { expiry: true, ..UserFilter::default() }).await.unwrap();
+    let mut pages =
+        directory.list_users(&UserFilter { with_expiry: true, ..UserFilter::default() }).await.unwrap();
     let mut listed = 0;
-    while let Some(page) = pages.next().await.unwrap() {
+    while let Some(page) = pages.next_page().await.unwrap() {
         listed += page.len();
         // Another paged search must not end the list.
         assert_eq!(accounts(directory, &of(group("SSPR-Admins"))).await, ["hugo"]);
@@ -402,7 +415,7 @@ async fn writable_and_shared_values_prove_no_membership(server: &LdapServer) {
         ))
         .await;
     let grace = one(directory.as_ref(), "grace").await;
-    assert!(directory.belonging(&grace, &groups, &[]).await.unwrap().unproven.is_empty());
+    assert!(directory.read_memberships(&grace, &groups, &[]).await.unwrap().unproven.is_empty());
 
     server.replace(&person("dave"), "gidNumber", "101").await;
     server.replace(&person("bob"), "gidNumber", "101").await;
@@ -410,14 +423,14 @@ async fn writable_and_shared_values_prove_no_membership(server: &LdapServer) {
     server.modify(&format!("dn: {}\nchangetype: modify\nadd: uid\nuid: left\n", person("carol"))).await;
     for (account, unproven) in [("dave", &groups[..]), ("carol", &groups[..]), ("bob", &groups[..1])] {
         let user = one(directory.as_ref(), account).await;
-        let belonging = directory.belonging(&user, &groups, &[]).await.unwrap();
-        assert_eq!(belonging.to, groups, "{account}");
+        let belonging = directory.read_memberships(&user, &groups, &[]).await.unwrap();
+        assert_eq!(belonging.member_of, groups, "{account}");
         assert_eq!(belonging.unproven, unproven, "{account}");
     }
 
     let twin = format!("dn: uid=grace,ou=Svc,{BASE}\nobjectClass: inetOrgPerson\nuid: grace\ncn: G\nsn: G\n");
     server.modify(&twin).await;
-    assert_eq!(directory.belonging(&grace, &groups, &[]).await.unwrap().unproven, groups);
+    assert_eq!(directory.read_memberships(&grace, &groups, &[]).await.unwrap().unproven, groups);
 }
 
 async fn the_connection_names_protected_groups(server: &LdapServer) {
@@ -428,8 +441,8 @@ async fn the_connection_names_protected_groups(server: &LdapServer) {
         let protected_groups = vec![dn(&format!("cn={group},ou=Groups,{BASE}"))];
         let directory = open(&LdapsSettings { protected_groups, ..server.settings() });
         let user = one(directory.as_ref(), account).await;
-        let belonging = directory.belonging(&user, &[], &[]).await.unwrap();
+        let belonging = directory.read_memberships(&user, &[], &[]).await.unwrap();
         assert_eq!(belonging.is_protected, expected, "{account} in {group}");
-        assert!(belonging.to.is_empty() && belonging.gone.is_empty(), "{belonging:?}");
+        assert!(belonging.member_of.is_empty() && belonging.not_found.is_empty(), "{belonging:?}");
     }
 }

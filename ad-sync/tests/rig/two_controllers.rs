@@ -51,8 +51,8 @@ impl Domain {
         let second = first.join(SECOND).await;
         until("DNS names both controllers on both", || async {
             for at in [FIRST, SECOND] {
-                let named = DnsResolver::of_servers(&[SocketAddr::from((at, 53))])
-                    .services("_ldap._tcp.Default-First-Site-Name._sites.dc._msdcs.corp.example.test.")
+                let named = DnsResolver::from_servers(&[SocketAddr::from((at, 53))])
+                    .lookup_srv("_ldap._tcp.Default-First-Site-Name._sites.dc._msdcs.corp.example.test.")
                     .await;
                 if named.map_or(0, |services| services.len()) < 2 {
                     return false;
@@ -61,9 +61,10 @@ impl Domain {
             true
         })
         .await;
-        let names = Arc::new(DnsResolver::of_servers(&[FIRST, SECOND].map(|at| SocketAddr::from((at, 53)))));
+        let resolver =
+            Arc::new(DnsResolver::from_servers(&[FIRST, SECOND].map(|at| SocketAddr::from((at, 53)))));
         let settings = settings(&first, &["client", "dns://corp.example.test/Default-First-Site-Name"]);
-        Self { controllers: [first, second], settings, names }
+        Self { controllers: [first, second], settings, names: resolver }
     }
 
     fn directory(&self, settings: &LdapsSettings) -> Arc<dyn Directory> {
@@ -137,13 +138,13 @@ async fn both_controllers_are_discovered_from_the_domain_or_from_one_of_them() {
         for name in ["ldaps://corp.example.test", "ldaps://dc1.corp.example.test"] {
             until(&format!("{name} leads to both controllers with the name server {at}"), || async {
                 // A resolver remembers that a name is unknown, so each try has its own.
-                let names = DnsResolver::of_servers(&[SocketAddr::from((at, 53))]);
-                discovery::discover(&names, &ControllerAddress::parse(name).unwrap()).await.is_ok_and(
-                    |found| {
+                let resolver = DnsResolver::from_servers(&[SocketAddr::from((at, 53))]);
+                discovery::discover(&resolver, &ControllerAddress::parse(name).unwrap()).await.is_ok_and(
+                    |discovery| {
                         let mut hosts: Vec<_> =
-                            found.controllers.iter().map(|one| one.address.host()).collect();
+                            discovery.controllers.iter().map(|one| one.address.host()).collect();
                         hosts.sort_unstable();
-                        hosts == NAMES && found.base == dn(BASE) && found.is_in_dns
+                        hosts == NAMES && discovery.base == dn(BASE) && discovery.is_in_dns
                     },
                 )
             })
@@ -169,9 +170,14 @@ async fn a_controller_is_killed_before_each_call(domain: &Domain, dies: usize) {
     domain.in_step().await;
     dead.kill().await;
     for visit in &mut visits {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let outcome = CallOutcome::of(&visit.go_on().await);
-        eprintln!("{:?}, {} killed before: {outcome:?} after {:?}", visit.call, NAMES[dies], begun.elapsed());
+        eprintln!(
+            "{:?}, {} killed before: {outcome:?} after {:?}",
+            visit.call,
+            NAMES[dies],
+            started_at.elapsed()
+        );
         // The other controller cannot continue a list, so the caller has to start a new one.
         let expected = if visit.call == Call::NextPage { CallOutcome::NotDone } else { CallOutcome::Done };
         assert_eq!(outcome, expected, "{:?}", visit.call);
@@ -180,9 +186,9 @@ async fn a_controller_is_killed_before_each_call(domain: &Domain, dies: usize) {
         }
     }
     for (duty, leader) in &leaders {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let outcome = CallOutcome::of(&leader.go_on().await);
-        eprintln!("{duty:?}, {} killed before: {outcome:?} after {:?}", NAMES[dies], begun.elapsed());
+        eprintln!("{duty:?}, {} killed before: {outcome:?} after {:?}", NAMES[dies], started_at.elapsed());
         assert_eq!(outcome, CallOutcome::NotDone, "{duty:?}");
     }
     dead.resume().await;
@@ -279,9 +285,10 @@ async fn a_controller_is_killed_while_it_works_on_each_call(domain: &Domain) {
 async fn a_container_is_kept_on_the_primary_controller(domain: &Domain) {
     let realm = RealmId(uuid::Uuid::nil());
     let name = dn(&format!("CN=_QPMStorageContainer,CN=System,{BASE}"));
-    let names = Arc::clone(&domain.names);
+    let resolver = Arc::clone(&domain.names);
     let container =
-        container::open(realm, CONNECTION, &domain.settings, names, SERVICE_PASSWORD.into(), &name).unwrap();
+        container::open(realm, CONNECTION, &domain.settings, resolver, SERVICE_PASSWORD.into(), &name)
+            .unwrap();
     assert_eq!(container.read().await.unwrap(), None);
 }
 
@@ -296,6 +303,6 @@ async fn a_controller_serves_again_after_its_return(domain: &Domain) {
     for controller in &domain.controllers {
         controller.stop().await;
     }
-    let error = directory.find(&LoginName::parse("alice").unwrap()).await.unwrap_err();
+    let error = directory.find_user(&LoginName::parse("alice").unwrap()).await.unwrap_err();
     assert_eq!((error.reason, error.retry), (DirectoryErrorKind::Unreachable, RetrySafety::Safe));
 }

@@ -71,16 +71,16 @@ async fn the_profile_that_wins_fits_its_stamp_and_a_restored_one_does_not() {
     for (directory, value) in directories.iter().zip(&written) {
         let held = write(directory.as_ref(), value).await;
         assert_eq!(held.value.as_ref(), Some(&earlier), "the controllers do not replicate");
-        stamps.push(held.stamp());
+        stamps.push(held.next_stamp());
     }
     set_options(&controllers, 1).await;
     let kept = in_step(&directories).await;
     let stays = written.iter().position(|value| kept.value.as_ref() == Some(value)).unwrap();
-    assert!(stamps[stays].fits(&kept.at), "{:?}: {:?}", stamps[stays], kept.at);
+    assert!(stamps[stays].matches(&kept.read_from), "{:?}: {:?}", stamps[stays], kept.read_from);
 
     write(directories[1].as_ref(), &earlier).await;
     let back = in_step(&directories).await;
-    assert_eq!((back.value.as_ref(), before.stamp().fits(&back.at)), (Some(&earlier), false));
+    assert_eq!((back.value.as_ref(), before.next_stamp().matches(&back.read_from)), (Some(&earlier), false));
     for controller in &controllers {
         controller.stop().await;
     }

@@ -40,7 +40,7 @@ pub(crate) fn settings(
 }
 
 pub(crate) fn profiles(settings: &LdapsSettings) -> ProfileAttributes {
-    ProfileAttributes::new(settings.kind.profile_attribute(), None)
+    ProfileAttributes::new(settings.kind.default_profile_attribute(), None)
 }
 
 pub(crate) fn open(settings: &LdapsSettings) -> Arc<dyn Directory> {
@@ -49,7 +49,7 @@ pub(crate) fn open(settings: &LdapsSettings) -> Arc<dyn Directory> {
 
 pub(crate) fn people() -> DirectoryFixture {
     fixture(&Layout {
-        mail_domain: DOMAIN,
+        email_domain: DOMAIN,
         base: BASE,
         groups: &format!("ou=Groups,{BASE}"),
         admins: &format!("CN=SSPR-Admins,ou=Groups,{BASE}"),
@@ -58,20 +58,21 @@ pub(crate) fn people() -> DirectoryFixture {
 }
 
 pub(crate) async fn rights(directory: &dyn Directory, ou: &str) -> RightsReport {
-    let asked = RightsQuery { below: vec![dn(&format!("ou={ou},{BASE}"))], ..RightsQuery::default() };
-    directory.rights(&asked).await.unwrap().unwrap()
+    let query =
+        RightsQuery { user_containers: vec![dn(&format!("ou={ou},{BASE}"))], ..RightsQuery::default() };
+    directory.check_rights(&query).await.unwrap().unwrap()
 }
 
 pub(crate) fn missing(report: &RightsReport) -> Vec<String> {
-    let missing = report.checks.iter().filter(|check| check.standing == RightStatus::Missing);
+    let missing = report.checks.iter().filter(|check| check.status == RightStatus::Missing);
     missing.map(|check| check.right.to_string()).collect()
 }
 
 /// The account names in a list, sorted.
-pub(crate) async fn accounts(directory: &dyn Directory, listing: &UserFilter) -> Vec<String> {
-    let mut pages = directory.list(listing).await.unwrap();
+pub(crate) async fn accounts(directory: &dyn Directory, filter: &UserFilter) -> Vec<String> {
+    let mut pages = directory.list_users(filter).await.unwrap();
     let mut accounts = Vec::new();
-    while let Some(page) = pages.next().await.unwrap() {
+    while let Some(page) = pages.next_page().await.unwrap() {
         accounts.extend(page.into_iter().map(|user| user.account));
     }
     accounts.sort();
@@ -90,7 +91,7 @@ struct Results(Vec<SelfTestResult>);
 
 #[async_trait]
 impl SelfTestListener for Results {
-    async fn take(&mut self, result: SelfTestResult) -> bool {
+    async fn on_result(&mut self, result: SelfTestResult) -> bool {
         self.0.push(result);
         true
     }
@@ -101,7 +102,7 @@ pub(crate) async fn selftest(settings: &LdapsSettings, creator: &str, password: 
     let domain = TestedDomain {
         connection: CONNECTION,
         settings,
-        names: names(),
+        resolver: names(),
         bind_password: SERVICE_PASSWORD.into(),
         attributes: profiles(settings),
     };
@@ -114,7 +115,7 @@ pub(crate) async fn selftest(settings: &LdapsSettings, creator: &str, password: 
         entropy: &Sevens,
     };
     let mut results = Results(Vec::new());
-    domain.test(&request, &mut results).await.unwrap();
+    domain.run_selftest(&request, &mut results).await.unwrap();
     let with = |outcome| results.0.iter().filter(move |result| result.outcome == outcome);
     assert_eq!(Vec::from_iter(with(SelfTestOutcome::Failed)), Vec::<&SelfTestResult>::new());
     assert_eq!(results.0.last().unwrap().observed, "12 objects deleted");

@@ -10,7 +10,7 @@ pub(crate) const SERVICE_PASSWORD: &str = "Svc-Passw0rd-sspr1";
 
 /// The host's own name servers. These tests name the controllers by address.
 pub(crate) fn names() -> Arc<DnsResolver> {
-    Arc::new(DnsResolver::of_host())
+    Arc::new(DnsResolver::from_system())
 }
 
 pub(crate) fn open(settings: &LdapsSettings, bind_password: &str) -> Arc<dyn Directory> {

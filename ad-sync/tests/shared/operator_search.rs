@@ -8,7 +8,7 @@ pub(crate) const PEOPLE: [(&str, &str, &str); 2] =
     [("alice", "Sales (Süd)", "+49 (30) 41-72 13 19"), ("bob", "Presales", "030/555 4711")];
 
 pub(crate) async fn finds_by_department_and_number(directory: &dyn Directory) {
-    for (typed, most, expected) in [
+    for (typed, limit, expected) in [
         ("sales", 9, &["alice", "bob"][..]),
         ("(süd)", 9, &["alice"]),
         ("sales, bo", 9, &["bob"]),
@@ -19,9 +19,9 @@ pub(crate) async fn finds_by_department_and_number(directory: &dyn Directory) {
         ("4712", 9, &[]),
     ] {
         let [_, slow] = PersonQuery::for_operator(typed).unwrap();
-        let found = directory.search(&slow, &["department"], most).await.unwrap();
+        let found = directory.search_users(&slow, &["department"], limit).await.unwrap();
         let mut found: Vec<_> =
-            found.iter().map(|one| (one.record.account.as_str(), one.shown.concat())).collect();
+            found.iter().map(|hit| (hit.record.account.as_str(), hit.attribute_values.concat())).collect();
         found.sort();
         let people = PEOPLE.iter().filter(|(account, ..)| expected.contains(account));
         let expected: Vec<_> =

@@ -25,7 +25,7 @@ pub(crate) fn first_password(account: &str) -> String {
 
 /// The places of the suite's objects in a domain.
 pub(crate) struct Layout<'a> {
-    pub(crate) mail_domain: &'a str,
+    pub(crate) email_domain: &'a str,
     pub(crate) base: &'a str,
     /// The container of SSPR-Users and SSPR-Staff.
     pub(crate) groups: &'a str,
@@ -36,8 +36,8 @@ pub(crate) struct Layout<'a> {
 pub(crate) fn fixture(layout: &Layout<'_>) -> DirectoryFixture {
     let user = |account: &str| FixtureUser {
         account: account.to_owned(),
-        upn: format!("{account}@{}", layout.mail_domain),
-        mail: format!("{account}@{}", layout.mail_domain),
+        upn: format!("{account}@{}", layout.email_domain),
+        email: format!("{account}@{}", layout.email_domain),
         password: password(&first_password(account)),
     };
     let group = |name: &str| dn(&format!("CN={name},{}", layout.groups));
@@ -57,23 +57,23 @@ pub(crate) fn fixture(layout: &Layout<'_>) -> DirectoryFixture {
         strict: user("erin"),
         nested: user("carol"),
         protected: Some(user("ivan")),
-        shared_mail: format!("shared@{}", layout.mail_domain),
+        shared_email: format!("shared@{}", layout.email_domain),
         outer_group: group("SSPR-Users"),
         inner_group: group("SSPR-Staff"),
         primary_group: Some(dn(layout.primary_group)),
-        is_of_microsoft: true,
+        is_microsoft: true,
         other_group: dn(layout.admins),
         rules: rules(RulesSource::Domain, 8),
         strict_rules: Some(rules(RulesSource::Pso(pso), 16)),
         lockout_threshold: 5,
-        listed: None,
+        list_base: None,
         profile_bytes: 6000,
     }
 }
 
 /// Finds the only user with this name.
 pub(crate) async fn one(directory: &dyn Directory, name: &str) -> UserRecord {
-    match directory.find(&LoginName::parse(name).unwrap()).await.unwrap() {
+    match directory.find_user(&LoginName::parse(name).unwrap()).await.unwrap() {
         UserLookup::One(record) => *record,
         other => panic!("{name}: {other:?}"),
     }

@@ -9,7 +9,7 @@ pub const SEARCH_FILTER: &str = "(objectClass=serviceConnectionPoint)";
 pub const SEARCH_ATTRIBUTES: &[&str] = &["cn", "keywords"];
 
 /// The points directly in [`CONTAINER_RDN`]. Any computer can create points elsewhere.
-pub(crate) fn all(
+pub(crate) fn read_all(
     directory: &mut dyn ClientDirectory,
     domain: &str,
 ) -> Result<Vec<DiscoveredPoint>, ClientDirectoryError> {
@@ -20,7 +20,7 @@ pub(crate) fn all(
         filter: SEARCH_FILTER,
         attributes: SEARCH_ATTRIBUTES,
     };
-    Ok(directory.search(search)?.iter().map(DiscoveredPoint::of).collect())
+    Ok(directory.search(search)?.iter().map(DiscoveredPoint::from_entry).collect())
 }
 
 /// A service connection point with the values of its `keywords`; a missing keyword is `None`.
@@ -31,7 +31,7 @@ pub struct DiscoveredPoint {
     /// `CONFIGURATION.SERVER_URLS`, in the order of the attribute.
     pub urls: Vec<String>,
     /// `CONFIGURATION.TIME_STAMP`, unparsed.
-    pub stamp: Option<String>,
+    pub timestamp: Option<String>,
     /// `VERSION.ProductVersion`.
     pub version: Option<String>,
     /// `passquorum.realm`, which only this product writes.
@@ -44,17 +44,17 @@ pub struct DiscoveredPoint {
 
 impl DiscoveredPoint {
     #[must_use]
-    pub fn of(entry: &ClientEntry) -> Self {
+    pub fn from_entry(entry: &ClientEntry) -> Self {
         let name = entry.text("cn").unwrap_or_default().to_owned();
-        Self { dn: entry.dn.clone(), name, ..Self::read(entry.texts("keywords")) }
+        Self { dn: entry.dn.clone(), name, ..Self::from_keywords(entry.texts("keywords")) }
     }
 
     /// Reads keywords as `NAME=value` or `NAME: value`, with names in any case: the exact form that the replaced
     /// product writes is not documented. Ignores other keywords.
     #[must_use]
-    pub fn read<'k>(keywords: impl Iterator<Item = &'k str>) -> Self {
+    pub fn from_keywords<'k>(keywords: impl Iterator<Item = &'k str>) -> Self {
         let keywords: Vec<String> = keywords.map(str::to_owned).collect();
-        let mut point = Self { offer: OfflineOffer::read(&keywords), ..Self::default() };
+        let mut point = Self { offer: OfflineOffer::from_keywords(&keywords), ..Self::default() };
         for keyword in &keywords {
             let Some((name, value)) = keyword.split_once(['=', ':']) else { continue };
             let name = name.trim().to_ascii_lowercase();
@@ -65,7 +65,7 @@ impl DiscoveredPoint {
                     let urls = value.split([';', ',']).map(str::trim).filter(|url| !url.is_empty());
                     point.urls.extend(urls.map(str::to_owned));
                 }
-                "configuration.time_stamp" => point.stamp = text(),
+                "configuration.time_stamp" => point.timestamp = text(),
                 "version.productversion" => point.version = text(),
                 "passquorum.realm" => point.realm = text(),
                 "passquorum.node" => point.node = text(),
@@ -83,7 +83,7 @@ mod tests {
 
     #[test]
     fn keywords_are_read_in_either_form_and_any_case() {
-        let ours = DiscoveredPoint::read(
+        let ours = DiscoveredPoint::from_keywords(
             [
                 "CONFIGURATION.SERVER_URLS=https://a.example/PMUser/;https://b.example:8443/PMUser/?x=1",
                 "CONFIGURATION.TIME_STAMP=2026-11-25T23:00:00Z",
@@ -94,9 +94,9 @@ mod tests {
             .into_iter(),
         );
         assert_eq!(ours.urls, ["https://a.example/PMUser/", "https://b.example:8443/PMUser/?x=1"]);
-        assert_eq!(ours.stamp.as_deref(), Some("2026-11-25T23:00:00Z"));
+        assert_eq!(ours.timestamp.as_deref(), Some("2026-11-25T23:00:00Z"));
         assert_eq!((ours.version.as_deref(), ours.node.as_deref()), (Some("0.1.0"), Some("2")));
-        let theirs = DiscoveredPoint::read(
+        let theirs = DiscoveredPoint::from_keywords(
             [
                 "Configuration.Server_Urls: https://old.example/PMUser",
                 "VERSION.PRODUCTVERSION : 5.9",
@@ -106,13 +106,13 @@ mod tests {
             .into_iter(),
         );
         assert_eq!(theirs.urls, ["https://old.example/PMUser"]);
-        assert_eq!((theirs.version.as_deref(), theirs.stamp, theirs.realm), (Some("5.9"), None, None));
+        assert_eq!((theirs.version.as_deref(), theirs.timestamp, theirs.realm), (Some("5.9"), None, None));
     }
 
     proptest! {
         #[test]
         fn any_keywords_are_read_without_a_panic(keywords in proptest::collection::vec(any::<String>(), 0..5)) {
-            let point = DiscoveredPoint::read(keywords.iter().map(String::as_str));
+            let point = DiscoveredPoint::from_keywords(keywords.iter().map(String::as_str));
             prop_assert!(point.urls.iter().all(|url| !url.trim().is_empty()));
         }
     }

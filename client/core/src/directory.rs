@@ -65,7 +65,7 @@ impl dyn ClientDirectory + '_ {
     }
 
     /// The DN of the controller's domain.
-    pub(crate) fn domain(&mut self) -> Result<String, ClientDirectoryError> {
+    pub(crate) fn read_domain_dn(&mut self) -> Result<String, ClientDirectoryError> {
         let root = self.read("", MATCH_ALL_FILTER, &["defaultNamingContext"])?;
         let domain = root.and_then(|root| root.text("defaultNamingContext").map(str::to_owned));
         domain.ok_or_else(|| {
@@ -107,7 +107,7 @@ impl ClientEntry {
 }
 
 /// A value as part of a filter (RFC 4515).
-pub fn escaped(value: impl AsRef<[u8]>) -> String {
+pub fn escape_filter_value(value: impl AsRef<[u8]>) -> String {
     let escape = |byte: &u8| match byte {
         b'-' | b'_' | b'.' | b'@' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(*byte).to_string(),
         _ => format!("\\{byte:02x}"),

@@ -9,7 +9,7 @@ pub struct UserLanguage(String);
 impl UserLanguage {
     /// Reads `de-AT`, and the names of POSIX such as `de_AT.UTF-8@euro`.
     #[must_use]
-    pub fn of(name: &str) -> Self {
+    pub fn from_locale(name: &str) -> Self {
         Self(
             name.split(['.', '@', ':'])
                 .next()
@@ -20,27 +20,27 @@ impl UserLanguage {
         )
     }
 
-    pub(crate) fn primary(&self) -> &str {
+    pub(crate) fn primary_subtag(&self) -> &str {
         match self.0.split('-').next().unwrap_or_default() {
             "" | "c" | "posix" => "en",
             primary => primary,
         }
     }
 
-    pub(crate) fn nearest(&self) -> Vec<&str> {
-        passquorum_language::nearest(&self.0)
+    pub(crate) fn fallback_tags(&self) -> Vec<&str> {
+        passquorum_language::fallback_chain(&self.0)
     }
 
     /// Whether the font of a text console can have the letters of the client's own texts.
     #[must_use]
     pub fn fits_console(&self) -> bool {
-        !["ar", "ja", "ko", "zh"].contains(&self.primary())
+        !["ar", "ja", "ko", "zh"].contains(&self.primary_subtag())
     }
 
     /// Whether the client's own texts in this language run from right to left.
     #[must_use]
     pub fn is_right_to_left(&self) -> bool {
-        self.primary() == "ar"
+        self.primary_subtag() == "ar"
     }
 }
 
@@ -48,18 +48,22 @@ impl UserLanguage {
 pub struct PolicyTexts(Vec<(UserLanguage, String)>);
 
 impl PolicyTexts {
-    pub(crate) fn of(table: &BTreeMap<String, String>) -> Self {
-        let texts = table.iter().map(|(name, text)| (UserLanguage::of(name), text.trim().to_owned()));
+    pub(crate) fn from_table(table: &BTreeMap<String, String>) -> Self {
+        let texts =
+            table.iter().map(|(name, text)| (UserLanguage::from_locale(name), text.trim().to_owned()));
         Self(texts.filter(|(_, text)| !text.is_empty()).collect())
     }
 
     /// The text for the nearest language, or else for this language in another region.
     #[must_use]
-    pub fn pick(&self, language: &UserLanguage) -> Option<&str> {
-        let same = self.0.iter().filter(|(own, _)| own.primary() == language.primary());
-        let distance = |own: &UserLanguage| {
-            language.nearest().iter().position(|tag| *tag == own.0).unwrap_or(usize::MAX)
+    pub fn best_match(&self, language: &UserLanguage) -> Option<&str> {
+        let candidates =
+            self.0.iter().filter(|(candidate, _)| candidate.primary_subtag() == language.primary_subtag());
+        let distance = |candidate: &UserLanguage| {
+            language.fallback_tags().iter().position(|tag| *tag == candidate.0).unwrap_or(usize::MAX)
         };
-        same.min_by_key(|(own, _)| (distance(own), own.0.len())).map(|(_, text)| text.as_str())
+        candidates
+            .min_by_key(|(candidate, _)| (distance(candidate), candidate.0.len()))
+            .map(|(_, text)| text.as_str())
     }
 }

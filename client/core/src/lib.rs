@@ -38,7 +38,7 @@ pub trait ClientPlatform {
 
     /// # Errors
     /// When the system returns none.
-    fn random(&self, bytes: &mut [u8]) -> std::io::Result<()>;
+    fn fill_random(&self, bytes: &mut [u8]) -> std::io::Result<()>;
 }
 
 /// A client on one computer. It remembers nothing itself, so it can be made for each call.
@@ -46,6 +46,6 @@ pub trait ClientPlatform {
 pub struct ClientContext<'a> {
     pub settings: &'a settings::ClientSettings,
     pub store: &'a store::ClientStore,
-    pub machine: &'a dyn ClientPlatform,
+    pub platform: &'a dyn ClientPlatform,
     pub log: &'a log::ClientLog,
 }

@@ -44,34 +44,38 @@ impl ClientLog {
     }
 
     fn write(&self, level: ClientLogLevel, label: &str, message: &dyn Display) {
-        let Some((_, path)) = self.0.as_ref().filter(|(most, _)| level <= *most) else { return };
+        let Some((_, path)) = self.0.as_ref().filter(|(max_level, _)| level <= *max_level) else { return };
         let format = format_description!("[year]-[month]-[day]T[hour]:[minute]:[second]Z");
         let now = OffsetDateTime::now_utc().format(format).unwrap_or_default();
         // A full disk must not keep a user from logging on.
-        append(path, &format!("{now} {label} {}\n", one_line(&message.to_string()))).ok();
+        append(path, &format!("{now} {label} {}\n", sanitize_line(&message.to_string()))).ok();
     }
 }
 
 fn append(path: &Path, line: &str) -> io::Result<()> {
-    store::make_folder_of(path, store::ReadAccess::Owner)?;
+    store::create_parent_dir(path, store::ReadAccess::Owner)?;
     let is_full = || fs::metadata(path).is_ok_and(|file| file.len() + line.len() as u64 > MAX_FILE_BYTES);
     if is_full() {
         // A line is dropped rather than a logon kept waiting.
-        let lock = store::lock_file(&path.with_extension("lock"))?;
+        let lock = store::open_lock_file(&path.with_extension("lock"))?;
         lock.try_lock()?;
         if is_full() {
             fs::rename(path, path.with_extension("old.log"))?;
         }
     }
-    store::options(store::ReadAccess::Owner).append(true).create(true).open(path)?.write_all(line.as_bytes())
+    store::open_options(store::ReadAccess::Owner)
+        .append(true)
+        .create(true)
+        .open(path)?
+        .write_all(line.as_bytes())
 }
 
 /// Escapes what could begin a line, steer a terminal or reverse the text.
-fn one_line(message: &str) -> String {
-    let shown = |letter: char| match letter {
-        _ if letter.is_control() => letter.escape_default().to_string(),
-        '\u{2028}'..='\u{202E}' | '\u{2066}'..='\u{2069}' => letter.escape_default().to_string(),
-        _ => letter.to_string(),
+fn sanitize_line(message: &str) -> String {
+    let escape = |character: char| match character {
+        _ if character.is_control() => character.escape_default().to_string(),
+        '\u{2028}'..='\u{202E}' | '\u{2066}'..='\u{2069}' => character.escape_default().to_string(),
+        _ => character.to_string(),
     };
-    message.chars().take(MAX_MESSAGE_CHARS).map(shown).collect()
+    message.chars().take(MAX_MESSAGE_CHARS).map(escape).collect()
 }

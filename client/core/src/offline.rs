@@ -1,4 +1,4 @@
-//! The dialogue of offline reset: [`ClientContext::begin`], [`ClientContext::check`], [`ClientContext::finish`].
+//! The dialogue of offline reset: [`ClientContext::start_reset`], [`ClientContext::check_response`], [`ClientContext::finish_reset`].
 //!
 //! Each step locks the keeper, stores it durably and unlocks it before it returns. So the steps may run in different
 //! processes, and cutting the power wins no try back.
@@ -64,14 +64,14 @@ impl ChallengePrompt {
     #[must_use]
     pub fn lines(&self, language: &UserLanguage) -> Vec<String> {
         let open = match &self.address {
-            Some(address) => Text::Open.with(language, address),
-            None => Text::OpenUnknown.of(language).to_owned(),
+            Some(address) => Text::Open.localize_with(language, address),
+            None => Text::OpenUnknown.localize(language).to_owned(),
         };
         vec![
             open,
-            Text::Computer.with(language, &self.computer),
-            Text::Challenge.with(language, self.challenge),
-            Text::MinutesLeft.with(language, self.seconds_left.div_ceil(60)),
+            Text::Computer.localize_with(language, &self.computer),
+            Text::Challenge.localize_with(language, self.challenge),
+            Text::MinutesLeft.localize_with(language, self.seconds_left.div_ceil(60)),
         ]
     }
 }
@@ -106,16 +106,18 @@ pub enum OfflineResetError {
 pub enum DialogStep {
     PromptResponse,
     PromptPassword,
-    /// The challenge has ended. [`ClientContext::begin`] makes a new one.
+    /// The challenge has ended. [`ClientContext::start_reset`] makes a new one.
     Begin,
     Stop,
 }
 
 impl OfflineResetError {
     #[must_use]
-    pub fn next(&self) -> DialogStep {
+    pub fn next_step(&self) -> DialogStep {
         match self {
-            Self::Response(RedeemError::Ended { why, tries_left: 0 }) if *why != EndReason::TooManyTries => {
+            Self::Response(RedeemError::Ended { reason, tries_left: 0 })
+                if *reason != EndReason::TooManyTries =>
+            {
                 DialogStep::Begin
             }
             Self::Response(refusal) if refusal.tries_left() == 0 => DialogStep::Stop,
@@ -129,54 +131,54 @@ impl OfflineResetError {
 
     /// What happened and what to do next.
     #[must_use]
-    pub fn text(&self, language: &UserLanguage) -> String {
+    pub fn message(&self, language: &UserLanguage) -> String {
         let text = match self {
             Self::Disabled => Text::TurnedOff,
             Self::NotEnrolled => Text::NotEnrolled,
             Self::NeverLoggedOn => Text::NeverLoggedOn,
             Self::NotCached => Text::NotCached,
-            Self::Paused { seconds } => return Text::Paused.with(language, seconds.div_ceil(60)),
+            Self::Paused { seconds } => return Text::Paused.localize_with(language, seconds.div_ceil(60)),
             Self::Mistyped(CodeError::Length { found, .. }) => {
-                return Text::WrongLength.with(language, found);
+                return Text::WrongLength.localize_with(language, found);
             }
             Self::Mistyped(_) => Text::Mistyped,
             Self::ChallengeTyped => Text::ChallengeTyped,
             Self::NoPassword => Text::NoPassword,
-            Self::Response(refusal) => return self.text_of(*refusal, language),
+            Self::Response(refusal) => return self.redeem_message(*refusal, language),
             Self::NotReplaced(_) => Text::NotReplaced,
             Self::Internal(_) => Text::Broken,
         };
-        text.of(language).to_owned()
+        text.localize(language).to_owned()
     }
 
-    fn text_of(&self, refusal: RedeemError, language: &UserLanguage) -> String {
-        let why = match refusal {
+    fn redeem_message(&self, refusal: RedeemError, language: &UserLanguage) -> String {
+        let reason = match refusal {
             RedeemError::WrongResponse { .. } => Text::Foreign,
             RedeemError::PasswordMismatch { .. } => Text::OtherPassword,
-            RedeemError::Ended { why: EndReason::Used, .. } => Text::Used,
-            RedeemError::Ended { why: EndReason::Expired, .. } => Text::Expired,
-            RedeemError::Ended { why: EndReason::Restarted, .. } => Text::Restarted,
-            RedeemError::Ended { why: EndReason::ClockSetBack, .. } => Text::ClockSetBack,
-            RedeemError::Ended { why: EndReason::TooManyTries, .. } => Text::EndedByTries,
-            RedeemError::Ended { why: EndReason::NewKey, .. } => Text::NewKey,
+            RedeemError::Ended { reason: EndReason::Used, .. } => Text::Used,
+            RedeemError::Ended { reason: EndReason::Expired, .. } => Text::Expired,
+            RedeemError::Ended { reason: EndReason::Restarted, .. } => Text::Restarted,
+            RedeemError::Ended { reason: EndReason::ClockSetBack, .. } => Text::ClockSetBack,
+            RedeemError::Ended { reason: EndReason::TooManyTries, .. } => Text::EndedByTries,
+            RedeemError::Ended { reason: EndReason::NewKey, .. } => Text::NewKey,
         };
-        let next = match self.next() {
+        let next = match self.next_step() {
             DialogStep::PromptResponse => Text::TryResponse,
             DialogStep::PromptPassword => Text::TryPassword,
             DialogStep::Begin => Text::BeginAgain,
             DialogStep::Stop => Text::NoTriesLeft,
         };
-        format!("{} {}", why.of(language), next.with(language, refusal.tries_left()))
+        format!("{} {}", reason.localize(language), next.localize_with(language, refusal.tries_left()))
     }
 }
 
-fn broken(error: impl ToString) -> OfflineResetError {
+fn internal_error(error: impl ToString) -> OfflineResetError {
     OfflineResetError::Internal(error.to_string())
 }
 
 struct ChallengeContext<'a> {
-    keeper: &'a mut ChallengeState,
-    own: &'a EnrolmentKeys,
+    state: &'a mut ChallengeState,
+    keys: &'a EnrolmentKeys,
     pairing: &'a PairingKey,
     now: ClockReading,
     user: Uuid,
@@ -187,118 +189,139 @@ impl ClientContext<'_> {
     ///
     /// # Errors
     /// When this user cannot reset a password here now.
-    pub fn begin(
+    pub fn start_reset(
         &self,
         logons: &mut dyn CachedLogons,
         user: &str,
     ) -> Result<ChallengePrompt, OfflineResetError> {
-        let prompt = self.step(logons, user, |ChallengeContext { keeper, own, pairing, now, .. }| {
-            let mut random = [0; 4];
-            self.machine.random(&mut random).map_err(broken)?;
-            let shown = keeper.challenge(pairing, now, u32::from_be_bytes(random));
-            let shown = shown.map_err(|PausedError(seconds)| OfflineResetError::Paused { seconds })?;
-            let origin = own.current.as_ref().and_then(|key| key.origin.as_deref());
-            let link = origin.map(|origin| record::link(origin, &own.computer, shown.challenge));
-            Ok(ChallengePrompt {
-                computer: own.computer.clone(),
-                challenge: shown.challenge,
-                seconds_left: shown.seconds_left,
-                address: origin.map(|origin| format!("{origin}{}", record::PAGE_PATH)),
-                qr: link.as_deref().and_then(QrMatrix::of),
-                link,
-            })
-        });
-        self.logged(user, "showed a challenge", prompt)
+        let prompt = self.with_challenge_state(
+            logons,
+            user,
+            |ChallengeContext { state, keys, pairing, now, .. }| {
+                let mut random = [0; 4];
+                self.platform.fill_random(&mut random).map_err(internal_error)?;
+                let issued = state.open_challenge(pairing, now, u32::from_be_bytes(random));
+                let issued = issued.map_err(|PausedError(seconds)| OfflineResetError::Paused { seconds })?;
+                let origin = keys.current.as_ref().and_then(|key| key.origin.as_deref());
+                let link =
+                    origin.map(|origin| record::challenge_url(origin, &keys.computer, issued.challenge));
+                Ok(ChallengePrompt {
+                    computer: keys.computer.clone(),
+                    challenge: issued.challenge,
+                    seconds_left: issued.seconds_left,
+                    address: origin.map(|origin| format!("{origin}{}", record::PAGE_PATH)),
+                    qr: link.as_deref().and_then(QrMatrix::encode),
+                    link,
+                })
+            },
+        );
+        self.log_result(user, "showed a challenge", prompt)
     }
 
     /// Checks what the user typed, before the password is asked for.
     ///
     /// # Errors
     /// When it is not the response for this user and the open challenge.
-    pub fn check(
+    pub fn check_response(
         &self,
         logons: &mut dyn CachedLogons,
         user: &str,
-        typed: &str,
+        input: &str,
     ) -> Result<ResponseCode, OfflineResetError> {
-        let checked = self.step(logons, user, |ChallengeContext { keeper, pairing, now, user, .. }| {
-            if typed.parse().is_ok_and(|challenge| pairing.has_made(challenge)) {
-                return Err(OfflineResetError::ChallengeTyped);
-            }
-            let response = typed.parse().map_err(OfflineResetError::Mistyped)?;
-            keeper.check(pairing, now, user, response).map(|()| response).map_err(OfflineResetError::Response)
-        });
-        self.logged(user, "accepted the response", checked)
+        let checked = self.with_challenge_state(
+            logons,
+            user,
+            |ChallengeContext { state, pairing, now, user, .. }| {
+                if input.parse().is_ok_and(|challenge| pairing.verify_challenge(challenge)) {
+                    return Err(OfflineResetError::ChallengeTyped);
+                }
+                let response = input.parse().map_err(OfflineResetError::Mistyped)?;
+                state
+                    .check_response(pairing, now, user, response)
+                    .map(|()| response)
+                    .map_err(OfflineResetError::Response)
+            },
+        );
+        self.log_result(user, "accepted the response", checked)
     }
 
     /// Checks the password, uses the challenge up, and replaces the cached logon.
     ///
     /// # Errors
-    /// As [`Self::check`], when the response is for another password, and when the cache cannot be written.
-    pub fn finish(
+    /// As [`Self::check_response`], when the response is for another password, and when the cache cannot be written.
+    pub fn finish_reset(
         &self,
         logons: &mut dyn CachedLogons,
         user: &str,
         response: ResponseCode,
         password: &str,
     ) -> Result<(), OfflineResetError> {
-        let redeemed = self.step(logons, user, |ChallengeContext { keeper, pairing, now, user, .. }| {
-            if password.is_empty() {
-                return Err(OfflineResetError::NoPassword);
-            }
-            keeper.redeem(pairing, now, user, response, password).map_err(OfflineResetError::Response)
-        });
+        let redeemed = self.with_challenge_state(
+            logons,
+            user,
+            |ChallengeContext { state, pairing, now, user, .. }| {
+                if password.is_empty() {
+                    return Err(OfflineResetError::NoPassword);
+                }
+                state.redeem(pairing, now, user, response, password).map_err(OfflineResetError::Response)
+            },
+        );
         let replaced =
             redeemed.and_then(|()| logons.replace(user, password).map_err(OfflineResetError::NotReplaced));
-        self.logged(user, "replaced the cached logon", replaced)
+        self.log_result(user, "replaced the cached logon", replaced)
     }
 
-    fn step<T>(
+    fn with_challenge_state<T>(
         &self,
         logons: &mut dyn CachedLogons,
         user: &str,
-        act: impl FnOnce(ChallengeContext<'_>) -> Result<T, OfflineResetError>,
+        action: impl FnOnce(ChallengeContext<'_>) -> Result<T, OfflineResetError>,
     ) -> Result<T, OfflineResetError> {
         if !self.settings.offline_reset {
             return Err(OfflineResetError::Disabled);
         }
-        let user = logons.find(user).map_err(broken)?;
-        let files = self.store.lock().map_err(broken)?;
-        let own = EnrolmentKeys::load(&files).map_err(broken)?;
-        let pairing =
-            own.current.as_ref().ok_or(OfflineResetError::NotEnrolled)?.pairing(own.guid).map_err(broken)?;
+        let user = logons.find(user).map_err(internal_error)?;
+        let files = self.store.lock().map_err(internal_error)?;
+        let keys = EnrolmentKeys::load(&files).map_err(internal_error)?;
+        let pairing = keys
+            .current
+            .as_ref()
+            .ok_or(OfflineResetError::NotEnrolled)?
+            .pairing_key(keys.guid)
+            .map_err(internal_error)?;
         let user = match user {
             CachedLogon::Usable(user) => user,
             CachedLogon::Unusable => return Err(OfflineResetError::NotCached),
             CachedLogon::Unknown => return Err(OfflineResetError::NeverLoggedOn),
         };
-        let mut keeper = match files.load(CHALLENGES_FILE) {
+        let mut state = match files.load(CHALLENGES_FILE) {
             // An empty keeper accepts no response.
             Ok(None) | Err(ClientStoreError::Damaged(_)) => ChallengeState::default(),
-            Ok(Some(keeper)) => keeper,
-            Err(error) => return Err(broken(error)),
+            Ok(Some(state)) => state,
+            Err(error) => return Err(internal_error(error)),
         };
-        let now = self.machine.now().map_err(broken)?;
-        let result = act(ChallengeContext { keeper: &mut keeper, own: &own, pairing: &pairing, now, user });
+        let now = self.platform.now().map_err(internal_error)?;
+        let result =
+            action(ChallengeContext { state: &mut state, keys: &keys, pairing: &pairing, now, user });
         // Also when nothing changed: otherwise a full disk would tell right from wrong without counting.
-        files.save(CHALLENGES_FILE, &keeper).map_err(broken)?;
+        files.save(CHALLENGES_FILE, &state).map_err(internal_error)?;
         result
     }
 
-    fn logged<T>(
+    fn log_result<T>(
         &self,
         user: &str,
-        done: &str,
+        success_message: &str,
         result: Result<T, OfflineResetError>,
     ) -> Result<T, OfflineResetError> {
         let english = UserLanguage::default();
         match &result {
-            Ok(_) => self.log.info(format_args!("offline reset for {user:?}: {done}")),
-            Err(OfflineResetError::NotReplaced(why)) => {
-                self.log.error(format_args!("offline reset for {user:?}: {why}"))
+            Ok(_) => self.log.info(format_args!("offline reset for {user:?}: {success_message}")),
+            Err(OfflineResetError::NotReplaced(reason)) => {
+                self.log.error(format_args!("offline reset for {user:?}: {reason}"))
             }
-            Err(refused @ (OfflineResetError::Response(_) | OfflineResetError::Paused { .. })) => {
-                self.log.warning(format_args!("offline reset for {user:?}: {}", refused.text(&english)));
+            Err(error @ (OfflineResetError::Response(_) | OfflineResetError::Paused { .. })) => {
+                self.log.warning(format_args!("offline reset for {user:?}: {}", error.message(&english)));
             }
             Err(
                 OfflineResetError::Mistyped(_)
@@ -308,14 +331,16 @@ impl ClientContext<'_> {
                 self.log.detail(format_args!("offline reset for {user:?}: a typing error"));
             }
             // The name may be a password that was typed into the wrong field.
-            Err(OfflineResetError::Internal(why)) => self.log.error(format_args!("offline reset: {why}")),
+            Err(OfflineResetError::Internal(reason)) => {
+                self.log.error(format_args!("offline reset: {reason}"))
+            }
             Err(
-                refused @ (OfflineResetError::Disabled
+                error @ (OfflineResetError::Disabled
                 | OfflineResetError::NotEnrolled
                 | OfflineResetError::NeverLoggedOn
                 | OfflineResetError::NotCached),
             ) => {
-                self.log.warning(format_args!("offline reset: {}", refused.text(&english)));
+                self.log.warning(format_args!("offline reset: {}", error.message(&english)));
             }
         }
         result

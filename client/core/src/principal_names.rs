@@ -1,7 +1,7 @@
 //! The UPNs of the users who have logged on here. Windows keeps only their account names, and a UPN may be any other text.
 
 use crate::ClientContext;
-use crate::directory::{ClientDirectory, ClientSearch, ClientSearchScope, escaped};
+use crate::directory::{ClientDirectory, ClientSearch, ClientSearchScope, escape_filter_value};
 use crate::store::ClientStoreError;
 use crate::sync::SyncError;
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ impl ClientContext<'_> {
     ///
     /// # Errors
     /// When the controller does not answer, or the file cannot be written.
-    pub fn note_principal_names(
+    pub fn sync_principal_names(
         &self,
         directory: &mut dyn ClientDirectory,
         users: &[Uuid],
@@ -25,10 +25,12 @@ impl ClientContext<'_> {
         const UPN_ATTRIBUTE: &str = "userPrincipalName";
         let mut names = PrincipalNames::new();
         if !users.is_empty() {
-            let each: String =
-                users.iter().map(|user| format!("(objectGUID={})", escaped(user.to_bytes_le()))).collect();
-            let base = directory.domain()?;
-            let filter = format!("(|{each})");
+            let terms: String = users
+                .iter()
+                .map(|user| format!("(objectGUID={})", escape_filter_value(user.to_bytes_le())))
+                .collect();
+            let base = directory.read_domain_dn()?;
+            let filter = format!("(|{terms})");
             let search = ClientSearch {
                 base: &base,
                 scope: ClientSearchScope::Subtree,
@@ -47,7 +49,7 @@ impl ClientContext<'_> {
         Ok(())
     }
 
-    /// What [`Self::note_principal_names`] has read last.
+    /// What [`Self::sync_principal_names`] has read last.
     ///
     /// # Errors
     /// When the file cannot be read.

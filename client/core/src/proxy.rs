@@ -35,12 +35,12 @@ impl ProxySettings {
     /// # Errors
     /// When the host needs a proxy and the settings name none.
     pub fn route(&self, target: &TargetUrl) -> Result<ProxyRoute<'_>, ProxyError> {
-        if self.bypass.iter().any(|pattern| matches(pattern, &target.host)) {
+        if self.bypass.iter().any(|pattern| matches_pattern(pattern, &target.host)) {
             return Ok(ProxyRoute::Bypassed);
         }
         match &self.place {
             ProxySource::Server(server) => {
-                let (host, port) = place(server).ok_or_else(|| ProxyError::Server(server.clone()))?;
+                let (host, port) = parse_server(server).ok_or_else(|| ProxyError::Server(server.clone()))?;
                 Ok(ProxyRoute::Server(host, port))
             }
             ProxySource::Script(script) => Ok(ProxyRoute::Script(script)),
@@ -55,29 +55,29 @@ pub struct ProxyScript {
     /// All that it can return.
     pub results: Vec<String>,
     /// The first result that names a proxy, or else the first.
-    pub taken: String,
+    pub selected: String,
 }
 
 impl ProxyScript {
     /// `None` if it contains neither `PROXY host:port` nor `DIRECT`.
     #[must_use]
-    pub fn read(text: &str) -> Option<Self> {
-        let mut results = results(text);
+    pub fn parse(text: &str) -> Option<Self> {
+        let mut results = extract_results(text);
         results.dedup();
-        let through = |result: &&String| result.to_ascii_uppercase().starts_with("PROXY");
-        let taken = results.iter().find(through).or_else(|| results.first())?.clone();
-        Some(Self { results, taken })
+        let is_proxy = |result: &&String| result.to_ascii_uppercase().starts_with("PROXY");
+        let selected = results.iter().find(is_proxy).or_else(|| results.first())?.clone();
+        Some(Self { results, selected })
     }
 
     /// The connections to try, in order.
     #[must_use]
-    pub fn ways(&self) -> Vec<ProxyChoice> {
-        self.taken.split(';').filter_map(way).collect()
+    pub fn choices(&self) -> Vec<ProxyChoice> {
+        self.selected.split(';').filter_map(parse_choice).collect()
     }
 }
 
 /// In a pattern, `*` matches any text.
-fn matches(pattern: &str, host: &str) -> bool {
+fn matches_pattern(pattern: &str, host: &str) -> bool {
     let Some((start, rest)) = pattern.split_once('*') else { return pattern == host };
     let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
     let between = host.strip_prefix(start).and_then(|host| host.strip_suffix(end));
@@ -88,22 +88,24 @@ fn matches(pattern: &str, host: &str) -> bool {
 }
 
 /// Reads `http://HOST:PORT` or `HOST:PORT`.
-fn place(server: &str) -> Option<(String, u16)> {
+fn parse_server(server: &str) -> Option<(String, u16)> {
     let url = if server.contains("://") { server.to_owned() } else { format!("http://{server}") };
     TargetUrl::parse(&url).filter(|target| !target.is_tls).map(|target| (target.host, target.port))
 }
 
-fn way(entry: &str) -> Option<ProxyChoice> {
+fn parse_choice(entry: &str) -> Option<ProxyChoice> {
     let mut words = entry.split_whitespace();
     match (words.next()?.to_ascii_uppercase().as_str(), words.next()) {
         ("DIRECT", None) => Some(ProxyChoice::Direct),
-        ("PROXY" | "HTTP", Some(server)) => place(server).map(|(host, port)| ProxyChoice::Proxy(host, port)),
+        ("PROXY" | "HTTP", Some(server)) => {
+            parse_server(server).map(|(host, port)| ProxyChoice::Proxy(host, port))
+        }
         _ => None,
     }
 }
 
 /// The string literals of a script that name a proxy or `DIRECT`. Comments are skipped.
-fn results(script: &str) -> Vec<String> {
+fn extract_results(script: &str) -> Vec<String> {
     let mut found = Vec::new();
     let mut rest = script;
     while let Some(next) = rest.chars().next() {
@@ -112,11 +114,11 @@ fn results(script: &str) -> Vec<String> {
         } else if let Some(comment) = rest.strip_prefix("/*") {
             rest = comment.split_once("*/").map_or("", |(_, rest)| rest);
         } else if matches!(next, '"' | '\'') {
-            let Some((text, behind)) = rest.get(1..).and_then(|text| text.split_once(next)) else { break };
-            if text.split(';').any(|entry| way(entry).is_some()) {
+            let Some((text, after)) = rest.get(1..).and_then(|text| text.split_once(next)) else { break };
+            if text.split(';').any(|entry| parse_choice(entry).is_some()) {
                 found.push(text.trim().to_owned());
             }
-            rest = behind;
+            rest = after;
         } else {
             rest = rest.get(next.len_utf8()..).unwrap_or_default();
         }
@@ -130,11 +132,11 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_proxy_is_named_with_or_without_a_scheme_and_hosts_go_around_it() {
+    fn proxy_address_and_bypass_list_are_parsed() {
         for server in ["http://p.example:8080", "p.example:8080", "http://p.example:8080/"] {
-            assert_eq!(place(server), Some(("p.example".to_owned(), 8080)), "{server}");
+            assert_eq!(parse_server(server), Some(("p.example".to_owned(), 8080)), "{server}");
         }
-        assert_eq!(place("https://p:1"), None);
+        assert_eq!(parse_server("https://p:1"), None);
         for (pattern, host, expected) in [
             ("*.corp", "a.corp", true),
             ("*.corp", "corp", false),
@@ -146,15 +148,15 @@ mod tests {
             ("*b*a*", "aab", false),
             (&format!("{}#", "*".repeat(60)), "pw.example.com", false),
         ] {
-            assert_eq!(matches(pattern, host), expected, "{pattern} {host}");
+            assert_eq!(matches_pattern(pattern, host), expected, "{pattern} {host}");
         }
     }
 
     proptest! {
         #[test]
         fn any_script_is_read_without_a_panic(script in any::<String>(), quoted in "['\"/*;é PROXY:1\n]{0,40}") {
-            results(&script);
-            results(&quoted);
+            extract_results(&script);
+            extract_results(&quoted);
         }
     }
 }

@@ -11,7 +11,7 @@ pub struct QrMatrix(Vec<Vec<bool>>);
 impl QrMatrix {
     /// `None` if the text is too long.
     #[must_use]
-    pub fn of(text: &str) -> Option<Self> {
+    pub fn encode(text: &str) -> Option<Self> {
         let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
         let side = || -QUIET_ZONE_MODULES..code.size() + QUIET_ZONE_MODULES;
         Some(Self(side().map(|y| side().map(|x| code.get_module(x, y)).collect()).collect()))
@@ -25,7 +25,7 @@ impl QrMatrix {
 
     /// Lines of block characters, each for two rows. Blocks are the light modules, as a console writes light on dark.
     #[must_use]
-    pub fn blocks(&self) -> Vec<String> {
+    pub fn to_block_lines(&self) -> Vec<String> {
         let line = |pair: &[Vec<bool>]| {
             let is_light = |row: usize, x: usize| pair.get(row).and_then(|row| row.get(x)) == Some(&false);
             let block = |x| match (is_light(0, x), is_light(1, x)) {

@@ -6,7 +6,7 @@
 
 use crate::directory::{
     ClientDirectory, ClientDirectoryError, ClientEntry, ClientSearch, ClientSearchScope, MATCH_ALL_FILTER,
-    escaped,
+    escape_filter_value,
 };
 use crate::language::UserLanguage;
 use crate::texts::Text;
@@ -35,10 +35,10 @@ pub enum RegistrationStatus {
 impl RegistrationStatus {
     /// The reminder, if the user needs one.
     #[must_use]
-    pub fn reminder(&self, language: &UserLanguage) -> Option<&'static str> {
+    pub fn reminder_text(&self, language: &UserLanguage) -> Option<&'static str> {
         match self {
-            Self::MustRegister => Some(Text::MustRegister.of(language)),
-            Self::MustUpdate => Some(Text::MustUpdate.of(language)),
+            Self::MustRegister => Some(Text::MustRegister.localize(language)),
+            Self::MustUpdate => Some(Text::MustUpdate.localize(language)),
             Self::NotServed | Self::UpToDate | Self::Unknown(_) => None,
         }
     }
@@ -51,7 +51,7 @@ impl fmt::Display for RegistrationStatus {
             Self::MustRegister => f.write_str("the user must register"),
             Self::MustUpdate => f.write_str("the user must update the profile"),
             Self::UpToDate => f.write_str("the user's profile is up to date"),
-            Self::Unknown(why) => write!(f, "whether the user must register is not known: {why}"),
+            Self::Unknown(reason) => write!(f, "whether the user must register is not known: {reason}"),
         }
     }
 }
@@ -83,40 +83,40 @@ struct ServedScope {
 ///
 /// # Errors
 /// When the controller does not answer or refuses.
-pub fn registration(
+pub fn read_registration(
     directory: &mut dyn ClientDirectory,
     account: &str,
     realm: Option<&str>,
 ) -> Result<RegistrationStatus, ClientDirectoryError> {
     use RegistrationStatus::Unknown;
-    let domain = directory.domain()?;
-    let Some(mirror) = mirror(directory, &domain, realm)? else {
+    let domain = directory.read_domain_dn()?;
+    let Some(mirror) = find_mirror(directory, &domain, realm)? else {
         return Ok(Unknown("the domain holds no mirror that this account may read"));
     };
     let Some(user) = find_user(directory, &domain, account)? else {
         return Ok(Unknown("the account is not found in the domain"));
     };
     for policy in &mirror.policies {
-        for served in &policy.scope {
-            if !serves(directory, &domain, served, &user)? {
+        for scope in &policy.scope {
+            if !is_in_scope(directory, &domain, scope, &user)? {
                 continue;
             }
-            let attributes: Vec<&str> = served.profile_attributes.iter().map(String::as_str).collect();
+            let attributes: Vec<&str> = scope.profile_attributes.iter().map(String::as_str).collect();
             let Some(requirements) = policy.requirements.as_ref().filter(|_| !attributes.is_empty()) else {
                 return Ok(Unknown("the realm does not say what it asks of a profile yet"));
             };
             let entry = directory.read(&user.dn, MATCH_ALL_FILTER, &attributes)?;
-            let held = attributes.iter().find_map(|name| entry.as_ref()?.values(name).next());
-            return Ok(judge(requirements, held));
+            let value = attributes.iter().find_map(|name| entry.as_ref()?.values(name).next());
+            return Ok(classify_profile(requirements, value));
         }
     }
     Ok(RegistrationStatus::NotServed)
 }
 
 /// Decides by the value of the profile attribute.
-fn judge(requirements: &str, held: Option<&[u8]>) -> RegistrationStatus {
-    let Some(held) = held else { return RegistrationStatus::MustRegister };
-    match String::from_utf8_lossy(held).splitn(3, ':').collect::<Vec<_>>()[..] {
+fn classify_profile(requirements: &str, value: Option<&[u8]>) -> RegistrationStatus {
+    let Some(value) = value else { return RegistrationStatus::MustRegister };
+    match String::from_utf8_lossy(value).splitn(3, ':').collect::<Vec<_>>()[..] {
         ["pq2", digest, _] if digest == requirements => RegistrationStatus::UpToDate,
         ["pq2", _, _] => RegistrationStatus::MustUpdate,
         ["pq1", _] => {
@@ -126,7 +126,7 @@ fn judge(requirements: &str, held: Option<&[u8]>) -> RegistrationStatus {
     }
 }
 
-fn mirror(
+fn find_mirror(
     directory: &mut dyn ClientDirectory,
     domain: &str,
     realm: Option<&str>,
@@ -161,8 +161,8 @@ fn is_below_an_account(
     dn: &str,
     domain: &str,
 ) -> Result<bool, ClientDirectoryError> {
-    for above in ancestors(dn).take_while(|above| !above.eq_ignore_ascii_case(domain)) {
-        let entry = directory.read(above, MATCH_ALL_FILTER, &["objectClass"])?;
+    for ancestor in ancestors(dn).take_while(|ancestor| !ancestor.eq_ignore_ascii_case(domain)) {
+        let entry = directory.read(ancestor, MATCH_ALL_FILTER, &["objectClass"])?;
         let classes: Vec<_> = entry.iter().flat_map(|entry| entry.texts("objectClass")).collect();
         if classes.is_empty() || classes.iter().any(|class| class.eq_ignore_ascii_case("user")) {
             return Ok(true);
@@ -174,16 +174,16 @@ fn is_below_an_account(
 /// The DNs above this one, the nearest first.
 fn ancestors(dn: &str) -> impl Iterator<Item = &str> {
     let mut is_escaped = false;
-    dn.char_indices().filter_map(move |(at, letter)| {
-        let separates = letter == ',' && !is_escaped;
-        is_escaped = letter == '\\' && !is_escaped;
-        dn.get(at + 1..).filter(|_| separates).map(str::trim_start)
+    dn.char_indices().filter_map(move |(index, character)| {
+        let separates = character == ',' && !is_escaped;
+        is_escaped = character == '\\' && !is_escaped;
+        dn.get(index + 1..).filter(|_| separates).map(str::trim_start)
     })
 }
 
 fn is_within(dn: &str, container: &str) -> bool {
     let container = container.to_lowercase();
-    std::iter::once(dn).chain(ancestors(dn)).any(|above| above.to_lowercase() == container)
+    std::iter::once(dn).chain(ancestors(dn)).any(|ancestor| ancestor.to_lowercase() == container)
 }
 
 fn find_user(
@@ -201,7 +201,7 @@ fn find_user(
         Some(_) => vec![("userPrincipalName", account)],
     };
     for (attribute, name) in names.into_iter().filter(|(_, name)| !name.is_empty()) {
-        let filter = format!("(&{USER_FILTER}({attribute}={}))", escaped(name));
+        let filter = format!("(&{USER_FILTER}({attribute}={}))", escape_filter_value(name));
         let attributes = &["objectSid", "primaryGroupID"];
         let search =
             ClientSearch { base: domain, scope: ClientSearchScope::Subtree, filter: &filter, attributes };
@@ -213,20 +213,20 @@ fn find_user(
 }
 
 /// As the realm decides: a denied group or OU that is gone keeps everybody out. Those of other domains do not count.
-fn serves(
+fn is_in_scope(
     directory: &mut dyn ClientDirectory,
     domain: &str,
-    served: &ServedScope,
+    scope: &ServedScope,
     user: &ClientEntry,
 ) -> Result<bool, ClientDirectoryError> {
     // The names are as an administrator typed them.
-    let own = |name: &&String| is_within(&name.replace(' ', "").replace(';', ","), domain);
-    let mut belongs = |groups: &[String], ous: &[String]| {
+    let is_in_domain = |name: &&String| is_within(&name.replace(' ', "").replace(';', ","), domain);
+    let mut memberships = |groups: &[String], ous: &[String]| {
         let mut all = Vec::new();
-        for group in groups.iter().filter(own) {
+        for group in groups.iter().filter(is_in_domain) {
             all.push(is_member(directory, domain, user, group)?);
         }
-        for ou in ous.iter().filter(own) {
+        for ou in ous.iter().filter(is_in_domain) {
             // The controller returns the name in its own spelling.
             all.push(
                 directory.read(ou, MATCH_ALL_FILTER, &["objectGUID"])?.map(|ou| is_within(&user.dn, &ou.dn)),
@@ -234,8 +234,8 @@ fn serves(
         }
         Ok::<_, ClientDirectoryError>(all)
     };
-    Ok(belongs(&served.allowed_groups, &served.allowed_ous)?.contains(&Some(true))
-        && belongs(&served.denied_groups, &served.denied_ous)?.iter().all(|is_in| *is_in == Some(false)))
+    Ok(memberships(&scope.allowed_groups, &scope.allowed_ous)?.contains(&Some(true))
+        && memberships(&scope.denied_groups, &scope.denied_ous)?.iter().all(|is_in| *is_in == Some(false)))
 }
 
 /// Directly, through other groups, or through the primary group. `None` if there is no such group.
@@ -246,19 +246,19 @@ fn is_member(
     group: &str,
 ) -> Result<Option<bool>, ClientDirectoryError> {
     let Some(group) = directory.read(group, MATCH_ALL_FILTER, &["objectSid"])? else { return Ok(None) };
-    let chain = format!("(memberOf:1.2.840.113556.1.4.1941:={})", escaped(&group.dn));
+    let chain = format!("(memberOf:1.2.840.113556.1.4.1941:={})", escape_filter_value(&group.dn));
     // Where the user's `memberOf` may not be read, the group's `member` still shows a direct member.
-    let listed = format!("(member={})", escaped(&user.dn));
+    let member_filter = format!("(member={})", escape_filter_value(&user.dn));
     if directory.read(&user.dn, &chain, &["cn"])?.is_some()
-        || directory.read(&group.dn, &listed, &["cn"])?.is_some()
+        || directory.read(&group.dn, &member_filter, &["cn"])?.is_some()
     {
         return Ok(Some(true));
     }
-    let Some(primary) = primary_group(user) else { return Ok(Some(false)) };
+    let Some(primary) = primary_group_sid(user) else { return Ok(Some(false)) };
     if group.values("objectSid").any(|sid| sid == primary) {
         return Ok(Some(true));
     }
-    let filter = format!("(&(objectSid={}){chain})", escaped(primary));
+    let filter = format!("(&(objectSid={}){chain})", escape_filter_value(primary));
     let search = ClientSearch {
         base: domain,
         scope: ClientSearchScope::Subtree,
@@ -269,7 +269,7 @@ fn is_member(
 }
 
 /// Its SID is the user's with another relative id, which is the last four bytes (MS-DTYP 2.4.2.2).
-fn primary_group(user: &ClientEntry) -> Option<Vec<u8>> {
+fn primary_group_sid(user: &ClientEntry) -> Option<Vec<u8>> {
     let (domain, _) = user.values("objectSid").next()?.split_last_chunk::<4>()?;
     Some([domain, &user.text("primaryGroupID")?.parse::<u32>().ok()?.to_le_bytes()].concat())
 }

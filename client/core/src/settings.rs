@@ -4,7 +4,7 @@
 
 use crate::language::{PolicyTexts, UserLanguage};
 use crate::texts::Text;
-use passquorum_text::with_lookalike;
+use passquorum_text::add_lookalike_hint;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -126,7 +126,7 @@ pub enum ProxySource {
 
 impl Default for ClientSettings {
     fn default() -> Self {
-        Self::of(&PolicyValues::new()).0
+        Self::from_values(&PolicyValues::new()).0
     }
 }
 
@@ -145,55 +145,56 @@ pub enum ClientSettingsError {
 impl ClientSettings {
     /// The settings, and what is wrong with the values. A wrong value has its default.
     #[must_use]
-    pub fn of(values: &PolicyValues) -> (Self, Vec<ClientSettingsError>) {
+    pub fn from_values(values: &PolicyValues) -> (Self, Vec<ClientSettingsError>) {
         let unknown = values.keys().filter(|name| !SETTING_NAMES.contains(&name.as_str()));
-        let mut read = PolicyValueReader {
+        let mut reader = PolicyValueReader {
             values,
             errors: unknown.cloned().map(ClientSettingsError::Unknown).collect(),
         };
-        let recurrence = read.minutes("ToastRecurrenceMinutes");
+        let recurrence = reader.minutes("ToastRecurrenceMinutes");
         let settings = Self {
-            attempts: read
+            attempts: reader
                 .number("MaximumConnectionAttempts", 100, "a number from 1 to 100")
                 .unwrap_or(DEFAULT_ATTEMPTS),
-            url: read.text("SelfServiceUrl"),
-            override_url: read.text("OverrideUrl"),
-            affinity: read.text("RealmAffinity"),
-            proxy: read.proxy(),
-            refresh: read.minutes("RefreshIntervalMinutes"),
-            credential_provider: read.parsed("CredentialProviderGuid", "a GUID", |text| text.parse().ok()),
-            separate_tile: read.is_on("SeparateTile"),
-            separate_tile_only: read.is_on("SeparateTileOnly"),
-            desktop_shortcut: read.is_on("DesktopShortcut"),
-            start_menu_shortcut: read.is_on("StartMenuShortcut"),
-            reminders: read.switch("ToastEnabled").unwrap_or(true).then_some(recurrence),
-            offline_reset: read.is_on("OfflineResetButton"),
-            tile_texts: read.texts("TileTexts"),
-            link_texts: read.texts("LinkTexts"),
-            offline_texts: read.texts("OfflineResetTexts"),
-            log_level: read
-                .parsed("LogLevel", ClientLogLevel::NAMES, ClientLogLevel::named)
+            url: reader.text("SelfServiceUrl"),
+            override_url: reader.text("OverrideUrl"),
+            affinity: reader.text("RealmAffinity"),
+            proxy: reader.proxy(),
+            refresh: reader.minutes("RefreshIntervalMinutes"),
+            credential_provider: reader
+                .parse_text("CredentialProviderGuid", "a GUID", |text| text.parse().ok()),
+            separate_tile: reader.is_on("SeparateTile"),
+            separate_tile_only: reader.is_on("SeparateTileOnly"),
+            desktop_shortcut: reader.is_on("DesktopShortcut"),
+            start_menu_shortcut: reader.is_on("StartMenuShortcut"),
+            reminders: reader.switch("ToastEnabled").unwrap_or(true).then_some(recurrence),
+            offline_reset: reader.is_on("OfflineResetButton"),
+            tile_texts: reader.texts("TileTexts"),
+            link_texts: reader.texts("LinkTexts"),
+            offline_texts: reader.texts("OfflineResetTexts"),
+            log_level: reader
+                .parse_text("LogLevel", ClientLogLevel::NAMES, ClientLogLevel::from_name)
                 .unwrap_or_default(),
-            log_folder: read.text("LogFolder").map(PathBuf::from),
+            log_folder: reader.text("LogFolder").map(PathBuf::from),
         };
-        (settings, read.errors)
+        (settings, reader.errors)
     }
 
     /// Reads the text of a settings file.
     ///
     /// # Errors
     /// The text is not TOML, a value is not in the template, or a value has the wrong type.
-    pub fn read(text: &str) -> Result<Self, ClientSettingsError> {
-        let (settings, errors) = Self::of(&values_of_text(text)?);
+    pub fn parse(text: &str) -> Result<Self, ClientSettingsError> {
+        let (settings, errors) = Self::from_values(&parse_values(text)?);
         errors.into_iter().next().map_or(Ok(settings), Err)
     }
 
     /// Reads a settings file for `spe diagnose`, which has always ignored values that do not decide the way to the site.
     ///
     /// # Errors
-    /// As [`Self::read`], but a wrong type counts only for those values.
-    pub fn read_route(text: &str) -> Result<Self, ClientSettingsError> {
-        let (settings, errors) = Self::of(&values_of_text(text)?);
+    /// As [`Self::parse`], but a wrong type counts only for those values.
+    pub fn parse_for_routing(text: &str) -> Result<Self, ClientSettingsError> {
+        let (settings, errors) = Self::from_values(&parse_values(text)?);
         let is_ignored = |error: &ClientSettingsError| matches!(error, ClientSettingsError::InvalidValue(name, _) if !ROUTE_SETTINGS.contains(name));
         errors.into_iter().find(|error| !is_ignored(error)).map_or(Ok(settings), Err)
     }
@@ -201,32 +202,32 @@ impl ClientSettings {
     /// Reads a settings file in UTF-8, UTF-16 or Windows-1252.
     ///
     /// # Errors
-    /// As [`Self::read`].
-    pub fn read_bytes(bytes: &[u8]) -> Result<Self, ClientSettingsError> {
+    /// As [`Self::parse`].
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, ClientSettingsError> {
         let decoded =
-            passquorum_text::decode(bytes).map_err(|why| ClientSettingsError::Syntax(why.to_string()))?;
-        Self::read(&decoded.text)
+            passquorum_text::decode(bytes).map_err(|error| ClientSettingsError::Syntax(error.to_string()))?;
+        Self::parse(&decoded.text)
     }
 
     #[must_use]
     pub fn tile_text(&self, language: &UserLanguage) -> &str {
-        self.tile_texts.pick(language).unwrap_or(Text::Link.of(language))
+        self.tile_texts.best_match(language).unwrap_or(Text::Link.localize(language))
     }
 
     #[must_use]
     pub fn link_text(&self, language: &UserLanguage) -> &str {
-        self.link_texts.pick(language).unwrap_or(Text::Link.of(language))
+        self.link_texts.best_match(language).unwrap_or(Text::Link.localize(language))
     }
 
     #[must_use]
     pub fn offline_text(&self, language: &UserLanguage) -> &str {
-        self.offline_texts.pick(language).unwrap_or(Text::OfflineReset.of(language))
+        self.offline_texts.best_match(language).unwrap_or(Text::OfflineReset.localize(language))
     }
 }
 
-fn values_of_text(text: &str) -> Result<PolicyValues, ClientSettingsError> {
+fn parse_values(text: &str) -> Result<PolicyValues, ClientSettingsError> {
     let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
-        ClientSettingsError::Syntax(with_lookalike(
+        ClientSettingsError::Syntax(add_lookalike_hint(
             &error.to_string(),
             text,
             error.span().unwrap_or_default().start,
@@ -242,12 +243,12 @@ fn values_of_text(text: &str) -> Result<PolicyValues, ClientSettingsError> {
         }
         _ => PolicyValue::Other,
     };
-    Ok(table.into_iter().map(|(name, any)| (name, value(any))).collect())
+    Ok(table.into_iter().map(|(name, raw)| (name, value(raw))).collect())
 }
 
 /// Splits a list of hosts at its semicolons.
 #[must_use]
-pub fn bypass(list: &str) -> Vec<String> {
+pub fn parse_bypass_list(list: &str) -> Vec<String> {
     list.split(';').map(|host| host.trim().to_ascii_lowercase()).filter(|host| !host.is_empty()).collect()
 }
 
@@ -257,24 +258,24 @@ struct PolicyValueReader<'v> {
 }
 
 impl PolicyValueReader<'_> {
-    fn take<T>(
+    fn read_with<T>(
         &mut self,
         name: &'static str,
-        kind: &'static str,
+        expected: &'static str,
         read: impl Fn(&PolicyValue) -> Option<T>,
     ) -> Option<T> {
-        let taken = read(self.values.get(name)?);
-        if taken.is_none() {
-            self.errors.push(ClientSettingsError::InvalidValue(name, kind));
+        let value = read(self.values.get(name)?);
+        if value.is_none() {
+            self.errors.push(ClientSettingsError::InvalidValue(name, expected));
         }
-        taken
+        value
     }
 
     /// An empty text counts as not set.
-    fn parsed<T>(
+    fn parse_text<T>(
         &mut self,
         name: &'static str,
-        kind: &'static str,
+        expected: &'static str,
         parse: fn(&str) -> Option<T>,
     ) -> Option<T> {
         let read = |value: &PolicyValue| match value {
@@ -282,17 +283,17 @@ impl PolicyValueReader<'_> {
             PolicyValue::Text(text) => parse(text.trim()).map(Some),
             _ => None,
         };
-        self.take(name, kind, read).flatten()
+        self.read_with(name, expected, read).flatten()
     }
 
     fn text(&mut self, name: &'static str) -> Option<String> {
-        self.parsed(name, "a text", |text| Some(text.to_owned()))
+        self.parse_text(name, "a text", |text| Some(text.to_owned()))
     }
 
-    fn number(&mut self, name: &'static str, most: u32, kind: &'static str) -> Option<u32> {
-        self.take(name, kind, |value| match value {
+    fn number(&mut self, name: &'static str, max: u32, expected: &'static str) -> Option<u32> {
+        self.read_with(name, expected, |value| match value {
             PolicyValue::Number(number) => {
-                u32::try_from(*number).ok().filter(|number| (1..=most).contains(number))
+                u32::try_from(*number).ok().filter(|number| (1..=max).contains(number))
             }
             _ => None,
         })
@@ -305,7 +306,7 @@ impl PolicyValueReader<'_> {
     }
 
     fn switch(&mut self, name: &'static str) -> Option<bool> {
-        self.take(name, "true or false", |value| match value {
+        self.read_with(name, "true or false", |value| match value {
             PolicyValue::Number(number @ (0 | 1)) => Some(*number == 1),
             _ => None,
         })
@@ -317,10 +318,10 @@ impl PolicyValueReader<'_> {
 
     fn texts(&mut self, name: &'static str) -> PolicyTexts {
         let read = |value: &PolicyValue| match value {
-            PolicyValue::Table(table) => Some(PolicyTexts::of(table)),
+            PolicyValue::Table(table) => Some(PolicyTexts::from_table(table)),
             _ => None,
         };
-        self.take(name, "texts by language, such as { en = \"Help\", de = \"Hilfe\" }", read)
+        self.read_with(name, "texts by language, such as { en = \"Help\", de = \"Hilfe\" }", read)
             .unwrap_or_default()
     }
 
@@ -328,13 +329,13 @@ impl PolicyValueReader<'_> {
         if !self.is_on("EnableProxy") {
             return None;
         }
-        let place = match (self.text("ProxyServer"), self.text("ProxyScriptUrl")) {
+        let source = match (self.text("ProxyServer"), self.text("ProxyScriptUrl")) {
             (Some(server), _) => ProxySource::Server(server),
             (None, Some(script)) => ProxySource::Script(script),
             (None, None) => ProxySource::Unspecified,
         };
-        let bypass = self.text("ProxyBypass").map(|list| bypass(&list)).unwrap_or_default();
-        Some(ProxySettings { place, bypass, direct_fallback: self.is_on("ProxyDirectFallback") })
+        let bypass = self.text("ProxyBypass").map(|list| parse_bypass_list(&list)).unwrap_or_default();
+        Some(ProxySettings { place: source, bypass, direct_fallback: self.is_on("ProxyDirectFallback") })
     }
 }
 
@@ -352,7 +353,7 @@ pub enum ClientLogLevel {
 impl ClientLogLevel {
     pub(crate) const NAMES: &str = "None, Error, Warning, Info or All";
 
-    pub(crate) fn named(name: &str) -> Option<Self> {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
         let levels = [Self::None, Self::Error, Self::Warning, Self::Info, Self::All];
         levels.into_iter().find(|level| format!("{level:?}").eq_ignore_ascii_case(name))
     }
@@ -366,14 +367,14 @@ mod tests {
     fn a_file_has_the_values_of_the_template_and_no_others() {
         let text = "OverrideUrl = ' https://a/PMUser/ '\nEnableProxy = 1\nProxyServer = 'http://p:8080'\n\
                     ProxyBypass = '*.Corp; b'\nTileTexts = { en = 'x' }\nMaximumConnectionAttempts = 3\n";
-        let settings = ClientSettings::read(text).unwrap();
+        let settings = ClientSettings::parse(text).unwrap();
         assert_eq!(settings.override_url.as_deref(), Some("https://a/PMUser/"));
         assert_eq!(settings.attempts, 3);
         let proxy = settings.proxy.unwrap();
         assert_eq!(proxy.place, ProxySource::Server("http://p:8080".to_owned()));
         assert_eq!((proxy.bypass, proxy.direct_fallback), (vec!["*.corp".to_owned(), "b".to_owned()], false));
         assert_eq!(
-            ClientSettings::read("ProxyServer = 'p:1'").unwrap(),
+            ClientSettings::parse("ProxyServer = 'p:1'").unwrap(),
             ClientSettings::default(),
             "it is not enabled"
         );
@@ -383,7 +384,7 @@ mod tests {
             ("MaximumConnectionAttempts = 0", "MaximumConnectionAttempts: use a number from 1 to 100"),
             ("EnableProxy = 'yes'", "EnableProxy: use true or false"),
         ] {
-            assert_eq!(ClientSettings::read(bad).unwrap_err().to_string(), what);
+            assert_eq!(ClientSettings::parse(bad).unwrap_err().to_string(), what);
         }
     }
 
@@ -391,11 +392,14 @@ mod tests {
     fn a_diagnosis_ignores_wrong_values_that_do_not_decide_the_way_to_the_site() {
         let text =
             "OverrideUrl = 'https://a/'\nToastRecurrenceMinutes = 0\nTileTexts = 'x'\nSeparateTile = 'yes'";
-        assert_eq!(ClientSettings::read_route(text).unwrap().override_url.as_deref(), Some("https://a/"));
-        assert!(ClientSettings::read(text).is_err());
+        assert_eq!(
+            ClientSettings::parse_for_routing(text).unwrap().override_url.as_deref(),
+            Some("https://a/")
+        );
+        assert!(ClientSettings::parse(text).is_err());
         for bad in ["Nonsense = 1", "OverrideUrl = 5", "MaximumConnectionAttempts = 0", "EnableProxy = 'yes'"]
         {
-            assert!(ClientSettings::read_route(bad).is_err(), "{bad}");
+            assert!(ClientSettings::parse_for_routing(bad).is_err(), "{bad}");
         }
     }
 }

@@ -16,11 +16,11 @@ const MAX_CLOCK_SKEW: Duration = Duration::from_hours(1);
 
 /// Reads a time stamp as the time since 1970. Without an offset it counts as UTC.
 #[must_use]
-pub fn instant(stamp: &str) -> Option<Duration> {
+pub fn parse_timestamp(timestamp: &str) -> Option<Duration> {
     let plain = format_description!("[year]-[month]-[day] [hour]:[minute]:[second]");
-    let at = OffsetDateTime::parse(stamp, &Rfc3339)
+    let at = OffsetDateTime::parse(timestamp, &Rfc3339)
         .or_else(|_| {
-            let text = stamp.trim_end_matches('Z').replacen('T', " ", 1);
+            let text = timestamp.trim_end_matches('Z').replacen('T', " ", 1);
             PrimitiveDateTime::parse(&text, &plain).map(PrimitiveDateTime::assume_utc)
         })
         .ok()?;
@@ -49,8 +49,8 @@ pub struct PointFilter<'a> {
 
 impl PointFilter<'_> {
     #[must_use]
-    pub fn judge(&self, point: &DiscoveredPoint) -> PointUsability {
-        match written(point) {
+    pub fn usability(&self, point: &DiscoveredPoint) -> PointUsability {
+        match written_at(point) {
             _ if self.affinity.is_some_and(|realm| !belongs_to(point, realm)) => PointUsability::OtherRealm,
             _ if point.urls.is_empty() => PointUsability::NoUrl,
             None => PointUsability::NoTimestamp,
@@ -62,29 +62,29 @@ impl PointFilter<'_> {
 
     /// The points that a client uses, in its order.
     #[must_use]
-    pub fn choose<'p>(&self, points: &'p [DiscoveredPoint]) -> Vec<&'p DiscoveredPoint> {
+    pub fn select_usable<'p>(&self, points: &'p [DiscoveredPoint]) -> Vec<&'p DiscoveredPoint> {
         let is_usable = |point: &&DiscoveredPoint| {
-            matches!(self.judge(point), PointUsability::Usable | PointUsability::InFuture)
+            matches!(self.usability(point), PointUsability::Usable | PointUsability::InFuture)
         };
-        let mut taken: Vec<_> = points.iter().filter(is_usable).collect();
-        taken.sort_by_cached_key(|point| (std::cmp::Reverse(written(point)), &point.dn));
-        taken
+        let mut selected: Vec<_> = points.iter().filter(is_usable).collect();
+        selected.sort_by_cached_key(|point| (std::cmp::Reverse(written_at(point)), &point.dn));
+        selected
     }
 }
 
-fn written(point: &DiscoveredPoint) -> Option<Duration> {
-    point.stamp.as_deref().and_then(instant)
+fn written_at(point: &DiscoveredPoint) -> Option<Duration> {
+    point.timestamp.as_deref().and_then(parse_timestamp)
 }
 
 pub(crate) fn belongs_to(point: &DiscoveredPoint, realm: &str) -> bool {
-    point.realm.as_deref().is_some_and(|own| own.eq_ignore_ascii_case(realm))
+    point.realm.as_deref().is_some_and(|point_realm| point_realm.eq_ignore_ascii_case(realm))
 }
 
 /// The URLs of the chosen points, each once.
 #[must_use]
-pub fn urls_of(taken: &[&DiscoveredPoint]) -> Vec<String> {
+pub fn unique_urls(selected: &[&DiscoveredPoint]) -> Vec<String> {
     let mut seen = BTreeSet::new();
-    taken.iter().flat_map(|point| &point.urls).filter(|url| seen.insert(*url)).cloned().collect()
+    selected.iter().flat_map(|point| &point.urls).filter(|url| seen.insert(*url)).cloned().collect()
 }
 
 /// Where the URLs come from.
@@ -98,8 +98,8 @@ pub enum UrlSource {
 /// The URLs that a client tries, in order: only the override URL if there is one; otherwise those of the points, as
 /// many as it has attempts; otherwise the URL of group policy.
 #[must_use]
-pub fn urls(settings: &ClientSettings, of_points: &[String]) -> Option<(UrlSource, Vec<String>)> {
-    match (&settings.override_url, of_points, &settings.url) {
+pub fn candidate_urls(settings: &ClientSettings, point_urls: &[String]) -> Option<(UrlSource, Vec<String>)> {
+    match (&settings.override_url, point_urls, &settings.url) {
         (Some(url), _, _) => Some((UrlSource::Override, vec![url.clone()])),
         (None, [], url) => url.clone().map(|url| (UrlSource::Policy, vec![url])),
         (None, urls, _) => {

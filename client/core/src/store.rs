@@ -38,7 +38,8 @@ impl SiteCache {
     /// The URLs to try, in order. All begin with `https://` or `http://`.
     #[must_use]
     pub fn urls(&self, settings: &ClientSettings) -> Vec<String> {
-        let urls = site_selection::urls(settings, &self.point_urls).into_iter().flat_map(|(_, urls)| urls);
+        let urls =
+            site_selection::candidate_urls(settings, &self.point_urls).into_iter().flat_map(|(_, urls)| urls);
         urls.filter(|url| TargetUrl::parse(url).is_some()).collect()
     }
 }
@@ -46,7 +47,7 @@ impl SiteCache {
 #[derive(Debug, Clone)]
 pub struct ClientStore {
     folder: PathBuf,
-    public: PathBuf,
+    site_cache_path: PathBuf,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -64,36 +65,36 @@ pub(crate) struct LockedStore<'s> {
 impl ClientStore {
     /// `folder` holds the keys. On Windows the caller must create it so that only the system can use it. `public` is
     /// the file of [`SiteCache`], in another folder. Touches no file yet.
-    pub fn new(folder: impl Into<PathBuf>, public: impl Into<PathBuf>) -> Self {
-        Self { folder: folder.into(), public: public.into() }
+    pub fn new(folder: impl Into<PathBuf>, site_cache_path: impl Into<PathBuf>) -> Self {
+        Self { folder: folder.into(), site_cache_path: site_cache_path.into() }
     }
 
     /// Needs no rights and no lock. Empty before the first sync.
     ///
     /// # Errors
     /// When the file cannot be read.
-    pub fn remembered(&self) -> Result<SiteCache, ClientStoreError> {
-        Ok(load(&self.public)?.unwrap_or_default())
+    pub fn load_site_cache(&self) -> Result<SiteCache, ClientStoreError> {
+        Ok(load(&self.site_cache_path)?.unwrap_or_default())
     }
 
-    pub(crate) fn remember(&self, remembered: &SiteCache) -> Result<(), ClientStoreError> {
-        save(&self.public, remembered, ReadAccess::All)
+    pub(crate) fn save_site_cache(&self, site_cache: &SiteCache) -> Result<(), ClientStoreError> {
+        save(&self.site_cache_path, site_cache, ReadAccess::All)
     }
 
     /// Never hold this while waiting for a person or the network.
     pub(crate) fn lock(&self) -> Result<LockedStore<'_>, ClientStoreError> {
-        Ok(LockedStore { folder: &self.folder, _lock: self.wait_for("state.lock")? })
+        Ok(LockedStore { folder: &self.folder, _lock: self.acquire_lock("state.lock")? })
     }
 
     /// Keeps a second sync waiting, but no logon.
     pub(crate) fn lock_for_sync(&self) -> Result<File, ClientStoreError> {
-        self.wait_for("sync.lock")
+        self.acquire_lock("sync.lock")
     }
 
-    fn wait_for(&self, name: &str) -> Result<File, ClientStoreError> {
+    fn acquire_lock(&self, name: &str) -> Result<File, ClientStoreError> {
         let path = self.folder.join(name);
-        let file = make_folder_of(&path, ReadAccess::Owner).and_then(|()| lock_file(&path));
-        file.and_then(|file| file.lock().map(|()| file)).map_err(|why| ClientStoreError::Io(path, why))
+        let file = create_parent_dir(&path, ReadAccess::Owner).and_then(|()| open_lock_file(&path));
+        file.and_then(|file| file.lock().map(|()| file)).map_err(|error| ClientStoreError::Io(path, error))
     }
 }
 
@@ -110,8 +111,8 @@ impl LockedStore<'_> {
 fn load<T: DeserializeOwned>(path: &Path) -> Result<Option<T>, ClientStoreError> {
     let bytes = match fs::read(path) {
         Ok(bytes) => Zeroizing::new(bytes),
-        Err(why) if why.kind() == io::ErrorKind::NotFound => return Ok(None),
-        Err(why) => return Err(ClientStoreError::Io(path.to_owned(), why)),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
+        Err(error) => return Err(ClientStoreError::Io(path.to_owned(), error)),
     };
     // The parser's error could quote a key.
     let damaged = |_| ClientStoreError::Damaged(path.to_owned());
@@ -128,19 +129,19 @@ fn save(path: &Path, content: &impl Serialize, readers: ReadAccess) -> Result<()
         // Large enough never to grow, which would leave a copy of the keys behind.
         let mut bytes = Zeroizing::new(Vec::with_capacity(8192));
         serde_json::to_writer(&mut *bytes, &VersionedFile { format: FORMAT_VERSION, content })?;
-        make_folder_of(path, readers)?;
-        let draft = path.with_extension("new");
+        create_parent_dir(path, readers)?;
+        let temp_path = path.with_extension("new");
         // A crash may have left one.
-        fs::remove_file(&draft).ok();
-        let mut file = options(readers).write(true).create_new(true).open(&draft)?;
-        allow(&draft, readers.mode() & 0o666)?;
+        fs::remove_file(&temp_path).ok();
+        let mut file = open_options(readers).write(true).create_new(true).open(&temp_path)?;
+        set_mode(&temp_path, readers.mode() & 0o666)?;
         file.write_all(&bytes)?;
         file.sync_all()?;
         drop(file);
-        fs::rename(&draft, path)?;
-        sync_name(path)
+        fs::rename(&temp_path, path)?;
+        sync_rename(path)
     };
-    write().map_err(|why| ClientStoreError::Io(path.to_owned(), why))
+    write().map_err(|error| ClientStoreError::Io(path.to_owned(), error))
 }
 
 #[derive(Clone, Copy)]
@@ -159,20 +160,20 @@ impl ReadAccess {
 }
 
 /// A lock on it ends when it is closed, also by a crash.
-pub(crate) fn lock_file(path: &Path) -> io::Result<File> {
-    options(ReadAccess::Owner).write(true).create(true).truncate(false).open(path)
+pub(crate) fn open_lock_file(path: &Path) -> io::Result<File> {
+    open_options(ReadAccess::Owner).write(true).create(true).truncate(false).open(path)
 }
 
-pub(crate) fn make_folder_of(file: &Path, readers: ReadAccess) -> io::Result<()> {
+pub(crate) fn create_parent_dir(file: &Path, readers: ReadAccess) -> io::Result<()> {
     let is_missing = |folder: &&Path| !folder.as_os_str().is_empty() && !folder.is_dir();
     let Some(folder) = file.parent().filter(is_missing) else { return Ok(()) };
-    make_folder_of(folder, ReadAccess::All)?;
+    create_parent_dir(folder, ReadAccess::All)?;
     fs::create_dir_all(folder)?;
-    allow(folder, readers.mode())
+    set_mode(folder, readers.mode())
 }
 
 #[cfg(unix)]
-pub(crate) fn options(readers: ReadAccess) -> OpenOptions {
+pub(crate) fn open_options(readers: ReadAccess) -> OpenOptions {
     let mut options = OpenOptions::new();
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, readers.mode() & 0o666);
     options
@@ -180,28 +181,28 @@ pub(crate) fn options(readers: ReadAccess) -> OpenOptions {
 
 /// Sets the mode whatever the umask is.
 #[cfg(unix)]
-fn allow(path: &Path, mode: u32) -> io::Result<()> {
+fn set_mode(path: &Path, mode: u32) -> io::Result<()> {
     fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(mode))
 }
 
 #[cfg(unix)]
-fn sync_name(path: &Path) -> io::Result<()> {
+fn sync_rename(path: &Path) -> io::Result<()> {
     path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
 }
 
 /// On Windows a file inherits the rights of its folder.
 #[cfg(not(unix))]
-pub(crate) fn options(_: ReadAccess) -> OpenOptions {
+pub(crate) fn open_options(_: ReadAccess) -> OpenOptions {
     OpenOptions::new()
 }
 
 #[cfg(not(unix))]
-fn allow(_: &Path, _: u32) -> io::Result<()> {
+fn set_mode(_: &Path, _: u32) -> io::Result<()> {
     Ok(())
 }
 
 /// Flushing a file on NTFS also writes the journal that holds its new name.
 #[cfg(not(unix))]
-fn sync_name(path: &Path) -> io::Result<()> {
+fn sync_rename(path: &Path) -> io::Result<()> {
     OpenOptions::new().write(true).open(path)?.sync_all()
 }

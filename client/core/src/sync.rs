@@ -6,7 +6,8 @@
 use crate::ClientContext;
 use crate::connection_point::{self, DiscoveredPoint};
 use crate::directory::{
-    ClientDirectory, ClientDirectoryError, ClientSearch, ClientSearchScope, MATCH_ALL_FILTER, escaped,
+    ClientDirectory, ClientDirectoryError, ClientSearch, ClientSearchScope, MATCH_ALL_FILTER,
+    escape_filter_value,
 };
 use crate::site_selection::{self, MAX_AGE, PointFilter};
 use crate::store::{ClientStoreError, LockedStore, SiteCache};
@@ -70,7 +71,7 @@ impl std::fmt::Display for SyncOutcome {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SyncReport {
-    pub remembered: SiteCache,
+    pub site_cache: SiteCache,
     pub outcome: SyncOutcome,
 }
 
@@ -100,16 +101,16 @@ impl Drop for EnrolmentKey {
 }
 
 impl EnrolmentKey {
-    fn public(&self) -> EnrolledKeys {
+    fn public_keys(&self) -> EnrolledKeys {
         EnrolledKeys {
-            computer: SecretKey::from_bytes(self.secret).public(),
+            computer: SecretKey::from_bytes(self.secret).public_key(),
             realm: self.realm_key,
-            made: self.made,
+            created_at: self.made,
         }
     }
 
-    pub(crate) fn pairing(&self, computer: Uuid) -> Result<PairingKey, WeakKeyError> {
-        PairingKey::at_computer(computer, &SecretKey::from_bytes(self.secret), &self.realm_key)
+    pub(crate) fn pairing_key(&self, computer: Uuid) -> Result<PairingKey, WeakKeyError> {
+        PairingKey::for_computer(computer, &SecretKey::from_bytes(self.secret), &self.realm_key)
     }
 }
 
@@ -133,38 +134,40 @@ impl EnrolmentKeys {
 struct SyncContext<'a> {
     directory: &'a mut dyn ClientDirectory,
     /// The DN of its point.
-    point: String,
-    program: &'a str,
+    point_dn: String,
+    client_version: &'a str,
     now: u64,
 }
 
 impl SyncContext<'_> {
-    fn keywords(&self, own: &EnrolmentKeys, seen: u64) -> Vec<String> {
-        let keys = own.next.iter().chain(&own.current).map(EnrolmentKey::public).collect();
-        ComputerEnrolment { keys, client: self.program.to_owned(), seen }.keywords()
+    fn keywords(&self, enrolment: &EnrolmentKeys, last_seen: u64) -> Vec<String> {
+        let keys = enrolment.next.iter().chain(&enrolment.current).map(EnrolmentKey::public_keys).collect();
+        ComputerEnrolment { keys, client: self.client_version.to_owned(), last_seen }.to_keywords()
     }
 
-    fn publish(&mut self, own: &EnrolmentKeys) -> Result<(), SyncError> {
-        let keywords = self.keywords(own, self.now);
-        let written = self.directory.write_keywords(&self.point, record::SERVICE_CLASS, &keywords);
-        written.map_err(|why| SyncError::Publish(self.point.clone(), why))
+    fn publish(&mut self, enrolment: &EnrolmentKeys) -> Result<(), SyncError> {
+        let keywords = self.keywords(enrolment, self.now);
+        let written = self.directory.write_keywords(&self.point_dn, record::SERVICE_CLASS, &keywords);
+        written.map_err(|error| SyncError::Publish(self.point_dn.clone(), error))
     }
 
-    fn published(&mut self) -> Result<Vec<String>, ClientDirectoryError> {
-        let entry = self.directory.read(&self.point, MATCH_ALL_FILTER, &["keywords"])?;
+    fn read_keywords(&mut self) -> Result<Vec<String>, ClientDirectoryError> {
+        let entry = self.directory.read(&self.point_dn, MATCH_ALL_FILTER, &["keywords"])?;
         Ok(entry.iter().flat_map(|entry| entry.texts("keywords")).map(str::to_owned).collect())
     }
 
     /// Writes only what differs, and the time once a day. Returns whether the keys differed.
-    fn refresh(&mut self, own: &EnrolmentKeys) -> Result<bool, SyncError> {
-        let published = self.published()?;
-        let (keys, seen) =
-            ComputerEnrolment::read(&published).map(|read| (read.keys, read.seen)).unwrap_or_default();
-        let is_same = BTreeSet::from_iter(published) == BTreeSet::from_iter(self.keywords(own, seen));
-        if !is_same || self.now.abs_diff(seen) >= SECONDS_PER_DAY {
-            self.publish(own)?;
+    fn refresh(&mut self, enrolment: &EnrolmentKeys) -> Result<bool, SyncError> {
+        let published = self.read_keywords()?;
+        let (keys, last_seen) = ComputerEnrolment::from_keywords(&published)
+            .map(|read| (read.keys, read.last_seen))
+            .unwrap_or_default();
+        let is_same =
+            BTreeSet::from_iter(published) == BTreeSet::from_iter(self.keywords(enrolment, last_seen));
+        if !is_same || self.now.abs_diff(last_seen) >= SECONDS_PER_DAY {
+            self.publish(enrolment)?;
         }
-        Ok(!keys.into_iter().eq(own.current.iter().map(EnrolmentKey::public)))
+        Ok(!keys.into_iter().eq(enrolment.current.iter().map(EnrolmentKey::public_keys)))
     }
 }
 
@@ -177,10 +180,10 @@ impl ClientContext<'_> {
         &self,
         directory: &mut dyn ClientDirectory,
         account: &str,
-        program: &str,
+        client_version: &str,
     ) -> Result<SyncReport, SyncError> {
-        let synced = self.sync_unlogged(directory, account.trim_end_matches('$'), program);
-        match synced.as_ref().map(|synced| synced.outcome) {
+        let report = self.sync_unlogged(directory, account.trim_end_matches('$'), client_version);
+        match report.as_ref().map(|report| report.outcome) {
             Ok(outcome @ (SyncOutcome::Enrolled | SyncOutcome::Renewed | SyncOutcome::Repaired)) => {
                 self.log.info(outcome)
             }
@@ -188,20 +191,20 @@ impl ClientContext<'_> {
             Ok(outcome) => self.log.detail(outcome),
             Err(error) => self.log.error(error),
         }
-        synced
+        report
     }
 
     /// `None` if the computer is not enrolled.
     ///
     /// # Errors
     /// When the keys cannot be read.
-    pub fn status(&self) -> Result<Option<EnrolmentStatus>, ClientStoreError> {
+    pub fn enrolment_status(&self) -> Result<Option<EnrolmentStatus>, ClientStoreError> {
         let EnrolmentKeys { guid, computer, current, .. } = EnrolmentKeys::load(&self.store.lock()?)?;
         Ok(current.map(|key| EnrolmentStatus {
             computer,
             guid,
             realm: key.realm.clone(),
-            keys: key.public(),
+            keys: key.public_keys(),
         }))
     }
 
@@ -209,90 +212,101 @@ impl ClientContext<'_> {
         &self,
         directory: &mut dyn ClientDirectory,
         name: &str,
-        program: &str,
+        client_version: &str,
     ) -> Result<SyncReport, SyncError> {
-        let _only_one = self.store.lock_for_sync()?;
-        let now = self.machine.now()?.calendar;
-        let domain = directory.domain()?;
-        let points = connection_point::all(directory, &domain)?;
+        let _lock = self.store.lock_for_sync()?;
+        let now = self.platform.now()?.calendar;
+        let domain = directory.read_domain_dn()?;
+        let points = connection_point::read_all(directory, &domain)?;
         let affinity = self.settings.affinity.as_deref();
-        let rule = PointFilter { affinity, now: Duration::from_secs(now), max_age: MAX_AGE };
+        let filter = PointFilter { affinity, now: Duration::from_secs(now), max_age: MAX_AGE };
         for point in &points {
-            self.log.detail(format_args!("point {}: {:?}", point.dn, rule.judge(point)));
+            self.log.detail(format_args!("point {}: {:?}", point.dn, filter.usability(point)));
         }
-        let taken = rule.choose(&points);
-        let mut point_urls = site_selection::urls_of(&taken);
+        let selected = filter.select_usable(&points);
+        let mut point_urls = site_selection::unique_urls(&selected);
         point_urls.retain(|url| TargetUrl::parse(url).is_some());
-        let realm = taken.iter().find_map(|point| point.realm.clone());
-        let remembered = SiteCache { point_urls, realm, synced: now };
-        self.store.remember(&remembered)?;
+        let realm = selected.iter().find_map(|point| point.realm.clone());
+        let site_cache = SiteCache { point_urls, realm, synced: now };
+        self.store.save_site_cache(&site_cache)?;
 
         let loaded = EnrolmentKeys::load(&self.store.lock()?);
-        let mut own = match loaded {
+        let mut enrolment = match loaded {
             Err(error @ ClientStoreError::Damaged(_)) => {
                 self.log.warning(error);
-                self.save(&EnrolmentKeys::default())?;
+                self.save_keys(&EnrolmentKeys::default())?;
                 EnrolmentKeys::default()
             }
             other => other?,
         };
-        if !self.settings.offline_reset && own.guid.is_nil() {
-            return Ok(SyncReport { remembered, outcome: SyncOutcome::Disabled });
+        if !self.settings.offline_reset && enrolment.guid.is_nil() {
+            return Ok(SyncReport { site_cache, outcome: SyncOutcome::Disabled });
         }
         let (dn, guid, computer) = find_account(directory, &domain, name)?;
-        let mut account =
-            SyncContext { directory, point: format!("CN={},{dn}", record::POINT_NAME), program, now };
+        let mut account = SyncContext {
+            directory,
+            point_dn: format!("CN={},{dn}", record::POINT_NAME),
+            client_version,
+            now,
+        };
         if !self.settings.offline_reset {
-            if ComputerEnrolment::read(&account.published()?).is_some() {
+            if ComputerEnrolment::from_keywords(&account.read_keywords()?).is_some() {
                 account.publish(&EnrolmentKeys::default())?;
             }
-            self.save(&EnrolmentKeys::default())?;
+            self.save_keys(&EnrolmentKeys::default())?;
             self.log.info("withdrew the enrolment, since offline reset is turned off");
-            return Ok(SyncReport { remembered, outcome: SyncOutcome::Disabled });
+            return Ok(SyncReport { site_cache, outcome: SyncOutcome::Disabled });
         }
-        if (own.guid, &own.computer) != (guid, &computer) {
+        if (enrolment.guid, &enrolment.computer) != (guid, &computer) {
             // Keys are bound to the account: one that was created again needs new ones.
-            own = EnrolmentKeys {
+            enrolment = EnrolmentKeys {
                 guid,
                 computer,
-                ..if own.guid == guid { own } else { EnrolmentKeys::default() }
+                ..if enrolment.guid == guid { enrolment } else { EnrolmentKeys::default() }
             };
-            self.save(&own)?;
+            self.save_keys(&enrolment)?;
         }
-        Ok(SyncReport { remembered, outcome: self.enrol(&mut account, &mut own, &taken)? })
+        Ok(SyncReport { site_cache, outcome: self.enrol(&mut account, &mut enrolment, &selected)? })
     }
 
     fn enrol(
         &self,
         account: &mut SyncContext<'_>,
-        own: &mut EnrolmentKeys,
-        taken: &[&DiscoveredPoint],
+        enrolment: &mut EnrolmentKeys,
+        selected: &[&DiscoveredPoint],
     ) -> Result<SyncOutcome, SyncError> {
-        let bound = own.current.as_ref().or(own.next.as_ref()).map(|key| key.realm.as_str());
-        let Some((point, realm, offer)) = offered(taken, self.settings.affinity.as_deref().or(bound)) else {
-            if own.current.is_some() {
-                account.refresh(own)?;
+        let bound_realm =
+            enrolment.current.as_ref().or(enrolment.next.as_ref()).map(|key| key.realm.as_str());
+        let Some((point, realm, offer)) =
+            find_offer(selected, self.settings.affinity.as_deref().or(bound_realm))
+        else {
+            if enrolment.current.is_some() {
+                account.refresh(enrolment)?;
             }
             return Ok(SyncOutcome::NotOffered);
         };
         let now = account.now;
-        let fits = |key: &EnrolmentKey| {
+        let is_valid = |key: &EnrolmentKey| {
             key.realm == realm && key.realm_key == offer.key && now.abs_diff(key.made) < KEY_LIFETIME_SECS
         };
-        let offered = offer.origin.as_ref().map(|sites| format!("{sites}/self-service/"));
-        let urls = offered.iter().chain(&point.urls);
+        let offered_url = offer.origin.as_ref().map(|sites| format!("{sites}/self-service/"));
+        let urls = offered_url.iter().chain(&point.urls);
         let origin = urls
             .filter_map(|url| TargetUrl::parse(url))
             .find(|target| target.is_tls)
-            .map(|target| target.sites());
-        if let Some(current) = own.current.as_mut().filter(|key| fits(key)) {
-            if current.origin != origin || own.next.is_some() {
-                (current.origin, own.next) = (origin, None);
-                self.save(own)?;
+            .map(|target| target.base_url());
+        if let Some(current) = enrolment.current.as_mut().filter(|key| is_valid(key)) {
+            if current.origin != origin || enrolment.next.is_some() {
+                (current.origin, enrolment.next) = (origin, None);
+                self.save_keys(enrolment)?;
             }
-            return Ok(if account.refresh(own)? { SyncOutcome::Repaired } else { SyncOutcome::Unchanged });
+            return Ok(if account.refresh(enrolment)? {
+                SyncOutcome::Repaired
+            } else {
+                SyncOutcome::Unchanged
+            });
         }
-        if !own.next.as_ref().is_some_and(fits) {
+        if !enrolment.next.as_ref().is_some_and(is_valid) {
             let mut key = EnrolmentKey {
                 secret: [0; 32],
                 realm: realm.to_owned(),
@@ -300,33 +314,34 @@ impl ClientContext<'_> {
                 origin,
                 made: now,
             };
-            self.machine.random(&mut key.secret)?;
-            key.pairing(own.guid).map_err(|_| SyncError::WeakKey(point.dn.clone()))?;
-            own.next = Some(key);
-            self.save(own)?;
+            self.platform.fill_random(&mut key.secret)?;
+            key.pairing_key(enrolment.guid).map_err(|_| SyncError::WeakKey(point.dn.clone()))?;
+            enrolment.next = Some(key);
+            self.save_keys(enrolment)?;
         }
-        account.publish(own)?;
-        let former = std::mem::replace(&mut own.current, own.next.take());
-        self.save(own)?;
+        account.publish(enrolment)?;
+        let former = std::mem::replace(&mut enrolment.current, enrolment.next.take());
+        self.save_keys(enrolment)?;
         if former.is_none() {
             return Ok(SyncOutcome::Enrolled);
         }
-        account.publish(own)?;
+        account.publish(enrolment)?;
         Ok(SyncOutcome::Renewed)
     }
 
-    fn save(&self, own: &EnrolmentKeys) -> Result<(), ClientStoreError> {
-        self.store.lock()?.save(KEYS_FILE, own)
+    fn save_keys(&self, enrolment: &EnrolmentKeys) -> Result<(), ClientStoreError> {
+        self.store.lock()?.save(KEYS_FILE, enrolment)
     }
 }
 
 /// The newest offer of the computer's realm. An outage of that realm must not hand the computer to another, such as a test realm.
-fn offered<'p>(
-    taken: &[&'p DiscoveredPoint],
-    bound: Option<&str>,
+fn find_offer<'p>(
+    selected: &[&'p DiscoveredPoint],
+    bound_realm: Option<&str>,
 ) -> Option<(&'p DiscoveredPoint, &'p str, &'p OfflineOffer)> {
-    let mut points =
-        taken.iter().filter(|point| bound.is_none_or(|realm| site_selection::belongs_to(point, realm)));
+    let mut points = selected
+        .iter()
+        .filter(|point| bound_realm.is_none_or(|realm| site_selection::belongs_to(point, realm)));
     points.find_map(|point| Some((*point, point.realm.as_deref()?, point.offer.as_ref()?)))
 }
 
@@ -337,7 +352,7 @@ fn find_account(
     name: &str,
 ) -> Result<(String, Uuid, String), SyncError> {
     let account = format!("{name}$");
-    let filter = format!("(&(objectClass=computer)(sAMAccountName={}))", escaped(&account));
+    let filter = format!("(&(objectClass=computer)(sAMAccountName={}))", escape_filter_value(&account));
     let attributes = &["objectGUID", "sAMAccountName"];
     let found = directory.search(ClientSearch {
         base: domain,

@@ -21,9 +21,9 @@ impl TargetUrl {
             "http" => false,
             _ => return None,
         };
-        let behind_host = uri.authority()?.as_str().strip_prefix(uri.host()?);
+        let after_host = uri.authority()?.as_str().strip_prefix(uri.host()?);
         // The parser ignores a port that is not a number. User names before the host are refused.
-        if behind_host.is_none_or(|rest| !rest.is_empty() && uri.port_u16().is_none()) {
+        if after_host.is_none_or(|rest| !rest.is_empty() && uri.port_u16().is_none()) {
             return None;
         }
         let host = uri.host()?.trim_start_matches('[').trim_end_matches(']').to_ascii_lowercase();
@@ -61,14 +61,15 @@ impl TargetUrl {
 
     /// The URL below which all sites lie: the origin, and the path prefix before the segment of a site that clients open.
     #[must_use]
-    pub fn sites(&self) -> String {
+    pub fn base_url(&self) -> String {
         let path = self.path.split('?').next().unwrap_or_default();
         let is_site = |segment: &str| {
             let sites = ["pmuser", "pmuseradlds", "logon", "logon-old", "self-service"];
             sites.iter().any(|site| site.eq_ignore_ascii_case(segment))
         };
         let segments: Vec<_> = path.split('/').collect();
-        let prefix = segments.iter().position(|segment| is_site(segment)).and_then(|at| segments.get(..at));
+        let prefix =
+            segments.iter().position(|segment| is_site(segment)).and_then(|index| segments.get(..index));
         self.origin() + &prefix.unwrap_or_default().join("/")
     }
 

@@ -44,7 +44,7 @@ impl ClientPlatform for Hardware {
         Ok(self.now)
     }
 
-    fn random(&self, bytes: &mut [u8]) -> std::io::Result<()> {
+    fn fill_random(&self, bytes: &mut [u8]) -> std::io::Result<()> {
         for byte in bytes {
             self.draws.set(self.draws.get().wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1));
             *byte = self.draws.get().to_be_bytes()[0];
@@ -87,7 +87,7 @@ impl Laptop {
         ClientContext {
             settings: &self.settings,
             store: &self.store,
-            machine: &self.hardware,
+            platform: &self.hardware,
             log: &self.log,
         }
     }
@@ -153,14 +153,14 @@ impl World {
             format!("CONFIGURATION.TIME_STAMP={}", now.unwrap().format(&Rfc3339).unwrap()),
             format!("passquorum.realm={realm}"),
         ];
-        keywords.extend(offer.iter().flat_map(OfflineOffer::keywords));
+        keywords.extend(offer.iter().flat_map(OfflineOffer::to_keywords));
         self.directory.set(dn, "objectClass", &["serviceConnectionPoint"]);
         self.directory.set(dn, "keywords", &keywords);
     }
 
     fn offer(&mut self, realm: &str, key: u8) {
         let offer =
-            OfflineOffer { key: realm_key(key).public(), origin: Some("https://pw.example".to_owned()) };
+            OfflineOffer { key: realm_key(key).public_key(), origin: Some("https://pw.example".to_owned()) };
         self.point(&format!("CN={realm},{POINTS}"), realm, Some(offer));
     }
 
@@ -170,25 +170,25 @@ impl World {
     }
 
     fn sync(&mut self) -> Result<SyncOutcome, SyncError> {
-        self.laptop.client().sync(&mut self.directory, "laptop7", "test 1.0").map(|synced| synced.outcome)
+        self.laptop.client().sync(&mut self.directory, "laptop7", "test 1.0").map(|report| report.outcome)
     }
 
     fn published(&self) -> Option<ComputerEnrolment> {
-        ComputerEnrolment::read(&self.directory.texts(ENROLMENT, "keywords"))
+        ComputerEnrolment::from_keywords(&self.directory.texts(ENROLMENT, "keywords"))
     }
 
     fn begin(&mut self) -> ChallengePrompt {
-        self.laptop.client().begin(&mut self.cache, "alice").unwrap()
+        self.laptop.client().start_reset(&mut self.cache, "alice").unwrap()
     }
 
     /// What the realm derives from the directory alone.
     fn pairing_at_realm(&self, challenge: Challenge) -> Option<PairingKey> {
         let guid = self.directory.entry(ACCOUNT).guid()?;
         self.published()?.keys.iter().find_map(|keys| {
-            let own = (1..10).map(realm_key).find(|key| key.public() == keys.realm)?;
-            PairingKey::at_realm(guid, &own, &keys.computer)
+            let secret_key = (1..10).map(realm_key).find(|key| key.public_key() == keys.realm)?;
+            PairingKey::for_realm(guid, &secret_key, &keys.computer)
                 .ok()
-                .filter(|pairing| pairing.has_made(challenge))
+                .filter(|pairing| pairing.verify_challenge(challenge))
         })
     }
 

@@ -26,18 +26,18 @@ macro_rules! texts {
 
 impl Text {
     #[must_use]
-    pub fn of(self, language: &UserLanguage) -> &'static str {
-        let mut nearest = language.nearest().into_iter().chain(["en"]);
+    pub fn localize(self, language: &UserLanguage) -> &'static str {
+        let mut nearest = language.fallback_tags().into_iter().chain(["en"]);
         nearest.find_map(|tag| CATALOGUES.text(tag, self.key())).unwrap_or_default()
     }
 
     /// The text with a value for its placeholder.
-    pub fn with(self, language: &UserLanguage, value: impl Display) -> String {
+    pub fn localize_with(self, language: &UserLanguage, value: impl Display) -> String {
         // Without these marks, right-to-left text swaps the groups of a code that begins with digits.
         let mark = if language.is_right_to_left() { "\u{200E}" } else { "" };
-        let text = self.of(language);
-        let around = text.split_once('{').zip(text.split_once('}'));
-        around.map_or_else(
+        let text = self.localize(language);
+        let parts = text.split_once('{').zip(text.split_once('}'));
+        parts.map_or_else(
             || text.to_owned(),
             |((before, _), (_, after))| format!("{before}{mark}{value}{mark}{after}"),
         )

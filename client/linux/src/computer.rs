@@ -19,7 +19,7 @@ pub(crate) struct LinuxComputer {
     pub(crate) settings: ClientSettings,
     pub(crate) store: ClientStore,
     pub(crate) log: ClientLog,
-    pub(crate) logons: LogonService,
+    pub(crate) logon_service: LogonService,
 }
 
 /// The service through which domain users log on.
@@ -32,7 +32,7 @@ pub(crate) enum LogonService {
 }
 
 impl LogonService {
-    fn of(nsswitch: &str) -> Self {
+    fn from_nsswitch(nsswitch: &str) -> Self {
         let line = nsswitch.lines().find_map(|line| line.trim_start().strip_prefix("passwd:"));
         let sources = line.and_then(|line| line.split('#').next()).unwrap_or_default();
         let has = |name| sources.split_whitespace().any(|source| source == name);
@@ -46,26 +46,29 @@ impl LogonService {
 
 impl LinuxComputer {
     /// Without a settings file it has the defaults.
-    pub(crate) fn read() -> Result<Self, ClientCommandError> {
+    pub(crate) fn load() -> Result<Self, ClientCommandError> {
         let settings = match fs::read(SETTINGS_PATH) {
-            Ok(bytes) => ClientSettings::read_bytes(&bytes).map_err(|why| format!("{why}; correct the file")),
-            Err(why) if why.kind() == io::ErrorKind::NotFound => Ok(ClientSettings::default()),
-            Err(why) => Err(format!("{why}; every user must be able to read it")),
+            Ok(bytes) => {
+                ClientSettings::from_bytes(&bytes).map_err(|error| format!("{error}; correct the file"))
+            }
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(ClientSettings::default()),
+            Err(error) => Err(format!("{error}; every user must be able to read it")),
         };
         let mut settings =
-            settings.map_err(|why| ClientCommandError::Other(format!("{SETTINGS_PATH}: {why}")))?;
-        let logons = LogonService::of(&fs::read_to_string("/etc/nsswitch.conf").unwrap_or_default());
+            settings.map_err(|error| ClientCommandError::Other(format!("{SETTINGS_PATH}: {error}")))?;
+        let logon_service =
+            LogonService::from_nsswitch(&fs::read_to_string("/etc/nsswitch.conf").unwrap_or_default());
         // The site must not answer for a computer that cannot use the response.
-        settings.offline_reset &= logons == LogonService::Sssd;
+        settings.offline_reset &= logon_service == LogonService::Sssd;
         let log = ClientLog::new(&settings, Path::new(LOG_DIR), "client");
-        Ok(Self { settings, store: ClientStore::new(STATE_DIR, SITE_CACHE_PATH), log, logons })
+        Ok(Self { settings, store: ClientStore::new(STATE_DIR, SITE_CACHE_PATH), log, logon_service })
     }
 
     pub(crate) fn client(&self) -> ClientContext<'_> {
         ClientContext {
             settings: &self.settings,
             store: &self.store,
-            machine: &LinuxPlatform,
+            platform: &LinuxPlatform,
             log: &self.log,
         }
     }
@@ -85,7 +88,7 @@ impl ClientPlatform for LinuxPlatform {
         })
     }
 
-    fn random(&self, bytes: &mut [u8]) -> io::Result<()> {
+    fn fill_random(&self, bytes: &mut [u8]) -> io::Result<()> {
         // Unlike /dev/urandom, it waits until the kernel has enough entropy after a start.
         File::open("/dev/random")?.read_exact(bytes)
     }
@@ -94,11 +97,11 @@ impl ClientPlatform for LinuxPlatform {
 /// The caller's locale, or else the system's: `login` has none before the logon.
 pub(crate) fn locale() -> String {
     let names = ["LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG"];
-    let own = names.iter().filter_map(|name| std::env::var(name).ok());
+    let from_env = names.iter().filter_map(|name| std::env::var(name).ok());
     let system = fs::read_to_string("/etc/default/locale").unwrap_or_default();
     let value = |name: &&str| system.lines().find_map(|line| line.strip_prefix(*name)?.strip_prefix('='));
     let system = names.iter().filter_map(value).map(|value| value.trim_matches('"').to_owned());
-    own.chain(system).find(|value| !value.is_empty()).unwrap_or_default()
+    from_env.chain(system).find(|value| !value.is_empty()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -109,7 +112,7 @@ mod tests {
     fn the_line_for_users_in_nsswitch_names_the_service() {
         let lines = ["passwd: files winbind sss", "#passwd: sss\npasswd:\tfiles winbind # sss", "group: sss"];
         assert_eq!(
-            lines.map(LogonService::of),
+            lines.map(LogonService::from_nsswitch),
             [LogonService::Sssd, LogonService::Winbind, LogonService::Neither]
         );
     }

@@ -37,8 +37,8 @@ impl PamConversation {
     pub(crate) fn send(&mut self, kind: PamMessageKind, text: &str) -> io::Result<()> {
         self.0.write_all(&[kind as u8])?;
         // Names and addresses come from the directory. A zero in one would begin another message.
-        for part in text.split(|letter: char| {
-            letter.is_control() && letter != '\n' && !matches!(kind, PamMessageKind::Password)
+        for part in text.split(|character: char| {
+            character.is_control() && character != '\n' && !matches!(kind, PamMessageKind::Password)
         }) {
             self.0.write_all(part.as_bytes())?;
         }
@@ -59,7 +59,7 @@ impl PamConversation {
         Err(io::Error::other("the input is too long"))
     }
 
-    pub(crate) fn ask(&mut self, kind: PamMessageKind, label: &str) -> io::Result<Zeroizing<String>> {
+    pub(crate) fn prompt(&mut self, kind: PamMessageKind, label: &str) -> io::Result<Zeroizing<String>> {
         self.send(kind, &format!("{label}: "))?;
         self.receive()
     }

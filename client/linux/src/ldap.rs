@@ -30,35 +30,40 @@ pub(crate) struct KerberosTickets {
 
 impl KerberosTickets {
     /// Those of the computer's account in `domain`, or else of the last one that the keytab lists.
-    pub(crate) fn of_computer(keytab: &str, domain: Option<&str>) -> io::Result<Self> {
-        let remedy =
-            |why| io::Error::other(format!("{why}; run this as root on a computer that has joined a domain"));
-        let listed = tool::run(tool::command("klist").args(["-k", keytab]), "")?;
-        let principals =
-            listed.text().map_err(remedy)?.split_whitespace().filter_map(|word| word.split_once('@'));
+    pub(crate) fn for_computer(keytab: &str, domain: Option<&str>) -> io::Result<Self> {
+        let with_hint = |error| {
+            io::Error::other(format!("{error}; run this as root on a computer that has joined a domain"))
+        };
+        let output = tool::run(tool::command("klist").args(["-k", keytab]), "")?;
+        let principals = output
+            .checked_stdout()
+            .map_err(with_hint)?
+            .split_whitespace()
+            .filter_map(|word| word.split_once('@'));
         let accounts = principals.filter(|(name, _)| name.ends_with('$') && !name.contains('/'));
-        let own =
+        let selected =
             accounts.max_by_key(|(_, realm)| domain.is_some_and(|domain| domain.eq_ignore_ascii_case(realm)));
-        let (account, realm) = own
-            .ok_or_else(|| remedy(io::Error::other(format!("{keytab} has no key of a computer account"))))?;
+        let (account, realm) = selected.ok_or_else(|| {
+            with_hint(io::Error::other(format!("{keytab} has no key of a computer account")))
+        })?;
         let tickets = Self::new(account, realm, None)?;
         let cache = Some(tickets.folder.path().join("tickets").into());
         Ok(Self { cache, keytab: Some(keytab.to_owned()), ..tickets })
     }
 
     /// Those that the calling user got at logon.
-    pub(crate) fn of_user() -> Result<Self, ClientCommandError> {
+    pub(crate) fn for_user() -> Result<Self, ClientCommandError> {
         let cache = std::env::var_os("KRB5CCNAME");
-        let listed =
+        let output =
             tool::run(tool::command("klist").envs(cache.iter().map(|cache| ("KRB5CCNAME", cache))), "")?;
         let principal =
-            listed.partial_text()?.lines().find_map(|line| line.strip_prefix("Default principal: "));
-        let none = || {
+            output.unchecked_stdout()?.lines().find_map(|line| line.strip_prefix("Default principal: "));
+        let no_ticket = || {
             ClientCommandError::Offline(
                 "the user has no Kerberos ticket; log on while the domain is reachable".into(),
             )
         };
-        let (account, realm) = principal.and_then(|name| name.rsplit_once('@')).ok_or_else(none)?;
+        let (account, realm) = principal.and_then(|name| name.rsplit_once('@')).ok_or_else(no_ticket)?;
         Ok(Self::new(account, realm, cache)?)
     }
 
@@ -85,12 +90,12 @@ impl KerberosTickets {
             "no server is named for {domain}; check ad_server in sssd.conf"
         ));
         for server in servers {
-            match self.host_name(server, &domain).map(|host| self.verify(host, &domain)) {
+            match self.query_host_name(server, &domain).map(|host| self.verify_controller(host, &domain)) {
                 Ok(Ok(ldap)) => return Ok(ldap),
-                Ok(Err(why)) => failure = why.into(),
-                Err(why) if matches!(failure, ClientCommandError::Offline(_)) => {
+                Ok(Err(error)) => failure = error.into(),
+                Err(error) if matches!(failure, ClientCommandError::Offline(_)) => {
                     failure = ClientCommandError::Offline(format!(
-                        "no controller of {domain} is reachable ({why}); connect to its network"
+                        "no controller of {domain} is reachable ({error}); connect to its network"
                     ));
                 }
                 Err(_) => {}
@@ -100,7 +105,7 @@ impl KerberosTickets {
     }
 
     /// What the server calls itself. Nothing proves it yet.
-    fn host_name(&self, server: &str, domain: &str) -> io::Result<String> {
+    fn query_host_name(&self, server: &str, domain: &str) -> io::Result<String> {
         let url = match server {
             // For such a URL the tools look up the domain's SRV records.
             SRV_PLACEHOLDER => format!("ldap:///dc%3D{}", domain.replace('.', "%2Cdc%3D")),
@@ -108,7 +113,7 @@ impl KerberosTickets {
         };
         let mut search = self.command("ldapsearch");
         search.args(["-x", "-LLL", "-o", "nettimeout=5", "-H", &url, "-s", "base", "-b", "", "dnsHostName"]);
-        let root = ldif::entries(tool::run(&mut search, "")?.text()?);
+        let root = ldif::parse_entries(tool::run(&mut search, "")?.checked_stdout()?);
         let is_plain =
             |name: &&str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_".contains(&byte));
         let name = root.first().and_then(|root| root.text("dnsHostName")).filter(is_plain);
@@ -116,18 +121,18 @@ impl KerberosTickets {
     }
 
     /// Any computer of the domain may register `ldap/HOST` for itself, but only a controller has `ldap/HOST/DOMAIN`.
-    fn verify(&self, host: String, domain: &str) -> io::Result<OpenLdapDirectory<'_>> {
+    fn verify_controller(&self, host: String, domain: &str) -> io::Result<OpenLdapDirectory<'_>> {
         if let Some(keytab) = &self.keytab {
             let principal = format!("{}@{}", self.account, self.realm);
-            let got = tool::run(self.command("kinit").args(["-k", "-t", keytab, "--", &principal]), "")?;
-            got.text().map_err(|why| {
-                io::Error::other(format!("{why}; check the clock, or join the domain again"))
+            let output = tool::run(self.command("kinit").args(["-k", "-t", keytab, "--", &principal]), "")?;
+            output.checked_stdout().map_err(|error| {
+                io::Error::other(format!("{error}; check the clock, or join the domain again"))
             })?;
         }
-        let known = tool::run(self.command("kvno").arg(format!("ldap/{host}/{domain}@{}", self.realm)), "")?;
-        known.text().map_err(|why| {
+        let output = tool::run(self.command("kvno").arg(format!("ldap/{host}/{domain}@{}", self.realm)), "")?;
+        output.checked_stdout().map_err(|error| {
             io::Error::other(format!(
-                "Kerberos does not confirm {host} as a controller of {domain}: {why}; check DNS"
+                "Kerberos does not confirm {host} as a controller of {domain}: {error}; check DNS"
             ))
         })?;
         Ok(OpenLdapDirectory { tickets: self, host })
@@ -148,11 +153,11 @@ impl OpenLdapDirectory<'_> {
         command
     }
 
-    fn error(&self, why: &io::Error) -> ClientDirectoryError {
-        ClientDirectoryError(format!("{}: {why}", self.host))
+    fn wrap_error(&self, error: &io::Error) -> ClientDirectoryError {
+        ClientDirectoryError(format!("{}: {error}", self.host))
     }
 
-    fn find(
+    fn run_search(
         &self,
         ClientSearch { base, scope, filter, attributes }: ClientSearch<'_>,
     ) -> io::Result<Vec<ClientEntry>> {
@@ -166,33 +171,34 @@ impl OpenLdapDirectory<'_> {
             .args(["-LLL", "-z", &MAX_ENTRIES.to_string(), "-s", scope, "-b", base, "--", filter])
             .args(attributes);
         let found = tool::run(&mut search, "")?;
-        Ok(ldif::entries(match found.code {
-            SIZE_LIMIT_EXCEEDED => found.partial_text()?,
+        Ok(ldif::parse_entries(match found.exit_code {
+            SIZE_LIMIT_EXCEEDED => found.unchecked_stdout()?,
             code if NOT_FOUND_CODES.contains(&code.cast_unsigned()) => "",
-            _ => found.text()?,
+            _ => found.checked_stdout()?,
         }))
     }
 
-    fn write(&self, dn: &str, class: &str, keywords: &[String]) -> io::Result<()> {
-        let keywords: String = keywords.iter().map(|keyword| ldif::line("keywords", keyword)).collect();
-        let change = |how: &str| {
+    fn upsert_keywords(&self, dn: &str, class: &str, keywords: &[String]) -> io::Result<()> {
+        let keywords: String =
+            keywords.iter().map(|keyword| ldif::encode_line("keywords", keyword)).collect();
+        let change = |change_type: &str| {
             tool::run(
                 &mut self.command("ldapmodify"),
-                &format!("{}changetype: {how}{keywords}", ldif::line("dn", dn)),
+                &format!("{}changetype: {change_type}{keywords}", ldif::encode_line("dn", dn)),
             )
         };
-        let mut changed = change("modify\nreplace: keywords\n")?;
-        if changed.code == NO_SUCH_OBJECT {
-            let class = ldif::line("serviceClassName", class);
-            changed = change(&format!("add\nobjectClass: serviceConnectionPoint\n{class}"))?;
+        let mut output = change("modify\nreplace: keywords\n")?;
+        if output.exit_code == NO_SUCH_OBJECT {
+            let class = ldif::encode_line("serviceClassName", class);
+            output = change(&format!("add\nobjectClass: serviceConnectionPoint\n{class}"))?;
         }
-        changed.text().map(drop)
+        output.checked_stdout().map(drop)
     }
 }
 
 impl ClientDirectory for OpenLdapDirectory<'_> {
     fn search(&mut self, search: ClientSearch<'_>) -> Result<Vec<ClientEntry>, ClientDirectoryError> {
-        self.find(search).map_err(|why| self.error(&why))
+        self.run_search(search).map_err(|error| self.wrap_error(&error))
     }
 
     fn write_keywords(
@@ -201,6 +207,6 @@ impl ClientDirectory for OpenLdapDirectory<'_> {
         class: &str,
         keywords: &[String],
     ) -> Result<(), ClientDirectoryError> {
-        self.write(dn, class, keywords).map_err(|why| self.error(&why))
+        self.upsert_keywords(dn, class, keywords).map_err(|error| self.wrap_error(&error))
     }
 }

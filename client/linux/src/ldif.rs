@@ -7,23 +7,23 @@ use std::collections::BTreeMap;
 use zeroize::Zeroizing;
 
 /// A line with any value, which therefore cannot begin another line.
-pub(crate) fn line(name: &str, value: impl AsRef<[u8]>) -> String {
+pub(crate) fn encode_line(name: &str, value: impl AsRef<[u8]>) -> String {
     format!("{name}:: {}\n", STANDARD.encode(value))
 }
 
-pub(crate) fn entries(text: &str) -> Vec<ClientEntry> {
-    Zeroizing::new(text.replace("\n ", "")).split("\n\n").filter_map(entry).collect()
+pub(crate) fn parse_entries(text: &str) -> Vec<ClientEntry> {
+    Zeroizing::new(text.replace("\n ", "")).split("\n\n").filter_map(parse_entry).collect()
 }
 
-fn entry(text: &str) -> Option<ClientEntry> {
+fn parse_entry(text: &str) -> Option<ClientEntry> {
     let mut attributes = BTreeMap::<_, Vec<_>>::new();
-    for (name, value) in text.lines().filter(|line| !line.starts_with('#')).filter_map(attribute) {
+    for (name, value) in text.lines().filter(|line| !line.starts_with('#')).filter_map(parse_attribute) {
         attributes.entry(name.to_owned()).or_default().push(value);
     }
     Some(ClientEntry::new(String::from_utf8(attributes.remove("dn")?.pop()?).ok()?, attributes))
 }
 
-fn attribute(line: &str) -> Option<(&str, Vec<u8>)> {
+fn parse_attribute(line: &str) -> Option<(&str, Vec<u8>)> {
     let (name, value) = line.split_once(':')?;
     match value.strip_prefix(':') {
         Some(encoded) => Some((name, STANDARD.decode(encoded.trim()).ok()?)),
@@ -34,8 +34,8 @@ fn attribute(line: &str) -> Option<(&str, Vec<u8>)> {
 /// A part of a fuzz target: reads the bytes as LDIF, and as a value that must survive writing and reading.
 #[cfg(any(test, fuzzing))]
 pub(crate) fn fuzz(data: &[u8]) {
-    entries(&String::from_utf8_lossy(data));
-    let read = entries(&format!("dn: CN=a\n{}", line("k", data)));
+    parse_entries(&String::from_utf8_lossy(data));
+    let read = parse_entries(&format!("dn: CN=a\n{}", encode_line("k", data)));
     assert!(read.iter().flat_map(|entry| entry.values("k")).eq([data]));
 }
 
@@ -61,9 +61,9 @@ mod tests {
         let value = "two\ndn: CN=other";
         let text = format!(
             "# record\n 1\ndn: CN=a,\n DC=b\nk: one: 1\n{}\nref: ldap://x\n\ndn:\n",
-            line("k", value)
+            encode_line("k", value)
         );
-        let read = entries(&text);
+        let read = parse_entries(&text);
         assert_eq!(read.iter().map(|entry| entry.dn.as_str()).collect::<Vec<_>>(), ["CN=a,DC=b", ""]);
         assert_eq!(read[0].texts("k").collect::<Vec<_>>(), ["one: 1", value]);
     }

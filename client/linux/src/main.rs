@@ -43,31 +43,31 @@ impl<E: std::error::Error> From<E> for ClientCommandError {
 }
 
 impl ClientCommandError {
-    fn text(&self) -> &str {
+    fn message(&self) -> &str {
         match self {
             Self::Usage => USAGE,
-            Self::Offline(why) | Self::Other(why) => why,
+            Self::Offline(message) | Self::Other(message) => message,
         }
     }
 }
 
 fn main() -> ExitCode {
-    let words: Vec<_> = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
-    let done = match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+    let args: Vec<_> = std::env::args_os().skip(1).map(|arg| arg.to_string_lossy().into_owned()).collect();
+    let result = match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["sync"] => sync::run(),
-        ["status"] => status::as_text(),
-        ["status", "--json"] => status::as_json(),
-        ["url"] => site::url(),
-        ["link"] => site::link(),
-        ["remind"] => remind::in_terminal(),
-        ["remind", "--desktop"] => remind::on_desktop(),
+        ["status"] => status::print_text(),
+        ["status", "--json"] => status::print_json(),
+        ["url"] => site::print_url(),
+        ["link"] => site::print_link(),
+        ["remind"] => remind::run_in_terminal(),
+        ["remind", "--desktop"] => remind::run_on_desktop(),
         ["pam", screen] => reset::run(screen),
         ["--version"] => print(concat!("passquorum-client ", env!("CARGO_PKG_VERSION"))),
         ["--help"] => print(USAGE),
         _ => Err(ClientCommandError::Usage),
     };
-    let Err(failure) = done else { return ExitCode::SUCCESS };
-    writeln!(io::stderr(), "{}", failure.text()).ok();
+    let Err(failure) = result else { return ExitCode::SUCCESS };
+    writeln!(io::stderr(), "{}", failure.message()).ok();
     // The numbers of sysexits.h.
     ExitCode::from(match failure {
         ClientCommandError::Usage => 64,

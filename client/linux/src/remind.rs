@@ -17,37 +17,39 @@ struct DesktopReminder {
     url: String,
 }
 
-fn due(
+fn due_reminder(
     computer: &LinuxComputer,
     language: &UserLanguage,
 ) -> Result<Option<DesktopReminder>, ClientCommandError> {
     if computer.settings.reminders.is_none() {
         return Ok(None);
     }
-    let tickets = KerberosTickets::of_user()?;
+    let tickets = KerberosTickets::for_user()?;
     // Only root can read SSSD's list of servers.
     let mut directory = tickets.connect(&[SRV_PLACEHOLDER.to_owned()])?;
-    let realm = computer.settings.affinity.clone().or(computer.store.remembered()?.realm);
-    let registration = reminder::registration(&mut directory, &tickets.account, realm.as_deref())?;
-    let Some(text) = registration.reminder(language) else { return Ok(None) };
+    let realm = computer.settings.affinity.clone().or(computer.store.load_site_cache()?.realm);
+    let registration = reminder::read_registration(&mut directory, &tickets.account, realm.as_deref())?;
+    let Some(text) = registration.reminder_text(language) else { return Ok(None) };
     // The path of the login screen's link may offer nothing but a reset.
-    let url = site::choose(computer)?;
-    let url = TargetUrl::parse(&url).map_or(url, |target| format!("{}/self-service/", target.sites()));
+    let url = site::choose_url(computer)?;
+    let url = TargetUrl::parse(&url).map_or(url, |target| format!("{}/self-service/", target.base_url()));
     Ok(Some(DesktopReminder { text, url }))
 }
 
-pub(crate) fn in_terminal() -> Result<(), ClientCommandError> {
-    let reminder = due(&LinuxComputer::read()?, &UserLanguage::of(&locale()))?;
+pub(crate) fn run_in_terminal() -> Result<(), ClientCommandError> {
+    let reminder = due_reminder(&LinuxComputer::load()?, &UserLanguage::from_locale(&locale()))?;
     reminder.map_or(Ok(()), |DesktopReminder { text, url }| print(format_args!("{text} {url}")))
 }
 
 /// Ends when the user needs no reminder.
-pub(crate) fn on_desktop() -> Result<(), ClientCommandError> {
-    let language = UserLanguage::of(&locale());
+pub(crate) fn run_on_desktop() -> Result<(), ClientCommandError> {
+    let language = UserLanguage::from_locale(&locale());
     let mut failures = 0;
     loop {
-        let computer = LinuxComputer::read()?;
-        match due(&computer, &language).and_then(|due| due.map(|due| notify(&due, &language)).transpose()) {
+        let computer = LinuxComputer::load()?;
+        match due_reminder(&computer, &language)
+            .and_then(|reminder| reminder.map(|reminder| notify(&reminder, &language)).transpose())
+        {
             Ok(None) => return Ok(()),
             Ok(Some(())) => failures = 0,
             Err(failure) if failures == MAX_FAILURES => return Err(failure),
@@ -63,23 +65,24 @@ fn notify(
     DesktopReminder { text, url }: &DesktopReminder,
     language: &UserLanguage,
 ) -> Result<(), ClientCommandError> {
-    let failed = |why: String| {
-        ClientCommandError::Other(format!("cannot notify: {why}; install libnotify-bin and xdg-utils"))
+    let to_error = |error: String| {
+        ClientCommandError::Other(format!("cannot notify: {error}; install libnotify-bin and xdg-utils"))
     };
-    let actions = ["default", "open"].map(|name| format!("--action={name}={}", Text::OpenSite.of(language)));
-    let mut show = Command::new("notify-send");
-    show.args(["--app-name=passquorum", "--icon=dialog-password"]).args(actions);
-    let shown = show
-        .args(["--", Text::Shortcut.of(language), text])
+    let actions =
+        ["default", "open"].map(|name| format!("--action={name}={}", Text::OpenSite.localize(language)));
+    let mut command = Command::new("notify-send");
+    command.args(["--app-name=passquorum", "--icon=dialog-password"]).args(actions);
+    let output = command
+        .args(["--", Text::Shortcut.localize(language), text])
         .output()
-        .map_err(|why| failed(why.to_string()))?;
-    if !shown.status.success() {
-        return Err(failed(String::from_utf8_lossy(&shown.stderr).trim().to_owned()));
+        .map_err(|error| to_error(error.to_string()))?;
+    if !output.status.success() {
+        return Err(to_error(String::from_utf8_lossy(&output.stderr).trim().to_owned()));
     }
     // It prints the action that the user chose.
-    if !shown.stdout.is_empty() {
+    if !output.stdout.is_empty() {
         let browser = Command::new("xdg-open").arg(url).stdin(Stdio::null()).spawn();
-        let mut browser = browser.map_err(|why| failed(why.to_string()))?;
+        let mut browser = browser.map_err(|error| to_error(error.to_string()))?;
         std::thread::spawn(move || browser.wait());
     }
     Ok(())

@@ -32,8 +32,8 @@ enum FieldCommand<'t> {
 
 impl<'t> FieldCommand<'t> {
     /// `None` for a password. The dashes keep a phrase that begins with `?` from looking like a response.
-    fn of(typed: &'t str) -> Option<Self> {
-        let rest = typed.strip_prefix('?')?;
+    fn parse(input: &'t str) -> Option<Self> {
+        let rest = input.strip_prefix('?')?;
         if rest.is_empty() {
             return Some(Self::Begin);
         }
@@ -63,41 +63,43 @@ pub(crate) fn run(screen: &str) -> Result<(), ClientCommandError> {
     };
     let mut pam = PamConversation::open()?;
     let user = pam.receive()?;
-    let typed = pam.receive()?;
-    let Some(call) = FieldCommand::of(&typed) else { return Ok(pam.send(PamMessageKind::Continue, "")?) };
+    let input = pam.receive()?;
+    let Some(command) = FieldCommand::parse(&input) else {
+        return Ok(pam.send(PamMessageKind::Continue, "")?);
+    };
     // A console has no Arabic letters, and neither has the message on the screen of SDDM.
-    let language =
-        Some(UserLanguage::of(&locale())).filter(|one| screen == ScreenKind::Dialog || one.fits_console());
+    let language = Some(UserLanguage::from_locale(&locale()))
+        .filter(|language| screen == ScreenKind::Dialog || language.fits_console());
     let language = language.unwrap_or_default();
     let mut dialogue =
         PamDialog { pam: &mut pam, screen, language, user: &user, cache: SssdCache::default() };
-    match dialogue.answer(&call) {
+    match dialogue.handle_command(&command) {
         Ok(Some(password)) => Ok(pam.send(PamMessageKind::Password, &password)?),
         Ok(None) | Err(_) => Ok(pam.send(PamMessageKind::Stop, "")?),
     }
 }
 
 impl PamDialog<'_> {
-    fn answer(&mut self, call: &FieldCommand<'_>) -> ResetResult {
-        let computer = match LinuxComputer::read() {
-            Ok(computer) if computer.logons == LogonService::Sssd => computer,
-            Ok(_) => return self.stop(Text::NeedsSssd.of(&self.language)),
+    fn handle_command(&mut self, command: &FieldCommand<'_>) -> ResetResult {
+        let computer = match LinuxComputer::load() {
+            Ok(computer) if computer.logon_service == LogonService::Sssd => computer,
+            Ok(_) => return self.stop_with_message(Text::NeedsSssd.localize(&self.language)),
             // Without settings there is no log.
-            Err(failure) => return self.stop(failure.text()),
+            Err(failure) => return self.stop_with_message(failure.message()),
         };
         let client = computer.client();
-        let reset = match *call {
-            FieldCommand::Begin => self.begin(client)?,
-            FieldCommand::Finish { response, password } => self.finish_at_once(client, response, password)?,
+        let reset = match *command {
+            FieldCommand::Begin => self.run_interactive(client)?,
+            FieldCommand::Finish { response, password } => self.finish_inline(client, response, password)?,
         };
         if reset.is_some() {
-            self.pam.send(PamMessageKind::Information, Text::Done.of(&self.language))?;
+            self.pam.send(PamMessageKind::Information, Text::Done.localize(&self.language))?;
         }
         Ok(reset)
     }
 
     /// A greeter does not wrap lines.
-    fn fitted(&self, text: &str) -> String {
+    fn wrap_text(&self, text: &str) -> String {
         if self.screen == ScreenKind::Dialog {
             text.replace(". ", ".\n").replace('。', "。\n").trim_end().to_owned()
         } else {
@@ -105,110 +107,112 @@ impl PamDialog<'_> {
         }
     }
 
-    fn stop(&mut self, why: &str) -> ResetResult {
+    fn stop_with_message(&mut self, message: &str) -> ResetResult {
         if self.screen != ScreenKind::Field {
-            return self.pam.send(PamMessageKind::Error, &self.fitted(why)).map(|()| None);
+            return self.pam.send(PamMessageKind::Error, &self.wrap_text(message)).map(|()| None);
         }
-        self.pam.send(PamMessageKind::Information, why)?;
-        if !tool::run(&mut tool::command(SDDM_MESSAGE), why).is_ok_and(|shown| shown.code == 0) {
+        self.pam.send(PamMessageKind::Information, message)?;
+        if !tool::run(&mut tool::command(SDDM_MESSAGE), message).is_ok_and(|output| output.exit_code == 0) {
             self.pam.send(PamMessageKind::Wait, "")?;
         }
         Ok(None)
     }
 
-    fn finish_at_once(&mut self, client: ClientContext<'_>, typed: &str, password: &str) -> ResetResult {
-        let checked = client.check(&mut self.cache, self.user, typed);
-        match checked.and_then(|response| client.finish(&mut self.cache, self.user, response, password)) {
+    fn finish_inline(&mut self, client: ClientContext<'_>, input: &str, password: &str) -> ResetResult {
+        let checked = client.check_response(&mut self.cache, self.user, input);
+        match checked.and_then(|response| client.finish_reset(&mut self.cache, self.user, response, password))
+        {
             Ok(()) => Ok(Some(Zeroizing::new(password.to_owned()))),
-            Err(refused) => self.stop(&refused.text(&self.language)),
+            Err(error) => self.stop_with_message(&error.message(&self.language)),
         }
     }
 
     /// An empty answer ends it.
-    fn begin(&mut self, client: ClientContext<'_>) -> ResetResult {
+    fn run_interactive(&mut self, client: ClientContext<'_>) -> ResetResult {
         let mut refusal = None::<String>;
-        let mut shown = None;
+        let mut last_challenge = None;
         loop {
-            let prompt = match client.begin(&mut self.cache, self.user) {
+            let prompt = match client.start_reset(&mut self.cache, self.user) {
                 Ok(prompt) => prompt,
-                Err(refused) => return self.stop(&refused.text(&self.language)),
+                Err(error) => return self.stop_with_message(&error.message(&self.language)),
             };
-            let is_new = shown.replace(prompt.challenge) != Some(prompt.challenge);
-            let Some(typed) = self.ask_response(&prompt, is_new, refusal)? else { return Ok(None) };
-            let refused = match client.check(&mut self.cache, self.user, &typed) {
-                Ok(response) => match self.ask_password(client, response)? {
+            let is_new = last_challenge.replace(prompt.challenge) != Some(prompt.challenge);
+            let Some(input) = self.prompt_response(&prompt, is_new, refusal)? else { return Ok(None) };
+            let error = match client.check_response(&mut self.cache, self.user, &input) {
+                Ok(response) => match self.prompt_password(client, response)? {
                     Ok(password) => return Ok(password),
-                    Err(refused) => refused,
+                    Err(error) => error,
                 },
-                Err(refused) => refused,
+                Err(error) => error,
             };
-            if refused.next() == DialogStep::Stop {
-                return self.stop(&refused.text(&self.language));
+            if error.next_step() == DialogStep::Stop {
+                return self.stop_with_message(&error.message(&self.language));
             }
-            refusal = Some(refused.text(&self.language));
+            refusal = Some(error.message(&self.language));
         }
     }
 
-    fn ask_response(
+    fn prompt_response(
         &mut self,
         prompt: &ChallengePrompt,
         is_new: bool,
         refusal: Option<String>,
     ) -> io::Result<Option<Zeroizing<String>>> {
         let mut lines = prompt.lines(&self.language);
-        let label = Text::AskResponse.of(&self.language);
-        let typed = match self.screen {
+        let label = Text::AskResponse.localize(&self.language);
+        let input = match self.screen {
             ScreenKind::Field => {
-                lines.push(Text::InOneField.of(&self.language).to_owned());
-                return self.stop(&lines.join("\n"));
+                lines.push(Text::InOneField.localize(&self.language).to_owned());
+                return self.stop_with_message(&lines.join("\n"));
             }
             ScreenKind::Dialog => {
                 // A greeter may show only the message or only the prompt, so each says what matters.
                 lines.push(format!("{label}:"));
-                let all: Vec<_> = refusal.map(|text| self.fitted(&text)).into_iter().chain(lines).collect();
-                self.pam.send(PamMessageKind::Information, &all.join("\n"))?;
-                self.pam.ask(
+                let output: Vec<_> =
+                    refusal.map(|text| self.wrap_text(&text)).into_iter().chain(lines).collect();
+                self.pam.send(PamMessageKind::Information, &output.join("\n"))?;
+                self.pam.prompt(
                     PamMessageKind::HiddenPrompt,
                     &format!("{label} ({} {})", prompt.computer, prompt.challenge),
                 )?
             }
             ScreenKind::Console => {
-                let mut all = Vec::new();
+                let mut output = Vec::new();
                 if is_new {
-                    all.extend(prompt.qr.iter().flat_map(|qr| qr.blocks()).chain(lines));
-                    all.extend(
+                    output.extend(prompt.qr.iter().flat_map(|qr| qr.to_block_lines()).chain(lines));
+                    output.extend(
                         prompt
                             .link
                             .iter()
-                            .flat_map(|link| [Text::Scan.of(&self.language).into(), link.clone()]),
+                            .flat_map(|link| [Text::Scan.localize(&self.language).into(), link.clone()]),
                     );
                 }
-                all.extend(refusal);
-                self.pam.send(PamMessageKind::Information, &all.join("\n"))?;
-                self.pam.ask(PamMessageKind::VisiblePrompt, label)?
+                output.extend(refusal);
+                self.pam.send(PamMessageKind::Information, &output.join("\n"))?;
+                self.pam.prompt(PamMessageKind::VisiblePrompt, label)?
             }
         };
-        Ok(Some(typed).filter(|typed| !typed.is_empty()))
+        Ok(Some(input).filter(|input| !input.is_empty()))
     }
 
-    fn ask_password(
+    fn prompt_password(
         &mut self,
         client: ClientContext<'_>,
         response: ResponseCode,
     ) -> io::Result<Result<Option<Zeroizing<String>>, OfflineResetError>> {
         loop {
             let password =
-                self.pam.ask(PamMessageKind::HiddenPrompt, Text::AskPassword.of(&self.language))?;
+                self.pam.prompt(PamMessageKind::HiddenPrompt, Text::AskPassword.localize(&self.language))?;
             if password.is_empty() {
                 return Ok(Ok(None));
             }
-            match client.finish(&mut self.cache, self.user, response, &password) {
+            match client.finish_reset(&mut self.cache, self.user, response, &password) {
                 Ok(()) => return Ok(Ok(Some(password))),
-                Err(refused) if refused.next() == DialogStep::PromptPassword => {
+                Err(error) if error.next_step() == DialogStep::PromptPassword => {
                     self.pam
-                        .send(PamMessageKind::Information, &self.fitted(&refused.text(&self.language)))?;
+                        .send(PamMessageKind::Information, &self.wrap_text(&error.message(&self.language)))?;
                 }
-                Err(refused) => return Ok(Err(refused)),
+                Err(error) => return Ok(Err(error)),
             }
         }
     }
@@ -221,10 +225,10 @@ mod tests {
     #[test]
     fn a_password_that_begins_with_a_question_mark_stays_a_password() {
         for password in ["", "secret?", "??", "?Secret-1", "?correcthorse battery", "?ABCD-EFGH-JKMN", "? "] {
-            assert_eq!(FieldCommand::of(password), None, "{password}");
+            assert_eq!(FieldCommand::parse(password), None, "{password}");
         }
-        assert_eq!(FieldCommand::of("?"), Some(FieldCommand::Begin));
+        assert_eq!(FieldCommand::parse("?"), Some(FieldCommand::Begin));
         let finish = FieldCommand::Finish { response: "abcd-EFGH-JKMN", password: " two words" };
-        assert_eq!(FieldCommand::of("?abcd-EFGH-JKMN  two words"), Some(finish));
+        assert_eq!(FieldCommand::parse("?abcd-EFGH-JKMN  two words"), Some(finish));
     }
 }

@@ -13,60 +13,62 @@ use std::time::{Duration, Instant};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
-pub(crate) fn url() -> Result<(), ClientCommandError> {
-    print(choose(&LinuxComputer::read()?)?)
+pub(crate) fn print_url() -> Result<(), ClientCommandError> {
+    print(choose_url(&LinuxComputer::load()?)?)
 }
 
-pub(crate) fn link() -> Result<(), ClientCommandError> {
-    let computer = LinuxComputer::read()?;
-    let url = choose(&computer)?;
+pub(crate) fn print_link() -> Result<(), ClientCommandError> {
+    let computer = LinuxComputer::load()?;
+    let url = choose_url(&computer)?;
     let settings = &computer.settings;
     let bypass = settings.proxy.as_ref().map(|proxy| proxy.bypass.as_slice()).unwrap_or_default();
-    let text = settings.link_text(&UserLanguage::of(&locale()));
+    let text = settings.link_text(&UserLanguage::from_locale(&locale()));
     print(
-        serde_json::json!({ "url": url, "text": text, "proxy": proxy(settings, &url)?, "proxy_bypass": bypass }),
+        serde_json::json!({ "url": url, "text": text, "proxy": proxy_url(settings, &url)?, "proxy_bypass": bypass }),
     )
 }
 
 /// The first URL whose port is open, or else the first. Through a proxy nothing is tried.
-pub(crate) fn choose(computer: &LinuxComputer) -> Result<String, ClientCommandError> {
+pub(crate) fn choose_url(computer: &LinuxComputer) -> Result<String, ClientCommandError> {
     // A damaged file must not hide the URL of the settings.
-    let urls = computer.store.remembered().unwrap_or_default().urls(&computer.settings);
+    let urls = computer.store.load_site_cache().unwrap_or_default().urls(&computer.settings);
     let is_choice = urls.len() > 1 && computer.settings.proxy.is_none();
-    let open = is_choice.then(|| first_open(&urls)).flatten();
-    open.or(urls.first())
-        .cloned()
-        .ok_or_else(|| ClientCommandError::Other(Text::NoSite.of(&UserLanguage::of(&locale())).into()))
+    let open = is_choice.then(|| first_reachable(&urls)).flatten();
+    open.or(urls.first()).cloned().ok_or_else(|| {
+        ClientCommandError::Other(Text::NoSite.localize(&UserLanguage::from_locale(&locale())).into())
+    })
 }
 
 /// In threads, since the lookup of a name has no time limit.
-fn first_open(urls: &[String]) -> Option<&String> {
-    let end = Instant::now() + CONNECT_TIMEOUT;
-    let try_one = |url: &String| {
-        let (sender, answer) = mpsc::channel();
+fn first_reachable(urls: &[String]) -> Option<&String> {
+    let deadline = Instant::now() + CONNECT_TIMEOUT;
+    let probe = |url: &String| {
+        let (sender, receiver) = mpsc::channel();
         let target = TargetUrl::parse(url);
         std::thread::spawn(move || {
-            sender.send(target.is_some_and(|target| connects(&target.host, target.port)))
+            sender.send(target.is_some_and(|target| can_connect(&target.host, target.port)))
         });
-        answer
+        receiver
     };
-    let answers: Vec<_> = urls.iter().map(try_one).collect();
-    let mut tried = urls.iter().zip(answers);
-    tried
-        .find(|(_, answer)| answer.recv_timeout(end.saturating_duration_since(Instant::now())) == Ok(true))
+    let receivers: Vec<_> = urls.iter().map(probe).collect();
+    let mut probes = urls.iter().zip(receivers);
+    probes
+        .find(|(_, receiver)| {
+            receiver.recv_timeout(deadline.saturating_duration_since(Instant::now())) == Ok(true)
+        })
         .map(|(url, _)| url)
 }
 
-fn connects(host: &str, port: u16) -> bool {
+fn can_connect(host: &str, port: u16) -> bool {
     let mut addresses = (host, port).to_socket_addrs().into_iter().flatten();
     addresses.any(|address| TcpStream::connect_timeout(&address, CONNECT_TIMEOUT).is_ok())
 }
 
-fn proxy(settings: &ClientSettings, url: &str) -> Result<Option<String>, ClientCommandError> {
+fn proxy_url(settings: &ClientSettings, url: &str) -> Result<Option<String>, ClientCommandError> {
     let (Some(proxy), Some(target)) = (&settings.proxy, TargetUrl::parse(url)) else { return Ok(None) };
     match proxy.route(&target)? {
         ProxyRoute::Bypassed => Ok(None),
-        ProxyRoute::Server(host, port) if proxy.direct_fallback && !connects(&host, port) => Ok(None),
+        ProxyRoute::Server(host, port) if proxy.direct_fallback && !can_connect(&host, port) => Ok(None),
         ProxyRoute::Server(host, port) if host.contains(':') => Ok(Some(format!("http://[{host}]:{port}"))),
         ProxyRoute::Server(host, port) => Ok(Some(format!("http://{host}:{port}"))),
         ProxyRoute::Script(_) if proxy.direct_fallback => Ok(None),

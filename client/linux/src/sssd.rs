@@ -21,19 +21,19 @@ pub(crate) struct SssdConfig(BTreeMap<String, BTreeMap<String, String>>);
 
 impl SssdConfig {
     /// Empty without SSSD.
-    pub(crate) fn read() -> Self {
+    pub(crate) fn load() -> Self {
         let snippets = fs::read_dir("/etc/sssd/conf.d").into_iter().flatten().flatten();
         let snippets =
             snippets.filter(|file| file.file_name().to_str().is_some_and(|name| !name.starts_with('.')));
         let mut files: Vec<_> = snippets.map(|file| file.path()).collect();
-        files.retain(|file| file.extension().is_some_and(|end| end == "conf"));
+        files.retain(|file| file.extension().is_some_and(|extension| extension == "conf"));
         files.sort();
         files.insert(0, "/etc/sssd/sssd.conf".into());
         let texts = files.iter().filter_map(|file| fs::read(file).ok());
-        texts.fold(Self::default(), |config, text| config.with(&String::from_utf8_lossy(&text)))
+        texts.fold(Self::default(), |config, text| config.merge(&String::from_utf8_lossy(&text)))
     }
 
-    fn with(mut self, text: &str) -> Self {
+    fn merge(mut self, text: &str) -> Self {
         let mut section = "";
         for line in text.lines().map(str::trim).filter(|line| !line.starts_with(['#', ';'])) {
             if let Some(name) = line.strip_prefix('[').and_then(|line| line.strip_suffix(']')) {
@@ -53,7 +53,7 @@ impl SssdConfig {
     fn domains(&self) -> impl Iterator<Item = &str> {
         self.0.keys().filter_map(|section| {
             let name = section.strip_prefix("domain/")?;
-            let is_listed = list(self.value("sssd", "domains")).any(|listed| listed == name);
+            let is_listed = split_list(self.value("sssd", "domains")).any(|listed| listed == name);
             let enabled = self.value(section, "enabled").map(|value| value.eq_ignore_ascii_case("true"));
             enabled.unwrap_or(is_listed).then_some(name)
         })
@@ -86,12 +86,12 @@ impl SssdConfig {
     }
 
     pub(crate) fn servers(&self) -> Vec<String> {
-        let first = list(self.joined_value("ad_server").or(Some(SRV_PLACEHOLDER)));
-        first.chain(list(self.joined_value("ad_backup_server"))).map(str::to_owned).collect()
+        let first = split_list(self.joined_value("ad_server").or(Some(SRV_PLACEHOLDER)));
+        first.chain(split_list(self.joined_value("ad_backup_server"))).map(str::to_owned).collect()
     }
 }
 
-fn list(value: Option<&str>) -> impl Iterator<Item = &str> {
+fn split_list(value: Option<&str>) -> impl Iterator<Item = &str> {
     value.unwrap_or_default().split(',').map(str::trim).filter(|item| !item.is_empty())
 }
 
@@ -99,7 +99,7 @@ fn list(value: Option<&str>) -> impl Iterator<Item = &str> {
 #[derive(Default)]
 pub(crate) struct SssdCache {
     /// The name of the last search, and the user whose logon it found usable.
-    found: Option<(String, CachedUser)>,
+    last_found: Option<(String, CachedUser)>,
 }
 
 struct CachedUser {
@@ -110,18 +110,18 @@ struct CachedUser {
 
 impl SssdCache {
     /// SSSD itself resolves the name, in whatever form it accepts. So no name reaches a filter.
-    fn search(user: &str) -> io::Result<Option<CachedUser>> {
+    fn find_user(user: &str) -> io::Result<Option<CachedUser>> {
         const EXIT_NOT_FOUND: i32 = 2;
         let account = tool::run(tool::command("getent").args(["--service=sss", "--", "passwd", user]), "")?;
-        if account.code == EXIT_NOT_FOUND {
+        if account.exit_code == EXIT_NOT_FOUND {
             return Ok(None);
         }
-        let uid = account.text()?.split(':').nth(2).and_then(|uid| uid.parse::<u32>().ok());
+        let uid = account.checked_stdout()?.split(':').nth(2).and_then(|uid| uid.parse::<u32>().ok());
         let uid = uid.ok_or_else(|| io::Error::other("getent printed no user id"))?;
         let filter = format!(
             "(&(objectCategory=user)(uidNumber={uid})(|({HASH_ATTRIBUTE}=*)({LAST_ONLINE_ATTRIBUTE}=*)))"
         );
-        let config = SssdConfig::read();
+        let config = SssdConfig::load();
         let now = LinuxPlatform.now()?.calendar;
         let mut found = Vec::new();
         for domain in config.domains() {
@@ -136,7 +136,7 @@ impl SssdCache {
                     HASH_ATTRIBUTE,
                     LAST_ONLINE_ATTRIBUTE,
                 ]);
-                let entries = ldif::entries(tool::run(&mut search, "")?.text()?);
+                let entries = ldif::parse_entries(tool::run(&mut search, "")?.checked_stdout()?);
                 found.extend(entries.into_iter().map(|entry| {
                     let last_online =
                         entry.text(LAST_ONLINE_ATTRIBUTE).and_then(|time| time.parse().ok()).unwrap_or(0);
@@ -155,21 +155,22 @@ impl SssdCache {
     }
 
     /// `lastOnlineAuth` stays, so that SSSD's limit on the age of a cached logon still holds.
-    fn write(database: &Path, entry: &ClientEntry, password: &str) -> io::Result<()> {
-        let dn = ldif::line("dn", &entry.dn);
+    fn write_password(database: &Path, entry: &ClientEntry, password: &str) -> io::Result<()> {
+        let dn = ldif::encode_line("dn", &entry.dn);
         let now = LinuxPlatform.now()?.calendar;
         // Deleting the old value fails if SSSD has removed or changed it since the search.
-        let old = Zeroizing::new(ldif::line(HASH_ATTRIBUTE, entry.text(HASH_ATTRIBUTE).unwrap_or_default()));
-        let new = Zeroizing::new(ldif::line(HASH_ATTRIBUTE, &*new_hash(password)?));
+        let old =
+            Zeroizing::new(ldif::encode_line(HASH_ATTRIBUTE, entry.text(HASH_ATTRIBUTE).unwrap_or_default()));
+        let new = Zeroizing::new(ldif::encode_line(HASH_ATTRIBUTE, &*new_hash(password)?));
         let change = Zeroizing::new(format!(
             "{dn}changetype: modify\ndelete: {HASH_ATTRIBUTE}\n{}-\nadd: {HASH_ATTRIBUTE}\n{}-\n\
              replace: lastCachedPasswordChange\nlastCachedPasswordChange: {now}\n-\n\
              replace: failedLoginAttempts\nfailedLoginAttempts: 0\n",
             *old, *new
         ));
-        let written = tool::run(tool::command("ldbmodify").arg("-H").arg(database), &change)?;
+        let output = tool::run(tool::command("ldbmodify").arg("-H").arg(database), &change)?;
         // Its errors may quote the hashes.
-        match written.code {
+        match output.exit_code {
             0 => Ok(()),
             code => Err(io::Error::other(format!(
                 "ldbmodify ended with {code} on {}; check the free space",
@@ -181,13 +182,13 @@ impl SssdCache {
 
 fn new_hash(password: &str) -> io::Result<Zeroizing<String>> {
     let mut random = [0; 16];
-    LinuxPlatform.random(&mut random)?;
-    let letters = random.iter().filter_map(|byte| SALT_ALPHABET.get(usize::from(byte % 64)));
-    hash(password, &letters.copied().map(char::from).collect::<String>())
+    LinuxPlatform.fill_random(&mut random)?;
+    let salt = random.iter().filter_map(|byte| SALT_ALPHABET.get(usize::from(byte % 64)));
+    sha512_crypt(password, &salt.copied().map(char::from).collect::<String>())
 }
 
 /// SHA-512 crypt with its default rounds, as SSSD writes it.
-fn hash(password: &str, salt: &str) -> io::Result<Zeroizing<String>> {
+fn sha512_crypt(password: &str, salt: &str) -> io::Result<Zeroizing<String>> {
     let hash = sha_crypt::sha512_crypt_b64(
         password.as_bytes(),
         salt.as_bytes(),
@@ -199,26 +200,26 @@ fn hash(password: &str, salt: &str) -> io::Result<Zeroizing<String>> {
 
 impl CachedLogons for SssdCache {
     fn find(&mut self, user: &str) -> Result<CachedLogon, LogonError> {
-        self.found = None;
-        let found =
-            Self::search(user).map_err(|why| LogonError(format!("cannot read SSSD's cache: {why}")))?;
+        self.last_found = None;
+        let found = Self::find_user(user)
+            .map_err(|error| LogonError(format!("cannot read SSSD's cache: {error}")))?;
         let Some(found) = found else { return Ok(CachedLogon::Unknown) };
         if !found.is_usable {
             return Ok(CachedLogon::Unusable);
         }
         let guid = found.entry.text("uniqueID").and_then(|guid| guid.parse().ok());
-        self.found = Some((user.to_owned(), found));
+        self.last_found = Some((user.to_owned(), found));
         guid.map(CachedLogon::Usable)
             .ok_or_else(|| LogonError("SSSD has cached no objectGUID; use id_provider = ad".to_owned()))
     }
 
     /// Changes the very entry whose GUID the response was checked against.
     fn replace(&mut self, user: &str, password: &str) -> Result<(), LogonError> {
-        let found = self.found.take().filter(|(name, ..)| name == user);
+        let found = self.last_found.take().filter(|(name, ..)| name == user);
         let (_, CachedUser { database, entry, .. }) =
             found.ok_or_else(|| LogonError("the user has no cached logon".to_owned()))?;
-        Self::write(&database, &entry, password)
-            .map_err(|why| LogonError(format!("cannot write SSSD's cache: {why}")))
+        Self::write_password(&database, &entry, password)
+            .map_err(|error| LogonError(format!("cannot write SSSD's cache: {error}")))
     }
 }
 
@@ -229,7 +230,7 @@ mod tests {
     #[test]
     fn the_hash_is_that_of_the_specification() {
         assert_eq!(
-            *hash("Hello world!", "saltstring").unwrap(),
+            *sha512_crypt("Hello world!", "saltstring").unwrap(),
             "$6$saltstring$svn8UoSVapNtMuq1ukKS4tPQd8iKwSMHWjl/O817G3uBnIFNjnQJuesI68u4OTLiBFdcbYEdFCoEOfaS35inz1"
         );
     }
@@ -239,8 +240,8 @@ mod tests {
         let main = "[sssd]\ndomains = local, corp\n[domain/before]\nid_provider = ad\n[domain/local]\nid_provider = ldap\n\
                     [domain/corp]\nid_provider=ad\nad_server = dc0\n# krb5_keytab = no\n";
         let config = SssdConfig::default()
-            .with(main)
-            .with("[domain/corp]\nad_server = dc1, _srv_\nad_backup_server = dc2");
+            .merge(main)
+            .merge("[domain/corp]\nad_server = dc1, _srv_\nad_backup_server = dc2");
         assert_eq!((config.joined_domain(), config.keytab()), (Some("corp"), "/etc/krb5.keytab"));
         assert_eq!(config.servers(), ["dc1", SRV_PLACEHOLDER, "dc2"]);
         assert_eq!(SssdConfig::default().servers(), [SRV_PLACEHOLDER]);

@@ -8,19 +8,19 @@ use crate::{ClientCommandError, print};
 const CLIENT_VERSION: &str = concat!("linux ", env!("CARGO_PKG_VERSION"));
 
 pub(crate) fn run() -> Result<(), ClientCommandError> {
-    let computer = LinuxComputer::read()?;
-    let sssd = SssdConfig::read();
+    let computer = LinuxComputer::load()?;
+    let sssd = SssdConfig::load();
     let log = |failure: &ClientCommandError| match failure {
-        ClientCommandError::Offline(why) => computer.log.detail(why),
-        other => computer.log.error(other.text()),
+        ClientCommandError::Offline(message) => computer.log.detail(message),
+        other => computer.log.error(other.message()),
     };
-    let tickets = KerberosTickets::of_computer(sssd.keytab(), sssd.joined_domain())
+    let tickets = KerberosTickets::for_computer(sssd.keytab(), sssd.joined_domain())
         .map_err(ClientCommandError::from)
         .inspect_err(log)?;
     let mut directory = tickets.connect(&sssd.servers()).inspect_err(log)?;
-    let synced = computer.client().sync(&mut directory, &tickets.account, CLIENT_VERSION)?;
-    match crate::status::obstacle(computer.logons) {
-        Some(obstacle) => print(obstacle),
-        None => print(synced.outcome),
+    let report = computer.client().sync(&mut directory, &tickets.account, CLIENT_VERSION)?;
+    match crate::status::unsupported_reason(computer.logon_service) {
+        Some(reason) => print(reason),
+        None => print(report.outcome),
     }
 }

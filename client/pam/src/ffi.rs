@@ -25,7 +25,7 @@ unsafe extern "C" {
     fn pam_prompt(
         handle: *mut c_void,
         style: c_int,
-        answer: *mut *mut c_char,
+        response: *mut *mut c_char,
         format: *const c_char,
         ...
     ) -> c_int;
@@ -50,7 +50,7 @@ impl PamHost for PamHandle {
         (found && !value.is_null()).then(|| unsafe { CStr::from_ptr(value) })
     }
 
-    fn ask_password(&mut self) {
+    fn prompt_password(&mut self) {
         // SAFETY: the handle is valid. Without a prompt PAM uses its own.
         unsafe { pam_get_authtok(self.0, PamItem::Password as c_int, &mut ptr::null(), ptr::null()) };
     }
@@ -61,20 +61,20 @@ impl PamHost for PamHandle {
     }
 
     fn converse(&mut self, style: PamMessageStyle, text: &CStr) -> Option<Zeroizing<Vec<u8>>> {
-        let mut answer = ptr::null_mut();
+        let mut response = ptr::null_mut();
         // SAFETY: the handle is valid, and the format takes one text.
         let code =
-            unsafe { pam_prompt(self.0, style as c_int, &raw mut answer, c"%s".as_ptr(), text.as_ptr()) };
-        if answer.is_null() {
+            unsafe { pam_prompt(self.0, style as c_int, &raw mut response, c"%s".as_ptr(), text.as_ptr()) };
+        if response.is_null() {
             return None;
         }
         // SAFETY: the answer is a text from `malloc` that now belongs to the module.
         unsafe {
             let bytes =
-                std::slice::from_raw_parts_mut(answer.cast::<u8>(), CStr::from_ptr(answer).count_bytes());
+                std::slice::from_raw_parts_mut(response.cast::<u8>(), CStr::from_ptr(response).count_bytes());
             let copy = Zeroizing::new(bytes.to_vec());
             bytes.zeroize();
-            free(answer.cast());
+            free(response.cast());
             (code == PAM_SUCCESS).then_some(copy)
         }
     }
@@ -95,10 +95,10 @@ unsafe extern "C" fn pam_sm_authenticate(
     arguments: *const *const c_char,
 ) -> c_int {
     let outcome = catch_unwind(|| {
-        let places = 0..usize::try_from(count).unwrap_or_default();
+        let indices = 0..usize::try_from(count).unwrap_or_default();
         // SAFETY: each place holds a text that outlives this call.
         let options =
-            places.filter_map(|place| unsafe { CStr::from_ptr(*arguments.add(place)) }.to_str().ok());
+            indices.filter_map(|index| unsafe { CStr::from_ptr(*arguments.add(index)) }.to_str().ok());
         relay::authenticate(&mut PamHandle(handle), &options.collect::<Vec<_>>())
     });
     if matches!(outcome, Ok(RelayOutcome::Stop)) { PAM_AUTH_ERR } else { PAM_IGNORE }

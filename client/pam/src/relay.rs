@@ -42,7 +42,7 @@ pub(crate) trait PamHost {
     fn is_root(&self) -> bool;
     fn item(&self, item: PamItem) -> Option<&CStr>;
     /// Asks only if no earlier module has.
-    fn ask_password(&mut self);
+    fn prompt_password(&mut self);
     fn set_password(&mut self, password: &CStr) -> bool;
     /// The answer, if it is a prompt and the user did not cancel.
     fn converse(&mut self, style: PamMessageStyle, text: &CStr) -> Option<Zeroizing<Vec<u8>>>;
@@ -58,44 +58,44 @@ pub(crate) enum RelayOutcome {
 
 pub(crate) fn authenticate(host: &mut impl PamHost, options: &[&str]) -> RelayOutcome {
     if options.contains(&"ask") {
-        host.ask_password();
+        host.prompt_password();
     }
     let is_local = host.item(PamItem::RemoteHost).is_none_or(CStr::is_empty);
-    let is_call = host.item(PamItem::Password).is_some_and(|typed| typed.to_bytes().starts_with(b"?"));
+    let is_command = host.item(PamItem::Password).is_some_and(|input| input.to_bytes().starts_with(b"?"));
     let service = host.item(PamItem::Service).and_then(|service| service.to_str().ok());
-    let screen = service.and_then(|service| screen(options, service));
-    let Some(screen) = screen.filter(|_| is_call && is_local && host.is_root()) else {
+    let screen = service.and_then(|service| screen_for_service(options, service));
+    let Some(screen) = screen.filter(|_| is_command && is_local && host.is_root()) else {
         return RelayOutcome::Continue;
     };
     // If the program is missing or fails, a password that begins with `?` must still work.
-    run(host, screen, hold(options)).unwrap_or(RelayOutcome::Continue)
+    run_client(host, screen, failure_delay(options)).unwrap_or(RelayOutcome::Continue)
 }
 
 /// How long a failing logon waits, on a screen that shows a message only until then.
-fn hold(options: &[&str]) -> Duration {
+fn failure_delay(options: &[&str]) -> Duration {
     let seconds = options.iter().find_map(|option| option.strip_prefix("hold=")?.parse().ok());
     Duration::from_secs(seconds.unwrap_or_default())
 }
 
-fn screen<'o>(options: &[&'o str], service: &str) -> Option<&'o str> {
+fn screen_for_service<'o>(options: &[&'o str], service: &str) -> Option<&'o str> {
     let lists = options.iter().filter_map(|option| option.split_once('='));
     let mut screens = lists.filter(|(screen, _)| SCREEN_KINDS.contains(screen));
-    screens.find(|(_, services)| services.split(',').any(|one| one == service)).map(|(screen, _)| screen)
+    screens.find(|(_, services)| services.split(',').any(|name| name == service)).map(|(screen, _)| screen)
 }
 
-fn run(host: &mut impl PamHost, screen: &str, hold: Duration) -> io::Result<RelayOutcome> {
+fn run_client(host: &mut impl PamHost, screen: &str, delay: Duration) -> io::Result<RelayOutcome> {
     // Unlike a pipe, a socket does not end the host by SIGPIPE.
-    let (socket, theirs) = UnixStream::pair()?;
+    let (socket, child_socket) = UnixStream::pair()?;
     socket.set_read_timeout(Some(IDLE_TIMEOUT))?;
     let mut program = Command::new(CLIENT_PATH)
         .args(["pam", screen])
         .env_clear()
         .envs(LOCALE_ENV_VARS.iter().filter_map(|name| Some((name, std::env::var_os(name)?))))
-        .stdin(OwnedFd::from(theirs))
+        .stdin(OwnedFd::from(child_socket))
         .stdout(Stdio::null())
         .stderr(Stdio::null())
         .spawn()?;
-    let outcome = relay(host, &socket, hold);
+    let outcome = relay(host, &socket, delay);
     drop(socket);
     if outcome.as_ref().is_err_and(|error| error.kind() == io::ErrorKind::WouldBlock) {
         program.kill()?;
@@ -105,7 +105,7 @@ fn run(host: &mut impl PamHost, screen: &str, hold: Duration) -> io::Result<Rela
     outcome
 }
 
-fn relay(host: &mut impl PamHost, mut socket: &UnixStream, hold: Duration) -> io::Result<RelayOutcome> {
+fn relay(host: &mut impl PamHost, mut socket: &UnixStream, delay: Duration) -> io::Result<RelayOutcome> {
     for item in [PamItem::User, PamItem::Password] {
         socket.write_all(host.item(item).unwrap_or_default().to_bytes_with_nul())?;
     }
@@ -122,11 +122,11 @@ fn relay(host: &mut impl PamHost, mut socket: &UnixStream, hold: Duration) -> io
                 } else {
                     PamMessageStyle::HiddenPrompt
                 };
-                let Some(answer) = host.converse(style, text) else { return Ok(RelayOutcome::Stop) };
-                socket.write_all(&answer)?;
+                let Some(response) = host.converse(style, text) else { return Ok(RelayOutcome::Stop) };
+                socket.write_all(&response)?;
                 socket.write_all(&[0])?;
             }
-            b'w' => host.delay_failure(hold),
+            b'w' => host.delay_failure(delay),
             b'c' => return Ok(RelayOutcome::Continue),
             b'p' if host.set_password(text) => return Ok(RelayOutcome::Continue),
             _ => return Ok(RelayOutcome::Stop),
@@ -155,7 +155,8 @@ mod tests {
     #[test]
     fn only_a_service_that_is_listed_by_its_whole_name_has_a_screen() {
         let options = ["ask", "console=login", "dialog=gdm-password,lightdm", "other=sshd"];
-        let screens = ["login", "lightdm", "gdm", "sshd", "ask", ""].map(|service| screen(&options, service));
+        let screens = ["login", "lightdm", "gdm", "sshd", "ask", ""]
+            .map(|service| screen_for_service(&options, service));
         assert_eq!(screens, [Some("console"), Some("dialog"), None, None, None, None]);
     }
 }

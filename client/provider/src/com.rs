@@ -13,7 +13,7 @@ pub(crate) fn is_logon(scenario: CREDENTIAL_PROVIDER_USAGE_SCENARIO) -> bool {
 }
 
 /// Turns a panic into an error. It would otherwise end the logon screen.
-pub(crate) fn guarded<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
+pub(crate) fn catch_panic<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
     catch_unwind(AssertUnwindSafe(work)).unwrap_or_else(|_| Err(E_UNEXPECTED.into()))
 }
 
@@ -21,14 +21,14 @@ pub(crate) fn guarded<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
 ///
 /// # Safety
 /// `place` is null or writable.
-pub(crate) unsafe fn put<T>(place: *mut T, value: T) -> Result<()> {
+pub(crate) unsafe fn write_out<T>(out: *mut T, value: T) -> Result<()> {
     // SAFETY: as the caller promises.
-    unsafe { NonNull::new(place).ok_or(E_POINTER)?.write(value) };
+    unsafe { NonNull::new(out).ok_or(E_POINTER)?.write(value) };
     Ok(())
 }
 
 /// A copy that the receiver frees.
-pub(crate) fn allocated<T: Copy>(items: &[T]) -> Result<*mut T> {
+pub(crate) fn alloc_copy<T: Copy>(items: &[T]) -> Result<*mut T> {
     // SAFETY: the memory has the size of the items, and is aligned for any type.
     unsafe {
         let copy =
@@ -38,8 +38,8 @@ pub(crate) fn allocated<T: Copy>(items: &[T]) -> Result<*mut T> {
     }
 }
 
-pub(crate) fn allocated_text(text: &str) -> Result<PWSTR> {
-    allocated(&text.encode_utf16().chain([0]).collect::<Vec<_>>()).map(PWSTR)
+pub(crate) fn alloc_text(text: &str) -> Result<PWSTR> {
+    alloc_copy(&text.encode_utf16().chain([0]).collect::<Vec<_>>()).map(PWSTR)
 }
 
 /// Reads and frees a text that a method has allocated.

@@ -21,7 +21,7 @@ pub(crate) struct TileEvents {
 
 impl TileEvents {
     /// Every Windows since 8 has it.
-    fn second(&self) -> Result<ICredentialProviderCredentialEvents2> {
+    fn events2(&self) -> Result<ICredentialProviderCredentialEvents2> {
         self.screen.cast()
     }
 }
@@ -88,11 +88,11 @@ impl ICredentialProviderCredentialEvents_Impl for TileEvents_Impl {
 // SAFETY: as above.
 impl ICredentialProviderCredentialEvents2_Impl for TileEvents_Impl {
     fn BeginFieldUpdates(&self) -> Result<()> {
-        unsafe { self.second()?.BeginFieldUpdates() }
+        unsafe { self.events2()?.BeginFieldUpdates() }
     }
 
     fn EndFieldUpdates(&self) -> Result<()> {
-        unsafe { self.second()?.EndFieldUpdates() }
+        unsafe { self.events2()?.EndFieldUpdates() }
     }
 
     fn SetFieldOptions(
@@ -101,6 +101,6 @@ impl ICredentialProviderCredentialEvents2_Impl for TileEvents_Impl {
         field: u32,
         options: CREDENTIAL_PROVIDER_CREDENTIAL_FIELD_OPTIONS,
     ) -> Result<()> {
-        unsafe { self.second()?.SetFieldOptions(&self.tile, field, options) }
+        unsafe { self.events2()?.SetFieldOptions(&self.tile, field, options) }
     }
 }

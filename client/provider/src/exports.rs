@@ -1,6 +1,6 @@
 //! What COM calls to get our objects.
 
-use crate::com::{guarded, put};
+use crate::com::{catch_panic, write_out};
 use crate::{filter, provider};
 use passquorum_win32::providers;
 use std::ffi::c_void;
@@ -21,7 +21,7 @@ impl IClassFactory_Impl for ClassFactory_Impl {
     ) -> Result<()> {
         let create = || if outer.is_null() { self.0() } else { Err(CLASS_E_NOAGGREGATION.into()) };
         // SAFETY: COM passes null or valid pointers.
-        unsafe { hand_out(create, id, result) }
+        unsafe { create_and_query(create, id, result) }
     }
 
     fn LockServer(&self, _: BOOL) -> Result<()> {
@@ -31,15 +31,15 @@ impl IClassFactory_Impl for ClassFactory_Impl {
 
 /// # Safety
 /// Each pointer is null or valid.
-unsafe fn hand_out(
+unsafe fn create_and_query(
     create: impl FnOnce() -> Result<IUnknown>,
     id: *const GUID,
     result: *mut *mut c_void,
 ) -> Result<()> {
     // SAFETY: as the caller promises.
     unsafe {
-        put(result, null_mut())?;
-        guarded(create)?.query(id.as_ref().ok_or(E_POINTER)?, result).ok()
+        write_out(result, null_mut())?;
+        catch_panic(create)?.query(id.as_ref().ok_or(E_POINTER)?, result).ok()
     }
 }
 
@@ -52,13 +52,13 @@ unsafe extern "system" fn DllGetClassObject(
     result: *mut *mut c_void,
 ) -> HRESULT {
     let factory = |class: Option<&GUID>| match class {
-        Some(&providers::WRAPPER_CLSID) => Ok(ClassFactory(provider::wrapper).into()),
-        Some(&providers::SEPARATE_TILE_CLSID) => Ok(ClassFactory(provider::separate_tile).into()),
+        Some(&providers::WRAPPER_CLSID) => Ok(ClassFactory(provider::create_wrapper).into()),
+        Some(&providers::SEPARATE_TILE_CLSID) => Ok(ClassFactory(provider::create_separate_tile).into()),
         Some(&providers::FILTER_CLSID) => Ok(ClassFactory(|| Ok(filter::ProviderFilter.into())).into()),
         _ => Err(CLASS_E_CLASSNOTAVAILABLE.into()),
     };
     // SAFETY: as the caller promises.
-    unsafe { hand_out(|| factory(class.as_ref()), id, result) }.into()
+    unsafe { create_and_query(|| factory(class.as_ref()), id, result) }.into()
 }
 
 /// The library stays until the logon screen ends: it holds the job of the open window.

@@ -27,7 +27,7 @@ pub(crate) struct TileField {
     pub(crate) text: String,
 }
 
-pub(crate) fn fields(settings: &ClientSettings, with_title: bool) -> Vec<TileField> {
+pub(crate) fn link_fields(settings: &ClientSettings, with_title: bool) -> Vec<TileField> {
     let language = policy::language();
     let is_offline_offered = settings.offline_reset && !computer::is_remote_session();
     let all = [
@@ -48,7 +48,7 @@ pub(crate) fn log_error(message: impl Display) {
 }
 
 /// `user` is the SID of the tile's user, if it has one. `owner` is the logon screen's window.
-pub(crate) fn click(kind: TileFieldKind, user: Option<&str>, owner: HWND) -> windows_core::Result<()> {
+pub(crate) fn handle_click(kind: TileFieldKind, user: Option<&str>, owner: HWND) -> windows_core::Result<()> {
     let (command, user, children) = match kind {
         TileFieldKind::Title => return Ok(()),
         TileFieldKind::Site => ("window", None, ChildProcessPolicy::InOwnJob),
@@ -56,9 +56,9 @@ pub(crate) fn click(kind: TileFieldKind, user: Option<&str>, owner: HWND) -> win
     };
     let owner = owner.0.addr().to_string();
     let arguments: Vec<_> = [logon_screen::WINDOW_OPTION, &owner, command].into_iter().chain(user).collect();
-    let mut open = WINDOW_PROCESS.lock().unwrap_or_else(PoisonError::into_inner);
-    *open = None;
-    *open = Some(start(&arguments, children).map_err(|error| {
+    let mut running = WINDOW_PROCESS.lock().unwrap_or_else(PoisonError::into_inner);
+    *running = None;
+    *running = Some(start_client(&arguments, children).map_err(|error| {
         log_error(format_args!("the link does not work: {error}; install the client again"));
         E_FAIL
     })?);
@@ -66,8 +66,8 @@ pub(crate) fn click(kind: TileFieldKind, user: Option<&str>, owner: HWND) -> win
 }
 
 /// The program lies beside this library.
-fn start(arguments: &[&str], children: ChildProcessPolicy) -> io::Result<JobProcess> {
-    let library = providers::library(providers::WRAPPER_CLSID);
+fn start_client(arguments: &[&str], children: ChildProcessPolicy) -> io::Result<JobProcess> {
+    let library = providers::library_path(providers::WRAPPER_CLSID);
     let library =
         library.ok_or_else(|| io::Error::other("the provider is not registered with its whole path"))?;
     process::start(&library.with_file_name(CLIENT_EXE), arguments, children)

@@ -1,6 +1,6 @@
 //! `ICredentialProvider`: another provider's fields and tiles with ours behind them, or ours alone.
 
-use crate::com::{self, guarded, put};
+use crate::com::{self, catch_panic, write_out};
 use crate::links::{self, TileField, TileFieldKind};
 use crate::{filter, tile};
 use passquorum_win32::policy;
@@ -23,18 +23,18 @@ struct CredentialProvider {
     tiles: RefCell<Vec<(Option<usize>, ICredentialProviderCredential)>>,
 }
 
-pub(crate) fn wrapper() -> Result<IUnknown> {
+pub(crate) fn create_wrapper() -> Result<IUnknown> {
     let settings = policy::read().0;
-    Ok(create(Some(filter::wrapped(&settings)?), links::fields(&settings, false)))
+    Ok(create(Some(filter::create_wrapped(&settings)?), links::link_fields(&settings, false)))
 }
 
 /// It also stands in where no provider is wrapped.
-pub(crate) fn separate_tile() -> Result<IUnknown> {
+pub(crate) fn create_separate_tile() -> Result<IUnknown> {
     let settings = policy::read().0;
-    if !settings.separate_tile && filter::wrapped(&settings).is_ok() {
+    if !settings.separate_tile && filter::create_wrapped(&settings).is_ok() {
         return Err(E_NOTIMPL.into());
     }
-    Ok(create(None, links::fields(&settings, true)))
+    Ok(create(None, links::link_fields(&settings, true)))
 }
 
 /// Windows tells the two generations of providers apart by `ICredentialProviderSetUserArray`, so ours is of the other's.
@@ -58,29 +58,29 @@ impl CredentialProvider {
         // SAFETY: each descriptor and its label are ours to free.
         unsafe {
             let count = inner.GetFieldDescriptorCount()?;
-            let mut free = count;
+            let mut next_id = count;
             for index in 0..count {
                 let allocated = inner.GetFieldDescriptorAt(index)?;
                 let descriptor = *allocated.as_ref().ok_or(E_POINTER)?;
                 CoTaskMemFree(Some(allocated.cast()));
                 com::take_text(descriptor.pszLabel);
-                free = free.max(descriptor.dwFieldID.saturating_add(1));
+                next_id = next_id.max(descriptor.dwFieldID.saturating_add(1));
             }
-            Ok((count, free))
+            Ok((count, next_id))
         }
     }
 
     fn descriptor(&self, index: u32) -> Result<*mut Descriptor> {
-        let (count, first) = self.inner_fields()?;
+        let (count, first_id) = self.inner_fields()?;
         if index < count {
             // SAFETY: the call takes no pointer.
             return unsafe { self.inner()?.GetFieldDescriptorAt(index) };
         }
         let field = self.fields.get((index - count) as usize).ok_or(E_INVALIDARG)?;
-        com::allocated(&[Descriptor {
-            dwFieldID: first.saturating_add(index - count),
+        com::alloc_copy(&[Descriptor {
+            dwFieldID: first_id.saturating_add(index - count),
             cpft: if field.kind == TileFieldKind::Title { CPFT_LARGE_TEXT } else { CPFT_COMMAND_LINK },
-            pszLabel: com::allocated_text(&field.text)?,
+            pszLabel: com::alloc_text(&field.text)?,
             guidFieldType: GUID::zeroed(),
         }])
     }
@@ -91,13 +91,13 @@ impl CredentialProvider {
         // SAFETY: as the caller promises.
         unsafe {
             let Some(inner) = &self.inner else {
-                return put(count, 1)
-                    .and(put(default, CREDENTIAL_PROVIDER_NO_DEFAULT))
-                    .and(put(logs_on, false.into()));
+                return write_out(count, 1)
+                    .and(write_out(default, CREDENTIAL_PROVIDER_NO_DEFAULT))
+                    .and(write_out(logs_on, false.into()));
             };
             inner.GetCredentialCount(count, default, logs_on)?;
             if count.as_ref() == Some(&0) {
-                filter::note_success();
+                filter::record_success();
             }
         }
         Ok(())
@@ -111,7 +111,7 @@ impl CredentialProvider {
             None => return Err(E_INVALIDARG.into()),
         };
         let key = inner.as_ref().map(|inner| inner.as_raw().addr());
-        if let Some((_, tile)) = self.tiles.borrow().iter().find(|(known, _)| *known == key) {
+        if let Some((_, tile)) = self.tiles.borrow().iter().find(|(cached, _)| *cached == key) {
             return Ok(tile.clone());
         }
         let tile = tile::create(inner, self.inner_fields()?.1, self.fields.clone());
@@ -163,15 +163,15 @@ macro_rules! provider_methods {
             }
 
             fn GetFieldDescriptorAt(&self, index: u32) -> Result<*mut Descriptor> {
-                guarded(|| self.0.descriptor(index))
+                catch_panic(|| self.0.descriptor(index))
             }
 
             fn GetCredentialCount(&self, count: *mut u32, default: *mut u32, logs_on: *mut BOOL) -> Result<()> {
-                guarded(|| unsafe { self.0.count_tiles(count, default, logs_on) })
+                catch_panic(|| unsafe { self.0.count_tiles(count, default, logs_on) })
             }
 
             fn GetCredentialAt(&self, index: u32) -> Result<ICredentialProviderCredential> {
-                guarded(|| self.0.tile(index))
+                catch_panic(|| self.0.tile(index))
             }
         }
     )*};

@@ -1,7 +1,7 @@
 //! `ICredentialProviderCredential`: answers for our fields, and passes all else to the wrapped tile. What the user types
 //! is passed on as a pointer and never read.
 
-use crate::com::{self, guarded, put};
+use crate::com::{self, catch_panic, write_out};
 use crate::events::TileEvents;
 use crate::filter;
 use crate::links::{self, TileField, TileFieldKind};
@@ -19,15 +19,15 @@ use windows_core::{BOOL, IUnknownImpl as _, Interface, PCWSTR, PWSTR, Ref, Resul
 struct Tile {
     inner: Option<Credential>,
     /// The id of the first of our fields.
-    first: u32,
+    first_id: u32,
     fields: Vec<TileField>,
     /// From `Advise` to `UnAdvise`.
     screen: Cell<Option<ScreenEvents>>,
 }
 
 /// The tile belongs to a user, or connects to a network first, if the wrapped one does.
-pub(crate) fn create(inner: Option<Credential>, first: u32, fields: Vec<TileField>) -> Credential {
-    let tile = Tile { inner, first, fields, screen: Cell::new(None) };
+pub(crate) fn create(inner: Option<Credential>, first_id: u32, fields: Vec<TileField>) -> Credential {
+    let tile = Tile { inner, first_id, fields, screen: Cell::new(None) };
     match (tile.inner_as::<UsersCredential>().is_ok(), tile.inner_as::<Connectable>().is_ok()) {
         (false, false) => PlainTile(tile).into(),
         (true, false) => UserTile(tile).into(),
@@ -37,13 +37,13 @@ pub(crate) fn create(inner: Option<Credential>, first: u32, fields: Vec<TileFiel
 }
 
 impl Tile {
-    fn own(&self, id: u32) -> Option<&TileField> {
-        self.fields.get(id.checked_sub(self.first)? as usize)
+    fn added_field(&self, id: u32) -> Option<&TileField> {
+        self.fields.get(id.checked_sub(self.first_id)? as usize)
     }
 
     /// The wrapped tile, unless the field is ours.
-    fn holder_of(&self, id: u32) -> Result<&Credential> {
-        Ok(self.inner.as_ref().filter(|_| self.own(id).is_none()).ok_or(E_INVALIDARG)?)
+    fn inner_for_field(&self, id: u32) -> Result<&Credential> {
+        Ok(self.inner.as_ref().filter(|_| self.added_field(id).is_none()).ok_or(E_INVALIDARG)?)
     }
 
     fn inner_as<I: Interface>(&self) -> Result<I> {
@@ -59,14 +59,14 @@ impl Tile {
         unsafe { inner.Advise(&events) }
     }
 
-    fn text(&self, field: &TileField) -> Result<PWSTR> {
+    fn field_text(&self, field: &TileField) -> Result<PWSTR> {
         if self.inner.is_some() && field.kind == TileFieldKind::Site {
-            filter::note_success();
+            filter::record_success();
         }
-        com::allocated_text(&field.text)
+        com::alloc_text(&field.text)
     }
 
-    fn click(&self, field: &TileField) -> Result<()> {
+    fn handle_click(&self, field: &TileField) -> Result<()> {
         let screen = self.screen.take();
         self.screen.set(screen.clone());
         // SAFETY: the calls take no pointer. The SID is ours to free.
@@ -77,15 +77,15 @@ impl Tile {
                 screen.and_then(|screen| screen.OnCreatingWindow().ok()),
             )
         };
-        links::click(field.kind, user.as_deref(), owner.unwrap_or_default())
+        links::handle_click(field.kind, user.as_deref(), owner.unwrap_or_default())
     }
 }
 
 /// # Safety
 /// Each pointer is null or writable.
-unsafe fn no_status(text: *mut PWSTR, icon: *mut Icon) -> Result<()> {
+unsafe fn clear_status(text: *mut PWSTR, icon: *mut Icon) -> Result<()> {
     // SAFETY: as the caller promises.
-    unsafe { put(text, PWSTR::null()).and(put(icon, api::CPSI_NONE)) }
+    unsafe { write_out(text, PWSTR::null()).and(write_out(icon, api::CPSI_NONE)) }
 }
 
 #[implement(Credential, WithOptions)]
@@ -128,57 +128,57 @@ macro_rules! tile_methods {
                 state: *mut api::CREDENTIAL_PROVIDER_FIELD_STATE,
                 interaction: *mut api::CREDENTIAL_PROVIDER_FIELD_INTERACTIVE_STATE,
             ) -> Result<()> {
-                let shown = match self.0.own(id).map(|field| field.kind) {
+                let visibility = match self.0.added_field(id).map(|field| field.kind) {
                     Some(TileFieldKind::Title) => api::CPFS_DISPLAY_IN_BOTH,
                     Some(_) => api::CPFS_DISPLAY_IN_SELECTED_TILE,
-                    None => return unsafe { self.0.holder_of(id)?.GetFieldState(id, state, interaction) },
+                    None => return unsafe { self.0.inner_for_field(id)?.GetFieldState(id, state, interaction) },
                 };
-                unsafe { put(state, shown).and(put(interaction, api::CPFIS_NONE)) }
+                unsafe { write_out(state, visibility).and(write_out(interaction, api::CPFIS_NONE)) }
             }
 
             fn GetStringValue(&self, id: u32) -> Result<PWSTR> {
-                match self.0.own(id) {
-                    Some(field) => guarded(|| self.0.text(field)),
-                    None => unsafe { self.0.holder_of(id)?.GetStringValue(id) },
+                match self.0.added_field(id) {
+                    Some(field) => catch_panic(|| self.0.field_text(field)),
+                    None => unsafe { self.0.inner_for_field(id)?.GetStringValue(id) },
                 }
             }
 
             fn GetBitmapValue(&self, id: u32) -> Result<HBITMAP> {
-                unsafe { self.0.holder_of(id)?.GetBitmapValue(id) }
+                unsafe { self.0.inner_for_field(id)?.GetBitmapValue(id) }
             }
 
             fn GetCheckboxValue(&self, id: u32, is_checked: *mut BOOL, label: *mut PWSTR) -> Result<()> {
-                unsafe { self.0.holder_of(id)?.GetCheckboxValue(id, is_checked, label) }
+                unsafe { self.0.inner_for_field(id)?.GetCheckboxValue(id, is_checked, label) }
             }
 
             fn GetSubmitButtonValue(&self, id: u32) -> Result<u32> {
-                unsafe { self.0.holder_of(id)?.GetSubmitButtonValue(id) }
+                unsafe { self.0.inner_for_field(id)?.GetSubmitButtonValue(id) }
             }
 
             fn GetComboBoxValueCount(&self, id: u32, count: *mut u32, selected: *mut u32) -> Result<()> {
-                unsafe { self.0.holder_of(id)?.GetComboBoxValueCount(id, count, selected) }
+                unsafe { self.0.inner_for_field(id)?.GetComboBoxValueCount(id, count, selected) }
             }
 
             fn GetComboBoxValueAt(&self, id: u32, item: u32) -> Result<PWSTR> {
-                unsafe { self.0.holder_of(id)?.GetComboBoxValueAt(id, item) }
+                unsafe { self.0.inner_for_field(id)?.GetComboBoxValueAt(id, item) }
             }
 
             fn SetStringValue(&self, id: u32, text: &PCWSTR) -> Result<()> {
-                unsafe { self.0.holder_of(id)?.SetStringValue(id, *text) }
+                unsafe { self.0.inner_for_field(id)?.SetStringValue(id, *text) }
             }
 
             fn SetCheckboxValue(&self, id: u32, is_checked: BOOL) -> Result<()> {
-                unsafe { self.0.holder_of(id)?.SetCheckboxValue(id, is_checked.as_bool()) }
+                unsafe { self.0.inner_for_field(id)?.SetCheckboxValue(id, is_checked.as_bool()) }
             }
 
             fn SetComboBoxSelectedValue(&self, id: u32, item: u32) -> Result<()> {
-                unsafe { self.0.holder_of(id)?.SetComboBoxSelectedValue(id, item) }
+                unsafe { self.0.inner_for_field(id)?.SetComboBoxSelectedValue(id, item) }
             }
 
             fn CommandLinkClicked(&self, id: u32) -> Result<()> {
-                match self.0.own(id) {
-                    Some(field) => guarded(|| self.0.click(field)),
-                    None => unsafe { self.0.holder_of(id)?.CommandLinkClicked(id) },
+                match self.0.added_field(id) {
+                    Some(field) => catch_panic(|| self.0.handle_click(field)),
+                    None => unsafe { self.0.inner_for_field(id)?.CommandLinkClicked(id) },
                 }
             }
 
@@ -191,21 +191,21 @@ macro_rules! tile_methods {
             ) -> Result<()> {
                 match &self.0.inner {
                     Some(inner) => unsafe { inner.GetSerialization(response, credential, text, icon) },
-                    None => unsafe { put(response, api::CPGSR_NO_CREDENTIAL_NOT_FINISHED).and(no_status(text, icon)) },
+                    None => unsafe { write_out(response, api::CPGSR_NO_CREDENTIAL_NOT_FINISHED).and(clear_status(text, icon)) },
                 }
             }
 
             fn ReportResult(&self, status: NTSTATUS, detail: NTSTATUS, text: *mut PWSTR, icon: *mut Icon) -> Result<()> {
                 match &self.0.inner {
                     Some(inner) => unsafe { inner.ReportResult(status, detail, text, icon) },
-                    None => unsafe { no_status(text, icon) },
+                    None => unsafe { clear_status(text, icon) },
                 }
             }
         }
 
         impl api::ICredentialProviderCredentialWithFieldOptions_Impl for $class {
             fn GetFieldOptions(&self, id: u32) -> Result<api::CREDENTIAL_PROVIDER_CREDENTIAL_FIELD_OPTIONS> {
-                let inner = self.0.holder_of(id).and_then(Interface::cast::<WithOptions>);
+                let inner = self.0.inner_for_field(id).and_then(Interface::cast::<WithOptions>);
                 inner.map_or(Ok(api::CPCFO_NONE), |inner| unsafe { inner.GetFieldOptions(id) })
             }
         }

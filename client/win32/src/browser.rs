@@ -5,7 +5,7 @@ mod site;
 
 use crate::process::is_system;
 use crate::window::{WindowFrame, WindowOutcome};
-use passquorum_windows::calls::check;
+use passquorum_windows::calls::check_bool;
 use site::BrowserHost;
 use std::ffi::{CString, c_void};
 use std::io;
@@ -36,9 +36,9 @@ pub struct BrowserOptions<'a> {
     /// `HOST:PORT`.
     pub proxy: Option<&'a str>,
     /// Whether the window may go to a URL.
-    pub allows: Box<dyn Fn(&str) -> bool>,
+    pub is_url_allowed: Box<dyn Fn(&str) -> bool>,
     /// The window closes after this time without a key or a click.
-    pub idle: Duration,
+    pub idle_timeout: Duration,
 }
 
 impl BrowserOptions<'_> {
@@ -47,18 +47,18 @@ impl BrowserOptions<'_> {
         if is_system()? {
             return Err(io::Error::other("the browser does not run as SYSTEM; use the command `window`"));
         }
-        use_proxy(self.proxy)?;
+        set_proxy(self.proxy)?;
         let frame = WindowFrame::new(self.title, false)?;
-        let end = self.run_in(&frame);
-        Ok(end.map_err(|error| io::Error::other(format!("the web browser control failed: {error}")))?
+        let outcome = self.run_in(&frame);
+        Ok(outcome.map_err(|error| io::Error::other(format!("the web browser control failed: {error}")))?
             != WindowOutcome::Failed)
     }
 
     fn run_in(self, frame: &WindowFrame) -> windows_core::Result<WindowOutcome> {
         let window = HWND(frame.window);
-        let room = frame.show(800, 640);
-        let area = RECT { left: 0, top: 0, right: room.right, bottom: room.bottom };
-        let site: IOleClientSite = BrowserHost::new(window, area, self.allows).into();
+        let client_area = frame.show(800, 640);
+        let area = RECT { left: 0, top: 0, right: client_area.right, bottom: client_area.bottom };
+        let site: IOleClientSite = BrowserHost::new(window, area, self.is_url_allowed).into();
         let empty = VARIANT::default();
         let empty = Some(&raw const empty);
         // SAFETY: the window, the area and the variant outlive the control's use. Both crates declare the same `MSG`.
@@ -77,7 +77,7 @@ impl BrowserOptions<'_> {
             browser.SetSilent(VARIANT_TRUE)?;
             let _ = browser.SetRegisterAsDropTarget(VARIANT_FALSE);
             browser.Navigate(&BSTR::from(self.url), empty, empty, empty, empty)?;
-            let end = frame.run(self.idle, |message| {
+            let outcome = frame.run_message_loop(self.idle_timeout, |message| {
                 // The method's wrapper would hide `S_FALSE`, which says that the control has not taken the key.
                 let translate = active.vtable().TranslateAccelerator;
                 let is_key = (api::WM_KEYFIRST..=api::WM_KEYLAST).contains(&message.message);
@@ -87,7 +87,7 @@ impl BrowserOptions<'_> {
             });
             let _ = control.Close(OLECLOSE_NOSAVE);
             let _ = control.SetClientSite(None);
-            Ok(end)
+            Ok(outcome)
         }
     }
 }
@@ -109,7 +109,7 @@ fn is_shortcut(message: &api::MSG) -> bool {
     }
 }
 
-fn use_proxy(proxy: Option<&str>) -> io::Result<()> {
+fn set_proxy(proxy: Option<&str>) -> io::Result<()> {
     /// `INTERNET_PROXY_INFO`: direct is 1 and a proxy is 3; the proxy; the exceptions.
     #[repr(C)]
     struct InternetProxyInfo(u32, *const i8, *const i8);
@@ -126,5 +126,5 @@ fn use_proxy(proxy: Option<&str>) -> io::Result<()> {
             size_of::<InternetProxyInfo>() as u32,
         )
     };
-    check("setting the proxy", result)
+    check_bool("setting the proxy", result)
 }

@@ -1,7 +1,7 @@
 //! Facts about this computer and session: names, domain, language and random bytes.
 
-use passquorum_windows::calls::{check, check_code, narrow, text, wide};
-use passquorum_windows::security::{WindowsToken, account_of};
+use passquorum_windows::calls::{check_bool, check_code, from_wide, from_wide_ptr, to_wide};
+use passquorum_windows::security::{WindowsToken, lookup_account};
 use std::io;
 use std::path::PathBuf;
 use std::ptr::{null, null_mut};
@@ -20,28 +20,28 @@ use windows_sys::Win32::UI::Shell as shell;
 use windows_sys::Win32::UI::WindowsAndMessaging::{GetSystemMetrics, SM_REMOTESESSION};
 
 /// What the client remembers until Windows restarts. Only SYSTEM and Administrators can write there.
-pub fn until_restart() -> io::Result<Key> {
+pub fn open_volatile_key() -> io::Result<Key> {
     let path = r"SYSTEM\CurrentControlSet\Control\passquorum-client";
     Ok(LOCAL_MACHINE.options().read().write().create().volatile().open(path)?)
 }
 
 /// Differs with each start of Windows. Fast startup is hibernation: it keeps this, and the uptime goes on.
-pub fn boot() -> io::Result<Uuid> {
-    let key = until_restart()?;
+pub fn boot_id() -> io::Result<Uuid> {
+    let key = open_volatile_key()?;
     if let Some(boot) = key.get_string("Boot").ok().and_then(|boot| boot.parse().ok()) {
         return Ok(boot);
     }
     let mut bytes = [0; 16];
-    random(&mut bytes)?;
+    fill_random(&mut bytes)?;
     let boot = Uuid::from_bytes(bytes);
     key.set_string("Boot", boot.to_string())?;
     Ok(boot)
 }
 
-pub fn random(bytes: &mut [u8]) -> io::Result<()> {
+pub fn fill_random(bytes: &mut [u8]) -> io::Result<()> {
     let count = bytes.len().try_into().map_err(io::Error::other)?;
     // SAFETY: the buffer has that many bytes.
-    check("drawing random bytes", unsafe { RtlGenRandom(bytes.as_mut_ptr().cast(), count) }.into())
+    check_bool("drawing random bytes", unsafe { RtlGenRandom(bytes.as_mut_ptr().cast(), count) }.into())
 }
 
 /// The name of the computer's account, without `$`.
@@ -49,12 +49,12 @@ pub fn name() -> io::Result<String> {
     let mut name = [0; 64];
     // SAFETY: the buffer has the length that the call is given.
     let read = unsafe { GetComputerNameExW(ComputerNameNetBIOS, name.as_mut_ptr(), &mut 64) };
-    check("reading the computer's name", read).map(|()| narrow(&name))
+    check_bool("reading the computer's name", read).map(|()| from_wide(&name))
 }
 
 /// The name of the account of this process, without its domain.
-pub fn user() -> io::Result<String> {
-    Ok(account_of(&WindowsToken::own()?.user()?)?.1)
+pub fn user_name() -> io::Result<String> {
+    Ok(lookup_account(&WindowsToken::for_current_process()?.user_sid()?)?.1)
 }
 
 /// The display language, such as `de-AT`. For SYSTEM it is that of the logon screen.
@@ -63,7 +63,7 @@ pub fn language() -> String {
     let mut name = [0; 85];
     // SAFETY: the buffer has the length that the call is given.
     unsafe { LCIDToLocaleName(GetUserDefaultUILanguage().into(), name.as_mut_ptr(), 85, 0) };
-    narrow(&name)
+    from_wide(&name)
 }
 
 #[must_use]
@@ -79,7 +79,7 @@ pub fn domain() -> io::Result<String> {
     // SAFETY: a success returns a text, which is read before it is freed.
     let domain = unsafe {
         check_code("finding the domain", network::NetGetJoinInformation(null(), &mut name, &mut status))?;
-        let domain = text(name);
+        let domain = from_wide_ptr(name);
         network::NetApiBufferFree(name.cast());
         domain
     };
@@ -94,11 +94,11 @@ pub fn domain() -> io::Result<String> {
 
 /// The DNS name of a writable controller of this domain, or of the computer's. Windows remembers its choice unless it
 /// is told to look `again`.
-pub fn controller(of_domain: Option<&str>, again: bool) -> io::Result<String> {
-    let wanted =
+pub fn find_controller(domain_name: Option<&str>, rediscover: bool) -> io::Result<String> {
+    let required =
         domain::DS_DIRECTORY_SERVICE_REQUIRED | domain::DS_WRITABLE_REQUIRED | domain::DS_RETURN_DNS_NAME;
-    let flags = wanted | if again { domain::DS_FORCE_REDISCOVERY } else { 0 };
-    let name = of_domain.map(wide);
+    let flags = required | if rediscover { domain::DS_FORCE_REDISCOVERY } else { 0 };
+    let name = domain_name.map(to_wide);
     let mut found = null_mut();
     let name = name.as_ref().map_or(null(), Vec::as_ptr);
     // SAFETY: the name is null or ends with a zero. A success returns a buffer, which is read before it is freed.
@@ -107,7 +107,7 @@ pub fn controller(of_domain: Option<&str>, again: bool) -> io::Result<String> {
             "finding a domain controller",
             domain::DsGetDcNameW(null(), name, null(), null(), flags, &mut found),
         )?;
-        let host = text((*found).DomainControllerName);
+        let host = from_wide_ptr((*found).DomainControllerName);
         network::NetApiBufferFree(found.cast());
         Ok(host.trim_start_matches('\\').to_owned())
     }
@@ -135,7 +135,7 @@ impl KnownFolder {
         let mut path = null_mut();
         // SAFETY: the path is null or a text that we must free, also after a failure.
         let (result, path) = unsafe {
-            let found = (shell::SHGetKnownFolderPath(&id, 0, null_mut(), &mut path), text(path));
+            let found = (shell::SHGetKnownFolderPath(&id, 0, null_mut(), &mut path), from_wide_ptr(path));
             CoTaskMemFree(path.cast());
             found
         };
@@ -144,7 +144,7 @@ impl KnownFolder {
 }
 
 /// Lets a program without a console of its own write to that of its caller, unless its output is redirected.
-pub fn use_parents_console() {
+pub fn attach_parent_console() {
     // SAFETY: the calls take no pointer.
     unsafe {
         if GetStdHandle(STD_OUTPUT_HANDLE).is_null() {

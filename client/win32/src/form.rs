@@ -1,7 +1,7 @@
 //! A dialog of standard controls, which screen readers know: texts, codes, a QR code and at most one field.
 
 use crate::window::{WindowFrame, WindowOutcome};
-use passquorum_windows::calls::{check, wide};
+use passquorum_windows::calls::{check_bool, to_wide};
 use std::io;
 use std::ptr::{null, null_mut};
 use std::time::Duration;
@@ -64,7 +64,7 @@ impl GdiObject {
             lfCharSet: gdi::DEFAULT_CHARSET,
             ..Default::default()
         };
-        font.lfFaceName.iter_mut().zip(wide(face)).for_each(|(place, unit)| *place = unit);
+        font.lfFaceName.iter_mut().zip(to_wide(face)).for_each(|(slot, unit)| *slot = unit);
         // SAFETY: the name ends with a zero. Without a font, controls take the system's.
         Self(unsafe { gdi::CreateFontIndirectW(&font) })
     }
@@ -75,23 +75,23 @@ impl GdiObject {
         let scale = (QR_SIZE_PX / modules).max(2);
         let side = modules * scale;
         let module = |pixel: usize| (pixel / scale).checked_sub(QUIET_ZONE_MODULES);
-        let is_dark = |at: usize| rows.get(module(at / side)?)?.get(module(at % side)?).copied();
+        let is_dark = |index: usize| rows.get(module(index / side)?)?.get(module(index % side)?).copied();
         let pixels: Vec<u32> =
-            (0..side * side).map(|at| if is_dark(at) == Some(true) { 0 } else { 0xff_ffff }).collect();
+            (0..side * side).map(|index| if is_dark(index) == Some(true) { 0 } else { 0xff_ffff }).collect();
         let side = side as i32;
         // SAFETY: there are that many pixels of 32 bits.
         (Self(unsafe { gdi::CreateBitmap(side, side, 1, 32, pixels.as_ptr().cast()) }), side)
     }
 
     /// The height of a text in this font.
-    fn height(&self, text: &str, width: i32) -> i32 {
+    fn text_height(&self, text: &str, width: i32) -> i32 {
         let mut area = RECT { left: 0, top: 0, right: width, bottom: 0 };
         let format = gdi::DT_CALCRECT | gdi::DT_WORDBREAK | gdi::DT_NOPREFIX;
         // SAFETY: the text ends with a zero, and the context is deleted after its use.
         unsafe {
             let context = gdi::CreateCompatibleDC(null_mut());
             gdi::SelectObject(context, self.0);
-            gdi::DrawTextW(context, wide(text).as_ptr(), -1, &mut area, format);
+            gdi::DrawTextW(context, to_wide(text).as_ptr(), -1, &mut area, format);
             gdi::DeleteDC(context);
         }
         area.bottom
@@ -107,18 +107,18 @@ impl Drop for GdiObject {
 
 impl WindowFrame {
     /// `place` is left, top, width and height.
-    fn add(
+    fn add_control(
         &self,
         class: &str,
         text: &str,
         style: u32,
-        place: [i32; 4],
+        bounds: [i32; 4],
         font: &GdiObject,
     ) -> io::Result<HWND> {
-        let class = wide(class);
-        let text = wide(text);
+        let class = to_wide(class);
+        let text = to_wide(text);
         let style = style | api::WS_CHILD | api::WS_VISIBLE;
-        let [left, top, width, height] = place;
+        let [left, top, width, height] = bounds;
         let none = null_mut();
         // SAFETY: both texts end with a zero, and the font outlives the frame.
         unsafe {
@@ -138,7 +138,7 @@ impl WindowFrame {
                 none,
                 null(),
             );
-            check("creating a control", (!control.is_null()).into())?;
+            check_bool("creating a control", (!control.is_null()).into())?;
             api::SendMessageW(control, api::WM_SETFONT, font.0 as usize, 0);
             Ok(control)
         }
@@ -146,19 +146,19 @@ impl WindowFrame {
 }
 
 /// Without these marks a control may put the full stop and the numbers of a sentence on the wrong side.
-fn right_to_left(text: &str) -> String {
+fn with_rtl_marks(text: &str) -> String {
     format!("\u{202B}{text}\u{202C}\u{200F}")
 }
 
 /// Takes a control out of the mirrored layout.
-fn left_to_right(control: HWND) {
+fn force_ltr(control: HWND) {
     // SAFETY: the call takes no pointer.
     unsafe { api::SetWindowLongW(control, api::GWL_EXSTYLE, 0) };
 }
 
 impl DialogForm {
     /// What the user typed. `None` if the user cancels, or does nothing for `idle`.
-    pub fn ask(&self, idle: Duration) -> io::Result<Option<Zeroizing<String>>> {
+    pub fn show_modal(&self, idle_timeout: Duration) -> io::Result<Option<Zeroizing<String>>> {
         let [plain, bold] =
             [gdi::FW_NORMAL, gdi::FW_BOLD].map(|weight| GdiObject::font("Segoe UI", 16, weight));
         let large = GdiObject::font("Consolas", 36, gdi::FW_BOLD);
@@ -170,12 +170,12 @@ impl DialogForm {
         let write = |top: &mut i32, text: &str, font: &GdiObject, is_latin: bool| -> io::Result<()> {
             let width = if *top < MARGIN_PX + side { full - side - GAP_PX } else { full };
             let text =
-                &if self.is_right_to_left && !is_latin { right_to_left(text) } else { text.to_owned() };
-            let height = font.height(text, width);
+                &if self.is_right_to_left && !is_latin { with_rtl_marks(text) } else { text.to_owned() };
+            let height = font.text_height(text, width);
             let style = SS_NOPREFIX | if is_latin && self.is_right_to_left { SS_RIGHT } else { 0 };
-            let control = frame.add("STATIC", text, style, [MARGIN_PX, *top, width, height], font)?;
+            let control = frame.add_control("STATIC", text, style, [MARGIN_PX, *top, width, height], font)?;
             if is_latin {
-                left_to_right(control);
+                force_ltr(control);
             }
             *top += height + GAP_PX;
             Ok(())
@@ -189,14 +189,14 @@ impl DialogForm {
             }?;
         }
         if let Some((picture, _)) = &qr {
-            let control = frame.add(
+            let control = frame.add_control(
                 "STATIC",
                 "",
                 SS_BITMAP,
                 [WIDTH_PX - MARGIN_PX - side, MARGIN_PX, side, side],
                 &plain,
             )?;
-            left_to_right(control);
+            force_ltr(control);
             // SAFETY: the picture outlives the frame.
             unsafe {
                 api::SendMessageW(control, api::STM_SETIMAGE, api::IMAGE_BITMAP as usize, picture.0 as isize)
@@ -208,8 +208,8 @@ impl DialogForm {
             write(&mut top, label, &plain, false)?;
             let kind = api::ES_AUTOHSCROLL | if *is_secret { api::ES_PASSWORD } else { 0 };
             let style = kind.cast_unsigned() | api::WS_BORDER | api::WS_TABSTOP;
-            let control = frame.add("EDIT", value, style, [MARGIN_PX, top, full, 28], &plain)?;
-            left_to_right(control);
+            let control = frame.add_control("EDIT", value, style, [MARGIN_PX, top, full, 28], &plain)?;
+            force_ltr(control);
             input = Some(control);
             top += 28 + GAP_PX;
         }
@@ -221,37 +221,43 @@ impl DialogForm {
         ] {
             let Some(text) = text else { continue };
             let style = kind.cast_unsigned() | api::WS_TABSTOP;
-            let button = frame.add("BUTTON", text, style, [left, top + GAP_PX, 140, 34], &plain)?;
+            let button = frame.add_control("BUTTON", text, style, [left, top + GAP_PX, 140, 34], &plain)?;
             // SAFETY: the call takes no pointer.
             unsafe { api::SetWindowLongPtrW(button, api::GWLP_ID, id as isize) };
             focus.get_or_insert(button);
             left += 140 + GAP_PX;
         }
         frame.show(WIDTH_PX, top + GAP_PX + 34 + MARGIN_PX);
-        Ok(wait(&frame, input, focus.unwrap_or(frame.window), idle))
+        Ok(wait_for_input(&frame, input, focus.unwrap_or(frame.window), idle_timeout))
     }
 }
 
-fn wait(frame: &WindowFrame, input: Option<HWND>, focus: HWND, idle: Duration) -> Option<Zeroizing<String>> {
+fn wait_for_input(
+    frame: &WindowFrame,
+    input: Option<HWND>,
+    focus: HWND,
+    idle_timeout: Duration,
+) -> Option<Zeroizing<String>> {
     let mut units = Zeroizing::new([0_u16; MAX_PASSWORD_LEN + 1]);
     let mut length = 0;
     // SAFETY: all windows exist, and the buffer has the length that the call is given.
-    let end = unsafe {
+    let outcome = unsafe {
         if let Some(input) = input {
             api::SendMessageW(input, EM_LIMITTEXT, MAX_PASSWORD_LEN, 0);
             api::SendMessageW(input, EM_SETSEL, 0, -1);
         }
         SetFocus(focus);
-        let end = frame.run(idle, |message| api::IsDialogMessageW(frame.window, message) != 0);
+        let outcome =
+            frame.run_message_loop(idle_timeout, |message| api::IsDialogMessageW(frame.window, message) != 0);
         if let Some(input) = input {
             length = api::GetWindowTextW(input, units.as_mut_ptr(), units.len() as i32) as usize;
-            api::SetWindowTextW(input, wide(" ".repeat(length)).as_ptr());
+            api::SetWindowTextW(input, to_wide(" ".repeat(length)).as_ptr());
         }
-        end
+        outcome
     };
     // With room for all, so that no copy is left behind when it grows.
-    let mut typed = Zeroizing::new(String::with_capacity(3 * MAX_PASSWORD_LEN));
-    let letters = char::decode_utf16(units.iter().copied().take(length));
-    typed.extend(letters.map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)));
-    (end == WindowOutcome::Confirmed).then_some(typed)
+    let mut text = Zeroizing::new(String::with_capacity(3 * MAX_PASSWORD_LEN));
+    let characters = char::decode_utf16(units.iter().copied().take(length));
+    text.extend(characters.map(|character| character.unwrap_or(char::REPLACEMENT_CHARACTER)));
+    (outcome == WindowOutcome::Confirmed).then_some(text)
 }

@@ -1,7 +1,7 @@
 //! The domain users who have logged on to this computer, and the call that changes a cached logon.
 
 use passquorum_windows::calls::check_code;
-use passquorum_windows::security::account_of;
+use passquorum_windows::security::lookup_account;
 use std::cmp::Reverse;
 use std::io;
 use std::ptr::null_mut;
@@ -51,11 +51,11 @@ pub fn cache_size() -> usize {
 /// No function lists the cache, and reading it from the registry is what thieves of credentials do. So the order in which the
 /// profiles were loaded stands for that of the logons. A profile without that time counts as cached.
 #[must_use]
-pub fn users() -> Vec<WindowsUser> {
+pub fn list_users() -> Vec<WindowsUser> {
     let user = |sid: String| {
         let profile = LOCAL_MACHINE.open(format!(r"{PROFILE_LIST_KEY}\{sid}")).ok()?;
         let guid = profile.get_string("Guid").ok()?.parse().ok()?;
-        let (domain, name) = name_at_last_logon(&sid).or_else(|| account_of(&sid).ok())?;
+        let (domain, name) = name_at_last_logon(&sid).or_else(|| lookup_account(&sid).ok())?;
         let [high, low] =
             ["High", "Low"].map(|half| profile.get_u32(format!("LocalProfileLoadTime{half}")).ok());
         let not_cached = is_protected(&sid).then_some(NotCachedReason::ProtectedUser);
@@ -99,14 +99,14 @@ struct ChangePasswordBuffer {
     texts: [[u16; 257]; 3],
 }
 
-fn counted(place: &mut [u16; 257], text: &str) -> io::Result<LSA_UNICODE_STRING> {
+fn lsa_unicode_string(buffer: &mut [u16; 257], text: &str) -> io::Result<LSA_UNICODE_STRING> {
     let length = text.encode_utf16().count();
-    if length >= place.len() {
+    if length >= buffer.len() {
         return Err(io::Error::other("a name or the password is longer than Windows allows"));
     }
-    place.iter_mut().zip(text.encode_utf16()).for_each(|(place, unit)| *place = unit);
+    buffer.iter_mut().zip(text.encode_utf16()).for_each(|(slot, unit)| *slot = unit);
     let bytes = 2 * length as u16;
-    Ok(LSA_UNICODE_STRING { Length: bytes, MaximumLength: bytes + 2, Buffer: place.as_mut_ptr() })
+    Ok(LSA_UNICODE_STRING { Length: bytes, MaximumLength: bytes + 2, Buffer: buffer.as_mut_ptr() })
 }
 
 fn check_status(step: &str, status: i32) -> io::Result<()> {
@@ -114,7 +114,7 @@ fn check_status(step: &str, status: i32) -> io::Result<()> {
     check_code(&format!("{step} (status {status:#x})"), unsafe { lsa::LsaNtStatusToWinError(status) })
 }
 
-fn ascii(text: &'static str) -> LSA_STRING {
+fn lsa_string(text: &'static str) -> LSA_STRING {
     LSA_STRING {
         Length: text.len() as u16,
         MaximumLength: text.len() as u16,
@@ -129,12 +129,12 @@ pub fn change_cached_password(user: &WindowsUser, password: &str) -> io::Result<
     let block = unsafe { &mut *memory.as_mut_ptr().cast::<ChangePasswordBuffer>() };
     let [domain, name, new] = &mut block.texts;
     block.request.MessageType = lsa::MsV1_0ChangeCachedPassword;
-    block.request.DomainName = counted(domain, &user.domain)?;
-    block.request.AccountName = counted(name, &user.name)?;
-    block.request.NewPassword = counted(new, password)?;
+    block.request.DomainName = lsa_unicode_string(domain, &user.domain)?;
+    block.request.AccountName = lsa_unicode_string(name, &user.name)?;
+    block.request.NewPassword = lsa_unicode_string(new, password)?;
     let mut connection = null_mut();
     let mut package = 0;
-    let mut answer = null_mut();
+    let mut response = null_mut();
     let mut status = 0;
     let request = memory.as_ptr().cast();
     let bytes = size_of::<ChangePasswordBuffer>() as u32;
@@ -142,20 +142,20 @@ pub fn change_cached_password(user: &WindowsUser, password: &str) -> io::Result<
     unsafe {
         check_status(
             "connecting to LSA",
-            lsa::LsaRegisterLogonProcess(&ascii("passquorum"), &mut connection, &mut 0),
+            lsa::LsaRegisterLogonProcess(&lsa_string("passquorum"), &mut connection, &mut 0),
         )?;
-        let found = lsa::LsaLookupAuthenticationPackage(connection, &ascii(AUTH_PACKAGE), &mut package);
-        let called = check_status("finding the package MSV1_0", found).and_then(|()| {
+        let found = lsa::LsaLookupAuthenticationPackage(connection, &lsa_string(AUTH_PACKAGE), &mut package);
+        let result = check_status("finding the package MSV1_0", found).and_then(|()| {
             let call = lsa::LsaCallAuthenticationPackage;
             check_status(
                 "calling LSA",
-                call(connection, package, request, bytes, &mut answer, &mut 0, &mut status),
+                call(connection, package, request, bytes, &mut response, &mut 0, &mut status),
             )
         });
-        if !answer.is_null() {
-            lsa::LsaFreeReturnBuffer(answer);
+        if !response.is_null() {
+            lsa::LsaFreeReturnBuffer(response);
         }
         lsa::LsaDeregisterLogonProcess(connection);
-        called.and_then(|()| check_status("changing the cached logon", status))
+        result.and_then(|()| check_status("changing the cached logon", status))
     }
 }

@@ -20,57 +20,59 @@ const FOLDER_NAME: &str = "passquorum-client";
 #[must_use]
 pub fn read() -> (ClientSettings, Vec<ClientSettingsError>) {
     let mut values = PolicyValues::new();
-    for (name, value) in [INSTALLER_KEY, POLICY_KEY].into_iter().flat_map(values_of) {
+    for (name, value) in [INSTALLER_KEY, POLICY_KEY].into_iter().flat_map(read_values) {
         // The registry ignores case.
-        let known = SETTING_NAMES.iter().find(|known| known.eq_ignore_ascii_case(&name));
+        let canonical = SETTING_NAMES.iter().find(|canonical| canonical.eq_ignore_ascii_case(&name));
         if !name.is_empty() {
-            values.insert(known.map_or(name, |known| (*known).to_owned()), value);
+            values.insert(canonical.map_or(name, |canonical| (*canonical).to_owned()), value);
         }
     }
     for name in TABLE_SETTINGS {
         let texts =
-            values_of(&format!(r"{POLICY_KEY}\{name}")).into_iter().filter_map(|(name, value)| match value {
-                PolicyValue::Text(text) => Some((name, text)),
-                _ => None,
-            });
+            read_values(&format!(r"{POLICY_KEY}\{name}")).into_iter().filter_map(
+                |(name, value)| match value {
+                    PolicyValue::Text(text) => Some((name, text)),
+                    _ => None,
+                },
+            );
         values.insert(name.to_owned(), PolicyValue::Table(texts.collect()));
     }
-    ClientSettings::of(&values)
+    ClientSettings::from_values(&values)
 }
 
 /// None if the key does not exist.
-fn values_of(path: &str) -> Vec<(String, PolicyValue)> {
-    let typed = |value: windows_registry::Value| match value.ty() {
+fn read_values(path: &str) -> Vec<(String, PolicyValue)> {
+    let convert = |value: windows_registry::Value| match value.ty() {
         Type::U32 => {
             u32::try_from(value).map_or(PolicyValue::Other, |number| PolicyValue::Number(number.into()))
         }
         _ => String::try_from(value).map_or(PolicyValue::Other, PolicyValue::Text),
     };
     let Ok(key) = LOCAL_MACHINE.open(path) else { return Vec::new() };
-    key.values().into_iter().flatten().map(|(name, value)| (name, typed(value))).collect()
+    key.values().into_iter().flatten().map(|(name, value)| (name, convert(value))).collect()
 }
 
 #[must_use]
 pub fn language() -> UserLanguage {
-    UserLanguage::of(&computer::language())
+    UserLanguage::from_locale(&computer::language())
 }
 
 /// The folder for keys and challenges, and a log. Only for SYSTEM and Administrators.
 pub struct StateFolder {
     pub folder: PathBuf,
     pub log: ClientLog,
-    _held: Vec<PrivateFolder>,
+    _guards: Vec<PrivateFolder>,
 }
 
 impl StateFolder {
     /// In a folder that users may change, a link could send SYSTEM's log into any file. So `LogFolder` must be as
     /// private as the state, or it is not used.
     pub fn open(settings: &ClientSettings, log: &str) -> io::Result<Self> {
-        let folder = folder()?;
-        let mut held = vec![folder::private(&folder)?];
-        let log = match settings.log_folder.as_deref().map(folder::private).transpose() {
+        let folder = state_folder_path()?;
+        let mut guards = vec![folder::open_private(&folder)?];
+        let log = match settings.log_folder.as_deref().map(folder::open_private).transpose() {
             Ok(logs) => {
-                held.extend(logs);
+                guards.extend(logs);
                 ClientLog::new(settings, &folder, log)
             }
             Err(error) => {
@@ -80,17 +82,17 @@ impl StateFolder {
                 log
             }
         };
-        Ok(Self { folder, log, _held: held })
+        Ok(Self { folder, log, _guards: guards })
     }
 }
 
-pub fn folder() -> io::Result<PathBuf> {
+pub fn state_folder_path() -> io::Result<PathBuf> {
     Ok(KnownFolder::ProgramData.path()?.join(FOLDER_NAME))
 }
 
 /// The log of a process without rights, in the profile of its account.
 #[must_use]
-pub fn users_log(settings: &ClientSettings, name: &str) -> ClientLog {
+pub fn open_user_log(settings: &ClientSettings, name: &str) -> ClientLog {
     let settings = ClientSettings { log_folder: None, ..settings.clone() };
     KnownFolder::LocalData
         .path()

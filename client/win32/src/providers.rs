@@ -17,7 +17,7 @@ const CURRENT_VERSION_KEY: &str = r"SOFTWARE\Microsoft\Windows\CurrentVersion";
 
 /// The provider whose tiles get our links, unless the separate tile stands alone.
 #[must_use]
-pub fn to_wrap(settings: &ClientSettings) -> Option<GUID> {
+pub fn class_to_wrap(settings: &ClientSettings) -> Option<GUID> {
     let class =
         settings.credential_provider.map_or(PASSWORD_PROVIDER_CLSID, |id| GUID::from_u128(id.as_u128()));
     (!settings.separate_tile_only).then_some(class)
@@ -36,7 +36,7 @@ pub fn is_in_use(class: GUID) -> bool {
 
 /// The library of a class, if it is registered with its whole path.
 #[must_use]
-pub fn library(class: GUID) -> Option<PathBuf> {
+pub fn library_path(class: GUID) -> Option<PathBuf> {
     let server = LOCAL_MACHINE.open(format!(r"SOFTWARE\Classes\CLSID\{{{class:?}}}\InprocServer32")).ok()?;
     Some(PathBuf::from(server.get_string("").ok()?)).filter(|path| path.is_absolute())
 }

@@ -1,7 +1,7 @@
 //! The frame of our windows, and their loop of messages. A thread has one at a time.
 
 use crate::logon_screen;
-use passquorum_windows::calls::{check, narrow, wide};
+use passquorum_windows::calls::{check_bool, from_wide, to_wide};
 use std::cell::Cell;
 use std::io;
 use std::ptr::{null, null_mut};
@@ -36,34 +36,34 @@ thread_local! {
     static END: Cell<Option<WindowOutcome>> = const { Cell::new(None) };
 }
 
-pub(crate) fn end(why: WindowOutcome) {
-    END.set(Some(why));
+pub(crate) fn end_message_loop(outcome: WindowOutcome) {
+    END.set(Some(outcome));
     // SAFETY: the message has no pointer. It wakes the loop.
     unsafe { api::PostMessageW(null_mut(), api::WM_NULL, 0, 0) };
 }
 
-unsafe extern "system" fn procedure(window: HWND, message: u32, first: WPARAM, second: LPARAM) -> LRESULT {
+unsafe extern "system" fn window_proc(window: HWND, message: u32, wparam: WPARAM, lparam: LPARAM) -> LRESULT {
     // SAFETY: Windows passes the arguments that belong to the message.
     unsafe {
-        match (message, first as i32) {
-            (api::WM_COMMAND, api::IDOK) => end(WindowOutcome::Confirmed),
-            (api::WM_COMMAND, api::IDCANCEL) | (api::WM_CLOSE, _) => end(WindowOutcome::Closed),
-            (ICON_EVENT, _) if matches!(second as u32, NIN_BALLOONUSERCLICK | api::WM_LBUTTONUP) => {
-                end(WindowOutcome::Confirmed)
+        match (message, wparam as i32) {
+            (api::WM_COMMAND, api::IDOK) => end_message_loop(WindowOutcome::Confirmed),
+            (api::WM_COMMAND, api::IDCANCEL) | (api::WM_CLOSE, _) => end_message_loop(WindowOutcome::Closed),
+            (ICON_EVENT, _) if matches!(lparam as u32, NIN_BALLOONUSERCLICK | api::WM_LBUTTONUP) => {
+                end_message_loop(WindowOutcome::Confirmed)
             }
             (api::WM_SETFOCUS, _) => {
-                let first = api::GetNextDlgTabItem(window, null_mut(), 0);
-                if !first.is_null() {
-                    SetFocus(first);
+                let first_control = api::GetNextDlgTabItem(window, null_mut(), 0);
+                if !first_control.is_null() {
+                    SetFocus(first_control);
                 }
             }
             (api::WM_HELP | api::WM_CONTEXTMENU, _) => {}
             (api::WM_CTLCOLORSTATIC, _) => {
-                SetBkColor(first as _, GetSysColor(COLOR_WINDOW));
-                SetTextColor(first as _, GetSysColor(COLOR_WINDOWTEXT));
+                SetBkColor(wparam as _, GetSysColor(COLOR_WINDOW));
+                SetTextColor(wparam as _, GetSysColor(COLOR_WINDOWTEXT));
                 return GetSysColorBrush(COLOR_WINDOW) as LRESULT;
             }
-            _ => return api::DefWindowProcW(window, message, first, second),
+            _ => return api::DefWindowProcW(window, message, wparam, lparam),
         }
     }
     0
@@ -76,7 +76,7 @@ unsafe extern "system" fn refuse_dialogs(code: i32, window: WPARAM, details: LPA
     unsafe {
         if code == api::HCBT_CREATEWND.cast_signed() {
             api::GetClassNameW(window as HWND, class.as_mut_ptr(), 64);
-            if BLOCKED_WINDOW_CLASSES.contains(&narrow(&class).as_str()) {
+            if BLOCKED_WINDOW_CLASSES.contains(&from_wide(&class).as_str()) {
                 return 1;
             }
         }
@@ -94,15 +94,15 @@ impl WindowFrame {
     const STYLE: u32 = api::WS_POPUP | api::WS_CAPTION | api::WS_SYSMENU | api::WS_CLIPCHILDREN;
 
     pub(crate) fn new(title: &str, is_right_to_left: bool) -> io::Result<Self> {
-        let name = wide("passquorum");
-        let title = wide(title);
+        let name = to_wide("passquorum");
+        let title = to_wide(title);
         let extended = api::WS_EX_TOPMOST | if is_right_to_left { api::WS_EX_LAYOUTRTL } else { 0 };
         END.set(None);
         // SAFETY: both texts end with a zero. A second registration of the class fails without harm.
         unsafe {
             let module = GetModuleHandleW(null());
             api::RegisterClassW(&api::WNDCLASSW {
-                lpfnWndProc: Some(procedure),
+                lpfnWndProc: Some(window_proc),
                 hInstance: module,
                 hCursor: api::LoadCursorW(null_mut(), api::IDC_ARROW),
                 hbrBackground: GetSysColorBrush(COLOR_WINDOW),
@@ -111,7 +111,7 @@ impl WindowFrame {
             });
             let hook =
                 api::SetWindowsHookExW(api::WH_CBT, Some(refuse_dialogs), null_mut(), GetCurrentThreadId());
-            check("shutting out dialogs", (!hook.is_null()).into())?;
+            check_bool("shutting out dialogs", (!hook.is_null()).into())?;
             let name = name.as_ptr();
             let title = title.as_ptr();
             let none = null_mut();
@@ -135,7 +135,7 @@ impl WindowFrame {
             let window = Some(create(logon_screen::owner())).filter(|window| !window.is_null());
             let window = window.unwrap_or_else(|| create(none));
             let frame = Self { window, hook };
-            check("creating a window", (!window.is_null()).into()).map(|()| frame)
+            check_bool("creating a window", (!window.is_null()).into()).map(|()| frame)
         }
     }
 
@@ -145,11 +145,12 @@ impl WindowFrame {
         // SAFETY: the window exists.
         unsafe {
             api::AdjustWindowRect(&mut area, Self::STYLE, 0);
-            let [across, down] = [api::SM_CXSCREEN, api::SM_CYSCREEN].map(|side| api::GetSystemMetrics(side));
-            let width = (area.right - area.left).min(across);
-            let height = (area.bottom - area.top).min(down);
-            let left = (across - width) / 2;
-            let top = (down - height) / 2;
+            let [screen_width, screen_height] =
+                [api::SM_CXSCREEN, api::SM_CYSCREEN].map(|side| api::GetSystemMetrics(side));
+            let width = (area.right - area.left).min(screen_width);
+            let height = (area.bottom - area.top).min(screen_height);
+            let left = (screen_width - width) / 2;
+            let top = (screen_height - height) / 2;
             api::SetWindowPos(self.window, api::HWND_TOPMOST, left, top, width, height, api::SWP_SHOWWINDOW);
             api::SetForegroundWindow(self.window);
             api::GetClientRect(self.window, &mut area);
@@ -158,23 +159,29 @@ impl WindowFrame {
     }
 
     /// Passes messages on, except those that `takes`. The window counts as closed after `idle` without a key or a click.
-    pub(crate) fn run(&self, idle: Duration, takes: impl Fn(&mut MSG) -> bool) -> WindowOutcome {
+    pub(crate) fn run_message_loop(
+        &self,
+        idle_timeout: Duration,
+        intercept: impl Fn(&mut MSG) -> bool,
+    ) -> WindowOutcome {
         let mut message = MSG::default();
-        let mut used = Instant::now();
+        let mut last_input = Instant::now();
         // SAFETY: the window exists, and the message is one that Windows has written.
         unsafe {
             api::SetTimer(self.window, 1, 10_000, None);
             loop {
-                if let Some(why) = END.take() {
-                    return why;
+                if let Some(outcome) = END.take() {
+                    return outcome;
                 }
-                if api::GetMessageW(&mut message, null_mut(), 0, 0) <= 0 || used.elapsed() > idle {
+                if api::GetMessageW(&mut message, null_mut(), 0, 0) <= 0
+                    || last_input.elapsed() > idle_timeout
+                {
                     return WindowOutcome::Closed;
                 }
                 if matches!(message.message, api::WM_KEYDOWN | api::WM_LBUTTONDOWN) {
-                    used = Instant::now();
+                    last_input = Instant::now();
                 }
-                if !takes(&mut message) {
+                if !intercept(&mut message) {
                     api::TranslateMessage(&message);
                     api::DispatchMessageW(&message);
                 }

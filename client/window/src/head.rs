@@ -7,7 +7,7 @@ use crate::site::HostAddress;
 const MAX_HEAD_BYTES: usize = 16 * 1024;
 
 /// Reads the head of a request or response, and no byte of what follows it.
-pub(crate) fn first_line(mut stream: impl Read) -> io::Result<String> {
+pub(crate) fn read_first_line(mut stream: impl Read) -> io::Result<String> {
     let mut head = Vec::new();
     while !head.ends_with(b"\r\n\r\n") {
         if head.len() == MAX_HEAD_BYTES {
@@ -20,7 +20,7 @@ pub(crate) fn first_line(mut stream: impl Read) -> io::Result<String> {
     Ok(String::from_utf8_lossy(&head).lines().next().unwrap_or_default().to_owned())
 }
 
-pub(crate) fn target(request: &str) -> Option<HostAddress> {
+pub(crate) fn parse_connect_target(request: &str) -> Option<HostAddress> {
     HostAddress::parse(request.strip_prefix("CONNECT ")?.split(' ').next()?, 443)
 }
 
@@ -32,8 +32,8 @@ pub(crate) fn is_connected(status: &str) -> bool {
 #[cfg(any(test, fuzzing))]
 pub(crate) fn fuzz(data: &[u8]) {
     let mut rest = data;
-    let Ok(line) = first_line(&mut rest) else { return };
+    let Ok(line) = read_first_line(&mut rest) else { return };
     let end = data.windows(4).position(|four| four == b"\r\n\r\n");
     assert_eq!(end.map(|end| data.len() - end - 4), Some(rest.len()));
-    drop((target(&line), is_connected(&line)));
+    drop((parse_connect_target(&line), is_connected(&line)));
 }

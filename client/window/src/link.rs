@@ -19,7 +19,7 @@ struct GreeterLink {
     frame: ObjectRef,
     button: ObjectRef,
     label: ObjectRef,
-    idle: Duration,
+    idle_timeout: Duration,
     state: GreeterLinkState,
 }
 
@@ -27,7 +27,7 @@ enum GreeterLinkState {
     /// The client names no site yet.
     Hidden {
         problem: String,
-        next: Instant,
+        retry_at: Instant,
     },
     Visible,
     Open {
@@ -36,20 +36,21 @@ enum GreeterLinkState {
     },
 }
 
-pub(crate) fn show(idle: Duration) -> Result<(), String> {
-    toolkit::start(include_str!("style.css"))?;
+pub(crate) fn show(idle_timeout: Duration) -> Result<(), String> {
+    toolkit::init(include_str!("style.css"))?;
     let layout = UiLayout::build(include_str!("link.ui"), &[])?;
     let frame = layout.get("frame")?;
     let button = layout.get("button")?;
     let label = layout.get("label")?;
-    let state = GreeterLinkState::Hidden { problem: String::new(), next: Instant::now() };
-    let link = Rc::new(RefCell::new(GreeterLink { frame, button: button.clone(), label, idle, state }));
+    let state = GreeterLinkState::Hidden { problem: String::new(), retry_at: Instant::now() };
+    let link =
+        Rc::new(RefCell::new(GreeterLink { frame, button: button.clone(), label, idle_timeout, state }));
     let clicked = Rc::clone(&link);
-    button.on(c"clicked", move |_| {
-        clicked.borrow_mut().open();
+    button.connect(c"clicked", move |_| {
+        clicked.borrow_mut().open_window();
         false
     });
-    toolkit::every(TICK_INTERVAL, move || link.borrow_mut().tick());
+    toolkit::set_interval(TICK_INTERVAL, move || link.borrow_mut().tick());
     toolkit::run();
     Ok(())
 }
@@ -57,21 +58,21 @@ pub(crate) fn show(idle: Duration) -> Result<(), String> {
 impl GreeterLink {
     fn tick(&mut self) {
         match &mut self.state {
-            GreeterLinkState::Hidden { next, .. } if Instant::now() < *next => {}
-            GreeterLinkState::Hidden { problem: before, next } => match LinkedSite::ask() {
+            GreeterLinkState::Hidden { retry_at, .. } if Instant::now() < *retry_at => {}
+            GreeterLinkState::Hidden { problem: previous, retry_at } => match LinkedSite::query_client() {
                 Ok(site) => {
                     self.label.set_text(c"label", &site.text);
                     self.state = GreeterLinkState::Visible;
                 }
                 Err(problem) => {
-                    if problem != *before {
+                    if problem != *previous {
                         crate::log(&format!("the link is hidden: {problem}"));
                     }
-                    (*before, *next) = (problem, Instant::now() + REFRESH_INTERVAL);
+                    (*previous, *retry_at) = (problem, Instant::now() + REFRESH_INTERVAL);
                 }
             },
             GreeterLinkState::Visible => {
-                self.frame.place(ScreenArea::Bottom);
+                self.frame.move_to(ScreenArea::Bottom);
                 self.frame.set_visible(true);
                 self.frame.raise();
             }
@@ -88,12 +89,12 @@ impl GreeterLink {
         }
     }
 
-    fn open(&mut self) {
+    fn open_window(&mut self) {
         let focus = KeyboardFocus::current();
         // This path still works after an upgrade has replaced the file.
         let window = Command::new("/proc/self/exe")
             .arg0("passquorum-window")
-            .args(["open", &std::process::id().to_string(), &self.idle.as_secs().to_string()])
+            .args(["open", &std::process::id().to_string(), &self.idle_timeout.as_secs().to_string()])
             .stdin(Stdio::null())
             .spawn();
         match window {

@@ -4,10 +4,10 @@
 pub(crate) fn language() -> String {
     let mut locales =
         ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().filter_map(|name| std::env::var(name).ok());
-    tag(&locales.find(|locale| !locale.is_empty()).unwrap_or_default())
+    locale_to_tag(&locales.find(|locale| !locale.is_empty()).unwrap_or_default())
 }
 
-fn tag(locale: &str) -> String {
+fn locale_to_tag(locale: &str) -> String {
     match locale.split(['.', '@']).next() {
         None | Some("" | "C" | "POSIX") => "en".to_owned(),
         Some(name) => name.replace('_', "-"),
@@ -18,6 +18,6 @@ fn tag(locale: &str) -> String {
 mod tests {
     #[test]
     fn a_locale_becomes_a_language_tag() {
-        assert_eq!(["de_AT.UTF-8@euro", "C.UTF-8", ""].map(super::tag), ["de-AT", "en", "en"]);
+        assert_eq!(["de_AT.UTF-8@euro", "C.UTF-8", ""].map(super::locale_to_tag), ["de-AT", "en", "en"]);
     }
 }

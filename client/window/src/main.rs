@@ -32,33 +32,33 @@ fn main() -> ExitCode {
 
 fn run() -> Result<(), String> {
     let arguments: Vec<_> =
-        std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
-    let [command, owner, idle] = arguments.as_slice() else { return Err(USAGE.to_owned()) };
+        std::env::args_os().skip(1).map(|argument| argument.to_string_lossy().into_owned()).collect();
+    let [command, owner, idle_timeout] = arguments.as_slice() else { return Err(USAGE.to_owned()) };
     let owner = owner.parse().ok().filter(|pid| *pid > 0).and_then(Pid::from_raw).ok_or(USAGE)?;
-    let idle = idle.parse().map(Duration::from_secs).map_err(|_| USAGE)?;
+    let idle_timeout = idle_timeout.parse().map(Duration::from_secs).map_err(|_| USAGE)?;
     if getuid().is_root() || geteuid().is_root() {
         return Err("a browser must not run as root: start this program as the greeter's user".to_owned());
     }
-    end_with(owner)?;
+    exit_with_process(owner)?;
     match command.as_str() {
-        "link" => link::show(idle),
-        "open" => window::show(idle),
+        "link" => link::show(idle_timeout),
+        "open" => window::show(idle_timeout),
         _ => Err(USAGE.to_owned()),
     }
 }
 
 /// Ends this process as soon as `owner` ends. A thread waits for that, so it also works while the window is busy.
-fn end_with(owner: Pid) -> Result<(), String> {
+fn exit_with_process(owner: Pid) -> Result<(), String> {
     use rustix::event::{PollFd, PollFlags, poll};
     use rustix::process::{PidfdFlags, pidfd_open};
-    let watched = pidfd_open(owner, PidfdFlags::empty()).map_err(|error| {
+    let pidfd = pidfd_open(owner, PidfdFlags::empty()).map_err(|error| {
         format!(
             "cannot watch process {}: {error}; it must be running, on Linux 5.3 or later",
             owner.as_raw_nonzero()
         )
     })?;
     std::thread::spawn(move || {
-        while poll(&mut [PollFd::new(&watched, PollFlags::IN)], None) == Err(rustix::io::Errno::INTR) {}
+        while poll(&mut [PollFd::new(&pidfd, PollFlags::IN)], None) == Err(rustix::io::Errno::INTR) {}
         toolkit::exit();
     });
     Ok(())

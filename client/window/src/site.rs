@@ -31,7 +31,7 @@ impl HostAddress {
         Some(Self { host, port })
     }
 
-    fn of_https(url: &str) -> Option<Self> {
+    fn from_https_url(url: &str) -> Option<Self> {
         let (_, rest) = url.split_once("://").filter(|(scheme, _)| scheme.eq_ignore_ascii_case("https"))?;
         Self::parse(rest.split(['/', '?', '#']).next()?, 443)
     }
@@ -54,7 +54,7 @@ pub(crate) struct LinkedSite {
 }
 
 impl LinkedSite {
-    pub(crate) fn ask() -> Result<Self, String> {
+    pub(crate) fn query_client() -> Result<Self, String> {
         let output = Command::new("passquorum-client").arg("link").stdin(Stdio::null()).output();
         let output = output.map_err(|error| format!("cannot run passquorum-client: {error}; install it"))?;
         if !output.status.success() {
@@ -70,7 +70,7 @@ impl LinkedSite {
         let (Some(url), Some(text)) = (field("url"), field("text")) else {
             return Err("`passquorum-client link` printed no URL and text; run it to see why".to_owned());
         };
-        let address = HostAddress::of_https(url).ok_or_else(|| {
+        let address = HostAddress::from_https_url(url).ok_or_else(|| {
             format!("{url:?} is not of the form https://host[:port]/path; correct the URL in the settings")
         })?;
         let proxy = field("proxy").map(|proxy| {
@@ -83,7 +83,7 @@ impl LinkedSite {
 
     /// Whether `url` has the site's scheme, host and port.
     pub(crate) fn contains(&self, url: &str) -> bool {
-        HostAddress::of_https(url).as_ref() == Some(&self.address)
+        HostAddress::from_https_url(url).as_ref() == Some(&self.address)
     }
 
     pub(crate) fn host(&self) -> &str {
@@ -95,7 +95,7 @@ impl LinkedSite {
 #[cfg(any(test, fuzzing))]
 pub(crate) fn fuzz(data: &[u8]) {
     drop(LinkedSite::parse(data));
-    if let Some(address) = HostAddress::of_https(&String::from_utf8_lossy(data)) {
+    if let Some(address) = HostAddress::from_https_url(&String::from_utf8_lossy(data)) {
         assert_eq!(HostAddress::parse(&address.to_string(), 0), Some(address));
     }
 }

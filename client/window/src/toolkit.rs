@@ -8,7 +8,7 @@ mod gtk;
 mod object;
 pub(crate) mod webkit;
 
-pub(crate) use gtk::{KeyboardFocus, ScreenArea, UiLayout, every, run, set_right_to_left, start};
+pub(crate) use gtk::{KeyboardFocus, ScreenArea, UiLayout, init, run, set_interval, set_right_to_left};
 pub(crate) use object::ObjectRef;
 
 use std::ffi::{CStr, CString, c_char, c_int, c_void};
@@ -24,13 +24,13 @@ pub(crate) fn exit() -> ! {
     _exit(0)
 }
 
-fn c_text(text: &str) -> CString {
+fn to_c_string(text: &str) -> CString {
     CString::new(text.replace('\0', "")).unwrap_or_default()
 }
 
 /// # Safety
 /// `text` is null or a C string.
-unsafe fn copy_text(text: *const c_char) -> String {
+unsafe fn from_c_string(text: *const c_char) -> String {
     if text.is_null() {
         return String::new();
     }

@@ -28,15 +28,15 @@ pub(crate) fn start(site: LinkedSite) -> io::Result<SocketAddr> {
 
 /// Refuses by closing the connection. WebKit would show an error status as if the site had sent it.
 fn serve(mut browser: &TcpStream, site: &LinkedSite) -> io::Result<()> {
-    if head::target(&first_line(browser)?).as_ref() != Some(&site.address) {
+    if head::parse_connect_target(&read_first_line(browser)?).as_ref() != Some(&site.address) {
         return Ok(());
     }
-    let server = match reach(site) {
+    let server = match connect_to_site(site) {
         Ok(server) => server,
         Err(error) => {
-            let way = site.proxy.as_ref().map(|proxy| format!(" through {proxy}")).unwrap_or_default();
+            let via = site.proxy.as_ref().map(|proxy| format!(" through {proxy}")).unwrap_or_default();
             crate::log(&format!(
-                "cannot reach {}{way}: {error}; check the network and the proxy",
+                "cannot reach {}{via}: {error}; check the network and the proxy",
                 site.address
             ));
             return Ok(());
@@ -44,17 +44,17 @@ fn serve(mut browser: &TcpStream, site: &LinkedSite) -> io::Result<()> {
     };
     browser.write_all(b"HTTP/1.1 200 OK\r\n\r\n")?;
     std::thread::scope(|scope| {
-        std::thread::Builder::new().spawn_scoped(scope, || pass(browser, &server))?;
-        pass(&server, browser);
+        std::thread::Builder::new().spawn_scoped(scope, || forward(browser, &server))?;
+        forward(&server, browser);
         Ok(())
     })
 }
 
-fn reach(site: &LinkedSite) -> io::Result<TcpStream> {
+fn connect_to_site(site: &LinkedSite) -> io::Result<TcpStream> {
     let Some(proxy) = &site.proxy else { return connect(&site.address) };
     let mut stream = connect(proxy)?;
     stream.write_all(format!("CONNECT {0} HTTP/1.1\r\nHost: {0}\r\n\r\n", site.address).as_bytes())?;
-    let status = first_line(&stream)?;
+    let status = read_first_line(&stream)?;
     if head::is_connected(&status) {
         Ok(stream)
     } else {
@@ -70,15 +70,15 @@ fn connect(address: &HostAddress) -> io::Result<TcpStream> {
     result
 }
 
-fn first_line(stream: &TcpStream) -> io::Result<String> {
+fn read_first_line(stream: &TcpStream) -> io::Result<String> {
     stream.set_read_timeout(Some(SETUP_TIMEOUT))?;
-    let line = head::first_line(stream)?;
+    let line = head::read_first_line(stream)?;
     stream.set_read_timeout(None)?;
     Ok(line)
 }
 
 /// Copies until either side ends. The browser reports a broken connection itself.
-fn pass(mut from: &TcpStream, mut to: &TcpStream) {
+fn forward(mut from: &TcpStream, mut to: &TcpStream) {
     let _ = to.set_nodelay(true);
     let _ = io::copy(&mut from, &mut to);
     let _ = to.shutdown(Shutdown::Both);

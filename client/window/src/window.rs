@@ -30,7 +30,7 @@ impl PageStack {
         self.stack.set_text(c"visible-child-name", name);
     }
 
-    fn report(&self, [heading, advice]: [&str; 2]) {
+    fn show_error(&self, [heading, advice]: [&str; 2]) {
         self.heading.set_text(c"label", heading);
         self.advice.set_text(c"label", advice);
         self.show("trouble");
@@ -38,24 +38,24 @@ impl PageStack {
     }
 }
 
-pub(crate) fn show(idle: Duration) -> Result<(), String> {
-    let site = LinkedSite::ask()?;
+pub(crate) fn show(idle_timeout: Duration) -> Result<(), String> {
+    let site = LinkedSite::query_client()?;
     let tag = locale::language();
-    let language = UserLanguage::of(&tag);
+    let language = UserLanguage::from_locale(&tag);
     let tunnel =
         tunnel::start(site.clone()).map_err(|error| format!("cannot listen on loopback: {error}"))?;
 
-    toolkit::start(include_str!("style.css"))?;
+    toolkit::init(include_str!("style.css"))?;
     toolkit::set_right_to_left(language.is_right_to_left());
-    let context = webkit::context(tunnel, &tag, can_sandbox()).ok_or("WebKit did not start")?;
+    let context = webkit::create_context(tunnel, &tag, can_sandbox()).ok_or("WebKit did not start")?;
     let layout = UiLayout::build(include_str!("window.ui"), &[(c"context", &context)])?;
     for (name, text) in [
         ("title", site.text.as_str()),
         ("host", site.host()),
-        ("close", Text::Close.of(&language)),
-        ("retry", Text::Retry.of(&language)),
-        ("connecting", Text::Connecting.of(&language)),
-        ("offline", Text::OfflineHint.of(&language)),
+        ("close", Text::Close.localize(&language)),
+        ("retry", Text::Retry.localize(&language)),
+        ("connecting", Text::Connecting.localize(&language)),
+        ("offline", Text::OfflineHint.localize(&language)),
     ] {
         layout.get(name)?.set_text(c"label", text);
     }
@@ -69,23 +69,23 @@ pub(crate) fn show(idle: Duration) -> Result<(), String> {
         is_connecting: Rc::default(),
     };
 
-    layout.get("close")?.on(c"clicked", |_| toolkit::exit());
-    watch_input(&frame, &view, idle);
-    guards::lock(&frame, &view, &context, site.clone());
-    follow_loading(&view, &pages, &language);
+    layout.get("close")?.connect(c"clicked", |_| toolkit::exit());
+    exit_when_idle(&frame, &view, idle_timeout);
+    guards::install(&frame, &view, &context, site.clone());
+    handle_load_events(&view, &pages, &language);
     let retry = pages.retry.clone();
     let load = move || {
         pages.show("connecting");
-        webkit::load(&view, &site.url);
+        webkit::load_url(&view, &site.url);
     };
     load();
-    retry.on(c"clicked", move |_| {
+    retry.connect(c"clicked", move |_| {
         load();
         false
     });
 
-    hold_keyboard(&frame);
-    frame.place(ScreenArea::Centre);
+    keep_keyboard_focus(&frame);
+    frame.move_to(ScreenArea::Centre);
     frame.set_visible(true);
     toolkit::run();
     Ok(())
@@ -105,75 +105,75 @@ fn can_sandbox() -> bool {
 }
 
 /// Takes the keyboard and keeps it. A greeter takes it back when a list closes, and the next password would go there.
-fn hold_keyboard(frame: &ObjectRef) {
-    frame.on(c"map-event", |event| {
-        event.object(0).inspect(ObjectRef::take_keyboard);
-        let own = KeyboardFocus::current();
-        toolkit::every(Duration::from_millis(25), move || own.restore());
+fn keep_keyboard_focus(frame: &ObjectRef) {
+    frame.connect(c"map-event", |event| {
+        event.object(0).inspect(ObjectRef::grab_keyboard);
+        let focus = KeyboardFocus::current();
+        toolkit::set_interval(Duration::from_millis(25), move || focus.restore());
         false
     });
 }
 
 /// Closes the window after `idle` without input, so that the next person does not find a task half done.
-fn watch_input(frame: &ObjectRef, view: &ObjectRef, idle: Duration) {
-    let last = Rc::new(Cell::new(Instant::now()));
+fn exit_when_idle(frame: &ObjectRef, view: &ObjectRef, idle_timeout: Duration) {
+    let last_input = Rc::new(Cell::new(Instant::now()));
     for (widget, signal) in
         [(frame, c"key-press-event"), (view, c"button-press-event"), (view, c"scroll-event")]
     {
-        let last = Rc::clone(&last);
-        widget.on(signal, move |_| {
-            last.set(Instant::now());
+        let last_input = Rc::clone(&last_input);
+        widget.connect(signal, move |_| {
+            last_input.set(Instant::now());
             false
         });
     }
-    toolkit::every(Duration::from_secs(1), move || {
-        if last.get().elapsed() > idle {
-            log(&format!("the window closes after {} s without input", idle.as_secs()));
+    toolkit::set_interval(Duration::from_secs(1), move || {
+        if last_input.get().elapsed() > idle_timeout {
+            log(&format!("the window closes after {} s without input", idle_timeout.as_secs()));
             toolkit::exit();
         }
     });
 }
 
-fn follow_loading(view: &ObjectRef, pages: &PageStack, language: &UserLanguage) {
-    let unreachable = [Text::Unreachable, Text::UnreachableAdvice].map(|text| text.of(language));
-    let untrusted = [Text::Untrusted, Text::UntrustedAdvice].map(|text| text.of(language));
-    let shown = pages.clone();
+fn handle_load_events(view: &ObjectRef, pages: &PageStack, language: &UserLanguage) {
+    let unreachable = [Text::Unreachable, Text::UnreachableAdvice].map(|text| text.localize(language));
+    let untrusted = [Text::Untrusted, Text::UntrustedAdvice].map(|text| text.localize(language));
+    let stack = pages.clone();
     let page = view.clone();
-    view.on(c"load-changed", move |event| {
-        match event.choice(1) {
+    view.connect(c"load-changed", move |event| {
+        match event.enum_value(1) {
             Some(webkit::LOAD_COMMITTED) => {
-                shown.show("site");
+                stack.show("site");
                 page.focus();
             }
-            Some(webkit::LOAD_FINISHED) if shown.is_connecting.get() => {
+            Some(webkit::LOAD_FINISHED) if stack.is_connecting.get() => {
                 log("the site's URL leads to another origin or to no page; correct it in the settings");
-                shown.report(unreachable);
+                stack.show_error(unreachable);
             }
             _ => {}
         }
         false
     });
-    let shown = pages.clone();
-    view.on(c"load-failed", move |event| {
+    let stack = pages.clone();
+    view.connect(c"load-failed", move |event| {
         // A load that a guard or the next click has stopped leaves the page as it is.
         if let Some((_, message)) =
             event.error(3).filter(|(code, _)| !webkit::LOAD_ABORTED_CODES.contains(code))
         {
             log(&format!("cannot load the site: {message}"));
-            shown.report(unreachable);
+            stack.show_error(unreachable);
         }
         true
     });
-    let shown = pages.clone();
-    view.on(c"load-failed-with-tls-errors", move |_| {
+    let stack = pages.clone();
+    view.connect(c"load-failed-with-tls-errors", move |_| {
         log("the site's certificate is not trusted; check its name and dates, and this system's trusted CAs");
-        shown.report(untrusted);
+        stack.show_error(untrusted);
         true
     });
-    let shown = pages.clone();
-    view.on(c"web-process-terminated", move |_| {
+    let stack = pages.clone();
+    view.connect(c"web-process-terminated", move |_| {
         log("WebKit's web process ended unexpectedly");
-        shown.report(unreachable);
+        stack.show_error(unreachable);
         false
     });
 }

@@ -27,22 +27,22 @@ usage: passquorum-windows-client COMMAND
 
 pub(crate) fn run() -> ExitCode {
     let arguments: Vec<_> =
-        std::env::args_os().skip(1).map(|one| one.to_string_lossy().into_owned()).collect();
+        std::env::args_os().skip(1).map(|argument| argument.to_string_lossy().into_owned()).collect();
     let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
-    computer::use_parents_console();
-    carry_out(&arguments).unwrap_or_else(|error| {
+    computer::attach_parent_console();
+    execute(&arguments).unwrap_or_else(|error| {
         let _ = writeln!(io::stderr(), "{error}");
         ExitCode::FAILURE
     })
 }
 
-fn carry_out(arguments: &[&str]) -> io::Result<ExitCode> {
+fn execute(arguments: &[&str]) -> io::Result<ExitCode> {
     let argument = arguments.get(1).copied();
     match *arguments {
         [logon_screen::WINDOW_OPTION, owner, ref command @ ..] => {
             logon_screen::set_owner(owner);
             logon_screen::keep_awake()?;
-            return carry_out(command);
+            return execute(command);
         }
         [site::CONFINED_COMMAND, language, url, proxy, owner] => {
             logon_screen::set_owner(owner);
@@ -50,15 +50,15 @@ fn carry_out(arguments: &[&str]) -> io::Result<ExitCode> {
         }
         ["selftest"] => return Ok(if selftest::run()? { ExitCode::SUCCESS } else { ExitCode::FAILURE }),
         ["status"] => status::print(),
-        ["sync"] | ["sync", _] => writeln!(io::stdout(), "{}", sync::once(argument)?),
+        ["sync"] | ["sync", _] => writeln!(io::stdout(), "{}", sync::run_once(argument)?),
         ["run"] => {
             let (_never_sent, stop) = std::sync::mpsc::channel();
-            sync::repeat(&stop)
+            sync::run_loop(&stop)
         }
-        ["service"] => sync::serve(),
+        ["service"] => sync::run_service(),
         ["setup", "register"] => setup::register(),
         ["setup", "unregister"] => setup::unregister(),
-        ["remind"] | ["remind", _] => remind::repeat(argument),
+        ["remind"] | ["remind", _] => remind::run_loop(argument),
         ["window"] => site::open(),
         ["offline"] | ["offline", _] => offline::run(argument),
         _ => Err(io::Error::other(USAGE)),

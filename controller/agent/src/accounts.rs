@@ -10,7 +10,7 @@ use crate::error::AgentError;
 use passquorum_local::file::AccountRecord;
 use passquorum_rules::context::AttributeName;
 use passquorum_rules::controller::published::PublishedPolicy;
-use passquorum_rules::rule::attributes;
+use passquorum_rules::rule::required_attributes;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 pub(crate) struct AccountListing {
@@ -42,16 +42,18 @@ impl ScopeTarget {
 
 fn is_below(dn: &str, ou: &str) -> bool {
     // A comma behind an odd number of backslashes is part of a name.
-    let own = dn.strip_suffix(ou).and_then(|rest| rest.strip_suffix(','));
-    own.is_some_and(|own| own.bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 0)
+    let relative_dn = dn.strip_suffix(ou).and_then(|rest| rest.strip_suffix(','));
+    relative_dn.is_some_and(|relative_dn| {
+        relative_dn.bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 0
+    })
 }
 
 /// The groups of the domain.
 #[derive(Default)]
 struct GroupGraph {
     /// The groups that are direct members of each group.
-    inner: HashMap<String, Vec<String>>,
-    ids: HashMap<String, u32>,
+    subgroups: HashMap<String, Vec<String>>,
+    rids: HashMap<String, u32>,
 }
 
 impl GroupGraph {
@@ -65,46 +67,48 @@ impl GroupGraph {
         };
         directory.search(search, &mut |group| {
             let name = group.dn.to_lowercase();
-            for outer in group.texts("memberOf") {
-                groups.inner.entry(outer.to_lowercase()).or_default().push(name.clone());
+            for parent in group.texts("memberOf") {
+                groups.subgroups.entry(parent.to_lowercase()).or_default().push(name.clone());
             }
             if let Some(id) = group.values("objectSid").find_map(<[u8]>::last_chunk) {
-                groups.ids.insert(name, u32::from_le_bytes(*id));
+                groups.rids.insert(name, u32::from_le_bytes(*id));
             }
         })?;
         Ok(groups)
     }
 
-    fn with_nested(&self, group: String) -> ScopeTarget {
+    fn expand_nested(&self, group: String) -> ScopeTarget {
         let mut names = HashSet::new();
-        let mut open = vec![group];
-        while let Some(group) = open.pop() {
-            let inner = self.inner.get(&group).into_iter().flatten();
+        let mut pending = vec![group];
+        while let Some(group) = pending.pop() {
+            let subgroups = self.subgroups.get(&group).into_iter().flatten();
             if names.insert(group) {
-                open.extend(inner.cloned());
+                pending.extend(subgroups.cloned());
             }
         }
-        let ids = names.iter().filter_map(|name| self.ids.get(name)).map(u32::to_string).collect();
+        let ids = names.iter().filter_map(|name| self.rids.get(name)).map(u32::to_string).collect();
         ScopeTarget::Group { names, ids }
     }
 }
 
-pub(crate) fn list(
+pub(crate) fn list_accounts(
     directory: &mut dyn AgentDirectory,
     domain: &str,
     policies: &[PublishedPolicy],
 ) -> Result<AccountListing, AgentDirectoryError> {
-    let names_groups = policies.iter().any(|policy| policy.scope.groups().next().is_some());
-    let groups = if names_groups { GroupGraph::read(directory, domain)? } else { GroupGraph::default() };
-    let mut named = HashMap::new();
+    let uses_groups = policies.iter().any(|policy| policy.scope.groups().next().is_some());
+    let groups = if uses_groups { GroupGraph::read(directory, domain)? } else { GroupGraph::default() };
+    let mut targets = HashMap::new();
     let mut problems = Vec::new();
     for PublishedPolicy { name: policy, scope, .. } in policies {
         let ous = scope.ous().map(|name| (name, ObjectFilter::Any));
         for (name, kind) in ous.chain(scope.groups().map(|name| (name, ObjectFilter::Group))) {
             // The controller returns the name in its own spelling, which the names of its users share.
             match directory.read(name, kind, &["objectClass"])?.map(|entry| entry.dn.to_lowercase()) {
-                Some(dn) if kind == ObjectFilter::Group => drop(named.insert(name, groups.with_nested(dn))),
-                Some(dn) => drop(named.insert(name, ScopeTarget::Ou(dn))),
+                Some(dn) if kind == ObjectFilter::Group => {
+                    drop(targets.insert(name, groups.expand_nested(dn)))
+                }
+                Some(dn) => drop(targets.insert(name, ScopeTarget::Ou(dn))),
                 None => {
                     problems.push(AgentError::UnknownInScope { policy: policy.clone(), name: name.clone() })
                 }
@@ -112,24 +116,26 @@ pub(crate) fn list(
         }
     }
 
-    let needed: Vec<_> = policies.iter().map(|policy| attributes(&policy.rules)).collect();
-    let mut asked = BTreeSet::from(["sAMAccountName"]);
-    asked.extend(["memberOf", "primaryGroupID"].into_iter().filter(|_| names_groups));
-    asked.extend(needed.iter().flatten().map(AttributeName::as_str));
-    let asked: Vec<_> = asked.into_iter().collect();
+    let policy_attributes: Vec<_> =
+        policies.iter().map(|policy| required_attributes(&policy.rules)).collect();
+    let mut search_attributes = BTreeSet::from(["sAMAccountName"]);
+    search_attributes.extend(["memberOf", "primaryGroupID"].into_iter().filter(|_| uses_groups));
+    search_attributes.extend(policy_attributes.iter().flatten().map(AttributeName::as_str));
+    let search_attributes: Vec<_> = search_attributes.into_iter().collect();
     let mut accounts = Vec::new();
     let search = AgentSearch {
         base: domain,
         depth: AgentSearchScope::Subtree,
         kind: ObjectFilter::User,
-        attributes: &asked,
+        attributes: &search_attributes,
     };
     directory.search(search, &mut |user| {
         let Some(name) = user.text("sAMAccountName") else { return };
-        let mut account =
-            AccountRecord::of(policies, |name| named.get(name).is_some_and(|named| named.includes(&user)));
-        let chosen = [account.choice.enforced, account.choice.shadow].into_iter().flatten();
-        for attribute in chosen.filter_map(|place| needed.get(place)).flatten() {
+        let mut account = AccountRecord::from_membership(policies, |name| {
+            targets.get(name).is_some_and(|target| target.includes(&user))
+        });
+        let selected = [account.choice.enforced, account.choice.shadow].into_iter().flatten();
+        for attribute in selected.filter_map(|index| policy_attributes.get(index)).flatten() {
             let values: Vec<_> = user.texts(attribute.as_str()).map(str::to_owned).collect();
             if !values.is_empty() {
                 account.attributes.insert(attribute.clone(), values);

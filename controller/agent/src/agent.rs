@@ -38,13 +38,13 @@ pub(crate) struct Agent<D, H> {
     host: H,
     documents: DocumentTracker,
     breaches: BreachListInstaller,
-    listed: Option<ListingAttempt>,
+    last_listing: Option<ListingAttempt>,
     filter_is_active: Option<bool>,
     problems: Vec<AgentError>,
     /// The problems that are in the log already.
-    logged: Vec<AgentError>,
+    logged_problems: Vec<AgentError>,
     /// The report in the directory, and when it was written.
-    reported: Option<(AgentReport, Instant)>,
+    last_report: Option<(AgentReport, Instant)>,
 }
 
 /// The last attempt to list the users and write the local file.
@@ -70,57 +70,57 @@ impl RootDse {
             ObjectFilter::Any,
             &["defaultNamingContext", "highestCommittedUSN", "vendorName"],
         )?;
-        let described = root.and_then(|root| {
+        let root_dse = root.and_then(|root| {
             Some(Self {
                 domain: root.text("defaultNamingContext")?.to_owned(),
                 usn: root.text("highestCommittedUSN")?.to_owned(),
                 is_samba: root.text("vendorName").is_some_and(|vendor| vendor.contains("Samba")),
             })
         });
-        described.ok_or_else(|| AgentDirectoryError("the server is no domain controller".into()))
+        root_dse.ok_or_else(|| AgentDirectoryError("the server is no domain controller".into()))
     }
 }
 
 impl<D: AgentDirectory, H: AgentHost> Agent<D, H> {
     pub(crate) fn new(config: AgentConfig, directory: D, host: H) -> Self {
         Self {
-            documents: DocumentTracker::resume(&config),
+            documents: DocumentTracker::load(&config),
             config,
             directory,
             host,
             breaches: BreachListInstaller::default(),
-            listed: None,
+            last_listing: None,
             filter_is_active: None,
             problems: Vec::new(),
-            logged: Vec::new(),
-            reported: None,
+            logged_problems: Vec::new(),
+            last_report: None,
         }
     }
 
-    pub(crate) fn round(&mut self) {
+    pub(crate) fn run_round(&mut self) {
         let filter = self.host.filter_is_active();
         self.filter_is_active = filter.clone().unwrap_or(Some(false));
         self.problems = filter.err().into_iter().collect();
         match RootDse::read(&mut self.directory) {
-            Ok(root) => self.follow(&root),
+            Ok(root) => self.sync_rules(&root),
             Err(error) => self.problems.push(error.into()),
         }
         self.problems.dedup();
     }
 
-    fn follow(&mut self, root: &RootDse) {
-        let Self { config, directory, host, documents, breaches, listed, problems, .. } = self;
+    fn sync_rules(&mut self, root: &RootDse) {
+        let Self { config, directory, host, documents, breaches, last_listing, problems, .. } = self;
         let folder = &config.folder;
         if root.is_samba {
             problems.extend(
-                without_complexity(directory, &root.domain).unwrap_or_else(|error| vec![error.into()]),
+                find_complexity_problems(directory, &root.domain).unwrap_or_else(|error| vec![error.into()]),
             );
         }
         problems.extend(documents.refresh(directory, config).err());
-        let Some(VerifiedDocument { bytes, published }) = &documents.held else { return };
+        let Some(VerifiedDocument { bytes, published }) = &documents.current else { return };
         problems.extend(
             folder
-                .put(LocalFile::Document, bytes)
+                .write_if_changed(LocalFile::Document, bytes)
                 .map_err(AgentError::disk(folder, LocalFile::Document))
                 .err(),
         );
@@ -131,43 +131,43 @@ impl<D: AgentDirectory, H: AgentHost> Agent<D, H> {
             || LocalRules::load(folder).is_ok_and(|rules| rules.head.version == published.version);
         let was_installed = is_installed();
         let start = host.now();
-        let is_due = listed.as_ref().is_none_or(|last| {
+        let is_due = last_listing.as_ref().is_none_or(|last| {
             let is_urgent = last.version != published.version || last.result.is_ok() && !was_installed;
             is_urgent || start >= last.not_before && (last.usn != root.usn || last.result.is_err())
         });
         if is_due {
-            let result = install(directory, &root.domain, published, folder);
+            let result = install_rules(directory, &root.domain, published, folder);
             if result.is_ok() && !was_installed {
                 host.log(ControllerEvent::RulesInstalled(published.version.clone()));
             }
-            let end = host.now();
-            let not_before = end + ((end - start) * PAUSE_FACTOR).min(MAX_PAUSE);
-            *listed = Some(ListingAttempt {
+            let deadline = host.now();
+            let not_before = deadline + ((deadline - start) * PAUSE_FACTOR).min(MAX_PAUSE);
+            *last_listing = Some(ListingAttempt {
                 version: published.version.clone(),
                 usn: root.usn.clone(),
                 not_before,
                 result,
             });
         }
-        match listed.as_ref().map(|last| last.result.clone()) {
+        match last_listing.as_ref().map(|last| last.result.clone()) {
             Some(Err(problem)) => problems.push(problem),
             found => {
                 problems.extend(found.into_iter().flatten().flatten());
                 // Only now: a new controller must not fail closed while its first rules are still being written.
-                let marked = folder.set_on_failure(published.rules.on_failure);
+                let marked = folder.set_failure_mode(published.rules.on_failure);
                 problems.extend(marked.map_err(AgentError::disk(folder, LocalFile::FailClosed)).err());
             }
         }
     }
 
     /// Writes the result of the last round to the directory, the local folder and the log, as far as it is news.
-    pub(crate) fn report(&mut self, runs: bool) {
+    pub(crate) fn publish_report(&mut self, is_running: bool) {
         let folder = &self.config.folder;
         let mut problems = self.problems.clone();
         let mut report = AgentReport {
             release: env!("CARGO_PKG_VERSION").into(),
-            written: self.reported.as_ref().map_or(0, |(last, _)| last.written),
-            runs,
+            written: self.last_report.as_ref().map_or(0, |(last, _)| last.written),
+            runs: is_running,
             is_samba: cfg!(unix),
             version: LocalRules::load(folder).ok().map(|rules| rules.head.version),
             filter_is_active: self.filter_is_active,
@@ -175,46 +175,47 @@ impl<D: AgentDirectory, H: AgentHost> Agent<D, H> {
         };
         // One round early, so that the report is never older than promised.
         let now = self.host.now();
-        let lasts = report::REPORT_INTERVAL.saturating_sub(self.config.interval);
-        if self.reported.as_ref().is_none_or(|(last, at)| *last != report || now - *at >= lasts) {
+        let max_age = report::REPORT_INTERVAL.saturating_sub(self.config.interval);
+        if self.last_report.as_ref().is_none_or(|(last, at)| *last != report || now - *at >= max_age) {
             let written = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
             let fresh = AgentReport { written, ..report.clone() };
             match write_report(&mut self.directory, &fresh) {
-                Ok(()) => self.reported = Some((fresh, now)),
+                Ok(()) => self.last_report = Some((fresh, now)),
                 Err(_) if problems.iter().any(|problem| matches!(problem, AgentError::Directory(_))) => {}
                 Err(error) => problems.push(AgentError::Report(error)),
             }
         }
-        report.written = self.reported.as_ref().map_or(0, |(last, _)| last.written);
+        report.written = self.last_report.as_ref().map_or(0, |(last, _)| last.written);
         report.problems = problems.iter().map(AgentError::to_string).collect();
-        let kept = folder.put(LocalFile::Report, json(&report).as_bytes());
-        problems.extend(kept.map_err(AgentError::disk(folder, LocalFile::Report)).err());
+        let saved = folder.write_if_changed(LocalFile::Report, to_json(&report).as_bytes());
+        problems.extend(saved.map_err(AgentError::disk(folder, LocalFile::Report)).err());
 
-        for problem in problems.iter().filter(|problem| !self.logged.contains(problem)) {
-            self.host.log(problem.event());
+        for problem in problems.iter().filter(|problem| !self.logged_problems.contains(problem)) {
+            self.host.log(problem.to_event());
         }
-        if problems.is_empty() && !self.logged.is_empty() {
+        if problems.is_empty() && !self.logged_problems.is_empty() {
             self.host.log(ControllerEvent::ProblemsSolved);
         }
-        self.logged = problems;
+        self.logged_problems = problems;
     }
 }
 
 /// Lists the users and writes the local file. Returns what is wrong with the scopes.
-fn install(
+fn install_rules(
     directory: &mut dyn AgentDirectory,
     domain: &str,
     published: &PublishedRules,
     folder: &LocalFolder,
 ) -> Result<Vec<AgentError>, AgentError> {
-    let listing = accounts::list(directory, domain, &published.rules.policies)?;
-    let written = encode(published, &listing.accounts).and_then(|bytes| folder.put(LocalFile::Rules, &bytes));
+    let listing = accounts::list_accounts(directory, domain, &published.rules.policies)?;
+    let written = encode(published, &listing.accounts)
+        .and_then(|bytes| folder.write_if_changed(LocalFile::Rules, &bytes));
     written.map_err(AgentError::disk(folder, LocalFile::Rules))?;
     Ok(listing.problems)
 }
 
 /// The domain and the password settings objects for whose users Samba calls no check.
-fn without_complexity(
+fn find_complexity_problems(
     directory: &mut dyn AgentDirectory,
     domain: &str,
 ) -> Result<Vec<AgentError>, AgentDirectoryError> {
@@ -222,7 +223,7 @@ fn without_complexity(
     const COMPLEXITY_ATTRIBUTE: &str = "msDS-PasswordComplexityEnabled";
     let mut problems = Vec::new();
     if directory
-        .required(domain, "pwdProperties")?
+        .read_required(domain, "pwdProperties")?
         .parse()
         .is_ok_and(|flags: u32| flags & DOMAIN_PASSWORD_COMPLEX == 0)
     {
@@ -244,12 +245,12 @@ fn without_complexity(
 }
 
 fn write_report(directory: &mut dyn AgentDirectory, report: &AgentReport) -> Result<(), AgentDirectoryError> {
-    let server = directory.required("", "serverName")?;
-    let computer = directory.required(&server, "serverReference")?;
-    directory.write(&format!("{},{computer}", report::REPORT_RDN), report::REPORT_ATTRIBUTE, &json(report))
+    let server = directory.read_required("", "serverName")?;
+    let computer = directory.read_required(&server, "serverReference")?;
+    directory.write(&format!("{},{computer}", report::REPORT_RDN), report::REPORT_ATTRIBUTE, &to_json(report))
 }
 
-fn json(report: &AgentReport) -> String {
+fn to_json(report: &AgentReport) -> String {
     // Serialisation cannot fail: the report has no maps.
     serde_json::to_string(report).unwrap_or_default()
 }

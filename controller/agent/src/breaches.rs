@@ -17,15 +17,15 @@ use std::path::Path;
 struct FileHashCache(Option<(FileStamp, BreachListId)>);
 
 impl FileHashCache {
-    fn is(&mut self, path: &Path, wanted: &BreachListId) -> io::Result<bool> {
-        let stamp = FileStamp::of(path)?;
-        if stamp.bytes != wanted.bytes {
+    fn matches(&mut self, path: &Path, expected: &BreachListId) -> io::Result<bool> {
+        let stamp = FileStamp::read(path)?;
+        if stamp.len != expected.bytes {
             return Ok(false);
         }
-        if self.0.as_ref().is_none_or(|(known, _)| *known != stamp) {
-            self.0 = Some((stamp, BreachListId::of(File::open(path)?)?));
+        if self.0.as_ref().is_none_or(|(cached_stamp, _)| *cached_stamp != stamp) {
+            self.0 = Some((stamp, BreachListId::from_reader(File::open(path)?)?));
         }
-        Ok(self.0.as_ref().is_some_and(|(_, id)| id == wanted))
+        Ok(self.0.as_ref().is_some_and(|(_, id)| id == expected))
     }
 }
 
@@ -45,25 +45,25 @@ impl BreachListInstaller {
         rules: &RuleSet,
     ) -> Result<(), AgentError> {
         let folder = &config.folder;
-        let Some(wanted) = &rules.breaches else {
-            let mut all = rules.policies.iter().flat_map(|policy| &policy.rules);
-            if all.any(|rule| matches!(rule, Rule::Breached(_))) {
+        let Some(expected) = &rules.breaches else {
+            let mut all_rules = rules.policies.iter().flat_map(|policy| &policy.rules);
+            if all_rules.any(|rule| matches!(rule, Rule::Breached(_))) {
                 return Err(AgentError::NoBreachList);
             }
             return folder.remove(LocalFile::Breaches).map_err(AgentError::disk(folder, LocalFile::Breaches));
         };
-        if self.installed.is(&folder.path(LocalFile::Breaches), wanted).unwrap_or(false) {
+        if self.installed.matches(&folder.path(LocalFile::Breaches), expected).unwrap_or(false) {
             return Ok(());
         }
-        if wanted.is_in_directory() {
-            self.download(directory, config, wanted)?;
+        if expected.is_in_directory() {
+            self.download(directory, config, expected)?;
         } else {
             let source = config.breach_source.as_ref().ok_or(AgentError::NoBreachSource)?;
-            self.copy(source, folder, wanted)
+            self.copy_from(source, folder, expected)
                 .map_err(|error| AgentError::BreachSource(source.clone(), error.to_string()))?;
         }
         self.installed = FileHashCache(
-            FileStamp::of(&folder.path(LocalFile::Breaches)).ok().map(|stamp| (stamp, wanted.clone())),
+            FileStamp::read(&folder.path(LocalFile::Breaches)).ok().map(|stamp| (stamp, expected.clone())),
         );
         Ok(())
     }
@@ -72,18 +72,18 @@ impl BreachListInstaller {
         &mut self,
         directory: &mut dyn AgentDirectory,
         config: &AgentConfig,
-        wanted: &BreachListId,
+        expected: &BreachListId,
     ) -> Result<(), AgentError> {
         let dn = breaches_container(&config.container);
-        let attempt = Some((directory.revision(&dn)?, wanted.clone()));
+        let attempt = Some((directory.read_revision(&dn)?, expected.clone()));
         if self.mismatch != attempt {
-            let list = directory.joined(&dn)?.and_then(|text| STANDARD.decode(text).ok());
+            let list = directory.read_chunked(&dn)?.and_then(|text| STANDARD.decode(text).ok());
             if let Some(list) =
-                list.filter(|list| BreachListId::of(list.as_slice()).is_ok_and(|id| id == *wanted))
+                list.filter(|list| BreachListId::from_reader(list.as_slice()).is_ok_and(|id| id == *expected))
             {
                 return config
                     .folder
-                    .put(LocalFile::Breaches, &list)
+                    .write_if_changed(LocalFile::Breaches, &list)
                     .map_err(AgentError::disk(&config.folder, LocalFile::Breaches));
             }
             self.mismatch = attempt;
@@ -91,20 +91,22 @@ impl BreachListInstaller {
         Err(AgentError::BreachesInDirectory)
     }
 
-    fn copy(&mut self, source: &Path, folder: &LocalFolder, wanted: &BreachListId) -> io::Result<()> {
-        let another = || io::Error::other(format!("its SHA-256 is not {}", wanted.sha256));
-        if !self.source.is(source, wanted)? {
-            return Err(another());
+    fn copy_from(&mut self, source: &Path, folder: &LocalFolder, expected: &BreachListId) -> io::Result<()> {
+        let mismatch_error = || io::Error::other(format!("its SHA-256 is not {}", expected.sha256));
+        if !self.source.matches(source, expected)? {
+            return Err(mismatch_error());
         }
         // The source may have changed since it was hashed, so the bytes that count are those that are copied.
         folder.replace(LocalFile::Breaches, |copy| {
-            let copied =
-                BreachListId::of(TeeReader(io::Read::take(File::open(source)?, wanted.bytes), copy))?;
-            if copied == *wanted {
+            let copied = BreachListId::from_reader(TeeReader(
+                io::Read::take(File::open(source)?, expected.bytes),
+                copy,
+            ))?;
+            if copied == *expected {
                 return Ok(());
             }
             self.source = FileHashCache::default();
-            Err(another())
+            Err(mismatch_error())
         })
     }
 }

@@ -52,7 +52,7 @@ impl AgentConfig {
     pub(crate) fn read(path: &Path) -> io::Result<Self> {
         let config =
             std::fs::read(path).map_err(AgentConfigError::from).and_then(|bytes| Self::parse(&bytes));
-        config.map_err(|invalid| io::Error::other(format!("{}: {invalid}", path.display())))
+        config.map_err(|error| io::Error::other(format!("{}: {error}", path.display())))
     }
 
     fn parse(bytes: &[u8]) -> Result<Self, AgentConfigError> {
@@ -77,7 +77,7 @@ impl AgentConfig {
         if cfg!(windows) && folder.is_some() {
             return Err(AgentConfigError::Folder);
         }
-        let folder = folder.map(LocalFolder::at).unwrap_or_default();
+        let folder = folder.map(LocalFolder::new).unwrap_or_default();
         let interval = Duration::from_secs(interval);
         Ok(Self { realm, realm_key, container, folder, breach_source, socket, interval })
     }

@@ -57,7 +57,7 @@ pub(crate) trait AgentDirectory {
     fn search(
         &mut self,
         search: AgentSearch<'_>,
-        each: &mut dyn FnMut(AgentEntry),
+        on_entry: &mut dyn FnMut(AgentEntry),
     ) -> Result<(), AgentDirectoryError>;
 
     /// Sets an attribute of a `serviceConnectionPoint`, which is created if it is missing.
@@ -80,7 +80,7 @@ impl dyn AgentDirectory + '_ {
     }
 
     /// One value that every controller has.
-    pub(crate) fn required(&mut self, dn: &str, attribute: &str) -> Result<String, AgentDirectoryError> {
+    pub(crate) fn read_required(&mut self, dn: &str, attribute: &str) -> Result<String, AgentDirectoryError> {
         let value = self
             .read(dn, ObjectFilter::Any, &[attribute])?
             .and_then(|entry| entry.text(attribute).map(str::to_owned));
@@ -88,13 +88,13 @@ impl dyn AgentDirectory + '_ {
     }
 
     /// A value that changes whenever the object does. `None` if there is no such object.
-    pub(crate) fn revision(&mut self, dn: &str) -> Result<Option<String>, AgentDirectoryError> {
+    pub(crate) fn read_revision(&mut self, dn: &str) -> Result<Option<String>, AgentDirectoryError> {
         let entry = self.read(dn, ObjectFilter::Any, &["uSNChanged"])?;
         Ok(entry.and_then(|entry| entry.text("uSNChanged").map(str::to_owned)))
     }
 
     /// The text that the leader spread over the values of an object, if it is complete.
-    pub(crate) fn joined(&mut self, dn: &str) -> Result<Option<Vec<u8>>, AgentDirectoryError> {
+    pub(crate) fn read_chunked(&mut self, dn: &str) -> Result<Option<Vec<u8>>, AgentDirectoryError> {
         let entry = self.read(dn, ObjectFilter::Any, &[DOCUMENT_ATTRIBUTE])?;
         Ok(entry.and_then(|entry| {
             passquorum_text::chunks::join(&entry.values(DOCUMENT_ATTRIBUTE).collect::<Vec<_>>())

@@ -18,7 +18,7 @@ pub(crate) struct VerifiedDocument {
 impl VerifiedDocument {
     fn verify(bytes: Vec<u8>, config: &AgentConfig) -> Result<Self, RulesDocumentError> {
         let key = UnparsedPublicKey::new(&ECDSA_P256_SHA256_ASN1, &config.realm_key);
-        let published = PublishedRules::read(&bytes, |text, signature| {
+        let published = PublishedRules::verify_and_parse(&bytes, |text, signature| {
             key.verify(&signed_bytes(SIGNATURE_PURPOSE, text), signature).is_ok()
         })?;
         let RuleSet { realm, container, .. } = &published.rules;
@@ -33,16 +33,19 @@ impl VerifiedDocument {
 
 pub(crate) struct DocumentTracker {
     /// The newest good document.
-    pub(crate) held: Option<VerifiedDocument>,
+    pub(crate) current: Option<VerifiedDocument>,
     /// The revision of the container that was read last, and the result.
-    seen: Option<(String, Result<(), RulesDocumentError>)>,
+    last_read: Option<(String, Result<(), RulesDocumentError>)>,
 }
 
 impl DocumentTracker {
     /// Begins with the document in the local folder, if that is good.
-    pub(crate) fn resume(config: &AgentConfig) -> Self {
-        let kept = std::fs::read(config.folder.path(LocalFile::Document)).ok();
-        Self { held: kept.and_then(|bytes| VerifiedDocument::verify(bytes, config).ok()), seen: None }
+    pub(crate) fn load(config: &AgentConfig) -> Self {
+        let stored = std::fs::read(config.folder.path(LocalFile::Document)).ok();
+        Self {
+            current: stored.and_then(|bytes| VerifiedDocument::verify(bytes, config).ok()),
+            last_read: None,
+        }
     }
 
     /// Takes the document in the directory if it has changed and is good.
@@ -51,22 +54,22 @@ impl DocumentTracker {
         directory: &mut dyn AgentDirectory,
         config: &AgentConfig,
     ) -> Result<(), AgentError> {
-        let revision = directory.revision(&config.container)?;
+        let revision = directory.read_revision(&config.container)?;
         let revision = revision.ok_or_else(|| RulesDocumentError::Missing(config.container.clone()))?;
-        let result = match self.seen.take() {
-            Some((seen, result)) if seen == revision => result,
-            _ => self.take(directory.joined(&config.container)?, config),
+        let result = match self.last_read.take() {
+            Some((last_revision, result)) if last_revision == revision => result,
+            _ => self.accept(directory.read_chunked(&config.container)?, config),
         };
-        self.seen = Some((revision, result.clone()));
+        self.last_read = Some((revision, result.clone()));
         Ok(result?)
     }
 
-    fn take(&mut self, bytes: Option<Vec<u8>>, config: &AgentConfig) -> Result<(), RulesDocumentError> {
+    fn accept(&mut self, bytes: Option<Vec<u8>>, config: &AgentConfig) -> Result<(), RulesDocumentError> {
         let document = VerifiedDocument::verify(bytes.ok_or(VerifyRulesError::Damaged)?, config)?;
-        if self.held.as_ref().is_some_and(|held| document.published.issued < held.published.issued) {
+        if self.current.as_ref().is_some_and(|current| document.published.issued < current.published.issued) {
             return Err(RulesDocumentError::Older);
         }
-        self.held = Some(document);
+        self.current = Some(document);
         Ok(())
     }
 }

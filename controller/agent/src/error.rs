@@ -68,7 +68,7 @@ impl AgentError {
         move |error| Self::Disk(folder.path(item), error.to_string())
     }
 
-    pub(crate) fn event(&self) -> ControllerEvent {
+    pub(crate) fn to_event(&self) -> ControllerEvent {
         match self {
             Self::Document(reason) => ControllerEvent::DocumentRejected(reason.to_string()),
             other => ControllerEvent::Problem(other.to_string()),

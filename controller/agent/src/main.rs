@@ -36,7 +36,7 @@ const USAGE: &str = "usage: passquorum-agent [--config FILE] run|once|status|sel
 
 fn main() -> ExitCode {
     let arguments: Vec<_> = std::env::args_os().skip(1).collect();
-    let default = platform::default_config();
+    let default = platform::default_config_path();
     let (path, command) = match arguments.as_slice() {
         [command] => (default.as_path(), command.to_str()),
         [option, path, command] if option == "--config" => (Path::new(path), command.to_str()),
@@ -47,12 +47,12 @@ fn main() -> ExitCode {
     let result = match command {
         Some("run") => platform::serve(path, process::run).map(|()| true),
         Some("once") => AgentConfig::read(path).and_then(|config| {
-            process::once(&config)?;
-            status::print(&config.folder)
+            process::run_once(&config)?;
+            status::print_status(&config.folder)
         }),
         Some("status") => AgentConfig::read(path).and_then(|config| {
-            let runs = status::print_heartbeat(&config.folder)?;
-            Ok(status::print(&config.folder)? && runs)
+            let is_running = status::print_heartbeat(&config.folder)?;
+            Ok(status::print_status(&config.folder)? && is_running)
         }),
         #[cfg(windows)]
         Some("selftest") => windows::selftest::run(path),

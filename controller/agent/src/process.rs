@@ -18,57 +18,59 @@ const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Does rounds until `stop` receives a message.
 pub(crate) fn run(config: &Path, stop: &Receiver<()>) -> io::Result<()> {
-    let prepared = AgentConfig::read(config).and_then(|config| Ok((lock(&config.folder)?, config)));
+    let prepared = AgentConfig::read(config).and_then(|config| Ok((lock_folder(&config.folder)?, config)));
     let (_lock, config) =
         prepared.inspect_err(|error| ControllerEvent::AgentFailed(error.to_string()).log())?;
-    let mut agent = agent(&config);
+    let mut agent = new_agent(&config);
     // A folder that cannot be written shows as a problem of the round.
-    let beat = || drop(config.folder.beat(SystemTime::now()));
-    beat();
+    let heartbeat = || drop(config.folder.write_heartbeat(SystemTime::now()));
+    heartbeat();
     ControllerEvent::AgentStarted.log();
     std::thread::scope(|scope| {
         // The sender is dropped when the rounds end, also by a panic.
-        let (_rounds_go_on, rounds_end) = mpsc::channel();
-        scope.spawn(move || repeat(HEARTBEAT_INTERVAL, &rounds_end, beat));
-        repeat(config.interval, stop, || {
-            agent.round();
-            agent.report(true);
+        let (_heartbeat_guard, heartbeat_stop) = mpsc::channel();
+        scope.spawn(move || repeat_until_stopped(HEARTBEAT_INTERVAL, &heartbeat_stop, heartbeat));
+        repeat_until_stopped(config.interval, stop, || {
+            agent.run_round();
+            agent.publish_report(true);
         });
     });
     let removed = config.folder.remove(LocalFile::Heartbeat);
-    agent.report(false);
+    agent.publish_report(false);
     ControllerEvent::AgentStopped.log();
     removed
 }
 
-pub(crate) fn once(config: &AgentConfig) -> io::Result<()> {
-    let _lock = lock(&config.folder)?;
-    let mut agent = agent(config);
-    agent.round();
-    agent.report(false);
+pub(crate) fn run_once(config: &AgentConfig) -> io::Result<()> {
+    let _lock = lock_folder(&config.folder)?;
+    let mut agent = new_agent(config);
+    agent.run_round();
+    agent.publish_report(false);
     Ok(())
 }
 
-fn agent(config: &AgentConfig) -> Agent<PlatformLdap, PlatformHost> {
+fn new_agent(config: &AgentConfig) -> Agent<PlatformLdap, PlatformHost> {
     Agent::new(config.clone(), PlatformLdap::new(config), PlatformHost::new(config))
 }
 
-fn repeat(pause: Duration, stop: &Receiver<()>, mut work: impl FnMut()) {
+fn repeat_until_stopped(interval: Duration, stop: &Receiver<()>, mut work: impl FnMut()) {
     work();
-    while stop.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
+    while stop.recv_timeout(interval) == Err(RecvTimeoutError::Timeout) {
         work();
     }
 }
 
 /// Two agents would write the same drafts.
-fn lock(folder: &LocalFolder) -> io::Result<File> {
-    let failed = |reason: String| io::Error::other(format!("{}: {reason}", folder.root().display()));
-    let unwritable = |error| failed(format!("{error}; the agent must be able to write to this folder"));
+fn lock_folder(folder: &LocalFolder) -> io::Result<File> {
+    let lock_error = |reason: String| io::Error::other(format!("{}: {reason}", folder.root().display()));
+    let unwritable = |error| lock_error(format!("{error}; the agent must be able to write to this folder"));
     let file =
         folder.create().and_then(|()| File::create(folder.path(LocalFile::Lock))).map_err(unwritable)?;
     match file.try_lock() {
         Ok(()) => Ok(file),
-        Err(TryLockError::WouldBlock) => Err(failed("another agent uses this folder; stop it first".into())),
+        Err(TryLockError::WouldBlock) => {
+            Err(lock_error("another agent uses this folder; stop it first".into()))
+        }
         Err(TryLockError::Error(error)) => Err(unwritable(error)),
     }
 }

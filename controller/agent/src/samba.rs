@@ -24,7 +24,7 @@ const SMB_CONF_POLL_INTERVAL: Duration = Duration::from_secs(20);
 pub(crate) const ACTIVATION_HINT: &str =
     "add `check password script = /usr/bin/passquorum-check` to smb.conf";
 
-pub(crate) fn default_config() -> PathBuf {
+pub(crate) fn default_config_path() -> PathBuf {
     "/etc/passquorum-controller/agent.toml".into()
 }
 
@@ -59,12 +59,12 @@ impl SambaLdap {
             let escaped: String = self.socket.bytes().map(|byte| format!("%{byte:02x}")).collect();
             LdapConn::new(&format!("ldapi://{escaped}"))
         };
-        let used = self.connection.take().map_or_else(connect, Ok).and_then(|mut connection| {
+        let result = self.connection.take().map_or_else(connect, Ok).and_then(|mut connection| {
             work(&mut connection)?;
             Ok(connection)
         });
         self.connection =
-            Some(used.map_err(|error| AgentDirectoryError(format!("{}: {error}", self.socket)))?);
+            Some(result.map_err(|error| AgentDirectoryError(format!("{}: {error}", self.socket)))?);
         Ok(())
     }
 }
@@ -73,7 +73,7 @@ impl AgentDirectory for SambaLdap {
     fn search(
         &mut self,
         search: AgentSearch<'_>,
-        each: &mut dyn FnMut(AgentEntry),
+        on_entry: &mut dyn FnMut(AgentEntry),
     ) -> Result<(), AgentDirectoryError> {
         let AgentSearch { base, depth, kind, attributes } = search;
         self.with_connection(|connection| {
@@ -96,7 +96,7 @@ impl AgentDirectory for SambaLdap {
                 let SearchEntry { dn, attrs, bin_attrs } = SearchEntry::construct(entry);
                 let texts =
                     attrs.into_iter().map(|(name, texts)| (name, texts.into_iter().map(Vec::from).collect()));
-                each(AgentEntry::new(dn, texts.chain(bin_attrs)));
+                on_entry(AgentEntry::new(dn, texts.chain(bin_attrs)));
             }
             let result = entries.result();
             if NOT_FOUND_CODES.contains(&result.rc) { Ok(()) } else { result.success().map(drop) }
@@ -119,7 +119,7 @@ impl AgentDirectory for SambaLdap {
 
 pub(crate) struct SambaHost {
     /// False if `testparm` may read the settings of another Samba than ours.
-    finds_smb_conf: bool,
+    can_find_smb_conf: bool,
     /// The value of `check password script`, and when it was read.
     script: Option<(Option<String>, Instant)>,
 }
@@ -127,16 +127,16 @@ pub(crate) struct SambaHost {
 impl SambaHost {
     pub(crate) fn new(config: &AgentConfig) -> Self {
         let is_default = config.socket.as_ref().is_none_or(|socket| socket == DEFAULT_SOCKET_PATH);
-        Self { finds_smb_conf: is_default || std::env::var_os("SMB_CONF_PATH").is_some(), script: None }
+        Self { can_find_smb_conf: is_default || std::env::var_os("SMB_CONF_PATH").is_some(), script: None }
     }
 }
 
 impl AgentHost for SambaHost {
     fn filter_is_active(&mut self) -> Result<Option<bool>, AgentError> {
-        if self.finds_smb_conf
+        if self.can_find_smb_conf
             && self.script.as_ref().is_none_or(|(_, at)| at.elapsed() > SMB_CONF_POLL_INTERVAL)
         {
-            self.script = Some((check_password_script(), Instant::now()));
+            self.script = Some((read_script_setting(), Instant::now()));
         }
         let Some((Some(script), _)) = &self.script else { return Ok(None) };
         match script.split([' ', '"', '\'']).find(|word| word.ends_with("passquorum-check")) {
@@ -148,7 +148,7 @@ impl AgentHost for SambaHost {
     }
 }
 
-fn check_password_script() -> Option<String> {
+fn read_script_setting() -> Option<String> {
     let output = Command::new("testparm")
         .args(["--suppress-prompt", "--skip-logic-checks", "--parameter-name=check password script"])
         .args(std::env::var_os("SMB_CONF_PATH"))

@@ -8,16 +8,16 @@ use std::io::{self, Write as _};
 use std::time::SystemTime;
 
 pub(crate) fn print_heartbeat(folder: &LocalFolder) -> io::Result<bool> {
-    let runs = folder.agent_runs(SystemTime::now());
-    writeln!(io::stdout(), "agent: {}", if runs { "runs" } else { "does not run; start its service" })?;
-    Ok(runs)
+    let is_running = folder.is_agent_running(SystemTime::now());
+    writeln!(io::stdout(), "agent: {}", if is_running { "runs" } else { "does not run; start its service" })?;
+    Ok(is_running)
 }
 
-pub(crate) fn last_report(folder: &LocalFolder) -> Option<AgentReport> {
+pub(crate) fn read_last_report(folder: &LocalFolder) -> Option<AgentReport> {
     serde_json::from_slice(&std::fs::read(folder.path(LocalFile::Report)).ok()?).ok()
 }
 
-pub(crate) fn print(folder: &LocalFolder) -> io::Result<bool> {
+pub(crate) fn print_status(folder: &LocalFolder) -> io::Result<bool> {
     let mut out = io::stdout().lock();
     let head = LocalRules::load(folder).map(|rules| rules.head);
     match &head {
@@ -32,15 +32,15 @@ pub(crate) fn print(folder: &LocalFolder) -> io::Result<bool> {
                 )?;
             }
         }
-        Err(unusable) => writeln!(out, "rules: none, since {unusable}")?,
+        Err(error) => writeln!(out, "rules: none, since {error}")?,
     }
-    let failing = match folder.on_failure() {
+    let failure_mode = match folder.failure_mode() {
         FailureMode::Open => "open",
         FailureMode::Closed => "closed",
     };
-    writeln!(out, "without usable rules: fails {failing}")?;
+    writeln!(out, "without usable rules: fails {failure_mode}")?;
 
-    let Some(report) = last_report(folder) else {
+    let Some(report) = read_last_report(folder) else {
         writeln!(out, "problem: the agent has not finished a round yet")?;
         return Ok(false);
     };

@@ -23,7 +23,7 @@ const SERVICE_NAME: &str = "passquorum-agent";
 pub(crate) const ACTIVATION_HINT: &str =
     "restart Windows; with LSA protection on, Microsoft must sign the filter";
 
-pub(crate) fn default_config() -> PathBuf {
+pub(crate) fn default_config_path() -> PathBuf {
     LocalFolder::default().root().join("agent.toml")
 }
 
@@ -51,8 +51,9 @@ impl WindowsLdap {
     ) -> Result<(), AgentDirectoryError> {
         let connection =
             self.connection.take().map_or_else(|| WinLdapConnection::open(&self.host, LDAP_TIMEOUT), Ok);
-        let used = connection.and_then(|mut connection| work(&mut connection).map(|()| connection));
-        self.connection = Some(used.map_err(|error| AgentDirectoryError(format!("{}: {error}", self.host)))?);
+        let result = connection.and_then(|mut connection| work(&mut connection).map(|()| connection));
+        self.connection =
+            Some(result.map_err(|error| AgentDirectoryError(format!("{}: {error}", self.host)))?);
         Ok(())
     }
 }
@@ -61,7 +62,7 @@ impl AgentDirectory for WindowsLdap {
     fn search(
         &mut self,
         search: AgentSearch<'_>,
-        each: &mut dyn FnMut(AgentEntry),
+        on_entry: &mut dyn FnMut(AgentEntry),
     ) -> Result<(), AgentDirectoryError> {
         let AgentSearch { base, depth, kind, attributes } = search;
         let scope = if depth == AgentSearchScope::Subtree {
@@ -70,10 +71,10 @@ impl AgentDirectory for WindowsLdap {
             ldap::WinLdapScope::Object
         };
         let search = ldap::WinLdapSearch { base, scope, filter: kind.filter(), attributes };
-        let mut named = |ldap::WinLdapEntry { dn, values }| {
-            each(AgentEntry::new(dn, attributes.iter().map(|name| (*name).to_owned()).zip(values)));
+        let mut on_ldap_entry = |ldap::WinLdapEntry { dn, values }| {
+            on_entry(AgentEntry::new(dn, attributes.iter().map(|name| (*name).to_owned()).zip(values)));
         };
-        self.with_connection(|connection| match connection.search(&search, &mut named) {
+        self.with_connection(|connection| match connection.search(&search, &mut on_ldap_entry) {
             Err(error) if NOT_FOUND_CODES.contains(&error.code) => Ok(()),
             result => result,
         })

@@ -4,7 +4,7 @@
 use passquorum_local::event::{ControllerEvent, FilterRefusal};
 use passquorum_local::file::LocalRules;
 use passquorum_local::folder::LocalFolder;
-use passquorum_local::verdict::{FilterRequest, FilterVerdict, judge};
+use passquorum_local::verdict::{FilterRequest, FilterVerdict, check_password};
 use passquorum_rules::context::RuleContext;
 use passquorum_rules::rule::{ComplexityRule, Rule};
 use passquorum_rules::words::WordLists;
@@ -25,7 +25,7 @@ fn main() -> ExitCode {
     let arguments: Vec<_> = std::env::args_os().skip(1).collect();
     let folder = match arguments.as_slice() {
         [] => LocalFolder::default(),
-        [option, path] if option == "--folder" => LocalFolder::at(path),
+        [option, path] if option == "--folder" => LocalFolder::new(path),
         _ => {
             eprintln!("usage in smb.conf: check password script = /usr/bin/passquorum-check [--folder DIR]");
             return ExitCode::from(64);
@@ -42,7 +42,7 @@ fn main() -> ExitCode {
     let account = variable("SAMBA_CPS_ACCOUNT_NAME");
     let full_name = variable("SAMBA_CPS_FULL_NAME");
     let request = FilterRequest { account: &account, full_name: &full_name, password: &password };
-    match judge(request, &folder, || LocalRules::load(&folder), &mut |event| event.log()) {
+    match check_password(request, &folder, || LocalRules::load(&folder), &mut |event| event.log()) {
         FilterVerdict::Exempt => ExitCode::SUCCESS,
         FilterVerdict::Accepted if is_complex(request) => ExitCode::SUCCESS,
         FilterVerdict::Accepted | FilterVerdict::Refused => ExitCode::FAILURE,
@@ -63,7 +63,8 @@ fn read_password() -> io::Result<String> {
 /// Samba leaves out its own check of complexity when it calls a program.
 fn is_complex(request: FilterRequest<'_>) -> bool {
     let rule = Rule::Complexity(ComplexityRule::DOMAIN_DEFAULT);
-    let is_met = rule.accepts(request.password, &RuleContext::of(&request.owner(), &WordLists::new()));
+    let is_met =
+        rule.accepts(request.password, &RuleContext::new(&request.account_details(), &WordLists::new()));
     if !is_met {
         let account = request.account.into();
         let policy = "(domain)".into();

@@ -19,7 +19,7 @@ struct Controller {
 impl Controller {
     fn with_corpus() -> (Self, Corpus) {
         let temporary = tempfile::tempdir().unwrap();
-        let folder = LocalFolder::at(temporary.path());
+        let folder = LocalFolder::new(temporary.path());
         let syslog = UnixDatagram::bind(folder.root().join("syslog")).unwrap();
         syslog.set_nonblocking(true).unwrap();
         let corpus = install_corpus(&folder).unwrap();
@@ -84,7 +84,7 @@ fn the_complexity_of_the_domain_holds_without_a_policy_and_while_failing_open() 
     controller.folder.remove(LocalFile::Rules).unwrap();
     assert_eq!(verdicts(), ([true, false, false], [true; 2]));
     assert!(controller.logged()[0].contains("event 110: failing open"));
-    controller.folder.set_on_failure(FailureMode::Closed).unwrap();
+    controller.folder.set_failure_mode(FailureMode::Closed).unwrap();
     assert_eq!(verdicts(), ([false; 3], [true; 2]));
     assert!(controller.logged()[0].contains("event 110: failing closed"));
 }

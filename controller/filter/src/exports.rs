@@ -15,7 +15,7 @@ struct UnicodeString {
 
 /// # Safety
 /// `text` is null or valid.
-unsafe fn copied(text: *const UnicodeString) -> String {
+unsafe fn copy_string(text: *const UnicodeString) -> String {
     // SAFETY: as the caller promises. A buffer that is not null holds `length` bytes.
     unsafe {
         let Some(text) = text.as_ref().filter(|text| !text.buffer.is_null()) else { return String::new() };
@@ -26,7 +26,7 @@ unsafe fn copied(text: *const UnicodeString) -> String {
 /// Always succeeds: otherwise LSASS would not ask the filter until Windows restarts.
 #[unsafe(no_mangle)]
 extern "system" fn InitializeChangeNotify() -> bool {
-    let _ = catch_unwind(crate::start);
+    let _ = catch_unwind(crate::init);
     true
 }
 
@@ -41,15 +41,15 @@ unsafe extern "system" fn PasswordFilter(
     password: *const UnicodeString,
     _is_reset: u8,
 ) -> bool {
-    let judged = catch_unwind(|| {
+    let result = catch_unwind(|| {
         // SAFETY: as the caller promises.
         let [account, full_name, password] =
-            [account, full_name, password].map(|text| unsafe { copied(text) });
+            [account, full_name, password].map(|text| unsafe { copy_string(text) });
         crate::accepts(FilterRequest { account: &account, full_name: &full_name, password: &password })
     });
     crate::wipe_stack();
     // The verdict catches its own panics. After any other, the account may be krbtgt, which must pass.
-    judged.unwrap_or(true)
+    result.unwrap_or(true)
 }
 
 /// LSASS calls this after it has stored a password. The filter has no use for that.

@@ -10,7 +10,7 @@ mod exports;
 use passquorum_local::event::ControllerEvent;
 use passquorum_local::file::{LocalRules, RulesFileError};
 use passquorum_local::folder::{FileStamp, LocalFile, LocalFolder};
-use passquorum_local::verdict::{FilterRequest, FilterVerdict, judge};
+use passquorum_local::verdict::{FilterRequest, FilterVerdict, check_password};
 use std::alloc::System;
 use std::io::ErrorKind;
 use std::sync::mpsc::{self, SyncSender};
@@ -37,10 +37,10 @@ struct CachedRules {
     rules: Arc<LocalRules>,
     stamp: FileStamp,
     /// When the file was last seen with this stamp.
-    confirmed: Instant,
+    checked_at: Instant,
 }
 
-fn start() {
+fn init() {
     // The message of a panic could quote the password.
     std::panic::set_hook(Box::new(|_| {}));
     EVENT_SENDER.get_or_init(|| {
@@ -63,35 +63,36 @@ fn accepts(request: FilterRequest<'_>) -> bool {
     let load = || {
         #[cfg(feature = "planted-panic")]
         assert!(request.password != "planted-panic");
-        rules()
+        load_cached_rules()
     };
     let mut log = |event| drop(EVENT_SENDER.get().map(|events| events.try_send(event)));
-    judge(request, &LOCAL_FOLDER, load, &mut log) != FilterVerdict::Refused
+    check_password(request, &LOCAL_FOLDER, load, &mut log) != FilterVerdict::Refused
 }
 
 /// The rules in the local file, which is read again only when it has changed.
-fn rules() -> Result<Arc<LocalRules>, RulesFileError> {
+fn load_cached_rules() -> Result<Arc<LocalRules>, RulesFileError> {
     let cache = || RULES_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
-    let former = cache().clone();
-    let confirmed = Instant::now();
-    if let Some(former) = former.as_ref().filter(|former| confirmed - former.confirmed < FILE_CHECK_INTERVAL)
+    let cached = cache().clone();
+    let checked_at = Instant::now();
+    if let Some(cached) =
+        cached.as_ref().filter(|cached| checked_at - cached.checked_at < FILE_CHECK_INTERVAL)
     {
-        return Ok(former.rules.clone());
+        return Ok(cached.rules.clone());
     }
-    let look = || {
-        let stamp = FileStamp::of(&LOCAL_FOLDER.path(LocalFile::Rules))?;
-        let rules = match &former {
-            Some(former) if former.stamp == stamp => former.rules.clone(),
+    let reload = || {
+        let stamp = FileStamp::read(&LOCAL_FOLDER.path(LocalFile::Rules))?;
+        let rules = match &cached {
+            Some(cached) if cached.stamp == stamp => cached.rules.clone(),
             _ => Arc::new(LocalRules::load(&LOCAL_FOLDER)?),
         };
-        *cache() = Some(CachedRules { rules: rules.clone(), stamp, confirmed });
+        *cache() = Some(CachedRules { rules: rules.clone(), stamp, checked_at });
         Ok(rules)
     };
-    match (look(), former) {
+    match (reload(), cached) {
         // Windows refuses to open a file for a moment while it is replaced, or while a virus scanner holds it.
-        (Err(RulesFileError::Unreadable(error)), Some(former)) if error.kind() != ErrorKind::NotFound => {
-            Ok(former.rules)
+        (Err(RulesFileError::Unreadable(error)), Some(cached)) if error.kind() != ErrorKind::NotFound => {
+            Ok(cached.rules)
         }
-        (present, _) => present,
+        (result, _) => result,
     }
 }

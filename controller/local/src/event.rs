@@ -48,7 +48,7 @@ enum EventLevel {
 
 impl ControllerEvent {
     /// The number stays below 1000, which the message file that the MSI package registers needs.
-    fn class(&self) -> (u16, EventLevel) {
+    fn id_and_level(&self) -> (u16, EventLevel) {
         match self {
             Self::Refused(_) => (100, EventLevel::Information),
             Self::WouldRefuse(_) => (101, EventLevel::Information),
@@ -68,26 +68,23 @@ impl ControllerEvent {
     }
 
     #[must_use]
-    pub fn number(&self) -> u16 {
-        self.class().0
+    pub fn id(&self) -> u16 {
+        self.id_and_level().0
     }
 
     /// Sends it to syslog, at the socket `PASSQUORUM_SYSLOG` if that is set. If syslog is busy, the event is lost.
     #[cfg(unix)]
     pub fn log(&self) {
         const LOG_AUTHPRIV: u8 = 10 << 3;
-        let (number, level) = self.class();
+        let (id, level) = self.id_and_level();
         let severity = match level {
             EventLevel::Information => 6,
             EventLevel::Warning => 4,
             EventLevel::Error => 3,
         };
         let text = self.to_string().replace(char::is_control, " ");
-        let line = format!(
-            "<{}>passquorum[{}]: event {number}: {text}",
-            LOG_AUTHPRIV | severity,
-            std::process::id()
-        );
+        let line =
+            format!("<{}>passquorum[{}]: event {id}: {text}", LOG_AUTHPRIV | severity, std::process::id());
         let path = std::env::var_os("PASSQUORUM_SYSLOG").unwrap_or_else(|| "/dev/log".into());
         let _ = std::os::unix::net::UnixDatagram::unbound().and_then(|socket| {
             socket.set_nonblocking(true)?;
@@ -99,17 +96,17 @@ impl ControllerEvent {
     #[cfg(windows)]
     pub fn log(&self) {
         use passquorum_windows::event_log::{EventLogType, report};
-        let (number, level) = self.class();
+        let (id, level) = self.id_and_level();
         let kind = match level {
             EventLevel::Information => EventLogType::Information,
             EventLevel::Warning => EventLogType::Warning,
             EventLevel::Error => EventLogType::Error,
         };
-        report("passquorum", kind, number, &self.to_string());
+        report("passquorum", kind, id, &self.to_string());
     }
 }
 
-fn failing(on_failure: FailureMode) -> &'static str {
+fn failure_mode_text(on_failure: FailureMode) -> &'static str {
     match on_failure {
         FailureMode::Open => "failing open",
         FailureMode::Closed => "failing closed",
@@ -131,18 +128,22 @@ impl fmt::Display for ControllerEvent {
                 write!(f, "a policy in shadow mode would refuse a password: {refusal}")
             }
             Self::RulesUnusable { account, reason, on_failure } => {
-                write!(f, "{} for account {account:?}: {reason}; {STATUS_HINT}", failing(*on_failure))
+                write!(
+                    f,
+                    "{} for account {account:?}: {reason}; {STATUS_HINT}",
+                    failure_mode_text(*on_failure)
+                )
             }
             Self::BreachesUnusable { account, reason, on_failure } => write!(
                 f,
                 "{} for account {account:?}: the list of breached passwords cannot be read ({reason}); {STATUS_HINT}",
-                failing(*on_failure)
+                failure_mode_text(*on_failure)
             ),
             Self::Panic { account, on_failure } => {
                 write!(
                     f,
                     "{} for account {account:?}: the check has a bug; please report it",
-                    failing(*on_failure)
+                    failure_mode_text(*on_failure)
                 )
             }
             Self::AgentStarted => write!(f, "the agent started, release {}", env!("CARGO_PKG_VERSION")),

@@ -58,11 +58,11 @@ pub struct AccountRecord {
 
 impl AccountRecord {
     /// A user who belongs to exactly the groups and OUs for which `belongs` is true.
-    pub fn of(policies: &[PublishedPolicy], belongs: impl Fn(&String) -> bool) -> Self {
-        let including = policies.iter().enumerate().filter(|(_, policy)| policy.scope.includes(&belongs));
-        let is_shadow = |place: &usize| policies.get(*place).is_some_and(|policy| policy.shadow);
+    pub fn from_membership(policies: &[PublishedPolicy], is_member: impl Fn(&String) -> bool) -> Self {
+        let matching = policies.iter().enumerate().filter(|(_, policy)| policy.scope.includes(&is_member));
+        let is_shadow = |index: &usize| policies.get(*index).is_some_and(|policy| policy.shadow);
         Self {
-            choice: SelectedPolicies::among(including.map(|(place, _)| place), is_shadow),
+            choice: SelectedPolicies::select(matching.map(|(index, _)| index), is_shadow),
             attributes: BTreeMap::new(),
         }
     }
@@ -70,7 +70,7 @@ impl AccountRecord {
     /// A user whom the file does not list.
     #[must_use]
     pub fn unlisted(policies: &[PublishedPolicy]) -> Self {
-        Self::of(policies, |_| false)
+        Self::from_membership(policies, |_| false)
     }
 }
 
@@ -82,24 +82,24 @@ pub fn encode(published: &PublishedRules, accounts: &[(String, AccountRecord)]) 
     // Most users need no line. One whose name ends in `$` does: without it the user counts as a computer.
     let unlisted = AccountRecord::unlisted(&rules.policies);
     let listed = accounts.iter().filter(|(name, account)| *account != unlisted || name.ends_with('$'));
-    let lines: BTreeMap<_, _> = listed.map(|(name, account)| (key(name), account)).collect();
+    let lines: BTreeMap<_, _> = listed.map(|(name, account)| (account_key(name), account)).collect();
     for (key, account) in lines {
         body.extend([&key, "\t", &serde_json::to_string(account)?, "\n"]);
     }
-    Ok(sealed(body.as_bytes()))
+    Ok(with_checksum(body.as_bytes()))
 }
 
 /// As JSON, so that it contains no tab and no line break.
-fn key(account: &str) -> String {
+fn account_key(account: &str) -> String {
     serde_json::Value::from(account.to_lowercase()).to_string()
 }
 
-fn first_line(body: &[u8]) -> String {
+fn checksum_line(body: &[u8]) -> String {
     format!("{FORMAT_TAG} {:08x}\n", crc32c::crc32c(body))
 }
 
-fn sealed(body: &[u8]) -> Vec<u8> {
-    [first_line(body).as_bytes(), body].concat()
+fn with_checksum(body: &[u8]) -> Vec<u8> {
+    [checksum_line(body).as_bytes(), body].concat()
 }
 
 /// The line that begins at `start`, with its line break.
@@ -127,7 +127,7 @@ impl LocalRules {
 
     fn decode(bytes: Vec<u8>) -> Result<Self, RulesFileError> {
         let (first, body) = bytes.split_at(line_at(&bytes, 0).end);
-        if first != first_line(body).as_bytes() {
+        if first != checksum_line(body).as_bytes() {
             return Err(RulesFileError::Damaged);
         }
         let head_line = line_at(&bytes, first.len());
@@ -142,15 +142,15 @@ impl LocalRules {
 
     /// The account with this name, in any case, if the file lists it.
     pub fn account(&self, name: &str) -> Result<Option<AccountRecord>, RulesFileError> {
-        let wanted = key(name);
+        let search_key = account_key(name);
         let mut rest = self.bytes.get(self.lists_line.end..).unwrap_or_default();
         while !rest.is_empty() {
             let (half, _) = rest.split_at(rest.len() / 2);
             let start = half.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1);
-            let (before, from) = rest.split_at(start);
-            let (line, after) = from.split_at(line_at(from, 0).end);
+            let (before, tail) = rest.split_at(start);
+            let (line, after) = tail.split_at(line_at(tail, 0).end);
             let mut fields = line.splitn(2, |byte| *byte == b'\t');
-            rest = match fields.next().cmp(&Some(wanted.as_bytes())) {
+            rest = match fields.next().cmp(&Some(search_key.as_bytes())) {
                 Ordering::Less => after,
                 Ordering::Greater => before,
                 Ordering::Equal => return parse(fields.next()).map(Some),
@@ -167,7 +167,7 @@ mod tests {
     use proptest::prelude::*;
 
     fn corpus_file() -> Vec<u8> {
-        let (published, accounts) = fixtures::of_corpus().unwrap();
+        let (published, accounts) = fixtures::corpus_rules().unwrap();
         encode(&published, &accounts).unwrap()
     }
 
@@ -177,21 +177,21 @@ mod tests {
             listed in prop::collection::btree_map("[ab \t\n\"ä$]{1,4}", 0_usize..9, 0..40),
             other in "[ab \t\n\"ä$]{0,4}",
         ) {
-            let account = |place: &usize| {
-                AccountRecord { choice: SelectedPolicies { enforced: Some(*place), shadow: None }, attributes: BTreeMap::new() }
+            let account = |index: &usize| {
+                AccountRecord { choice: SelectedPolicies { enforced: Some(*index), shadow: None }, attributes: BTreeMap::new() }
             };
-            let accounts: Vec<_> = listed.iter().map(|(name, place)| (name.clone(), account(place))).collect();
-            let rules = LocalRules::decode(encode(&fixtures::published(Vec::new()), &accounts)?)?;
+            let accounts: Vec<_> = listed.iter().map(|(name, index)| (name.clone(), account(index))).collect();
+            let rules = LocalRules::decode(encode(&fixtures::published_rules(Vec::new()), &accounts)?)?;
             for name in listed.keys().chain([&other]) {
                 prop_assert_eq!(rules.account(&name.to_uppercase())?, listed.get(name).map(account));
             }
         }
 
         #[test]
-        fn a_file_that_is_changed_or_cut_anywhere_is_damaged(place in any::<prop::sample::Index>(), flip in 1_u8..) {
+        fn a_file_that_is_changed_or_cut_anywhere_is_damaged(index in any::<prop::sample::Index>(), flip in 1_u8..) {
             let mut bytes = corpus_file();
-            prop_assert!(LocalRules::decode(bytes[..place.index(bytes.len())].to_vec()).is_err());
-            *place.get_mut(&mut bytes) ^= flip;
+            prop_assert!(LocalRules::decode(bytes[..index.index(bytes.len())].to_vec()).is_err());
+            *index.get_mut(&mut bytes) ^= flip;
             prop_assert!(LocalRules::decode(bytes).is_err());
         }
 
@@ -202,10 +202,10 @@ mod tests {
         ) {
             let file = corpus_file();
             let mut body = [&file[line_at(&file, 0).end..], &tail].concat();
-            for (place, byte) in changes {
-                *place.get_mut(&mut body) = byte;
+            for (index, byte) in changes {
+                *index.get_mut(&mut body) = byte;
             }
-            if let Ok(rules) = LocalRules::decode(sealed(&body)) {
+            if let Ok(rules) = LocalRules::decode(with_checksum(&body)) {
                 let _ = (rules.lists(), ["a", "c-details", "z"].map(|name| rules.account(name)));
             }
         }

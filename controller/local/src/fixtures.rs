@@ -2,7 +2,7 @@
 
 use crate::file::{AccountRecord, encode};
 use crate::folder::{LocalFile, LocalFolder};
-use passquorum_rules::breaches::short_list;
+use passquorum_rules::breaches::build_test_list;
 use passquorum_rules::controller::published::{FailureMode, PublishedPolicy, PublishedRules, RuleSet};
 use passquorum_rules::corpus::{Corpus, CorpusGroup};
 use passquorum_rules::rule::Rule;
@@ -23,7 +23,7 @@ pub fn policy(name: &str, groups: &[&str], rules: Vec<Rule>) -> PublishedPolicy 
 }
 
 #[must_use]
-pub fn published(policies: Vec<PublishedPolicy>) -> PublishedRules {
+pub fn published_rules(policies: Vec<PublishedPolicy>) -> PublishedRules {
     let realm = String::new();
     let container = String::new();
     let lists = WordLists::new();
@@ -32,15 +32,16 @@ pub fn published(policies: Vec<PublishedPolicy>) -> PublishedRules {
 }
 
 /// One policy for each user of the corpus, with the name of the account.
-pub(crate) fn of_corpus() -> io::Result<(PublishedRules, Vec<(String, AccountRecord)>)> {
-    let Corpus { lists, groups, .. } = Corpus::read()?;
-    let own = |CorpusGroup { owner, rules, .. }: &CorpusGroup| {
+pub(crate) fn corpus_rules() -> io::Result<(PublishedRules, Vec<(String, AccountRecord)>)> {
+    let Corpus { lists, groups, .. } = Corpus::load()?;
+    let policy_for = |CorpusGroup { owner, rules, .. }: &CorpusGroup| {
         policy(&owner.account, &[&owner.account], rules.clone())
     };
-    let mut published = published(groups.iter().map(own).collect());
+    let mut published = published_rules(groups.iter().map(policy_for).collect());
     published.rules.lists = lists;
     let account = |CorpusGroup { owner, .. }| {
-        let account = AccountRecord::of(&published.rules.policies, |group| *group == owner.account);
+        let account =
+            AccountRecord::from_membership(&published.rules.policies, |group| *group == owner.account);
         (owner.account, AccountRecord { attributes: owner.attributes, ..account })
     };
     let accounts = groups.into_iter().map(account).collect();
@@ -49,9 +50,12 @@ pub(crate) fn of_corpus() -> io::Result<(PublishedRules, Vec<(String, AccountRec
 
 /// Writes the rules, the users and the breached passwords of the corpus.
 pub fn install_corpus(folder: &LocalFolder) -> io::Result<Corpus> {
-    let corpus = Corpus::read()?;
-    let (published, accounts) = of_corpus()?;
-    folder.put(LocalFile::Rules, &encode(&published, &accounts)?)?;
-    folder.put(LocalFile::Breaches, &short_list(corpus.breached.iter().map(String::as_str)))?;
+    let corpus = Corpus::load()?;
+    let (published, accounts) = corpus_rules()?;
+    folder.write_if_changed(LocalFile::Rules, &encode(&published, &accounts)?)?;
+    folder.write_if_changed(
+        LocalFile::Breaches,
+        &build_test_list(corpus.breached.iter().map(String::as_str)),
+    )?;
     Ok(corpus)
 }

@@ -43,7 +43,7 @@ impl Default for LocalFolder {
 }
 
 impl LocalFolder {
-    pub fn at(path: impl Into<PathBuf>) -> Self {
+    pub fn new(path: impl Into<PathBuf>) -> Self {
         Self(path.into())
     }
 
@@ -81,18 +81,20 @@ impl LocalFolder {
     ) -> io::Result<()> {
         self.create()?;
         let path = self.path(item);
-        let draft = path.with_extension("new");
+        let temp_path = path.with_extension("new");
         let written =
-            File::create(&draft).and_then(|mut file| write(&mut file).and_then(|()| file.sync_all()));
-        written.and_then(|()| fs::rename(&draft, &path)).inspect_err(|_| drop(fs::remove_file(&draft)))?;
+            File::create(&temp_path).and_then(|mut file| write(&mut file).and_then(|()| file.sync_all()));
+        written
+            .and_then(|()| fs::rename(&temp_path, &path))
+            .inspect_err(|_| drop(fs::remove_file(&temp_path)))?;
         #[cfg(unix)]
         File::open(&self.0)?.sync_all()?;
         Ok(())
     }
 
     /// Replaces a file unless it holds these bytes already.
-    pub fn put(&self, item: LocalFile, bytes: &[u8]) -> io::Result<()> {
-        if fs::read(self.path(item)).is_ok_and(|present| present == bytes) {
+    pub fn write_if_changed(&self, item: LocalFile, bytes: &[u8]) -> io::Result<()> {
+        if fs::read(self.path(item)).is_ok_and(|current| current == bytes) {
             return Ok(());
         }
         self.replace(item, |file| file.write_all(bytes))
@@ -107,42 +109,42 @@ impl LocalFolder {
     }
 
     #[must_use]
-    pub fn on_failure(&self) -> FailureMode {
+    pub fn failure_mode(&self) -> FailureMode {
         if self.path(LocalFile::FailClosed).exists() { FailureMode::Closed } else { FailureMode::Open }
     }
 
-    pub fn set_on_failure(&self, on_failure: FailureMode) -> io::Result<()> {
+    pub fn set_failure_mode(&self, on_failure: FailureMode) -> io::Result<()> {
         match on_failure {
             FailureMode::Open => self.remove(LocalFile::FailClosed),
-            FailureMode::Closed => self.put(LocalFile::FailClosed, b""),
+            FailureMode::Closed => self.write_if_changed(LocalFile::FailClosed, b""),
         }
     }
 
     /// Records that the agent runs. An agent that stops removes [`LocalFile::Heartbeat`].
-    pub fn beat(&self, now: SystemTime) -> io::Result<()> {
+    pub fn write_heartbeat(&self, now: SystemTime) -> io::Result<()> {
         File::create(self.path(LocalFile::Heartbeat))?.set_modified(now)
     }
 
     #[must_use]
-    pub fn agent_runs(&self, now: SystemTime) -> bool {
+    pub fn is_agent_running(&self, now: SystemTime) -> bool {
         // A heartbeat lies in the future after the clock was set back.
-        let distance = |beat| now.duration_since(beat).unwrap_or_else(|ahead| ahead.duration());
-        FileStamp::of(&self.path(LocalFile::Heartbeat))
-            .is_ok_and(|beat| distance(beat.modified) < HEARTBEAT_TTL)
+        let distance = |heartbeat| now.duration_since(heartbeat).unwrap_or_else(|error| error.duration());
+        FileStamp::read(&self.path(LocalFile::Heartbeat))
+            .is_ok_and(|heartbeat| distance(heartbeat.modified) < HEARTBEAT_TTL)
     }
 }
 
 /// Shows whether a file has changed, without reading it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FileStamp {
-    pub bytes: u64,
+    pub len: u64,
     modified: SystemTime,
 }
 
 impl FileStamp {
-    pub fn of(path: &Path) -> io::Result<Self> {
+    pub fn read(path: &Path) -> io::Result<Self> {
         let metadata = fs::metadata(path)?;
-        Ok(Self { bytes: metadata.len(), modified: metadata.modified()? })
+        Ok(Self { len: metadata.len(), modified: metadata.modified()? })
     }
 }
 
@@ -153,8 +155,8 @@ mod tests {
     #[test]
     fn a_failed_write_leaves_the_former_file_and_no_draft() {
         let temporary = tempfile::tempdir().unwrap();
-        let folder = LocalFolder::at(temporary.path().join("made"));
-        folder.put(LocalFile::Rules, b"former").unwrap();
+        let folder = LocalFolder::new(temporary.path().join("made"));
+        folder.write_if_changed(LocalFile::Rules, b"former").unwrap();
         let half = |file: &mut File| file.write_all(b"ha").and(Err(io::Error::other("full")));
         assert!(folder.replace(LocalFile::Rules, half).is_err());
         assert_eq!(fs::read(folder.path(LocalFile::Rules)).unwrap(), b"former");
@@ -164,11 +166,14 @@ mod tests {
     #[test]
     fn the_agent_runs_while_its_heartbeat_is_within_twenty_seconds() {
         let temporary = tempfile::tempdir().unwrap();
-        let folder = LocalFolder::at(temporary.path());
+        let folder = LocalFolder::new(temporary.path());
         let at = |seconds| SystemTime::UNIX_EPOCH + Duration::from_secs(seconds);
-        folder.beat(at(1000)).unwrap();
-        assert_eq!([980, 999, 1019, 1020].map(|now| folder.agent_runs(at(now))), [false, true, true, false]);
+        folder.write_heartbeat(at(1000)).unwrap();
+        assert_eq!(
+            [980, 999, 1019, 1020].map(|now| folder.is_agent_running(at(now))),
+            [false, true, true, false]
+        );
         folder.remove(LocalFile::Heartbeat).unwrap();
-        assert!(!folder.agent_runs(at(1000)));
+        assert!(!folder.is_agent_running(at(1000)));
     }
 }

@@ -26,7 +26,7 @@ pub struct FilterRequest<'a> {
 impl FilterRequest<'_> {
     /// The user, as far as the controller describes them.
     #[must_use]
-    pub fn owner(&self) -> AccountDetails {
+    pub fn account_details(&self) -> AccountDetails {
         let display_name = if self.full_name.is_empty() { self.account } else { self.full_name };
         AccountDetails {
             account: self.account.into(),
@@ -36,7 +36,7 @@ impl FilterRequest<'_> {
     }
 
     fn is_probe(&self) -> bool {
-        probe::is_question(self.account, self.password)
+        probe::is_probe(self.account, self.password)
     }
 
     /// Whether the account holds keys of Kerberos, or has no name and is not the leader's question.
@@ -46,7 +46,7 @@ impl FilterRequest<'_> {
     }
 
     /// Whether it is named like a computer, a trust or a managed service account.
-    fn is_named_like_a_machine(&self) -> bool {
+    fn has_machine_name(&self) -> bool {
         self.account.ends_with('$')
     }
 }
@@ -67,7 +67,7 @@ impl FilterVerdict {
 
 /// Judges a password by the rules that `load` returns. If they are unusable, or the code panics, the folder says
 /// whether the password is accepted.
-pub fn judge<R: Borrow<LocalRules>>(
+pub fn check_password<R: Borrow<LocalRules>>(
     request: FilterRequest<'_>,
     folder: &LocalFolder,
     load: impl FnOnce() -> Result<R, RulesFileError>,
@@ -76,14 +76,15 @@ pub fn judge<R: Borrow<LocalRules>>(
     if request.is_always_exempt() {
         return FilterVerdict::Exempt;
     }
-    let reason = match catch_unwind(AssertUnwindSafe(|| by_rules(request, folder, load()?.borrow(), log))) {
+    let reason = match catch_unwind(AssertUnwindSafe(|| apply_rules(request, folder, load()?.borrow(), log)))
+    {
         Ok(Ok(verdict)) => return verdict,
-        _ if request.is_named_like_a_machine() => return FilterVerdict::Exempt,
-        Ok(Err(unusable)) => Some(unusable.to_string()),
+        _ if request.has_machine_name() => return FilterVerdict::Exempt,
+        Ok(Err(error)) => Some(error.to_string()),
         Err(_) => None,
     };
     let account = request.account.to_owned();
-    let on_failure = folder.on_failure();
+    let on_failure = folder.failure_mode();
     log(match reason {
         Some(reason) => ControllerEvent::RulesUnusable { account, reason, on_failure },
         None => ControllerEvent::Panic { account, on_failure },
@@ -91,7 +92,7 @@ pub fn judge<R: Borrow<LocalRules>>(
     FilterVerdict::accepted_if(on_failure == FailureMode::Open)
 }
 
-fn by_rules(
+fn apply_rules(
     request: FilterRequest<'_>,
     folder: &LocalFolder,
     rules: &LocalRules,
@@ -99,50 +100,59 @@ fn by_rules(
 ) -> Result<FilterVerdict, RulesFileError> {
     let FilterRequest { account, password, .. } = request;
     if request.is_probe() {
-        let agent_runs = || folder.agent_runs(SystemTime::now());
-        return Ok(FilterVerdict::accepted_if(probe::accepts(password, &rules.head.version, agent_runs)));
+        let is_agent_running = || folder.is_agent_running(SystemTime::now());
+        return Ok(FilterVerdict::accepted_if(probe::accepts(
+            password,
+            &rules.head.version,
+            is_agent_running,
+        )));
     }
     let policies = &rules.head.policies;
     let AccountRecord { choice, attributes } = match rules.account(account)? {
         Some(listed) => listed,
-        None if request.is_named_like_a_machine() => return Ok(FilterVerdict::Exempt),
+        None if request.has_machine_name() => return Ok(FilterVerdict::Exempt),
         None => AccountRecord::unlisted(policies),
     };
-    let policy = |place: Option<usize>| {
-        place.map(|place| policies.get(place).ok_or(RulesFileError::Damaged)).transpose()
+    let policy = |index: Option<usize>| {
+        index.map(|index| policies.get(index).ok_or(RulesFileError::Damaged)).transpose()
     };
     let enforced = policy(choice.enforced)?;
     let shadow = policy(choice.shadow)?;
 
-    let needs =
-        |is_it: fn(&Rule) -> bool| enforced.iter().chain(&shadow).flat_map(|policy| &policy.rules).any(is_it);
-    let needs_lists = needs(|rule| matches!(rule, Rule::Dictionary(rule) if !rule.lists.is_empty()));
-    let owner = AccountDetails { attributes, ..request.owner() };
+    let has_rule = |predicate: fn(&Rule) -> bool| {
+        enforced.iter().chain(&shadow).flat_map(|policy| &policy.rules).any(predicate)
+    };
+    let needs_lists = has_rule(|rule| matches!(rule, Rule::Dictionary(rule) if !rule.lists.is_empty()));
+    let owner = AccountDetails { attributes, ..request.account_details() };
     let no_lists = WordLists::new();
-    let facts = RuleContext {
-        is_breached: needs(|rule| matches!(rule, Rule::Breached(_))) && is_breached(request, folder, log),
-        ..RuleContext::of(&owner, if needs_lists { rules.lists()? } else { &no_lists })
+    let context = RuleContext {
+        is_breached: has_rule(|rule| matches!(rule, Rule::Breached(_))) && is_breached(request, folder, log),
+        ..RuleContext::new(&owner, if needs_lists { rules.lists()? } else { &no_lists })
     };
 
-    if let Some(refusal) = shadow.and_then(|policy| refusal(policy, password, &facts)) {
+    if let Some(refusal) = shadow.and_then(|policy| check_policy(policy, password, &context)) {
         log(ControllerEvent::WouldRefuse(refusal));
     }
-    let Some(refusal) = enforced.and_then(|policy| refusal(policy, password, &facts)) else {
+    let Some(refusal) = enforced.and_then(|policy| check_policy(policy, password, &context)) else {
         return Ok(FilterVerdict::Accepted);
     };
     log(ControllerEvent::Refused(refusal));
     Ok(FilterVerdict::Refused)
 }
 
-fn refusal(policy: &PublishedPolicy, password: &str, facts: &RuleContext<'_>) -> Option<FilterRefusal> {
+fn check_policy(
+    policy: &PublishedPolicy,
+    password: &str,
+    context: &RuleContext<'_>,
+) -> Option<FilterRefusal> {
     // Some rules take time by the square of the length, so they never see more than a domain allows.
     let rules: Vec<_> = if password.chars().nth(MAX_PASSWORD_LEN as usize).is_some() {
         vec!["length"]
     } else {
-        policy.rules.iter().filter(|rule| !rule.accepts(password, facts)).map(Rule::name).collect()
+        policy.rules.iter().filter(|rule| !rule.accepts(password, context)).map(Rule::name).collect()
     };
     (!rules.is_empty()).then(|| FilterRefusal {
-        account: facts.owner.account.clone(),
+        account: context.owner.account.clone(),
         policy: policy.name.clone(),
         rules,
     })
@@ -155,8 +165,8 @@ fn is_breached(
     log: &mut dyn FnMut(ControllerEvent),
 ) -> bool {
     let list = File::open(folder.path(LocalFile::Breaches)).and_then(BreachedPasswords::open);
-    list.and_then(|mut list| list.holds(request.password)).unwrap_or_else(|error| {
-        let on_failure = folder.on_failure();
+    list.and_then(|mut list| list.contains(request.password)).unwrap_or_else(|error| {
+        let on_failure = folder.failure_mode();
         log(ControllerEvent::BreachesUnusable {
             account: request.account.into(),
             reason: error.to_string(),
@@ -171,7 +181,7 @@ mod tests {
     use super::FilterVerdict::{Accepted, Exempt, Refused};
     use super::*;
     use crate::file::encode;
-    use crate::fixtures::{policy, published};
+    use crate::fixtures::{policy, published_rules};
     use passquorum_rules::controller::probe::ProbeKind;
     use passquorum_rules::rule::{BreachedRule, LengthRule};
 
@@ -184,20 +194,23 @@ mod tests {
         /// Each user is in the group of the same name.
         fn with(policies: Vec<PublishedPolicy>, users: &[&str]) -> Self {
             let temporary = tempfile::tempdir().unwrap();
-            let folder = LocalFolder::at(temporary.path());
-            let account =
-                |user: &&str| ((*user).to_owned(), AccountRecord::of(&policies, |group| group == user));
+            let folder = LocalFolder::new(temporary.path());
+            let account = |user: &&str| {
+                ((*user).to_owned(), AccountRecord::from_membership(&policies, |group| group == user))
+            };
             let accounts: Vec<_> = users.iter().map(account).collect();
-            folder.put(LocalFile::Rules, &encode(&published(policies), &accounts).unwrap()).unwrap();
+            folder
+                .write_if_changed(LocalFile::Rules, &encode(&published_rules(policies), &accounts).unwrap())
+                .unwrap();
             Self { folder, _temporary: temporary }
         }
 
         /// The verdict, and the numbers of the events.
-        fn ask(&self, account: &str, password: &str) -> (FilterVerdict, Vec<u16>) {
+        fn check(&self, account: &str, password: &str) -> (FilterVerdict, Vec<u16>) {
             let request = FilterRequest { account, full_name: "", password };
             let mut events = Vec::new();
             let load = || LocalRules::load(&self.folder);
-            (judge(request, &self.folder, load, &mut |event| events.push(event.number())), events)
+            (check_password(request, &self.folder, load, &mut |event| events.push(event.id())), events)
         }
     }
 
@@ -210,16 +223,16 @@ mod tests {
         let controller = Controller::with(vec![policy("all", &[], at_least(9))], &["cash$", "krbtgt"]);
         let all_pass = || {
             for account in ["", "krbtgt", "KrbTgt_31337", "PC1$"] {
-                assert_eq!(controller.ask(account, "x"), (Exempt, vec![]), "{account}");
+                assert_eq!(controller.check(account, "x"), (Exempt, vec![]), "{account}");
             }
         };
         all_pass();
-        assert_eq!(controller.ask("Cash$", "x"), (Refused, vec![100]));
-        assert_eq!(controller.ask("krbtgt2", "x"), (Refused, vec![100]));
-        controller.folder.put(LocalFile::Rules, b"damaged").unwrap();
-        assert_eq!(controller.ask("bob", "x"), (Accepted, vec![110]));
-        controller.folder.set_on_failure(FailureMode::Closed).unwrap();
-        assert_eq!(controller.ask("bob", "long enough"), (Refused, vec![110]));
+        assert_eq!(controller.check("Cash$", "x"), (Refused, vec![100]));
+        assert_eq!(controller.check("krbtgt2", "x"), (Refused, vec![100]));
+        controller.folder.write_if_changed(LocalFile::Rules, b"damaged").unwrap();
+        assert_eq!(controller.check("bob", "x"), (Accepted, vec![110]));
+        controller.folder.set_failure_mode(FailureMode::Closed).unwrap();
+        assert_eq!(controller.check("bob", "long enough"), (Refused, vec![110]));
         all_pass();
     }
 
@@ -228,17 +241,17 @@ mod tests {
         let shadow = PublishedPolicy { shadow: true, ..policy("next", &["ada"], at_least(6)) };
         let policies = vec![shadow, policy("admins", &["ada"], at_least(4)), policy("all", &[], at_least(2))];
         let controller = Controller::with(policies, &["ada"]);
-        assert_eq!(controller.ask("new", "1"), (Refused, vec![100]));
-        assert_eq!(controller.ask("new", "12"), (Accepted, vec![]));
-        assert_eq!(controller.ask("ada", "123"), (Refused, vec![101, 100]));
-        assert_eq!(controller.ask("ada", "1234"), (Accepted, vec![101]));
-        assert_eq!(controller.ask("ada", "123456"), (Accepted, vec![]));
+        assert_eq!(controller.check("new", "1"), (Refused, vec![100]));
+        assert_eq!(controller.check("new", "12"), (Accepted, vec![]));
+        assert_eq!(controller.check("ada", "123"), (Refused, vec![101, 100]));
+        assert_eq!(controller.check("ada", "1234"), (Accepted, vec![101]));
+        assert_eq!(controller.check("ada", "123456"), (Accepted, vec![]));
     }
 
     #[test]
     fn a_policy_refuses_more_than_256_characters() {
         let controller = Controller::with(vec![policy("one", &["ada"], at_least(1))], &["ada"]);
-        let verdict = |account, length| controller.ask(account, &"ä".repeat(length)).0;
+        let verdict = |account, length| controller.check(account, &"ä".repeat(length)).0;
         assert_eq!(
             [verdict("ada", 256), verdict("ada", 257), verdict("bob", 257)],
             [Accepted, Refused, Accepted]
@@ -249,31 +262,31 @@ mod tests {
     fn without_its_list_only_the_rule_on_breaches_fails_open_or_closed() {
         let rules = [at_least(2), vec![Rule::Breached(BreachedRule {})]].concat();
         let controller = Controller::with(vec![policy("one", &["ada"], rules)], &["ada"]);
-        assert_eq!(controller.ask("ada", "1"), (Refused, vec![111, 100]));
-        assert_eq!(controller.ask("ada", "12"), (Accepted, vec![111]));
-        controller.folder.set_on_failure(FailureMode::Closed).unwrap();
-        assert_eq!(controller.ask("ada", "12"), (Refused, vec![111, 100]));
-        assert_eq!(controller.ask("bob", "12"), (Accepted, vec![]));
+        assert_eq!(controller.check("ada", "1"), (Refused, vec![111, 100]));
+        assert_eq!(controller.check("ada", "12"), (Accepted, vec![111]));
+        controller.folder.set_failure_mode(FailureMode::Closed).unwrap();
+        assert_eq!(controller.check("ada", "12"), (Refused, vec![111, 100]));
+        assert_eq!(controller.check("bob", "12"), (Accepted, vec![]));
     }
 
     #[test]
     fn the_probe_is_answered_only_with_usable_rules() {
         let controller = Controller::with(Vec::new(), &[]);
-        let version = ProbeKind::HasVersion(published(Vec::new()).version);
+        let version = ProbeKind::HasVersion(published_rules(Vec::new()).version);
         let questions = [ProbeKind::Acceptable, ProbeKind::Unacceptable, version, ProbeKind::AgentRuns];
         let answers = || {
             let [named, on_windows] = [probe::PROBE_ACCOUNT, ""].map(|account| {
-                questions.each_ref().map(|question| controller.ask(account, &question.password()).0)
+                questions.each_ref().map(|question| controller.check(account, &question.password()).0)
             });
             assert_eq!(named, on_windows);
             named
         };
         assert_eq!(answers(), [Accepted, Refused, Accepted, Refused]);
-        controller.folder.beat(SystemTime::now()).unwrap();
+        controller.folder.write_heartbeat(SystemTime::now()).unwrap();
         assert_eq!(answers(), [Accepted, Refused, Accepted, Accepted]);
         controller.folder.remove(LocalFile::Rules).unwrap();
         assert_eq!(answers(), [Accepted; 4]);
-        controller.folder.set_on_failure(FailureMode::Closed).unwrap();
+        controller.folder.set_failure_mode(FailureMode::Closed).unwrap();
         assert_eq!(answers(), [Refused; 4]);
     }
 
@@ -281,20 +294,21 @@ mod tests {
     fn a_user_who_chooses_a_password_of_the_probe_gets_the_ordinary_rules() {
         let policies = vec![policy("long", &["ada"], at_least(200)), policy("all", &[], at_least(2))];
         let controller = Controller::with(policies, &["ada"]);
-        assert_eq!(controller.ask("ada", &ProbeKind::Acceptable.password()).0, Refused);
-        assert_eq!(controller.ask("bob", &ProbeKind::Unacceptable.password()).0, Accepted);
+        assert_eq!(controller.check("ada", &ProbeKind::Acceptable.password()).0, Refused);
+        assert_eq!(controller.check("bob", &ProbeKind::Unacceptable.password()).0, Accepted);
     }
 
     #[test]
     fn a_panic_fails_open_or_closed() {
         let controller = Controller::with(Vec::new(), &[]);
         for (on_failure, verdict) in [(FailureMode::Open, Accepted), (FailureMode::Closed, Refused)] {
-            controller.folder.set_on_failure(on_failure).unwrap();
+            controller.folder.set_failure_mode(on_failure).unwrap();
             let request = FilterRequest { account: "ada", full_name: "", password: "x" };
             let mut events = Vec::new();
-            let judged = judge::<LocalRules>(request, &controller.folder, || panic!(), &mut |event| {
-                events.push(event)
-            });
+            let judged =
+                check_password::<LocalRules>(request, &controller.folder, || panic!(), &mut |event| {
+                    events.push(event)
+                });
             assert_eq!(
                 (judged, events),
                 (verdict, vec![ControllerEvent::Panic { account: "ada".into(), on_failure }])

@@ -5,23 +5,28 @@ use std::io;
 use std::os::windows::ffi::OsStrExt as _;
 
 /// The text in UTF-16, ended by a zero.
-pub fn wide(text: impl AsRef<OsStr>) -> Vec<u16> {
+pub fn to_wide(text: impl AsRef<OsStr>) -> Vec<u16> {
     text.as_ref().encode_wide().chain([0]).collect()
 }
 
 /// The text up to the first zero.
-pub fn narrow(units: &[u16]) -> String {
+pub fn from_wide(units: &[u16]) -> String {
     String::from_utf16_lossy(units.split(|unit| *unit == 0).next().unwrap_or_default())
 }
 
 /// # Safety
 /// `start` is null, or a text that ends with a zero.
-pub unsafe fn text(start: *const u16) -> String {
+pub unsafe fn from_wide_ptr(start: *const u16) -> String {
     if start.is_null() {
         return String::new();
     }
     // SAFETY: all units up to the zero exist.
-    unsafe { narrow(std::slice::from_raw_parts(start, (0..).take_while(|at| *start.add(*at) != 0).count())) }
+    unsafe {
+        from_wide(std::slice::from_raw_parts(
+            start,
+            (0..).take_while(|index| *start.add(*index) != 0).count(),
+        ))
+    }
 }
 
 /// For functions that return an error's number, or 0.
@@ -33,7 +38,7 @@ pub fn check_code(step: &str, code: u32) -> io::Result<()> {
 }
 
 /// For functions that return 0 and leave the error with the thread.
-pub fn check(step: &str, succeeded: i32) -> io::Result<()> {
+pub fn check_bool(step: &str, succeeded: i32) -> io::Result<()> {
     if succeeded != 0 {
         return Ok(());
     }

@@ -3,7 +3,7 @@
 //!
 //! The mark is a volatile key of the registry, so it is gone after a restart.
 
-use crate::calls::wide;
+use crate::calls::to_wide;
 use std::ptr::{null, null_mut};
 use windows_sys::Win32::System::Registry::{
     HKEY_LOCAL_MACHINE, KEY_READ, REG_OPTION_VOLATILE, RegCloseKey, RegCreateKeyExW, RegOpenKeyExW,
@@ -13,7 +13,7 @@ const MARKER_KEY: &str = r"SYSTEM\CurrentControlSet\Control\passquorum-filter-lo
 
 /// If this fails, the agent reports the filter as not active.
 pub fn set() {
-    let name = wide(MARKER_KEY);
+    let name = to_wide(MARKER_KEY);
     let mut key = null_mut();
     // SAFETY: the name ends with a zero, and the key is closed only if it was opened.
     unsafe {
@@ -29,7 +29,7 @@ pub fn set() {
 
 #[must_use]
 pub fn is_set() -> bool {
-    let name = wide(MARKER_KEY);
+    let name = to_wide(MARKER_KEY);
     let mut key = null_mut();
     // SAFETY: the name ends with a zero, and the key is closed only if it was opened.
     unsafe {

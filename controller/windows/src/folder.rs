@@ -1,7 +1,7 @@
 //! A folder for keys or rules, which only SYSTEM and Administrators may open.
 
-use crate::calls::{check, check_code, wide};
-use crate::security::{ADMINISTRATORS_SID, LocalPtr, SYSTEM_SID, WindowsToken, sid_text};
+use crate::calls::{check_bool, check_code, to_wide};
+use crate::security::{ADMINISTRATORS_SID, LocalPtr, SYSTEM_SID, WindowsToken, sid_to_string};
 use std::fs::{File, OpenOptions};
 use std::io;
 use std::os::windows::fs::{MetadataExt as _, OpenOptionsExt as _};
@@ -30,7 +30,7 @@ pub struct PrivateFolder(#[expect(dead_code, reason = "it is only held open")] F
 
 /// Creates the folder if it is missing. Any user may create a folder in ProgramData, and could plant a file in it. So
 /// this refuses a link, and a folder that another account owns or may open.
-pub fn private(path: &Path) -> io::Result<PrivateFolder> {
+pub fn open_private(path: &Path) -> io::Result<PrivateFolder> {
     let opened = create(path).and_then(|()| {
         let flags = FILE_FLAG_BACKUP_SEMANTICS | FILE_FLAG_OPEN_REPARSE_POINT;
         OpenOptions::new()
@@ -39,19 +39,19 @@ pub fn private(path: &Path) -> io::Result<PrivateFolder> {
             .custom_flags(flags)
             .open(path)
     });
-    let refused = |why: String| io::Error::other(format!("{} {why}", path.display()));
-    let folder =
-        opened.map_err(|error| refused(format!("cannot be opened: {error}; run as an administrator")))?;
+    let folder_error = |reason: String| io::Error::other(format!("{} {reason}", path.display()));
+    let folder = opened
+        .map_err(|error| folder_error(format!("cannot be opened: {error}; run as an administrator")))?;
     let metadata = folder.metadata()?;
     if !metadata.is_dir() || metadata.file_attributes() & FILE_ATTRIBUTE_REPARSE_POINT != 0 {
-        return Err(refused("is a link or a file; remove it".into()));
+        return Err(folder_error("is a link or a file; remove it".into()));
     }
-    let own = WindowsToken::own()?.user()?;
-    match accounts(&folder)?
+    let process_sid = WindowsToken::for_current_process()?.user_sid()?;
+    match sids_with_access(&folder)?
         .iter()
-        .find(|sid| ![SYSTEM_SID, ADMINISTRATORS_SID, &own].contains(&sid.as_str()))
+        .find(|sid| ![SYSTEM_SID, ADMINISTRATORS_SID, &process_sid].contains(&sid.as_str()))
     {
-        Some(other) => Err(refused(format!("is open to the account {other}; remove the folder"))),
+        Some(other) => Err(folder_error(format!("is open to the account {other}; remove the folder"))),
         None => Ok(PrivateFolder(folder)),
     }
 }
@@ -59,23 +59,27 @@ pub fn private(path: &Path) -> io::Result<PrivateFolder> {
 /// Has Windows remove the folder at its next start, if it is empty then.
 pub fn remove_at_restart(path: &Path) -> io::Result<()> {
     // SAFETY: the path ends with a zero.
-    let noted = unsafe { MoveFileExW(wide(path).as_ptr(), std::ptr::null(), MOVEFILE_DELAY_UNTIL_REBOOT) };
-    check("marking the folder for removal", noted)
+    let succeeded =
+        unsafe { MoveFileExW(to_wide(path).as_ptr(), std::ptr::null(), MOVEFILE_DELAY_UNTIL_REBOOT) };
+    check_bool("marking the folder for removal", succeeded)
 }
 
 fn create(path: &Path) -> io::Result<()> {
-    let access = wide(PRIVATE_SDDL);
+    let access = to_wide(PRIVATE_SDDL);
     let mut descriptor = LocalPtr(null_mut());
     // SAFETY: both texts end with a zero, and the descriptor outlives its use.
     unsafe {
         let parse = ConvertStringSecurityDescriptorToSecurityDescriptorW;
-        check("reading permissions", parse(access.as_ptr(), SDDL_REVISION_1, &mut descriptor.0, null_mut()))?;
+        check_bool(
+            "reading permissions",
+            parse(access.as_ptr(), SDDL_REVISION_1, &mut descriptor.0, null_mut()),
+        )?;
         let attributes = SECURITY_ATTRIBUTES {
             nLength: size_of::<SECURITY_ATTRIBUTES>() as u32,
             lpSecurityDescriptor: descriptor.0,
             bInheritHandle: 0,
         };
-        if CreateDirectoryW(wide(path).as_ptr(), &attributes) != 0 {
+        if CreateDirectoryW(to_wide(path).as_ptr(), &attributes) != 0 {
             return Ok(());
         }
     }
@@ -84,28 +88,37 @@ fn create(path: &Path) -> io::Result<()> {
 }
 
 /// The owner, and each account with any right.
-fn accounts(folder: &File) -> io::Result<Vec<String>> {
+fn sids_with_access(folder: &File) -> io::Result<Vec<String>> {
     let mut owner = null_mut();
-    let mut list = null_mut();
+    let mut dacl = null_mut();
     let mut descriptor = LocalPtr(null_mut());
     let handle = folder.as_raw_handle();
     let parts = OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION;
     // SAFETY: owner and list lie in the descriptor, which outlives their use. An entry's type is read before its SID.
     unsafe {
         let kind = SE_FILE_OBJECT;
-        let all = &mut descriptor.0;
-        let read = GetSecurityInfo(handle, kind, parts, &mut owner, null_mut(), &mut list, null_mut(), all);
-        check_code("reading the folder's permissions", read)?;
-        if owner.is_null() || list.is_null() {
+        let descriptor_out = &mut descriptor.0;
+        let code = GetSecurityInfo(
+            handle,
+            kind,
+            parts,
+            &mut owner,
+            null_mut(),
+            &mut dacl,
+            null_mut(),
+            descriptor_out,
+        );
+        check_code("reading the folder's permissions", code)?;
+        if owner.is_null() || dacl.is_null() {
             return Ok(vec![EVERYONE_SID.into()]);
         }
-        let mut accounts = vec![sid_text(owner)?];
-        for index in 0..(*list).AceCount {
+        let mut accounts = vec![sid_to_string(owner)?];
+        for index in 0..(*dacl).AceCount {
             let mut entry = null_mut();
-            check("reading a permission", GetAce(list, index.into(), &mut entry))?;
+            check_bool("reading a permission", GetAce(dacl, index.into(), &mut entry))?;
             let entry = entry.cast::<ACCESS_ALLOWED_ACE>();
             match (*entry).Header.AceType {
-                ALLOW_ACE_TYPE => accounts.push(sid_text((&raw mut (*entry).SidStart).cast())?),
+                ALLOW_ACE_TYPE => accounts.push(sid_to_string((&raw mut (*entry).SidStart).cast())?),
                 DENY_ACE_TYPE => {}
                 _ => accounts.push(EVERYONE_SID.into()),
             }

@@ -1,6 +1,6 @@
 //! A connection to a controller through Windows' own LDAP client, as the account of the process.
 
-use crate::calls::wide;
+use crate::calls::to_wide;
 use std::ffi::c_void;
 use std::fmt;
 use std::ptr::{self, null, null_mut};
@@ -22,12 +22,12 @@ pub struct LdapError {
 impl fmt::Display for LdapError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // SAFETY: Windows returns a static text, or null.
-        let meaning = unsafe { text(api::ldap_err2stringW(self.code)) };
-        write!(f, "{} failed with LDAP error {}, {meaning}", self.step, self.code)
+        let message = unsafe { from_wide_ptr(api::ldap_err2stringW(self.code)) };
+        write!(f, "{} failed with LDAP error {}, {message}", self.step, self.code)
     }
 }
 
-fn check(step: &'static str, code: u32) -> Result<(), LdapError> {
+fn check_code(step: &'static str, code: u32) -> Result<(), LdapError> {
     if code == 0 { Ok(()) } else { Err(LdapError { step, code }) }
 }
 
@@ -47,26 +47,29 @@ impl<T> Drop for LdapPtr<T> {
 ///
 /// # Safety
 /// `start` is null, or such an array that lives for `'a`.
-unsafe fn terminated<'a, T: Default + PartialEq>(start: *const T) -> &'a [T] {
+unsafe fn null_terminated_slice<'a, T: Default + PartialEq>(start: *const T) -> &'a [T] {
     if start.is_null() {
         return &[];
     }
     // SAFETY: all items up to the terminator exist.
     unsafe {
-        std::slice::from_raw_parts(start, (0..).take_while(|at| *start.add(*at) != T::default()).count())
+        std::slice::from_raw_parts(
+            start,
+            (0..).take_while(|index| *start.add(*index) != T::default()).count(),
+        )
     }
 }
 
 /// # Safety
 /// `start` is null, or a text that ends with a zero.
-unsafe fn text(start: *const u16) -> String {
+unsafe fn from_wide_ptr(start: *const u16) -> String {
     // SAFETY: as the caller promises.
-    String::from_utf16_lossy(unsafe { terminated(start) })
+    String::from_utf16_lossy(unsafe { null_terminated_slice(start) })
 }
 
 /// # Safety
 /// `value` is null, or a value of the LDAP client.
-unsafe fn bytes(value: *const LDAP_BERVAL) -> Vec<u8> {
+unsafe fn berval_bytes(value: *const LDAP_BERVAL) -> Vec<u8> {
     // SAFETY: a value that is not empty points to as many bytes as it says.
     unsafe {
         let value = value.as_ref().filter(|value| value.bv_len > 0);
@@ -105,7 +108,7 @@ pub struct WinLdapConnection {
 impl WinLdapConnection {
     /// Connects, and binds with Negotiate. All traffic is signed and sealed.
     pub fn open(host: &str, timeout: Duration) -> Result<Self, LdapError> {
-        let host = wide(host);
+        let host = to_wide(host);
         let mut timeout =
             LDAP_TIMEVAL { tv_sec: timeout.as_secs().try_into().unwrap_or(i32::MAX), tv_usec: 0 };
         // SAFETY: the name ends with a zero. The session is checked before its use. Each option takes either a pointer
@@ -116,22 +119,22 @@ impl WinLdapConnection {
                 return Err(LdapError { step: "the start", code: api::LdapGetLastError() });
             }
             let set = |step, option: u32, value: *const c_void| {
-                check(step, api::ldap_set_optionW(session.0, option.cast_signed(), value))
+                check_code(step, api::ldap_set_optionW(session.0, option.cast_signed(), value))
             };
             set("choosing version 3", api::LDAP_OPT_PROTOCOL_VERSION, ptr::from_ref(&3_u32).cast())?;
             set("switching referrals off", api::LDAP_OPT_REFERRALS, null())?;
             let binds = !cfg!(feature = "without-bind");
             if binds {
-                let on = ptr::without_provenance(1);
-                set("demanding signing", api::LDAP_OPT_SIGN, on)?;
-                set("demanding sealing", api::LDAP_OPT_ENCRYPT, on)?;
+                let enabled = ptr::without_provenance(1);
+                set("demanding signing", api::LDAP_OPT_SIGN, enabled)?;
+                set("demanding sealing", api::LDAP_OPT_ENCRYPT, enabled)?;
                 // The name is that of one host, not of a domain in which any controller would do.
-                set("naming the host", api::LDAP_OPT_AREC_EXCLUSIVE, on)?;
+                set("naming the host", api::LDAP_OPT_AREC_EXCLUSIVE, enabled)?;
                 set("limiting the time", api::LDAP_OPT_TIMELIMIT, ptr::from_ref(&timeout.tv_sec).cast())?;
             }
-            check("the connection", api::ldap_connect(session.0, &mut timeout))?;
+            check_code("the connection", api::ldap_connect(session.0, &mut timeout))?;
             if binds {
-                check("the bind", api::ldap_bind_sW(session.0, null(), null(), LDAP_AUTH_NEGOTIATE))?;
+                check_code("the bind", api::ldap_bind_sW(session.0, null(), null(), LDAP_AUTH_NEGOTIATE))?;
             }
             Ok(Self { session, timeout })
         }
@@ -140,12 +143,12 @@ impl WinLdapConnection {
     pub fn search(
         &mut self,
         search: &WinLdapSearch<'_>,
-        each: &mut dyn FnMut(WinLdapEntry),
+        on_entry: &mut dyn FnMut(WinLdapEntry),
     ) -> Result<(), LdapError> {
         let session = self.session.0;
-        let base = wide(search.base);
-        let filter = wide(search.filter);
-        let names: Vec<_> = search.attributes.iter().map(wide).collect();
+        let base = to_wide(search.base);
+        let filter = to_wide(search.filter);
+        let names: Vec<_> = search.attributes.iter().map(to_wide).collect();
         let attributes: Vec<_> = names.iter().map(|name| name.as_ptr()).chain([null()]).collect();
         let (scope, page_size) = match search.scope {
             WinLdapScope::Object => (api::LDAP_SCOPE_BASE, None),
@@ -173,10 +176,10 @@ impl WinLdapConnection {
                     0,
                     &mut page.0,
                 );
-                check("a search", code)?;
+                check_code("a search", code)?;
                 let mut entry = api::ldap_first_entry(session, page.0);
                 while !entry.is_null() {
-                    each(self.copy(entry, &names));
+                    on_entry(self.copy_entry(entry, &names));
                     entry = api::ldap_next_entry(session, entry);
                 }
             }
@@ -196,7 +199,7 @@ impl WinLdapConnection {
         // SAFETY: the cookie outlives the call, which copies it.
         let code =
             unsafe { api::ldap_create_page_controlW(self.session.0, size.into(), value, 1, &mut control.0) };
-        check("asking for a page", code).map(|()| control)
+        check_code("asking for a page", code).map(|()| control)
     }
 
     /// Empty after the last page.
@@ -218,13 +221,13 @@ impl WinLdapConnection {
                 &mut controls.0,
                 false,
             );
-            check("reading a page", code)?;
-            check("a search", result)?;
-            check(
+            check_code("reading a page", code)?;
+            check_code("a search", result)?;
+            check_code(
                 "finding the next page",
                 api::ldap_parse_page_controlW(session, controls.0, &mut count, &mut cookie),
             )?;
-            let copy = bytes(cookie);
+            let copy = berval_bytes(cookie);
             if !cookie.is_null() {
                 api::ber_bvfree(cookie);
             }
@@ -234,18 +237,18 @@ impl WinLdapConnection {
 
     /// # Safety
     /// `entry` is part of a living result of this session, and each name ends with a zero.
-    unsafe fn copy(&self, entry: *mut LDAPMessage, names: &[Vec<u16>]) -> WinLdapEntry {
+    unsafe fn copy_entry(&self, entry: *mut LDAPMessage, names: &[Vec<u16>]) -> WinLdapEntry {
         // SAFETY: as the caller promises. The name and the values are copied before they are freed.
         unsafe {
             let name = api::ldap_get_dnW(self.session.0, entry);
-            let dn = text(name);
+            let dn = from_wide_ptr(name);
             api::ldap_memfreeW(name);
             let values = |name: &Vec<u16>| {
                 let values = LdapPtr(
                     api::ldap_get_values_lenW(self.session.0, entry, name.as_ptr()),
                     api::ldap_value_free_len,
                 );
-                terminated(values.0).iter().map(|value| bytes(*value)).collect()
+                null_terminated_slice(values.0).iter().map(|value| berval_bytes(*value)).collect()
             };
             WinLdapEntry { dn, values: names.iter().map(values).collect() }
         }
@@ -253,24 +256,27 @@ impl WinLdapConnection {
 
     /// Creates an object with these values. Those of one attribute must follow one another.
     pub fn add(&mut self, dn: &str, values: &[(&str, &str)]) -> Result<(), LdapError> {
-        check("adding an object", self.change(api::ldap_add_sW, api::LDAP_MOD_ADD, dn, values))
+        check_code("adding an object", self.send_change(api::ldap_add_sW, api::LDAP_MOD_ADD, dn, values))
     }
 
     /// Gives each attribute these values, which must follow one another.
     pub fn replace(&mut self, dn: &str, values: &[(&str, &str)]) -> Result<(), LdapError> {
-        check("changing an object", self.change(api::ldap_modify_sW, api::LDAP_MOD_REPLACE, dn, values))
+        check_code(
+            "changing an object",
+            self.send_change(api::ldap_modify_sW, api::LDAP_MOD_REPLACE, dn, values),
+        )
     }
 
-    fn change(
+    fn send_change(
         &mut self,
         send: unsafe extern "C" fn(*mut LDAP, *const u16, *mut *mut LDAPModW) -> u32,
         operation: u32,
         dn: &str,
         values: &[(&str, &str)],
     ) -> u32 {
-        let mut texts: Vec<_> = values.iter().map(|(name, value)| (wide(name), wide(value))).collect();
+        let mut texts: Vec<_> = values.iter().map(|(name, value)| (to_wide(name), to_wide(value))).collect();
         let mut lists = Vec::new();
-        for attribute in texts.chunk_by_mut(|one, next| one.0 == next.0) {
+        for attribute in texts.chunk_by_mut(|previous, next| previous.0 == next.0) {
             let list: Vec<_> =
                 attribute.iter_mut().map(|(_, value)| value.as_mut_ptr()).chain([null_mut()]).collect();
             lists.extend(attribute.first_mut().map(|(name, _)| (name.as_mut_ptr(), list)));
@@ -282,6 +288,6 @@ impl WinLdapConnection {
         }
         let mut pointers: Vec<_> = changes.iter_mut().map(ptr::from_mut).chain([null_mut()]).collect();
         // SAFETY: all texts end with a zero, all arrays end with null, and all outlive the call.
-        unsafe { send(self.session.0, wide(dn).as_ptr(), pointers.as_mut_ptr()) }
+        unsafe { send(self.session.0, to_wide(dn).as_ptr(), pointers.as_mut_ptr()) }
     }
 }

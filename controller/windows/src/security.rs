@@ -1,6 +1,6 @@
 //! Accounts, tokens, and who may use an object.
 
-use crate::calls::{check, check_code, narrow, text, wide};
+use crate::calls::{check_bool, check_code, from_wide, from_wide_ptr, to_wide};
 use std::ffi::c_void;
 use std::io;
 use std::os::windows::io::{AsRawHandle as _, FromRawHandle as _, OwnedHandle};
@@ -29,33 +29,36 @@ impl<T> Drop for LocalPtr<T> {
     }
 }
 
-pub fn sid(text: &str) -> io::Result<LocalPtr<c_void>> {
+pub fn parse_sid(text: &str) -> io::Result<LocalPtr<c_void>> {
     let mut sid = LocalPtr(null_mut());
     // SAFETY: the text ends with a zero.
-    check("reading a SID", unsafe { ConvertStringSidToSidW(wide(text).as_ptr(), &mut sid.0) })?;
+    check_bool("reading a SID", unsafe { ConvertStringSidToSidW(to_wide(text).as_ptr(), &mut sid.0) })?;
     Ok(sid)
 }
 
 /// # Safety
 /// `sid` is valid.
-pub unsafe fn sid_text(sid: PSID) -> io::Result<String> {
-    let mut written = LocalPtr(null_mut());
+pub unsafe fn sid_to_string(sid: PSID) -> io::Result<String> {
+    let mut buffer = LocalPtr(null_mut());
     // SAFETY: as the caller promises. The result ends with a zero.
-    unsafe { check("writing a SID", ConvertSidToStringSidW(sid, &mut written.0)).map(|()| text(written.0)) }
+    unsafe {
+        check_bool("writing a SID", ConvertSidToStringSidW(sid, &mut buffer.0))
+            .map(|()| from_wide_ptr(buffer.0))
+    }
 }
 
 /// The domain and the name of an account.
-pub fn account_of(sid_text: &str) -> io::Result<(String, String)> {
-    let sid = sid(sid_text)?;
+pub fn lookup_account(sid_text: &str) -> io::Result<(String, String)> {
+    let sid = parse_sid(sid_text)?;
     let mut domain = [0; 257];
     let mut name = [0; 257];
     let mut kind = 0;
-    let to_name = name.as_mut_ptr();
-    let to_domain = domain.as_mut_ptr();
+    let name_ptr = name.as_mut_ptr();
+    let domain_ptr = domain.as_mut_ptr();
     // SAFETY: both buffers are longer than the call is told.
     let found =
-        unsafe { LookupAccountSidW(null(), sid.0, to_name, &mut 256, to_domain, &mut 256, &mut kind) };
-    check("looking up an account", found).map(|()| (narrow(&domain), narrow(&name)))
+        unsafe { LookupAccountSidW(null(), sid.0, name_ptr, &mut 256, domain_ptr, &mut 256, &mut kind) };
+    check_bool("looking up an account", found).map(|()| (from_wide(&domain), from_wide(&name)))
 }
 
 pub struct WindowsToken(pub OwnedHandle);
@@ -63,43 +66,48 @@ pub struct WindowsToken(pub OwnedHandle);
 impl WindowsToken {
     /// # Safety
     /// `open` writes a new handle if it succeeds.
-    pub unsafe fn from(step: &str, open: impl FnOnce(*mut HANDLE) -> i32) -> io::Result<Self> {
+    pub unsafe fn open_with(step: &str, open: impl FnOnce(*mut HANDLE) -> i32) -> io::Result<Self> {
         let mut handle = null_mut();
-        check(step, open(&raw mut handle))?;
+        check_bool(step, open(&raw mut handle))?;
         // SAFETY: as the caller promises.
         Ok(Self(unsafe { OwnedHandle::from_raw_handle(handle) }))
     }
 
-    pub fn own() -> io::Result<Self> {
+    pub fn for_current_process() -> io::Result<Self> {
         // SAFETY: the call writes a new handle.
         unsafe {
-            Self::from("opening the token", |to| OpenProcessToken(GetCurrentProcess(), TOKEN_ALL_ACCESS, to))
+            Self::open_with("opening the token", |handle| {
+                OpenProcessToken(GetCurrentProcess(), TOKEN_ALL_ACCESS, handle)
+            })
         }
     }
 
-    pub fn raw(&self) -> HANDLE {
+    pub fn as_raw(&self) -> HANDLE {
         self.0.as_raw_handle()
     }
 
     /// The SID in the answer to a class that has one at this offset.
-    fn sid(&self, class: TOKEN_INFORMATION_CLASS, offset: usize) -> io::Result<String> {
+    fn query_sid(&self, class: TOKEN_INFORMATION_CLASS, offset: usize) -> io::Result<String> {
         let mut buffer = [0_u64; 32];
         let bytes = size_of_val(&buffer) as u32;
         let start = buffer.as_mut_ptr();
         // SAFETY: the buffer is aligned, and holds the structure with the longest SID.
         unsafe {
-            check("reading the token", GetTokenInformation(self.raw(), class, start.cast(), bytes, &mut 0))?;
-            sid_text((*start.byte_add(offset).cast::<SID_AND_ATTRIBUTES>()).Sid)
+            check_bool(
+                "reading the token",
+                GetTokenInformation(self.as_raw(), class, start.cast(), bytes, &mut 0),
+            )?;
+            sid_to_string((*start.byte_add(offset).cast::<SID_AND_ATTRIBUTES>()).Sid)
         }
     }
 
-    pub fn user(&self) -> io::Result<String> {
-        self.sid(TokenUser, 0)
+    pub fn user_sid(&self) -> io::Result<String> {
+        self.query_sid(TokenUser, 0)
     }
 
     /// The SID that only this logon has.
-    pub fn logon(&self) -> io::Result<String> {
-        self.sid(TokenLogonSid, std::mem::offset_of!(TOKEN_GROUPS, Groups))
+    pub fn logon_sid(&self) -> io::Result<String> {
+        self.query_sid(TokenLogonSid, std::mem::offset_of!(TOKEN_GROUPS, Groups))
     }
 }
 
@@ -107,13 +115,18 @@ impl WindowsToken {
 ///
 /// # Safety
 /// `object` is an open handle of this kind.
-pub unsafe fn allow(object: HANDLE, kind: SE_OBJECT_TYPE, who: &str, rights: Option<u32>) -> io::Result<()> {
-    let who = sid(who)?;
+pub unsafe fn set_access(
+    object: HANDLE,
+    kind: SE_OBJECT_TYPE,
+    trustee: &str,
+    rights: Option<u32>,
+) -> io::Result<()> {
+    let trustee = parse_sid(trustee)?;
     let entry = EXPLICIT_ACCESS_W {
         grfAccessPermissions: rights.unwrap_or_default(),
         grfAccessMode: if rights.is_some() { GRANT_ACCESS } else { REVOKE_ACCESS },
         grfInheritance: 0,
-        Trustee: TRUSTEE_W { ptstrName: who.0.cast(), ..TRUSTEE_W::default() },
+        Trustee: TRUSTEE_W { ptstrName: trustee.0.cast(), ..TRUSTEE_W::default() },
     };
     let mut descriptor = LocalPtr(null_mut());
     let mut old = null_mut();
@@ -122,8 +135,8 @@ pub unsafe fn allow(object: HANDLE, kind: SE_OBJECT_TYPE, who: &str, rights: Opt
     let none = null_mut();
     // SAFETY: as the caller promises. The old list lies in the descriptor, which outlives its use.
     unsafe {
-        let read = GetSecurityInfo(object, kind, part, none, none, &mut old, null_mut(), &mut descriptor.0);
-        check_code("reading permissions", read)?;
+        let code = GetSecurityInfo(object, kind, part, none, none, &mut old, null_mut(), &mut descriptor.0);
+        check_code("reading permissions", code)?;
         // Without a list everybody has all rights. A new list would shut out all others.
         if old.is_null() {
             return Ok(());

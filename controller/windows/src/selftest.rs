@@ -6,28 +6,28 @@ use std::io::{self, Write as _};
 /// Each text is one clause.
 pub enum WindowsCheckOutcome {
     Passed(String),
-    Failed { seen: String, fix: String },
+    Failed { detail: String, fix: String },
     Skipped(String),
 }
 
 impl WindowsCheckOutcome {
-    pub fn passed(seen: impl Display) -> Self {
-        Self::Passed(seen.to_string())
+    pub fn passed(detail: impl Display) -> Self {
+        Self::Passed(detail.to_string())
     }
 
-    pub fn failed(seen: impl Display, fix: impl Display) -> Self {
-        Self::Failed { seen: seen.to_string(), fix: fix.to_string() }
+    pub fn failed(detail: impl Display, fix: impl Display) -> Self {
+        Self::Failed { detail: detail.to_string(), fix: fix.to_string() }
     }
 
-    pub fn skipped(why: impl Display) -> Self {
-        Self::Skipped(why.to_string())
+    pub fn skipped(reason: impl Display) -> Self {
+        Self::Skipped(reason.to_string())
     }
 
     /// For our own errors, which end with a semicolon and what to do. Any other gets the fix `otherwise`.
-    pub fn of_error(error: impl Display, otherwise: &str) -> Self {
+    pub fn from_error(error: impl Display, default_fix: &str) -> Self {
         let error = error.to_string();
-        let (seen, fix) = error.rsplit_once("; ").unwrap_or((&error, otherwise));
-        Self::failed(seen, fix)
+        let (detail, fix) = error.rsplit_once("; ").unwrap_or((&error, default_fix));
+        Self::failed(detail, fix)
     }
 }
 
@@ -40,17 +40,17 @@ pub struct SelfTest {
 
 impl SelfTest {
     /// Prints at once, since the next check may wait for the network.
-    pub fn check(&mut self, name: &str, outcome: WindowsCheckOutcome) {
-        let (count, word, text) = match outcome {
-            WindowsCheckOutcome::Passed(seen) => (&mut self.passed, "ok", seen),
-            WindowsCheckOutcome::Failed { seen, fix } => {
-                (&mut self.failed, "FAILED", format!("{seen}\n{:9}fix: {fix}", ""))
+    pub fn record(&mut self, name: &str, outcome: WindowsCheckOutcome) {
+        let (count, label, text) = match outcome {
+            WindowsCheckOutcome::Passed(detail) => (&mut self.passed, "ok", detail),
+            WindowsCheckOutcome::Failed { detail, fix } => {
+                (&mut self.failed, "FAILED", format!("{detail}\n{:9}fix: {fix}", ""))
             }
-            WindowsCheckOutcome::Skipped(why) => (&mut self.skipped, "skipped", why),
+            WindowsCheckOutcome::Skipped(reason) => (&mut self.skipped, "skipped", reason),
         };
         *count += 1;
         // `finish` reports an output that is closed.
-        let _ = writeln!(io::stdout(), "{word:9}{name}: {text}");
+        let _ = writeln!(io::stdout(), "{label:9}{name}: {text}");
     }
 
     /// Returns whether no check has failed.

@@ -1,6 +1,6 @@
 //! Runs the process as a service of Windows, and looks after an installed one.
 
-use crate::calls::{check, wide};
+use crate::calls::{check_bool, to_wide};
 use crate::selftest::WindowsCheckOutcome;
 use std::ffi::c_void;
 use std::io;
@@ -30,9 +30,9 @@ static STATUS_HANDLE: AtomicPtr<c_void> = AtomicPtr::new(null_mut());
 /// Calls `work` with a channel that receives the request to stop. `work` returns whether it ended well.
 /// Fails if the service control manager did not start this process.
 pub fn run(name: &str, work: impl Fn(&Receiver<()>) -> bool + Send + Sync + 'static) -> io::Result<()> {
-    let (name, _) = SERVICE.get_or_init(|| (wide(name), Box::new(work)));
+    let (name, _) = SERVICE.get_or_init(|| (to_wide(name), Box::new(work)));
     let table = [
-        SERVICE_TABLE_ENTRYW { lpServiceName: name.as_ptr().cast_mut(), lpServiceProc: Some(serve) },
+        SERVICE_TABLE_ENTRYW { lpServiceName: name.as_ptr().cast_mut(), lpServiceProc: Some(service_main) },
         SERVICE_TABLE_ENTRYW::default(),
     ];
     // SAFETY: the table ends with an empty entry and outlives the call. Windows does not write to the name.
@@ -43,26 +43,27 @@ pub fn run(name: &str, work: impl Fn(&Receiver<()>) -> bool + Send + Sync + 'sta
     }
 }
 
-extern "system" fn serve(_: u32, _: *mut *mut u16) {
+extern "system" fn service_main(_: u32, _: *mut *mut u16) {
     let Some((name, work)) = SERVICE.get() else { return };
     let (stop, stopped) = mpsc::channel();
     STOP_SENDER.get_or_init(|| stop);
     // SAFETY: the name ends with a zero and is static. The handler needs no context.
-    let handle = unsafe { RegisterServiceCtrlHandlerExW(name.as_ptr(), Some(control), null()) };
+    let handle = unsafe { RegisterServiceCtrlHandlerExW(name.as_ptr(), Some(control_handler), null()) };
     STATUS_HANDLE.store(handle, Ordering::SeqCst);
     let accepted = SERVICE_ACCEPT_STOP | SERVICE_ACCEPT_SHUTDOWN;
-    announce(SERVICE_RUNNING, SERVICE_STATUS { dwControlsAccepted: accepted, ..SERVICE_STATUS::default() });
-    let mut end = SERVICE_STATUS::default();
+    set_status(SERVICE_RUNNING, SERVICE_STATUS { dwControlsAccepted: accepted, ..SERVICE_STATUS::default() });
+    let mut final_status = SERVICE_STATUS::default();
     if !work(&stopped) {
-        (end.dwWin32ExitCode, end.dwServiceSpecificExitCode) = (ERROR_SERVICE_SPECIFIC_ERROR, 1);
+        (final_status.dwWin32ExitCode, final_status.dwServiceSpecificExitCode) =
+            (ERROR_SERVICE_SPECIFIC_ERROR, 1);
     }
-    announce(SERVICE_STOPPED, end);
+    set_status(SERVICE_STOPPED, final_status);
 }
 
-extern "system" fn control(request: u32, _: u32, _: *mut c_void, _: *mut c_void) -> u32 {
+extern "system" fn control_handler(request: u32, _: u32, _: *mut c_void, _: *mut c_void) -> u32 {
     match request {
         SERVICE_CONTROL_STOP | SERVICE_CONTROL_SHUTDOWN => {
-            announce(
+            set_status(
                 SERVICE_STOP_PENDING,
                 SERVICE_STATUS { dwWaitHint: STOP_WAIT_HINT_MS, ..SERVICE_STATUS::default() },
             );
@@ -74,7 +75,7 @@ extern "system" fn control(request: u32, _: u32, _: *mut c_void, _: *mut c_void)
     }
 }
 
-fn announce(state: u32, details: SERVICE_STATUS) {
+fn set_status(state: u32, details: SERVICE_STATUS) {
     let status =
         SERVICE_STATUS { dwServiceType: SERVICE_WIN32_OWN_PROCESS, dwCurrentState: state, ..details };
     // SAFETY: the status outlives the call, and Windows checks the handle.
@@ -85,14 +86,17 @@ fn announce(state: u32, details: SERVICE_STATUS) {
 struct ServiceHandle(api::SC_HANDLE);
 
 impl ServiceHandle {
-    fn of_service(name: &str, access: u32) -> io::Result<Self> {
-        let opened =
-            |step, handle: api::SC_HANDLE| check(step, (!handle.is_null()).into()).map(|()| Self(handle));
+    fn open_service(name: &str, access: u32) -> io::Result<Self> {
+        let check_handle = |step, handle: api::SC_HANDLE| {
+            check_bool(step, (!handle.is_null()).into()).map(|()| Self(handle))
+        };
         // SAFETY: the name ends with a zero, and the manager is open during the second call.
         unsafe {
-            let manager =
-                opened("listing the services", api::OpenSCManagerW(null(), null(), api::SC_MANAGER_CONNECT))?;
-            opened("opening the service", api::OpenServiceW(manager.0, wide(name).as_ptr(), access))
+            let manager = check_handle(
+                "listing the services",
+                api::OpenSCManagerW(null(), null(), api::SC_MANAGER_CONNECT),
+            )?;
+            check_handle("opening the service", api::OpenServiceW(manager.0, to_wide(name).as_ptr(), access))
         }
     }
 }
@@ -105,8 +109,8 @@ impl Drop for ServiceHandle {
 }
 
 /// Has Windows start the service again ten seconds after it crashed or ended with an error.
-pub fn restart_after_failure(name: &str) -> io::Result<()> {
-    let service = ServiceHandle::of_service(name, api::SERVICE_CHANGE_CONFIG | api::SERVICE_START)?;
+pub fn enable_restart_on_failure(name: &str) -> io::Result<()> {
+    let service = ServiceHandle::open_service(name, api::SERVICE_CHANGE_CONFIG | api::SERVICE_START)?;
     let mut restart = api::SC_ACTION { Type: api::SC_ACTION_RESTART, Delay: 10_000 };
     let actions = api::SERVICE_FAILURE_ACTIONSW {
         dwResetPeriod: 86_400,
@@ -117,7 +121,7 @@ pub fn restart_after_failure(name: &str) -> io::Result<()> {
     let after_errors = api::SERVICE_FAILURE_ACTIONS_FLAG { fFailureActionsOnNonCrashFailures: 1 };
     let set = |level, value: *const c_void| {
         // SAFETY: each level is given its own structure.
-        check("setting the service's recovery", unsafe {
+        check_bool("setting the service's recovery", unsafe {
             api::ChangeServiceConfig2W(service.0, level, value)
         })
     };
@@ -131,11 +135,11 @@ pub fn restart_after_failure(name: &str) -> io::Result<()> {
 #[must_use]
 pub fn check_running(name: &str, log: &str) -> WindowsCheckOutcome {
     let mut status = SERVICE_STATUS::default();
-    let asked = ServiceHandle::of_service(name, api::SERVICE_QUERY_STATUS).and_then(|service| {
+    let result = ServiceHandle::open_service(name, api::SERVICE_QUERY_STATUS).and_then(|service| {
         // SAFETY: the handle is open.
-        check("asking the service", unsafe { api::QueryServiceStatus(service.0, &mut status) })
+        check_bool("asking the service", unsafe { api::QueryServiceStatus(service.0, &mut status) })
     });
-    match asked {
+    match result {
         Err(error) => WindowsCheckOutcome::failed(error, "install the MSI package again"),
         Ok(()) if status.dwCurrentState == SERVICE_RUNNING => {
             WindowsCheckOutcome::passed(format_args!("{name} runs"))

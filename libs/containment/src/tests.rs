@@ -20,16 +20,16 @@ impl Drop for PanicsWhenDropped {
 
 /// Panics in each way. The test runs this in a process of its own, which the last panic ends.
 async fn panic_in_all_ways() {
-    end_process_on_panic();
+    abort_on_panic();
     let failed = contain(|| panic!("secret words")).unwrap_err().to_string();
     assert!(failed.contains("tests.rs:") && !failed.contains("secret"), "{failed}");
-    let polled = contained(async {
+    let polled = contain_async(async {
         tokio::task::yield_now().await;
         panic!("secret words")
     });
     assert!(polled.await.is_err());
     let guarded = PanicsWhenDropped;
-    drop(contained(async move { drop(guarded) }));
+    drop(contain_async(async move { drop(guarded) }));
     let inner = contain(|| (contain(|| panic!("inner")), IS_CONTAINED.get()));
     assert!(matches!(inner, Ok((Err(_), true))), "the outer call still contains panics");
     eprintln!("still there");

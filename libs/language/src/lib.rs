@@ -25,23 +25,23 @@ const LANGUAGE_COUNT: usize = 18;
 
 /// The languages in which a reader of this one can be served, the nearest first. The first is the language itself.
 #[must_use]
-pub fn nearest(tag: &str) -> Vec<&str> {
-    let shorter = |tag: &&str| tag.rfind('-');
-    let mut all: Vec<_> = std::iter::successors(Some(tag), |tag| tag.get(..shorter(tag)?)).collect();
-    let has = |parts: &[&str]| tag.split('-').any(|part| parts.contains(&part));
-    let (sibling, last): (_, &[&str]) = match all.last().copied() {
-        Some("zh") if has(&["hant", "tw", "hk", "mo"]) && !has(&["hans"]) => ("zh-tw", &[]),
+pub fn fallback_chain(tag: &str) -> Vec<&str> {
+    let last_dash = |tag: &&str| tag.rfind('-');
+    let mut chain: Vec<_> = std::iter::successors(Some(tag), |tag| tag.get(..last_dash(tag)?)).collect();
+    let has_subtag = |parts: &[&str]| tag.split('-').any(|part| parts.contains(&part));
+    let (sibling, last): (_, &[&str]) = match chain.last().copied() {
+        Some("zh") if has_subtag(&["hant", "tw", "hk", "mo"]) && !has_subtag(&["hans"]) => ("zh-tw", &[]),
         Some("zh") => ("zh-cn", &[]),
         // Outside Brazil, Portuguese follows Portugal.
-        Some("pt") if tag == "pt" || has(&["br"]) => ("pt-br", &["pt-pt"]),
+        Some("pt") if tag == "pt" || has_subtag(&["br"]) => ("pt-br", &["pt-pt"]),
         Some("pt") => ("pt-pt", &["pt-br"]),
-        _ => return all,
+        _ => return chain,
     };
-    if !all.contains(&sibling) {
-        all.insert(all.len().saturating_sub(1).max(1), sibling);
+    if !chain.contains(&sibling) {
+        chain.insert(chain.len().saturating_sub(1).max(1), sibling);
     }
-    all.extend(last);
-    all
+    chain.extend(last);
+    chain
 }
 
 /// Texts that have placeholders but no plural forms. A language is parsed when it is first used.
@@ -60,12 +60,12 @@ impl PlainCatalogues {
     pub fn text(&self, language: &str, key: &str) -> Option<&str> {
         let ((_, source), texts) =
             self.sources.iter().zip(&self.texts).find(|((tag, _), _)| *tag == language)?;
-        texts.get_or_init(|| plain_texts(source)).get(key).map(String::as_str)
+        texts.get_or_init(|| parse_catalogue(source)).get(key).map(String::as_str)
     }
 }
 
-fn plain_texts(source: &'static str) -> BTreeMap<&'static str, String> {
-    let written = |element: PatternElement<&str>| match element {
+fn parse_catalogue(source: &'static str) -> BTreeMap<&'static str, String> {
+    let render_element = |element: PatternElement<&str>| match element {
         PatternElement::TextElement { value } => value.to_owned(),
         PatternElement::Placeable {
             expression: Expression::Inline(InlineExpression::VariableReference { id }),
@@ -74,7 +74,7 @@ fn plain_texts(source: &'static str) -> BTreeMap<&'static str, String> {
     };
     let text = |entry| match entry {
         Entry::Message(message) => {
-            Some((message.id.name, message.value?.elements.into_iter().map(written).collect()))
+            Some((message.id.name, message.value?.elements.into_iter().map(render_element).collect()))
         }
         _ => None,
     };
@@ -99,14 +99,14 @@ mod tests {
             ("pt-br", "pt-br pt pt-pt"),
             ("pt-ao", "pt-ao pt-pt pt pt-br"),
         ] {
-            assert_eq!(nearest(tag).join(" "), expected);
+            assert_eq!(fallback_chain(tag).join(" "), expected);
         }
     }
 
     #[test]
     fn a_text_keeps_its_empty_lines_and_names_its_placeholders() {
         assert_eq!(
-            plain_texts("mail =\n    Hello { $name },\n\n    { $site }\n")["mail"],
+            parse_catalogue("mail =\n    Hello { $name },\n\n    { $site }\n")["mail"],
             "Hello {name},\n\n{site}"
         );
     }

@@ -31,7 +31,7 @@ pub struct ClockReading {
 
 impl ClockReading {
     /// `None` if the computer has started again in between.
-    fn since(self, earlier: Self) -> Option<u64> {
+    fn secs_since(self, earlier: Self) -> Option<u64> {
         self.uptime.checked_sub(earlier.uptime).filter(|_| self.boot == earlier.boot)
     }
 }
@@ -53,7 +53,7 @@ pub enum EndReason {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RedeemError {
     /// It is for this user and for a challenge that has ended, or no challenge is open any more.
-    Ended { why: EndReason, tries_left: u8 },
+    Ended { reason: EndReason, tries_left: u8 },
     /// It is for another computer, user or challenge, or was made with another key.
     WrongResponse { tries_left: u8 },
     /// It is for this user and challenge, but for another password.
@@ -85,7 +85,8 @@ pub struct ChallengeView {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 struct OpenChallenge {
     challenge: Challenge,
-    made: ClockReading,
+    #[serde(rename = "made")]
+    created_at: ClockReading,
     tries_left: u8,
 }
 
@@ -105,26 +106,26 @@ impl ChallengeState {
     ///
     /// # Errors
     /// During the pause after too many wrong tries.
-    pub fn challenge(
+    pub fn open_challenge(
         &mut self,
         pairing: &PairingKey,
         now: ClockReading,
         random: u32,
     ) -> Result<ChallengeView, PausedError> {
-        self.expire(pairing, now);
+        self.end_if_stale(pairing, now);
         let open = match self.open {
             Some(open) => open,
             None => {
-                self.wait_out_pause(now)?;
+                self.check_backoff(now)?;
                 *self.open.insert(OpenChallenge {
-                    challenge: pairing.challenge(random),
-                    made: now,
+                    challenge: pairing.derive_challenge(random),
+                    created_at: now,
                     tries_left: MAX_ATTEMPTS,
                 })
             }
         };
         let seconds_left =
-            CHALLENGE_TTL_SECS.saturating_sub(now.since(open.made).unwrap_or(CHALLENGE_TTL_SECS));
+            CHALLENGE_TTL_SECS.saturating_sub(now.secs_since(open.created_at).unwrap_or(CHALLENGE_TTL_SECS));
         Ok(ChallengeView { challenge: open.challenge, seconds_left })
     }
 
@@ -132,20 +133,20 @@ impl ChallengeState {
     ///
     /// # Errors
     /// When it is not for this user and the open challenge.
-    pub fn check(
+    pub fn check_response(
         &mut self,
         pairing: &PairingKey,
         now: ClockReading,
         user: Uuid,
         response: ResponseCode,
     ) -> Result<(), RedeemError> {
-        self.answered(pairing, now, user, response).map(drop)
+        self.match_response(pairing, now, user, response).map(drop)
     }
 
     /// Checks response and password, and uses the challenge up. The caller may then replace the user's cached logon.
     ///
     /// # Errors
-    /// As [`Self::check`], and when the response is for another password.
+    /// As [`Self::check_response`], and when the response is for another password.
     pub fn redeem(
         &mut self,
         pairing: &PairingKey,
@@ -154,77 +155,82 @@ impl ChallengeState {
         response: ResponseCode,
         password: &str,
     ) -> Result<(), RedeemError> {
-        let challenge = self.answered(pairing, now, user, response)?;
-        if pairing.accepts(response, challenge, user, password) != Ok(true) {
-            return Err(RedeemError::PasswordMismatch { tries_left: self.count_try(now) });
+        let challenge = self.match_response(pairing, now, user, response)?;
+        if pairing.verify_response(response, challenge, user, password) != Ok(true) {
+            return Err(RedeemError::PasswordMismatch { tries_left: self.record_failed_attempt(now) });
         }
-        self.end(EndReason::Used);
+        self.end_challenge(EndReason::Used);
         self.failures = 0;
         Ok(())
     }
 
-    fn answered(
+    fn match_response(
         &mut self,
         pairing: &PairingKey,
         now: ClockReading,
         user: Uuid,
         response: ResponseCode,
     ) -> Result<Challenge, RedeemError> {
-        self.expire(pairing, now);
-        let answers = |challenge| pairing.is_for(response, challenge, user);
-        let earlier = self.ended.iter().find(|(challenge, _)| answers(*challenge)).map(|(_, why)| *why);
+        self.end_if_stale(pairing, now);
+        let matches_response = |challenge| pairing.verify_user_proof(response, challenge, user);
+        let ended_reason =
+            self.ended.iter().find(|(challenge, _)| matches_response(*challenge)).map(|(_, reason)| *reason);
         let Some(open) = self.open else {
-            let why = earlier.or(self.ended.first().map(|(_, why)| *why)).unwrap_or(EndReason::Expired);
-            return Err(RedeemError::Ended { why, tries_left: 0 });
+            let reason =
+                ended_reason.or(self.ended.first().map(|(_, reason)| *reason)).unwrap_or(EndReason::Expired);
+            return Err(RedeemError::Ended { reason, tries_left: 0 });
         };
-        if answers(open.challenge) {
+        if matches_response(open.challenge) {
             return Ok(open.challenge);
         }
-        let tries_left = self.count_try(now);
-        Err(earlier
-            .map_or(RedeemError::WrongResponse { tries_left }, |why| RedeemError::Ended { why, tries_left }))
+        let tries_left = self.record_failed_attempt(now);
+        Err(ended_reason.map_or(RedeemError::WrongResponse { tries_left }, |reason| RedeemError::Ended {
+            reason,
+            tries_left,
+        }))
     }
 
-    fn expire(&mut self, pairing: &PairingKey, now: ClockReading) {
+    fn end_if_stale(&mut self, pairing: &PairingKey, now: ClockReading) {
         let Some(open) = self.open else { return };
-        match now.since(open.made) {
-            None => self.end(EndReason::Restarted),
+        match now.secs_since(open.created_at) {
+            None => self.end_challenge(EndReason::Restarted),
             Some(age)
-                if now.calendar.saturating_add(MAX_DRIFT_SECS) < open.made.calendar.saturating_add(age) =>
+                if now.calendar.saturating_add(MAX_DRIFT_SECS)
+                    < open.created_at.calendar.saturating_add(age) =>
             {
-                self.end(EndReason::ClockSetBack);
+                self.end_challenge(EndReason::ClockSetBack);
             }
-            Some(CHALLENGE_TTL_SECS..) => self.end(EndReason::Expired),
-            Some(_) if !pairing.has_made(open.challenge) => self.end(EndReason::NewKey),
+            Some(CHALLENGE_TTL_SECS..) => self.end_challenge(EndReason::Expired),
+            Some(_) if !pairing.verify_challenge(open.challenge) => self.end_challenge(EndReason::NewKey),
             Some(_) => {}
         }
     }
 
-    fn count_try(&mut self, now: ClockReading) -> u8 {
+    fn record_failed_attempt(&mut self, now: ClockReading) -> u8 {
         let Some(open) = &mut self.open else { return 0 };
         open.tries_left = open.tries_left.saturating_sub(1);
-        let left = open.tries_left;
-        if left == 0 {
-            self.end(EndReason::TooManyTries);
+        let remaining = open.tries_left;
+        if remaining == 0 {
+            self.end_challenge(EndReason::TooManyTries);
             (self.failures, self.paused_at) = (self.failures.saturating_add(1), Some(now));
         }
-        left
+        remaining
     }
 
     /// After a restart the pause begins again at the start, since the calendar cannot be trusted.
-    fn wait_out_pause(&mut self, now: ClockReading) -> Result<(), PausedError> {
-        let Some(since) = self.paused_at else { return Ok(()) };
+    fn check_backoff(&mut self, now: ClockReading) -> Result<(), PausedError> {
+        let Some(paused_at) = self.paused_at else { return Ok(()) };
         let pause = (INITIAL_BACKOFF_SECS << self.failures.saturating_sub(1).min(8)).min(CHALLENGE_TTL_SECS);
-        match pause.saturating_sub(now.since(since).unwrap_or(now.uptime)) {
+        match pause.saturating_sub(now.secs_since(paused_at).unwrap_or(now.uptime)) {
             0 => self.paused_at = None,
-            left => return Err(PausedError(left)),
+            remaining => return Err(PausedError(remaining)),
         }
         Ok(())
     }
 
-    fn end(&mut self, why: EndReason) {
+    fn end_challenge(&mut self, reason: EndReason) {
         if let Some(open) = self.open.take() {
-            self.ended.insert(0, (open.challenge, why));
+            self.ended.insert(0, (open.challenge, reason));
             self.ended.truncate(MAX_ENDED_CHALLENGES);
         }
     }

@@ -30,21 +30,21 @@ pub type Challenge = OfflineCode<10, 5>;
 pub type ResponseCode = OfflineCode<12, 4>;
 
 /// The next remainder in GF(32), modulo x^5 + x^2 + 1. It finds any one wrong letter and any swap of two.
-fn step(remainder: u64, letter: u64) -> u64 {
+fn checksum_step(remainder: u64, digit: u64) -> u64 {
     let doubled = remainder << 1;
-    (if doubled & 32 == 0 { doubled } else { doubled ^ 0b10_0101 }) ^ letter
+    (if doubled & 32 == 0 { doubled } else { doubled ^ 0b10_0101 }) ^ digit
 }
 
 /// The ASCII form of what keyboards for Arabic, Persian and East Asian scripts type.
-fn plain(typed: char) -> char {
-    let code = u32::from(typed);
+fn normalize_char(input: char) -> char {
+    let code = u32::from(input);
     let ascii = match code {
         0x0660..=0x0669 => code - 0x0660 + 0x30,
         0x06F0..=0x06F9 => code - 0x06F0 + 0x30,
         0xFF01..=0xFF5E => code - 0xFF01 + 0x21,
         _ => code,
     };
-    match char::from_u32(ascii).unwrap_or(typed).to_ascii_uppercase() {
+    match char::from_u32(ascii).unwrap_or(input).to_ascii_uppercase() {
         'I' | 'L' => '1',
         'O' => '0',
         other => other,
@@ -52,13 +52,13 @@ fn plain(typed: char) -> char {
 }
 
 /// Spaces, dashes, and the marks of direction that come along when a code is copied from a page.
-fn separates(letter: char) -> bool {
-    letter.is_whitespace()
-        || matches!(letter, '-' | '\u{200B}'..='\u{2015}' | '\u{2066}'..='\u{2069}' | '\u{2212}')
+fn is_separator(character: char) -> bool {
+    character.is_whitespace()
+        || matches!(character, '-' | '\u{200B}'..='\u{2015}' | '\u{2066}'..='\u{2069}' | '\u{2212}')
 }
 
 impl<const LETTERS: usize, const GROUP: usize> OfflineCode<LETTERS, GROUP> {
-    pub(crate) fn of(bits: u64) -> Self {
+    pub(crate) fn from_bits(bits: u64) -> Self {
         Self(bits & ((1 << (BITS_PER_CHAR * (LETTERS - 1))) - 1))
     }
 
@@ -66,15 +66,15 @@ impl<const LETTERS: usize, const GROUP: usize> OfflineCode<LETTERS, GROUP> {
         self.0
     }
 
-    fn values(self) -> impl Iterator<Item = u64> + Clone {
-        (0..LETTERS - 1).rev().map(move |place| self.0 >> (BITS_PER_CHAR * place) & 31)
+    fn digits(self) -> impl Iterator<Item = u64> + Clone {
+        (0..LETTERS - 1).rev().map(move |index| self.0 >> (BITS_PER_CHAR * index) & 31)
     }
 
     /// All letters, without dashes.
     #[must_use]
-    pub fn letters(self) -> String {
-        let check = step(self.values().fold(0, step), 0);
-        self.values()
+    pub fn to_compact_string(self) -> String {
+        let check = checksum_step(self.digits().fold(0, checksum_step), 0);
+        self.digits()
             .chain([check])
             .filter_map(|value| CROCKFORD_ALPHABET.chars().nth(value as usize))
             .collect()
@@ -84,17 +84,19 @@ impl<const LETTERS: usize, const GROUP: usize> OfflineCode<LETTERS, GROUP> {
 impl<const LETTERS: usize, const GROUP: usize> FromStr for OfflineCode<LETTERS, GROUP> {
     type Err = CodeError;
 
-    fn from_str(typed: &str) -> Result<Self, CodeError> {
-        let letters = typed.chars().filter(|letter| !separates(plain(*letter)));
-        let found = letters.clone().count();
+    fn from_str(input: &str) -> Result<Self, CodeError> {
+        let characters = input.chars().filter(|character| !is_separator(normalize_char(*character)));
+        let found = characters.clone().count();
         if found != LETTERS {
             return Err(CodeError::Length { expected: LETTERS, found });
         }
         let mut bits = 0;
         let mut remainder = 0;
-        for letter in letters {
-            let value = CROCKFORD_ALPHABET.find(plain(letter)).ok_or(CodeError::InvalidChar(letter))? as u64;
-            (bits, remainder) = (bits << BITS_PER_CHAR | value, step(remainder, value));
+        for character in characters {
+            let value = CROCKFORD_ALPHABET
+                .find(normalize_char(character))
+                .ok_or(CodeError::InvalidChar(character))? as u64;
+            (bits, remainder) = (bits << BITS_PER_CHAR | value, checksum_step(remainder, value));
         }
         if remainder == 0 { Ok(Self(bits >> BITS_PER_CHAR)) } else { Err(CodeError::Mistyped) }
     }
@@ -102,9 +104,9 @@ impl<const LETTERS: usize, const GROUP: usize> FromStr for OfflineCode<LETTERS, 
 
 impl<const LETTERS: usize, const GROUP: usize> fmt::Display for OfflineCode<LETTERS, GROUP> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, letter) in self.letters().chars().enumerate() {
-            let dash = if place > 0 && place % GROUP == 0 { "-" } else { "" };
-            write!(f, "{dash}{letter}")?;
+        for (index, character) in self.to_compact_string().chars().enumerate() {
+            let dash = if index > 0 && index % GROUP == 0 { "-" } else { "" };
+            write!(f, "{dash}{character}")?;
         }
         Ok(())
     }
@@ -138,10 +140,10 @@ mod tests {
 
     #[test]
     fn a_code_is_the_same_however_it_was_typed() {
-        let code = Challenge::of(0b00001_00000_01010_00010 << 25);
-        let check = code.letters().pop().unwrap();
+        let code = Challenge::from_bits(0b00001_00000_01010_00010 << 25);
+        let check = code.to_compact_string().pop().unwrap();
         assert_eq!(code.to_string(), format!("10A20-0000{check}"));
-        for typed in [
+        for input in [
             "10a200000",
             " lOA2o – 0000",
             "I0A2 0000 0",
@@ -149,7 +151,7 @@ mod tests {
             "１０ａ２０－００００",
             "\u{2066}10A20-0000",
         ] {
-            assert_eq!(format!("{typed}{check}\n").parse(), Ok(code), "{typed}");
+            assert_eq!(format!("{input}{check}\n").parse(), Ok(code), "{input}");
         }
         assert_eq!("10A20".parse::<Challenge>(), Err(CodeError::Length { expected: 10, found: 5 }));
         assert_eq!("10A20-0000u".parse::<Challenge>(), Err(CodeError::InvalidChar('u')));
@@ -157,20 +159,20 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_wrong_letter_and_any_swap_is_found(bits: u64, one in 0..12_usize, other in 0..12_usize, letter in 0..32_usize) {
-            let letters: Vec<char> = ResponseCode::of(bits).letters().chars().collect();
-            let (mut wrong, mut swapped) = (letters.clone(), letters.clone());
-            wrong[one] = CROCKFORD_ALPHABET.chars().nth(letter).unwrap();
+        fn any_wrong_letter_and_any_swap_is_found(bits: u64, one in 0..12_usize, other in 0..12_usize, character in 0..32_usize) {
+            let characters: Vec<char> = ResponseCode::from_bits(bits).to_compact_string().chars().collect();
+            let (mut wrong, mut swapped) = (characters.clone(), characters.clone());
+            wrong[one] = CROCKFORD_ALPHABET.chars().nth(character).unwrap();
             swapped.swap(one, other);
-            for typed in [wrong, swapped] {
-                let expected = if typed == letters { Ok(ResponseCode::of(bits)) } else { Err(CodeError::Mistyped) };
-                prop_assert_eq!(typed.iter().collect::<String>().parse(), expected);
+            for input in [wrong, swapped] {
+                let expected = if input == characters { Ok(ResponseCode::from_bits(bits)) } else { Err(CodeError::Mistyped) };
+                prop_assert_eq!(input.iter().collect::<String>().parse(), expected);
             }
         }
 
         #[test]
-        fn any_text_is_read_without_a_panic(typed: String) {
-            let _ = typed.parse::<ResponseCode>();
+        fn any_text_is_read_without_a_panic(input: String) {
+            let _ = input.parse::<ResponseCode>();
         }
     }
 }

@@ -27,12 +27,12 @@ impl SecretKey {
     }
 
     #[must_use]
-    pub fn public(&self) -> PublicKey {
+    pub fn public_key(&self) -> PublicKey {
         PublicKey(x25519_dalek::PublicKey::from(&StaticSecret::from(*self.0)).to_bytes())
     }
 
     /// `None` for a point of low order, with which everybody would know the result.
-    pub(crate) fn agree(&self, other: &PublicKey) -> Option<Zeroizing<[u8; 32]>> {
+    pub(crate) fn shared_secret(&self, other: &PublicKey) -> Option<Zeroizing<[u8; 32]>> {
         let shared = StaticSecret::from(*self.0).diffie_hellman(&other.0.into());
         shared.was_contributory().then(|| Zeroizing::new(shared.to_bytes()))
     }
@@ -40,7 +40,7 @@ impl SecretKey {
 
 impl fmt::Debug for SecretKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "SecretKey({})", self.public().fingerprint())
+        write!(f, "SecretKey({})", self.public_key().fingerprint())
     }
 }
 

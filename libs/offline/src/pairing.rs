@@ -38,27 +38,35 @@ impl PairingKey {
     ///
     /// # Errors
     /// When the realm's key is a point of low order.
-    pub fn at_computer(computer: Uuid, own: &SecretKey, realm: &PublicKey) -> Result<Self, WeakKeyError> {
-        Self::derive(own.agree(realm), computer, &own.public(), realm)
+    pub fn for_computer(
+        computer: Uuid,
+        secret_key: &SecretKey,
+        realm: &PublicKey,
+    ) -> Result<Self, WeakKeyError> {
+        Self::derive(secret_key.shared_secret(realm), computer, &secret_key.public_key(), realm)
     }
 
     /// As the realm derives it.
     ///
     /// # Errors
     /// When the computer's key is a point of low order.
-    pub fn at_realm(computer: Uuid, own: &SecretKey, theirs: &PublicKey) -> Result<Self, WeakKeyError> {
-        Self::derive(own.agree(theirs), computer, theirs, &own.public())
+    pub fn for_realm(
+        computer: Uuid,
+        secret_key: &SecretKey,
+        computer_key: &PublicKey,
+    ) -> Result<Self, WeakKeyError> {
+        Self::derive(secret_key.shared_secret(computer_key), computer, computer_key, &secret_key.public_key())
     }
 
     fn derive(
-        agreed: Option<Zeroizing<[u8; 32]>>,
+        shared_secret: Option<Zeroizing<[u8; 32]>>,
         computer: Uuid,
-        of_computer: &PublicKey,
-        of_realm: &PublicKey,
+        computer_key: &PublicKey,
+        realm_key: &PublicKey,
     ) -> Result<Self, WeakKeyError> {
         let mut key = Zeroizing::new([0; 32]);
-        Hkdf::<Sha256>::new(Some(KDF_SALT), &*agreed.ok_or(WeakKeyError)?)
-            .expand_multi_info(&[computer.as_bytes(), &of_computer.0, &of_realm.0], &mut *key)
+        Hkdf::<Sha256>::new(Some(KDF_SALT), &*shared_secret.ok_or(WeakKeyError)?)
+            .expand_multi_info(&[computer.as_bytes(), &computer_key.0, &realm_key.0], &mut *key)
             .map_err(|_| WeakKeyError)?;
         Hmac::new_from_slice(&*key).map(Self).map_err(|_| WeakKeyError)
     }
@@ -69,32 +77,33 @@ impl PairingKey {
         parts.iter().fold(start, |mac, part| mac.chain_update(part)).finalize().into_bytes().into()
     }
 
-    fn first_bits(&self, bits: usize, label: &str, parts: &[&[u8]]) -> u64 {
-        self.mac(label, parts).iter().take(8).fold(0, |all, byte| all << 8 | u64::from(*byte)) >> (64 - bits)
+    fn truncated_mac(&self, bits: usize, label: &str, parts: &[&[u8]]) -> u64 {
+        self.mac(label, parts).iter().take(8).fold(0, |value, byte| value << 8 | u64::from(*byte))
+            >> (64 - bits)
     }
 
     /// The challenge for the low 30 bits of a random number.
     #[must_use]
-    pub fn challenge(&self, random: u32) -> Challenge {
+    pub fn derive_challenge(&self, random: u32) -> Challenge {
         let random = random & ((1 << RANDOM_BITS) - 1);
-        let proof = self.first_bits(KEY_BITS, "challenge", &[&random.to_be_bytes()]);
-        Challenge::of(u64::from(random) << KEY_BITS | proof)
+        let proof = self.truncated_mac(KEY_BITS, "challenge", &[&random.to_be_bytes()]);
+        Challenge::from_bits(u64::from(random) << KEY_BITS | proof)
     }
 
     /// Whether the computer made this challenge with this key.
     #[must_use]
-    pub fn has_made(&self, challenge: Challenge) -> bool {
+    pub fn verify_challenge(&self, challenge: Challenge) -> bool {
         let random = u32::try_from(challenge.bits() >> KEY_BITS).unwrap_or_default();
-        self.challenge(random).bits().ct_eq(&challenge.bits()).into()
+        self.derive_challenge(random).bits().ct_eq(&challenge.bits()).into()
     }
 
     fn user_proof(&self, challenge: Challenge, user: Uuid) -> u64 {
-        self.first_bits(USER_BITS, "user", &[challenge.letters().as_bytes(), user.as_bytes()])
+        self.truncated_mac(USER_BITS, "user", &[challenge.to_compact_string().as_bytes(), user.as_bytes()])
     }
 
     /// Whether a response was made for this challenge and the user with this `objectGUID`, whatever the password.
     #[must_use]
-    pub fn is_for(&self, response: ResponseCode, challenge: Challenge, user: Uuid) -> bool {
+    pub fn verify_user_proof(&self, response: ResponseCode, challenge: Challenge, user: Uuid) -> bool {
         self.user_proof(challenge, user).ct_eq(&(response.bits() >> PASSWORD_BITS)).into()
     }
 
@@ -102,31 +111,34 @@ impl PairingKey {
     ///
     /// # Errors
     /// When the password cannot be hashed.
-    pub fn response(
+    pub fn derive_response(
         &self,
         challenge: Challenge,
         user: Uuid,
         password: &str,
     ) -> Result<ResponseCode, PasswordHashError> {
-        let letters = challenge.letters();
-        let salt = self.mac("salt", &[letters.as_bytes(), user.as_bytes()]);
-        let mut slow = Zeroizing::new([0; 32]);
+        let challenge_text = challenge.to_compact_string();
+        let salt = self.mac("salt", &[challenge_text.as_bytes(), user.as_bytes()]);
+        let mut password_hash = Zeroizing::new([0; 32]);
         Argon2::new(Algorithm::Argon2id, Version::V0x13, ARGON2_PARAMS.map_err(|_| PasswordHashError)?)
-            .hash_password_into(password.as_bytes(), &salt, &mut *slow)
+            .hash_password_into(password.as_bytes(), &salt, &mut *password_hash)
             .map_err(|_| PasswordHashError)?;
-        let proof =
-            self.first_bits(PASSWORD_BITS, "password", &[letters.as_bytes(), user.as_bytes(), &*slow]);
-        Ok(ResponseCode::of(self.user_proof(challenge, user) << PASSWORD_BITS | proof))
+        let proof = self.truncated_mac(
+            PASSWORD_BITS,
+            "password",
+            &[challenge_text.as_bytes(), user.as_bytes(), &*password_hash],
+        );
+        Ok(ResponseCode::from_bits(self.user_proof(challenge, user) << PASSWORD_BITS | proof))
     }
 
     /// Whether this is the response, compared in constant time.
-    pub(crate) fn accepts(
+    pub(crate) fn verify_response(
         &self,
         response: ResponseCode,
         challenge: Challenge,
         user: Uuid,
         password: &str,
     ) -> Result<bool, PasswordHashError> {
-        Ok(self.response(challenge, user, password)?.bits().ct_eq(&response.bits()).into())
+        Ok(self.derive_response(challenge, user, password)?.bits().ct_eq(&response.bits()).into())
     }
 }

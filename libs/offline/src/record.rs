@@ -19,7 +19,7 @@ const LAST_SEEN_KEYWORD: &str = "passquorum.seen";
 const MAX_KEYS: usize = 2;
 const MAX_CLIENT_LEN: usize = 60;
 
-fn values<'k>(keywords: &'k [String], name: &'static str) -> impl Iterator<Item = &'k str> {
+fn keyword_values<'k>(keywords: &'k [String], name: &'static str) -> impl Iterator<Item = &'k str> {
     keywords.iter().filter_map(move |keyword| keyword.strip_prefix(name)?.strip_prefix('='))
 }
 
@@ -33,15 +33,15 @@ pub struct OfflineOffer {
 
 impl OfflineOffer {
     #[must_use]
-    pub fn keywords(&self) -> Vec<String> {
+    pub fn to_keywords(&self) -> Vec<String> {
         let address = self.origin.iter().map(|origin| format!("{URL_KEYWORD}={origin}"));
         [format!("{REALM_KEY_KEYWORD}={}", self.key)].into_iter().chain(address).collect()
     }
 
     #[must_use]
-    pub fn read(keywords: &[String]) -> Option<Self> {
-        let key = values(keywords, REALM_KEY_KEYWORD).next()?.parse().ok()?;
-        Some(Self { key, origin: values(keywords, URL_KEYWORD).next().map(str::to_owned) })
+    pub fn from_keywords(keywords: &[String]) -> Option<Self> {
+        let key = keyword_values(keywords, REALM_KEY_KEYWORD).next()?.parse().ok()?;
+        Some(Self { key, origin: keyword_values(keywords, URL_KEYWORD).next().map(str::to_owned) })
     }
 }
 
@@ -51,13 +51,17 @@ pub struct EnrolledKeys {
     pub computer: PublicKey,
     pub realm: PublicKey,
     /// When the computer made its key, in seconds since 1970.
-    pub made: u64,
+    pub created_at: u64,
 }
 
 impl EnrolledKeys {
-    fn read(text: &str) -> Option<Self> {
-        let ["1", computer, realm, made] = text.split(';').collect::<Vec<_>>()[..] else { return None };
-        Some(Self { computer: computer.parse().ok()?, realm: realm.parse().ok()?, made: made.parse().ok()? })
+    fn parse(text: &str) -> Option<Self> {
+        let ["1", computer, realm, created_at] = text.split(';').collect::<Vec<_>>()[..] else { return None };
+        Some(Self {
+            computer: computer.parse().ok()?,
+            realm: realm.parse().ok()?,
+            created_at: created_at.parse().ok()?,
+        })
     }
 }
 
@@ -69,49 +73,52 @@ pub struct ComputerEnrolment {
     /// Its client, such as `linux 0.1.0`.
     pub client: String,
     /// When it last wrote this, in seconds since 1970.
-    pub seen: u64,
+    pub last_seen: u64,
 }
 
 impl ComputerEnrolment {
     #[must_use]
-    pub fn keywords(&self) -> Vec<String> {
-        let keys = self.keys.iter().map(|EnrolledKeys { computer, realm, made }| {
-            format!("{KEYS_KEYWORD}=1;{computer};{realm};{made}")
+    pub fn to_keywords(&self) -> Vec<String> {
+        let keys = self.keys.iter().map(|EnrolledKeys { computer, realm, created_at }| {
+            format!("{KEYS_KEYWORD}=1;{computer};{realm};{created_at}")
         });
         keys.chain([
             format!("{CLIENT_KEYWORD}={}", self.client),
-            format!("{LAST_SEEN_KEYWORD}={}", self.seen),
+            format!("{LAST_SEEN_KEYWORD}={}", self.last_seen),
         ])
         .collect()
     }
 
     /// `None` without a key of a known form. Any computer can write its own, so the client's name is cut to plain letters.
     #[must_use]
-    pub fn read(keywords: &[String]) -> Option<Self> {
-        let mut keys: Vec<_> = values(keywords, KEYS_KEYWORD).filter_map(EnrolledKeys::read).collect();
-        keys.sort_by_key(|keys| std::cmp::Reverse((keys.made, keys.computer)));
+    pub fn from_keywords(keywords: &[String]) -> Option<Self> {
+        let mut keys: Vec<_> =
+            keyword_values(keywords, KEYS_KEYWORD).filter_map(EnrolledKeys::parse).collect();
+        keys.sort_by_key(|keys| std::cmp::Reverse((keys.created_at, keys.computer)));
         keys.truncate(MAX_KEYS);
-        let is_plain = |letter: &char| letter.is_ascii_alphanumeric() || " .-".contains(*letter);
-        let client = values(keywords, CLIENT_KEYWORD).next().unwrap_or_default();
+        let is_plain = |character: &char| character.is_ascii_alphanumeric() || " .-".contains(*character);
+        let client = keyword_values(keywords, CLIENT_KEYWORD).next().unwrap_or_default();
         let client = client.chars().filter(is_plain).take(MAX_CLIENT_LEN).collect();
-        let seen =
-            values(keywords, LAST_SEEN_KEYWORD).next().and_then(|seen| seen.parse().ok()).unwrap_or_default();
-        (!keys.is_empty()).then_some(Self { keys, client, seen })
+        let last_seen = keyword_values(keywords, LAST_SEEN_KEYWORD)
+            .next()
+            .and_then(|last_seen| last_seen.parse().ok())
+            .unwrap_or_default();
+        (!keys.is_empty()).then_some(Self { keys, client, last_seen })
     }
 }
 
 /// The link in a computer's QR code. `computer` is the name of its account, without the `$`.
 #[must_use]
-pub fn link(origin: &str, computer: &str, challenge: Challenge) -> String {
-    let escaped = |byte: u8| match byte {
+pub fn challenge_url(origin: &str, computer: &str, challenge: Challenge) -> String {
+    let escape = |byte: u8| match byte {
         b'-' | b'_' | b'.' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),
         _ => format!("%{byte:02X}"),
     };
-    let computer: String = computer.bytes().map(escaped).collect();
+    let computer: String = computer.bytes().map(escape).collect();
     format!(
         "{}{PAGE_PATH}?computer={computer}&challenge={}",
         origin.trim_end_matches('/'),
-        challenge.letters()
+        challenge.to_compact_string()
     )
 }
 
@@ -122,26 +129,30 @@ mod tests {
     use proptest::prelude::*;
 
     fn key(byte: u8) -> PublicKey {
-        SecretKey::from_bytes([byte; 32]).public()
+        SecretKey::from_bytes([byte; 32]).public_key()
     }
 
     #[test]
     fn records_are_read_back_in_any_order_and_beside_keywords_of_later_releases() {
-        let keys = [2, 1].map(|made| EnrolledKeys { computer: key(made), realm: key(9), made: made.into() });
-        let enrolment = ComputerEnrolment { keys: keys.to_vec(), client: "linux 0.1.0".into(), seen: 7 };
+        let keys = [2, 1].map(|created_at| EnrolledKeys {
+            computer: key(created_at),
+            realm: key(9),
+            created_at: created_at.into(),
+        });
+        let enrolment = ComputerEnrolment { keys: keys.to_vec(), client: "linux 0.1.0".into(), last_seen: 7 };
         let offer = OfflineOffer { key: key(9), origin: Some("https://pw.example".into()) };
         let mut keywords =
-            [enrolment.keywords(), offer.keywords(), vec![format!("{KEYS_KEYWORD}=2;new")]].concat();
+            [enrolment.to_keywords(), offer.to_keywords(), vec![format!("{KEYS_KEYWORD}=2;new")]].concat();
         keywords.reverse();
-        assert_eq!(ComputerEnrolment::read(&keywords), Some(enrolment));
-        assert_eq!(OfflineOffer::read(&keywords), Some(offer));
+        assert_eq!(ComputerEnrolment::from_keywords(&keywords), Some(enrolment));
+        assert_eq!(OfflineOffer::from_keywords(&keywords), Some(offer));
         keywords.insert(0, format!("{CLIENT_KEYWORD}=\u{1b}[2J<b>x"));
-        assert_eq!(ComputerEnrolment::read(&keywords).unwrap().client, "2Jbx");
+        assert_eq!(ComputerEnrolment::from_keywords(&keywords).unwrap().client, "2Jbx");
     }
 
     #[test]
     fn a_computers_name_stays_one_parameter_of_the_link() {
-        let link = link("https://pw.example/", "Ä&B-1", Challenge::of(0));
+        let link = challenge_url("https://pw.example/", "Ä&B-1", Challenge::from_bits(0));
         assert_eq!(
             link,
             "https://pw.example/self-service/offline?computer=%C3%84%26B-1&challenge=0000000000"
@@ -151,7 +162,7 @@ mod tests {
     proptest! {
         #[test]
         fn any_keywords_are_read_without_a_panic(keywords in prop::collection::vec("passquorum\\.(keys=1;|seen=|offline-key=).*", 0..4)) {
-            let _ = (ComputerEnrolment::read(&keywords), OfflineOffer::read(&keywords));
+            let _ = (ComputerEnrolment::from_keywords(&keywords), OfflineOffer::from_keywords(&keywords));
         }
     }
 }

@@ -11,17 +11,17 @@ const USER: Uuid = uuid!("ffeeddcc-bbaa-9988-7766-554433221100");
 #[test]
 fn realm_and_computer_calculate_what_the_manual_says() {
     let [realm, computer] = [1, 2].map(|byte| SecretKey::from_bytes([byte; 32]));
-    let at_realm = PairingKey::at_realm(COMPUTER, &realm, &computer.public()).unwrap();
-    let at_computer = PairingKey::at_computer(COMPUTER, &computer, &realm.public()).unwrap();
+    let at_realm = PairingKey::for_realm(COMPUTER, &realm, &computer.public_key()).unwrap();
+    let at_computer = PairingKey::for_computer(COMPUTER, &computer, &realm.public_key()).unwrap();
     for pairing in [at_realm, at_computer] {
-        let challenge = pairing.challenge(123_456_789);
+        let challenge = pairing.derive_challenge(123_456_789);
         let mut rows = vec![
-            format!("| realm's public key | `{}` |", realm.public()),
-            format!("| computer's public key | `{}` |", computer.public()),
+            format!("| realm's public key | `{}` |", realm.public_key()),
+            format!("| computer's public key | `{}` |", computer.public_key()),
             format!("| challenge | `{challenge}` |"),
         ];
         for password in ["Sommer-am-See-7", "pässwörd 密码"] {
-            let response = pairing.response(challenge, USER, password).unwrap();
+            let response = pairing.derive_response(challenge, USER, password).unwrap();
             rows.push(format!("| response for `{password}` | `{response}` |"));
         }
         let rows = rows.join("\n");
@@ -33,7 +33,7 @@ fn realm_and_computer_calculate_what_the_manual_says() {
 fn a_public_key_of_low_order_is_refused() {
     let zero = "A".repeat(43).parse().unwrap();
     assert_eq!(
-        PairingKey::at_realm(COMPUTER, &SecretKey::from_bytes([1; 32]), &zero).err(),
+        PairingKey::for_realm(COMPUTER, &SecretKey::from_bytes([1; 32]), &zero).err(),
         Some(WeakKeyError)
     );
 }

@@ -16,7 +16,7 @@ pub struct RuleContext<'a> {
     /// Whether it is a common password.
     pub is_common: bool,
     /// The present password, if the user has given it.
-    pub present: Option<&'a str>,
+    pub current_password: Option<&'a str>,
     /// The age of the present password, if the user changes it by choice.
     pub age: Option<Duration>,
     /// How many passwords ago the user had the new one: 1 is the latest.
@@ -26,13 +26,13 @@ pub struct RuleContext<'a> {
 impl<'a> RuleContext<'a> {
     /// The facts about a user of whose earlier passwords nothing is known.
     #[must_use]
-    pub fn of(owner: &'a AccountDetails, lists: &'a WordLists) -> Self {
+    pub fn new(owner: &'a AccountDetails, lists: &'a WordLists) -> Self {
         Self {
             owner,
             lists,
             is_breached: false,
             is_common: false,
-            present: None,
+            current_password: None,
             age: None,
             used_before: None,
         }
@@ -64,15 +64,15 @@ impl AccountDetails {
     }
 
     /// The values of an attribute. Of an address only the part before `@` counts, since all users share the rest.
-    pub(crate) fn values(&self, attribute: &AttributeName) -> Vec<&str> {
-        if attribute.is(AttributeName::ACCOUNT) {
+    pub(crate) fn attribute_values(&self, attribute: &AttributeName) -> Vec<&str> {
+        if attribute.matches(AttributeName::ACCOUNT) {
             return vec![&self.account];
         }
-        if attribute.is(AttributeName::DISPLAY_NAME) {
+        if attribute.matches(AttributeName::DISPLAY_NAME) {
             return vec![&self.display_name];
         }
         let values = self.attributes.get(attribute).into_iter().flatten().map(String::as_str);
-        if attribute.is(AttributeName::PRINCIPAL_NAME) || attribute.is(AttributeName::MAIL) {
+        if attribute.matches(AttributeName::PRINCIPAL_NAME) || attribute.matches(AttributeName::MAIL) {
             return values.filter_map(|address| address.split('@').next()).collect();
         }
         values.collect()
@@ -96,7 +96,7 @@ impl AttributeName {
 
     /// Account name, display name, principal name and mail address: what users know as their names.
     #[must_use]
-    pub fn names() -> [Self; 4] {
+    pub fn name_attributes() -> [Self; 4] {
         [Self::ACCOUNT, Self::DISPLAY_NAME, Self::PRINCIPAL_NAME, Self::MAIL]
             .map(|name| Self(name.to_owned()))
     }
@@ -106,11 +106,11 @@ impl AttributeName {
         &self.0
     }
 
-    fn is(&self, name: &str) -> bool {
+    fn matches(&self, name: &str) -> bool {
         self.0.eq_ignore_ascii_case(name)
     }
 
-    fn folded(&self) -> impl Iterator<Item = u8> {
+    fn lowercase_bytes(&self) -> impl Iterator<Item = u8> {
         self.0.bytes().map(|byte| byte.to_ascii_lowercase())
     }
 }
@@ -135,7 +135,7 @@ impl From<AttributeName> for String {
 
 impl PartialEq for AttributeName {
     fn eq(&self, other: &Self) -> bool {
-        self.is(&other.0)
+        self.matches(&other.0)
     }
 }
 
@@ -149,7 +149,7 @@ impl PartialOrd for AttributeName {
 
 impl Ord for AttributeName {
     fn cmp(&self, other: &Self) -> Ordering {
-        self.folded().cmp(other.folded())
+        self.lowercase_bytes().cmp(other.lowercase_bytes())
     }
 }
 

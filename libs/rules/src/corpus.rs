@@ -29,7 +29,7 @@ pub struct CorpusCase {
 }
 
 impl Corpus {
-    pub fn read() -> serde_json::Result<Self> {
+    pub fn load() -> serde_json::Result<Self> {
         serde_json::from_str(include_str!("../corpus.json"))
     }
 }
@@ -37,34 +37,34 @@ impl Corpus {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::breaches::{BreachedPasswords, short_list};
+    use crate::breaches::{BreachedPasswords, build_test_list};
     use crate::context::RuleContext;
     use crate::rule::{ComplexityRule, LengthRule};
     use std::collections::BTreeSet;
 
     #[test]
-    fn each_case_breaks_the_rules_that_it_names_and_none_of_a_usual_domain() {
-        let Corpus { lists, breached, groups } = Corpus::read().unwrap();
-        let list = short_list(breached.iter().map(String::as_str));
+    fn each_case_breaks_only_its_listed_rules() {
+        let Corpus { lists, breached, groups } = Corpus::load().unwrap();
+        let list = build_test_list(breached.iter().map(String::as_str));
         let mut breached = BreachedPasswords::open(std::io::Cursor::new(list)).unwrap();
         let domain =
             [Rule::Length(LengthRule { min: 7, max: 256 }), Rule::Complexity(ComplexityRule::DOMAIN_DEFAULT)];
         for CorpusGroup { owner, rules, cases } in &groups {
             for CorpusCase { password, breaks } in cases {
-                let facts = RuleContext {
-                    is_breached: breached.holds(password).unwrap(),
-                    ..RuleContext::of(owner, &lists)
+                let context = RuleContext {
+                    is_breached: breached.contains(password).unwrap(),
+                    ..RuleContext::new(owner, &lists)
                 };
-                let broken = rules.iter().chain(&domain).filter(|rule| !rule.accepts(password, &facts));
+                let broken = rules.iter().chain(&domain).filter(|rule| !rule.accepts(password, &context));
                 assert_eq!(broken.map(Rule::name).collect::<Vec<_>>(), *breaks, "{password}");
             }
         }
     }
 
     #[test]
-    fn it_has_each_of_the_eleven_rules_that_hold_everywhere() {
-        let groups = Corpus::read().unwrap().groups;
-        assert!(groups.iter().flat_map(|group| &group.rules).all(Rule::can_hold_everywhere));
+    fn corpus_covers_all_eleven_portable_rules() {
+        let groups = Corpus::load().unwrap().groups;
+        assert!(groups.iter().flat_map(|group| &group.rules).all(Rule::is_controller_enforceable));
         let broken: BTreeSet<_> =
             groups.iter().flat_map(|group| &group.cases).flat_map(|case| &case.breaks).collect();
         assert_eq!(broken.len(), 11);

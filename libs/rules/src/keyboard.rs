@@ -1,6 +1,6 @@
 //! Finds straight lines of keys in a password.
 
-use crate::patterns::longest_run;
+use crate::patterns::max_run_len;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use zeroize::Zeroizing;
@@ -50,18 +50,19 @@ impl KeyboardLayout {
         }
     }
 
-    fn key_of(self, character: char) -> Option<(isize, isize)> {
+    fn key_position(self, character: char) -> Option<(isize, isize)> {
         let column = |keys: &&str| keys.chars().zip(0..).find(|(key, _)| *key == character);
         (0..).zip(self.rows()).find_map(|(row, keys)| Some((row, keys.iter().find_map(column)?.1)))
     }
 
     /// The most keys in a row that lie on one straight line. The characters are in lower case.
-    pub(crate) fn longest_line(self, characters: &[char]) -> usize {
-        let keys =
-            Zeroizing::new(characters.iter().map(|character| self.key_of(*character)).collect::<Vec<_>>());
+    pub(crate) fn max_line_len(self, characters: &[char]) -> usize {
+        let keys = Zeroizing::new(
+            characters.iter().map(|character| self.key_position(*character)).collect::<Vec<_>>(),
+        );
         let line = |(down, right): (isize, isize)| {
-            longest_run(&keys, |one, next| {
-                one.is_some_and(|(row, column)| *next == Some((row + down, column + right)))
+            max_run_len(&keys, |previous, next| {
+                previous.is_some_and(|(row, column)| *next == Some((row + down, column + right)))
             })
         };
         NEIGHBOUR_OFFSETS
@@ -80,7 +81,7 @@ mod tests {
     #[test]
     fn a_line_runs_in_any_direction_with_or_without_shift_on_its_own_keyboard() {
         let line =
-            |layout: KeyboardLayout, text: &str| layout.longest_line(&text.chars().collect::<Vec<_>>());
+            |layout: KeyboardLayout, text: &str| layout.max_line_len(&text.chars().collect::<Vec<_>>());
         for text in ["qwer", "poiu", "1qaz", "zaq1", "!@3$", "4esz", "jkl;"] {
             assert_eq!(line(KeyboardLayout::Qwerty, text), 4, "{text}");
         }

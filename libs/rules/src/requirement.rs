@@ -1,7 +1,7 @@
 //! The single demands that rules consist of, and the check of each.
 
 use crate::context::{AccountDetails, AttributeName, RuleContext};
-use crate::patterns::{self, characters};
+use crate::patterns::{self, password_chars};
 use crate::rule::{
     BreachedRule, ComplexityRule, DictionaryRule, DisallowedRule, KeyboardRule, LengthRule, MAX_PASSWORD_LEN,
     PropertiesRule, RepetitionRule, RequiredRule, Rule, SequenceRule, SymmetryRule,
@@ -22,23 +22,27 @@ pub enum PasswordRequirement {
     #[serde(rename = "at-least")]
     MinOfKind {
         kind: CharacterKind,
-        least: u32,
+        #[serde(rename = "least")]
+        min: u32,
     },
     #[serde(rename = "at-most")]
     MaxOfKind {
         kind: CharacterKind,
-        most: u32,
+        #[serde(rename = "most")]
+        max: u32,
     },
     /// This many characters that differ from each other.
     Different(u32),
     /// The same character at most so often in a row.
     InARow {
-        most: u32,
+        #[serde(rename = "most")]
+        max: u32,
         case_sensitive: bool,
     },
     /// The same character at most so often.
     Anywhere {
-        most: u32,
+        #[serde(rename = "most")]
+        max: u32,
         case_sensitive: bool,
     },
     Sequence(SequenceRule),
@@ -47,11 +51,13 @@ pub enum PasswordRequirement {
         case_sensitive: bool,
     },
     MirroredEnds {
-        most: u32,
+        #[serde(rename = "most")]
+        max: u32,
         case_sensitive: bool,
     },
     PalindromeInside {
-        most: u32,
+        #[serde(rename = "most")]
+        max: u32,
         case_sensitive: bool,
     },
     NoWords(DictionaryRule),
@@ -83,7 +89,7 @@ pub enum CharacterKind {
 
 impl CharacterKind {
     fn count(&self, password: &str) -> usize {
-        let is_one = |c: &char| match self {
+        let is_of_kind = |c: &char| match self {
             Self::Capital => c.is_uppercase(),
             Self::Small => c.is_lowercase(),
             Self::Letter => c.is_alphabetic(),
@@ -93,12 +99,12 @@ impl CharacterKind {
             Self::NonAscii => !c.is_ascii(),
             Self::Listed(list) => list.contains(*c),
         };
-        password.chars().filter(is_one).count()
+        password.chars().filter(is_of_kind).count()
     }
 }
 
 /// How many of the five kinds of character in MS-SAMR 3.1.1.7.2 the password has. A space is of none.
-fn kinds(password: &str) -> usize {
+fn count_kinds(password: &str) -> usize {
     let kinds: [fn(char) -> bool; 5] = [
         char::is_uppercase,
         char::is_lowercase,
@@ -109,56 +115,60 @@ fn kinds(password: &str) -> usize {
     kinds.iter().filter(|kind| password.chars().any(kind)).count()
 }
 
-fn names(owner: &AccountDetails) -> DictionaryRule {
+fn names_dictionary(owner: &AccountDetails) -> DictionaryRule {
     DictionaryRule { words: owner.names().collect(), anywhere: true, ..DictionaryRule::default() }
 }
 
-fn finds(rule: &DictionaryRule, password: &str, facts: &RuleContext<'_>) -> bool {
-    let shared = rule.lists.iter().filter_map(|name| facts.lists.get(name));
-    std::iter::once(&rule.words).chain(shared).any(|words| words.occur_in(password, rule.matching()))
+fn matches_dictionary(rule: &DictionaryRule, password: &str, context: &RuleContext<'_>) -> bool {
+    let shared = rule.lists.iter().filter_map(|name| context.lists.get(name));
+    std::iter::once(&rule.words).chain(shared).any(|words| words.matches(password, rule.match_options()))
 }
 
 impl PasswordRequirement {
     #[must_use]
-    pub fn is_met(&self, password: &str, facts: &RuleContext<'_>) -> bool {
-        let at_least = |found: usize, least: u32| found >= least as usize;
-        let at_most = |found: usize, most: u32| found <= most as usize;
-        let read = |case_sensitive: &bool| characters(password, *case_sensitive);
+    pub fn is_met(&self, password: &str, context: &RuleContext<'_>) -> bool {
+        let at_least = |count: usize, min: u32| count >= min as usize;
+        let at_most = |count: usize, max: u32| count <= max as usize;
+        let to_chars = |case_sensitive: &bool| password_chars(password, *case_sensitive);
         match self {
             Self::MinLength(min) => at_least(password.chars().count(), *min),
             Self::MaxLength(max) => at_most(password.chars().count(), *max),
-            Self::Kinds(least) => at_least(kinds(password), u32::from(*least)),
-            Self::NoNames => !finds(&names(facts.owner), password, facts),
-            Self::MinOfKind { kind, least } => at_least(kind.count(password), *least),
-            Self::MaxOfKind { kind, most } => at_most(kind.count(password), *most),
-            Self::Different(least) => at_least(patterns::different(read(&true)), *least),
-            Self::InARow { most, case_sensitive } => {
-                at_most(patterns::in_a_row(&read(case_sensitive)), *most)
+            Self::Kinds(min) => at_least(count_kinds(password), u32::from(*min)),
+            Self::NoNames => !matches_dictionary(&names_dictionary(context.owner), password, context),
+            Self::MinOfKind { kind, min } => at_least(kind.count(password), *min),
+            Self::MaxOfKind { kind, max } => at_most(kind.count(password), *max),
+            Self::Different(min) => at_least(patterns::distinct_count(to_chars(&true)), *min),
+            Self::InARow { max, case_sensitive } => {
+                at_most(patterns::max_repeat_len(&to_chars(case_sensitive)), *max)
             }
-            Self::Anywhere { most, case_sensitive } => {
-                at_most(patterns::most_often(read(case_sensitive)), *most)
+            Self::Anywhere { max, case_sensitive } => {
+                at_most(patterns::max_occurrences(to_chars(case_sensitive)), *max)
             }
-            Self::Sequence(rule) => at_most(patterns::sequence(&read(&rule.case_sensitive)), rule.longest),
+            Self::Sequence(rule) => {
+                at_most(patterns::max_sequence_len(&to_chars(&rule.case_sensitive)), rule.max_len)
+            }
             Self::Keyboard(rule) => {
-                let typed = read(&false);
-                rule.layouts.iter().all(|layout| at_most(layout.longest_line(&typed), rule.longest))
+                let chars = to_chars(&false);
+                rule.layouts.iter().all(|layout| at_most(layout.max_line_len(&chars), rule.max_len))
             }
-            Self::NoPalindrome { case_sensitive } => !patterns::is_palindrome(&read(case_sensitive)),
-            Self::MirroredEnds { most, case_sensitive } => {
-                at_most(patterns::mirrored_ends(&read(case_sensitive)), *most)
+            Self::NoPalindrome { case_sensitive } => !patterns::is_palindrome(&to_chars(case_sensitive)),
+            Self::MirroredEnds { max, case_sensitive } => {
+                at_most(patterns::mirrored_ends_len(&to_chars(case_sensitive)), *max)
             }
-            Self::PalindromeInside { most, case_sensitive } => {
-                at_most(patterns::longest_palindrome(&read(case_sensitive)), *most)
+            Self::PalindromeInside { max, case_sensitive } => {
+                at_most(patterns::max_palindrome_len(&to_chars(case_sensitive)), *max)
             }
-            Self::NoWords(rule) => !finds(rule, password, facts),
-            Self::NoProperties(rule) => !finds(&rule.dictionary(facts.owner), password, facts),
-            Self::NotBreached => !facts.is_breached,
-            Self::NotCommon => !facts.is_common,
-            Self::NotSimilar(most) => facts.present.is_none_or(|present| {
-                at_most(patterns::shared(&read(&false), characters(present, false)), *most)
+            Self::NoWords(rule) => !matches_dictionary(rule, password, context),
+            Self::NoProperties(rule) => {
+                !matches_dictionary(&rule.to_dictionary(context.owner), password, context)
+            }
+            Self::NotBreached => !context.is_breached,
+            Self::NotCommon => !context.is_common,
+            Self::NotSimilar(max) => context.current_password.is_none_or(|current| {
+                at_most(patterns::max_common_len(&to_chars(&false), password_chars(current, false)), *max)
             }),
-            Self::NotUsedBefore(remembered) => facts.used_before.is_none_or(|ago| ago > *remembered),
-            Self::MinAge(days) => facts.age.is_none_or(|age| age >= Duration::from_hours(24) * *days),
+            Self::NotUsedBefore(remembered) => context.used_before.is_none_or(|ago| ago > *remembered),
+            Self::MinAge(days) => context.age.is_none_or(|age| age >= Duration::from_hours(24) * *days),
         }
     }
 
@@ -166,13 +176,13 @@ impl PasswordRequirement {
     /// hold: word lists, earlier passwords, and attributes other than the user's names. `owner` is `None` if the page
     /// must not hold these names either.
     #[must_use]
-    pub fn standalone(&self, owner: Option<&AccountDetails>) -> Option<Self> {
+    pub fn to_standalone(&self, owner: Option<&AccountDetails>) -> Option<Self> {
         match self {
-            Self::NoNames => owner.map(|owner| Self::NoWords(names(owner))),
+            Self::NoNames => owner.map(|owner| Self::NoWords(names_dictionary(owner))),
             Self::NoProperties(rule) => {
-                let shown = AttributeName::names();
-                let is_shown = rule.attributes.iter().all(|attribute| shown.contains(attribute));
-                owner.filter(|_| is_shown).map(|owner| Self::NoWords(rule.dictionary(owner)))
+                let public_attributes = AttributeName::name_attributes();
+                let is_public = rule.attributes.iter().all(|attribute| public_attributes.contains(attribute));
+                owner.filter(|_| is_public).map(|owner| Self::NoWords(rule.to_dictionary(owner)))
             }
             Self::NoWords(_)
             | Self::NotBreached
@@ -188,15 +198,15 @@ impl PasswordRequirement {
 impl Rule {
     /// Whether the password meets all of its requirements.
     #[must_use]
-    pub fn accepts(&self, password: &str, facts: &RuleContext<'_>) -> bool {
-        self.requirements().iter().all(|requirement| requirement.is_met(password, facts))
+    pub fn accepts(&self, password: &str, context: &RuleContext<'_>) -> bool {
+        self.requirements().iter().all(|requirement| requirement.is_met(password, context))
     }
 
     /// What it demands of a new password. A page shows one line for each.
     #[must_use]
     pub fn requirements(&self) -> Vec<PasswordRequirement> {
         use PasswordRequirement as R;
-        let all = match self {
+        let requirements = match self {
             Self::Length(LengthRule { min, max }) => {
                 vec![Some(R::MinLength(*min)), (*max < MAX_PASSWORD_LEN).then_some(R::MaxLength(*max))]
             }
@@ -206,32 +216,31 @@ impl Rule {
             Self::Required(rule) => rule.requirements(),
             Self::Disallowed(rule) => rule.requirements(),
             &Self::Repetition(RepetitionRule { in_a_row, anywhere, case_sensitive }) => vec![
-                in_a_row.map(|most| R::InARow { most, case_sensitive }),
-                anywhere.map(|most| R::Anywhere { most, case_sensitive }),
+                in_a_row.map(|max| R::InARow { max, case_sensitive }),
+                anywhere.map(|max| R::Anywhere { max, case_sensitive }),
             ],
             Self::Sequence(rule) => vec![Some(R::Sequence(*rule))],
             Self::Keyboard(rule) => vec![Some(R::Keyboard(rule.clone()))],
             &Self::Symmetry(SymmetryRule { refuse_whole, ends, part, case_sensitive }) => vec![
                 refuse_whole.then_some(R::NoPalindrome { case_sensitive }),
-                ends.map(|most| R::MirroredEnds { most, case_sensitive }),
-                part.map(|most| R::PalindromeInside { most, case_sensitive }),
+                ends.map(|max| R::MirroredEnds { max, case_sensitive }),
+                part.map(|max| R::PalindromeInside { max, case_sensitive }),
             ],
             Self::Dictionary(rule) => vec![Some(R::NoWords(rule.clone()))],
             Self::Properties(rule) => vec![Some(R::NoProperties(rule.clone()))],
             Self::Common(_) => vec![Some(R::NotCommon)],
             Self::Breached(BreachedRule {}) => vec![Some(R::NotBreached)],
-            Self::Similarity(rule) => vec![Some(R::NotSimilar(rule.longest))],
+            Self::Similarity(rule) => vec![Some(R::NotSimilar(rule.max_len))],
             Self::History(rule) => vec![Some(R::NotUsedBefore(rule.remembered))],
-            Self::Age(rule) => vec![rule.least_days.map(R::MinAge)],
+            Self::Age(rule) => vec![rule.min_days.map(R::MinAge)],
         };
-        all.into_iter().flatten().collect()
+        requirements.into_iter().flatten().collect()
     }
 }
 
 impl RequiredRule {
     fn requirements(&self) -> Vec<Option<PasswordRequirement>> {
-        let at_least =
-            |kind, least: Option<u32>| least.map(|least| PasswordRequirement::MinOfKind { kind, least });
+        let at_least = |kind, min: Option<u32>| min.map(|min| PasswordRequirement::MinOfKind { kind, min });
         let listed = (!self.characters.is_empty()).then(|| self.of_characters.unwrap_or(1));
         vec![
             at_least(CharacterKind::Capital, self.capitals),
@@ -256,8 +265,8 @@ impl DisallowedRule {
             (self.non_ascii, CharacterKind::NonAscii),
             (!self.characters.is_empty(), CharacterKind::Listed(self.characters.clone())),
         ];
-        let most = self.tolerated;
-        kinds.map(|(is_set, kind)| is_set.then_some(PasswordRequirement::MaxOfKind { kind, most })).into()
+        let max = self.tolerated;
+        kinds.map(|(is_set, kind)| is_set.then_some(PasswordRequirement::MaxOfKind { kind, max })).into()
     }
 }
 
@@ -270,7 +279,7 @@ mod tests {
     fn rules_on_earlier_passwords_refuse_only_what_the_facts_show() {
         let owner = AccountDetails::default();
         let lists = WordLists::new();
-        let unknown = RuleContext::of(&owner, &lists);
+        let unknown = RuleContext::new(&owner, &lists);
         for requirement in [
             PasswordRequirement::NotSimilar(1),
             PasswordRequirement::NotUsedBefore(5),
@@ -278,8 +287,8 @@ mod tests {
         ] {
             assert!(requirement.is_met("Summer-2025", &unknown), "{requirement:?}");
         }
-        let changing = RuleContext { present: Some("summer-2024"), ..unknown };
-        let similar = |most, new| !PasswordRequirement::NotSimilar(most).is_met(new, &changing);
+        let changing = RuleContext { current_password: Some("summer-2024"), ..unknown };
+        let similar = |limit, new| !PasswordRequirement::NotSimilar(limit).is_met(new, &changing);
         assert!(similar(9, "Summer-2025") && !similar(10, "Summer-2025"));
         assert!(similar(5, "x-REMMUS") && !similar(7, "x-REMMUS"));
         let used = |ago| {
@@ -303,17 +312,19 @@ mod tests {
             let attributes = names.iter().map(|name| attribute(name)).collect();
             PasswordRequirement::NoProperties(PropertiesRule {
                 attributes,
-                shortest: 3,
+                min_len: 3,
                 reversed: false,
                 substitutions: false,
             })
         };
-        let Some(PasswordRequirement::NoWords(shown)) = rule(&["mail"]).standalone(Some(&owner)) else {
+        let Some(PasswordRequirement::NoWords(public_attributes)) =
+            rule(&["mail"]).to_standalone(Some(&owner))
+        else {
             panic!()
         };
-        assert_eq!(shown.words.iter().collect::<Vec<_>>(), ["dyke"]);
-        assert_eq!(rule(&["mail", "employeeID"]).standalone(Some(&owner)), None);
-        assert_eq!(rule(&["mail"]).standalone(None), None);
-        assert_eq!(PasswordRequirement::NoNames.standalone(None), None);
+        assert_eq!(public_attributes.words.iter().collect::<Vec<_>>(), ["dyke"]);
+        assert_eq!(rule(&["mail", "employeeID"]).to_standalone(Some(&owner)), None);
+        assert_eq!(rule(&["mail"]).to_standalone(None), None);
+        assert_eq!(PasswordRequirement::NoNames.to_standalone(None), None);
     }
 }

@@ -111,7 +111,8 @@ pub struct RepetitionRule {
 #[serde(deny_unknown_fields)]
 pub struct SequenceRule {
     /// The longest allowed sequence; at least 2.
-    pub longest: u32,
+    #[serde(rename = "longest")]
+    pub max_len: u32,
     /// If set, `aB` is not a sequence.
     #[serde(default)]
     pub case_sensitive: bool,
@@ -122,7 +123,8 @@ pub struct SequenceRule {
 #[serde(deny_unknown_fields)]
 pub struct KeyboardRule {
     /// The longest allowed line; at least 2.
-    pub longest: u32,
+    #[serde(rename = "longest")]
+    pub max_len: u32,
     /// The keyboards on which lines count.
     #[serde(default = "KeyboardLayout::all")]
     pub layouts: BTreeSet<KeyboardLayout>,
@@ -167,9 +169,9 @@ pub struct DictionaryRule {
 }
 
 impl DictionaryRule {
-    pub(crate) fn matching(&self) -> MatchOptions {
-        let Self { anywhere, beginning, reversed, substitutions, .. } = *self;
-        MatchOptions { anywhere, beginning, reversed, substitutions }
+    pub(crate) fn match_options(&self) -> MatchOptions {
+        let Self { anywhere, beginning: max_prefix_len, reversed, substitutions, .. } = *self;
+        MatchOptions { anywhere, max_prefix_len, reversed, substitutions }
     }
 }
 
@@ -180,7 +182,8 @@ pub struct PropertiesRule {
     /// Each value is split at characters other than letters and digits: `Peter_US` gives `Peter` and `US`.
     pub attributes: BTreeSet<AttributeName>,
     /// Parts with fewer characters than this are ignored.
-    pub shortest: u32,
+    #[serde(rename = "shortest")]
+    pub min_len: u32,
     /// Also find parts that are written backwards.
     #[serde(default)]
     pub reversed: bool,
@@ -192,10 +195,10 @@ pub struct PropertiesRule {
 impl PropertiesRule {
     /// The dictionary of what this user's password must not contain.
     #[must_use]
-    pub fn dictionary(&self, owner: &AccountDetails) -> DictionaryRule {
-        let values = self.attributes.iter().flat_map(|attribute| owner.values(attribute));
-        let parts = values.flat_map(|value| value.split(|c: char| !passquorum_text::is_in_word(c)));
-        let words = parts.filter(|part| part.chars().count() >= self.shortest.max(1) as usize).collect();
+    pub fn to_dictionary(&self, owner: &AccountDetails) -> DictionaryRule {
+        let values = self.attributes.iter().flat_map(|attribute| owner.attribute_values(attribute));
+        let parts = values.flat_map(|value| value.split(|c: char| !passquorum_text::is_word_char(c)));
+        let words = parts.filter(|part| part.chars().count() >= self.min_len.max(1) as usize).collect();
         let Self { reversed, substitutions, .. } = *self;
         DictionaryRule { words, anywhere: true, reversed, substitutions, ..DictionaryRule::default() }
     }
@@ -216,7 +219,8 @@ pub struct CommonRule {}
 #[serde(deny_unknown_fields)]
 pub struct SimilarityRule {
     /// The most characters in a row that both may share, forwards or backwards, ignoring case.
-    pub longest: u32,
+    #[serde(rename = "longest")]
+    pub max_len: u32,
 }
 
 /// Refuses passwords that the user has set at the sites before.
@@ -232,9 +236,11 @@ pub struct HistoryRule {
 #[serde(default, deny_unknown_fields)]
 pub struct AgeRule {
     /// The user cannot change a younger password. A reset is always possible.
-    pub least_days: Option<u32>,
+    #[serde(rename = "least_days")]
+    pub min_days: Option<u32>,
     /// The user must change an older password.
-    pub most_days: Option<u32>,
+    #[serde(rename = "most_days")]
+    pub max_days: Option<u32>,
     /// Longer passwords may be kept longer than `most_days`.
     pub by_length: Vec<AgeByLength>,
 }
@@ -250,9 +256,9 @@ pub struct AgeByLength {
 impl AgeRule {
     /// For how many days a password may be kept. One of unknown length gets the shortest time.
     #[must_use]
-    pub fn days_for(&self, length: Option<u32>) -> Option<u32> {
+    pub fn max_days_for(&self, length: Option<u32>) -> Option<u32> {
         let reached = self.by_length.iter().filter(|step| length.is_some_and(|length| length >= step.length));
-        Some(reached.map(|step| step.days).fold(self.most_days?, u32::max))
+        Some(reached.map(|step| step.days).fold(self.max_days?, u32::max))
     }
 }
 
@@ -282,18 +288,18 @@ impl Rule {
     /// Whether a domain controller can check it. A controller's filter learns nothing about earlier passwords, and has no
     /// list of common ones.
     #[must_use]
-    pub fn can_hold_everywhere(&self) -> bool {
+    pub fn is_controller_enforceable(&self) -> bool {
         !matches!(self, Self::Similarity(_) | Self::History(_) | Self::Age(_) | Self::Common(_))
     }
 }
 
 /// The attributes that these rules read.
-pub fn attributes<'a>(rules: impl IntoIterator<Item = &'a Rule>) -> BTreeSet<AttributeName> {
-    let of_rule = |rule: &'a Rule| match rule {
+pub fn required_attributes<'a>(rules: impl IntoIterator<Item = &'a Rule>) -> BTreeSet<AttributeName> {
+    let rule_attributes = |rule: &'a Rule| match rule {
         Rule::Properties(rule) => Some(&rule.attributes),
         _ => None,
     };
-    rules.into_iter().filter_map(of_rule).flatten().cloned().collect()
+    rules.into_iter().filter_map(rule_attributes).flatten().cloned().collect()
 }
 
 #[cfg(test)]
@@ -303,9 +309,9 @@ mod tests {
     #[test]
     fn a_longer_password_may_be_kept_longer_and_one_of_unknown_length_may_not() {
         let by_length = vec![AgeByLength { length: 20, days: 730 }, AgeByLength { length: 15, days: 365 }];
-        let rule = AgeRule { least_days: None, most_days: Some(90), by_length };
-        let days = [None, Some(14), Some(15), Some(19), Some(20)].map(|length| rule.days_for(length));
+        let rule = AgeRule { min_days: None, max_days: Some(90), by_length };
+        let days = [None, Some(14), Some(15), Some(19), Some(20)].map(|length| rule.max_days_for(length));
         assert_eq!(days, [90, 90, 365, 365, 730].map(Some));
-        assert_eq!(AgeRule { most_days: None, ..rule }.days_for(Some(20)), None);
+        assert_eq!(AgeRule { max_days: None, ..rule }.max_days_for(Some(20)), None);
     }
 }

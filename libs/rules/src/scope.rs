@@ -16,8 +16,8 @@ pub enum PolicyScope<N = String> {
 
 impl<N> PolicyScope<N> {
     /// Whether it includes a user who belongs to exactly the groups and OUs for which `belongs` is true.
-    pub fn includes(&self, belongs: impl Fn(&N) -> bool) -> bool {
-        let any = |names: &[N]| names.iter().any(&belongs);
+    pub fn includes(&self, is_member: impl Fn(&N) -> bool) -> bool {
+        let any = |names: &[N]| names.iter().any(&is_member);
         match self {
             Self::Both { ous, groups } => (ous.is_empty() || any(ous)) && (groups.is_empty() || any(groups)),
             Self::Either { ous, groups, denied_ous, denied_groups } => {
@@ -55,7 +55,7 @@ pub struct SelectedPolicies<P> {
 impl<P> SelectedPolicies<P> {
     /// Chooses among the policies whose scope includes the user, given in their order. The first one wins, and rules of
     /// several policies are never merged.
-    pub fn among(policies: impl IntoIterator<Item = P>, is_shadow: impl Fn(&P) -> bool) -> Self {
+    pub fn select(policies: impl IntoIterator<Item = P>, is_shadow: impl Fn(&P) -> bool) -> Self {
         let mut shadow = None;
         for policy in policies {
             if !is_shadow(&policy) {
@@ -101,7 +101,7 @@ mod tests {
     fn a_shadow_policy_displaces_no_other_and_counts_only_where_it_would_win() {
         let choice = |policies: &[&'static str]| {
             let SelectedPolicies { enforced, shadow } =
-                SelectedPolicies::among(policies.iter().copied(), |name| name.starts_with('s'));
+                SelectedPolicies::select(policies.iter().copied(), |name| name.starts_with('s'));
             (enforced, shadow)
         };
         assert_eq!(choice(&["s1", "s2", "a", "b"]), (Some("a"), Some("s1")));

@@ -3,7 +3,7 @@
 //! A list is one sorted text with a word on each line. Loading it builds no index, which matters on Samba, where a new
 //! process checks each password. Only words that are not plain ASCII get further spellings, at the first search. A search takes time by the length of the password and the logarithm of the list's.
 
-use passquorum_text::{transcribed, unaccented_letters};
+use passquorum_text::{transliterate, unaccented_chars};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -16,14 +16,14 @@ pub type WordLists = BTreeMap<String, WordList>;
 /// Words in lower case, sorted, each once.
 #[derive(Clone, Default)]
 pub struct WordList {
-    listed: SortedLines,
+    words: SortedLines,
     /// How the words with accents or spaces look in a password that was made comparable.
     spellings: Arc<OnceLock<SortedLines>>,
 }
 
 impl PartialEq for WordList {
     fn eq(&self, other: &Self) -> bool {
-        self.listed.0 == other.listed.0
+        self.words.0 == other.words.0
     }
 }
 
@@ -33,15 +33,15 @@ impl Eq for WordList {}
 struct SortedLines(Arc<str>);
 
 /// The forms in which a text is compared: without case and accents, and with `oe` for `ö` and the like.
-fn readings(text: &str) -> impl Iterator<Item = Zeroizing<Vec<char>>> {
-    fn kept<I: Iterator<Item = char>>(letters: impl Fn() -> I) -> Zeroizing<Vec<char>> {
+fn normalized_forms(text: &str) -> impl Iterator<Item = Zeroizing<Vec<char>>> {
+    fn collect_zeroizing<I: Iterator<Item = char>>(chars: impl Fn() -> I) -> Zeroizing<Vec<char>> {
         // Allocate once: a reallocation would leave an unwiped copy of the password.
-        let mut kept = Zeroizing::new(Vec::with_capacity(letters().count()));
-        kept.extend(letters());
-        kept
+        let mut buffer = Zeroizing::new(Vec::with_capacity(chars().count()));
+        buffer.extend(chars());
+        buffer
     }
-    let plain = kept(|| unaccented_letters(text.chars()));
-    let other = (!text.is_ascii()).then(|| kept(|| unaccented_letters(transcribed(text))));
+    let plain = collect_zeroizing(|| unaccented_chars(text.chars()));
+    let other = (!text.is_ascii()).then(|| collect_zeroizing(|| unaccented_chars(transliterate(text))));
     let other = other.filter(|other| *other != plain);
     std::iter::once(plain).chain(other)
 }
@@ -50,13 +50,13 @@ fn readings(text: &str) -> impl Iterator<Item = Zeroizing<Vec<char>>> {
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct MatchOptions {
     pub(crate) anywhere: bool,
-    pub(crate) beginning: Option<u32>,
+    pub(crate) max_prefix_len: Option<u32>,
     pub(crate) reversed: bool,
     pub(crate) substitutions: bool,
 }
 
 /// The letters that a character may stand for.
-fn stands_for(character: char) -> &'static str {
+fn leet_substitutions(character: char) -> &'static str {
     match character {
         '@' | '4' => "a",
         '8' => "b",
@@ -76,7 +76,7 @@ fn stands_for(character: char) -> &'static str {
 impl WordList {
     /// Reads a list as users save it: a word on each line, in any order and case, with any line ends and indentation.
     #[must_use]
-    pub fn of_lines(text: &str) -> Self {
+    pub fn from_lines(text: &str) -> Self {
         let lines = text.split(['\n', '\r']);
         lines.map(|line| line.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}')).collect()
     }
@@ -84,44 +84,48 @@ impl WordList {
     /// The words, one on each line.
     #[must_use]
     pub fn as_lines(&self) -> &str {
-        &self.listed.0
+        &self.words.0
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &str> {
-        self.listed.0.split_terminator('\n')
+        self.words.0.split_terminator('\n')
     }
 
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.listed.0.is_empty()
+        self.words.0.is_empty()
     }
 
-    pub(crate) fn occur_in(&self, password: &str, matching: MatchOptions) -> bool {
+    pub(crate) fn matches(&self, password: &str, options: MatchOptions) -> bool {
         if self.is_empty() {
             return false;
         }
-        let lists = [&self.listed, self.spellings.get_or_init(|| self.spelled())];
-        let occurs = |characters: &[char]| lists.iter().any(|list| list.occur_in(characters, matching));
-        readings(password).any(|mut characters| {
+        let lists = [&self.words, self.spellings.get_or_init(|| self.build_spellings())];
+        let occurs = |characters: &[char]| lists.iter().any(|list| list.matches(characters, options));
+        normalized_forms(password).any(|mut characters| {
             occurs(&characters)
-                || matching.reversed && {
+                || options.reversed && {
                     characters.reverse();
                     occurs(&characters)
                 }
         })
     }
 
-    fn spelled(&self) -> SortedLines {
+    fn build_spellings(&self) -> SortedLines {
         let is_plain = |word: &str| word.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'`');
-        let spellings = self.iter().filter(|word| !is_plain(word)).flat_map(readings).flat_map(|letters| {
-            [letters.iter().collect(), letters.iter().filter(|letter| !letter.is_whitespace()).collect()]
-        });
-        SortedLines::of(spellings.collect::<Vec<String>>().iter().map(String::as_str))
+        let spellings =
+            self.iter().filter(|word| !is_plain(word)).flat_map(normalized_forms).flat_map(|chars| {
+                [
+                    chars.iter().collect(),
+                    chars.iter().filter(|character| !character.is_whitespace()).collect(),
+                ]
+            });
+        SortedLines::new(spellings.collect::<Vec<String>>().iter().map(String::as_str))
     }
 }
 
 impl SortedLines {
-    fn of<'a>(words: impl Iterator<Item = &'a str>) -> Self {
+    fn new<'a>(words: impl Iterator<Item = &'a str>) -> Self {
         let mut words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
         words.sort_unstable();
         words.dedup();
@@ -129,14 +133,14 @@ impl SortedLines {
     }
 
     /// The first word that does not sort before the text.
-    fn first_from(&self, text: &str) -> Option<&[u8]> {
+    fn lower_bound(&self, text: &str) -> Option<&[u8]> {
         let mut rest = self.0.as_bytes();
         let mut found = None;
         while !rest.is_empty() {
             let middle = rest.get(..rest.len() / 2)?;
             let start = middle.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1);
-            let (before, from) = rest.split_at_checked(start)?;
-            let (word, after) = from.split_at_checked(from.iter().position(|byte| *byte == b'\n')?)?;
+            let (before, tail) = rest.split_at_checked(start)?;
+            let (word, after) = tail.split_at_checked(tail.iter().position(|byte| *byte == b'\n')?)?;
             if word < text.as_bytes() {
                 rest = after.get(1..)?;
             } else {
@@ -146,26 +150,28 @@ impl SortedLines {
         found
     }
 
-    fn occur_in(&self, characters: &[char], matching: MatchOptions) -> bool {
-        let mut read = Zeroizing::new(String::with_capacity(characters.len() * 4));
-        let starts = if matching.anywhere { characters.len() } else { 1 };
-        let mut rests = (0..starts).filter_map(|start| characters.get(start..));
-        rests.any(|rest| self.continues(&mut read, rest, matching))
+    fn matches(&self, characters: &[char], options: MatchOptions) -> bool {
+        let mut prefix = Zeroizing::new(String::with_capacity(characters.len() * 4));
+        let starts = if options.anywhere { characters.len() } else { 1 };
+        let mut suffixes = (0..starts).filter_map(|start| characters.get(start..));
+        suffixes.any(|rest| self.matches_from(&mut prefix, rest, options))
     }
 
     /// Whether `read`, the start of a word, goes on in `rest` far enough to count.
-    fn continues(&self, read: &mut String, rest: &[char], matching: MatchOptions) -> bool {
+    fn matches_from(&self, prefix: &mut String, rest: &[char], options: MatchOptions) -> bool {
         let Some((&next, rest)) = rest.split_first() else { return false };
-        let letters = if matching.substitutions { stands_for(next) } else { "" };
-        std::iter::once(next).chain(letters.chars()).any(|reading| {
-            read.push(reading);
-            let word = self.first_from(read).filter(|word| word.starts_with(read.as_bytes()));
+        let chars = if options.substitutions { leet_substitutions(next) } else { "" };
+        std::iter::once(next).chain(chars.chars()).any(|candidate| {
+            prefix.push(candidate);
+            let word = self.lower_bound(prefix).filter(|word| word.starts_with(prefix.as_bytes()));
             let is_found = word.is_some_and(|word| {
-                let is_enough = word.len() == read.len()
-                    || matching.beginning.is_some_and(|most| read.chars().count() > most as usize);
-                is_enough && (matching.anywhere || rest.is_empty()) || self.continues(read, rest, matching)
+                let is_enough = word.len() == prefix.len()
+                    || options
+                        .max_prefix_len
+                        .is_some_and(|max_len| prefix.chars().count() > max_len as usize);
+                is_enough && (options.anywhere || rest.is_empty()) || self.matches_from(prefix, rest, options)
             });
-            read.pop();
+            prefix.pop();
             is_found
         })
     }
@@ -175,7 +181,7 @@ impl<'a> FromIterator<&'a str> for WordList {
     fn from_iter<I: IntoIterator<Item = &'a str>>(words: I) -> Self {
         let words = words.into_iter().flat_map(|word| word.split('\n')).filter(|word| !word.is_empty());
         let lowered = words.collect::<Vec<_>>().join("\n").to_lowercase();
-        Self { listed: SortedLines::of(lowered.split_terminator('\n')), spellings: Arc::default() }
+        Self { words: SortedLines::new(lowered.split_terminator('\n')), spellings: Arc::default() }
     }
 }
 
@@ -193,7 +199,7 @@ impl Serialize for WordList {
 
 impl<'de> Deserialize<'de> for WordList {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        String::deserialize(deserializer).map(|text| Self::of_lines(&text))
+        String::deserialize(deserializer).map(|text| Self::from_lines(&text))
     }
 }
 
@@ -217,28 +223,29 @@ mod tests {
 
     #[test]
     fn a_list_is_the_same_however_it_was_saved() {
-        let plain = WordList::of_lines("summer\nwinter\n");
+        let plain = WordList::from_lines("summer\nwinter\n");
         for saved in ["\u{feff}Winter\r\n\r\n  SUMMER\t\r\nwinter", "winter\rsummer"] {
-            assert_eq!(WordList::of_lines(saved), plain, "{saved:?}");
+            assert_eq!(WordList::from_lines(saved), plain, "{saved:?}");
         }
         assert_eq!(plain.as_lines(), "summer\nwinter\n");
     }
 
     #[test]
     fn a_password_of_nothing_but_ambiguous_characters_is_searched_to_its_end() {
-        let words = WordList::of_lines(&format!("{}x\n{}x", "i".repeat(49), "l".repeat(49)));
-        let matching = MatchOptions { anywhere: true, beginning: None, reversed: true, substitutions: true };
-        assert!(!words.occur_in(&"1".repeat(256), matching));
-        assert!(words.occur_in(&format!("{}x", "1".repeat(255)), matching));
+        let words = WordList::from_lines(&format!("{}x\n{}x", "i".repeat(49), "l".repeat(49)));
+        let options =
+            MatchOptions { anywhere: true, max_prefix_len: None, reversed: true, substitutions: true };
+        assert!(!words.matches(&"1".repeat(256), options));
+        assert!(words.matches(&format!("{}x", "1".repeat(255)), options));
     }
 
     #[test]
     fn a_word_is_found_in_any_case_and_spelling() {
-        let words = WordList::of_lines(
+        let words = WordList::from_lines(
             "istanbul\nışık\nfußball\nελλάδα\nmu\u{308}nchen\nkoeln\nnew york\nŁódź\nлес\n\u{301}",
         );
         let has =
-            |password| words.occur_in(password, MatchOptions { anywhere: true, ..MatchOptions::default() });
+            |password| words.matches(password, MatchOptions { anywhere: true, ..MatchOptions::default() });
         let typed = "İstanbul IŞIK isik FUSSBALL ΕΛΛΑΔΑ München Muenchen MUNCHEN Köln NewYork LODZ ＩＳＴＡＮＢＵＬ ЛЕ\u{200b}С";
         for password in typed.split(' ').chain(["New\u{a0}York"]) {
             assert!(has(password), "{password}");
@@ -250,8 +257,8 @@ mod tests {
 
     /// Whether the characters can be read as the word's.
     fn reads_as(part: &[char], word: &[char], substitutions: bool) -> bool {
-        let reads = |(typed, letter): (&char, &char)| {
-            typed == letter || substitutions && stands_for(*typed).contains(*letter)
+        let reads = |(typed, character): (&char, &char)| {
+            typed == character || substitutions && leet_substitutions(*typed).contains(*character)
         };
         part.iter().zip(word).all(reads)
     }
@@ -262,21 +269,21 @@ mod tests {
             list in proptest::collection::vec("[ailж1]{1,5}", 0..12),
             password in "[aAilЖ1@!-]{1,7}",
             (anywhere, reversed, substitutions) in any::<(bool, bool, bool)>(),
-            beginning in proptest::option::of(1_u32..4),
+            max_prefix_len in proptest::option::of(1_u32..4),
         ) {
             let forwards: Vec<char> = password.to_lowercase().chars().collect();
             let backwards: Vec<char> = forwards.iter().rev().copied().collect();
             let has = |typed: &[char], word: &String| {
                 let word: Vec<char> = word.chars().collect();
-                let shortest = beginning.map_or(word.len(), |most| word.len().min(most as usize + 1));
+                let shortest = max_prefix_len.map_or(word.len(), |max_len| word.len().min(max_len as usize + 1));
                 (shortest..=word.len())
                     .filter(|length| anywhere || *length == typed.len())
                     .any(|length| typed.windows(length).any(|part| reads_as(part, &word, substitutions)))
             };
             let expected = list.iter().any(|word| has(&forwards, word) || reversed && has(&backwards, word));
             let words: WordList = list.iter().map(String::as_str).collect();
-            let matching = MatchOptions { anywhere, beginning, reversed, substitutions };
-            prop_assert_eq!(words.occur_in(&password, matching), expected);
+            let options = MatchOptions { anywhere, max_prefix_len, reversed, substitutions };
+            prop_assert_eq!(words.matches(&password, options), expected);
         }
     }
 }

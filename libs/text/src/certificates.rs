@@ -62,17 +62,17 @@ impl CertificateFile {
     ///
     /// # Errors
     /// When the file has no certificate, or a damaged one.
-    pub fn read(bytes: &[u8]) -> Result<Self, ParseCertificateError> {
-        let mut found = Self::default();
+    pub fn parse(bytes: &[u8]) -> Result<Self, ParseCertificateError> {
+        let mut file = Self::default();
         let mut is_request = false;
         // A value of this size has a length of several bytes. No text begins with these bytes.
         if matches!(bytes, [0x30, 0x80..=0x84, ..]) {
-            found.add(bytes)?;
+            file.add_der(bytes)?;
         } else {
-            is_request = found.add_text(&unescaped(&decode(bytes)?.text))?;
+            is_request = file.add_pem(&unescape_newlines(&decode(bytes)?.text))?;
         }
-        match (found.der.is_empty(), found.had_key) {
-            (false, _) => Ok(found),
+        match (file.der.is_empty(), file.had_key) {
+            (false, _) => Ok(file),
             (true, true) => Err(ParseCertificateError::Other("a private key")),
             (true, false) if is_request => Err(ParseCertificateError::Other("a request for a certificate")),
             (true, false) => Err(ParseCertificateError::None),
@@ -80,19 +80,19 @@ impl CertificateFile {
     }
 
     /// Adds the certificates in a text. Returns whether the text also contains certificate requests.
-    fn add_text(&mut self, text: &str) -> Result<bool, ParseCertificateError> {
-        let mut blocks = PemBlocks { text, at: 0 };
+    fn add_pem(&mut self, text: &str) -> Result<bool, ParseCertificateError> {
+        let mut blocks = PemBlocks { text, offset: 0 };
         let mut is_request = false;
-        while let Some(PemBlock { label, body, line }) = blocks.next()? {
-            let before = self.der.len();
+        while let Some(PemBlock { label, body, line }) = blocks.next_block()? {
+            let count_before = self.der.len();
             match label {
                 // In a `TRUSTED CERTIFICATE`, OpenSSL's trust settings follow the certificate.
                 "CERTIFICATE" | "X509 CERTIFICATE" | "PKCS7" | "CMS" | "TRUSTED CERTIFICATE" => {
                     let der = from_base64(body).unwrap_or_default();
-                    let first =
-                        der::first(&der).filter(|(_, after)| after.is_empty() || label.starts_with('T'));
-                    first.map(|(first, _)| self.keep(first)).transpose()?;
-                    if self.der.len() == before {
+                    let first = der::classify_first(&der)
+                        .filter(|(_, after)| after.is_empty() || label.starts_with('T'));
+                    first.map(|(first, _)| self.add_content(first)).transpose()?;
+                    if self.der.len() == count_before {
                         return Err(ParseCertificateError::Damaged { line });
                     }
                 }
@@ -101,27 +101,27 @@ impl CertificateFile {
             }
         }
         // The text may be the base64 content of a PEM file without the marks.
-        if blocks.at == 0
+        if blocks.offset == 0
             && let Some(der) = from_base64(text).filter(|der| der.starts_with(&[0x30]))
         {
-            self.add(&der)?;
+            self.add_der(&der)?;
         }
         Ok(is_request)
     }
 
     /// Adds the certificates in binary data, which may contain several values.
-    fn add(&mut self, bytes: &[u8]) -> Result<(), ParseCertificateError> {
-        let mut left = bytes;
-        while !left.trim_ascii().is_empty() {
-            let (first, after) = der::first(left).ok_or(ParseCertificateError::Truncated)?;
-            self.keep(first)?;
-            left = after;
+    fn add_der(&mut self, bytes: &[u8]) -> Result<(), ParseCertificateError> {
+        let mut remaining = bytes;
+        while !remaining.trim_ascii().is_empty() {
+            let (first, after) = der::classify_first(remaining).ok_or(ParseCertificateError::Truncated)?;
+            self.add_content(first)?;
+            remaining = after;
         }
         Ok(())
     }
 
-    fn keep(&mut self, held: FileContent<'_>) -> Result<(), ParseCertificateError> {
-        match held {
+    fn add_content(&mut self, content: FileContent<'_>) -> Result<(), ParseCertificateError> {
+        match content {
             FileContent::Certificate(der) => self.der.push(der.to_vec()),
             FileContent::Signed(list) => self.der.extend(list.into_iter().map(<[u8]>::to_vec)),
             FileContent::PrivateKey => self.had_key = true,
@@ -137,12 +137,12 @@ impl CertificateFile {
         for der in &self.der {
             pem.push_str("-----BEGIN CERTIFICATE-----\n");
             let body = LENIENT_BASE64.encode(der);
-            let mut left = body.as_str();
-            while !left.is_empty() {
-                let (line, after) = left.split_at_checked(64).unwrap_or((left, ""));
+            let mut remaining = body.as_str();
+            while !remaining.is_empty() {
+                let (line, after) = remaining.split_at_checked(64).unwrap_or((remaining, ""));
                 pem.push_str(line);
                 pem.push('\n');
-                left = after;
+                remaining = after;
             }
             pem.push_str("-----END CERTIFICATE-----\n");
         }
@@ -153,19 +153,20 @@ impl CertificateFile {
     /// comes first, and after each certificate that of its issuer. Certificates outside the chain come last. If no
     /// certificate has this key, the order stays.
     #[must_use]
-    pub fn chain_of(mut self, public_key: &[u8]) -> Vec<Vec<u8>> {
-        let is_own = |der: &Vec<u8>| der::parts(der).is_some_and(|parts| parts.public_key == public_key);
+    pub fn into_chain(mut self, public_key: &[u8]) -> Vec<Vec<u8>> {
+        let is_leaf =
+            |der: &Vec<u8>| der::parse_certificate(der).is_some_and(|parts| parts.public_key == public_key);
         let mut chain: Vec<Vec<u8>> = Vec::with_capacity(self.der.len());
-        let mut next = self.der.iter().position(is_own);
-        while let Some(place) = next {
-            let signed = self.der.remove(place);
-            let is_above = |der: &Vec<u8>| {
-                let above = der::parts(der);
-                let below = der::parts(&signed);
-                above.zip(below).is_some_and(|(above, below)| above.subject == below.issuer)
+        let mut next = self.der.iter().position(is_leaf);
+        while let Some(index) = next {
+            let certificate = self.der.remove(index);
+            let is_issuer = |der: &Vec<u8>| {
+                let parent = der::parse_certificate(der);
+                let child = der::parse_certificate(&certificate);
+                parent.zip(child).is_some_and(|(parent, child)| parent.subject == child.issuer)
             };
-            next = self.der.iter().position(is_above);
-            chain.push(signed);
+            next = self.der.iter().position(is_issuer);
+            chain.push(certificate);
         }
         chain.extend(self.der);
         chain
@@ -177,27 +178,27 @@ impl CertificateFile {
 ///
 /// # Errors
 /// When the text has no certificate, or a damaged one.
-pub fn authorities(text: &str) -> Result<String, ParseCertificateError> {
-    let found = CertificateFile::read(text.as_bytes())?;
+pub fn normalize_ca_pem(text: &str) -> Result<String, ParseCertificateError> {
+    let file = CertificateFile::parse(text.as_bytes())?;
     // The mark before a key may be damaged, so that the key looks like a remark.
-    let has_key = found.had_key || holds_key(text);
-    Ok(if !has_key && is_plain(text) { text.to_owned() } else { found.to_pem() })
+    let has_key = file.had_key || contains_private_key(text);
+    Ok(if !has_key && is_plain_pem(text) { text.to_owned() } else { file.to_pem() })
 }
 
 /// Whether the text is plain PEM, so that every library can read all its certificates.
-fn is_plain(text: &str) -> bool {
-    let mut blocks = PemBlocks { text, at: 0 };
+fn is_plain_pem(text: &str) -> bool {
+    let mut blocks = PemBlocks { text, offset: 0 };
     let mut only_certificates = true;
-    while let Ok(Some(PemBlock { label, body, .. })) = blocks.next() {
+    while let Ok(Some(PemBlock { label, body, .. })) = blocks.next_block() {
         only_certificates &= label == "CERTIFICATE" && body.lines().all(|line| line.trim() == line);
     }
     let has_odd_ends = text.replace("\r\n", "\n").contains(['\r', BYTE_ORDER_MARK]);
-    only_certificates && blocks.at > 0 && !has_odd_ends && separated(text) == text
+    only_certificates && blocks.offset > 0 && !has_odd_ends && separate_markers(text) == text
 }
 
 /// Whether a text contains a private key.
 #[must_use]
-pub fn holds_key(text: &str) -> bool {
+pub fn contains_private_key(text: &str) -> bool {
     text.contains(&format!("{PRIVATE_KEY_LABEL}{PEM_DASHES}"))
 }
 
@@ -205,35 +206,35 @@ pub fn holds_key(text: &str) -> bool {
 ///
 /// # Errors
 /// When the bytes are not text.
-pub fn plain_pem(bytes: &[u8]) -> Result<String, DecodeTextError> {
-    Ok(separated(&unescaped(&decode(bytes)?.text)))
+pub fn normalize_pem(bytes: &[u8]) -> Result<String, DecodeTextError> {
+    Ok(separate_markers(&unescape_newlines(&decode(bytes)?.text)))
 }
 
 /// Replaces written-out line ends, which a text from JSON or an environment variable has.
-fn unescaped(text: &str) -> String {
+fn unescape_newlines(text: &str) -> String {
     text.replace("\\r", "").replace("\\n", "\n")
 }
 
-fn separated(text: &str) -> String {
-    let mut separated = String::with_capacity(text.len().saturating_add(4));
-    let mut left = text;
-    while let Some(at) = left.find(PEM_BEGIN).into_iter().chain(left.find(PEM_END)).min() {
-        let (before, mark) = left.split_at(at);
-        let label = mark.get(PEM_DASHES.len()..).and_then(|after| after.find(PEM_DASHES));
+fn separate_markers(text: &str) -> String {
+    let mut output = String::with_capacity(text.len().saturating_add(4));
+    let mut remaining = text;
+    while let Some(offset) = remaining.find(PEM_BEGIN).into_iter().chain(remaining.find(PEM_END)).min() {
+        let (before, marker) = remaining.split_at(offset);
+        let label = marker.get(PEM_DASHES.len()..).and_then(|after| after.find(PEM_DASHES));
         let end = label.map(|label| label.saturating_add(2 * PEM_DASHES.len()));
-        let Some((mark, after)) = end.and_then(|end| mark.split_at_checked(end)) else { break };
-        separated.push_str(before);
-        if !separated.is_empty() && !separated.ends_with('\n') {
-            separated.push('\n');
+        let Some((marker, after)) = end.and_then(|end| marker.split_at_checked(end)) else { break };
+        output.push_str(before);
+        if !output.is_empty() && !output.ends_with('\n') {
+            output.push('\n');
         }
-        separated.push_str(mark);
+        output.push_str(marker);
         if !after.is_empty() && !after.starts_with(['\n', '\r']) {
-            separated.push('\n');
+            output.push('\n');
         }
-        left = after;
+        remaining = after;
     }
-    separated.push_str(left);
-    separated
+    output.push_str(remaining);
+    output
 }
 
 /// The content between two marks of PEM.
@@ -245,20 +246,20 @@ struct PemBlock<'a> {
 
 struct PemBlocks<'a> {
     text: &'a str,
-    at: usize,
+    offset: usize,
 }
 
 impl<'a> PemBlocks<'a> {
-    fn next(&mut self) -> Result<Option<PemBlock<'a>>, ParseCertificateError> {
-        let left = self.text.get(self.at..).unwrap_or_default();
-        let Some(begin) = left.find(PEM_BEGIN) else { return Ok(None) };
-        let before = self.text.get(..self.at.saturating_add(begin)).unwrap_or_default();
+    fn next_block(&mut self) -> Result<Option<PemBlock<'a>>, ParseCertificateError> {
+        let remaining = self.text.get(self.offset..).unwrap_or_default();
+        let Some(begin) = remaining.find(PEM_BEGIN) else { return Ok(None) };
+        let before = self.text.get(..self.offset.saturating_add(begin)).unwrap_or_default();
         let line = before.matches('\n').count().saturating_add(1);
         let damaged = || ParseCertificateError::Damaged { line };
-        let begun = left.get(begin.saturating_add(PEM_BEGIN.len())..).unwrap_or_default();
-        let (label, rest) = begun.split_once(PEM_DASHES).ok_or_else(damaged)?;
+        let block = remaining.get(begin.saturating_add(PEM_BEGIN.len())..).unwrap_or_default();
+        let (label, rest) = block.split_once(PEM_DASHES).ok_or_else(damaged)?;
         let (body, after) = rest.split_once(&format!("{PEM_END}{label}{PEM_DASHES}")).ok_or_else(damaged)?;
-        self.at = self.text.len().saturating_sub(after.len());
+        self.offset = self.text.len().saturating_sub(after.len());
         Ok(Some(PemBlock { label, body, line }))
     }
 }

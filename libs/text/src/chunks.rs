@@ -23,34 +23,34 @@ pub fn split(bytes: &[u8], fence: impl Display) -> Result<Vec<Vec<u8>>, Document
     if bytes.len() <= MAX_CHUNK_BYTES {
         return Ok(vec![bytes.to_vec()]);
     }
-    let pieces = pieces(bytes);
-    if pieces.len() > MAX_CHUNKS {
+    let chunks = split_at_char_boundaries(bytes);
+    if chunks.len() > MAX_CHUNKS {
         return Err(DocumentTooLargeError);
     }
-    let count = pieces.len();
-    let hash = hash(bytes);
-    let value = |(place, piece): (usize, &&[u8])| {
-        let mut value = format!("{CHUNK_PREFIX} {fence} {}/{count} {hash} ", place + 1).into_bytes();
-        value.extend_from_slice(piece);
+    let count = chunks.len();
+    let hash = sha256_hex(bytes);
+    let value = |(index, chunk): (usize, &&[u8])| {
+        let mut value = format!("{CHUNK_PREFIX} {fence} {}/{count} {hash} ", index + 1).into_bytes();
+        value.extend_from_slice(chunk);
         value
     };
-    Ok(pieces.iter().enumerate().map(value).collect())
+    Ok(chunks.iter().enumerate().map(value).collect())
 }
 
 /// Splits only between characters, since the attribute holds text.
-fn pieces(mut bytes: &[u8]) -> Vec<&[u8]> {
-    let is_inside = |byte: &u8| byte & 0b1100_0000 == 0b1000_0000;
-    let mut pieces = Vec::new();
+fn split_at_char_boundaries(mut bytes: &[u8]) -> Vec<&[u8]> {
+    let is_continuation = |byte: &u8| byte & 0b1100_0000 == 0b1000_0000;
+    let mut chunks = Vec::new();
     while !bytes.is_empty() {
         let mut end = MAX_CHUNK_BYTES.min(bytes.len());
-        while end > MAX_CHUNK_BYTES - 4 && bytes.get(end).is_some_and(is_inside) {
+        while end > MAX_CHUNK_BYTES - 4 && bytes.get(end).is_some_and(is_continuation) {
             end -= 1;
         }
-        let (piece, rest) = bytes.split_at(end);
-        pieces.push(piece);
+        let (chunk, rest) = bytes.split_at(end);
+        chunks.push(chunk);
         bytes = rest;
     }
-    pieces
+    chunks
 }
 
 /// Joins the values of [`split`], if they are complete and of one write.
@@ -60,30 +60,30 @@ pub fn join(values: &[&[u8]]) -> Option<Vec<u8>> {
         [whole] if !whole.starts_with(CHUNK_PREFIX.as_bytes()) => return Some(whole.to_vec()),
         values => values,
     };
-    let mut places = BTreeMap::new();
-    let mut common = None;
+    let mut chunks = BTreeMap::new();
+    let mut common_header = None;
     for value in whole {
         let mut parts = value.splitn(5, |byte| *byte == b' ');
         let prefix = parts.next()?;
         let fence = parts.next()?;
-        let place = parts.next()?;
+        let index = parts.next()?;
         let hash = parts.next()?;
-        let (place, count) = std::str::from_utf8(place).ok()?.split_once('/')?;
-        let place: usize = place.parse().ok()?;
+        let (index, count) = std::str::from_utf8(index).ok()?.split_once('/')?;
+        let index: usize = index.parse().ok()?;
         let count: usize = count.parse().ok()?;
-        let of_all = (prefix, fence, count, hash);
-        if prefix != CHUNK_PREFIX.as_bytes() || *common.get_or_insert(of_all) != of_all {
+        let header = (prefix, fence, count, hash);
+        if prefix != CHUNK_PREFIX.as_bytes() || *common_header.get_or_insert(header) != header {
             return None;
         }
-        places.insert(place, parts.next()?);
+        chunks.insert(index, parts.next()?);
     }
-    let (_, _, count, expected) = common?;
-    let is_complete = places.len() == count && places.keys().copied().eq(1..=count);
-    let document = places.into_values().collect::<Vec<_>>().concat();
-    (is_complete && hash(&document).as_bytes() == expected).then_some(document)
+    let (_, _, count, expected) = common_header?;
+    let is_complete = chunks.len() == count && chunks.keys().copied().eq(1..=count);
+    let document = chunks.into_values().collect::<Vec<_>>().concat();
+    (is_complete && sha256_hex(&document).as_bytes() == expected).then_some(document)
 }
 
-fn hash(document: &[u8]) -> String {
+fn sha256_hex(document: &[u8]) -> String {
     Sha256::digest(document).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 

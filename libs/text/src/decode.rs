@@ -37,7 +37,7 @@ pub struct DecodedText {
 impl DecodedText {
     /// What to tell the user if the encoding was only assumed.
     #[must_use]
-    pub fn assumption(&self) -> Option<&'static str> {
+    pub fn encoding_warning(&self) -> Option<&'static str> {
         (self.encoding == TextEncoding::Windows1252).then_some(
             "it is not UTF-8 and was read as Windows-1252; if it has another code page, save it as UTF-8",
         )
@@ -84,52 +84,52 @@ const ARCHIVE_SIGNATURES: [(&[u8], &str); 7] = [
 
 /// Reads a file as UTF-8 or UTF-16, otherwise as Windows-1252.
 pub fn decode(bytes: &[u8]) -> Result<DecodedText, DecodeTextError> {
-    refuse_packed(bytes)?;
-    let (text, encoding) = match utf16(bytes) {
+    reject_archive(bytes)?;
+    let (text, encoding) = match decode_utf16(bytes) {
         Some(text) => (text?, TextEncoding::Utf16),
-        None => match narrow(bytes) {
+        None => match decode_8bit(bytes) {
             Ok((text, encoding)) => (text.into_owned(), encoding),
-            Err(at) => return Err(DecodeTextError::Unknown { line: line_of(bytes, at) }),
+            Err(offset) => return Err(DecodeTextError::Unknown { line: line_number_at(bytes, offset) }),
         },
     };
-    if let Some(at) = text.find('\0') {
-        return Err(DecodeTextError::Nul { line: line_of(text.as_bytes(), at) });
+    if let Some(offset) = text.find('\0') {
+        return Err(DecodeTextError::Nul { line: line_number_at(text.as_bytes(), offset) });
     }
-    Ok(DecodedText { text: with_plain_lines(&text), encoding })
+    Ok(DecodedText { text: normalize_newlines(&text), encoding })
 }
 
 /// Reads a file in the encoding that the user has named, such as `windows-1251`. A byte order mark overrides it.
 pub fn decode_as(bytes: &[u8], label: &str) -> Result<String, DecodeTextError> {
-    refuse_packed(bytes)?;
+    reject_archive(bytes)?;
     let encoding = encoding_rs::Encoding::for_label_no_replacement(label.as_bytes())
         .ok_or(DecodeTextError::EncodingMismatch)?;
     match encoding.decode(bytes) {
-        (text, _, false) if !text.contains('\0') => Ok(with_plain_lines(&text)),
+        (text, _, false) if !text.contains('\0') => Ok(normalize_newlines(&text)),
         _ => Err(DecodeTextError::EncodingMismatch),
     }
 }
 
 /// Refuses a file that begins like an archive.
-pub(crate) fn refuse_packed(beginning: &[u8]) -> Result<(), DecodeTextError> {
-    let packed = ARCHIVE_SIGNATURES.iter().find(|(magic, _)| beginning.starts_with(magic));
-    packed.map_or(Ok(()), |(_, name)| Err(DecodeTextError::Archive(name)))
+pub(crate) fn reject_archive(prefix: &[u8]) -> Result<(), DecodeTextError> {
+    let archive = ARCHIVE_SIGNATURES.iter().find(|(magic, _)| prefix.starts_with(magic));
+    archive.map_or(Ok(()), |(_, name)| Err(DecodeTextError::Archive(name)))
 }
 
 /// Whether the text is UTF-16, by a byte order mark or by zeros beside ASCII letters. Returns `true` for little-endian
 /// text.
-pub(crate) fn is_wide(beginning: &[u8]) -> Option<bool> {
-    match beginning {
+pub(crate) fn detect_utf16(prefix: &[u8]) -> Option<bool> {
+    match prefix {
         [0xff, 0xfe, ..] => Some(true),
         [0xfe, 0xff, ..] => Some(false),
-        _ => half_is_zero(beginning),
+        _ => guess_utf16_byte_order(prefix),
     }
 }
 
 /// The text, if it is UTF-16.
-fn utf16(bytes: &[u8]) -> Option<Result<String, DecodeTextError>> {
-    let is_little = is_wide(bytes)?;
+fn decode_utf16(bytes: &[u8]) -> Option<Result<String, DecodeTextError>> {
+    let is_little_endian = detect_utf16(bytes)?;
     let unit = |pair: &[u8]| match *pair {
-        [a, b] if is_little => u16::from_le_bytes([a, b]),
+        [a, b] if is_little_endian => u16::from_le_bytes([a, b]),
         [a, b] => u16::from_be_bytes([a, b]),
         // Half a character at the end becomes an unpaired surrogate, which is an error.
         _ => 0xd800,
@@ -145,24 +145,24 @@ fn utf16(bytes: &[u8]) -> Option<Result<String, DecodeTextError>> {
 }
 
 /// Whether one byte in each pair is often zero at the beginning. Returns `true` if it is the second one.
-fn half_is_zero(bytes: &[u8]) -> Option<bool> {
-    let beginning = bytes.get(..bytes.len().min(64) / 2 * 2).filter(|beginning| !beginning.is_empty())?;
-    let zeros = |offset: usize| beginning.iter().skip(offset).step_by(2).filter(|byte| **byte == 0).count();
+fn guess_utf16_byte_order(bytes: &[u8]) -> Option<bool> {
+    let prefix = bytes.get(..bytes.len().min(64) / 2 * 2).filter(|prefix| !prefix.is_empty())?;
+    let zeros = |offset: usize| prefix.iter().skip(offset).step_by(2).filter(|byte| **byte == 0).count();
     match (zeros(0), zeros(1)) {
-        (0, low) if low * 4 > beginning.len() => Some(true),
-        (high, 0) if high * 4 > beginning.len() => Some(false),
+        (0, low) if low * 4 > prefix.len() => Some(true),
+        (high, 0) if high * 4 > prefix.len() => Some(false),
         _ => None,
     }
 }
 
 /// Reads UTF-8 or Windows-1252. Otherwise returns the position of the invalid byte.
-pub(crate) fn narrow(bytes: &[u8]) -> Result<(Cow<'_, str>, TextEncoding), usize> {
+pub(crate) fn decode_8bit(bytes: &[u8]) -> Result<(Cow<'_, str>, TextEncoding), usize> {
     if let Ok(text) = std::str::from_utf8(bytes) {
         return Ok((Cow::Borrowed(text), TextEncoding::Utf8));
     }
     // These five bytes are undefined in Windows-1252.
     match bytes.iter().position(|byte| matches!(byte, 0x81 | 0x8d | 0x8f | 0x90 | 0x9d)) {
-        Some(at) => Err(at),
+        Some(offset) => Err(offset),
         None => {
             let bytes = bytes.strip_prefix(UTF8_BOM).unwrap_or(bytes);
             let (text, _) = encoding_rs::WINDOWS_1252.decode_without_bom_handling(bytes);
@@ -171,24 +171,24 @@ pub(crate) fn narrow(bytes: &[u8]) -> Result<(Cow<'_, str>, TextEncoding), usize
     }
 }
 
-fn line_of(bytes: &[u8], at: usize) -> usize {
-    bytes.iter().take(at).filter(|byte| **byte == b'\n').count() + 1
+fn line_number_at(bytes: &[u8], offset: usize) -> usize {
+    bytes.iter().take(offset).filter(|byte| **byte == b'\n').count() + 1
 }
 
 /// Replaces all line ends by `\n` and removes byte order marks, which joined files also have in the middle.
-fn with_plain_lines(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
+fn normalize_newlines(text: &str) -> String {
+    let mut output = String::with_capacity(text.len());
     let mut characters = text.chars().filter(|character| *character != BYTE_ORDER_MARK).peekable();
     while let Some(character) = characters.next() {
         match character {
             '\r' => {
                 characters.next_if_eq(&'\n');
-                plain.push('\n');
+                output.push('\n');
             }
-            other => plain.push(other),
+            other => output.push(other),
         }
     }
-    plain
+    output
 }
 
 impl fmt::Debug for DecodedText {
@@ -204,8 +204,8 @@ mod tests {
 
     const TEXT: &str = "Größe\nMüller – 5 €\n";
 
-    fn utf16(text: &str, is_little: bool) -> Vec<u8> {
-        let pair = |unit: u16| if is_little { unit.to_le_bytes() } else { unit.to_be_bytes() };
+    fn utf16(text: &str, is_little_endian: bool) -> Vec<u8> {
+        let pair = |unit: u16| if is_little_endian { unit.to_le_bytes() } else { unit.to_be_bytes() };
         text.encode_utf16().flat_map(pair).collect()
     }
 
@@ -223,9 +223,9 @@ mod tests {
             assert_eq!(read(saved.as_bytes()), (TEXT.to_owned(), TextEncoding::Utf8));
             assert_eq!(read(marked.as_bytes()), (TEXT.to_owned(), TextEncoding::Utf8));
             assert_eq!(read(&windows), (TEXT.to_owned(), TextEncoding::Windows1252));
-            for is_little in [true, false] {
+            for is_little_endian in [true, false] {
                 for text in [&saved, &marked] {
-                    assert_eq!(read(&utf16(text, is_little)), (TEXT.to_owned(), TextEncoding::Utf16));
+                    assert_eq!(read(&utf16(text, is_little_endian)), (TEXT.to_owned(), TextEncoding::Utf16));
                 }
             }
         }

@@ -21,7 +21,7 @@ struct DerValue<'a> {
     tag: u8,
     content: &'a [u8],
     /// The content with tag and length.
-    whole: &'a [u8],
+    raw: &'a [u8],
 }
 
 /// The kind of a binary file's content.
@@ -45,7 +45,7 @@ pub(crate) struct CertificateParts<'a> {
 }
 
 /// Splits off the next value.
-fn take(input: &[u8], depth: usize) -> Option<(DerValue<'_>, &[u8])> {
+fn parse_value(input: &[u8], depth: usize) -> Option<(DerValue<'_>, &[u8])> {
     let (tag, rest) = input.split_first()?;
     let (length, rest) = rest.split_first()?;
     // Certificate files have no tags of several bytes.
@@ -55,11 +55,11 @@ fn take(input: &[u8], depth: usize) -> Option<(DerValue<'_>, &[u8])> {
     let (content, after) = match *length {
         0x80 => {
             let depth = depth.checked_sub(1)?;
-            let mut left = rest;
-            while !left.starts_with(&[0, 0]) {
-                left = take(left, depth)?.1;
+            let mut remaining = rest;
+            while !remaining.starts_with(&[0, 0]) {
+                remaining = parse_value(remaining, depth)?.1;
             }
-            (rest.get(..rest.len().checked_sub(left.len())?)?, left.get(2..)?)
+            (rest.get(..rest.len().checked_sub(remaining.len())?)?, remaining.get(2..)?)
         }
         short @ 0..0x80 => rest.split_at_checked(usize::from(short))?,
         long => {
@@ -69,25 +69,25 @@ fn take(input: &[u8], depth: usize) -> Option<(DerValue<'_>, &[u8])> {
             rest.split_at_checked(length)?
         }
     };
-    let whole = input.get(..input.len().checked_sub(after.len())?)?;
-    Some((DerValue { tag: *tag, content, whole }, after))
+    let raw = input.get(..input.len().checked_sub(after.len())?)?;
+    Some((DerValue { tag: *tag, content, raw }, after))
 }
 
 /// The values inside a value; `None` if the content is malformed.
-fn inside(content: &[u8]) -> Option<Vec<DerValue<'_>>> {
+fn parse_children(content: &[u8]) -> Option<Vec<DerValue<'_>>> {
     let mut values = Vec::new();
-    let mut left = content;
-    while !left.is_empty() {
-        let (value, after) = take(left, MAX_DEPTH)?;
+    let mut remaining = content;
+    while !remaining.is_empty() {
+        let (value, after) = parse_value(remaining, MAX_DEPTH)?;
         values.push(value);
-        left = after;
+        remaining = after;
     }
     Some(values)
 }
 
 /// Classifies the first value, and returns it with the bytes after it. Returns `None` if the value is incomplete.
-pub(crate) fn first(bytes: &[u8]) -> Option<(FileContent<'_>, &[u8])> {
-    let (value, after) = take(bytes, MAX_DEPTH)?;
+pub(crate) fn classify_first(bytes: &[u8]) -> Option<(FileContent<'_>, &[u8])> {
+    let (value, after) = parse_value(bytes, MAX_DEPTH)?;
     Some((classify(value).unwrap_or(FileContent::Other), after))
 }
 
@@ -95,12 +95,12 @@ fn classify(value: DerValue<'_>) -> Option<FileContent<'_>> {
     if value.tag != TAG_SEQUENCE {
         return None;
     }
-    let values = inside(value.content)?;
+    let values = parse_children(value.content)?;
     let tags: Vec<u8> = values.iter().map(|value| value.tag).collect();
     match (tags.as_slice(), values.as_slice()) {
-        _ if is_certificate(value) => Some(FileContent::Certificate(value.whole)),
+        _ if is_certificate(value) => Some(FileContent::Certificate(value.raw)),
         ([TAG_OID, TAG_CONTEXT_0], [kind, content]) if kind.content == SIGNED_DATA_OID => {
-            Some(FileContent::Signed(certificates(*content)?))
+            Some(FileContent::Signed(pkcs7_certificates(*content)?))
         }
         (
             [TAG_INTEGER, TAG_SEQUENCE, TAG_OCTET_STRING, ..] | [TAG_INTEGER, TAG_INTEGER, TAG_INTEGER, ..],
@@ -118,34 +118,34 @@ fn classify(value: DerValue<'_>) -> Option<FileContent<'_>> {
 
 /// Whether this is what was signed, with the parts of a certificate, then how, then the signature.
 fn is_certificate(value: DerValue<'_>) -> bool {
-    let values = inside(value.content).unwrap_or_default();
+    let values = parse_children(value.content).unwrap_or_default();
     let tags: Vec<u8> = values.iter().map(|value| value.tag).collect();
     value.tag == TAG_SEQUENCE
         && tags == [TAG_SEQUENCE, TAG_SEQUENCE, TAG_BIT_STRING]
-        && values.first().is_some_and(|signed| parts_of(*signed).is_some())
+        && values.first().is_some_and(|signed| parse_tbs_certificate(*signed).is_some())
 }
 
 /// The certificates in PKCS#7 signed data.
-fn certificates(content: DerValue<'_>) -> Option<Vec<&[u8]>> {
-    let (signed, _) = take(content.content, MAX_DEPTH)?;
-    let values = inside(signed.content)?;
+fn pkcs7_certificates(content: DerValue<'_>) -> Option<Vec<&[u8]>> {
+    let (signed, _) = parse_value(content.content, MAX_DEPTH)?;
+    let values = parse_children(signed.content)?;
     let [version, digests, ..] = values.as_slice() else { return None };
     if (version.tag, digests.tag) != (TAG_INTEGER, TAG_SET) {
         return None;
     }
     let Some(list) = values.iter().find(|value| value.tag == TAG_CONTEXT_0) else { return Some(Vec::new()) };
-    let certificates = inside(list.content)?.into_iter().filter(|value| is_certificate(*value));
-    Some(certificates.map(|value| value.whole).collect())
+    let certificates = parse_children(list.content)?.into_iter().filter(|value| is_certificate(*value));
+    Some(certificates.map(|value| value.raw).collect())
 }
 
 /// The parts of a certificate; `None` if these bytes are no certificate.
-pub(crate) fn parts(certificate: &[u8]) -> Option<CertificateParts<'_>> {
-    let (value, _) = take(certificate, MAX_DEPTH)?;
-    parts_of(*inside(value.content)?.first()?)
+pub(crate) fn parse_certificate(certificate: &[u8]) -> Option<CertificateParts<'_>> {
+    let (value, _) = parse_value(certificate, MAX_DEPTH)?;
+    parse_tbs_certificate(*parse_children(value.content)?.first()?)
 }
 
-fn parts_of(signed: DerValue<'_>) -> Option<CertificateParts<'_>> {
-    let values = inside(signed.content)?;
+fn parse_tbs_certificate(signed: DerValue<'_>) -> Option<CertificateParts<'_>> {
+    let values = parse_children(signed.content)?;
     let values = match values.as_slice() {
         // Certificates of version 1 omit the version.
         [version, rest @ ..] if version.tag == TAG_CONTEXT_0 => rest,
@@ -153,10 +153,10 @@ fn parts_of(signed: DerValue<'_>) -> Option<CertificateParts<'_>> {
     };
     let [serial, algorithm, issuer, dates, subject, public_key, ..] = values else { return None };
     let sequences = [algorithm, issuer, dates, subject, public_key];
-    let fits = serial.tag == TAG_INTEGER && sequences.iter().all(|value| value.tag == TAG_SEQUENCE);
-    fits.then_some(CertificateParts {
-        issuer: issuer.whole,
-        subject: subject.whole,
-        public_key: public_key.whole,
+    let is_valid = serial.tag == TAG_INTEGER && sequences.iter().all(|value| value.tag == TAG_SEQUENCE);
+    is_valid.then_some(CertificateParts {
+        issuer: issuer.raw,
+        subject: subject.raw,
+        public_key: public_key.raw,
     })
 }

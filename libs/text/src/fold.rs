@@ -15,39 +15,43 @@ const ZERO_CODE_POINTS: [u32; 58] = [
 /// Converts a text to the form in which texts are compared. Differences of width, letter case, spaces, script of
 /// digits, and typographic quotation marks and dashes do not count.
 #[must_use]
-pub fn folded(text: &str) -> String {
-    let lowered = lowercased(&visible(text));
+pub fn fold_case(text: &str) -> String {
+    let lowered = fold_lowercase(&strip_invisible(text));
     if lowered.is_ascii() {
         return lowered;
     }
     // The way through uppercase joins ß with ss, the two sigmas, and the Turkish i's.
     let caseless = lowered.nfd().flat_map(char::to_uppercase).flat_map(char::to_lowercase);
     let mut base = ' ';
-    let kept = caseless.filter(|character| match (base, *character) {
+    let filtered = caseless.filter(|character| match (base, *character) {
         // The dot of İ, and the Greek accent, which uppercase text omits.
         ('i', '\u{307}') | ('α'..='ω', '\u{301}') => false,
         (_, '\u{300}'..='\u{36f}') => true,
-        (_, letter) => {
-            base = letter;
+        (_, other) => {
+            base = other;
             true
         }
     });
-    kept.nfc().collect()
+    filtered.nfc().collect()
 }
 
 /// Drops invisible marks and composes accents. Nothing that a reader sees changes.
 #[must_use]
-pub fn visible(text: &str) -> String {
+pub fn strip_invisible(text: &str) -> String {
     text.chars().filter(|character| !is_invisible(*character) && *character != '\u{61c}').nfc().collect()
 }
 
-/// As [`folded`], but in plain lowercase, so ß stays one letter. Feature level 7 hashes answers in this form: do not change it.
+/// As [`fold_case`], but in plain lowercase, so ß stays one letter. Feature level 7 hashes answers in this form: do not change it.
 #[must_use]
-pub fn lowercased(text: &str) -> String {
+pub fn fold_lowercase(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     // `plain` must come first: NFKC turns a single accent into a space and a combining accent.
-    let plain =
-        text.chars().filter(|character| !is_invisible(*character)).map(plain).nfkc().collect::<String>();
+    let plain = text
+        .chars()
+        .filter(|character| !is_invisible(*character))
+        .map(normalize_char)
+        .nfkc()
+        .collect::<String>();
     // Lower-casing can decompose a letter, such as U+0130, so NFKC runs again.
     for word in plain.to_lowercase().nfkc().collect::<String>().split_whitespace() {
         if !folded.is_empty() {
@@ -58,16 +62,18 @@ pub fn lowercased(text: &str) -> String {
     folded
 }
 
-/// [`folded`], and without accents, as Active Directory compares names.
+/// [`fold_case`], and without accents, as Active Directory compares names.
 #[must_use]
-pub fn unaccented(text: &str) -> String {
-    unaccented_letters(text.chars()).collect::<String>().split_whitespace().collect::<Vec<_>>().join(" ")
+pub fn fold_accents(text: &str) -> String {
+    unaccented_chars(text.chars()).collect::<String>().split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// The characters of [`unaccented`], with all spaces. It makes no copy of the text, which may be a password.
-pub fn unaccented_letters(text: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
-    let lowered =
-        text.filter(|character| !is_invisible(*character) && *character != '\u{61c}').map(plain).nfkd();
+/// The characters of [`fold_accents`], with all spaces. It makes no copy of the text, which may be a password.
+pub fn unaccented_chars(text: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
+    let lowered = text
+        .filter(|character| !is_invisible(*character) && *character != '\u{61c}')
+        .map(normalize_char)
+        .nfkd();
     let caseless =
         lowered.flat_map(char::to_lowercase).flat_map(char::to_uppercase).flat_map(char::to_lowercase);
     // Unicode does not decompose letters with a stroke.
@@ -82,7 +88,7 @@ pub fn unaccented_letters(text: impl Iterator<Item = char>) -> impl Iterator<Ite
 }
 
 /// Writes letters as German and Nordic names are spelled without them, such as `oe` for `ö`.
-pub fn transcribed(text: &str) -> impl Iterator<Item = char> {
+pub fn transliterate(text: &str) -> impl Iterator<Item = char> {
     text.nfc().flat_map(char::to_lowercase).flat_map(|character| {
         let (first, second) = match character {
             'ä' | 'æ' => ('a', Some('e')),
@@ -97,7 +103,7 @@ pub fn transcribed(text: &str) -> impl Iterator<Item = char> {
 
 /// Whether a character belongs to a word. Marks and joiners do: Indic and Persian names have them between their letters.
 #[must_use]
-pub fn is_in_word(character: char) -> bool {
+pub fn is_word_char(character: char) -> bool {
     character.is_alphanumeric()
         || is_combining_mark(character)
         || matches!(character, '\u{200c}' | '\u{200d}')
@@ -105,17 +111,17 @@ pub fn is_in_word(character: char) -> bool {
 
 /// Whether two texts count as equal.
 #[must_use]
-pub fn same(one: &str, other: &str) -> bool {
-    folded(one) == folded(other)
+pub fn eq_folded(left: &str, right: &str) -> bool {
+    fold_case(left) == fold_case(right)
 }
 
 /// The item that a typed name means. The exact spelling wins, since two stored names may count as equal.
-pub fn named<'i, T>(
+pub fn find_by_name<'i, T>(
     items: impl IntoIterator<Item = &'i T>,
     name: impl Fn(&T) -> &str,
-    typed: &str,
+    input: &str,
 ) -> Option<&'i T> {
-    items.into_iter().filter(|item| same(name(item), typed)).min_by_key(|item| name(item) != typed)
+    items.into_iter().filter(|item| eq_folded(name(item), input)).min_by_key(|item| name(item) != input)
 }
 
 /// Invisible characters that editors and web pages add to a text.
@@ -123,17 +129,17 @@ fn is_invisible(character: char) -> bool {
     matches!(character, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}' | '\u{feff}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-fn plain(character: char) -> char {
+fn normalize_char(character: char) -> char {
     match character {
         '\u{2018}'..='\u{201b}' | '\u{2032}' | '\u{2039}' | '\u{203a}' | '\u{b4}' | '`' | '\u{2bc}' => '\'',
         '\u{201c}'..='\u{201f}' | '\u{2033}' | '\u{ab}' | '\u{bb}' => '"',
         '\u{2010}'..='\u{2015}' | '\u{2212}' | '\u{2043}' => '-',
         other if other.is_ascii() => other,
-        other => digit(other).unwrap_or(other),
+        other => to_ascii_digit(other).unwrap_or(other),
     }
 }
 
-fn digit(character: char) -> Option<char> {
+fn to_ascii_digit(character: char) -> Option<char> {
     let value = ZERO_CODE_POINTS
         .iter()
         .find_map(|zero| u32::from(character).checked_sub(*zero).filter(|value| *value < 10))?;
@@ -146,7 +152,7 @@ mod tests {
 
     #[test]
     fn texts_that_look_equal_to_a_user_are_equal() {
-        for (typed, saved) in [
+        for (input, saved) in [
             ("St. John's", "St. John\u{2019}s"),
             ("St. John's", "St. John\u{b4}s"),
             ("  two \t words\u{a0}", "Two Words"),
@@ -164,27 +170,32 @@ mod tests {
             ("Οδός Ελλάδας", "ΟΔΟΣ ΕΛΛΑΔΑΣ"),
             ("علي", "\u{61c}علي"),
         ] {
-            assert!(same(typed, saved), "{typed:?} and {saved:?}: {:?}, {:?}", folded(typed), folded(saved));
+            assert!(
+                eq_folded(input, saved),
+                "{input:?} and {saved:?}: {:?}, {:?}",
+                fold_case(input),
+                fold_case(saved)
+            );
         }
     }
 
     #[test]
-    fn only_what_nobody_sees_is_dropped_from_a_name() {
-        assert_eq!(visible("\u{feff}\u{202a}JMu\u{308}ller–ß\u{200b}\u{202c}"), "JMüller–ß");
+    fn only_invisible_characters_are_dropped_from_names() {
+        assert_eq!(strip_invisible("\u{feff}\u{202a}JMu\u{308}ller–ß\u{200b}\u{202c}"), "JMüller–ß");
     }
 
     #[test]
     fn different_texts_stay_different() {
         for (one, other) in [("a b", "ab"), ("a.b", "ab"), ("Müller", "Muller"), ("1", "l"), ("o'b", "ob")] {
-            assert!(!same(one, other), "{one:?} and {other:?}");
+            assert!(!eq_folded(one, other), "{one:?} and {other:?}");
         }
     }
 
     #[test]
     fn folding_a_folded_text_changes_nothing() {
         for text in ["İstanbul", "ﬁn’s", "Σίσυφος", "Ⅷ – ٣", "ẞ", "\u{b4}", "a\u{2003}b"] {
-            let once = folded(text);
-            assert_eq!(folded(&once), once, "{text:?}");
+            let once = fold_case(text);
+            assert_eq!(fold_case(&once), once, "{text:?}");
         }
     }
 }

@@ -3,7 +3,7 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use crate::certificates::{CertificateFile, authorities, holds_key, plain_pem};
+use crate::certificates::{CertificateFile, contains_private_key, normalize_ca_pem, normalize_pem};
 use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, DecodedText, TextEncoding, decode};
 use crate::der;
 use crate::lines::{LineError, LineReader, MAX_LINE_BYTES};
@@ -11,12 +11,12 @@ use std::io::BufReader;
 
 /// A file as text. Decoded again it stays as it is, and read line by line it has the same lines.
 pub fn texts(data: &[u8]) {
-    let lines = lines(data);
+    let lines = read_lines(data);
     let Ok(DecodedText { text, encoding }) = decode(data) else { return };
     match decode(text.as_bytes()) {
         Ok(again) => assert!(again.text == text && again.encoding == TextEncoding::Utf8, "{text:?}"),
         // The encoding or a byte order mark has hidden that the text begins as an archive does.
-        Err(why) => assert!(matches!(why, DecodeTextError::Archive(_)), "{why}"),
+        Err(error) => assert!(matches!(error, DecodeTextError::Archive(_)), "{error}"),
     }
     let lines = lines.expect("a text has lines");
     // A single line may be UTF-8 where the whole file is not, and of a very long one only the beginning is kept.
@@ -27,32 +27,32 @@ pub fn texts(data: &[u8]) {
 }
 
 /// The lines that are not empty, read through a buffer that is too small for most.
-fn lines(data: &[u8]) -> Result<Vec<String>, LineError> {
+fn read_lines(data: &[u8]) -> Result<Vec<String>, LineError> {
     let mut lines = LineReader::new(BufReader::with_capacity(64, data));
-    let mut read = Vec::new();
+    let mut output = Vec::new();
     while let Some(line) = lines.next_line()? {
-        read.push(line.text().unwrap_or_default().replace(BYTE_ORDER_MARK, ""));
+        output.push(line.text().unwrap_or_default().replace(BYTE_ORDER_MARK, ""));
     }
-    assert_eq!(lines.bytes(), data.len() as u64);
-    read.retain(|line| !line.is_empty());
-    Ok(read)
+    assert_eq!(lines.bytes_read(), data.len() as u64);
+    output.retain(|line| !line.is_empty());
+    Ok(output)
 }
 
 /// A file of certificates. Those that come out of it can be read again, none is lost when they are put in order, and a private key
 /// never comes along.
 pub fn certificate_files(data: &[u8]) {
-    drop(plain_pem(data));
-    if let Some(kept) = std::str::from_utf8(data).ok().and_then(|text| authorities(text).ok()) {
-        assert!(!holds_key(&kept), "{kept}");
-        assert_eq!(authorities(&kept).as_ref(), Ok(&kept));
+    drop(normalize_pem(data));
+    if let Some(pem) = std::str::from_utf8(data).ok().and_then(|text| normalize_ca_pem(text).ok()) {
+        assert!(!contains_private_key(&pem), "{pem}");
+        assert_eq!(normalize_ca_pem(&pem).as_ref(), Ok(&pem));
     }
-    let Ok(found) = CertificateFile::read(data) else { return };
+    let Ok(found) = CertificateFile::parse(data) else { return };
     let mut all = CertificateFile { der: found.der.clone(), had_key: false };
-    assert_eq!(CertificateFile::read(found.to_pem().as_bytes()).as_ref(), Ok(&all));
+    assert_eq!(CertificateFile::parse(found.to_pem().as_bytes()).as_ref(), Ok(&all));
 
     let first = found.der.first().expect("a file without certificates is refused").clone();
-    let own = der::parts(&first).expect("a certificate has a public key").public_key;
-    let mut chain = found.chain_of(own);
+    let public_key = der::parse_certificate(&first).expect("a certificate has a public key").public_key;
+    let mut chain = found.into_chain(public_key);
     assert_eq!(chain.first(), Some(&first));
     chain.sort();
     all.der.sort();

@@ -2,7 +2,7 @@
 //!
 //! All files and standard input go through [`decode`]. It returns plain UTF-8 without byte order marks, in which each
 //! line ends with `\n`. [`LineReader`] follows the same rules for files that are too large for memory. [`CertificateFile`]
-//! reads files with certificates. All comparisons of texts that may be written differently use [`folded`].
+//! reads files with certificates. All comparisons of texts that may be written differently use [`fold_case`].
 //! [`chunks`] spreads a long text over the values of an attribute.
 
 mod certificates;
@@ -16,10 +16,13 @@ pub mod fuzzing;
 mod lines;
 mod lookalike;
 
-pub use certificates::{CertificateFile, ParseCertificateError, authorities, holds_key, plain_pem};
+pub use certificates::{
+    CertificateFile, ParseCertificateError, contains_private_key, normalize_ca_pem, normalize_pem,
+};
 pub use decode::{DecodeTextError, DecodedText, TextEncoding, decode, decode_as};
 pub use fold::{
-    folded, is_in_word, lowercased, named, same, transcribed, unaccented, unaccented_letters, visible,
+    eq_folded, find_by_name, fold_accents, fold_case, fold_lowercase, is_word_char, strip_invisible,
+    transliterate, unaccented_chars,
 };
-pub use lines::{LineError, LineReader, RawLine, raw_line};
-pub use lookalike::with_lookalike;
+pub use lines::{LineError, LineReader, RawLine, read_raw_line};
+pub use lookalike::add_lookalike_hint;

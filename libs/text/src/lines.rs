@@ -1,6 +1,6 @@
 //! Reads files that are too large for memory line by line, by the rules of [`decode`](crate::decode).
 
-use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, UTF8_BOM, is_wide, narrow, refuse_packed};
+use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, UTF8_BOM, decode_8bit, detect_utf16, reject_archive};
 use std::borrow::Cow;
 use std::io::{self, BufRead};
 
@@ -36,7 +36,7 @@ impl<'a> RawLine<'a> {
     /// `None` if it is neither.
     #[must_use]
     pub fn text(self) -> Option<Cow<'a, str>> {
-        narrow(self.0).ok().map(|(text, _)| text)
+        decode_8bit(self.0).ok().map(|(text, _)| text)
     }
 }
 
@@ -44,29 +44,36 @@ impl<'a> RawLine<'a> {
 pub struct LineReader<R> {
     input: R,
     line: Vec<u8>,
-    number: usize,
-    bytes: u64,
+    line_number: usize,
+    bytes_read: u64,
     /// Whether the file is UTF-16, and if so, whether it is little-endian.
-    wide: Option<bool>,
+    utf16_little_endian: Option<bool>,
     /// Whether the last line ended with a carriage return. A line feed after it belongs to the same line end.
     is_after_return: bool,
 }
 
 impl<R: BufRead> LineReader<R> {
     pub fn new(input: R) -> Self {
-        Self { input, line: Vec::new(), number: 0, bytes: 0, wide: None, is_after_return: false }
+        Self {
+            input,
+            line: Vec::new(),
+            line_number: 0,
+            bytes_read: 0,
+            utf16_little_endian: None,
+            is_after_return: false,
+        }
     }
 
     /// The number of the last line, counted from 1.
     #[must_use]
-    pub fn number(&self) -> usize {
-        self.number
+    pub fn line_number(&self) -> usize {
+        self.line_number
     }
 
     /// How many bytes were read.
     #[must_use]
-    pub fn bytes(&self) -> u64 {
-        self.bytes
+    pub fn bytes_read(&self) -> u64 {
+        self.bytes_read
     }
 
     /// The next line, or `None` at the end.
@@ -74,20 +81,20 @@ impl<R: BufRead> LineReader<R> {
     /// # Errors
     /// When the file cannot be read, or is not text.
     pub fn next_line(&mut self) -> Result<Option<RawLine<'_>>, LineError> {
-        if self.number == 0 {
-            let beginning = self.input.fill_buf()?;
-            refuse_packed(beginning)?;
-            self.wide = is_wide(beginning);
+        if self.line_number == 0 {
+            let prefix = self.input.fill_buf()?;
+            reject_archive(prefix)?;
+            self.utf16_little_endian = detect_utf16(prefix);
         }
         self.line.clear();
-        let is_there = match self.wide {
-            None => self.narrow_line()?,
-            Some(is_little) => self.wide_line(is_little)?,
+        let has_line = match self.utf16_little_endian {
+            None => self.read_8bit_line()?,
+            Some(is_little_endian) => self.read_utf16_line(is_little_endian)?,
         };
-        if !is_there {
+        if !has_line {
             return Ok(None);
         }
-        self.number = self.number.saturating_add(1);
+        self.line_number = self.line_number.saturating_add(1);
         let mut line = self.line.as_slice();
         while let Some(rest) = line.strip_prefix(UTF8_BOM) {
             line = rest;
@@ -95,42 +102,44 @@ impl<R: BufRead> LineReader<R> {
         Ok(Some(RawLine(line)))
     }
 
-    fn narrow_line(&mut self) -> Result<bool, LineError> {
-        let mut is_there = false;
+    fn read_8bit_line(&mut self) -> Result<bool, LineError> {
+        let mut has_line = false;
         loop {
             let buffer = self.input.fill_buf()?;
-            let Some(first) = buffer.first() else { return Ok(is_there) };
+            let Some(first) = buffer.first() else { return Ok(has_line) };
             if std::mem::take(&mut self.is_after_return) && *first == b'\n' {
-                self.take(1);
+                self.consume(1);
                 continue;
             }
-            is_there = true;
+            has_line = true;
             let end = memchr::memchr3(b'\n', b'\r', 0, buffer);
             let (part, rest) = buffer.split_at(end.unwrap_or(buffer.len()));
-            let room = MAX_LINE_BYTES.saturating_sub(self.line.len());
-            self.line.extend_from_slice(part.get(..room).unwrap_or(part));
+            let capacity = MAX_LINE_BYTES.saturating_sub(self.line.len());
+            self.line.extend_from_slice(part.get(..capacity).unwrap_or(part));
             let length = part.len();
             match rest.first() {
-                None => self.take(length),
-                Some(0) => return Err(DecodeTextError::Nul { line: self.number.saturating_add(1) }.into()),
+                None => self.consume(length),
+                Some(0) => {
+                    return Err(DecodeTextError::Nul { line: self.line_number.saturating_add(1) }.into());
+                }
                 Some(end) => {
                     self.is_after_return = *end == b'\r';
-                    self.take(length.saturating_add(1));
+                    self.consume(length.saturating_add(1));
                     return Ok(true);
                 }
             }
         }
     }
 
-    fn wide_line(&mut self, is_little: bool) -> Result<bool, LineError> {
-        let line = self.number.saturating_add(1);
+    fn read_utf16_line(&mut self, is_little_endian: bool) -> Result<bool, LineError> {
+        let line = self.line_number.saturating_add(1);
         let mut units = Vec::new();
-        let mut is_there = false;
-        while let Some(unit) = self.unit(is_little)? {
+        let mut has_line = false;
+        while let Some(unit) = self.read_code_unit(is_little_endian)? {
             if std::mem::take(&mut self.is_after_return) && unit == LINE_FEED {
                 continue;
             }
-            is_there = true;
+            has_line = true;
             match unit {
                 0 => return Err(DecodeTextError::Nul { line }.into()),
                 LINE_FEED => break,
@@ -144,28 +153,28 @@ impl<R: BufRead> LineReader<R> {
         }
         let text = String::from_utf16(&units).map_err(|_| DecodeTextError::Unknown { line })?;
         self.line.extend_from_slice(text.trim_start_matches(BYTE_ORDER_MARK).as_bytes());
-        Ok(is_there)
+        Ok(has_line)
     }
 
     /// Returns half a character at the end as an unpaired surrogate, which is an error later.
-    fn unit(&mut self, is_little: bool) -> io::Result<Option<u16>> {
-        let Some(first) = self.byte()? else { return Ok(None) };
-        let Some(second) = self.byte()? else { return Ok(Some(0xd800)) };
+    fn read_code_unit(&mut self, is_little_endian: bool) -> io::Result<Option<u16>> {
+        let Some(first) = self.read_byte()? else { return Ok(None) };
+        let Some(second) = self.read_byte()? else { return Ok(Some(0xd800)) };
         let pair = [first, second];
-        Ok(Some(if is_little { u16::from_le_bytes(pair) } else { u16::from_be_bytes(pair) }))
+        Ok(Some(if is_little_endian { u16::from_le_bytes(pair) } else { u16::from_be_bytes(pair) }))
     }
 
-    fn byte(&mut self) -> io::Result<Option<u8>> {
+    fn read_byte(&mut self) -> io::Result<Option<u8>> {
         let byte = self.input.fill_buf()?.first().copied();
         if byte.is_some() {
-            self.take(1);
+            self.consume(1);
         }
         Ok(byte)
     }
 
-    fn take(&mut self, bytes: usize) {
+    fn consume(&mut self, bytes: usize) {
         self.input.consume(bytes);
-        self.bytes = self.bytes.saturating_add(bytes as u64);
+        self.bytes_read = self.bytes_read.saturating_add(bytes as u64);
     }
 }
 
@@ -174,13 +183,13 @@ impl<R: BufRead> LineReader<R> {
 ///
 /// # Errors
 /// When the input cannot be read.
-pub fn raw_line(input: &mut impl BufRead) -> io::Result<Vec<u8>> {
+pub fn read_raw_line(input: &mut impl BufRead) -> io::Result<Vec<u8>> {
     let mut line = Vec::new();
     input.read_until(b'\n', &mut line)?;
     // In UTF-16 the second half of the line feed may follow. A file or pipe has it at once. A terminal never sends
     // UTF-16, so the program does not wait for one here.
-    let is_wide = is_wide(&line) == Some(true);
-    if is_wide && line.ends_with(b"\n") && input.fill_buf()?.first() == Some(&0) {
+    let is_utf16_le = detect_utf16(&line) == Some(true);
+    if is_utf16_le && line.ends_with(b"\n") && input.fill_buf()?.first() == Some(&0) {
         input.consume(1);
         line.push(0);
     }
@@ -200,13 +209,13 @@ mod tests {
         while let Some(line) = lines.next_line()? {
             read.push(line.text().unwrap().into_owned());
         }
-        assert_eq!(lines.number(), read.len());
-        assert_eq!(lines.bytes(), bytes.len() as u64);
+        assert_eq!(lines.line_number(), read.len());
+        assert_eq!(lines.bytes_read(), bytes.len() as u64);
         Ok(read)
     }
 
-    fn wide(text: &str, is_little: bool) -> Vec<u8> {
-        let pair = |unit: u16| if is_little { unit.to_le_bytes() } else { unit.to_be_bytes() };
+    fn wide(text: &str, is_little_endian: bool) -> Vec<u8> {
+        let pair = |unit: u16| if is_little_endian { unit.to_le_bytes() } else { unit.to_be_bytes() };
         text.encode_utf16().flat_map(pair).collect()
     }
 
@@ -238,7 +247,7 @@ mod tests {
     #[test]
     fn a_file_that_is_not_text_is_refused_with_its_type_or_the_line() {
         let why = |bytes: &[u8]| match lines(bytes).unwrap_err() {
-            LineError::NotText(why) => why,
+            LineError::NotText(error) => error,
             LineError::Io(error) => panic!("{error}"),
         };
         assert_eq!(why(b"\x1f\x8b\x08"), DecodeTextError::Archive("gzip"));
@@ -258,8 +267,8 @@ mod tests {
             [b"one\r\ntwo\n".to_vec(), wide("\u{feff}one\r\ntwo\n", true), wide("one\r\ntwo\n", false)]
         {
             let mut input = bytes.as_slice();
-            assert_eq!(decode(&raw_line(&mut input).unwrap()).unwrap().text, "one\n");
-            let rest = decode(&raw_line(&mut input).unwrap()).unwrap().text;
+            assert_eq!(decode(&read_raw_line(&mut input).unwrap()).unwrap().text, "one\n");
+            let rest = decode(&read_raw_line(&mut input).unwrap()).unwrap().text;
             assert_eq!(rest, "two\n");
         }
     }

@@ -3,17 +3,21 @@
 
 /// Adds to a syntax error at the byte `at` which such character its line contains, if any.
 #[must_use]
-pub fn with_lookalike(error: &str, text: &str, at: usize) -> String {
-    let start = text.get(..at).and_then(|before| before.rfind('\n')).map_or(0, |end| end + 1);
+pub fn add_lookalike_hint(error: &str, text: &str, offset: usize) -> String {
+    let start = text.get(..offset).and_then(|before| before.rfind('\n')).map_or(0, |end| end + 1);
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
     let error = error.trim_end();
-    match line.chars().zip(1_usize..).find_map(|(character, column)| Some((advice(character)?, column))) {
-        Some((advice, column)) => format!("{error}; character {column} of the line is {advice}"),
+    match line
+        .chars()
+        .zip(1_usize..)
+        .find_map(|(character, column)| Some((lookalike_hint(character)?, column)))
+    {
+        Some((hint, column)) => format!("{error}; character {column} of the line is {hint}"),
         None => error.to_owned(),
     }
 }
 
-fn advice(character: char) -> Option<&'static str> {
+fn lookalike_hint(character: char) -> Option<&'static str> {
     match character {
         '\u{2018}'..='\u{201f}' | '«' | '»' => Some("a typographic quotation mark: type a straight one"),
         '\u{200b}'..='\u{200f}' | '\u{2060}' => Some("invisible: delete it"),

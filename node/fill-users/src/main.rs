@@ -6,7 +6,7 @@
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_allocator as _;
 use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
-use passquorum_domain::ports::{Consensus as _, Consistency, Vault as _, fresh_uuid};
+use passquorum_domain::ports::{Consensus as _, Consistency, Vault as _, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::ids::{CredentialId, KeyedHash, RequestId};
@@ -44,25 +44,26 @@ async fn main() -> Result<(), BoxError> {
     let [dir, first, last] = arguments.as_slice() else {
         return Err("use: fill-users DIR FIRST LAST".into());
     };
-    let filler = UserGenerator::start(Path::new(dir)).await?;
+    let generator = UserGenerator::start(Path::new(dir)).await?;
     let users = stream::iter(first.parse()?..=last.parse()?).map(Ok);
-    users.try_for_each_concurrent(CONCURRENT_USERS, |user| filler.register(user)).await?;
-    filler.cluster.stop().await;
+    users.try_for_each_concurrent(CONCURRENT_USERS, |user| generator.register(user)).await?;
+    generator.cluster.stop().await;
     Ok(())
 }
 
 impl UserGenerator {
     async fn start(dir: &Path) -> Result<Self, BoxError> {
-        let config = file::load(&DataDir::at(dir))?;
-        let env = NodeEnv::real()?;
+        let config = file::load(&DataDir::new(dir))?;
+        let env = NodeEnv::system()?;
         let keys =
-            NodeKeys::load(&KeyFolder { path: config.data.keys(), protection: env.protection.clone() })?;
+            NodeKeys::load(&KeyFolder { path: config.data.keys_dir(), protection: env.protection.clone() })?;
         let cluster = start_cluster(&config, peer_tls(&keys)?, &env).await?;
-        cluster.leadership().wait_for(|now| now.leader.is_some()).await?;
+        cluster.leadership().wait_for(|leadership| leadership.leader.is_some()).await?;
         let state = cluster.read(Consistency::Linearizable).await?;
-        let (wrap, data_keys) = state.wrap(cluster.node()).zip(state.keys()).ok_or("the node has no keys")?;
+        let (wrap, data_keys) =
+            state.key_wrap(cluster.node_id()).zip(state.keys()).ok_or("the node has no keys")?;
         let keyring = Keyring::empty(Arc::clone(&env.entropy));
-        keyring.unwrap_from(&keys.wrap, keys.tls.identity.realm, wrap, data_keys.sealing)?;
+        keyring.load_wrap(&keys.wrap, keys.tls.identity.realm, wrap, data_keys.sealing)?;
         Ok(Self { cluster, keyring, env })
     }
 
@@ -75,15 +76,15 @@ impl UserGenerator {
             (CredentialKind::Passkey, "Laptop", passkey, 0),
             (CredentialKind::RecoveryCodes, "", Value::Null, Credential::RECOVERY_CODE_COUNT),
         ] {
-            let id = CredentialId(fresh_uuid(&*self.env.entropy));
+            let id = CredentialId(random_uuid(&*self.env.entropy));
             let added = self.env.clock.now();
             let content = credentials::seal(&self.keyring, subject, id, name.to_owned(), secret);
-            let content = content.map_err(|failure| failure.to_string())?;
+            let content = content.map_err(|error| error.to_string())?;
             let codes = random_hashes(codes);
             let credential =
                 Credential { id, kind, content, added, last_used: None, counter: 0, drift: 0, codes };
             let change = CredentialChange::Add(credential);
-            self.commit(subject, Action::ChangeCredential { subject, by: None, change, mails: Vec::new() })
+            self.commit(subject, Action::ChangeCredential { subject, by: None, change, emails: Vec::new() })
                 .await?;
         }
         let newest = random_hashes(PASSWORD_HISTORY_LEN as usize);
@@ -93,7 +94,7 @@ impl UserGenerator {
 
     async fn commit(&self, subject: KeyedHash, action: Action) -> Result<(), BoxError> {
         let at = self.env.clock.now();
-        let request = RequestId::internal(at, fresh_uuid(&*self.env.entropy));
+        let request = RequestId::internal(at, random_uuid(&*self.env.entropy));
         let command = Command { request, at, actor: Actor::User(subject), detail: None, action };
         for _ in 1..MAX_ATTEMPTS {
             if let Ok(outcome) = self.cluster.propose(command.clone()).await {

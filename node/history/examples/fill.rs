@@ -42,9 +42,9 @@ const BATCH: u64 = 1_000;
 async fn timed(what: &str, work: impl Future<Output = Result<u64>>) -> Result<()> {
     // Resets the peak of the resident memory: proc_pid_clear_refs(5).
     std::fs::write("/proc/self/clear_refs", "5")?;
-    let begun = Instant::now();
+    let started_at = Instant::now();
     let count = work.await?;
-    let seconds = begun.elapsed().as_secs_f64();
+    let seconds = started_at.elapsed().as_secs_f64();
     let status = std::fs::read_to_string("/proc/self/status")?;
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"));
     let megabytes = peak.unwrap_or_default().trim().parse::<u64>()? / 1024;
@@ -63,46 +63,46 @@ fn readable<T>(result: std::result::Result<T, impl ToString>) -> Read<T> {
 
 #[async_trait]
 impl History for Reader<'_> {
-    async fn read(
+    async fn read_entries(
         &self,
-        selection: &HistoryFilter,
+        filter: &HistoryFilter,
         before: Option<HistoryOffset>,
-        most: usize,
+        limit: usize,
     ) -> Read<Vec<(HistoryOffset, HistoryEntry)>> {
-        readable(self.0.read(selection, before, most).await)
+        readable(self.0.read(filter, before, limit).await)
     }
 
-    async fn keep_users(&self, users: Vec<CensusUser>) -> Read<()> {
-        readable(self.0.keep_users(users).await)
+    async fn store_users(&self, users: Vec<CensusUser>) -> Read<()> {
+        readable(self.0.upsert_users(users).await)
     }
 
     async fn users(&self) -> Read<Vec<CensusUser>> {
-        readable(self.0.users(None, usize::MAX).await)
+        readable(self.0.users_after(None, usize::MAX).await)
     }
 
     async fn user(&self, subject: KeyedHash) -> Read<Option<CensusUser>> {
-        readable(self.0.user(subject).await)
+        readable(self.0.find_user(subject).await)
     }
 
-    async fn counted_at(&self) -> Read<Option<Timestamp>> {
-        readable(self.0.counted_at().await)
+    async fn last_census_at(&self) -> Read<Option<Timestamp>> {
+        readable(self.0.last_census_at().await)
     }
 }
 
 async fn make(store: &dyn HistoryStore, kind: ReportKind, days: u16, rows: RowRange) -> Result<ReportData> {
     let config = RealmConfig::empty();
-    let query = ReportQuery::around(kind, Calendar::of(&config).day(END), days);
+    let query = ReportQuery::for_days(kind, Calendar::from_config(&config).day(END), days);
     let sources = ReportSources {
         history: &Reader(store),
         sign_in_keys: &|_| Vec::new(),
         state: &RealmState::default(),
-        with_questions: None,
+        users_with_questions: None,
     };
-    Ok(passquorum_reports::report(sources, &config, &query, rows).await?)
+    Ok(passquorum_reports::build_report(sources, &config, &query, rows).await?)
 }
 
 async fn reports(store: &dyn HistoryStore) -> Result<()> {
-    const PAGE: RowRange = RowRange { skip: 0, most: 200 };
+    const PAGE: RowRange = RowRange { skip: 0, limit: 200 };
     for (kind, days) in [
         (ReportKind::UserActions, 391),
         (ReportKind::TopHelped, 30),
@@ -136,10 +136,10 @@ async fn fill(store: &dyn HistoryStore, keys: &HistoryKeys, count: u64) -> Resul
     let at = |seq| END.minus(PERIOD).plus(Span(PERIOD.0 / count * seq));
     for batch in 0..count.div_ceil(BATCH) {
         let numbers = batch * BATCH + 1..=count.min((batch + 1) * BATCH);
-        let rows = numbers.map(|seq| keys.row(entry(seq, at(seq), 1 + seq * 7919 % users)));
+        let rows = numbers.map(|seq| keys.seal_entry(entry(seq, at(seq), 1 + seq * 7919 % users)));
         taken += store.append(store.head().await?, rows.collect::<std::result::Result<_, _>>()?).await?;
     }
-    store.keep_users((0..=users).map(|number| user(number, END)).collect()).await?;
+    store.upsert_users((0..=users).map(|number| user(number, END)).collect()).await?;
     Ok(taken)
 }
 
@@ -152,13 +152,13 @@ async fn copy(source: &dyn HistoryStore, target: &dyn HistoryStore) -> Result<u6
     Ok(copied)
 }
 
-async fn read(store: &dyn HistoryStore, selection: HistoryFilter) -> Result<u64> {
+async fn read(store: &dyn HistoryStore, filter: HistoryFilter) -> Result<u64> {
     let mut count = 0;
     let mut before = None;
     loop {
-        let page = store.read(&selection, before, 10_000).await?;
-        let Some((place, _)) = page.last() else { return Ok(count) };
-        (count, before) = (count + page.len() as u64, Some(*place));
+        let page = store.read(&filter, before, 10_000).await?;
+        let Some((offset, _)) = page.last() else { return Ok(count) };
+        (count, before) = (count + page.len() as u64, Some(*offset));
     }
 }
 
@@ -171,7 +171,7 @@ async fn measure(store: &dyn HistoryStore, keys: &HistoryKeys) -> Result<()> {
     timed("read all resets", read(store, HistoryFilter { events: vec!["password.reset"], ..all() })).await?;
     timed("read one user", read(store, HistoryFilter { person: Some(subject(1)), ..all() })).await?;
     timed("read the operator", read(store, HistoryFilter { person: Some(subject(0)), ..all() })).await?;
-    timed("list the users", async { Ok(store.users(None, usize::MAX).await?.len() as u64) }).await?;
+    timed("list the users", async { Ok(store.users_after(None, usize::MAX).await?.len() as u64) }).await?;
     timed("verify", async { Ok(verify(store, keys).await?.entries) }).await?;
     reports(store).await
 }
@@ -184,15 +184,15 @@ async fn main() -> Result<()> {
     };
     let vault = Arc::new(FixedVault(1));
     let keys = HistoryKeys::new(Arc::clone(&vault) as _);
-    let embedded = EmbeddedStore::at(file.into(), keys.clone());
+    let embedded = EmbeddedStore::new(file.into(), keys.clone());
     println!("{file}");
     timed("fill", fill(&embedded, &keys, count.parse()?)).await?;
     measure(&embedded, &keys).await?;
 
     let [address, name, user, authorities @ ..] = rest else { return files(&[&embedded]).await };
-    let mut trusted = RootCertStore::empty();
+    let mut roots = RootCertStore::empty();
     for authority in authorities {
-        trusted.add(CertificateDer::from_pem_file(authority)?)?;
+        roots.add(CertificateDer::from_pem_file(authority)?)?;
     }
     let database = HistoryDatabase {
         address: address.parse()?,
@@ -202,7 +202,7 @@ async fn main() -> Result<()> {
         authorities: String::new(),
         clear_text: authorities.is_empty(),
     };
-    let postgres = PostgresStore::new(PostgresConnector { database, trusted, vault }, PersonalData::Shown);
+    let postgres = PostgresStore::new(PostgresConnector { database, roots, vault }, PersonalData::Shown);
     println!("{}", postgres.location());
     timed("copy", copy(&embedded, &postgres)).await?;
     measure(&postgres, &keys).await?;

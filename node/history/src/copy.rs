@@ -23,18 +23,18 @@ pub async fn copy_entries(
     gaps: GapPolicy,
 ) -> Result<Option<u64>> {
     let head = target.head().await?;
-    let mut rows = source.following(head.clone(), ENTRY_BATCH_SIZE).await?;
+    let mut rows = source.rows_after_head(head.clone(), ENTRY_BATCH_SIZE).await?;
     if gaps == GapPolicy::Stop {
-        let mut before = head.clone();
-        let linked = rows.iter().take_while(|row| row.follows(before.replace(row.head()).as_ref())).count();
+        let mut previous = head.clone();
+        let linked = rows.iter().take_while(|row| row.follows(previous.replace(row.head()).as_ref())).count();
         rows.truncate(linked);
     }
     if rows.is_empty() {
         return Ok(None);
     }
-    let taken = target.append(head.clone(), rows).await?;
+    let appended = target.append(head.clone(), rows).await?;
     // Another writer may have been quicker. Then the head has moved, and there may be more to copy.
-    Ok((taken > 0 || target.head().await? != head).then_some(taken))
+    Ok((appended > 0 || target.head().await? != head).then_some(appended))
 }
 
 /// # Errors
@@ -42,9 +42,9 @@ pub async fn copy_entries(
 pub async fn copy_users(source: &dyn HistoryStore, target: &dyn HistoryStore) -> Result<()> {
     let mut after = None;
     loop {
-        let users = source.users(after, USER_BATCH_SIZE).await?;
+        let users = source.users_after(after, USER_BATCH_SIZE).await?;
         let Some(last) = users.last() else { return Ok(()) };
         after = Some(last.subject);
-        target.keep_users(users).await?;
+        target.upsert_users(users).await?;
     }
 }

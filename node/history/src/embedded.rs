@@ -4,7 +4,7 @@ mod file;
 mod tables;
 
 use crate::keys::HistoryKeys;
-use crate::row::{EntryRow, StoreHead, millis, signed};
+use crate::row::{EntryRow, StoreHead, to_i64, to_millis};
 use crate::store::{HistoryStore, Result};
 use async_trait::async_trait;
 use file::SqliteError;
@@ -31,7 +31,7 @@ pub struct EmbeddedStore {
 impl EmbeddedStore {
     /// The first use creates or opens the file.
     #[must_use]
-    pub fn at(path: PathBuf, keys: HistoryKeys) -> Self {
+    pub fn new(path: PathBuf, keys: HistoryKeys) -> Self {
         Self { path: Some(path), keys, connection: Arc::default() }
     }
 
@@ -45,12 +45,12 @@ impl EmbeddedStore {
     ///
     /// # Errors
     /// The rows cannot be made, or the store cannot be written.
-    pub async fn append_made<M>(&self, after: Option<StoreHead>, make: M) -> Result<(usize, u64)>
+    pub async fn append_with<M>(&self, after: Option<StoreHead>, build_rows: M) -> Result<(usize, u64)>
     where
         M: FnOnce(&HistoryKeys) -> Result<Vec<EntryRow>> + Send + 'static,
     {
-        self.run(move |tables| {
-            let rows = make(tables.keys)?;
+        self.with_tables(move |tables| {
+            let rows = build_rows(tables.keys)?;
             Ok((rows.len(), tables.append(after.as_ref(), &rows)?))
         })
         .await
@@ -60,42 +60,45 @@ impl EmbeddedStore {
     ///
     /// # Errors
     /// The store cannot be written.
-    pub async fn raise_format(&self) -> Result<()> {
-        self.run(|tables| file::raise_format(tables.connection)).await
+    pub async fn upgrade_format(&self) -> Result<()> {
+        self.with_tables(|tables| file::upgrade_format(tables.connection)).await
     }
 
     /// Runs blocking work on its own thread. A damaged file is set aside, and the next call finds an empty store.
-    async fn run<T, W>(&self, work: W) -> Result<T>
+    async fn with_tables<T, W>(&self, work: W) -> Result<T>
     where
         T: Send + 'static,
         W: FnOnce(&SqliteTables<'_>) -> std::result::Result<T, SqliteError> + Send + 'static,
     {
-        let mut held = Arc::clone(&self.connection).lock_owned().await;
+        let mut guard = Arc::clone(&self.connection).lock_owned().await;
         let path = self.path.clone();
         let keys = self.keys.clone();
         let job = move || {
             let path = path.as_deref();
-            let open = || path.map_or_else(|| file::in_memory(&keys), |path| file::open(path, &keys));
-            let done = held.take().map_or_else(open, Ok).and_then(|connection| {
+            let open = || path.map_or_else(|| file::open_in_memory(&keys), |path| file::open(path, &keys));
+            let result = guard.take().map_or_else(open, Ok).and_then(|connection| {
                 let result = work(&SqliteTables { connection: &connection, keys: &keys, path })?;
-                *held = Some(connection);
+                *guard = Some(connection);
                 Ok(result)
             });
-            done.map_err(|trouble| match (trouble, path) {
-                (SqliteError::Damaged(why), Some(path)) => match file::set_aside(path) {
-                    Ok(aside) => {
-                        format!("{why}; it was renamed to {}, and the node fills a new one", aside.display())
+            result.map_err(|error| match (error, path) {
+                (SqliteError::Damaged(reason), Some(path)) => match file::quarantine(path) {
+                    Ok(quarantine_path) => {
+                        format!(
+                            "{reason}; it was renamed to {}, and the node fills a new one",
+                            quarantine_path.display()
+                        )
                     }
-                    Err(error) => format!("{why}; it cannot be renamed: {error}"),
+                    Err(error) => format!("{reason}; it cannot be renamed: {error}"),
                 },
-                (SqliteError::Damaged(why) | SqliteError::Other(why), _) => why,
+                (SqliteError::Damaged(reason) | SqliteError::Other(reason), _) => reason,
             })
         };
-        let done = match self.path {
+        let result = match self.path {
             Some(_) => tokio::task::spawn_blocking(job).await.unwrap_or_else(|error| Err(error.to_string())),
             None => job(),
         };
-        done.map_err(|why| HistoryError(format!("{}: {why}", self.location())))
+        result.map_err(|reason| HistoryError(format!("{}: {reason}", self.location())))
     }
 }
 
@@ -106,65 +109,68 @@ impl HistoryStore for EmbeddedStore {
     }
 
     async fn head(&self) -> Result<Option<StoreHead>> {
-        self.run(|tables| Ok(tables.last()?.as_ref().map(EntryRow::head))).await
+        self.with_tables(|tables| Ok(tables.last_row()?.as_ref().map(EntryRow::head))).await
     }
 
     async fn append(&self, after: Option<StoreHead>, rows: Vec<EntryRow>) -> Result<u64> {
-        self.run(move |tables| tables.append(after.as_ref(), &rows)).await
+        self.with_tables(move |tables| tables.append(after.as_ref(), &rows)).await
     }
 
-    async fn following(&self, head: Option<StoreHead>, most: usize) -> Result<Vec<EntryRow>> {
-        self.run(move |tables| tables.following(head.as_ref(), most)).await
+    async fn rows_after_head(&self, head: Option<StoreHead>, limit: usize) -> Result<Vec<EntryRow>> {
+        self.with_tables(move |tables| tables.rows_after_head(head.as_ref(), limit)).await
     }
 
-    async fn rows(&self, after: i64, most: usize) -> Result<Vec<EntryRow>> {
-        self.run(move |tables| tables.rows(after, most)).await
+    async fn rows_after(&self, after: i64, limit: usize) -> Result<Vec<EntryRow>> {
+        self.with_tables(move |tables| tables.rows_after(after, limit)).await
     }
 
     async fn start_mark(&self) -> Result<Option<Vec<u8>>> {
-        self.run(|tables| tables.start_mark()).await
+        self.with_tables(|tables| tables.start_mark()).await
     }
 
     async fn read(
         &self,
-        selection: &HistoryFilter,
+        filter: &HistoryFilter,
         before: Option<HistoryOffset>,
-        most: usize,
+        limit: usize,
     ) -> Result<Vec<(HistoryOffset, HistoryEntry)>> {
-        let selection = selection.clone();
-        let before = before.map_or(i64::MAX, |place| signed(place.0));
-        self.run(move |tables| {
-            let entries = tables.read(&selection, before, most)?.into_iter().map(EntryRow::into_entry);
+        let filter = filter.clone();
+        let before = before.map_or(i64::MAX, |offset| to_i64(offset.0));
+        self.with_tables(move |tables| {
+            let entries = tables.query_entries(&filter, before, limit)?.into_iter().map(EntryRow::into_entry);
             Ok(entries.collect::<Result<_>>()?)
         })
         .await
     }
 
-    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<()> {
-        self.run(move |tables| tables.keep_users(&users)).await
+    async fn upsert_users(&self, users: Vec<CensusUser>) -> Result<()> {
+        self.with_tables(move |tables| tables.upsert_users(&users)).await
     }
 
-    async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CensusUser>> {
+    async fn users_after(&self, after: Option<KeyedHash>, limit: usize) -> Result<Vec<CensusUser>> {
         let after = after.map(KeyedHash::to_hex).unwrap_or_default();
-        self.run(move |tables| {
-            tables.users("WHERE subject > ?1 ORDER BY subject LIMIT ?2", params![after, signed(most)])
+        self.with_tables(move |tables| {
+            tables.select_users("WHERE subject > ?1 ORDER BY subject LIMIT ?2", params![after, to_i64(limit)])
         })
         .await
     }
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>> {
-        self.run(move |tables| Ok(tables.users("WHERE subject = ?1", [subject.to_hex()])?.pop())).await
+    async fn find_user(&self, subject: KeyedHash) -> Result<Option<CensusUser>> {
+        self.with_tables(move |tables| {
+            Ok(tables.select_users("WHERE subject = ?1", [subject.to_hex()])?.pop())
+        })
+        .await
     }
 
-    async fn counted_at(&self) -> Result<Option<Timestamp>> {
-        self.run(|tables| tables.counted_at()).await
+    async fn last_census_at(&self) -> Result<Option<Timestamp>> {
+        self.with_tables(|tables| tables.last_census_at()).await
     }
 
     async fn expire(&self, before: Timestamp) -> Result<u64> {
-        self.run(move |tables| tables.expire(millis(before))).await
+        self.with_tables(move |tables| tables.expire(to_millis(before))).await
     }
 
     async fn extent(&self) -> Result<StoreExtent> {
-        self.run(|tables| tables.extent()).await
+        self.with_tables(|tables| tables.extent()).await
     }
 }

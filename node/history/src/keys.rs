@@ -44,10 +44,10 @@ impl HistoryKeys {
     ///
     /// # Errors
     /// This node does not hold the realm's key.
-    pub fn row(&self, entry: HistoryEntry) -> Result<EntryRow> {
+    pub fn seal_entry(&self, entry: HistoryEntry) -> Result<EntryRow> {
         let mut row = EntryRow::unsealed(entry);
         row.note_digest = self.note_digest(&row)?;
-        row.seal = self.seal(&row)?.to_vec();
+        row.seal = self.compute_seal(&row)?.to_vec();
         Ok(row)
     }
 
@@ -58,7 +58,7 @@ impl HistoryKeys {
             .transpose()
     }
 
-    fn seal(&self, row: &EntryRow) -> Result<[u8; 32]> {
+    fn compute_seal(&self, row: &EntryRow) -> Result<[u8; 32]> {
         let present =
             [row.actor_id.is_some(), row.subject.is_some(), row.note_digest.is_some()].map(u8::from);
         self.hash(&[
@@ -80,7 +80,8 @@ impl HistoryKeys {
 
     /// Whether the realm wrote this row. Its note may be gone.
     pub(crate) fn is_authentic(&self, row: &EntryRow) -> Result<bool> {
-        Ok(row.seal == self.seal(row)? && (row.note.is_none() || self.note_digest(row)? == row.note_digest))
+        Ok(row.seal == self.compute_seal(row)?
+            && (row.note.is_none() || self.note_digest(row)? == row.note_digest))
     }
 
     /// Marks a store as one of this realm.
@@ -89,8 +90,8 @@ impl HistoryKeys {
     }
 
     /// Says why a store's first entry is the one after the record with this hash.
-    pub(crate) fn start_mark(&self, why: ChainFindingKind, hash: &[u8]) -> Result<Vec<u8>> {
-        let label: &[u8] = if why == ChainFindingKind::Expired { b"expired" } else { b"begun" };
+    pub(crate) fn start_mark(&self, kind: ChainFindingKind, hash: &[u8]) -> Result<Vec<u8>> {
+        let label: &[u8] = if kind == ChainFindingKind::Expired { b"expired" } else { b"begun" };
         self.hash(&[label, hash]).map(Vec::from)
     }
 
@@ -106,11 +107,11 @@ impl HistoryKeys {
 
 impl HistoryCipher<'_> {
     /// The nonce is a keyed hash of the input, so it repeats only for the same text in the same place.
-    pub(crate) fn encrypt(&self, context: &[u8], clear: &[u8]) -> Result<Vec<u8>> {
-        let mut stored = self.keys.hash(&[b"nonce", context, clear])?.to_vec();
+    pub(crate) fn encrypt(&self, context: &[u8], plaintext: &[u8]) -> Result<Vec<u8>> {
+        let mut stored = self.keys.hash(&[b"nonce", context, plaintext])?.to_vec();
         stored.truncate(NONCE_LEN);
         let encrypted =
-            self.cipher.encrypt(XNonce::from_slice(&stored), Payload { msg: clear, aad: context });
+            self.cipher.encrypt(XNonce::from_slice(&stored), Payload { msg: plaintext, aad: context });
         stored.extend(encrypted.map_err(|_| HistoryError("a text is too long to encrypt".to_owned()))?);
         Ok(stored)
     }

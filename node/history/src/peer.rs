@@ -19,45 +19,51 @@ enum HistoryCopyRequest {
 }
 
 /// Answers a peer's question. Returns `None` if the question or the store cannot be read.
-pub async fn answer(store: &dyn HistoryStore, question: &[u8]) -> Option<Vec<u8>> {
-    match serde_json::from_slice(question).ok()? {
+pub async fn handle_request(store: &dyn HistoryStore, request: &[u8]) -> Option<Vec<u8>> {
+    match serde_json::from_slice(request).ok()? {
         HistoryCopyRequest::EntriesAfter(head) => {
-            lines(&store.following(head, MAX_RESPONSE_ITEMS).await.ok()?)
+            encode_items(&store.rows_after_head(head, MAX_RESPONSE_ITEMS).await.ok()?)
         }
         HistoryCopyRequest::UsersAfter(subject) => {
-            lines(&store.users(subject, MAX_RESPONSE_ITEMS).await.ok()?)
+            encode_items(&store.users_after(subject, MAX_RESPONSE_ITEMS).await.ok()?)
         }
     }
 }
 
 /// Asks for the rows that a store with this head lacks.
-pub async fn entries<F>(head: Option<StoreHead>, ask: impl FnOnce(Vec<u8>) -> F) -> Option<Vec<EntryRow>>
+pub async fn fetch_entries<F>(
+    head: Option<StoreHead>,
+    send: impl FnOnce(Vec<u8>) -> F,
+) -> Option<Vec<EntryRow>>
 where
     F: Future<Output = Option<Vec<u8>>>,
 {
-    items(&ask(serde_json::to_vec(&HistoryCopyRequest::EntriesAfter(head)).ok()?).await?)
+    decode_items(&send(serde_json::to_vec(&HistoryCopyRequest::EntriesAfter(head)).ok()?).await?)
 }
 
 /// Asks for the users after a subject.
-pub async fn users<F>(after: Option<KeyedHash>, ask: impl FnOnce(Vec<u8>) -> F) -> Option<Vec<CensusUser>>
+pub async fn fetch_users<F>(
+    after: Option<KeyedHash>,
+    send: impl FnOnce(Vec<u8>) -> F,
+) -> Option<Vec<CensusUser>>
 where
     F: Future<Output = Option<Vec<u8>>>,
 {
-    items(&ask(serde_json::to_vec(&HistoryCopyRequest::UsersAfter(after)).ok()?).await?)
+    decode_items(&send(serde_json::to_vec(&HistoryCopyRequest::UsersAfter(after)).ok()?).await?)
 }
 
-fn lines(items: &[impl Serialize]) -> Option<Vec<u8>> {
-    let mut written = Vec::new();
+fn encode_items(items: &[impl Serialize]) -> Option<Vec<u8>> {
+    let mut output = Vec::new();
     for item in items {
-        serde_json::to_writer(&mut written, item).ok()?;
-        written.push(b'\n');
-        if written.len() > RESPONSE_TARGET_BYTES {
+        serde_json::to_writer(&mut output, item).ok()?;
+        output.push(b'\n');
+        if output.len() > RESPONSE_TARGET_BYTES {
             break;
         }
     }
-    Some(written)
+    Some(output)
 }
 
-fn items<T: DeserializeOwned>(answer: &[u8]) -> Option<Vec<T>> {
-    serde_json::Deserializer::from_slice(answer).into_iter().collect::<Result<_, _>>().ok()
+fn decode_items<T: DeserializeOwned>(response: &[u8]) -> Option<Vec<T>> {
+    serde_json::Deserializer::from_slice(response).into_iter().collect::<Result<_, _>>().ok()
 }

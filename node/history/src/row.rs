@@ -20,7 +20,8 @@ const MAX_TIMESTAMP_MILLIS: i64 = 253_402_300_799_999;
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EntryRow {
     /// Its place in the store that it was read from.
-    pub(crate) place: i64,
+    #[serde(rename = "place")]
+    pub(crate) offset: i64,
     pub(crate) seq: i64,
     pub(crate) at: i64,
     pub(crate) event: String,
@@ -49,7 +50,7 @@ pub struct StoreHead {
 impl StoreHead {
     /// The earliest time of a record that came later. The clocks of nodes differ by less than two minutes.
     pub(crate) fn earliest_successor(&self) -> i64 {
-        millis(self.at) - 120_000
+        to_millis(self.at) - 120_000
     }
 }
 
@@ -67,16 +68,16 @@ impl EntryRow {
             Actor::Administrator(subject) => ("administrator", Some(subject.to_hex())),
         };
         Self {
-            place: 0,
-            seq: signed(entry.seq),
-            at: millis(entry.at),
+            offset: 0,
+            seq: to_i64(entry.seq),
+            at: to_millis(entry.at),
             event: entry.event,
             outcome: entry.outcome.name().to_owned(),
             actor: actor.to_owned(),
             actor_id,
             subject: entry.subject.map(KeyedHash::to_hex),
-            text: storable(&entry.text),
-            note: entry.note.as_deref().map(storable),
+            text: replace_nul(&entry.text),
+            note: entry.note.as_deref().map(replace_nul),
             previous: entry.previous.to_vec(),
             hash: entry.hash.to_vec(),
             note_digest: None,
@@ -85,13 +86,14 @@ impl EntryRow {
     }
 
     pub(crate) fn into_entry(self) -> Result<(HistoryOffset, HistoryEntry), HistoryError> {
-        let place = HistoryOffset(unsigned(self.place));
+        let offset = HistoryOffset(to_u64(self.offset));
         let seq = self.seq;
-        let changed = || HistoryError(format!("entry {seq} was changed; run passquorum history verify"));
-        Ok((place, self.parsed().ok_or_else(changed)?))
+        let tampered_error =
+            || HistoryError(format!("entry {seq} was changed; run passquorum history verify"));
+        Ok((offset, self.parse_entry().ok_or_else(tampered_error)?))
     }
 
-    fn parsed(self) -> Option<HistoryEntry> {
+    fn parse_entry(self) -> Option<HistoryEntry> {
         let actor = match (self.actor.as_str(), self.actor_id.as_deref()) {
             ("realm", None) => Actor::Realm,
             ("anonymous", None) => Actor::Anonymous,
@@ -108,8 +110,8 @@ impl EntryRow {
             None => None,
         };
         Some(HistoryEntry {
-            seq: unsigned(self.seq),
-            at: Timestamp(unsigned(self.at)),
+            seq: to_u64(self.seq),
+            at: Timestamp(to_u64(self.at)),
             event: self.event,
             outcome: EventOutcome::ALL.into_iter().find(|outcome| outcome.name() == self.outcome)?,
             actor,
@@ -123,7 +125,7 @@ impl EntryRow {
 
     #[must_use]
     pub fn mark(&self) -> RecordMark {
-        RecordMark { seq: unsigned(self.seq), at: Timestamp(unsigned(self.at)) }
+        RecordMark { seq: to_u64(self.seq), at: Timestamp(to_u64(self.at)) }
     }
 
     #[must_use]
@@ -140,24 +142,24 @@ impl EntryRow {
 
     /// The user whose personal data it erases.
     #[must_use]
-    pub fn erases(&self) -> Option<&str> {
+    pub fn erased_subject(&self) -> Option<&str> {
         self.subject.as_deref().filter(|_| self.event == ERASE_EVENT)
     }
 }
 
 /// PostgreSQL refuses a text with the character 0, and a visitor can type one.
-pub(crate) fn storable(text: &str) -> String {
+pub(crate) fn replace_nul(text: &str) -> String {
     text.replace('\0', "\u{fffd}")
 }
 
-pub(crate) fn signed(number: impl TryInto<i64>) -> i64 {
+pub(crate) fn to_i64(number: impl TryInto<i64>) -> i64 {
     number.try_into().unwrap_or(i64::MAX)
 }
 
-pub(crate) fn unsigned(number: i64) -> u64 {
+pub(crate) fn to_u64(number: i64) -> u64 {
     number.try_into().unwrap_or_default()
 }
 
-pub(crate) fn millis(at: Timestamp) -> i64 {
-    signed(at.0).min(MAX_TIMESTAMP_MILLIS)
+pub(crate) fn to_millis(at: Timestamp) -> i64 {
+    to_i64(at.0).min(MAX_TIMESTAMP_MILLIS)
 }

@@ -29,10 +29,10 @@ pub trait HistoryStore: Send + Sync {
 
     /// The rows that another store with this head lacks, oldest first. If this store does not have the head, they begin
     /// with the first later record or with a later restore.
-    async fn following(&self, head: Option<StoreHead>, most: usize) -> Result<Vec<EntryRow>>;
+    async fn rows_after_head(&self, head: Option<StoreHead>, limit: usize) -> Result<Vec<EntryRow>>;
 
     /// The rows after a place, oldest first.
-    async fn rows(&self, after: i64, most: usize) -> Result<Vec<EntryRow>>;
+    async fn rows_after(&self, after: i64, limit: usize) -> Result<Vec<EntryRow>>;
 
     /// The keyed hash that says why the store begins where it does.
     async fn start_mark(&self) -> Result<Option<Vec<u8>>>;
@@ -40,20 +40,20 @@ pub trait HistoryStore: Send + Sync {
     /// Entries from before a place, latest first.
     async fn read(
         &self,
-        selection: &HistoryFilter,
+        filter: &HistoryFilter,
         before: Option<HistoryOffset>,
-        most: usize,
+        limit: usize,
     ) -> Result<Vec<(HistoryOffset, HistoryEntry)>>;
 
     /// Stores users, unless the store has a later census of them or has erased them since.
-    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<()>;
+    async fn upsert_users(&self, users: Vec<CensusUser>) -> Result<()>;
 
     /// The users after a subject, in the order of their subjects.
-    async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CensusUser>>;
+    async fn users_after(&self, after: Option<KeyedHash>, limit: usize) -> Result<Vec<CensusUser>>;
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>>;
+    async fn find_user(&self, subject: KeyedHash) -> Result<Option<CensusUser>>;
 
-    async fn counted_at(&self) -> Result<Option<Timestamp>>;
+    async fn last_census_at(&self) -> Result<Option<Timestamp>>;
 
     /// Removes the users and some of the entries from before this time, and returns how many entries. The last entry
     /// stays, since it says where to go on.
@@ -62,7 +62,7 @@ pub trait HistoryStore: Send + Sync {
     async fn extent(&self) -> Result<StoreExtent>;
 }
 
-pub(crate) fn other_format(found: i64, newest: i64) -> String {
+pub(crate) fn unknown_format_message(found: i64, newest: i64) -> String {
     format!(
         "it has format {found}, and this program knows none after {newest}; run the release that wrote it"
     )

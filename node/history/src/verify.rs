@@ -13,63 +13,64 @@ struct ChainVerifier {
     keys: HistoryKeys,
     start_mark: Option<Vec<u8>>,
     /// The last authentic row.
-    before: Option<StoreHead>,
+    previous: Option<StoreHead>,
     /// The hash of the row before, if that row was changed. The next row may follow either.
-    changed: Option<Vec<u8>>,
-    found: StoreVerification,
+    tampered_hash: Option<Vec<u8>>,
+    report: StoreVerification,
 }
 
 /// # Errors
 /// The store cannot be read.
 pub async fn verify(store: &dyn HistoryStore, keys: &HistoryKeys) -> Result<StoreVerification> {
-    let found = StoreVerification { location: store.location(), ..StoreVerification::default() };
+    let report = StoreVerification { location: store.location(), ..StoreVerification::default() };
     let start_mark = store.start_mark().await?;
-    let mut walk = ChainVerifier { keys: keys.clone(), start_mark, before: None, changed: None, found };
+    let mut verifier =
+        ChainVerifier { keys: keys.clone(), start_mark, previous: None, tampered_hash: None, report };
     let mut after = i64::MIN;
     loop {
-        let rows = store.rows(after, BATCH_SIZE).await?;
-        let Some(last) = rows.last() else { return Ok(walk.found) };
-        after = last.place;
-        let checked = tokio::task::spawn_blocking(move || {
-            rows.iter().try_for_each(|row| walk.check(row)).map(|()| walk)
+        let rows = store.rows_after(after, BATCH_SIZE).await?;
+        let Some(last) = rows.last() else { return Ok(verifier.report) };
+        after = last.offset;
+        let task = tokio::task::spawn_blocking(move || {
+            rows.iter().try_for_each(|row| verifier.check_row(row)).map(|()| verifier)
         });
-        walk = checked.await.map_err(|error| HistoryError(error.to_string()))??;
+        verifier = task.await.map_err(|error| HistoryError(error.to_string()))??;
     }
 }
 
 impl ChainVerifier {
-    fn check(&mut self, row: &EntryRow) -> Result<()> {
-        self.found.entries += 1;
+    fn check_row(&mut self, row: &EntryRow) -> Result<()> {
+        self.report.entries += 1;
         if !self.keys.is_authentic(row)? {
-            self.changed = Some(row.hash.clone());
-            self.note(ChainFindingKind::Changed, row);
+            self.tampered_hash = Some(row.hash.clone());
+            self.add_finding(ChainFindingKind::Changed, row);
             return Ok(());
         }
-        let follows_changed = self.changed.take().is_some_and(|hash| hash == row.previous);
-        if !follows_changed && !row.follows(self.before.as_ref()) {
-            self.note(self.why_unlinked(row)?, row);
+        let follows_changed = self.tampered_hash.take().is_some_and(|hash| hash == row.previous);
+        if !follows_changed && !row.follows(self.previous.as_ref()) {
+            self.add_finding(self.classify_break(row)?, row);
         }
-        self.before = Some(row.head());
+        self.previous = Some(row.head());
         Ok(())
     }
 
-    fn why_unlinked(&self, row: &EntryRow) -> Result<ChainFindingKind> {
-        let Some(before) = &self.before else {
-            for why in [ChainFindingKind::Started, ChainFindingKind::Expired] {
-                if self.start_mark == Some(self.keys.start_mark(why, &row.previous)?) {
-                    return Ok(why);
+    fn classify_break(&self, row: &EntryRow) -> Result<ChainFindingKind> {
+        let Some(previous) = &self.previous else {
+            for kind in [ChainFindingKind::Started, ChainFindingKind::Expired] {
+                if self.start_mark == Some(self.keys.start_mark(kind, &row.previous)?) {
+                    return Ok(kind);
                 }
             }
             return Ok(ChainFindingKind::Gap);
         };
-        let goes_back = FORK_EVENTS.contains(&row.event.as_str()) && row.mark().seq <= before.seq;
-        Ok(if goes_back { ChainFindingKind::Fork } else { ChainFindingKind::Gap })
+        let is_fork = FORK_EVENTS.contains(&row.event.as_str()) && row.mark().seq <= previous.seq;
+        Ok(if is_fork { ChainFindingKind::Fork } else { ChainFindingKind::Gap })
     }
 
-    fn note(&mut self, kind: ChainFindingKind, row: &EntryRow) {
-        self.found.faults += u64::from(kind.is_fault());
-        if self.found.findings.len() < MAX_FINDINGS {
-            self.found.findings.push(ChainFinding { kind, seq: row.mark().seq });
+    fn add_finding(&mut self, kind: ChainFindingKind, row: &EntryRow) {
+        self.report.faults += u64::from(kind.is_error());
+        if self.report.findings.len() < MAX_FINDINGS {
+            self.report.findings.push(ChainFinding { kind, seq: row.mark().seq });
         }
     }
 }

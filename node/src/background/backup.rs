@@ -9,6 +9,6 @@ mod contents;
 mod portable;
 mod source;
 
-pub(crate) use contents::write;
+pub(crate) use contents::write_backup;
 pub use contents::{Backup, BackupManifest, SectionDigest};
 pub use source::RealmBackups;

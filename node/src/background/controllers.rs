@@ -13,9 +13,9 @@ use crate::keys::certifier::RealmCertifier;
 use crate::realm::directories::{ControllerDomain, RealmDirectories};
 use futures::future::join_all;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::passwords::{ControllerSettings, no_rules};
+use passquorum_domain::config::passwords::{ControllerSettings, empty_rule_set};
 use passquorum_domain::ports::{
-    Clock, Consensus, Entropy, Fence, LeaderRead, LeaderReads, Leadership, fresh_uuid,
+    Clock, Consensus, Entropy, Fence, LeaderRead, LeaderReads, Leadership, random_uuid,
 };
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
@@ -60,15 +60,15 @@ impl RulesSigner for RealmSigner<'_> {
         self.certifier.sign_text(self.realm, SIGNATURE_PURPOSE, text).map_err(|error| error.to_string())
     }
 
-    fn has_signed(&self, text: &str, signature: &[u8]) -> bool {
-        let authority = CertificateDer::from_pem_slice(self.realm.authority.as_bytes());
-        authority.is_ok_and(|authority| has_signed(&authority, SIGNATURE_PURPOSE, text, signature))
+    fn verify(&self, text: &str, signature: &[u8]) -> bool {
+        let ca = CertificateDer::from_pem_slice(self.realm.authority.as_bytes());
+        ca.is_ok_and(|ca| has_signed(&ca, SIGNATURE_PURPOSE, text, signature))
     }
 }
 
 fn has_work(state: &RealmState) -> bool {
-    let is_wanted = state.config().is_some_and(|config| !config.general.passwords.controllers.is_empty());
-    is_wanted || state.controllers().next().is_some()
+    let is_configured = state.config().is_some_and(|config| !config.general.passwords.controllers.is_empty());
+    is_configured || state.controllers().next().is_some()
 }
 
 impl ControllerMonitor {
@@ -80,64 +80,67 @@ impl ControllerMonitor {
         loop {
             let term = leadership.borrow_and_update().term_of(self.node);
             let state = Arc::clone(&states.borrow());
-            let seen = revision(&state);
+            let last_revision = revision(&state);
             let term_with_work = term.filter(|_| has_work(&state));
             drop(state);
             let round = async {
                 if let Some(term) = term_with_work {
-                    self.round(term).await;
+                    self.run_round(term).await;
                 }
                 tokio::time::sleep(POLL_INTERVAL).await;
             };
-            let edited = async { states.wait_for(|now| revision(now) != seen).await.is_ok() };
-            let deposed = async { leadership.wait_for(|now| now.term_of(self.node) != term).await.is_ok() };
-            let goes_on = tokio::select! {
-                goes_on = deposed => goes_on,
-                goes_on = edited => goes_on,
+            let config_changed =
+                async { states.wait_for(|current| revision(current) != last_revision).await.is_ok() };
+            let term_changed =
+                async { leadership.wait_for(|current| current.term_of(self.node) != term).await.is_ok() };
+            let should_continue = tokio::select! {
+                should_continue = term_changed => should_continue,
+                should_continue = config_changed => should_continue,
                 () = round => true,
             };
-            if !goes_on {
+            if !should_continue {
                 return;
             }
         }
     }
 
-    async fn round(&self, term: u64) {
+    async fn run_round(&self, term: u64) {
         let Some(read) = self.reads.read_as_leader().await.ok().filter(|read| read.term == term) else {
             return;
         };
         let (Some(realm), Some(config)) = (read.state.realm(), read.state.config()) else { return };
-        let wanted = &config.general.passwords.controllers;
-        join_all(wanted.iter().map(|domain| self.look_after(&read, realm, config, domain))).await;
+        let domains = &config.general.passwords.controllers;
+        join_all(domains.iter().map(|domain| self.sync_domain(&read, realm, config, domain))).await;
         for (connection, status) in read.state.controllers() {
-            if wanted.iter().all(|domain| domain.connection != connection) {
-                self.withdraw(&read, realm, config, connection, status).await;
+            if domains.iter().all(|domain| domain.connection != connection) {
+                self.withdraw_rules(&read, realm, config, connection, status).await;
             }
         }
     }
 
-    async fn look_after(
+    async fn sync_domain(
         &self,
         read: &LeaderRead,
         realm: &Realm,
         config: &RealmConfig,
         settings: &ControllerSettings,
     ) {
-        let before =
+        let previous =
             read.state.controllers().find(|(id, _)| *id == settings.connection).map(|(_, status)| status);
-        let mut status = before.cloned().unwrap_or_else(|| DomainStatus::unknown(settings.container.clone()));
+        let mut status =
+            previous.cloned().unwrap_or_else(|| DomainStatus::unknown(settings.container.clone()));
         status.container = settings.container.clone();
-        status.trouble = self.update(read, realm, config, settings, &mut status).await.err();
-        if before != Some(&status) {
-            if let Some(trouble) = &status.trouble {
-                tracing::warn!(container = %status.container, trouble, "the domain controllers do not get the password rules");
+        status.last_error = self.publish_and_probe(read, realm, config, settings, &mut status).await.err();
+        if previous != Some(&status) {
+            if let Some(error) = &status.last_error {
+                tracing::warn!(container = %status.container, trouble = error, "the domain controllers do not get the password rules");
             }
-            self.commit(settings.connection, Some(status)).await;
+            self.commit_status(settings.connection, Some(status)).await;
         }
     }
 
     /// Writes the rules, and then looks at the controllers even if that has failed.
-    async fn update(
+    async fn publish_and_probe(
         &self,
         read: &LeaderRead,
         realm: &Realm,
@@ -157,9 +160,9 @@ impl ControllerMonitor {
                 .any(|rule| matches!(rule, Rule::Breached(_)))
             {
                 rules.breaches =
-                    Some(self.breaches.share(settings.connection, &*domain.breaches, fence(read)).await?);
+                    Some(self.breaches.publish(settings.connection, &*domain.breaches, fence(read)).await?);
             }
-            self.write(read, realm, &domain, &rules, status.issued).await
+            self.publish_rules(read, realm, &domain, &rules, status.issued).await
         };
         let written = written.await;
         if let Ok(published) = &written {
@@ -168,15 +171,18 @@ impl ControllerMonitor {
         }
         // Without a write, the controllers are judged by the rules that they could have got.
         let version = status.version.clone().unwrap_or_else(|| rules.version());
-        let asked = Some(&version).filter(|_| !settings.without_proof);
-        let sightings = domain.controllers.sightings(asked, &*self.entropy).await.map(|sightings| {
-            status.controllers =
-                sightings.into_iter().map(|one| one.judged(&version, self.clock.now())).collect();
-        });
-        written.and(sightings.map_err(|error| error.to_string()))
+        let probe_version = Some(&version).filter(|_| !settings.without_proof);
+        let observations =
+            domain.controllers.observe_all(probe_version, &*self.entropy).await.map(|observations| {
+                status.controllers = observations
+                    .into_iter()
+                    .map(|observation| observation.into_status(&version, self.clock.now()))
+                    .collect();
+            });
+        written.and(observations.map_err(|error| error.to_string()))
     }
 
-    async fn write(
+    async fn publish_rules(
         &self,
         read: &LeaderRead,
         realm: &Realm,
@@ -197,7 +203,7 @@ impl ControllerMonitor {
     }
 
     /// Gives the controllers of a domain that was turned off an empty set of rules. Their agents would keep the last one.
-    async fn withdraw(
+    async fn withdraw_rules(
         &self,
         read: &LeaderRead,
         realm: &Realm,
@@ -211,24 +217,34 @@ impl ControllerMonitor {
             && !is_taken_over
             && let Ok(domain) =
                 self.directories.controller_domain(realm.id, config, connection, &status.container)
-            && let Err(trouble) =
-                self.write(read, realm, &domain, &no_rules(realm.id, &status.container), status.issued).await
+            && let Err(error) = self
+                .publish_rules(
+                    read,
+                    realm,
+                    &domain,
+                    &empty_rule_set(realm.id, &status.container),
+                    status.issued,
+                )
+                .await
         {
-            if status.trouble.as_ref() != Some(&trouble) {
-                self.commit(connection, Some(DomainStatus { trouble: Some(trouble), ..status.clone() }))
-                    .await;
+            if status.last_error.as_ref() != Some(&error) {
+                self.commit_status(
+                    connection,
+                    Some(DomainStatus { last_error: Some(error), ..status.clone() }),
+                )
+                .await;
             }
             return;
         }
         self.directories.close_controller_domain(connection);
-        self.commit(connection, None).await;
+        self.commit_status(connection, None).await;
     }
 
     /// The next round commits it again if this fails.
-    async fn commit(&self, connection: ConnectionId, status: Option<DomainStatus>) {
+    async fn commit_status(&self, connection: ConnectionId, status: Option<DomainStatus>) {
         let action = Action::RecordControllers { connection, status: status.map(JsonDocument) };
         let at = self.clock.now();
-        let request = RequestId::internal(at, fresh_uuid(&*self.entropy));
+        let request = RequestId::internal(at, random_uuid(&*self.entropy));
         let command = Command { request, at, actor: Actor::Realm, detail: None, action };
         if let Err(error) = self.consensus.propose(command).await {
             tracing::warn!(%error, "could not record the state of the domain controllers");

@@ -27,7 +27,7 @@ use passquorum_domain::email::{
     EmailClaim, EmailDeliveryError, EmailMessage, EmailResult, EmailSettings, OauthClient, QueuedEmail,
     SmtpServer,
 };
-use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadership, Vault as _, fresh_uuid};
+use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadership, Vault as _, random_uuid};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
@@ -76,7 +76,7 @@ impl DataSentFlag {
         self.0.store(true, Ordering::Relaxed);
     }
 
-    fn was_made(&self) -> bool {
+    fn is_sent(&self) -> bool {
         self.0.load(Ordering::Relaxed)
     }
 }
@@ -85,20 +85,20 @@ impl DataSentFlag {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TransientError {
     /// What every node learns.
-    pub trouble: EmailDeliveryError,
+    pub kind: EmailDeliveryError,
     /// What this node logs.
-    pub why: String,
+    pub reason: String,
 }
 
 impl TransientError {
-    pub fn new(trouble: EmailDeliveryError, why: impl Into<String>) -> Self {
-        Self { trouble, why: why.into() }
+    pub fn new(kind: EmailDeliveryError, reason: impl Into<String>) -> Self {
+        Self { kind, reason: reason.into() }
     }
 }
 
 impl From<TransientError> for SendOutcome {
-    fn from(setback: TransientError) -> Self {
-        Self::Deferred(setback)
+    fn from(transient: TransientError) -> Self {
+        Self::Deferred(transient)
     }
 }
 
@@ -120,9 +120,9 @@ pub trait EmailTransport: Send + Sync {
         server: &SmtpServer,
         account: Option<SmtpAccount<'_>>,
         settings: &EmailSettings,
-        looks: &Branding,
-        mail: &EmailMessage,
-        delivery: &DataSentFlag,
+        branding: &Branding,
+        email: &EmailMessage,
+        data_sent: &DataSentFlag,
     ) -> SendOutcome;
 }
 
@@ -145,17 +145,17 @@ pub struct EmailSender {
 
 impl EmailSender {
     pub async fn run(self) {
-        let places = Arc::new(Semaphore::new(MAX_CONCURRENT_SENDS as usize));
+        let semaphore = Arc::new(Semaphore::new(MAX_CONCURRENT_SENDS as usize));
         let this = Arc::new(self);
         let mut states = this.states.clone();
         loop {
-            let due = this.due(&states.borrow_and_update());
-            if let (Some(term), true) = (this.term(), due.is_some()) {
-                Arc::clone(&this).round(term, &places).await;
+            let due = this.next_due(&states.borrow_and_update());
+            if let (Some(term), true) = (this.leader_term(), due.is_some()) {
+                Arc::clone(&this).send_due(term, &semaphore).await;
             }
             tokio::select! {
                 biased;
-                changed = states.wait_for(|state| this.term().is_some() && this.due(state) != due) => {
+                changed = states.wait_for(|state| this.leader_term().is_some() && this.next_due(state) != due) => {
                     if changed.is_err() { return }
                 }
                 () = sleep(POLL_INTERVAL) => {}
@@ -164,20 +164,20 @@ impl EmailSender {
     }
 
     /// The term in which this node leads, if it leads and has the keys.
-    fn term(&self) -> Option<u64> {
-        self.leadership.borrow().term_of(self.node).filter(|_| self.keyring.holds_key())
+    fn leader_term(&self) -> Option<u64> {
+        self.leadership.borrow().term_of(self.node).filter(|_| self.keyring.has_keys())
     }
 
     /// The mail that has waited longest, if any is due and a server is configured.
-    fn due(&self, state: &RealmState) -> Option<EmailId> {
-        state.config().and_then(|config| config.general.mail.as_ref())?;
+    fn next_due(&self, state: &RealmState) -> Option<EmailId> {
+        state.config().and_then(|config| config.general.email.as_ref())?;
         let now = self.clock.now();
-        let due = state.outbox().filter(|mail| mail.is_due(now));
-        due.min_by_key(|mail| (mail.queued_at, mail.id)).map(|mail| mail.id)
+        let due = state.outbox().filter(|email| email.is_due(now));
+        due.min_by_key(|email| (email.queued_at, email.id)).map(|email| email.id)
     }
 
     /// Tries each mail that is due in a state that a quorum confirms.
-    async fn round(self: Arc<Self>, term: u64, places: &Arc<Semaphore>) {
+    async fn send_due(self: Arc<Self>, term: u64, semaphore: &Arc<Semaphore>) {
         let read = match self.reads.read_as_leader().await {
             Ok(read) if read.term == term => read,
             _ => return,
@@ -185,163 +185,173 @@ impl EmailSender {
         let Some(config) = read.state.config().cloned() else { return };
         let now = self.clock.now();
         let mut due: Vec<QueuedEmail> =
-            read.state.outbox().filter(|mail| mail.is_due(now)).cloned().collect();
-        due.sort_by_key(|mail| (mail.queued_at, mail.id));
+            read.state.outbox().filter(|email| email.is_due(now)).cloned().collect();
+        due.sort_by_key(|email| (email.queued_at, email.id));
         // Takes only as many mails as can start at once. Later mails then use the newest configuration and state.
-        for mail in due.into_iter().take(places.available_permits().max(1)) {
+        for email in due.into_iter().take(semaphore.available_permits().max(1)) {
             // An earlier attempt at this mail may have crashed the node. It runs alone, so that no other mail becomes
             // suspect if the node crashes again.
-            let needed = if mail.is_doubtful() { MAX_CONCURRENT_SENDS } else { 1 };
-            let Ok(place) = Arc::clone(places).acquire_many_owned(needed).await else { return };
-            if self.term() != Some(term) {
+            let needed = if email.has_unfinished_attempt() { MAX_CONCURRENT_SENDS } else { 1 };
+            let Ok(permit) = Arc::clone(semaphore).acquire_many_owned(needed).await else { return };
+            if self.leader_term() != Some(term) {
                 return;
             }
             let this = Arc::clone(&self);
             let config = Arc::clone(&config);
             tokio::spawn(async move {
-                this.attempt(term, &mail, &config, place).await;
+                this.attempt_delivery(term, &email, &config, permit).await;
             });
         }
     }
 
-    async fn attempt(
+    async fn attempt_delivery(
         &self,
         term: u64,
-        mail: &QueuedEmail,
+        email: &QueuedEmail,
         config: &RealmConfig,
-        place: OwnedSemaphorePermit,
+        permit: OwnedSemaphorePermit,
     ) {
-        let (Some(settings), Some(content)) = (&config.general.mail, mail.content()) else { return };
-        let id = mail.id;
-        let until = self.clock.now().plus(mail.next_pause());
-        let ends = self.cut_off();
-        if let Err(why) = self.commit(Action::ClaimMail { id, claim: EmailClaim { term, until } }).await {
-            tracing::debug!(mail = %id, %why, "could not reserve a mail for sending");
+        let (Some(settings), Some(content)) = (&config.general.email, email.content()) else { return };
+        let id = email.id;
+        let until = self.clock.now().plus(email.next_retry_delay());
+        let deadline = self.attempt_deadline();
+        if let Err(reason) = self.commit(Action::ClaimMail { id, claim: EmailClaim { term, until } }).await {
+            tracing::debug!(mail = %id, why = %reason, "could not reserve a mail for sending");
             return;
         }
-        let mut hold =
-            AttemptClaim { id, term, next_pause: mail.next_pause(), prolonged: None, place: Some(place) };
-        if self.term() != Some(term) {
-            return self.put_off(&hold, EmailDeliveryError::Handover).await;
+        let mut attempt = AttemptClaim {
+            id,
+            term,
+            retry_delay: email.next_retry_delay(),
+            extended: None,
+            permit: Some(permit),
+        };
+        if self.leader_term() != Some(term) {
+            return self.defer(&attempt, EmailDeliveryError::Handover).await;
         }
         let opened = self.keyring.open(KeyPurpose::Mail, id.0.as_bytes(), content);
-        let written = opened.ok().and_then(|clear| serde_json::from_slice::<EmailMessage>(&clear).ok());
-        let Some(written) = written else {
+        let message =
+            opened.ok().and_then(|plaintext| serde_json::from_slice::<EmailMessage>(&plaintext).ok());
+        let Some(message) = message else {
             tracing::error!(mail = %id, "cannot decrypt a mail in the queue");
-            return self.put_off(&hold, EmailDeliveryError::Unsendable).await;
+            return self.defer(&attempt, EmailDeliveryError::Unsendable).await;
         };
-        match self.hand_to_first(settings, &config.general.looks, &written, ends, &mut hold).await {
-            Ok(result) => self.close(id, result).await,
-            Err(trouble) => {
-                let attempts = mail.attempts.saturating_add(1);
-                tracing::warn!(mail = %id, attempts, %trouble, "no mail server accepted a mail");
-                self.put_off(&hold, trouble).await;
+        match self
+            .send_with_failover(settings, &config.general.branding, &message, deadline, &mut attempt)
+            .await
+        {
+            Ok(result) => self.record_result(id, result).await,
+            Err(error) => {
+                let attempts = email.attempts.saturating_add(1);
+                tracing::warn!(mail = %id, attempts, trouble = %error, "no mail server accepted a mail");
+                self.defer(&attempt, error).await;
             }
         }
     }
 
     /// When the time ends for servers that are tried from now on.
-    fn cut_off(&self) -> Timestamp {
+    fn attempt_deadline(&self) -> Timestamp {
         self.clock.now().plus(QueuedEmail::ATTEMPT_TIMEOUT).minus(COMMIT_MARGIN)
     }
 
     /// Sends a mail to the first server that accepts it. Otherwise returns the refusal, if all servers that can be
     /// reached refuse it, or the reason why the last server that may accept it later does not accept it now.
-    async fn hand_to_first(
+    async fn send_with_failover(
         &self,
         settings: &EmailSettings,
-        looks: &Branding,
-        mail: &EmailMessage,
-        mut ends: Timestamp,
-        hold: &mut AttemptClaim,
+        branding: &Branding,
+        email: &EmailMessage,
+        mut deadline: Timestamp,
+        attempt: &mut AttemptClaim,
     ) -> Result<EmailResult, EmailDeliveryError> {
-        let mut trouble = None;
+        let mut error = None;
         let mut refusal = None;
-        let mut is_put_off = false;
-        let mut left = u64::try_from(settings.servers.len()).unwrap_or(u64::MAX);
+        let mut is_deferred = false;
+        let mut remaining = u64::try_from(settings.servers.len()).unwrap_or(u64::MAX);
         for server in &settings.servers {
-            let account = match self.account(server) {
+            let account = match self.decrypt_account(server) {
                 Ok(account) => account,
-                Err(why) => {
+                Err(reason) => {
                     tracing::warn!(
                         server = server.address(),
-                        why,
+                        why = reason,
                         "skipped a mail server: its account cannot be used"
                     );
-                    (trouble, is_put_off) = (Some(EmailDeliveryError::Account), true);
-                    left = left.saturating_sub(1);
+                    (error, is_deferred) = (Some(EmailDeliveryError::Account), true);
+                    remaining = remaining.saturating_sub(1);
                     continue;
                 }
             };
             // The remaining time is shared with the servers that come after this one.
-            let share = Duration::from_millis(ends.since(self.clock.now()).0 / left.max(1));
-            left = left.saturating_sub(1);
-            let delivery = DataSentFlag::default();
-            let mut handing = self.transport.send(server, account, settings, looks, mail, &delivery);
-            let handed = match timeout(share, &mut handing).await {
-                Ok(handed) => handed,
-                Err(_) if left == 0 || delivery.was_made() => {
-                    let handed = self.wait_on(handing, &delivery, hold).await;
+            let time_budget = Duration::from_millis(deadline.since(self.clock.now()).0 / remaining.max(1));
+            remaining = remaining.saturating_sub(1);
+            let data_sent = DataSentFlag::default();
+            let mut send_future = self.transport.send(server, account, settings, branding, email, &data_sent);
+            let outcome = match timeout(time_budget, &mut send_future).await {
+                Ok(outcome) => outcome,
+                Err(_) if remaining == 0 || data_sent.is_sent() => {
+                    let outcome = self.extend_claim_and_wait(send_future, &data_sent, attempt).await;
                     // The wait has used up the time of the servers that come after this one.
-                    ends = self.cut_off();
-                    handed
+                    deadline = self.attempt_deadline();
+                    outcome
                 }
-                Err(_) => silent(),
+                Err(_) => timeout_outcome(),
             };
-            match handed {
+            match outcome {
                 SendOutcome::Accepted => return Ok(EmailResult::Sent),
                 SendOutcome::NoResponse => return Err(EmailDeliveryError::Unanswered),
                 SendOutcome::Refused(code) => {
                     tracing::warn!(server = server.address(), code, "a mail server refused a mail");
                     refusal = refusal.or(Some(EmailResult::Refused { code }));
                 }
-                SendOutcome::Deferred(setback) => {
+                SendOutcome::Deferred(transient) => {
                     let server = server.address();
-                    let why = setback.why;
-                    tracing::warn!(server, why, "a mail server did not accept a mail for now");
-                    is_put_off |= setback.trouble != EmailDeliveryError::Unreachable;
-                    trouble = Some(setback.trouble);
+                    let reason = transient.reason;
+                    tracing::warn!(server, why = reason, "a mail server did not accept a mail for now");
+                    is_deferred |= transient.kind != EmailDeliveryError::Unreachable;
+                    error = Some(transient.kind);
                 }
             }
         }
         match refusal {
-            Some(refusal) if !is_put_off => Ok(refusal),
-            _ => Err(trouble.unwrap_or(EmailDeliveryError::Unreachable)),
+            Some(refusal) if !is_deferred => Ok(refusal),
+            _ => Err(error.unwrap_or(EmailDeliveryError::Unreachable)),
         }
     }
 
     /// Keeps waiting for a server that no other can replace. First it extends the claim, so that no other node sends
     /// the mail meanwhile. Other mails need not wait for this one.
-    async fn wait_on(
+    async fn extend_claim_and_wait(
         &self,
-        handing: impl Future<Output = SendOutcome>,
-        delivery: &DataSentFlag,
-        hold: &mut AttemptClaim,
+        send_future: impl Future<Output = SendOutcome>,
+        data_sent: &DataSentFlag,
+        attempt: &mut AttemptClaim,
     ) -> SendOutcome {
-        let pause = if delivery.was_made() { QueuedEmail::MAX_RETRY_DELAY } else { hold.next_pause };
-        let waited = self.clock.now().plus(DATA_TIMEOUT);
-        let claim = EmailClaim { term: hold.term, until: waited.plus(pause) };
-        let may_prolong = self.states.borrow().level() >= FeatureLevel::SEVENTH;
-        if may_prolong && self.commit(Action::ClaimMail { id: hold.id, claim }).await.is_ok() {
-            hold.prolonged = Some(claim);
+        let retry_delay =
+            if data_sent.is_sent() { QueuedEmail::MAX_RETRY_DELAY } else { attempt.retry_delay };
+        let deadline = self.clock.now().plus(DATA_TIMEOUT);
+        let claim = EmailClaim { term: attempt.term, until: deadline.plus(retry_delay) };
+        let can_extend = self.states.borrow().level() >= FeatureLevel::SEVENTH;
+        if can_extend && self.commit(Action::ClaimMail { id: attempt.id, claim }).await.is_ok() {
+            attempt.extended = Some(claim);
         }
         // The claim that an earlier slow server needed may be long enough already.
-        if hold.prolonged.is_some_and(|claim| claim.until >= waited.plus(QueuedEmail::ATTEMPT_TIMEOUT)) {
-            hold.place = None;
-            if let Ok(handed) = timeout(Duration::from_millis(DATA_TIMEOUT.0), handing).await {
-                return handed;
+        if attempt.extended.is_some_and(|claim| claim.until >= deadline.plus(QueuedEmail::ATTEMPT_TIMEOUT)) {
+            attempt.permit = None;
+            if let Ok(outcome) = timeout(Duration::from_millis(DATA_TIMEOUT.0), send_future).await {
+                return outcome;
             }
         }
-        if delivery.was_made() { SendOutcome::NoResponse } else { silent() }
+        if data_sent.is_sent() { SendOutcome::NoResponse } else { timeout_outcome() }
     }
 
-    fn account<'a>(&self, server: &'a SmtpServer) -> Result<Option<SmtpAccount<'a>>, &'static str> {
+    fn decrypt_account<'a>(&self, server: &'a SmtpServer) -> Result<Option<SmtpAccount<'a>>, &'static str> {
         let Some(login) = &server.login else { return Ok(None) };
         let context = SmtpServer::context(&server.host, &login.user, login.oauth.as_ref());
         let opened = self.keyring.open(KeyPurpose::MailAccount, &context, &login.password);
-        let clear = opened.map_err(|_| "the password of its account cannot be decrypted")?;
+        let plaintext = opened.map_err(|_| "the password of its account cannot be decrypted")?;
         let text =
-            std::str::from_utf8(&clear).map_err(|_| "the password of its account is not valid text")?;
+            std::str::from_utf8(&plaintext).map_err(|_| "the password of its account is not valid text")?;
         Ok(Some(SmtpAccount {
             user: &login.user,
             password: SecretString::from(Zeroizing::new(text.to_owned()).as_str()),
@@ -349,46 +359,48 @@ impl EmailSender {
         }))
     }
 
-    async fn close(&self, id: EmailId, result: EmailResult) {
-        match self.insist(Action::CloseMail { id, result }).await {
+    async fn record_result(&self, id: EmailId, result: EmailResult) {
+        match self.commit_with_retry(Action::CloseMail { id, result }).await {
             Ok(()) => tracing::info!(mail = %id, ?result, "finished with a mail"),
-            Err(OutboxCommitError::Refused(why)) => {
-                tracing::info!(mail = %id, why, "the outcome of a mail was already recorded")
+            Err(OutboxCommitError::Refused(reason)) => {
+                tracing::info!(mail = %id, why = reason, "the outcome of a mail was already recorded")
             }
-            Err(OutboxCommitError::Unavailable(why)) => {
-                tracing::error!(mail = %id, ?result, why, "could not record the outcome of a mail");
+            Err(OutboxCommitError::Unavailable(reason)) => {
+                tracing::error!(mail = %id, ?result, why = reason, "could not record the outcome of a mail");
             }
         }
     }
 
     /// Records why an attempt failed, so that every node knows.
-    async fn put_off(&self, hold: &AttemptClaim, trouble: EmailDeliveryError) {
-        let AttemptClaim { id, prolonged, .. } = *hold;
+    async fn defer(&self, attempt: &AttemptClaim, error: EmailDeliveryError) {
+        let AttemptClaim { id, extended, .. } = *attempt;
         if self.states.borrow().level() < FeatureLevel::SEVENTH {
             return;
         }
-        if let Err(why) = self.insist(Action::PutOffMail { id, trouble, prolonged }).await {
-            tracing::warn!(mail = %id, %why, "could not record why a mail is waiting");
+        if let Err(reason) =
+            self.commit_with_retry(Action::PutOffMail { id, error, prolonged: extended }).await
+        {
+            tracing::warn!(mail = %id, why = %reason, "could not record why a mail is waiting");
         }
     }
 
     /// Commits the end of an attempt. It keeps trying for long, because without that record the mail would be sent
     /// again or would be suspected of crashing nodes.
-    async fn insist(&self, end: Action) -> Result<(), OutboxCommitError> {
-        let give_up = self.clock.now().plus(COMMIT_TIMEOUT);
+    async fn commit_with_retry(&self, action: Action) -> Result<(), OutboxCommitError> {
+        let deadline = self.clock.now().plus(COMMIT_TIMEOUT);
         loop {
-            match self.commit(end.clone()).await {
-                Err(OutboxCommitError::Unavailable(_)) if self.clock.now() < give_up => {
+            match self.commit(action.clone()).await {
+                Err(OutboxCommitError::Unavailable(_)) if self.clock.now() < deadline => {
                     sleep(POLL_INTERVAL).await
                 }
-                ended => return ended,
+                result => return result,
             }
         }
     }
 
     async fn commit(&self, action: Action) -> Result<(), OutboxCommitError> {
         let at = self.clock.now();
-        let request = RequestId::internal(at, fresh_uuid(self.entropy.as_ref()));
+        let request = RequestId::internal(at, random_uuid(self.entropy.as_ref()));
         let command = Command { request, at, actor: Actor::Realm, detail: None, action };
         let outcome = self.consensus.propose(command).await;
         let outcome = outcome.map_err(|error| OutboxCommitError::Unavailable(error.to_string()))?;
@@ -400,14 +412,14 @@ impl EmailSender {
 struct AttemptClaim {
     id: EmailId,
     term: u64,
-    next_pause: Span,
+    retry_delay: Span,
     /// The longer claim, once the attempt has one.
-    prolonged: Option<EmailClaim>,
+    extended: Option<EmailClaim>,
     /// The place among the concurrent attempts.
-    place: Option<OwnedSemaphorePermit>,
+    permit: Option<OwnedSemaphorePermit>,
 }
 
-fn silent() -> SendOutcome {
+fn timeout_outcome() -> SendOutcome {
     TransientError::new(EmailDeliveryError::Timeout, "it did not answer in time").into()
 }
 

@@ -25,9 +25,11 @@ use zeroize::Zeroizing;
 
 /// The limits of a script. The number of its operations is limited too, so the deadline only matters if the engine
 /// hangs. Half of the output is for what the script prints.
-const SCRIPT_LIMITS: ProcessLimits = ProcessLimits { deadline: Duration::from_secs(5), output: 128 * 1024 };
+const SCRIPT_LIMITS: ProcessLimits =
+    ProcessLimits { timeout: Duration::from_secs(5), max_output_bytes: 128 * 1024 };
 /// The limits of a command. The deadline is shorter than the time that a node in the perimeter waits for an answer.
-const COMMAND_LIMITS: ProcessLimits = ProcessLimits { deadline: Duration::from_secs(30), output: 64 * 1024 };
+const COMMAND_LIMITS: ProcessLimits =
+    ProcessLimits { timeout: Duration::from_secs(30), max_output_bytes: 64 * 1024 };
 const MAX_CONCURRENT_SCRIPTS: usize = 8;
 const MAX_CONCURRENT_COMMANDS: u32 = 4;
 
@@ -35,120 +37,120 @@ pub struct NodeExtensions {
     /// This program. It runs scripts when it is started with [`sandbox::SCRIPT_SUBCOMMAND`].
     program: PathBuf,
     allowed: BTreeMap<Identifier, AllowedCommand>,
-    scripts: Semaphore,
-    commands: Semaphore,
+    script_permits: Semaphore,
+    command_permits: Semaphore,
 }
 
 impl NodeExtensions {
     /// Runs scripts with `program`, which must be passquorum, and only the commands in `allowed`.
     #[must_use]
     pub fn new(program: PathBuf, allowed: BTreeMap<Identifier, AllowedCommand>) -> Self {
-        let scripts = Semaphore::new(MAX_CONCURRENT_SCRIPTS);
-        let commands = Semaphore::new(MAX_CONCURRENT_COMMANDS as usize);
-        Self { program, allowed, scripts, commands }
+        let script_permits = Semaphore::new(MAX_CONCURRENT_SCRIPTS);
+        let command_permits = Semaphore::new(MAX_CONCURRENT_COMMANDS as usize);
+        Self { program, allowed, script_permits, command_permits }
     }
 
     /// Runs scripts with the program of this process, even after its file was replaced.
     #[must_use]
-    pub fn of_this_program(allowed: BTreeMap<Identifier, AllowedCommand>) -> Self {
+    pub fn for_current_exe(allowed: BTreeMap<Identifier, AllowedCommand>) -> Self {
         Self::new("/proc/self/exe".into(), allowed)
     }
 
     /// Starts no more commands, and waits for the running ones. Each of them ends by itself or at its deadline.
-    pub(crate) async fn finish(&self) {
-        if self.commands.available_permits() < MAX_CONCURRENT_COMMANDS as usize {
-            tracing::info!(within = ?COMMAND_LIMITS.deadline, "waiting for the commands of workflows to finish");
+    pub(crate) async fn drain(&self) {
+        if self.command_permits.available_permits() < MAX_CONCURRENT_COMMANDS as usize {
+            tracing::info!(within = ?COMMAND_LIMITS.timeout, "waiting for the commands of workflows to finish");
         }
         // Whoever waits for all places gets each one as it becomes free, so no new command can start.
-        if let Ok(every_place) = self.commands.acquire_many(MAX_CONCURRENT_COMMANDS).await {
-            every_place.forget();
+        if let Ok(all_permits) = self.command_permits.acquire_many(MAX_CONCURRENT_COMMANDS).await {
+            all_permits.forget();
         }
     }
 
-    async fn run_script(
+    async fn spawn_script(
         &self,
         job: &SandboxInput<'_>,
-        printed: &mut ScriptLog,
+        log: &mut ScriptLog,
     ) -> Result<ScriptOutput, ExtensionError> {
-        let _room = room(&self.scripts)?;
-        let input = Zeroizing::new(serde_json::to_vec(job).map_err(stopped)?);
+        let _permit = acquire_permit(&self.script_permits)?;
+        let input = Zeroizing::new(serde_json::to_vec(job).map_err(stopped_error)?);
         let mut command = Command::new(&self.program);
         // Otherwise its allocator reserves a gibibyte, and a script may use only half of that.
         command.arg(sandbox::SCRIPT_SUBCOMMAND).env("MIMALLOC_ARENA_RESERVE", "0");
         // Standard error is dropped: if the engine crashes, its last words may contain data of the user.
-        let (ended, _) = process::run(command, &input, SCRIPT_LIMITS).await;
-        let ended = ended.map_err(stopped)?;
-        if !ended.status.success() {
-            return Err(stopped(ended.status));
+        let (exit, _) = process::run(command, &input, SCRIPT_LIMITS).await;
+        let exit = exit.map_err(stopped_error)?;
+        if !exit.status.success() {
+            return Err(stopped_error(exit.status));
         }
-        let (answer, lines): sandbox::SandboxOutput =
-            serde_json::from_slice(&ended.output).map_err(stopped)?;
-        *printed = lines;
-        Ok(answer?)
+        let (result, lines): sandbox::SandboxOutput =
+            serde_json::from_slice(&exit.stdout).map_err(stopped_error)?;
+        *log = lines;
+        Ok(result?)
     }
 
-    async fn run_command(
+    async fn spawn_command(
         &self,
         name: &Identifier,
-        told: &ScriptInput,
-        printed: &mut ScriptLog,
+        input: &ScriptInput,
+        log: &mut ScriptLog,
     ) -> Result<ScriptOutput, ExtensionError> {
         let allowed = self.allowed.get(name).ok_or_else(|| ExtensionError::NotAllowed(name.clone()))?;
-        let _room = room(&self.commands)?;
-        let failed = |why: String| ExtensionError::Failed(why);
-        let input = Zeroizing::new(serde_json::to_vec(told).map_err(|error| failed(error.to_string()))?);
+        let _permit = acquire_permit(&self.command_permits)?;
+        let failed = |reason: String| ExtensionError::Failed(reason);
+        let json = Zeroizing::new(serde_json::to_vec(input).map_err(|error| failed(error.to_string()))?);
         let mut command = Command::new(&allowed.program);
         command.args(&allowed.arguments);
-        let (ended, aside) = process::run(command, &input, COMMAND_LIMITS).await;
-        printed.add(0, &aside);
-        let ended = ended.map_err(|cut| match cut {
-            ProcessError::Spawn(_) => failed(cut.to_string()),
+        let (exit, stderr) = process::run(command, &json, COMMAND_LIMITS).await;
+        log.add(0, &stderr);
+        let exit = exit.map_err(|error| match error {
+            ProcessError::Spawn(_) => failed(error.to_string()),
             ProcessError::Timeout | ProcessError::OutputTooLarge | ProcessError::Io(_) => {
-                ExtensionError::Unknown(cut.to_string())
+                ExtensionError::Unknown(error.to_string())
             }
         })?;
-        match ended.status.code() {
+        match exit.status.code() {
             // A command runs after the last page, so nothing could show a text from it.
             Some(0) => {
-                ScriptOutput::read(&ended.output).filter(|answered| answered.show.is_empty()).ok_or_else(
+                ScriptOutput::from_json(&exit.stdout).filter(|output| output.show.is_empty()).ok_or_else(
                     || ExtensionError::Unknown("it finished, but its output cannot be read".to_owned()),
                 )
             }
-            Some(_) => Err(failed(ended.status.to_string())),
+            Some(_) => Err(failed(exit.status.to_string())),
             // A signal ended the process, so nobody knows how far it came.
-            None => Err(ExtensionError::Unknown(ended.status.to_string())),
+            None => Err(ExtensionError::Unknown(exit.status.to_string())),
         }
     }
 }
 
-fn room(places: &Semaphore) -> Result<SemaphorePermit<'_>, ExtensionError> {
-    places.try_acquire().map_err(|_| ExtensionError::Busy)
+fn acquire_permit(semaphore: &Semaphore) -> Result<SemaphorePermit<'_>, ExtensionError> {
+    semaphore.try_acquire().map_err(|_| ExtensionError::Busy)
 }
 
-fn stopped(why: impl ToString) -> ExtensionError {
-    ExtensionError::Stopped(why.to_string())
+fn stopped_error(reason: impl ToString) -> ExtensionError {
+    ExtensionError::Stopped(reason.to_string())
 }
 
 #[async_trait]
 impl ExtensionRunner for NodeExtensions {
-    async fn check(&self, script: &str) -> Result<(), ExtensionError> {
-        self.run_script(&SandboxInput::reading(script), &mut ScriptLog::default()).await.map(drop)
+    async fn check_script(&self, script: &str) -> Result<(), ExtensionError> {
+        self.spawn_script(&SandboxInput::parse_only(script), &mut ScriptLog::default()).await.map(drop)
     }
 
-    async fn script(&self, script: &str, told: &ScriptInput) -> ExtensionOutcome {
-        let mut printed = ScriptLog::default();
-        let answer = self.run_script(&SandboxInput::running(script, told), &mut printed).await;
-        ExtensionOutcome { answer, printed }
+    async fn run_script(&self, script: &str, input: &ScriptInput) -> ExtensionOutcome {
+        let mut log = ScriptLog::default();
+        let result = self.spawn_script(&SandboxInput::with_input(script, input), &mut log).await;
+        ExtensionOutcome { result, log }
     }
 
-    fn allows(&self, name: &Identifier) -> bool {
+    fn allows_command(&self, name: &Identifier) -> bool {
         self.allowed.contains_key(name)
     }
 
-    async fn command(&self, name: &Identifier, told: &ScriptInput) -> ExtensionOutcome {
-        let mut printed = ScriptLog::default();
-        let answer = self.run_command(name, told, &mut printed).await;
-        ExtensionOutcome { answer, printed }
+    async fn run_command(&self, name: &Identifier, input: &ScriptInput) -> ExtensionOutcome {
+        let mut log = ScriptLog::default();
+        let result = self.spawn_command(name, input, &mut log).await;
+        ExtensionOutcome { result, log }
     }
 }
 
@@ -157,19 +159,19 @@ pub struct NoExtensions;
 
 #[async_trait]
 impl ExtensionRunner for NoExtensions {
-    async fn check(&self, _: &str) -> Result<(), ExtensionError> {
-        Err(stopped("this node does not run scripts"))
+    async fn check_script(&self, _: &str) -> Result<(), ExtensionError> {
+        Err(stopped_error("this node does not run scripts"))
     }
 
-    async fn script(&self, _: &str, _: &ScriptInput) -> ExtensionOutcome {
-        ExtensionOutcome::from(Err(stopped("this node does not run scripts")))
+    async fn run_script(&self, _: &str, _: &ScriptInput) -> ExtensionOutcome {
+        ExtensionOutcome::from(Err(stopped_error("this node does not run scripts")))
     }
 
-    fn allows(&self, _: &Identifier) -> bool {
+    fn allows_command(&self, _: &Identifier) -> bool {
         false
     }
 
-    async fn command(&self, name: &Identifier, _: &ScriptInput) -> ExtensionOutcome {
+    async fn run_command(&self, name: &Identifier, _: &ScriptInput) -> ExtensionOutcome {
         ExtensionOutcome::from(Err(ExtensionError::NotAllowed(name.clone())))
     }
 }
@@ -181,7 +183,7 @@ mod tests {
     use std::future::ready;
 
     /// The input of a command that ignores it.
-    fn told() -> ScriptInput {
+    fn script_input() -> ScriptInput {
         let user = BTreeMap::new();
         let form = BTreeMap::new();
         let values = BTreeMap::new();
@@ -197,11 +199,11 @@ mod tests {
         let commands = [("good", "echo '{}'; echo one >&2"), ("bad", "echo two >&2; exit 3")];
         let named = commands.map(|(name, script)| (name.parse::<Identifier>().unwrap(), allowed(script)));
         let extensions = NodeExtensions::new("/nowhere".into(), named.into());
-        let told = told();
+        let input = script_input();
         for (name, answers, text) in [("good", true, "one"), ("bad", false, "two")] {
-            let ran = extensions.command(&name.parse().unwrap(), &told).await;
-            assert_eq!(ran.answer.is_ok(), answers, "{name}");
-            let lines: Vec<_> = ran.printed.lines().map(|line| (line.line, line.text.as_str())).collect();
+            let ran = extensions.run_command(&name.parse().unwrap(), &input).await;
+            assert_eq!(ran.result.is_ok(), answers, "{name}");
+            let lines: Vec<_> = ran.log.lines().map(|line| (line.line, line.text.as_str())).collect();
             assert_eq!(lines, [(0, text)]);
         }
     }
@@ -217,20 +219,20 @@ mod tests {
         let allowed = AllowedCommand { program: "/bin/sh".into(), arguments };
         let name: Identifier = "wait".parse().unwrap();
         let extensions = NodeExtensions::new("/nowhere".into(), [(name.clone(), allowed)].into());
-        let told = told();
+        let input = script_input();
 
-        let mut running = extensions.command(&name, &told);
-        let mut finish = Box::pin(extensions.finish());
+        let mut running = extensions.run_command(&name, &input);
+        let mut finish = Box::pin(extensions.drain());
         tokio::select! {
             biased;
             _ = &mut running => panic!("the command waits"),
             () = &mut finish => panic!("the command runs"),
             () = ready(()) => {}
         }
-        assert_eq!(extensions.command(&name, &told).await.answer, Err(ExtensionError::Busy));
+        assert_eq!(extensions.run_command(&name, &input).await.result, Err(ExtensionError::Busy));
         let open = async { tokio::fs::write(&gate, "go\n").await.unwrap() };
-        let (answered, (), ()) = tokio::join!(running, finish, open);
-        assert_eq!(answered.answer, Ok(ScriptOutput::default()));
-        assert_eq!(extensions.command(&name, &told).await.answer, Err(ExtensionError::Busy));
+        let (output, (), ()) = tokio::join!(running, finish, open);
+        assert_eq!(output.result, Ok(ScriptOutput::default()));
+        assert_eq!(extensions.run_command(&name, &input).await.result, Err(ExtensionError::Busy));
     }
 }

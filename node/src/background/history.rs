@@ -40,7 +40,7 @@ pub(crate) struct NodeHistory {
     filler: HistoryFiller,
     /// The realm's database, with the settings that it was opened for.
     database: Mutex<Option<(HistoryDatabase, PersonalData, Arc<PostgresStore>)>>,
-    verifying: tokio::sync::Mutex<()>,
+    verify_lock: tokio::sync::Mutex<()>,
 }
 
 /// The embedded store, as peers read it.
@@ -48,8 +48,8 @@ struct PeerHistoryHandler(Arc<EmbeddedStore>);
 
 #[async_trait]
 impl HistorySource for PeerHistoryHandler {
-    async fn answer(&self, question: &[u8]) -> Option<Vec<u8>> {
-        peer::answer(&*self.0, question).await
+    async fn handle(&self, request: &[u8]) -> Option<Vec<u8>> {
+        peer::handle_request(&*self.0, request).await
     }
 }
 
@@ -62,62 +62,70 @@ impl NodeHistory {
         data: &DataDir,
     ) -> Arc<Self> {
         let keys = HistoryKeys::new(Arc::clone(&vault));
-        let embedded = Arc::new(EmbeddedStore::at(data.history(), keys.clone()));
+        let embedded = Arc::new(EmbeddedStore::new(data.history_file(), keys.clone()));
         cluster.share_history(Arc::new(PeerHistoryHandler(Arc::clone(&embedded))));
         let disk = Some(data.path().to_owned());
         let filler =
             HistoryFiller::new(Arc::clone(&cluster), Arc::clone(&vault), Arc::clone(&embedded), disk);
-        let (database, verifying) = Default::default();
-        Arc::new(Self { cluster, vault, clock, keys, embedded, filler, database, verifying })
+        let (database, verify_lock) = Default::default();
+        Arc::new(Self { cluster, vault, clock, keys, embedded, filler, database, verify_lock })
     }
 
-    fn open(&self, database: &HistoryDatabase, shown: PersonalData) -> Result<PostgresStore> {
-        let trusted = match database.authorities.trim() {
+    fn open_database(
+        &self,
+        database: &HistoryDatabase,
+        personal_data: PersonalData,
+    ) -> Result<PostgresStore> {
+        let roots = match database.authorities.trim() {
             _ if database.clear_text => Ok(RootCertStore::empty()),
-            "" => client::host_authorities(),
-            authorities => client::authorities(authorities.as_bytes()),
+            "" => client::system_roots(),
+            ca_pem => client::parse_roots(ca_pem.as_bytes()),
         };
-        let trusted =
-            trusted.map_err(|error| HistoryError(format!("PostgreSQL at {}: {error}", database.label())))?;
+        let roots =
+            roots.map_err(|error| HistoryError(format!("PostgreSQL at {}: {error}", database.label())))?;
         Ok(PostgresStore::new(
-            PostgresConnector { database: database.clone(), trusted, vault: Arc::clone(&self.vault) },
-            shown,
+            PostgresConnector { database: database.clone(), roots, vault: Arc::clone(&self.vault) },
+            personal_data,
         ))
     }
 
     /// The database that the configuration names.
     fn database(&self) -> Result<Option<Arc<PostgresStore>>> {
-        let state = self.cluster.local();
+        let state = self.cluster.local_state();
         let general = state.config().map(|config| &config.general);
-        let wanted =
+        let configured =
             general.and_then(|general| Some((general.history.database.as_ref()?, general.personal_data)));
-        let mut opened = self.database.lock().unwrap_or_else(PoisonError::into_inner);
-        if opened.as_ref().map(|(settings, shown, _)| (settings, *shown)) != wanted {
-            *opened = None;
-            if let Some((settings, shown)) = wanted {
-                *opened = Some((settings.clone(), shown, Arc::new(self.open(settings, shown)?)));
+        let mut cached = self.database.lock().unwrap_or_else(PoisonError::into_inner);
+        if cached.as_ref().map(|(settings, personal_data, _)| (settings, *personal_data)) != configured {
+            *cached = None;
+            if let Some((settings, personal_data)) = configured {
+                *cached = Some((
+                    settings.clone(),
+                    personal_data,
+                    Arc::new(self.open_database(settings, personal_data)?),
+                ));
             }
         }
-        Ok(opened.as_ref().map(|(_, _, database)| Arc::clone(database)))
+        Ok(cached.as_ref().map(|(_, _, database)| Arc::clone(database)))
     }
 
     /// The store that reports come from.
-    fn store(&self) -> Result<Arc<dyn HistoryStore>> {
+    fn active_store(&self) -> Result<Arc<dyn HistoryStore>> {
         Ok(match self.database()? {
             Some(database) => database,
             None => Arc::<EmbeddedStore>::clone(&self.embedded),
         })
     }
 
-    fn leads(&self) -> bool {
-        self.cluster.leadership().borrow().leader == Some(self.cluster.node())
+    fn is_leader(&self) -> bool {
+        self.cluster.leadership().borrow().leader == Some(self.cluster.node_id())
     }
 
     /// Stores what this node has applied in its embedded store.
     async fn catch_up(&self) -> Result<()> {
         let filled = async {
             loop {
-                match self.filler.fill().await? {
+                match self.filler.fill_batch().await? {
                     FillProgress::More => {}
                     FillProgress::Done => return Ok(true),
                     FillProgress::Waiting => return Ok(false),
@@ -125,66 +133,67 @@ impl NodeHistory {
             }
         };
         let is_filled: Result<bool> = timeout(CATCH_UP_TIMEOUT, filled).await.unwrap_or(Ok(false));
-        let copying = || HistoryError("this node is still copying the history from the voters".to_owned());
-        is_filled?.then_some(()).ok_or_else(copying)
+        let copying_error =
+            || HistoryError("this node is still copying the history from the voters".to_owned());
+        is_filled?.then_some(()).ok_or_else(copying_error)
     }
 
     /// Copies the embedded store's new entries to the database. Only the leader crosses a gap: another node may lack
     /// what the leader has.
-    async fn pass_on(&self, database: &PostgresStore) -> Result<()> {
-        let gaps = || if self.leads() { GapPolicy::Skip } else { GapPolicy::Stop };
+    async fn copy_to_database(&self, database: &PostgresStore) -> Result<()> {
+        let gaps = || if self.is_leader() { GapPolicy::Skip } else { GapPolicy::Stop };
         while copy_entries(&*self.embedded, database, gaps()).await?.is_some() {}
         Ok(())
     }
 
     /// Does the same for a reader, who does not wait long.
     async fn catch_up_database(&self, database: &PostgresStore) -> Result<()> {
-        let late = |_| {
+        let timeout_error = |_| {
             Err(HistoryError(format!(
                 "PostgreSQL at {} is slow, or is still being filled",
                 database.location()
             )))
         };
-        timeout(CATCH_UP_TIMEOUT, self.pass_on(database)).await.unwrap_or_else(late)
+        timeout(CATCH_UP_TIMEOUT, self.copy_to_database(database)).await.unwrap_or_else(timeout_error)
     }
 }
 
 #[async_trait]
 impl History for NodeHistory {
-    async fn read(
+    async fn read_entries(
         &self,
-        selection: &HistoryFilter,
+        filter: &HistoryFilter,
         before: Option<HistoryOffset>,
-        most: usize,
+        limit: usize,
     ) -> Result<Vec<(HistoryOffset, HistoryEntry)>> {
         if before.is_none() {
             match (self.catch_up().await, self.database()?) {
                 (filled, None) => filled?,
                 (Ok(()), Some(database)) => self.catch_up_database(&database).await?,
                 // The leader fills the database, whatever is wrong with another node's own store.
-                (Err(_), Some(_)) if !self.leads() => {}
+                (Err(_), Some(_)) if !self.is_leader() => {}
                 (Err(error), Some(_)) => return Err(error),
             }
         }
-        self.store()?.read(selection, before, most).await
+        self.active_store()?.read(filter, before, limit).await
     }
 
-    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<()> {
-        self.filler.check_room()?;
-        let Some(database) = self.database()? else { return self.embedded.keep_users(users).await };
-        let kept = self.embedded.keep_users(users.clone()).await;
-        database.keep_users(users).await.and(kept)
+    async fn store_users(&self, users: Vec<CensusUser>) -> Result<()> {
+        self.filler.check_disk_space()?;
+        let Some(database) = self.database()? else { return self.embedded.upsert_users(users).await };
+        let embedded_result = self.embedded.upsert_users(users.clone()).await;
+        database.upsert_users(users).await.and(embedded_result)
     }
 
     async fn users(&self) -> Result<Vec<CensusUser>> {
-        self.store()?.users(None, usize::MAX).await
+        self.active_store()?.users_after(None, usize::MAX).await
     }
 
     async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>> {
-        self.store()?.user(subject).await
+        self.active_store()?.find_user(subject).await
     }
 
-    async fn counted_at(&self) -> Result<Option<Timestamp>> {
-        self.store()?.counted_at().await
+    async fn last_census_at(&self) -> Result<Option<Timestamp>> {
+        self.active_store()?.last_census_at().await
     }
 }

@@ -20,7 +20,7 @@ use crate::http::services::NetworkServices;
 use crate::keys::keyring::Keyring;
 use http::{StatusCode, header};
 use message::WebhookMessage;
-use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadership, VaultError, fresh_uuid};
+use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadership, VaultError, random_uuid};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
@@ -47,37 +47,37 @@ const MIN_SKIPPED_RECORDS: u64 = 1_000;
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct WebhookTiming {
     /// How long new records wait for further ones, to be sent together.
-    pub(crate) gathering: Duration,
+    pub(crate) batch_delay: Duration,
     /// The time limit from connecting to the head of the answer.
-    pub(crate) patience: Duration,
+    pub(crate) request_timeout: Duration,
     /// The pause after a first failure. It doubles with each further one.
-    pub(crate) first_pause: Duration,
-    pub(crate) longest_pause: Duration,
+    pub(crate) initial_backoff: Duration,
+    pub(crate) max_backoff: Duration,
     /// The pause after an answer saying that the receiver is gone for good.
-    pub(crate) gone_pause: Duration,
+    pub(crate) gone_backoff: Duration,
 }
 
 impl Default for WebhookTiming {
     fn default() -> Self {
         Self {
-            gathering: Duration::from_secs(1),
-            patience: Duration::from_secs(15),
-            first_pause: Duration::from_secs(2),
-            longest_pause: Duration::from_secs(60),
-            gone_pause: Duration::from_secs(60 * 60),
+            batch_delay: Duration::from_secs(1),
+            request_timeout: Duration::from_secs(15),
+            initial_backoff: Duration::from_secs(2),
+            max_backoff: Duration::from_secs(60),
+            gone_backoff: Duration::from_secs(60 * 60),
         }
     }
 }
 
 impl WebhookTiming {
     /// How long to wait after this many failures in a row, the last one for this reason.
-    fn pause(&self, failures: u32, why: &WebhookSendError) -> Duration {
-        let doubled = 2_u32.saturating_pow(failures.saturating_sub(1));
-        let own = self.first_pause.saturating_mul(doubled).min(self.longest_pause);
-        match why {
-            WebhookSendError::Status(StatusCode::GONE, _) => self.gone_pause,
-            WebhookSendError::Status(_, Some(wanted)) => own.max(*wanted),
-            _ => own,
+    fn retry_delay(&self, failures: u32, error: &WebhookSendError) -> Duration {
+        let factor = 2_u32.saturating_pow(failures.saturating_sub(1));
+        let backoff = self.initial_backoff.saturating_mul(factor).min(self.max_backoff);
+        match error {
+            WebhookSendError::Status(StatusCode::GONE, _) => self.gone_backoff,
+            WebhookSendError::Status(_, Some(retry_after)) => backoff.max(*retry_after),
+            _ => backoff,
         }
     }
 }
@@ -107,7 +107,7 @@ enum WebhookSendError {
 
 impl WebhookSendError {
     /// What every node learns about the failure.
-    fn fault(&self) -> WebhookError {
+    fn to_webhook_error(&self) -> WebhookError {
         match self {
             Self::Secret(_) | Self::Trust(_) | Self::Header => WebhookError::Unusable,
             Self::Token(_) => WebhookError::NoToken,
@@ -162,48 +162,51 @@ enum WebhookTarget {
 }
 
 impl WebhookTarget {
-    fn of(webhook: &Webhook, proxy: Option<&OutgoingProxy>) -> Result<Self, WebhookSendError> {
+    fn for_webhook(webhook: &Webhook, proxy: Option<&OutgoingProxy>) -> Result<Self, WebhookSendError> {
         let host = webhook.url.host();
         let port = webhook.url.port();
         Ok(match &webhook.url {
             ReceiverUrl::Http(url) => {
-                let server =
-                    HttpEndpoint::new(host, port, url.is_secure().then(|| trusted(webhook)).transpose()?)?;
+                let server = HttpEndpoint::new(
+                    host,
+                    port,
+                    url.is_secure().then(|| trusted_roots(webhook)).transpose()?,
+                )?;
                 let authority = url.authority().to_owned();
                 let tokens = AccessTokenCache::default();
-                Self::Http { server: server.through(proxy), authority, path: url.path(), tokens }
+                Self::Http { server: server.with_proxy(proxy), authority, path: url.path(), tokens }
             }
-            ReceiverUrl::Syslog(_) => Self::Syslog(SyslogServer::new(host, port, trusted(webhook)?)?),
+            ReceiverUrl::Syslog(_) => Self::Syslog(SyslogServer::new(host, port, trusted_roots(webhook)?)?),
         })
     }
 }
 
-fn trusted(webhook: &Webhook) -> Result<RootCertStore, TrustError> {
+fn trusted_roots(webhook: &Webhook) -> Result<RootCertStore, TrustError> {
     match webhook.authorities.trim() {
-        "" => client::host_authorities(),
-        pem => client::authorities(pem.as_bytes()),
+        "" => client::system_roots(),
+        pem => client::parse_roots(pem.as_bytes()),
     }
 }
 
 /// Waits for a pause to end. An edit of the webhook ends it at once, and so does a test after the record `seen`.
-async fn rest(
+async fn wait_for_retry(
     states: &mut watch::Receiver<Arc<RealmState>>,
     webhook: &Webhook,
-    mut seen: u64,
-    pause: Duration,
+    mut last_seq: u64,
+    delay: Duration,
 ) {
     let woken = states.wait_for(|state| {
-        let after = std::mem::replace(&mut seen, state.totals().audit_seq);
-        !configured(state).contains(webhook)
+        let after = std::mem::replace(&mut last_seq, state.totals().audit_seq);
+        !configured_webhooks(state).contains(webhook)
             || state.audit_after(after).any(|record| record.event == AuditEvent::WebhookTested(webhook.id))
     });
     tokio::select! {
         true = async { woken.await.is_ok() } => {}
-        () = sleep(pause) => {}
+        () = sleep(delay) => {}
     }
 }
 
-fn configured(state: &RealmState) -> &[Webhook] {
+fn configured_webhooks(state: &RealmState) -> &[Webhook] {
     state.config().map_or(&[], |config| &config.general.webhooks)
 }
 
@@ -215,59 +218,60 @@ impl WebhookSender {
             let term = leadership.borrow_and_update().term_of(this.node);
             let leading = async {
                 match term {
-                    Some(term) => this.lead(term).await,
+                    Some(term) => this.run_as_leader(term).await,
                     None => std::future::pending().await,
                 }
             };
-            let goes_on = tokio::select! {
-                changed = leadership.wait_for(|now| now.term_of(this.node) != term) => changed.is_ok(),
+            let should_continue = tokio::select! {
+                changed = leadership.wait_for(|current| current.term_of(this.node) != term) => changed.is_ok(),
                 () = leading => false,
             };
-            if !goes_on {
+            if !should_continue {
                 return;
             }
         }
     }
 
     /// Keeps one task for each webhook. An edit ends none: its batch would count as one that crashed a node.
-    async fn lead(self: &Arc<Self>, term: u64) {
+    async fn run_as_leader(self: &Arc<Self>, term: u64) {
         let mut states = self.states.clone();
         // Dropping a set ends what is under way in it.
-        let mut errands: BTreeMap<WebhookId, JoinSet<()>> = BTreeMap::new();
+        let mut tasks: BTreeMap<WebhookId, JoinSet<()>> = BTreeMap::new();
         loop {
-            let ids =
-                |state: &RealmState| configured(state).iter().map(|webhook| webhook.id).collect::<Vec<_>>();
-            let present = ids(&states.borrow_and_update());
-            errands.retain(|id, _| present.contains(id));
-            for id in &present {
-                let errand = errands.entry(*id).or_default();
-                if errand.is_empty() {
-                    errand.spawn(Arc::clone(self).serve(term, *id));
+            let ids = |state: &RealmState| {
+                configured_webhooks(state).iter().map(|webhook| webhook.id).collect::<Vec<_>>()
+            };
+            let current_ids = ids(&states.borrow_and_update());
+            tasks.retain(|id, _| current_ids.contains(id));
+            for id in &current_ids {
+                let task = tasks.entry(*id).or_default();
+                if task.is_empty() {
+                    task.spawn(Arc::clone(self).run_webhook(term, *id));
                 }
             }
-            if states.wait_for(|now| ids(now) != present).await.is_err() {
+            if states.wait_for(|current| ids(current) != current_ids).await.is_err() {
                 return;
             }
         }
     }
 
     /// Sends records to one webhook while it is configured and this node leads. Each batch takes the present settings.
-    async fn serve(self: Arc<Self>, term: u64, id: WebhookId) {
+    async fn run_webhook(self: Arc<Self>, term: u64, id: WebhookId) {
         let mut states = self.states.clone();
-        let mut server = None;
+        let mut target = None;
         let mut until = None;
         let mut failures = 0_u32;
-        let mut before = None;
+        let mut previous = None;
         loop {
-            let (webhook, seen) = {
+            let (webhook, last_seq) = {
                 let state = states.borrow_and_update();
                 (
-                    configured(&state).iter().find(|webhook| webhook.id == id).cloned(),
+                    configured_webhooks(&state).iter().find(|webhook| webhook.id == id).cloned(),
                     state.totals().audit_seq,
                 )
             };
-            if webhook != before {
-                (server, until, failures, before) = (None, None, 0, webhook.clone());
+            if webhook != previous {
+                (target, until, failures, previous) = (None, None, 0, webhook.clone());
             }
             let Some(webhook) = webhook else {
                 if states.changed().await.is_err() {
@@ -275,15 +279,21 @@ impl WebhookSender {
                 }
                 continue;
             };
-            match self.advance(term, &webhook, &mut server, until).await {
+            match self.send_next_batch(term, &webhook, &mut target, until).await {
                 NextSend::Immediately => (until, failures) = (None, 0),
-                NextSend::Soon => sleep(self.timing.gathering).await,
-                NextSend::Retry(end, why) => {
+                NextSend::Soon => sleep(self.timing.batch_delay).await,
+                NextSend::Retry(end, error) => {
                     failures = failures.saturating_add(1);
                     until = Some(end);
                     // The host's trusted authorities may have changed by the next attempt.
-                    server = None;
-                    rest(&mut states, &webhook, seen, self.timing.pause(failures, &why)).await;
+                    target = None;
+                    wait_for_retry(
+                        &mut states,
+                        &webhook,
+                        last_seq,
+                        self.timing.retry_delay(failures, &error),
+                    )
+                    .await;
                 }
                 // New records may have arrived while that batch waited.
                 NextSend::OnNewRecords if until.is_some() => (until, failures) = (None, 0),
@@ -291,52 +301,54 @@ impl WebhookSender {
                     if states.changed().await.is_err() {
                         return;
                     }
-                    sleep(self.timing.gathering).await;
+                    sleep(self.timing.batch_delay).await;
                 }
             }
         }
     }
 
     /// Sends the next batch for a webhook, up to the given record or to the last one.
-    async fn advance(
+    async fn send_next_batch(
         &self,
         term: u64,
         webhook: &Webhook,
-        server: &mut Option<WebhookTarget>,
+        target: &mut Option<WebhookTarget>,
         until: Option<u64>,
     ) -> NextSend {
         let read = match self.reads.read_as_leader().await {
-            Ok(read) if read.term == term && self.keyring.holds_key() => read,
+            Ok(read) if read.term == term && self.keyring.has_keys() => read,
             _ => return NextSend::Soon,
         };
-        if !configured(&read.state).contains(webhook) {
+        if !configured_webhooks(&read.state).contains(webhook) {
             return NextSend::Soon;
         }
-        let (Some(batch), Some(progress), Some(realm)) =
-            (read.state.next_for(webhook, until), read.state.webhook(webhook.id), read.state.realm())
-        else {
+        let (Some(batch), Some(progress), Some(realm)) = (
+            read.state.next_batch(webhook, until),
+            read.state.webhook_progress(webhook.id),
+            read.state.realm(),
+        ) else {
             return NextSend::OnNewRecords;
         };
         let from = batch.after;
         let to = batch.to;
         if batch.is_empty() {
             if to.saturating_sub(from) >= MIN_SKIPPED_RECORDS {
-                self.move_on(webhook, from, WebhookStep::Skipped { to }).await;
+                self.commit_step(webhook, from, WebhookStep::Skipped { to }).await;
             }
             return NextSend::OnNewRecords;
         }
-        if progress.is_set_aside(self.clock.now()) {
-            self.note_failure(webhook, progress, &WebhookSendError::Quarantined, false).await;
+        if progress.is_suspended(self.clock.now()) {
+            self.record_failure(webhook, progress, &WebhookSendError::Quarantined, false).await;
             return NextSend::Retry(to, WebhookSendError::Quarantined);
         }
         let is_counted = read.state.level() >= FeatureLevel::SEVENTH;
-        if is_counted && !self.move_on(webhook, from, WebhookStep::Started).await {
+        if is_counted && !self.commit_step(webhook, from, WebhookStep::Started).await {
             return NextSend::Soon;
         }
-        match self.send(webhook, server, &read.state, realm.epoch, &batch).await {
+        match self.send(webhook, target, &read.state, realm.epoch, &batch).await {
             Ok(()) => {
-                self.move_on(webhook, from, WebhookStep::Delivered { to }).await;
-                if progress.trouble().is_some() {
+                self.commit_step(webhook, from, WebhookStep::Delivered { to }).await;
+                if progress.current_failure().is_some() {
                     tracing::info!(webhook = webhook.name, "a webhook accepts messages again");
                 }
                 if batch.records.len() == WebhookBatch::MAX_RECORDS {
@@ -345,9 +357,9 @@ impl WebhookSender {
                     NextSend::OnNewRecords
                 }
             }
-            Err(why) => {
-                self.note_failure(webhook, progress, &why, is_counted).await;
-                NextSend::Retry(to, why)
+            Err(error) => {
+                self.record_failure(webhook, progress, &error, is_counted).await;
+                NextSend::Retry(to, error)
             }
         }
     }
@@ -362,67 +374,68 @@ impl WebhookSender {
     ) -> Result<(), WebhookSendError> {
         let server = match server {
             Some(server) => server,
-            None => server.insert(WebhookTarget::of(webhook, self.services.proxy.as_ref())?),
+            None => server.insert(WebhookTarget::for_webhook(webhook, self.services.proxy.as_ref())?),
         };
-        let body = self.body(state, webhook, batch).await;
+        let body = self.render_body(state, webhook, batch).await;
         let (server, authority, path, tokens) = match &*server {
             WebhookTarget::Http { server, authority, path, tokens } => (server, authority, path, tokens),
             WebhookTarget::Syslog(server) => {
-                return timeout(self.timing.patience, server.send(&body.bytes))
+                return timeout(self.timing.request_timeout, server.send(&body.bytes))
                     .await
                     .map_err(|_| WebhookSendError::Timeout)?;
             }
         };
         let message = WebhookMessage::new(webhook, epoch, batch, body);
-        let authorization = self.authorization(webhook, tokens).await?;
-        let mut headers = message.headers(webhook, &self.keyring, self.clock.now())?;
+        let authorization = self.authorization_header(webhook, tokens).await?;
+        let mut headers = message.signed_headers(webhook, &self.keyring, self.clock.now())?;
         headers.extend(authorization.map(|value| (header::AUTHORIZATION, value)));
-        let posted = server.post(authority, path, headers, message.into_body());
-        let answer = timeout(self.timing.patience, posted).await.map_err(|_| WebhookSendError::Timeout)??;
-        if answer.status().is_success() {
+        let request = server.post(authority, path, headers, message.into_body());
+        let response =
+            timeout(self.timing.request_timeout, request).await.map_err(|_| WebhookSendError::Timeout)??;
+        if response.status().is_success() {
             return Ok(());
         }
-        Err(WebhookSendError::Status(answer.status(), answer.retry_after()))
+        Err(WebhookSendError::Status(response.status(), response.retry_after()))
     }
 
     /// Records the failure for every node. If it is already known, a further record is needed only where the batch
     /// would otherwise count as unfinished.
-    async fn note_failure(
+    async fn record_failure(
         &self,
         webhook: &Webhook,
         progress: &WebhookProgress,
-        why: &WebhookSendError,
+        error: &WebhookSendError,
         is_counted: bool,
     ) {
-        let fault = why.fault();
-        if progress.trouble().is_some_and(|known| known.fault == fault) {
-            tracing::debug!(webhook = webhook.name, %why, "a webhook still accepts no messages");
+        let kind = error.to_webhook_error();
+        if progress.current_failure().is_some_and(|last_failure| last_failure.error == kind) {
+            tracing::debug!(webhook = webhook.name, why = %error, "a webhook still accepts no messages");
             if !is_counted {
                 return;
             }
         } else {
-            tracing::warn!(webhook = webhook.name, %why, "a webhook did not accept a message; sending it again until it does");
+            tracing::warn!(webhook = webhook.name, why = %error, "a webhook did not accept a message; sending it again until it does");
         }
-        self.move_on(webhook, progress.place, WebhookStep::Failed(fault)).await;
+        self.commit_step(webhook, progress.position, WebhookStep::Failed(kind)).await;
     }
 
     /// Commits a step and keeps trying until that succeeds, because otherwise the webhook would get accepted records
     /// again. Returns whether the webhook was still at this position.
-    async fn move_on(&self, webhook: &Webhook, from: u64, step: WebhookStep) -> bool {
+    async fn commit_step(&self, webhook: &Webhook, from: u64, step: WebhookStep) -> bool {
         loop {
             let at = self.clock.now();
-            let request = RequestId::internal(at, fresh_uuid(self.entropy.as_ref()));
+            let request = RequestId::internal(at, random_uuid(self.entropy.as_ref()));
             let action = Action::MoveWebhook { webhook: webhook.id, from, step: step.clone() };
             let command = Command { request, at, actor: Actor::Realm, detail: None, action };
             match self.consensus.propose(command).await {
                 Ok(Ok(_)) => return true,
                 Ok(Err(Rejection::ConditionFailed { .. } | Rejection::NotFound)) => return false,
                 // For example, the clock was set back. The records are still not sent again.
-                Ok(Err(refused)) => {
-                    tracing::debug!(webhook = webhook.name, %refused, "could not record a webhook's progress yet");
-                    sleep(self.timing.longest_pause).await;
+                Ok(Err(rejection)) => {
+                    tracing::debug!(webhook = webhook.name, refused = %rejection, "could not record a webhook's progress yet");
+                    sleep(self.timing.max_backoff).await;
                 }
-                Err(_) => sleep(self.timing.gathering).await,
+                Err(_) => sleep(self.timing.batch_delay).await,
             }
         }
     }

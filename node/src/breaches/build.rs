@@ -53,26 +53,26 @@ pub struct BuildSummary {
     pub passwords: u64,
     pub bytes: u64,
     /// How many lines were not passwords.
-    pub unread: u64,
+    pub skipped_lines: u64,
     /// Whether the list is long but lacks the most common passwords.
-    pub is_odd: bool,
+    pub lacks_common_passwords: bool,
     /// How the lines of a list of words were read, unless they were plain passwords.
-    pub reading: Option<&'static str>,
+    pub format_note: Option<&'static str>,
 }
 
 #[derive(Debug, thiserror::Error)]
 pub enum BuildError {
     #[error("{}: {source}", path.display())]
     Io { path: PathBuf, source: io::Error },
-    #[error("{}, line {line}: {why}", path.display())]
+    #[error("{}, line {line}: {reason}", path.display())]
     Line {
         path: PathBuf,
         /// Counted from 1.
         line: u64,
-        why: &'static str,
+        reason: &'static str,
     },
-    #[error("{}: {why}", path.display())]
-    NotText { path: PathBuf, why: DecodeTextError },
+    #[error("{}: {reason}", path.display())]
+    NotText { path: PathBuf, reason: DecodeTextError },
     #[error("{}: the list contains no passwords", .0.display())]
     Empty(PathBuf),
     /// The hashes are of a kind that nodes do not compute.
@@ -98,33 +98,40 @@ impl BuildError {
 /// Returns a [`BuildError`]. An existing file then stays unchanged.
 pub fn build(
     list: &Path,
-    form: ListFormat,
-    to: &Path,
-    tell: &mut dyn FnMut(u64, u64),
+    format: ListFormat,
+    output: &Path,
+    on_progress: &mut dyn FnMut(u64, u64),
 ) -> Result<BuildSummary, BuildError> {
-    let mut source = ListSource::open(list, tell)?;
-    let beside = to.with_added_extension("new");
+    let mut source = ListSource::open(list, on_progress)?;
+    let temp_path = output.with_added_extension("new");
     let identity = |path: &Path| path.metadata().ok().map(|file| (file.dev(), file.ino()));
-    if [identity(to), identity(&beside)].contains(&identity(list)) {
+    if [identity(output), identity(&temp_path)].contains(&identity(list)) {
         return Err(BuildError::SameFile(list.to_owned()));
     }
-    let made = match form {
-        ListFormat::Hashes => hashes(&mut source, &beside),
-        ListFormat::Words => words::read(&mut source, &beside),
+    let parsed = match format {
+        ListFormat::Hashes => read_hashes(&mut source, &temp_path),
+        ListFormat::Words => words::read(&mut source, &temp_path),
     };
-    let kept = made.and_then(|made| {
-        let ParsedList { writer, sample, unread, reading } =
-            made.ok_or_else(|| BuildError::Empty(list.to_owned()))?;
-        let head = writer.end()?;
-        let is_odd = look_again(list, &beside, &sample)? && head.entries >= LARGE_LIST_LEN;
-        std::fs::rename(&beside, to).map_err(BuildError::io(to))?;
-        Ok(BuildSummary { passwords: head.entries, bytes: head.length(), unread, is_odd, reading })
+    let result = parsed.and_then(|parsed| {
+        let ParsedList { writer, sample, skipped_lines, format_note } =
+            parsed.ok_or_else(|| BuildError::Empty(list.to_owned()))?;
+        let header = writer.finish()?;
+        let lacks_common_passwords =
+            verify_sample(list, &temp_path, &sample)? && header.entries >= LARGE_LIST_LEN;
+        std::fs::rename(&temp_path, output).map_err(BuildError::io(output))?;
+        Ok(BuildSummary {
+            passwords: header.entries,
+            bytes: header.file_len(),
+            skipped_lines,
+            lacks_common_passwords,
+            format_note,
+        })
     });
-    if kept.is_err() {
+    if result.is_err() {
         // The incomplete file is useless, and it may not exist yet.
-        let _ = std::fs::remove_file(&beside);
+        let _ = std::fs::remove_file(&temp_path);
     }
-    kept
+    result
 }
 
 /// The result of reading a list.
@@ -132,28 +139,28 @@ struct ParsedList {
     writer: BreachFileWriter,
     /// Hashes to look up again.
     sample: HashSample,
-    unread: u64,
-    reading: Option<&'static str>,
+    skipped_lines: u64,
+    format_note: Option<&'static str>,
 }
 
 /// Looks the sample up in the new file. Returns whether the list lacks the most common passwords.
-fn look_again(list: &Path, made: &Path, sample: &HashSample) -> Result<bool, BuildError> {
-    let mut file = BreachFile(made.to_owned()).open().map_err(BuildError::io(made))?;
-    let head = file.head();
-    let mut holds = |key| file.holds_key(key).map_err(BuildError::io(made));
+fn verify_sample(list: &Path, output: &Path, sample: &HashSample) -> Result<bool, BuildError> {
+    let mut file = BreachFile(output.to_owned()).open().map_err(BuildError::io(output))?;
+    let header = file.header();
+    let mut contains = |key| file.contains_prefix(key).map_err(BuildError::io(output));
     for key in &sample.keys {
-        if !holds(*key)? {
-            return Err(BuildError::MissingPasswords(made.to_owned()));
+        if !contains(*key)? {
+            return Err(BuildError::MissingPasswords(output.to_owned()));
         }
     }
-    let mut known = 0;
-    let mut known_as_md5 = 0;
+    let mut hits = 0;
+    let mut md5_hits = 0;
     for (password, md5) in COMMON_PASSWORDS {
-        known += usize::from(holds(head.hash.key(password))?);
-        known_as_md5 += usize::from(head.hash == HashAlgorithm::Ntlm && holds(md5)?);
+        hits += usize::from(contains(header.hash.hash_prefix(password))?);
+        md5_hits += usize::from(header.hash == HashAlgorithm::Ntlm && contains(md5)?);
     }
     // One match may be a coincidence, two hardly ever are.
-    if known_as_md5 > known.max(1) { Err(BuildError::Md5Hashes(list.to_owned())) } else { Ok(known == 0) }
+    if md5_hits > hits.max(1) { Err(BuildError::Md5Hashes(list.to_owned())) } else { Ok(hits == 0) }
 }
 
 /// A sample of the hashes from all parts of the list.
@@ -162,13 +169,13 @@ struct HashSample {
     keys: Vec<u64>,
     /// The distance between two hashes of the sample.
     step: u64,
-    left: u64,
+    to_skip: u64,
 }
 
 impl HashSample {
-    fn offer(&mut self, key: u64) {
-        if self.left > 0 {
-            self.left -= 1;
+    fn observe(&mut self, key: u64) {
+        if self.to_skip > 0 {
+            self.to_skip -= 1;
             return;
         }
         if self.keys.len() == MAX_SAMPLE_SIZE {
@@ -180,38 +187,40 @@ impl HashSample {
             self.step = self.step.saturating_mul(2).saturating_add(1);
         }
         self.keys.push(key);
-        self.left = self.step;
+        self.to_skip = self.step;
     }
 }
 
-fn hashes(source: &mut ListSource<'_>, to: &Path) -> Result<Option<ParsedList>, BuildError> {
-    let mut begun: Option<(HashAlgorithm, u64, BreachFileWriter)> = None;
+fn read_hashes(source: &mut ListSource<'_>, output: &Path) -> Result<Option<ParsedList>, BuildError> {
+    let mut state: Option<(HashAlgorithm, u64, BreachFileWriter)> = None;
     let mut sample = HashSample::default();
-    while let Some(line) = source.next()? {
+    while let Some(line) = source.next_line()? {
         if line.as_bytes().trim_ascii().is_empty() {
             continue;
         }
-        let Some((hash, key)) = hash_of(line.as_bytes()) else { return Err(source.wrong(NOT_A_HASH)) };
-        let (sort, last, writer) = match &mut begun {
-            Some(begun) => begun,
-            None => begun.insert((
+        let Some((hash, key)) = parse_hash_line(line.as_bytes()) else {
+            return Err(source.line_error(NOT_A_HASH));
+        };
+        let (algorithm, last, writer) = match &mut state {
+            Some(state) => state,
+            None => state.insert((
                 hash,
                 key,
-                BreachFileWriter::create(to, hash, source.length / shortest_line(hash))?,
+                BreachFileWriter::create(output, hash, source.length / min_line_len(hash))?,
             )),
         };
-        if *sort != hash || key < *last {
-            return Err(source.wrong(NOT_SORTED));
+        if *algorithm != hash || key < *last {
+            return Err(source.line_error(NOT_SORTED));
         }
         *last = key;
-        writer.put(key)?;
-        sample.offer(key);
+        writer.append(key)?;
+        sample.observe(key);
     }
-    Ok(begun.map(|(.., writer)| ParsedList { writer, sample, unread: 0, reading: None }))
+    Ok(state.map(|(.., writer)| ParsedList { writer, sample, skipped_lines: 0, format_note: None }))
 }
 
 /// The shortest line of a published list, in bytes.
-fn shortest_line(hash: HashAlgorithm) -> u64 {
+fn min_line_len(hash: HashAlgorithm) -> u64 {
     match hash {
         HashAlgorithm::Sha1 => 43,
         HashAlgorithm::Ntlm => 35,
@@ -219,12 +228,12 @@ fn shortest_line(hash: HashAlgorithm) -> u64 {
 }
 
 /// The first eight bytes of the hash on a line.
-pub(super) fn hash_of(line: &[u8]) -> Option<(HashAlgorithm, u64)> {
+pub(super) fn parse_hash_line(line: &[u8]) -> Option<(HashAlgorithm, u64)> {
     let line = line.trim_ascii();
     let mut parts = line.splitn(2, |byte| matches!(byte, b':' | b',' | b';' | b'\t'));
     let hash = parts.next()?;
     let count = parts.next();
-    let sort = match hash.len() {
+    let algorithm = match hash.len() {
         40 => HashAlgorithm::Sha1,
         32 => HashAlgorithm::Ntlm,
         _ => return None,
@@ -232,42 +241,42 @@ pub(super) fn hash_of(line: &[u8]) -> Option<(HashAlgorithm, u64)> {
     let is_count = count.is_none_or(|count| !count.is_empty() && count.iter().all(u8::is_ascii_digit));
     let is_hash = is_count && hash.iter().all(u8::is_ascii_hexdigit);
     let first = hash.iter().take(16).filter_map(|digit| char::from(*digit).to_digit(16));
-    is_hash.then(|| (sort, first.fold(0, |key, digit| key << 4 | u64::from(digit))))
+    is_hash.then(|| (algorithm, first.fold(0, |key, digit| key << 4 | u64::from(digit))))
 }
 
 struct ListSource<'t> {
     path: PathBuf,
     lines: LineReader<BufReader<File>>,
     length: u64,
-    tell: &'t mut dyn FnMut(u64, u64),
+    on_progress: &'t mut dyn FnMut(u64, u64),
 }
 
 impl<'t> ListSource<'t> {
-    fn open(path: &Path, tell: &'t mut dyn FnMut(u64, u64)) -> Result<Self, BuildError> {
+    fn open(path: &Path, on_progress: &'t mut dyn FnMut(u64, u64)) -> Result<Self, BuildError> {
         let file = File::open(path).map_err(BuildError::io(path))?;
         let length = file.metadata().map_err(BuildError::io(path))?.len();
         let lines = LineReader::new(BufReader::with_capacity(BUFFER_BYTES, file));
-        Ok(Self { path: path.to_owned(), lines, length, tell })
+        Ok(Self { path: path.to_owned(), lines, length, on_progress })
     }
 
     /// The next line, which may be empty.
-    fn next(&mut self) -> Result<Option<RawLine<'_>>, BuildError> {
-        if self.lines.number().is_multiple_of(PROGRESS_INTERVAL_LINES) {
-            (self.tell)(self.lines.bytes(), self.length);
+    fn next_line(&mut self) -> Result<Option<RawLine<'_>>, BuildError> {
+        if self.lines.line_number().is_multiple_of(PROGRESS_INTERVAL_LINES) {
+            (self.on_progress)(self.lines.bytes_read(), self.length);
         }
         let path = &self.path;
         self.lines.next_line().map_err(|error| match error {
             LineError::Io(source) => BuildError::io(path)(source),
-            LineError::NotText(why) => BuildError::NotText { path: path.clone(), why },
+            LineError::NotText(reason) => BuildError::NotText { path: path.clone(), reason },
         })
     }
 
-    fn wrong(&self, why: &'static str) -> BuildError {
-        self.wrong_at(self.lines.number(), why)
+    fn line_error(&self, reason: &'static str) -> BuildError {
+        self.line_error_at(self.lines.line_number(), reason)
     }
 
-    fn wrong_at(&self, line: usize, why: &'static str) -> BuildError {
-        BuildError::Line { path: self.path.clone(), line: line as u64, why }
+    fn line_error_at(&self, line: usize, reason: &'static str) -> BuildError {
+        BuildError::Line { path: self.path.clone(), line: line as u64, reason }
     }
 }
 
@@ -275,53 +284,54 @@ impl<'t> ListSource<'t> {
 struct BreachFileWriter {
     path: PathBuf,
     out: BufWriter<File>,
-    head: BreachListHeader,
+    header: BreachListHeader,
     /// The number of the first entry of each bucket so far.
-    first: Vec<u64>,
+    bucket_starts: Vec<u64>,
     last: Option<(u64, [u8; 3])>,
 }
 
 impl BreachFileWriter {
     /// Creates a file for about this many passwords.
     fn create(path: &Path, hash: HashAlgorithm, passwords: u64) -> Result<Self, BuildError> {
-        let begun = File::create(path).and_then(|file| {
+        let opened = File::create(path).and_then(|file| {
             let mut out = BufWriter::with_capacity(BUFFER_BYTES, file);
             out.seek(SeekFrom::Start(HEADER_BYTES)).map(|_| out)
         });
-        let out = begun.map_err(BuildError::io(path))?;
-        let head = BreachListHeader { hash, bits: BreachListHeader::bits_for(passwords), entries: 0 };
-        Ok(Self { path: path.to_owned(), out, head, first: Vec::new(), last: None })
+        let out = opened.map_err(BuildError::io(path))?;
+        let header =
+            BreachListHeader { hash, bucket_bits: BreachListHeader::bucket_bits_for(passwords), entries: 0 };
+        Ok(Self { path: path.to_owned(), out, header, bucket_starts: Vec::new(), last: None })
     }
 
     /// Adds the next hash in order. A hash with the same entry as the last one is skipped.
-    fn put(&mut self, key: u64) -> Result<(), BuildError> {
-        let (bucket, entry) = self.head.place(key);
+    fn append(&mut self, key: u64) -> Result<(), BuildError> {
+        let (bucket, entry) = self.header.locate(key);
         if self.last.replace((bucket, entry)) == Some((bucket, entry)) {
             return Ok(());
         }
-        self.begin(bucket);
-        self.head.entries = self.head.entries.saturating_add(1);
+        self.start_bucket(bucket);
+        self.header.entries = self.header.entries.saturating_add(1);
         self.out.write_all(&entry).map_err(BuildError::io(&self.path))
     }
 
     /// Records where this bucket begins, and also every empty bucket before it.
-    fn begin(&mut self, bucket: u64) {
-        while self.first.len() as u64 <= bucket {
-            self.first.push(self.head.entries);
+    fn start_bucket(&mut self, bucket: u64) {
+        while self.bucket_starts.len() as u64 <= bucket {
+            self.bucket_starts.push(self.header.entries);
         }
     }
 
-    fn end(mut self) -> Result<BreachListHeader, BuildError> {
-        self.begin(1 << self.head.bits);
+    fn finish(mut self) -> Result<BreachListHeader, BuildError> {
+        self.start_bucket(1 << self.header.bucket_bits);
         let written = (|| {
-            for number in &self.first {
+            for number in &self.bucket_starts {
                 self.out.write_all(&number.to_be_bytes())?;
             }
             self.out.seek(SeekFrom::Start(0))?;
-            self.out.write_all(&self.head.write())?;
+            self.out.write_all(&self.header.to_bytes())?;
             self.out.flush()?;
             self.out.get_ref().sync_all()
         })();
-        written.map(|()| self.head).map_err(BuildError::io(&self.path))
+        written.map(|()| self.header).map_err(BuildError::io(&self.path))
     }
 }

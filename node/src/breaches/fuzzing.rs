@@ -6,7 +6,7 @@ use super::{build, hash_export};
 pub(crate) fn lines(data: &[u8]) {
     build::words::fuzz(&String::from_utf8_lossy(data));
     for line in data.split(|byte| *byte == b'\n') {
-        build::hash_of(line);
-        str::from_utf8(line).ok().and_then(hash_export::entry);
+        build::parse_hash_line(line);
+        str::from_utf8(line).ok().and_then(hash_export::parse_line);
     }
 }

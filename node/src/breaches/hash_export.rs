@@ -35,49 +35,50 @@ pub enum ExportError {
 
 /// Reads the output of `pdbedit -Lw`, or that of DSInternals in the view `HashcatNT` or `PWDump`.
 pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<BreachFindings, ExportError> {
-    let mut list = file.open().map_err(|error| file.told(&error))?;
-    if list.head().hash != HashAlgorithm::Ntlm {
+    let mut list = file.open().map_err(|error| file.error_with_path(&error))?;
+    if list.header().hash != HashAlgorithm::Ntlm {
         return Err(ExportError::NotNtlm);
     }
     let mut lines = LineReader::new(export);
     let mut findings = BreachFindings::default();
     loop {
-        let number = lines.number() + 1;
+        let line_number = lines.line_number() + 1;
         let line = lines.next_line().map_err(|error| match error {
             LineError::Io(error) => ExportError::Io(error),
-            LineError::NotText(why) => ExportError::NotText(why),
+            LineError::NotText(error) => ExportError::NotText(error),
         })?;
         let Some(line) = line else {
             return if findings.checked > 0 { Ok(findings) } else { Err(ExportError::Empty) };
         };
-        let text = line.text().ok_or(ExportError::Line(number))?;
+        let text = line.text().ok_or(ExportError::Line(line_number))?;
         if text.trim().is_empty() {
             continue;
         }
-        let (account, key) = entry(&text).ok_or(ExportError::Line(number))?;
+        let (account, key) = parse_line(&text).ok_or(ExportError::Line(line_number))?;
         // Computers have random passwords, of which one in 65,000 would be found by mistake.
-        let Some(key) = key.filter(|_| !account.ends_with('$') && !is_earlier_password(account)) else {
+        let Some(key) = key.filter(|_| !account.ends_with('$') && !is_history_entry(account)) else {
             continue;
         };
         findings.checked += 1;
-        if list.holds_key(key).map_err(|error| file.told(&error))? {
+        if list.contains_prefix(key).map_err(|error| file.error_with_path(&error))? {
             findings.breached.push(account.to_owned());
         }
     }
 }
 
 /// Some exports list earlier passwords as `alice_history0`.
-fn is_earlier_password(account: &str) -> bool {
+fn is_history_entry(account: &str) -> bool {
     account.rsplit_once("_history").is_some_and(|(_, number)| number.parse::<u16>().is_ok())
 }
 
 /// The account on a line, and the first eight bytes of its hash if it has a password.
-pub(super) fn entry(line: &str) -> Option<(&str, Option<u64>)> {
+pub(super) fn parse_line(line: &str) -> Option<(&str, Option<u64>)> {
     let (account, hash) = match line.trim().split(':').collect::<Vec<_>>().as_slice() {
         [account, hash] | [account, _, _, hash, ..] => (*account, *hash),
         _ => return None,
     };
-    if hash.is_empty() || ["NO PASSWORD", "NO NT-HASH", "XXXX"].iter().any(|none| hash.starts_with(none)) {
+    if hash.is_empty() || ["NO PASSWORD", "NO NT-HASH", "XXXX"].iter().any(|marker| hash.starts_with(marker))
+    {
         return Some((account, None));
     }
     let is_hash = hash.len() == 32 && hash.bytes().all(|byte| byte.is_ascii_hexdigit());
@@ -137,7 +138,7 @@ mod tests {
     proptest! {
         #[test]
         fn any_line_is_read_without_a_panic(line in "[:aF0é$ ]{0,40}|a:\\PC{32}") {
-            let _ = entry(&line);
+            let _ = parse_line(&line);
         }
     }
 }

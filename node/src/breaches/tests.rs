@@ -30,41 +30,41 @@ fn published(passwords: &[String], hash: HashAlgorithm) -> String {
 }
 
 /// The file that is built from a list.
-fn made(folder: &tempfile::TempDir, list: &str, form: ListFormat) -> Result<BreachFile, BuildError> {
+fn made(folder: &tempfile::TempDir, list: &str, format: ListFormat) -> Result<BreachFile, BuildError> {
     let from = folder.path().join("list.txt");
     let to = folder.path().join("list");
     std::fs::write(&from, list).unwrap();
-    build(&from, form, &to, &mut |_, _| {}).map(|_| BreachFile(to))
+    build(&from, format, &to, &mut |_, _| {}).map(|_| BreachFile(to))
 }
 
 #[test]
 fn hashes_are_those_that_are_published() {
     // The hashes of "password", as Have I Been Pwned lists them.
-    assert_eq!(HashAlgorithm::Sha1.key("password"), 0x5BAA_61E4_C9B9_3F3F);
-    assert_eq!(HashAlgorithm::Ntlm.key("password"), 0x8846_F7EA_EE8F_B117);
+    assert_eq!(HashAlgorithm::Sha1.hash_prefix("password"), 0x5BAA_61E4_C9B9_3F3F);
+    assert_eq!(HashAlgorithm::Ntlm.hash_prefix("password"), 0x8846_F7EA_EE8F_B117);
 }
 
 #[test]
 fn a_password_is_found_in_every_form_of_list_and_others_hardly_ever() {
     let folder = tempfile::tempdir().unwrap();
     let known: Vec<String> = (0..20_000).map(|number| format!("Known-{number}-ü")).collect();
-    for (list, form) in [
+    for (list, format) in [
         (published(&known, HashAlgorithm::Sha1), ListFormat::Hashes),
         (published(&known, HashAlgorithm::Ntlm), ListFormat::Hashes),
         (known.join("\n"), ListFormat::Words),
     ] {
-        let file = made(&folder, &list, form).unwrap();
-        let entries = file.check().unwrap();
+        let file = made(&folder, &list, format).unwrap();
+        let entries = file.count_entries().unwrap();
         assert!((19_990..=20_000).contains(&entries), "{entries}: hardly two fall together");
-        let found = |word: &str| file.holds(&password(word)).unwrap();
-        assert!(known.iter().all(|word| found(word)), "{form:?}");
+        let found = |word: &str| file.contains(&password(word)).unwrap();
+        assert!(known.iter().all(|word| found(word)), "{format:?}");
         let false_alarms = (0..20_000).filter(|number| found(&format!("Other-{number}"))).count();
         assert!(false_alarms < 10, "{false_alarms} of 20000");
     }
 }
 
 #[test]
-fn a_list_that_is_not_one_is_refused_by_its_line_and_nothing_of_it_is_told() {
+fn malformed_list_error_has_line_but_no_content() {
     let folder = tempfile::tempdir().unwrap();
     let list = published(&["one".into(), "two".into(), "three".into()], HashAlgorithm::Sha1);
     let whole = made(&folder, &list, ListFormat::Hashes).unwrap();
@@ -73,12 +73,12 @@ fn a_list_that_is_not_one_is_refused_by_its_line_and_nothing_of_it_is_told() {
     let mixed = format!("{}\n{}", lines[0], published(&["x".into()], HashAlgorithm::Ntlm));
     for (wrong, line) in [(turned, 2), (mixed, 2), (format!("{}\n\nSecret-1\n", lines[0]), 3)] {
         let error = made(&folder, &wrong, ListFormat::Hashes).unwrap_err();
-        let told = error.to_string();
-        assert!(matches!(error, BuildError::Line { line: told, .. } if told == line), "{told}");
-        assert!(!told.contains("Secret") && !told.contains(&lines[0][..10]), "{told}");
+        let message = error.to_string();
+        assert!(matches!(error, BuildError::Line { line: message, .. } if message == line), "{message}");
+        assert!(!message.contains("Secret") && !message.contains(&lines[0][..10]), "{message}");
     }
     assert!(matches!(made(&folder, "\n\n", ListFormat::Words), Err(BuildError::Empty(_))));
-    assert!(whole.holds(&password("two")).unwrap(), "what was there before stays");
+    assert!(whole.contains(&password("two")).unwrap(), "what was there before stays");
     let left = std::fs::read_dir(folder.path()).unwrap().count();
     assert_eq!(left, 2, "nothing half-made is left");
 }
@@ -90,9 +90,9 @@ fn a_file_that_is_not_whole_says_so_instead_of_no() {
     let bytes = std::fs::read(&file.0).unwrap();
     let fails = |bytes: &[u8], why: &str| {
         std::fs::write(&file.0, bytes).unwrap();
-        let error = file.holds(&password("Secret-1")).unwrap_err().to_string();
+        let error = file.contains(&password("Secret-1")).unwrap_err().to_string();
         assert!(error.contains(why) && !error.contains("Secret"), "{error}");
-        assert_eq!(file.check().is_err(), why != "damaged");
+        assert_eq!(file.count_entries().is_err(), why != "damaged");
     };
     for length in 0..bytes.len() {
         fails(
@@ -106,7 +106,7 @@ fn a_file_that_is_not_whole_says_so_instead_of_no() {
     damaged[end..].fill(0xff);
     fails(&damaged, "damaged");
     std::fs::remove_file(&file.0).unwrap();
-    assert!(file.check().is_err() && file.holds(&password("one")).is_err());
+    assert!(file.count_entries().is_err() && file.contains(&password("one")).is_err());
 }
 
 fn utf16(text: &str) -> Vec<u8> {
@@ -114,12 +114,12 @@ fn utf16(text: &str) -> Vec<u8> {
 }
 
 /// Builds a file from the bytes of a list.
-fn made_of(list: &[u8], form: ListFormat) -> Result<(BuildSummary, BreachFile), BuildError> {
+fn made_of(list: &[u8], format: ListFormat) -> Result<(BuildSummary, BreachFile), BuildError> {
     let folder = tempfile::tempdir().unwrap().keep();
     let from = folder.join("list.txt");
     let to = folder.join("list");
     std::fs::write(&from, list).unwrap();
-    build(&from, form, &to, &mut |_, _| {}).map(|built| (built, BreachFile(to)))
+    build(&from, format, &to, &mut |_, _| {}).map(|built| (built, BreachFile(to)))
 }
 
 #[test]
@@ -150,25 +150,25 @@ fn passwords_are_found_however_their_list_was_saved() {
         ("quoted", format!("#TYPE x\n{}", lines(|word| format!("\"{word}\"\r\n"))).into_bytes()),
     ] {
         let (built, file) = made_of(&saved, ListFormat::Words).unwrap();
-        assert!(words.iter().all(|word| file.holds(&password(word)).unwrap()), "{form}");
-        assert_eq!(built.unread, 0, "{form}");
+        assert!(words.iter().all(|word| file.contains(&password(word)).unwrap()), "{form}");
+        assert_eq!(built.skipped_lines, 0, "{form}");
     }
 }
 
 #[test]
-fn a_password_with_blanks_around_it_on_the_list_is_found_with_and_without_them() {
+fn padded_list_entry_matches_with_and_without_whitespace() {
     let folder = tempfile::tempdir().unwrap();
     let file = made(&folder, "letmein  \n\tsummer\n   \nwinter\n", ListFormat::Words).unwrap();
     for known in ["letmein", "letmein  ", "summer", "winter"] {
-        assert!(file.holds(&password(known)).unwrap(), "{known:?}");
+        assert!(file.contains(&password(known)).unwrap(), "{known:?}");
     }
 }
 
 #[test]
-fn what_protects_nobody_is_refused_with_the_line() {
+fn unusable_list_is_rejected_with_the_line_number() {
     let hashes = published(&["one".into(), "two".into()], HashAlgorithm::Sha1);
     let long = format!("one\n{}\n", "x".repeat(257));
-    for (saved, form, why) in [
+    for (saved, format, why) in [
         (&b"\x1f\x8b\x08\x08"[..], ListFormat::Words, "this is a gzip file"),
         (b"one\ntw\0o", ListFormat::Words, "line 2 contains a NUL byte"),
         (hashes.as_bytes(), ListFormat::Words, "line 1: this is a list of hashes"),
@@ -183,16 +183,16 @@ fn what_protects_nobody_is_refused_with_the_line() {
         (b"a\n\x81\n", ListFormat::Words, "line 2: this line, like many others, is neither UTF-8"),
         (b"one\ntwo\n", ListFormat::Hashes, "line 1: use HASH or HASH:COUNT"),
     ] {
-        let told = made_of(saved, form).unwrap_err().to_string();
-        assert!(told.contains(why), "{told}");
+        let message = made_of(saved, format).unwrap_err().to_string();
+        assert!(message.contains(why), "{message}");
     }
     let md5 = COMMON_PASSWORDS
         .map(|(_, md5)| format!("{md5:016x}{:016x}\n", 0))
         .into_iter()
         .collect::<BTreeSet<_>>();
     let md5: String = md5.into_iter().collect();
-    let told = made_of(md5.as_bytes(), ListFormat::Hashes).unwrap_err().to_string();
-    assert!(told.contains("these are MD5 hashes"), "{told}");
+    let message = made_of(md5.as_bytes(), ListFormat::Hashes).unwrap_err().to_string();
+    assert!(message.contains("these are MD5 hashes"), "{message}");
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn a_list_is_never_replaced_by_the_file_that_is_built_from_it() {
 
 #[test]
 fn a_doubtful_list_gets_a_warning_and_a_line_of_spaces_among_hashes_is_empty() {
-    let reading = |list: &str| made_of(list.as_bytes(), ListFormat::Words).unwrap().0.reading;
+    let reading = |list: &str| made_of(list.as_bytes(), ListFormat::Words).unwrap().0.format_note;
     assert!(reading("dragon:120\nmonkey:80\nshadow\nmaster\n").unwrap().starts_with("warning"));
     assert_eq!(reading("dragon\nmonkey\nshadow\n"), None);
     let hashes = published(&["one".into()], HashAlgorithm::Sha1) + "  \n";
@@ -221,8 +221,8 @@ fn a_few_lines_that_are_no_passwords_are_counted_and_cost_the_others_nothing() {
     let words: String = (0..2_000).map(|number| format!("word-{number}\n")).collect();
     let list = [words.as_bytes(), b"\x81\n", "x".repeat(300).as_bytes(), b"\nlast"].concat();
     let (built, file) = made_of(&list, ListFormat::Words).unwrap();
-    assert_eq!((built.passwords, built.unread), (2_001, 2));
-    assert!(["word-0", "word-1999", "last"].iter().all(|word| file.holds(&password(word)).unwrap()));
+    assert_eq!((built.passwords, built.skipped_lines), (2_001, 2));
+    assert!(["word-0", "word-1999", "last"].iter().all(|word| file.contains(&password(word)).unwrap()));
 }
 
 #[test]
@@ -234,8 +234,8 @@ fn the_list_of_the_official_downloader_is_taken_with_a_mark_before_each_range() 
         let list = published(&known, hash).replace(':', separator);
         let list: String = list.split_inclusive('\n').map(|line| format!("\u{feff}{line}")).collect();
         let (built, file) = made_of(list.as_bytes(), ListFormat::Hashes).unwrap();
-        assert_eq!((built.passwords, built.is_odd), (3, false));
-        assert!(known.iter().all(|word| file.holds(&password(word)).unwrap()));
+        assert_eq!((built.passwords, built.lacks_common_passwords), (3, false));
+        assert!(known.iter().all(|word| file.contains(&password(word)).unwrap()));
     }
 }
 
@@ -246,7 +246,7 @@ proptest! {
         let words: Vec<String> = words.into_iter().collect();
         let file = made(&folder, &published(&words, HashAlgorithm::Ntlm), ListFormat::Hashes).unwrap();
         for word in &words {
-            prop_assert!(file.holds(&password(word)).unwrap(), "{}", word);
+            prop_assert!(file.contains(&password(word)).unwrap(), "{}", word);
         }
     }
 
@@ -255,11 +255,11 @@ proptest! {
         let folder = tempfile::tempdir().unwrap();
         let file = BreachFile(folder.path().join("list"));
         let entries = bytes.len() as u64 / 3;
-        let head = BreachListHeader { hash: HashAlgorithm::Sha1, bits: bits.into(), entries };
-        let mut content = head.write().to_vec();
+        let header = BreachListHeader { hash: HashAlgorithm::Sha1, bucket_bits: bits.into(), entries };
+        let mut content = header.to_bytes().to_vec();
         content.extend(bytes);
-        content.resize(usize::try_from(head.length()).unwrap(), 7);
+        content.resize(usize::try_from(header.file_len()).unwrap(), 7);
         std::fs::write(&file.0, content).unwrap();
-        let _ = file.holds(&password("x"));
+        let _ = file.contains(&password("x"));
     }
 }

@@ -58,7 +58,7 @@ pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::UpgradeCommand;
 pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 
-use crate::config::{HostPort, SiteUrl, span};
+use crate::config::{HostPort, SiteUrl, parse_span};
 use clap::{Args, Parser, Subcommand};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::token::ApiScope;
@@ -310,7 +310,7 @@ pub struct TokenArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// Create a join token for one node of this role: voter, site-learner or dmz-learner.
-    #[arg(long, value_parser = role, required_unless_present = "api", conflicts_with = "api")]
+    #[arg(long, value_parser = parse_role, required_unless_present = "api", conflicts_with = "api")]
     pub role: Option<NodeRole>,
     /// Create a bearer token for the operators' API.
     #[arg(long, requires = "name", requires = "scope")]
@@ -321,10 +321,10 @@ pub struct TokenArgs {
     /// What the API token allows: read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports. Some of these give full
     /// control: config can add administrators, nodes can admit a node that gets the realm's keys, backup contains those keys,
     /// and profiles can set the answers that reset a password. workflows is for API clients that guide users through self-service, helpdesk for those that helpdesk operators use.
-    #[arg(long, value_parser = scope, value_delimiter = ',', requires = "api")]
+    #[arg(long, value_parser = parse_scope, value_delimiter = ',', requires = "api")]
     pub scope: Vec<ApiScope>,
     /// How long it is valid, such as 30m, 24h or 90d [default: 24h for a node, unlimited for the API]
-    #[arg(long, value_parser = span)]
+    #[arg(long, value_parser = parse_span)]
     pub life: Option<Span>,
 }
 
@@ -419,16 +419,16 @@ pub struct RollbackArgs {
     pub comment: Option<String>,
 }
 
-fn role(text: &str) -> Result<NodeRole, String> {
+fn parse_role(text: &str) -> Result<NodeRole, String> {
     NodeRole::parse(text).ok_or_else(|| "use voter, site-learner or dmz-learner".to_owned())
 }
 
-fn scope(text: &str) -> Result<ApiScope, String> {
+fn parse_scope(text: &str) -> Result<ApiScope, String> {
     let by_name = serde_json::from_value(serde_json::Value::String(text.to_owned()));
     by_name.map_err(|_| "use read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password or reports".to_owned())
 }
 
-fn node_id(text: &str) -> Result<NodeId, String> {
+fn parse_node_id(text: &str) -> Result<NodeId, String> {
     text.parse().map(NodeId).map_err(|_| "use a node's number, as `passquorum status` shows it".to_owned())
 }
 

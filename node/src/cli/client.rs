@@ -1,7 +1,7 @@
 //! The command line's client of the node's API over the local socket, and the errors that it reports.
 
 use crate::host::data_dir::DataDir;
-use crate::http::connection::{HttpRequestError, StreamingResponse, begin};
+use crate::http::connection::{HttpRequestError, StreamingResponse, send_streaming};
 use bytes::Bytes;
 use http::{Method, Request, Response, StatusCode};
 use http_body_util::Full;
@@ -48,7 +48,7 @@ pub struct ApiProblem {
 impl ApiProblem {
     /// Reads an error answer. An unreadable one still gives a text to show.
     #[must_use]
-    pub fn read(status: StatusCode, body: &[u8]) -> Self {
+    pub fn from_response(status: StatusCode, body: &[u8]) -> Self {
         serde_json::from_slice(body).unwrap_or_else(|_| Self {
             status: status.as_u16(),
             code: String::new(),
@@ -59,9 +59,9 @@ impl ApiProblem {
     }
 
     /// Names the command that shows what there is, if the request to this path found nothing.
-    fn at(self, path: &str) -> Self {
+    fn with_not_found_hint(self, path: &str) -> Self {
         let path = path.trim_start_matches("/api/v1/");
-        match NOT_FOUND_HINTS.iter().find(|(start, _)| path.starts_with(start)) {
+        match NOT_FOUND_HINTS.iter().find(|(prefix, _)| path.starts_with(prefix)) {
             Some((_, remedy)) if self.code == ErrorCode::NotFound.as_str() => {
                 Self { remedy: (*remedy).to_owned(), ..self }
             }
@@ -143,12 +143,12 @@ pub struct LocalClient {
 impl LocalClient {
     /// Does not connect yet.
     #[must_use]
-    pub fn of(data: DataDir) -> Self {
+    pub fn new(data: DataDir) -> Self {
         Self { data }
     }
 
     pub async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T, ClientError> {
-        json(&self.send(Method::GET, path, &[], Vec::new()).await?)
+        parse_json(&self.send(Method::GET, path, &[], Vec::new()).await?)
     }
 
     pub async fn post<T: DeserializeOwned>(
@@ -156,7 +156,7 @@ impl LocalClient {
         path: &str,
         body: &serde_json::Value,
     ) -> Result<T, ClientError> {
-        json(&self.send(Method::POST, path, &[], body.to_string().into_bytes()).await?)
+        parse_json(&self.send(Method::POST, path, &[], body.to_string().into_bytes()).await?)
     }
 
     /// Sends a request. An error answer becomes an error.
@@ -167,29 +167,35 @@ impl LocalClient {
         headers: &[(http::HeaderName, &str)],
         body: Vec<u8>,
     ) -> Result<Response<Bytes>, ClientError> {
-        let answer = self.exchange(method, path, headers, body).await?;
-        if answer.status().is_success() {
-            Ok(answer)
+        let response = self.send_raw(method, path, headers, body).await?;
+        if response.status().is_success() {
+            Ok(response)
         } else {
-            Err(ClientError::Refused(ApiProblem::read(answer.status(), answer.body()).at(path)))
+            Err(ClientError::Refused(
+                ApiProblem::from_response(response.status(), response.body()).with_not_found_hint(path),
+            ))
         }
     }
 
     /// Sends a request and returns the answer, whatever its status is.
-    pub async fn exchange(
+    pub async fn send_raw(
         &self,
         method: Method,
         path: &str,
         headers: &[(http::HeaderName, &str)],
         body: Vec<u8>,
     ) -> Result<Response<Bytes>, ClientError> {
-        let answer = timely(self.begin(method, path, headers, body)).await?;
-        timely(async { Ok(answer.whole().await?) }).await
+        let response = with_timeout(self.start_request(method, path, headers, body)).await?;
+        with_timeout(async { Ok(response.read_to_end().await?) }).await
     }
 
     /// Sends a request with a JSON body and returns the answer as a stream, for answers of any length. An error
     /// answer becomes an error.
-    pub async fn stream(&self, path: &str, body: &serde_json::Value) -> Result<DownloadStream, ClientError> {
+    pub async fn stream_post(
+        &self,
+        path: &str,
+        body: &serde_json::Value,
+    ) -> Result<DownloadStream, ClientError> {
         self.download(Method::POST, path, body.to_string().into_bytes()).await
     }
 
@@ -204,37 +210,42 @@ impl LocalClient {
         path: &str,
         body: Vec<u8>,
     ) -> Result<DownloadStream, ClientError> {
-        let answer = timely(self.begin(method, path, &[], body)).await?;
-        if answer.status().is_success() {
-            return Ok(DownloadStream(answer));
+        let response = with_timeout(self.start_request(method, path, &[], body)).await?;
+        if response.status().is_success() {
+            return Ok(DownloadStream(response));
         }
-        let answer = timely(async { Ok(answer.whole().await?) }).await?;
-        Err(ClientError::Refused(ApiProblem::read(answer.status(), answer.body())))
+        let response = with_timeout(async { Ok(response.read_to_end().await?) }).await?;
+        Err(ClientError::Refused(ApiProblem::from_response(response.status(), response.body())))
     }
 
     /// Finds out why no node answers on the socket.
-    fn silence(&self, source: io::Error) -> ClientError {
+    fn connect_error(&self, source: io::Error) -> ClientError {
         let dir = self.data.path().to_owned();
-        let settings = self.data.settings().symlink_metadata();
-        let is = |kind| settings.as_ref().is_err_and(|error| error.kind() == kind);
-        if source.kind() == io::ErrorKind::PermissionDenied || is(io::ErrorKind::PermissionDenied) {
+        let settings = self.data.config_file().symlink_metadata();
+        let has_error_kind = |kind| settings.as_ref().is_err_and(|error| error.kind() == kind);
+        if source.kind() == io::ErrorKind::PermissionDenied || has_error_kind(io::ErrorKind::PermissionDenied)
+        {
             ClientError::NotAllowed { dir }
-        } else if is(io::ErrorKind::NotFound) || is(io::ErrorKind::NotADirectory) {
+        } else if has_error_kind(io::ErrorKind::NotFound) || has_error_kind(io::ErrorKind::NotADirectory) {
             ClientError::NoNode { dir }
         } else {
-            ClientError::NotRunning { socket: self.data.socket(), start: self.data.start_command(), source }
+            ClientError::NotRunning {
+                socket: self.data.socket_path(),
+                start: self.data.start_command(),
+                source,
+            }
         }
     }
 
-    async fn begin(
+    async fn start_request(
         &self,
         method: Method,
         path: &str,
         headers: &[(http::HeaderName, &str)],
         body: Vec<u8>,
     ) -> Result<StreamingResponse, ClientError> {
-        let stream = UnixStream::connect(self.data.socket()).await;
-        let stream = stream.map_err(|source| self.silence(source))?;
+        let stream = UnixStream::connect(self.data.socket_path()).await;
+        let stream = stream.map_err(|source| self.connect_error(source))?;
         let mut request = Request::builder().method(method).uri(path).header(http::header::HOST, "localhost");
         if !body.is_empty() {
             request = request.header(http::header::CONTENT_TYPE, "application/json");
@@ -245,7 +256,7 @@ impl LocalClient {
         let request = request
             .body(Full::new(Bytes::from(body)))
             .map_err(|error| ClientError::Mismatch(error.to_string()))?;
-        Ok(begin(stream, request).await?)
+        Ok(send_streaming(stream, request).await?)
     }
 }
 
@@ -259,17 +270,17 @@ impl DownloadStream {
     }
 
     /// The next piece, or `None` at the end. An interrupted body is an error.
-    pub async fn piece(&mut self) -> Result<Option<Bytes>, ClientError> {
-        timely(async { Ok(self.0.piece().await?) }).await
+    pub async fn next_chunk(&mut self) -> Result<Option<Bytes>, ClientError> {
+        with_timeout(async { Ok(self.0.next_chunk().await?) }).await
     }
 }
 
-async fn timely<T>(asked: impl Future<Output = Result<T, ClientError>>) -> Result<T, ClientError> {
-    tokio::time::timeout(REQUEST_TIMEOUT, asked).await.map_err(|_| ClientError::Timeout)?
+async fn with_timeout<T>(future: impl Future<Output = Result<T, ClientError>>) -> Result<T, ClientError> {
+    tokio::time::timeout(REQUEST_TIMEOUT, future).await.map_err(|_| ClientError::Timeout)?
 }
 
-fn json<T: DeserializeOwned>(answer: &Response<Bytes>) -> Result<T, ClientError> {
-    serde_json::from_slice(answer.body()).map_err(|error| ClientError::Mismatch(error.to_string()))
+fn parse_json<T: DeserializeOwned>(response: &Response<Bytes>) -> Result<T, ClientError> {
+    serde_json::from_slice(response.body()).map_err(|error| ClientError::Mismatch(error.to_string()))
 }
 
 #[cfg(test)]
@@ -277,10 +288,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_that_was_never_made_one_that_is_closed_to_this_user_and_one_that_is_stopped_are_told_apart() {
+    fn uninitialised_inaccessible_and_stopped_nodes_are_distinguished() {
         let folder = tempfile::tempdir().unwrap();
-        let client = |dir: &str| LocalClient::of(DataDir::at(&folder.path().join(dir)));
-        let silence = |dir: &str, kind: io::ErrorKind| client(dir).silence(kind.into());
+        let client = |dir: &str| LocalClient::new(DataDir::new(&folder.path().join(dir)));
+        let silence = |dir: &str, kind: io::ErrorKind| client(dir).connect_error(kind.into());
         std::fs::create_dir(folder.path().join("made")).unwrap();
         std::fs::write(folder.path().join("made/node.toml"), "").unwrap();
         for nothing in ["", "nowhere", "made/node.toml"] {
@@ -300,10 +311,10 @@ mod tests {
         let body =
             br#"{"type":"urn:x","title":"t","status":422,"detail":"2 fields","code":"PQ-INVALID-CONFIG",
             "remedy":"Correct it.","problems":[{"field":"a.b","message":"use 1"}]}"#;
-        let problem = ApiProblem::read(StatusCode::UNPROCESSABLE_ENTITY, body);
+        let problem = ApiProblem::from_response(StatusCode::UNPROCESSABLE_ENTITY, body);
         assert_eq!(problem.to_string(), "PQ-INVALID-CONFIG: 2 fields\n  a.b: use 1\nCorrect it.");
         assert!(!problem.is_temporary());
-        let other = ApiProblem::read(StatusCode::SERVICE_UNAVAILABLE, b"<html>");
+        let other = ApiProblem::from_response(StatusCode::SERVICE_UNAVAILABLE, b"<html>");
         assert!(other.is_temporary());
         assert_eq!(other.to_string(), "the node answered 503 Service Unavailable");
     }

@@ -110,7 +110,7 @@ impl CliError {
         Self { exit: CliExitCode::Failed, message: message.into() }
     }
 
-    fn not_now(message: impl Into<String>) -> Self {
+    fn unavailable(message: impl Into<String>) -> Self {
         Self { exit: CliExitCode::Unavailable, message: message.into() }
     }
 }
@@ -120,15 +120,15 @@ where
     E: 'static,
 {
     fn from(error: E) -> Self {
-        let seen: &dyn std::error::Error = &error;
-        let asked = match seen.downcast_ref::<ClientError>() {
+        let dyn_error: &dyn std::error::Error = &error;
+        let is_client_retryable = match dyn_error.downcast_ref::<ClientError>() {
             Some(ClientError::Refused(problem)) => problem.is_temporary(),
             Some(ClientError::Timeout) => true,
             _ => false,
         };
-        let temporary = asked
-            || seen.downcast_ref::<StartError>().is_some_and(StartError::is_temporary)
-            || seen.downcast_ref::<FatalNodeError>().is_some_and(FatalNodeError::is_temporary);
+        let temporary = is_client_retryable
+            || dyn_error.downcast_ref::<StartError>().is_some_and(StartError::is_temporary)
+            || dyn_error.downcast_ref::<FatalNodeError>().is_some_and(FatalNodeError::is_temporary);
         Self {
             exit: if temporary { CliExitCode::Unavailable } else { CliExitCode::Failed },
             message: error.to_string(),
@@ -142,19 +142,19 @@ pub fn run(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
     match Runtime::new() {
         Ok(runtime) => runtime.block_on(dispatch(cli, manual)),
         Err(error) => {
-            log(&format!("passquorum: cannot start a thread on this host: {error}"));
+            eprint_line(&format!("passquorum: cannot start a thread on this host: {error}"));
             CliExitCode::Failed
         }
     }
 }
 
 async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
-    let done = match cli.command {
+    let result = match cli.command {
         CliCommand::Demo(args) => demo::run(args).await,
         CliCommand::Init(args) => init::run(args).await,
         CliCommand::Join(args) => join::run(args).await,
         CliCommand::Run(args) => run::run(&args, manual).await,
-        CliCommand::Status(args) => return ended(status::run(&args).await),
+        CliCommand::Status(args) => return report_exit(status::run(&args).await),
         CliCommand::Token(command) => token::run(command).await,
         CliCommand::Node(command) => node::run(command).await,
         CliCommand::Keys(command) => keys::run(command).await,
@@ -164,106 +164,107 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Reports(command) => reports::run(command).await,
         CliCommand::History(command) => history::run(command).await,
         CliCommand::Upgrade(command) => upgrade::run(command).await,
-        CliCommand::Replace(args) => token::replace(&args).await,
-        CliCommand::Config(command) => return ended(config::run(command).await),
+        CliCommand::Replace(args) => token::create_replacement_token(&args).await,
+        CliCommand::Config(command) => return report_exit(config::run(command).await),
         CliCommand::Connection(command) => connection::run(command).await,
         CliCommand::Directory(command) => directory::run(command).await,
         CliCommand::Profiles(command) => profiles::run(command).await,
         CliCommand::Methods(command) => profiles::methods::run(command).await,
-        CliCommand::Breaches(command) => return ended(breaches::run(&command)),
+        CliCommand::Breaches(command) => return report_exit(breaches::run(&command)),
         CliCommand::Passwords(command) => passwords::run(command).await,
-        CliCommand::ConnectedSystem(command) => return ended(connected_systems::run(command).await),
-        CliCommand::Computers(command) => offline::computers(command).await,
+        CliCommand::ConnectedSystem(command) => return report_exit(connected_systems::run(command).await),
+        CliCommand::Computers(command) => offline::run_computers(command).await,
         CliCommand::Offline(command) => offline::run(command).await,
         CliCommand::Policy(PolicyCommand::Add(args)) => first_steps::add_policy(args).await,
         CliCommand::Policy(PolicyCommand::Audit(args)) => policy_audit::run(&args).await,
         CliCommand::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
         CliCommand::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,
-        CliCommand::Workflows(command) => return ended(workflows::run(command).await),
-        CliCommand::Access(command) => first_steps::access(command).await,
+        CliCommand::Workflows(command) => return report_exit(workflows::run(command).await),
+        CliCommand::Access(command) => first_steps::run_access(command).await,
         CliCommand::Backup(args) => backup::run(args).await,
         CliCommand::Restore(args) => restore::run(args).await,
         CliCommand::Recover(args) => recover::run(&args).await,
         CliCommand::Drill(args) => drill::run(args).await,
-        CliCommand::Spe(command) => return ended(spe::run(command).await),
-        CliCommand::Doctor(args) => return ended(doctor::run(&args).await),
-        CliCommand::Completion(args) => manual::completion(&args),
-        CliCommand::Manual(args) => manual::pages(&args),
+        CliCommand::Spe(command) => return report_exit(spe::run(command).await),
+        CliCommand::Doctor(args) => return report_exit(doctor::run(&args).await),
+        CliCommand::Completion(args) => manual::print_completion(&args),
+        CliCommand::Manual(args) => manual::write_man_pages(&args),
         CliCommand::RunScript => script::run(),
     };
-    ended(done.map(|()| CliExitCode::Success))
+    report_exit(result.map(|()| CliExitCode::Success))
 }
 
-fn ended(done: Result<CliExitCode, CliError>) -> CliExitCode {
-    match done {
+fn report_exit(result: Result<CliExitCode, CliError>) -> CliExitCode {
+    match result {
         Ok(exit) => exit,
-        Err(failure) => {
-            log(&format!("passquorum: {}", failure.message));
-            failure.exit
+        Err(error) => {
+            eprint_line(&format!("passquorum: {}", error.message));
+            error.exit
         }
     }
 }
 
 /// Prints a message for the operator on standard error.
-fn log(line: &str) {
+fn eprint_line(line: &str) {
     // Standard error is closed, so this cannot be reported.
     let _ = writeln!(std::io::stderr(), "{line}");
 }
 
 /// Prints the node's warnings about a configuration that it has applied but that may be a mistake.
-fn tell_warnings(changed: &Value) {
-    let warnings = changed.get("warnings").and_then(Value::as_array).into_iter().flatten();
+fn print_warnings(response: &Value) {
+    let warnings = response.get("warnings").and_then(Value::as_array).into_iter().flatten();
     for warning in warnings.filter_map(Value::as_str) {
-        log(&format!("warning: {}", plain(warning)));
+        eprint_line(&format!("warning: {}", escape_controls(warning)));
     }
 }
 
 /// Prints a line of the result on standard output.
-fn answer(line: &str) -> Result<(), CliError> {
+fn print_line(line: &str) -> Result<(), CliError> {
     let mut out = std::io::stdout();
     writeln!(out, "{line}").and_then(|()| out.flush()).map_err(CliError::from)
 }
 
 /// Prints the node's answer as JSON, or in the lines that `in_words` makes of it.
-fn print<T: DeserializeOwned>(
+fn print_response<T: DeserializeOwned>(
     output: &OutputArgs,
-    answered: Value,
-    in_words: impl FnOnce(T) -> Result<Vec<String>, CliError>,
+    response: Value,
+    render: impl FnOnce(T) -> Result<Vec<String>, CliError>,
 ) -> Result<(), CliError> {
     if output.json {
-        return answer(&answered.to_string());
+        return print_line(&response.to_string());
     }
-    in_words(serde_json::from_value(answered)?)?.iter().try_for_each(|line| answer(&plain(line)))
+    render(serde_json::from_value(response)?)?.iter().try_for_each(|line| print_line(&escape_controls(line)))
 }
 
-fn day(at: Timestamp) -> String {
+fn format_date(at: Timestamp) -> String {
     utc::strftime(at, "%Y-%m-%d").unwrap_or_else(|| "?".to_owned())
 }
 
 /// Finds the domain connection with this alias, in upper or lower case.
-fn connection_of<'a>(config: &'a RealmConfig, alias: &str) -> Result<&'a DomainConnection, CliError> {
-    let found = passquorum_text::named(&config.connections, |connection| &connection.alias, alias);
+fn find_connection<'a>(config: &'a RealmConfig, alias: &str) -> Result<&'a DomainConnection, CliError> {
+    let found = passquorum_text::find_by_name(&config.connections, |connection| &connection.alias, alias);
     found.ok_or_else(|| {
-        let known: Vec<_> = config.connections.iter().map(|connection| plain(&connection.alias)).collect();
-        let known = if known.is_empty() {
+        let aliases: Vec<_> =
+            config.connections.iter().map(|connection| escape_controls(&connection.alias)).collect();
+        let aliases = if aliases.is_empty() {
             "the realm has none yet; add one with passquorum connection set".to_owned()
         } else {
-            format!("there are: {}", known.join(", "))
+            format!("there are: {}", aliases.join(", "))
         };
-        CliError::usage(format!("--alias {alias}: no domain connection has this alias; {known}"))
+        CliError::usage(format!("--alias {alias}: no domain connection has this alias; {aliases}"))
     })
 }
 
 /// The data directory with an absolute path.
 fn data_dir(dir: &Path) -> Result<DataDir, CliError> {
-    Ok(DataDir::at(&std::path::absolute(dir)?))
+    Ok(DataDir::new(&std::path::absolute(dir)?))
 }
 
 /// Escapes control characters, so that the text stays on its line and cannot move the terminal's cursor.
-fn plain(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
+fn escape_controls(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
-        if c.is_control() { plain.extend(c.escape_default()) } else { plain.push(c) }
+        if c.is_control() { escaped.extend(c.escape_default()) } else { escaped.push(c) }
     }
-    plain
+    escaped
 }

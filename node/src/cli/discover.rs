@@ -14,13 +14,14 @@ pub(crate) struct DiscoveryError(#[from] DnsError);
 
 /// The sites of a domain in the order of their priority, according to this host's DNS servers. A node joins only
 /// once, so weights are ignored.
-pub(crate) async fn sites(domain: &str) -> Result<Vec<SiteUrl>, DiscoveryError> {
+pub(crate) async fn lookup_sites(domain: &str) -> Result<Vec<SiteUrl>, DiscoveryError> {
     let name = format!("{SRV_SERVICE_NAME}.{}.", domain.trim_end_matches('.'));
-    let sites: Vec<_> = DnsResolver::of_host().services(&name).await?.iter().filter_map(url).collect();
+    let sites: Vec<_> =
+        DnsResolver::from_system().lookup_srv(&name).await?.iter().filter_map(site_url).collect();
     if sites.is_empty() { Err(DnsError::Empty(name).into()) } else { Ok(sites) }
 }
 
-fn url(service: &SrvTarget) -> Option<SiteUrl> {
+fn site_url(service: &SrvTarget) -> Option<SiteUrl> {
     format!("https://{}:{}", service.host, service.port).parse().ok()
 }
 
@@ -31,7 +32,7 @@ mod tests {
     #[test]
     fn a_site_is_reached_at_the_port_that_its_record_tells() {
         let service = |host: &str| SrvTarget { host: host.to_owned(), port: 8443 };
-        assert_eq!(url(&service("one.example.com")).unwrap().as_str(), "https://one.example.com:8443");
-        assert_eq!(url(&service("not a host")), None);
+        assert_eq!(site_url(&service("one.example.com")).unwrap().as_str(), "https://one.example.com:8443");
+        assert_eq!(site_url(&service("not a host")), None);
     }
 }

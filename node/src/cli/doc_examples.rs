@@ -25,17 +25,17 @@ use uuid::Uuid;
 const EMAIL_TOML: &str =
     "sender = 'it@corp.example'\nsender_name = 'IT'\nservers = [{ host = 'mail.corp.example', port = 25 }]\n";
 
-fn pages() -> Vec<String> {
+fn read_pages() -> Vec<String> {
     let project = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let folders = ["docs", "ops/runbooks"].map(|folder| fs::read_dir(project.join(folder)).unwrap());
     let files = folders.into_iter().flatten().map(|entry| entry.unwrap().path());
-    let pages = files.filter(|path| path.extension().is_some_and(|ending| ending == "md"));
+    let pages = files.filter(|path| path.extension().is_some_and(|extension| extension == "md"));
     pages.chain([project.join("README.md")]).map(|path| fs::read_to_string(path).unwrap()).collect()
 }
 
 /// All examples in one language.
 pub(crate) fn examples(language: &str) -> Vec<String> {
-    let pages = pages();
+    let pages = read_pages();
     let blocks = pages.iter().flat_map(|page| page.split("```").skip(1).step_by(2));
     let found = blocks.filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n'));
     let found: Vec<_> = found.map(str::to_owned).collect();
@@ -44,7 +44,7 @@ pub(crate) fn examples(language: &str) -> Vec<String> {
 }
 
 /// The examples of settings, each with its file.
-fn settings() -> impl Iterator<Item = (String, String)> {
+fn settings_examples() -> impl Iterator<Item = (String, String)> {
     examples("toml").into_iter().map(|example| {
         let first = example.lines().next().unwrap_or_default();
         let file = first.rsplit_once("# ").map(|(_, file)| file.to_owned());
@@ -53,36 +53,36 @@ fn settings() -> impl Iterator<Item = (String, String)> {
 }
 
 /// Commands in running text, such as `passquorum status`.
-fn mentioned(page: &str) -> Vec<String> {
+fn mentioned_commands(page: &str) -> Vec<String> {
     let text = page.split("```").step_by(2).collect::<String>();
     let spans = text.split('`').skip(1).step_by(2);
     spans.map(|span| span.replace('\n', " ")).filter(|span| span.starts_with("passquorum ")).collect()
 }
 
 /// A file with an example inserted.
-fn with(file: &str, example: &str) -> String {
+fn merge_example(file: &str, example: &str) -> String {
     let read = |text: &str| match text.parse::<toml::Table>() {
         Ok(table) => Value::Table(table),
         Err(error) => panic!("{text}\n{error}"),
     };
-    let mut whole = read(file);
-    put(&mut whole, read(example));
-    config_tree::to_text("", &whole).unwrap()
+    let mut base = read(file);
+    merge_value(&mut base, read(example));
+    config_tree::to_text("", &base).unwrap()
 }
 
-fn put(into: &mut Value, example: Value) {
-    match (into, example) {
-        (Value::Table(into), Value::Table(example)) => {
+fn merge_value(target: &mut Value, example: Value) {
+    match (target, example) {
+        (Value::Table(target), Value::Table(example)) => {
             for (key, value) in example {
-                put(into.entry(key).or_insert(Value::Boolean(false)), value);
+                merge_value(target.entry(key).or_insert(Value::Boolean(false)), value);
             }
         }
-        (into, example) => *into = example,
+        (target, example) => *target = example,
     }
 }
 
 /// Splits a line into words as a shell does.
-fn words(line: &str) -> Vec<String> {
+fn shell_words(line: &str) -> Vec<String> {
     let mut words = Vec::new();
     let mut word = None::<String>;
     let mut quote = None;
@@ -100,10 +100,10 @@ fn words(line: &str) -> Vec<String> {
 }
 
 /// A realm with one policy, as on its first day.
-fn realm() -> RealmConfig {
+fn sample_config() -> RealmConfig {
     let connection = ConnectionId(Uuid::from_u128(1));
     let people = DistinguishedName::parse("OU=People,DC=corp,DC=example").unwrap();
-    let scope = UserScope { allowed_ous: vec![people], ..UserScope::of(connection) };
+    let scope = UserScope { allowed_ous: vec![people], ..UserScope::empty(connection) };
     let mut realm = RealmConfig::empty();
     realm.connections.push(DomainConnection {
         id: connection,
@@ -122,7 +122,7 @@ fn realm() -> RealmConfig {
         profile_attribute: "comment".to_owned(),
         former_profile_attribute: None,
     });
-    realm.policies.push(default_policy::policy("Everyone", scope, &SystemEntropy));
+    realm.policies.push(default_policy::build("Everyone", scope, &SystemEntropy));
     realm
 }
 
@@ -134,24 +134,25 @@ fn each_command_is_one_that_there_is() {
             if !line.starts_with("passquorum ") {
                 continue;
             }
-            let typed = words(line).into_iter().take_while(|word| !matches!(word.as_str(), "<" | ">"));
-            let Err(error) = Cli::command().try_get_matches_from(typed) else { continue };
+            let argv = shell_words(line).into_iter().take_while(|word| !matches!(word.as_str(), "<" | ">"));
+            let Err(error) = Cli::command().try_get_matches_from(argv) else { continue };
             // Skip examples that are shortened or contain a placeholder.
-            let stands_for_another =
-                |value: &str| value.contains('…') || value.chars().all(|letter| letter.is_ascii_uppercase());
+            let is_placeholder = |value: &str| {
+                value.contains('…') || value.chars().all(|character| character.is_ascii_uppercase())
+            };
             let value = error.get(ContextKind::InvalidValue);
-            let is_right = matches!(value, Some(ContextValue::String(value)) if stands_for_another(value));
-            assert!(is_right, "{line}\n{error}");
+            let is_valid = matches!(value, Some(ContextValue::String(value)) if is_placeholder(value));
+            assert!(is_valid, "{line}\n{error}");
         }
     }
 }
 
 #[test]
 fn each_command_that_the_text_mentions_is_one_that_there_is() {
-    let mentioned: Vec<_> = pages().iter().flat_map(|page| mentioned(page)).collect();
+    let mentioned: Vec<_> = read_pages().iter().flat_map(|page| mentioned_commands(page)).collect();
     assert!(!mentioned.is_empty(), "no page mentions a command");
     for command in mentioned {
-        if let Err(error) = Cli::command().try_get_matches_from(words(&command)) {
+        if let Err(error) = Cli::command().try_get_matches_from(shell_words(&command)) {
             let is_unknown =
                 matches!(error.kind(), ErrorKind::InvalidSubcommand | ErrorKind::UnknownArgument);
             assert!(!is_unknown, "{command}\n{error}");
@@ -161,11 +162,11 @@ fn each_command_that_the_text_mentions_is_one_that_there_is() {
 
 #[test]
 fn each_setting_of_a_node_is_one_that_there_is() {
-    let data = DataDir::at(Path::new("data"));
+    let data = DataDir::new(Path::new("data"));
     let [cluster, site] = ["n1.corp.example:7400", "0.0.0.0:8443"].map(|address| address.parse().unwrap());
-    let whole = file::render(&NodeConfig::new(data.clone(), "n1".to_owned(), cluster, site, None));
-    for (_, example) in settings().filter(|(of, _)| of == "node.toml") {
-        if let Err(error) = file::from_toml(&data, &with(&whole, &example)) {
+    let base = file::render(&NodeConfig::new(data.clone(), "n1".to_owned(), cluster, site, None));
+    for (_, example) in settings_examples().filter(|(file_name, _)| file_name == "node.toml") {
+        if let Err(error) = file::from_toml(&data, &merge_example(&base, &example)) {
             panic!("{example}\n{error}");
         }
     }
@@ -173,16 +174,16 @@ fn each_setting_of_a_node_is_one_that_there_is() {
 
 #[test]
 fn each_part_of_a_tree_makes_a_valid_configuration() {
-    let realm = realm();
-    let mut whole = ConfigTree::of(&realm).unwrap();
-    whole.0.insert("mail.toml".to_owned(), EMAIL_TOML.to_owned());
-    whole.0.insert("factors.toml".to_owned(), String::new());
-    whole.0.insert("passwords.toml".to_owned(), String::new());
-    for (of, example) in settings().filter(|(of, _)| of != "node.toml") {
-        let mut tree = whole.clone();
-        let found = tree.0.iter_mut().find(|(path, _)| path.ends_with(&of));
-        let (_, text) = found.unwrap_or_else(|| panic!("no tree has a file {of}"));
-        *text = with(text, &example);
+    let realm = sample_config();
+    let mut base = ConfigTree::from_config(&realm).unwrap();
+    base.0.insert("mail.toml".to_owned(), EMAIL_TOML.to_owned());
+    base.0.insert("factors.toml".to_owned(), String::new());
+    base.0.insert("passwords.toml".to_owned(), String::new());
+    for (file_name, example) in settings_examples().filter(|(file_name, _)| file_name != "node.toml") {
+        let mut tree = base.clone();
+        let found = tree.0.iter_mut().find(|(path, _)| path.ends_with(&file_name));
+        let (_, text) = found.unwrap_or_else(|| panic!("no tree has a file {file_name}"));
+        *text = merge_example(text, &example);
         if let Err(problems) = tree.parse(&realm) {
             panic!("{example}\n{problems}");
         }

@@ -6,7 +6,7 @@
 //! that the host of a learner cannot collect tokens.
 
 use crate::config::SiteUrl;
-use crate::http::connection::{HttpRequestError, ask};
+use crate::http::connection::{HttpRequestError, send_request};
 use crate::keys::ca::pin_of;
 use crate::keys::site_tls::JOIN_SERVER_NAME;
 use crate::keys::token::JoinTokenText;
@@ -64,15 +64,16 @@ pub(crate) async fn join(
     engine: Option<StorageEngine>,
 ) -> Result<JoinGrant, JoinError> {
     let name = server.authority();
-    let work = async {
+    let exchange = async {
         let unreachable = |source| JoinError::Unreachable { server: name.clone(), source };
         let tcp = TcpNet.dial(&name).await.map_err(unreachable)?;
         let untrusted = |source| JoinError::Untrusted { server: name.clone(), source };
-        let connector = TlsConnector::from(pinned(token.pin).map_err(|e| untrusted(io::Error::other(e)))?);
+        let connector =
+            TlsConnector::from(pinned_tls_config(token.pin).map_err(|e| untrusted(io::Error::other(e)))?);
         let sni = ServerName::try_from(JOIN_SERVER_NAME).map_err(|e| untrusted(io::Error::other(e)))?;
         let stream = connector.connect(sni, tcp).await.map_err(untrusted)?;
-        let bad_answer = || JoinError::InvalidResponse(name.clone());
-        let body = Zeroizing::new(serde_json::to_vec(request).map_err(|_| bad_answer())?);
+        let invalid_response = || JoinError::InvalidResponse(name.clone());
+        let body = Zeroizing::new(serde_json::to_vec(request).map_err(|_| invalid_response())?);
         let mut request = Request::post("/api/v1/join");
         if let Some(engine) = engine {
             request = request.header(STORAGE_ENGINE_HEADER, engine.to_string());
@@ -82,18 +83,23 @@ pub(crate) async fn join(
             .header(http::header::CONTENT_TYPE, "application/json")
             .header(SUPPORTED_LEVEL_HEADER, FeatureLevel::CURRENT.number())
             .body(Full::new(Bytes::copy_from_slice(&body)))
-            .map_err(|_| bad_answer())?;
-        let answer = ask(stream, request).await?;
-        if answer.status().is_success() {
-            serde_json::from_slice(answer.body()).map_err(|_| bad_answer())
+            .map_err(|_| invalid_response())?;
+        let response = send_request(stream, request).await?;
+        if response.status().is_success() {
+            serde_json::from_slice(response.body()).map_err(|_| invalid_response())
         } else {
-            Err(JoinError::Refused(crate::cli::client::ApiProblem::read(answer.status(), answer.body())))
+            Err(JoinError::Refused(crate::cli::client::ApiProblem::from_response(
+                response.status(),
+                response.body(),
+            )))
         }
     };
-    tokio::time::timeout(JOIN_TIMEOUT, work).await.unwrap_or_else(|_| Err(JoinError::Timeout(name.clone())))
+    tokio::time::timeout(JOIN_TIMEOUT, exchange)
+        .await
+        .unwrap_or_else(|_| Err(JoinError::Timeout(name.clone())))
 }
 
-fn pinned(pin: [u8; 32]) -> Result<Arc<rustls::ClientConfig>, rustls::Error> {
+fn pinned_tls_config(pin: [u8; 32]) -> Result<Arc<rustls::ClientConfig>, rustls::Error> {
     let provider = Arc::new(ring::default_provider());
     let verifier = Arc::new(PinnedCaVerifier { pin, provider: Arc::clone(&provider) });
     let mut config = rustls::ClientConfig::builder_with_provider(provider)
@@ -121,18 +127,18 @@ impl ServerCertVerifier for PinnedCaVerifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, rustls::Error> {
         let refused = |error| rustls::Error::InvalidCertificate(error);
-        let authority = intermediates
+        let ca = intermediates
             .iter()
             .find(|certificate| pin_of(certificate).is_ok_and(|pin| pin == self.pin))
             .ok_or_else(|| refused(CertificateError::UnknownIssuer))?;
         let mut roots = RootCertStore::empty();
-        roots.add(authority.clone().into_owned())?;
+        roots.add(ca.clone().into_owned())?;
         let parsed = ParsedCertificate::try_from(end_entity)?;
         let algorithms = self.provider.signature_verification_algorithms.all;
-        PeerTls::once_begun(now, |now| {
+        PeerTls::verify_ignoring_not_before(now, |now| {
             verify_server_cert_signed_by_trust_anchor(&parsed, &roots, &[], now, algorithms)
         })?;
-        match PeerIdentity::of_certificate(end_entity) {
+        match PeerIdentity::from_certificate(end_entity) {
             Ok(identity) if identity.role == NodeRole::Voter => Ok(ServerCertVerified::assertion()),
             _ => Err(refused(CertificateError::InvalidPurpose)),
         }
@@ -180,12 +186,12 @@ mod tests {
     fn chain(role: NodeRole) -> (CertificateDer<'static>, String) {
         let realm = RealmId(uuid::Uuid::from_u128(1));
         let new = NewCa::create(realm, NOW).unwrap();
-        let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
+        let ca = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         let csr = signing_request(&rcgen::KeyPair::generate().unwrap()).unwrap();
         let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role };
         (
-            der(&authority
-                .sign(&csr, &identity, &[], [1; 16], ValidityPeriod::lasting(NOW, Span::hours(24)))
+            der(&ca
+                .sign(&csr, &identity, &[], [1; 16], ValidityPeriod::with_lifetime(NOW, Span::hours(24)))
                 .unwrap()),
             new.certificate,
         )
@@ -208,19 +214,19 @@ mod tests {
     }
 
     #[test]
-    fn only_a_voter_under_the_pinned_authority_is_trusted_with_a_token() {
-        let (voter, authority) = chain(NodeRole::Voter);
-        let pin = pin_of_pem(&authority).unwrap();
-        let rest = [der(&authority)];
+    fn token_goes_only_to_voters_under_the_pinned_ca() {
+        let (voter, ca) = chain(NodeRole::Voter);
+        let pin = pin_of_pem(&ca).unwrap();
+        let rest = [der(&ca)];
         assert!(verify(pin, &voter, &rest));
         assert!(verify_at(Timestamp(0), pin, &voter, &rest), "the voter's clock was ahead");
         assert!(!verify_at(NOW.plus(Span::hours(25)), pin, &voter, &rest), "it has ended");
         assert!(!verify([0; 32], &voter, &rest), "another pin");
         assert!(!verify(pin, &voter, &[]), "the authority is not presented");
-        let (stranger, other) = chain(NodeRole::Voter);
-        assert!(!verify(pin, &stranger, &[der(&other)]), "another realm");
-        assert!(!verify(pin, &stranger, &[der(&authority)]), "not signed by the authority it presents");
-        let (dmz, authority) = chain(NodeRole::DmzLearner);
-        assert!(!verify(pin_of_pem(&authority).unwrap(), &dmz, &[der(&authority)]), "not a voter");
+        let (foreign_chain, other) = chain(NodeRole::Voter);
+        assert!(!verify(pin, &foreign_chain, &[der(&other)]), "another realm");
+        assert!(!verify(pin, &foreign_chain, &[der(&ca)]), "not signed by the authority it presents");
+        let (dmz, ca) = chain(NodeRole::DmzLearner);
+        assert!(!verify(pin_of_pem(&ca).unwrap(), &dmz, &[der(&ca)]), "not a voter");
     }
 }

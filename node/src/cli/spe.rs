@@ -16,4 +16,4 @@ mod proxy;
 mod site;
 
 #[cfg(any(test, fuzzing))]
-pub(crate) use connect::refusal;
+pub(crate) use connect::parse_proxy_refusal;

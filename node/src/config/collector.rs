@@ -14,7 +14,7 @@ pub struct OtlpSettings {
     pub ca: Option<PathBuf>,
     /// A file of mode 0600 with headers for each request, which may contain secrets.
     pub headers: Option<PathBuf>,
-    pub send: OtlpSignals,
+    pub signals: OtlpSignals,
 }
 
 /// What is sent to the collector: at least one of the two.
@@ -58,16 +58,16 @@ impl FromStr for CollectorUrl {
         let text = text.trim_end_matches('/');
         let uri: Uri = text.parse().map_err(|_| ParseCollectorUrlError)?;
         let authority = uri.authority().ok_or(ParseCollectorUrlError)?;
-        let (is_secure, default) = match uri.scheme() {
+        let (is_secure, default_port) = match uri.scheme() {
             Some(scheme) if *scheme == Scheme::HTTPS => (true, 443),
             Some(scheme) if *scheme == Scheme::HTTP => (false, 80),
             _ => return Err(ParseCollectorUrlError),
         };
         let host = authority.host().trim_start_matches('[').trim_end_matches(']').to_owned();
-        let port = authority.port_u16().unwrap_or(default);
+        let port = authority.port_u16().unwrap_or(default_port);
         let has_port = authority.as_str().len() > authority.host().len();
-        let is_odd = authority.as_str().contains('@') || text.contains(['?', '#']);
-        if is_odd || host.is_empty() || port == 0 || (has_port && authority.port_u16().is_none()) {
+        let has_extra_parts = authority.as_str().contains('@') || text.contains(['?', '#']);
+        if has_extra_parts || host.is_empty() || port == 0 || (has_port && authority.port_u16().is_none()) {
             return Err(ParseCollectorUrlError);
         }
         let path = uri.path().trim_end_matches('/').to_owned();
@@ -89,7 +89,7 @@ impl CollectorUrl {
 
     /// Whether nobody else can read what is sent: over TLS, or to this host itself.
     #[must_use]
-    pub fn keeps_secrets(&self) -> bool {
+    pub fn is_confidential(&self) -> bool {
         let (host, _) = self.address();
         let host = host.trim_matches(['[', ']']);
         self.is_secure()
@@ -103,7 +103,7 @@ impl CollectorUrl {
     }
 
     /// The path of a request below the base URL, and its `Host` header.
-    pub(crate) fn parts(&self, rest: &str) -> (String, String) {
+    pub(crate) fn host_and_path(&self, rest: &str) -> (String, String) {
         (self.authority.clone(), format!("{}{rest}", self.path))
     }
 }
@@ -128,10 +128,10 @@ mod tests {
         ] {
             let url: CollectorUrl = text.parse().unwrap();
             assert_eq!((url.address(), url.is_secure()), ((host, port), secure), "{text}");
-            assert_eq!(url.parts("/v1/logs").1, path, "{text}");
+            assert_eq!(url.host_and_path("/v1/logs").1, path, "{text}");
         }
         let url: CollectorUrl = "http://[::1]:4318/x".parse().unwrap();
-        assert_eq!(url.parts("").0, "[::1]:4318");
+        assert_eq!(url.host_and_path("").0, "[::1]:4318");
         for text in [
             "",
             "collector:4318",

@@ -10,7 +10,7 @@ pub struct OutgoingProxy {
     pub address: HostPort,
     pub account: Option<ProxyAccount>,
     /// The servers that the node reaches directly.
-    pub except: Vec<ProxyException>,
+    pub exceptions: Vec<ProxyException>,
 }
 
 /// An account for basic authentication.
@@ -31,9 +31,9 @@ pub enum ProxyException {
 
 impl OutgoingProxy {
     #[must_use]
-    pub fn is_for(&self, host: &str) -> bool {
+    pub fn applies_to(&self, host: &str) -> bool {
         let host = host.trim_end_matches('.').to_ascii_lowercase();
-        !self.except.iter().any(|exception| match exception {
+        !self.exceptions.iter().any(|exception| match exception {
             ProxyException::Domain(domain) => host == *domain || host.ends_with(&format!(".{domain}")),
             ProxyException::Addresses(network) => host.parse().is_ok_and(|address| network.contains(address)),
         })
@@ -75,12 +75,12 @@ mod tests {
         let except =
             ["*.Corp.example", ".lab.example.", "siem", "10.0.0.0/8"].map(|one| one.parse().unwrap());
         let proxy =
-            OutgoingProxy { address: "p:3128".parse().unwrap(), account: None, except: except.into() };
+            OutgoingProxy { address: "p:3128".parse().unwrap(), account: None, exceptions: except.into() };
         for direct in ["corp.example", "sms.CORP.example.", "a.lab.example", "siem", "10.1.2.3"] {
-            assert!(!proxy.is_for(direct), "{direct}");
+            assert!(!proxy.applies_to(direct), "{direct}");
         }
         for proxied in ["othercorp.example", "corp.example.net", "siem.example", "11.0.0.1"] {
-            assert!(proxy.is_for(proxied), "{proxied}");
+            assert!(proxy.applies_to(proxied), "{proxied}");
         }
         assert!("10.*".parse::<ProxyException>().is_err());
     }

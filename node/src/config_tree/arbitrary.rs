@@ -6,7 +6,7 @@ mod helpdesk;
 mod passwords;
 mod reports;
 
-use general::{looks, mail, schedules, webhooks};
+use general::{branding, email, schedules, webhooks};
 use helpdesk::helpdesk;
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
@@ -45,7 +45,7 @@ fn text() -> impl Strategy<Value = String> {
     ]
 }
 
-fn texts() -> impl Strategy<Value = Translations> {
+fn translations() -> impl Strategy<Value = Translations> {
     let language = "[a-z]{2}(-[a-z]{2})?".prop_map(|tag| tag.parse().unwrap());
     proptest::collection::btree_map(language, text(), 0..3).prop_map(Translations)
 }
@@ -70,12 +70,12 @@ fn dn() -> impl Strategy<Value = DistinguishedName> {
     text().prop_map(|name| DistinguishedName::parse(&format!("CN={name},DC=x")).unwrap())
 }
 
-fn dns() -> impl Strategy<Value = Vec<DistinguishedName>> {
+fn dn_list() -> impl Strategy<Value = Vec<DistinguishedName>> {
     vec(dn(), 0..3)
 }
 
 fn endpoint() -> impl Strategy<Value = DirectoryEndpoint> {
-    let authorities = prop_oneof![
+    let ca_pem = prop_oneof![
         Just("-----BEGIN CERTIFICATE-----\nMII=\n-----END CERTIFICATE-----\n".to_owned()),
         Just("-----BEGIN CERTIFICATE-----\r\nMII'''=\r\n-----END CERTIFICATE-----".to_owned()),
         Just("-----BEGIN CERTIFICATE-----\n'''\n\"\"\"\n\\ \t\n".to_owned()),
@@ -84,13 +84,13 @@ fn endpoint() -> impl Strategy<Value = DirectoryEndpoint> {
     let servers = vec(text().prop_map(|host| format!("ldaps://{host}")), 1..3);
     let sites = btree_set("[a-z][a-z0-9_-]{0,9}", 0..3)
         .prop_map(|names| names.iter().map(|name| AdSite::parse(name).unwrap()).collect::<Vec<_>>());
-    let ldaps = (servers, dn(), authorities, text(), vec(any::<u8>(), 0..9), sites).prop_map(
-        |(servers, base, authorities, bind_name, sealed, push_sites)| {
+    let ldaps = (servers, dn(), ca_pem, text(), vec(any::<u8>(), 0..9), sites).prop_map(
+        |(servers, base, ca_pem, bind_name, sealed, push_sites)| {
             let bind_password = Sealed(Blob::from(sealed));
             DirectoryEndpoint::Ldaps(LdapsSettings {
                 servers,
                 base,
-                authorities,
+                authorities: ca_pem,
                 bind_name,
                 bind_password,
                 push_sites,
@@ -116,29 +116,30 @@ fn connection() -> impl Strategy<Value = DomainConnection> {
     )
 }
 
-fn qa() -> impl Strategy<Value = QaPolicy> {
+fn qa_policy() -> impl Strategy<Value = QaPolicy> {
     let kind = prop_oneof![
         Just(QuestionKind::Mandatory),
         Just(QuestionKind::Optional),
         Just(QuestionKind::Helpdesk)
     ];
-    let question = (uuid(), kind, text(), texts()).prop_map(|(id, kind, text, texts)| SecurityQuestion {
-        id: QuestionId(id),
-        kind,
-        text,
-        texts,
-    });
+    let question = (uuid(), kind, text(), translations())
+        .prop_map(|(id, kind, text, texts)| SecurityQuestion { id: QuestionId(id), kind, text, texts });
     let counts = (0_u32..2, 0_u32..3, 1_u32..200, 1_u32..100);
     (vec(question, 0..4), counts, any::<[bool; 3]>()).prop_map(
-        |(questions, (optional, own, question, answer), [same, inside, keep])| {
-            let there = questions.iter().filter(|question| question.kind == QuestionKind::Optional).count();
-            let optional = optional.min(u32::try_from(there).unwrap());
+        |(questions, (optional, user_defined, question, answer), [same, inside, keep])| {
+            let optional_count =
+                questions.iter().filter(|question| question.kind == QuestionKind::Optional).count();
+            let optional = optional.min(u32::try_from(optional_count).unwrap());
             // A profile needs one question at least.
-            let own = if optional == 0 && there == questions.len() { own.max(1) } else { own };
+            let user_defined = if optional == 0 && optional_count == questions.len() {
+                user_defined.max(1)
+            } else {
+                user_defined
+            };
             QaPolicy {
                 questions,
                 optional_to_register: optional,
-                user_defined_to_register: own,
+                user_defined_to_register: user_defined,
                 min_question_length: question,
                 min_answer_length: answer,
                 reject_same_answer: same,
@@ -150,30 +151,34 @@ fn qa() -> impl Strategy<Value = QaPolicy> {
 }
 
 fn workflow() -> impl Strategy<Value = Workflow> {
-    let ask = prop_oneof![
+    let selection = prop_oneof![
         Just(QuestionSelection::All),
         (1_u32..9).prop_map(QuestionSelection::Random),
         vec(uuid().prop_map(QuestionId), 1..4).prop_map(QuestionSelection::These),
     ];
-    let sort = prop::sample::select(vec![
+    let category = prop::sample::select(vec![
         QuestionCategory::Mandatory,
         QuestionCategory::Optional,
         QuestionCategory::Own,
     ]);
     let too_few = prop_oneof![Just(TooFewQuestions::AskAll), Just(TooFewQuestions::Refuse)];
-    let asks =
-        (ask, btree_set(sort, 0..3), too_few, any::<bool>()).prop_map(|(ask, from, too_few, name_wrong)| {
-            QuestionAuthentication { ask, from, too_few, name_wrong }
-        });
+    let questions = (selection, btree_set(category, 0..3), too_few, any::<bool>()).prop_map(
+        |(selection, from, too_few, name_wrong)| QuestionAuthentication {
+            selection,
+            from,
+            too_few,
+            name_wrong,
+        },
+    );
     let reset = (any::<bool>(), any::<bool>()).prop_map(|(unlock, must_change)| {
-        Activity::ResetPassword(ResetPassword { unlock, must_change, offline: false, around: None })
+        Activity::ResetPassword(ResetPassword { unlock, must_change, offline: false, hooks: None })
     });
     let action = prop_oneof![
         reset,
         any::<bool>().prop_map(|only_when_out_of_date| {
-            Activity::EditProfile(EditProfile { only_when_out_of_date, around: None })
+            Activity::EditProfile(EditProfile { only_when_out_of_date, hooks: None })
         }),
-        Just(Activity::SubscribeToNotifications(SubscribeToNotifications::usual())),
+        Just(Activity::SubscribeToNotifications(SubscribeToNotifications::with_defaults())),
         Just(Activity::ChangePassword(ChangePassword::default())),
         Just(Activity::UnlockAccount(UnlockAccount::default())),
         Just(Activity::EnableAccount(EnableAccount::default())),
@@ -181,78 +186,79 @@ fn workflow() -> impl Strategy<Value = Workflow> {
     // While a code goes by mail the realm needs a server for that, which this one may not have.
     let to = [CodeAddress::Directory, CodeAddress::Private, CodeAddress::PrivateOrDirectory];
     let to = prop::sample::select(to.to_vec());
-    let by_mail = (6_u8..=10, 1_u64..=30, to).prop_map(|(digits, minutes, to)| {
+    let email_code = (6_u8..=10, 1_u64..=30, to).prop_map(|(digits, minutes, to)| {
         AuthenticationMethod::MailCode(EmailCodeAuthentication { digits, life: Span::minutes(minutes), to })
     });
     let address = any::<bool>().prop_map(|required| {
-        Activity::RegisterPrivateAddress(RegisterPrivateAddress { required, around: None })
+        Activity::RegisterPrivateAddress(RegisterPrivateAddress { required, hooks: None })
     });
     let captcha = (8_u8..=22, 0_u64..=60_000)
         .prop_map(|(difficulty, pause)| Activity::Captcha(Captcha { difficulty, pause: Span(pause) }));
-    let shown = (any::<bool>(), any::<bool>(), any::<Option<(bool, bool)>>());
-    let agreement = (text(), texts()).prop_map(|(text, texts)| AcceptAgreement { text, texts });
-    let named = (text(), texts(), "\\PC{0,30}", texts());
-    let action = (action, proptest::option::of(around())).prop_map(|(mut action, around)| {
-        *action.place_around().unwrap() = around.map(Box::new);
+    let flags = (any::<bool>(), any::<bool>(), any::<Option<(bool, bool)>>());
+    let agreement = (text(), translations()).prop_map(|(text, texts)| AcceptAgreement { text, texts });
+    let labels = (text(), translations(), "\\PC{0,30}", translations());
+    let action = (action, proptest::option::of(activity_hooks())).prop_map(|(mut action, hooks)| {
+        *action.hooks_mut().unwrap() = hooks.map(Box::new);
         action
     });
-    (uuid(), named, shown, asks, agreement, action, (by_mail, address, captcha, custom())).prop_map(
-        |(
-            id,
-            (name, names, description, descriptions),
-            (enabled, hidden, told),
-            asks,
-            agreement,
-            action,
-            (by_mail, address, captcha, own),
-        )| Workflow {
-            id: WorkflowId(id),
-            kind: WorkflowKind::Custom,
-            name,
-            names,
-            description,
-            descriptions,
-            enabled,
-            hidden,
-            notices: told.map(|(user, administrators)| NoticeRecipients { user, administrators }),
-            activities: [
-                captcha,
-                Activity::AuthenticationMethods(AuthenticationMethods::any_of(
-                    std::iter::once(AuthenticationMethod::Questions(asks.clone()))
-                        .chain([AuthenticationMethod::Password(PasswordAuthentication {})])
-                        .chain(Some(by_mail).filter(|_| !enabled))
-                        .collect(),
-                )),
-                Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-                Activity::AcceptAgreement(agreement),
-                Activity::AuthenticateWithPasscode(PasscodeAuthentication {}),
-                Activity::AuthenticateWithQuestions(asks),
-                Activity::RestartOnError(RestartOnError {}),
-                Activity::Custom(Box::new(own)),
+    (uuid(), labels, flags, questions, agreement, action, (email_code, address, captcha, custom_activity()))
+        .prop_map(
+            |(
+                id,
+                (name, names, description, descriptions),
+                (enabled, hidden, notices),
+                questions,
+                agreement,
                 action,
-            ]
-            .into_iter()
-            .chain(Some(address).filter(|_| !enabled))
-            .collect(),
-        },
-    )
+                (email_code, address, captcha, activity),
+            )| Workflow {
+                id: WorkflowId(id),
+                kind: WorkflowKind::Custom,
+                name,
+                names,
+                description,
+                descriptions,
+                enabled,
+                hidden,
+                notices: notices.map(|(user, administrators)| NoticeRecipients { user, administrators }),
+                activities: [
+                    captcha,
+                    Activity::AuthenticationMethods(AuthenticationMethods::any_of(
+                        std::iter::once(AuthenticationMethod::Questions(questions.clone()))
+                            .chain([AuthenticationMethod::Password(PasswordAuthentication {})])
+                            .chain(Some(email_code).filter(|_| !enabled))
+                            .collect(),
+                    )),
+                    Activity::AuthenticateWithPassword(PasswordAuthentication {}),
+                    Activity::AcceptAgreement(agreement),
+                    Activity::AuthenticateWithPasscode(PasscodeAuthentication {}),
+                    Activity::AuthenticateWithQuestions(questions),
+                    Activity::RestartOnError(RestartOnError {}),
+                    Activity::Custom(Box::new(activity)),
+                    action,
+                ]
+                .into_iter()
+                .chain(Some(address).filter(|_| !enabled))
+                .collect(),
+            },
+        )
 }
 
-fn reads() -> impl Strategy<Value = BTreeSet<UserAttribute>> {
+fn attribute_set() -> impl Strategy<Value = BTreeSet<UserAttribute>> {
     let names = btree_set(prop::sample::select(UserAttribute::LDAP_NAMES.to_vec()), 0..4);
     names.prop_map(|names| names.into_iter().map(|name| name.parse().unwrap()).collect())
 }
 
-fn around() -> impl Strategy<Value = ActivityHooks> {
-    (reads(), any::<bool>()).prop_map(|(reads, asks)| ActivityHooks {
+fn activity_hooks() -> impl Strategy<Value = ActivityHooks> {
+    (attribute_set(), any::<bool>()).prop_map(|(reads, has_command)| ActivityHooks {
         script: "fn post_load(run) {\n    refuse('No');\n}\n".to_owned(),
         reads,
-        command: asks.then(|| "ask".parse().unwrap()),
+        command: has_command.then(|| "ask".parse().unwrap()),
     })
 }
 
-fn custom() -> impl Strategy<Value = CustomActivity> {
-    let bounds = (1_u16..=9, 9_u16..=256).prop_map(|(least, most)| TextBounds { least, most });
+fn custom_activity() -> impl Strategy<Value = CustomActivity> {
+    let bounds = (1_u16..=9, 9_u16..=256).prop_map(|(min, max)| TextBounds { min_len: min, max_len: max });
     let kind = prop_oneof![
         Just(ControlKind::Label),
         Just(ControlKind::Checkbox),
@@ -262,14 +268,14 @@ fn custom() -> impl Strategy<Value = CustomActivity> {
     ];
     let script =
         prop_oneof![Just(String::new()), Just("fn post_load(run) {\n    refuse('No');\n}\n".to_owned())];
-    let controls = vec((text(), texts(), any::<bool>(), kind, any::<bool>()), 0..4);
-    ((text(), texts()), (text(), texts()), controls, reads(), script).prop_map(
+    let controls = vec((text(), translations(), any::<bool>(), kind, any::<bool>()), 0..4);
+    ((text(), translations()), (text(), translations()), controls, attribute_set(), script).prop_map(
         |((name, names), (instruction, instructions), controls, reads, script)| {
             let control = |(number, (label, labels, required, kind, in_german))| {
-                let called =
+                let german_options =
                     Translations([(Language::german(), vec!["Eins".into(), "[Zwei]".into()])].into());
                 let options = if in_german && matches!(kind, ControlKind::Choice(_)) {
-                    called
+                    german_options
                 } else {
                     Translations::default()
                 };
@@ -291,7 +297,7 @@ fn custom() -> impl Strategy<Value = CustomActivity> {
 }
 
 /// The policy with workflows that ask only what its people have answered.
-fn asking_what_is_there(mut policy: ManagementPolicy) -> ManagementPolicy {
+fn restrict_to_existing_questions(mut policy: ManagementPolicy) -> ManagementPolicy {
     for activity in policy.workflows.iter_mut().flat_map(|workflow| &mut workflow.activities) {
         let settings = match activity {
             Activity::AuthenticateWithQuestions(settings) => settings,
@@ -301,30 +307,33 @@ fn asking_what_is_there(mut policy: ManagementPolicy) -> ManagementPolicy {
             },
             _ => continue,
         };
-        if let QuestionSelection::These(ids) = &mut settings.ask {
-            let asked = policy.qa.questions.iter().filter(|question| question.kind != QuestionKind::Helpdesk);
-            *ids = asked.take(ids.len()).map(|question| question.id).collect();
+        if let QuestionSelection::These(ids) = &mut settings.selection {
+            let candidates =
+                policy.qa.questions.iter().filter(|question| question.kind != QuestionKind::Helpdesk);
+            *ids = candidates.take(ids.len()).map(|question| question.id).collect();
             if ids.is_empty() {
-                settings.ask = QuestionSelection::All;
+                settings.selection = QuestionSelection::All;
             }
         }
-        settings.from.retain(|sort| policy.qa.registered(*sort) > 0);
+        settings.from.retain(|category| policy.qa.required_count(*category) > 0);
     }
-    let there = |from: CallerQuestions| {
-        policy.qa.questions.iter().filter(move |question| from.include(question.kind))
+    let available = |from: CallerQuestions| {
+        policy.qa.questions.iter().filter(move |question| from.includes(question.kind))
     };
-    policy.helpdesk.verification = policy.helpdesk.verification.and_then(|asked| {
-        let questions = u32::try_from(there(asked.from).count()).ok().filter(|count| *count > 0)?;
-        let may_keep = policy.qa.keep_mandatory_answers || !asked.from.include(QuestionKind::Mandatory);
-        let how = if may_keep { asked.how } else { CallerCheck::OperatorTypes };
-        Some(CallerVerification { questions, how, ..asked })
+    policy.helpdesk.verification = policy.helpdesk.verification.and_then(|verification| {
+        let questions =
+            u32::try_from(available(verification.from).count()).ok().filter(|count| *count > 0)?;
+        let may_keep =
+            policy.qa.keep_mandatory_answers || !verification.from.includes(QuestionKind::Mandatory);
+        let check = if may_keep { verification.check } else { CallerCheck::OperatorTypes };
+        Some(CallerVerification { questions, check, ..verification })
     });
     policy
 }
 
 fn enforcement() -> impl Strategy<Value = EnforcementRules> {
-    let rule = |fewest| {
-        let rule = btree_set(1_u16..=365, fewest..4).prop_map(ReminderRule::on);
+    let rule = |min_days| {
+        let rule = btree_set(1_u16..=365, min_days..4).prop_map(ReminderRule::for_days);
         proptest::option::of(rule)
     };
     (rule(0), rule(1))
@@ -335,8 +344,8 @@ fn enforcement() -> impl Strategy<Value = EnforcementRules> {
 type IndexedPolicy = (ManagementPolicy, Vec<(usize, UserScope)>, Vec<(usize, DistinguishedName)>);
 
 fn policy() -> impl Strategy<Value = IndexedPolicy> {
-    let scope =
-        (0_usize..3, dns(), dns(), dns(), dns()).prop_map(|(place, groups, ous, no_groups, no_ous)| {
+    let scope = (0_usize..3, dn_list(), dn_list(), dn_list(), dn_list()).prop_map(
+        |(index, groups, ous, no_groups, no_ous)| {
             let scope = UserScope {
                 connection: ConnectionId(Uuid::nil()),
                 allowed_groups: groups,
@@ -344,16 +353,17 @@ fn policy() -> impl Strategy<Value = IndexedPolicy> {
                 denied_groups: no_groups,
                 denied_ous: no_ous,
             };
-            (place, scope)
-        });
+            (index, scope)
+        },
+    );
     let notices = (any::<bool>(), any::<bool>())
         .prop_map(|(user, administrators)| NoticeRecipients { user, administrators });
-    let named = (uuid(), text(), vec(scope, 0..3), vec((0_usize..3, dn()), 0..3));
-    let told = (notices, enforcement());
-    (named, qa(), lockout(), vec(rule(), 0..3), vec(workflow(), 0..3), told, helpdesk()).prop_map(
-        |(named, qa, lockout, password_rules, workflows, (notices, enforcement), helpdesk)| {
-            let (id, name, scopes, groups) = named;
-            let policy = asking_what_is_there(ManagementPolicy {
+    let identity = (uuid(), text(), vec(scope, 0..3), vec((0_usize..3, dn()), 0..3));
+    let notification = (notices, enforcement());
+    (identity, qa_policy(), lockout(), vec(rule(), 0..3), vec(workflow(), 0..3), notification, helpdesk())
+        .prop_map(|(identity, qa, lockout, password_rules, workflows, (notices, enforcement), helpdesk)| {
+            let (id, name, scopes, groups) = identity;
+            let policy = restrict_to_existing_questions(ManagementPolicy {
                 id: PolicyId(id),
                 name,
                 scope: Vec::new(),
@@ -370,29 +380,28 @@ fn policy() -> impl Strategy<Value = IndexedPolicy> {
                 connected_systems: Vec::new(),
             });
             (policy, scopes, groups)
-        },
-    )
+        })
 }
 
 /// A role by a number, and by a place in the list of policies where it needs some.
-fn admin_role(number: u8, place: usize, policies: &[ManagementPolicy]) -> AdminRole {
-    let named: BTreeSet<PolicyId> = policies.iter().skip(place).map(|policy| policy.id).collect();
+fn admin_role(number: u8, index: usize, policies: &[ManagementPolicy]) -> AdminRole {
+    let ids: BTreeSet<PolicyId> = policies.iter().skip(index).map(|policy| policy.id).collect();
     match number {
         1 => AdminRole::ReadOnly,
         2 => AdminRole::Auditor,
-        3 if !named.is_empty() => AdminRole::PolicyAdministrator(named),
+        3 if !ids.is_empty() => AdminRole::PolicyAdministrator(ids),
         4 => AdminRole::Responder,
         _ => AdminRole::Full,
     }
 }
 
 pub(crate) fn config() -> impl Strategy<Value = RealmConfig> {
-    let config = passwords::added_to(factors::added_to(without_factors().boxed()).boxed());
-    reports::added_to(passwords::with_systems(config.boxed()).boxed())
+    let config = passwords::with_password_policy(factors::with_factors(base_config().boxed()).boxed());
+    reports::with_reports(passwords::with_systems(config.boxed()).boxed())
         .prop_filter("not valid", |config| config.problems().is_empty())
 }
 
-fn without_factors() -> impl Strategy<Value = RealmConfig> {
+fn base_config() -> impl Strategy<Value = RealmConfig> {
     let roles = || vec((0_usize..3, dn()), 0..3);
     let limited = vec((0_usize..3, dn(), 0_u8..5), 0..3);
     let mirror = proptest::option::of((0_usize..3, dn()));
@@ -401,34 +410,34 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
     let logging = vec(prop_oneof![Just("debug"), Just("3:raft=trace"), Just("sites=warn")], 0..3)
         .prop_map(|rules| rules.into_iter().map(|rule| rule.parse().unwrap()).collect());
     let life = 3_600_000_u64..34_387_200_000;
-    let mail = proptest::option::of(mail());
+    let email_settings = proptest::option::of(email());
     let personal_data =
         prop::sample::select(vec![PersonalData::Shown, PersonalData::DisplayName, PersonalData::Hidden]);
     let identifier = proptest::option::of(("[a-z][a-zA-Z0-9-]{0,9}", text()));
-    let shown = btree_set(prop::sample::select(VisibleAttribute::ALL.to_vec()), 0..3);
-    let search = proptest::option::of((1_u32..=PersonSearch::MAX_USERS, shown));
+    let attributes = btree_set(prop::sample::select(VisibleAttribute::ALL.to_vec()), 0..3);
+    let search = proptest::option::of((1_u32..=PersonSearch::MAX_USERS, attributes));
     let logon = (any::<bool>(), identifier, search).prop_map(|(list_domains, identifier, search)| {
         let identifier = identifier.map(|(attribute, label)| LogonIdentifier { attribute, label });
-        let search = search.map(|(most, shown)| PersonSearch { most, shown });
+        let search = search.map(|(max, attributes)| PersonSearch { max_results: max, attributes });
         LogonSettings { list_domains, identifier, search }
     });
     let leavers = proptest::option::of((0_usize..3, dn()));
-    let pages = (personal_data, logon, looks(), webhooks(), leavers);
+    let pages = (personal_data, logon, branding(), webhooks(), leavers);
     let daily = prop_oneof![Just("03:00"), Just("23:59"), Just("00:00-07:30")];
     let daily = daily.prop_map(|time| time.parse().unwrap());
     let times = (60_000_u64..28_800_000, life, daily, schedules());
-    let general = (text(), lockout(), times, mirror, monitors, logging, mail, pages);
+    let general = (text(), lockout(), times, mirror, monitors, logging, email_settings, pages);
     let groups = (roles(), limited, roles());
     (1_u64..1000, vec(connection(), 1..4), vec(policy(), 0..3), groups, general).prop_map(
         |(revision, connections, policies, (full, limited, helpdesk), general)| {
             let ids: Vec<ConnectionId> = connections.iter().map(|connection| connection.id).collect();
-            let id = |place: usize| ids[place % ids.len()];
+            let id = |index: usize| ids[index % ids.len()];
             let roles = |roles: Vec<(usize, DistinguishedName)>| {
-                let role = |(place, group)| RoleScope { connection: id(place), group };
+                let role = |(index, group)| RoleScope { connection: id(index), group };
                 roles.into_iter().map(role).collect::<Vec<_>>()
             };
             let scoped = |(mut policy, scopes, groups): IndexedPolicy| {
-                let scope = |(place, scope)| UserScope { connection: id(place), ..scope };
+                let scope = |(index, scope)| UserScope { connection: id(index), ..scope };
                 policy.scope = scopes.into_iter().map(scope).collect();
                 policy.helpdesk.groups = roles(groups);
                 policy.helpdesk.denied.clone_from(&policy.helpdesk.groups);
@@ -448,17 +457,18 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                 }
                 policy
             };
-            let (organisation, source_limit, times, mirror, monitors, logging, mail, pages) = general;
+            let (organisation, source_limit, times, mirror, monitors, logging, email_settings, pages) =
+                general;
             let (session, life, daily_tasks, schedules) = times;
-            let (personal_data, logon, looks, webhooks, leavers) = pages;
+            let (personal_data, logon, branding_settings, webhooks, leavers) = pages;
             let leavers =
-                leavers.map(|(place, ou)| UserScope { allowed_ous: vec![ou], ..UserScope::of(id(place)) });
-            let mirror = mirror.map(|(place, container)| MirrorSettings { connection: id(place), container });
+                leavers.map(|(index, ou)| UserScope { allowed_ous: vec![ou], ..UserScope::empty(id(index)) });
+            let mirror = mirror.map(|(index, container)| MirrorSettings { connection: id(index), container });
             let policies: Vec<_> = policies.into_iter().map(scoped).collect();
-            let limited = limited.into_iter().map(|(place, group, number)| AdministratorGroup {
-                connection: id(place),
+            let limited = limited.into_iter().map(|(index, group, number)| AdministratorGroup {
+                connection: id(index),
                 group,
-                role: admin_role(number, place, &policies),
+                role: admin_role(number, index, &policies),
             });
             RealmConfig {
                 revision: Revision(revision),
@@ -473,12 +483,12 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                     monitors,
                     logging,
                     certificate_life: Span(life),
-                    mail: mail.map(Box::new),
+                    email: email_settings.map(Box::new),
                     daily_tasks,
                     schedules,
                     personal_data,
                     logon,
-                    looks,
+                    branding: branding_settings,
                     webhooks,
                     leavers: leavers.into_iter().collect(),
                     factors: Box::default(),

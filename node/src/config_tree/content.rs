@@ -2,21 +2,21 @@
 
 use super::TreeProblem;
 use super::locate::line_at;
-use passquorum_text::with_lookalike;
+use passquorum_text::add_lookalike_hint;
 use serde::de::DeserializeOwned;
 
 /// The content of one file.
-pub(super) fn content<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, TreeProblem> {
+pub(super) fn deserialize_file<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, TreeProblem> {
     let problem = |error: &toml::de::Error, message| TreeProblem {
         file: file.to_owned(),
         line: error.span().map(|span| line_at(text, span.start)),
         message,
     };
     let document = toml::Deserializer::parse(text).map_err(|error| {
-        let at = error.span().unwrap_or_default().start;
-        problem(&error, with_lookalike(&plain(error.message()), text, at))
+        let offset = error.span().unwrap_or_default().start;
+        problem(&error, add_lookalike_hint(&simplify_message(error.message()), text, offset))
     })?;
-    T::deserialize(document).map_err(|error| problem(&error, plain(error.message())))
+    T::deserialize(document).map_err(|error| problem(&error, simplify_message(error.message())))
 }
 
 /// The greatest number that each type of number without a sign holds.
@@ -24,12 +24,12 @@ const UNSIGNED_MAX_VALUES: [(&str, u64); 5] =
     [("u8", 0xff), ("u16", 0xffff), ("u32", 0xffff_ffff), ("u64", u64::MAX), ("usize", u64::MAX)];
 
 /// What the reader of TOML says, without the names that types have in programs.
-fn plain(message: &str) -> String {
+fn simplify_message(message: &str) -> String {
     let message = message.trim().replace('\n', ", ");
     let Some((found, expected)) = message.rsplit_once(", expected ") else { return message };
     match UNSIGNED_MAX_VALUES.iter().find(|(name, _)| *name == expected) {
-        Some((_, most)) => {
-            format!("{found}, expected a whole number from 0 to {most}, without quotation marks")
+        Some((_, max)) => {
+            format!("{found}, expected a whole number from 0 to {max}, without quotation marks")
         }
         None => message,
     }
@@ -42,11 +42,11 @@ mod tests {
 
     fn refusal(line: &str) -> String {
         let text = format!("# “Größe”\n{line}\n# “more”\n");
-        content::<BTreeMap<String, u8>>("general.toml", &text).unwrap_err().message
+        deserialize_file::<BTreeMap<String, u8>>("general.toml", &text).unwrap_err().message
     }
 
     #[test]
-    fn a_copied_character_that_breaks_a_line_is_named_with_its_place() {
+    fn pasted_invalid_character_is_reported_with_its_position() {
         for (line, named) in [
             ("name =\u{a0}\"x\"", "character 7 of the line is a special space"),
             ("name = “x”", "character 8 of the line is a typographic quotation mark"),

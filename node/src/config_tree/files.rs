@@ -107,17 +107,17 @@ pub(super) struct PolicyFile {
     pub(super) lockout: LockoutSettings,
     #[serde(default)]
     pub(super) scope: Vec<UserScope>,
-    #[serde(default, skip_serializing_if = "NoticeRecipients::is_usual")]
+    #[serde(default, skip_serializing_if = "NoticeRecipients::is_default")]
     pub(super) notices: NoticeRecipients,
-    #[serde(default, skip_serializing_if = "HelpdeskPolicy::is_usual")]
+    #[serde(default, skip_serializing_if = "HelpdeskPolicy::is_default")]
     pub(super) helpdesk: HelpdeskPolicy,
-    #[serde(default, skip_serializing_if = "EnforcementRules::is_usual")]
+    #[serde(default, skip_serializing_if = "EnforcementRules::is_default")]
     pub(super) enforcement: EnforcementRules,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) methods: Option<MethodList>,
-    #[serde(default, skip_serializing_if = "Safeguards::is_usual")]
+    #[serde(default, skip_serializing_if = "Safeguards::is_default")]
     pub(super) safeguards: Safeguards,
-    #[serde(default, skip_serializing_if = "FirstPasswordSettings::is_usual")]
+    #[serde(default, skip_serializing_if = "FirstPasswordSettings::is_default")]
     pub(super) first_password: FirstPasswordSettings,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) connected_systems: Vec<Identifier>,

@@ -28,12 +28,12 @@ pub enum FolderError {
     #[error("{0} contains more than a configuration can; check that it is the right folder")]
     TooLarge(PathBuf),
     /// One of its files is no text.
-    #[error("{path}: {why}")]
+    #[error("{path}: {reason}")]
     NotText {
         /// Which.
         path: PathBuf,
         /// Why.
-        why: DecodeTextError,
+        reason: DecodeTextError,
     },
     /// It cannot be read or written.
     #[error("{path}: {source}")]
@@ -45,21 +45,21 @@ pub enum FolderError {
     },
 }
 
-fn at<T>(path: &Path, result: io::Result<T>) -> Result<T, FolderError> {
+fn with_path<T>(path: &Path, result: io::Result<T>) -> Result<T, FolderError> {
     result.map_err(|source| FolderError::Io { path: path.to_owned(), source })
 }
 
 /// Writes a tree into a new or empty folder, or in place of the tree that is there.
 pub fn write(folder: &Path, tree: &ConfigTree) -> Result<(), FolderError> {
-    at(folder, std::fs::create_dir_all(folder))?;
+    with_path(folder, std::fs::create_dir_all(folder))?;
     if folder.join(TREE_FILE).is_file() {
-        let is_former = |path: &String| !tree.0.contains_key(path) && may_be_of_a_tree(path);
-        for path in files(folder)?.into_iter().filter(|path| is_toml(path)).filter(is_former) {
+        let is_stale = |path: &String| !tree.0.contains_key(path) && is_tree_path(path);
+        for path in list_files(folder)?.into_iter().filter(|path| is_toml(path)).filter(is_stale) {
             let path = folder.join(path);
-            at(&path, std::fs::remove_file(&path))?;
-            remove_empty(folder, &path);
+            with_path(&path, std::fs::remove_file(&path))?;
+            remove_empty_parents(folder, &path);
         }
-    } else if at(folder, std::fs::read_dir(folder))?
+    } else if with_path(folder, std::fs::read_dir(folder))?
         .any(|entry| !entry.is_ok_and(|entry| is_hidden(&entry.path())))
     {
         return Err(FolderError::NotEmpty(folder.to_owned()));
@@ -67,48 +67,49 @@ pub fn write(folder: &Path, tree: &ConfigTree) -> Result<(), FolderError> {
     for (path, text) in &tree.0 {
         let path = folder.join(path);
         if let Some(parent) = path.parent() {
-            at(parent, std::fs::create_dir_all(parent))?;
+            with_path(parent, std::fs::create_dir_all(parent))?;
         }
-        at(&path, std::fs::write(&path, text))?;
+        with_path(&path, std::fs::write(&path, text))?;
     }
     Ok(())
 }
 
 /// Whether a tree may have a file of this name.
-fn may_be_of_a_tree(path: &str) -> bool {
-    let always = ["general.toml", "administrators.toml", "helpdesk.toml"];
-    let at_times = [EMAIL_FILE, LANGUAGES_FILE, BRANDING_FILE, WEBHOOKS_FILE, FACTORS_FILE, PASSWORDS_FILE];
+fn is_tree_path(path: &str) -> bool {
+    let required = ["general.toml", "administrators.toml", "helpdesk.toml"];
+    let optional = [EMAIL_FILE, LANGUAGES_FILE, BRANDING_FILE, WEBHOOKS_FILE, FACTORS_FILE, PASSWORDS_FILE];
     let in_folders = ["connections/", "policies/"].iter().any(|folder| path.starts_with(folder));
-    in_folders || always.contains(&path) || at_times.contains(&path)
+    in_folders || required.contains(&path) || optional.contains(&path)
 }
 
 /// Writes only the file that says which revision the tree is.
-pub fn write_head(folder: &Path, tree: &ConfigTree) -> Result<(), FolderError> {
+pub fn write_tree_file(folder: &Path, tree: &ConfigTree) -> Result<(), FolderError> {
     let path = folder.join(TREE_FILE);
     let text = tree.0.get(TREE_FILE).ok_or_else(|| FolderError::NoTree(folder.to_owned()))?;
-    at(&path, std::fs::write(&path, text))
+    with_path(&path, std::fs::write(&path, text))
 }
 
 /// The folders above a removed file that hold nothing any more.
-fn remove_empty(folder: &Path, file: &Path) {
-    let above = file.ancestors().skip(1).take_while(|above| *above != folder);
+fn remove_empty_parents(folder: &Path, file: &Path) {
+    let parents = file.ancestors().skip(1).take_while(|parent| *parent != folder);
     // A folder that is not empty stays, by the error.
-    above.take_while(|above| std::fs::remove_dir(above).is_ok()).for_each(drop);
+    parents.take_while(|parent| std::fs::remove_dir(parent).is_ok()).for_each(drop);
 }
 
 /// Reads a tree. `warn` is told what was left out or assumed.
 pub fn read(folder: &Path, mut warn: impl FnMut(String)) -> Result<ConfigTree, FolderError> {
     let mut tree = BTreeMap::new();
-    let mut left = MAX_TREE_BYTES;
-    let (names, mut ignored): (Vec<_>, Vec<_>) = files(folder)?.into_iter().partition(|name| is_toml(name));
+    let mut remaining = MAX_TREE_BYTES;
+    let (names, mut ignored): (Vec<_>, Vec<_>) =
+        list_files(folder)?.into_iter().partition(|name| is_toml(name));
     for name in names {
         let path = folder.join(&name);
-        let size = at(&path, std::fs::metadata(&path))?.len();
-        left = left.checked_sub(size).ok_or_else(|| FolderError::TooLarge(folder.to_owned()))?;
-        let saved = at(&path, std::fs::read(&path))?;
+        let size = with_path(&path, std::fs::metadata(&path))?.len();
+        remaining = remaining.checked_sub(size).ok_or_else(|| FolderError::TooLarge(folder.to_owned()))?;
+        let bytes = with_path(&path, std::fs::read(&path))?;
         // Editors and version control on Windows save the same lines otherwise.
-        let decoded = decode(&saved).map_err(|why| FolderError::NotText { path, why })?;
-        if let Some(assumption) = decoded.assumption() {
+        let decoded = decode(&bytes).map_err(|reason| FolderError::NotText { path, reason })?;
+        if let Some(assumption) = decoded.encoding_warning() {
             warn(format!("{name}: {assumption}"));
         }
         tree.insert(name, decoded.text);
@@ -128,15 +129,15 @@ fn is_toml(name: &str) -> bool {
 }
 
 /// The files below a folder, as paths with `/`.
-fn files(folder: &Path) -> Result<Vec<String>, FolderError> {
+fn list_files(folder: &Path) -> Result<Vec<String>, FolderError> {
     let mut found = Vec::new();
     let mut folders = vec![(folder.to_owned(), String::new())];
     while let Some((folder, prefix)) = folders.pop() {
-        for entry in at(&folder, std::fs::read_dir(&folder))? {
-            let entry = at(&folder, entry)?;
+        for entry in with_path(&folder, std::fs::read_dir(&folder))? {
+            let entry = with_path(&folder, entry)?;
             let path = entry.path();
             let name = entry.file_name().to_string_lossy().into_owned();
-            let kind = at(&path, entry.file_type())?;
+            let kind = with_path(&path, entry.file_type())?;
             if is_hidden(&path) {
                 continue;
             }
@@ -163,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_export_takes_the_first_ones_place_and_leaves_other_files_alone() {
+    fn second_export_replaces_only_exported_files() {
         let folder = tempfile::tempdir().unwrap();
         let dir = folder.path().join("tree");
         write(&dir, &tree(&["tree.toml", "policies/a/policy.toml", "policies/b/policy.toml"])).unwrap();
@@ -192,8 +193,8 @@ mod tests {
         write(folder.path(), &tree).unwrap();
         let windows = text.replace('\n', "\r\n");
         let utf16 = format!("\u{feff}{windows}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-        for saved in [windows.clone().into_bytes(), format!("\u{feff}{text}").into_bytes(), utf16] {
-            std::fs::write(folder.path().join(TREE_FILE), saved).unwrap();
+        for bytes in [windows.clone().into_bytes(), format!("\u{feff}{text}").into_bytes(), utf16] {
+            std::fs::write(folder.path().join(TREE_FILE), bytes).unwrap();
             assert_eq!(read(folder.path(), drop).unwrap(), tree);
         }
         std::fs::write(folder.path().join(TREE_FILE), "one = \0 1").unwrap();

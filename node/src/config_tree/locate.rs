@@ -8,8 +8,8 @@ use passquorum_domain::config::ConfigProblem;
 use toml::de::{DeTable, DeValue};
 
 /// The line, counted from 1, that a byte is on.
-pub(super) fn line_at(text: &str, at: usize) -> usize {
-    text.bytes().take(at).filter(|byte| *byte == b'\n').count().saturating_add(1)
+pub(super) fn line_at(text: &str, offset: usize) -> usize {
+    text.bytes().take(offset).filter(|byte| *byte == b'\n').count().saturating_add(1)
 }
 
 /// The line of a field such as `lockout.threshold` or `groups[0].connection`, or of the nearest thing around it that is
@@ -33,7 +33,7 @@ pub(super) fn line_of(text: &str, field: &str) -> Option<usize> {
         found = Some(span.start);
         value = inner.get_ref();
     }
-    found.map(|at| line_at(text, at))
+    found.map(|offset| line_at(text, offset))
 }
 
 /// The names of a tree's files, in the order of the configuration.
@@ -52,8 +52,8 @@ pub(super) struct PolicyFileNames {
 
 impl FileNames {
     /// The file and the field in it that a problem of the configuration is about.
-    pub(super) fn of(&self, field: &str) -> (String, String) {
-        if let Some((index, rest)) = item(field, "connections") {
+    pub(super) fn locate(&self, field: &str) -> (String, String) {
+        if let Some((index, rest)) = split_list_item(field, "connections") {
             let file = self.connections.get(index).map(|name| format!("connections/{name}.toml"));
             let outer = ["alias", "profile_attribute", "former_profile_attribute", "id"]
                 .iter()
@@ -61,8 +61,11 @@ impl FileNames {
             let rest = if outer { rest.to_owned() } else { format!("endpoint.ldaps.{rest}") };
             return (file.unwrap_or_else(|| TREE_FILE.to_owned()), rest);
         }
-        if let Some((index, rest)) = item(field, "policies") {
-            return self.policies.get(index).map_or_else(|| elsewhere(field), |policy| policy.of(rest));
+        if let Some((index, rest)) = split_list_item(field, "policies") {
+            return self
+                .policies
+                .get(index)
+                .map_or_else(|| in_tree_file(field), |policy| policy.locate(rest));
         }
         for roles in ["administrators", "helpdesk"] {
             if let Some(rest) = field.strip_prefix(roles) {
@@ -89,15 +92,15 @@ impl FileNames {
         }
         match field.strip_prefix("general.") {
             Some(rest) => ("general.toml".to_owned(), rest.to_owned()),
-            None => elsewhere(field),
+            None => in_tree_file(field),
         }
     }
 }
 
 impl PolicyFileNames {
-    fn of(&self, field: &str) -> (String, String) {
+    fn locate(&self, field: &str) -> (String, String) {
         let file = |name: &str| format!("{}/{name}.toml", self.folder);
-        if let Some((index, rest)) = item(field, "workflows")
+        if let Some((index, rest)) = split_list_item(field, "workflows")
             && let Some(name) = self.workflows.get(index)
         {
             return (file(&format!("workflows/{name}")), rest.to_owned());
@@ -112,23 +115,23 @@ impl PolicyFileNames {
     }
 }
 
-fn elsewhere(field: &str) -> (String, String) {
+fn in_tree_file(field: &str) -> (String, String) {
     (TREE_FILE.to_owned(), field.to_owned())
 }
 
 /// Takes `list[3].rest` apart.
-fn item<'a>(field: &'a str, list: &str) -> Option<(usize, &'a str)> {
+fn split_list_item<'a>(field: &'a str, list: &str) -> Option<(usize, &'a str)> {
     let (index, rest) = field.strip_prefix(list)?.strip_prefix('[')?.split_once(']')?;
     Some((index.parse().ok()?, rest.strip_prefix('.').unwrap_or(rest)))
 }
 
 /// A problem of the configuration as a problem of its file.
-pub(super) fn located(
-    places: &FileNames,
+pub(super) fn locate_problem(
+    file_names: &FileNames,
     problem: &ConfigProblem,
     text_of: impl Fn(&str) -> String,
 ) -> TreeProblem {
-    let (file, field) = places.of(&problem.field);
+    let (file, field) = file_names.locate(&problem.field);
     let line = line_of(&text_of(&file), &field);
     TreeProblem { file, line, message: format!("{field}: {}", problem.message) }
 }

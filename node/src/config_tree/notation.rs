@@ -24,17 +24,17 @@ pub(super) enum ValueNotation {
 pub(super) struct FileNotation {
     /// The name by which the descriptions of settings know the file. They say which of its values are lengths of time.
     file: Option<&'static str>,
-    notes: &'static [(&'static str, ValueNotation)],
+    values: &'static [(&'static str, ValueNotation)],
     /// The order in which the first release wrote the fields of a table, so that an upgrade changes no line of a tree under version
     /// control. Later fields follow.
     order: &'static [(&'static str, &'static [&'static str])],
 }
 
-pub(super) const PLAIN_NOTATION: FileNotation = FileNotation { file: None, notes: &[], order: &[] };
+pub(super) const PLAIN_NOTATION: FileNotation = FileNotation { file: None, values: &[], order: &[] };
 
 pub(super) const GENERAL_NOTATION: FileNotation = FileNotation {
     file: Some("general.toml"),
-    notes: &[
+    values: &[
         ("mirror.connection", ValueNotation::Alias),
         ("leavers.connection", ValueNotation::Alias),
         ("history.database.password", ValueNotation::Secret),
@@ -59,7 +59,7 @@ pub(super) const GENERAL_NOTATION: FileNotation = FileNotation {
 
 pub(super) const EMAIL_NOTATION: FileNotation = FileNotation {
     file: Some("mail.toml"),
-    notes: &[
+    values: &[
         ("texts", ValueNotation::OmitEmpty),
         ("servers.authorities", ValueNotation::OmitEmpty),
         ("servers.login.password", ValueNotation::Secret),
@@ -69,13 +69,13 @@ pub(super) const EMAIL_NOTATION: FileNotation = FileNotation {
 
 pub(super) const WEBHOOKS_NOTATION: FileNotation = FileNotation {
     file: Some("webhooks.toml"),
-    notes: &[("webhooks.secret", ValueNotation::Secret), ("webhooks.credential", ValueNotation::Secret)],
+    values: &[("webhooks.secret", ValueNotation::Secret), ("webhooks.credential", ValueNotation::Secret)],
     order: &[],
 };
 
 pub(super) const FACTORS_NOTATION: FileNotation = FileNotation {
     file: Some("factors.toml"),
-    notes: &[
+    values: &[
         ("radius.servers.secret", ValueNotation::Secret),
         ("providers.password", ValueNotation::Secret),
         ("issuers.secret", ValueNotation::Secret),
@@ -88,7 +88,7 @@ pub(super) const FACTORS_NOTATION: FileNotation = FileNotation {
 
 pub(super) const PASSWORDS_NOTATION: FileNotation = FileNotation {
     file: Some("passwords.toml"),
-    notes: &[
+    values: &[
         ("controllers.connection", ValueNotation::Alias),
         ("policies.scope.connection", ValueNotation::Alias),
         ("connected_systems.target.ldap.connection", ValueNotation::Alias),
@@ -99,16 +99,16 @@ pub(super) const PASSWORDS_NOTATION: FileNotation = FileNotation {
 
 pub(super) const WORKFLOW_NOTATION: FileNotation = FileNotation {
     file: None,
-    notes: &[("activities.AuthenticationMethods.privileged.groups.connection", ValueNotation::Alias)],
+    values: &[("activities.AuthenticationMethods.privileged.groups.connection", ValueNotation::Alias)],
     order: &[],
 };
 
 pub(super) const GROUPS_NOTATION: FileNotation =
-    FileNotation { file: None, notes: &[("groups.connection", ValueNotation::Alias)], order: &[] };
+    FileNotation { file: None, values: &[("groups.connection", ValueNotation::Alias)], order: &[] };
 
 pub(super) const CONNECTION_NOTATION: FileNotation = FileNotation {
     file: Some("connections/NAME.toml"),
-    notes: &[("endpoint.ldaps.bind_password", ValueNotation::Secret)],
+    values: &[("endpoint.ldaps.bind_password", ValueNotation::Secret)],
     order: &[(
         "endpoint.ldaps",
         &["servers", "base", "bind_name", "bind_password", "push_sites", "protected_groups", "authorities"],
@@ -117,7 +117,7 @@ pub(super) const CONNECTION_NOTATION: FileNotation = FileNotation {
 
 pub(super) const POLICY_NOTATION: FileNotation = FileNotation {
     file: Some("policies/NAME/policy.toml"),
-    notes: &[
+    values: &[
         ("scope.connection", ValueNotation::Alias),
         ("helpdesk.groups", ValueNotation::OmitEmpty),
         ("helpdesk.groups.connection", ValueNotation::Alias),
@@ -134,14 +134,14 @@ pub(super) const POLICY_NOTATION: FileNotation = FileNotation {
 impl FileNotation {
     fn notations(&self) -> Vec<(String, ValueNotation)> {
         let times =
-            self.file.into_iter().flat_map(settings::times_in).map(|path| (path, ValueNotation::Time));
-        times.chain(self.notes.iter().map(|(path, notation)| ((*path).to_owned(), *notation))).collect()
+            self.file.into_iter().flat_map(settings::duration_paths).map(|path| (path, ValueNotation::Time));
+        times.chain(self.values.iter().map(|(path, notation)| ((*path).to_owned(), *notation))).collect()
     }
 
     /// Writes the values of a document as people read them. `alias` names a connection by its id.
-    pub(super) fn write(&self, document: &mut Table, alias: impl Fn(&str) -> String) {
+    pub(super) fn encode(&self, document: &mut Table, alias: impl Fn(&str) -> String) {
         for (path, notation) in &self.notations() {
-            each_holder(document, path, &mut |table, field| {
+            visit_parents(document, path, &mut |table, field| {
                 let Some(value) = table.get_mut(field) else { return };
                 match (notation, &*value) {
                     (ValueNotation::Time, Value::Integer(length)) => {
@@ -162,13 +162,13 @@ impl FileNotation {
         for (path, fields) in self.order {
             let sort = |table: &mut Table| {
                 let mut members: Vec<_> = std::mem::take(table).into_iter().collect();
-                let place = |name: &str| fields.iter().position(|field| *field == name);
-                members.sort_by_key(|(name, _)| place(name).unwrap_or(fields.len()));
+                let position = |name: &str| fields.iter().position(|field| *field == name);
+                members.sort_by_key(|(name, _)| position(name).unwrap_or(fields.len()));
                 table.extend(members);
             };
             match path.is_empty() {
                 true => sort(document),
-                false => each_holder(document, path, &mut |table, field| {
+                false => visit_parents(document, path, &mut |table, field| {
                     if let Some(Value::Table(inner)) = table.get_mut(field) {
                         sort(inner);
                     }
@@ -179,29 +179,29 @@ impl FileNotation {
 
     /// The text of a file with the values as the configuration's own document has them. `meant` returns the id of the connection that
     /// a field names. The lines stay as they are, so that later errors name the right ones.
-    pub(super) fn read(
+    pub(super) fn decode(
         &self,
         text: &str,
-        mut meant: impl FnMut(&str, &str) -> String,
-        mut refuse: impl FnMut(usize, String),
+        mut resolve_alias: impl FnMut(&str, &str) -> String,
+        mut report: impl FnMut(usize, String),
     ) -> String {
-        let mut read = text.to_owned();
+        let mut output = text.to_owned();
         // A text that is no TOML is refused when it is read.
-        let Ok(document) = DeTable::parse(text) else { return read };
+        let Ok(document) = DeTable::parse(text) else { return output };
         let mut edits: Vec<(Range<usize>, String)> = Vec::new();
         for (path, notation) in &self.notations() {
-            each_value(document.get_ref(), path, "", &mut |field, value| {
+            visit_values(document.get_ref(), path, "", &mut |field, value| {
                 let edit = match (notation, value.get_ref().as_str()) {
                     (ValueNotation::OmitEmpty, _) => return,
-                    (ValueNotation::Alias, Some(alias)) => Ok(format!("\"{}\"", meant(field, alias))),
+                    (ValueNotation::Alias, Some(alias)) => Ok(format!("\"{}\"", resolve_alias(field, alias))),
                     (ValueNotation::Alias, None) => return,
                     (ValueNotation::Secret, Some("kept")) => Ok("\"\"".to_owned()),
-                    (ValueNotation::Secret, typed) => {
-                        Err(format!("unknown variant `{}`, expected `kept`", typed.unwrap_or_default()))
+                    (ValueNotation::Secret, input) => {
+                        Err(format!("unknown variant `{}`, expected `kept`", input.unwrap_or_default()))
                     }
-                    (ValueNotation::Time, Some(typed)) => match typed.parse::<Span>() {
+                    (ValueNotation::Time, Some(input)) => match input.parse::<Span>() {
                         Ok(span) => Ok(span.0.to_string()),
-                        Err(error) => Err(format!("`{typed}`: {error}")),
+                        Err(error) => Err(format!("`{input}`: {error}")),
                     },
                     (ValueNotation::Time, None) => {
                         Err(format!("{field}: write a length of time with its unit, such as \"15m\""))
@@ -209,11 +209,11 @@ impl FileNotation {
                 };
                 match edit {
                     Ok(edit) => edits.push((value.span(), edit)),
-                    Err(why) => {
-                        refuse(line_at(text, value.span().start), why);
+                    Err(message) => {
+                        report(line_at(text, value.span().start), message);
                         // Something valid stands in for it, so that the other problems of the file are found too.
-                        let stands_in = if *notation == ValueNotation::Time { "0" } else { "\"\"" };
-                        edits.push((value.span(), stands_in.to_owned()));
+                        let placeholder = if *notation == ValueNotation::Time { "0" } else { "\"\"" };
+                        edits.push((value.span(), placeholder.to_owned()));
                     }
                 }
             });
@@ -222,42 +222,42 @@ impl FileNotation {
         for (range, edit) in edits {
             // The parser's spans begin and end between characters, and no two values overlap.
             let lines = text.get(range.clone()).unwrap_or_default().matches('\n').count();
-            read.replace_range(range, &(edit + "\n".repeat(lines).as_str()));
+            output.replace_range(range, &(edit + "\n".repeat(lines).as_str()));
         }
-        read
+        output
     }
 }
 
 /// Calls `act` with each table that may hold the last field of a path, and that field.
-fn each_holder(table: &mut Table, path: &str, act: &mut dyn FnMut(&mut Table, &str)) {
-    let Some((first, rest)) = path.split_once('.') else { return act(table, path) };
+fn visit_parents(table: &mut Table, path: &str, visit: &mut dyn FnMut(&mut Table, &str)) {
+    let Some((first, rest)) = path.split_once('.') else { return visit(table, path) };
     match table.get_mut(first) {
-        Some(Value::Table(inner)) => each_holder(inner, rest, act),
+        Some(Value::Table(inner)) => visit_parents(inner, rest, visit),
         Some(Value::Array(items)) => {
             let inner = items.iter_mut().filter_map(Value::as_table_mut);
-            inner.for_each(|inner| each_holder(inner, rest, act));
+            inner.for_each(|inner| visit_parents(inner, rest, visit));
         }
         _ => {}
     }
 }
 
 /// Calls `act` with each value at a path, and with its field such as `groups[0].connection`.
-fn each_value(
+fn visit_values(
     table: &DeTable<'_>,
     path: &str,
-    above: &str,
-    act: &mut dyn FnMut(&str, &Spanned<DeValue<'_>>),
+    prefix: &str,
+    visit: &mut dyn FnMut(&str, &Spanned<DeValue<'_>>),
 ) {
     let (first, rest) = path.split_once('.').map_or((path, None), |(first, rest)| (first, Some(rest)));
-    let field = if above.is_empty() { first.to_owned() } else { format!("{above}.{first}") };
+    let field = if prefix.is_empty() { first.to_owned() } else { format!("{prefix}.{first}") };
     let Some(value) = table.get(first) else { return };
     match (value.get_ref(), rest) {
-        (_, None) => act(&field, value),
-        (DeValue::Table(inner), Some(rest)) => each_value(inner, rest, &field, act),
+        (_, None) => visit(&field, value),
+        (DeValue::Table(inner), Some(rest)) => visit_values(inner, rest, &field, visit),
         (DeValue::Array(items), Some(rest)) => {
             for (index, item) in items.iter().enumerate() {
                 if let Some(inner) = item.get_ref().as_table() {
-                    each_value(inner, rest, &format!("{field}[{index}]"), act);
+                    visit_values(inner, rest, &format!("{field}[{index}]"), visit);
                 }
             }
         }

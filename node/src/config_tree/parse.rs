@@ -3,12 +3,12 @@
 
 mod passwords;
 
-use super::content::content;
+use super::content::deserialize_file;
 use super::files::{
     AdministratorFile, AdministratorsFile, ConnectionFile, EndpointFile, PasswordFile, PolicyFile, RolesFile,
     TreeAdminRole, TreeFile, WebhooksFile,
 };
-use super::locate::{FileNames, PolicyFileNames, line_of, located};
+use super::locate::{FileNames, PolicyFileNames, line_of, locate_problem};
 use super::notation::{self, FileNotation};
 use super::{
     BRANDING_FILE, ConfigTree, EMAIL_FILE, FACTORS_FILE, FORMAT_VERSION, LANGUAGES_FILE, PASSWORDS_FILE,
@@ -27,44 +27,47 @@ use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::webhook::Webhook;
-use passquorum_sites_engine::configuration::service_secrets::holders;
+use passquorum_sites_engine::configuration::service_secrets::owners;
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
 const ADMINISTRATORS_FILE: &str = "administrators.toml";
 
-pub(super) fn tree(tree: &ConfigTree, present: &RealmConfig) -> Result<ParsedTree, ParseTreeError> {
-    let mut reader = TreeParser::new(tree, present);
-    let described = reader.all();
-    reader.unread();
-    match described {
-        Some(ParsedTree { revision, config }) if reader.problems.is_empty() => {
+pub(super) fn parse_tree(tree: &ConfigTree, current: &RealmConfig) -> Result<ParsedTree, ParseTreeError> {
+    let mut parser = TreeParser::new(tree, current);
+    let parsed = parser.read_all();
+    parser.report_unlisted_files();
+    match parsed {
+        Some(ParsedTree { revision, config }) if parser.problems.is_empty() => {
             let mut problems = config.problems();
-            match present.plain_successor(config) {
+            match current.normalize_config_cas(config) {
                 Ok(config) if problems.is_empty() => return Ok(ParsedTree { revision, config }),
                 plain => problems.extend(plain.err().into_iter().flatten()),
             }
             let text_of = |file: &str| tree.0.get(file).cloned().unwrap_or_default();
-            Err(sorted(problems.iter().map(|problem| located(&reader.places, problem, text_of)).collect()))
+            Err(sorted_error(
+                problems.iter().map(|problem| locate_problem(&parser.file_names, problem, text_of)).collect(),
+            ))
         }
-        _ => Err(sorted(reader.problems)),
+        _ => Err(sorted_error(parser.problems)),
     }
 }
 
 /// Reads one file of settings for factors, with the aliases of the present connections.
-pub(super) fn factors_alone(
+pub(super) fn parse_factors_file(
     file: &str,
     text: String,
-    present: &RealmConfig,
+    current: &RealmConfig,
 ) -> Result<FactorSettings, ParseTreeError> {
     let tree = ConfigTree([(file.to_owned(), text)].into());
-    let mut reader = TreeParser::new(&tree, present);
-    reader.aliases = present.connections.iter().map(|one| (one.alias.clone(), one.id)).collect();
-    let factors = reader.noted(file, "it is there", &notation::FACTORS_NOTATION);
-    factors.filter(|_| reader.problems.is_empty()).ok_or_else(|| sorted(reader.problems))
+    let mut parser = TreeParser::new(&tree, current);
+    parser.aliases =
+        current.connections.iter().map(|connection| (connection.alias.clone(), connection.id)).collect();
+    let factors = parser.read_file(file, "it is there", &notation::FACTORS_NOTATION);
+    factors.filter(|_| parser.problems.is_empty()).ok_or_else(|| sorted_error(parser.problems))
 }
 
-fn sorted(mut problems: Vec<TreeProblem>) -> ParseTreeError {
+fn sorted_error(mut problems: Vec<TreeProblem>) -> ParseTreeError {
     problems.sort();
     ParseTreeError(problems)
 }
@@ -72,90 +75,96 @@ fn sorted(mut problems: Vec<TreeProblem>) -> ParseTreeError {
 struct TreeParser<'a> {
     tree: &'a ConfigTree,
     /// Whose sealed passwords are kept.
-    present: &'a RealmConfig,
-    read: BTreeSet<String>,
+    current: &'a RealmConfig,
+    visited: BTreeSet<String>,
     /// Where files lie whose list cannot be read.
-    unknown: Vec<String>,
+    skipped_folders: Vec<String>,
     aliases: Vec<(String, ConnectionId)>,
-    places: FileNames,
+    file_names: FileNames,
     problems: Vec<TreeProblem>,
 }
 
 impl<'a> TreeParser<'a> {
-    fn new(tree: &'a ConfigTree, present: &'a RealmConfig) -> Self {
+    fn new(tree: &'a ConfigTree, current: &'a RealmConfig) -> Self {
         Self {
             tree,
-            present,
-            read: BTreeSet::new(),
-            unknown: Vec::new(),
+            current,
+            visited: BTreeSet::new(),
+            skipped_folders: Vec::new(),
             aliases: Vec::new(),
-            places: FileNames::default(),
+            file_names: FileNames::default(),
             problems: Vec::new(),
         }
     }
 
-    fn refuse(&mut self, file: &str, line: Option<usize>, message: String) {
+    fn add_problem(&mut self, file: &str, line: Option<usize>, message: String) {
         self.problems.push(TreeProblem { file: file.to_owned(), line, message });
     }
 
     /// Reads one file into its type.
-    fn file<T: serde::de::DeserializeOwned>(&mut self, path: &str, listed_in: &str) -> Option<T> {
-        self.noted(path, listed_in, &notation::PLAIN_NOTATION)
+    fn read_plain_file<T: serde::de::DeserializeOwned>(&mut self, path: &str, listed_in: &str) -> Option<T> {
+        self.read_file(path, listed_in, &notation::PLAIN_NOTATION)
     }
 
     /// Reads one file that writes some values in a way of its own.
-    fn noted<T: serde::de::DeserializeOwned>(
+    fn read_file<T: serde::de::DeserializeOwned>(
         &mut self,
         path: &str,
         listed_in: &str,
-        form: &FileNotation,
+        notation: &FileNotation,
     ) -> Option<T> {
-        self.read.insert(path.to_owned());
+        self.visited.insert(path.to_owned());
         let tree = self.tree;
         let Some(text) = tree.0.get(path) else {
-            self.refuse(path, None, format!("the file is missing; {listed_in}"));
+            self.add_problem(path, None, format!("the file is missing; {listed_in}"));
             return None;
         };
-        let mut refused = Vec::new();
-        let meant = |field: &str, alias: &str| {
-            self.connection(path, field, alias).unwrap_or(ConnectionId(Uuid::nil())).to_string()
+        let mut errors = Vec::new();
+        let resolve_alias = |field: &str, alias: &str| {
+            self.resolve_alias(path, field, alias).unwrap_or(ConnectionId(Uuid::nil())).to_string()
         };
-        let text = form.read(text, meant, |line, message| refused.push((line, message)));
-        for (line, message) in refused {
-            self.refuse(path, Some(line), message);
+        let text = notation.decode(text, resolve_alias, |line, message| errors.push((line, message)));
+        for (line, message) in errors {
+            self.add_problem(path, Some(line), message);
         }
-        let content = content(path, &text);
+        let content = deserialize_file(path, &text);
         content.map_err(|problem| self.problems.push(problem)).ok()
     }
 
-    fn all(&mut self) -> Option<ParsedTree> {
+    fn read_all(&mut self) -> Option<ParsedTree> {
         const REQUIRED_FILE_HINT: &str = "every exported configuration contains it";
-        self.unknown.push(String::new());
-        let head: TreeFile = self.file(TREE_FILE, REQUIRED_FILE_HINT)?;
+        self.skipped_folders.push(String::new());
+        let head: TreeFile = self.read_plain_file(TREE_FILE, REQUIRED_FILE_HINT)?;
         if head.format != FORMAT_VERSION {
             let message = format!(
                 "format {} is not known here; this program reads format {FORMAT_VERSION}",
                 head.format
             );
-            self.refuse(TREE_FILE, self.line(TREE_FILE, "format"), message);
+            self.add_problem(TREE_FILE, self.field_line(TREE_FILE, "format"), message);
             return None;
         }
-        self.unknown.clear();
-        let connections = self.connections(head.connections);
-        let general = self.general(REQUIRED_FILE_HINT);
-        let mail = self.mail();
-        let webhooks = self.webhooks();
-        let factors = self.factors();
-        let passwords = self.passwords();
-        let has_looks = self.tree.0.contains_key(BRANDING_FILE);
-        let looks =
-            if has_looks { self.file(BRANDING_FILE, "it is there") } else { Some(Branding::default()) };
+        self.skipped_folders.clear();
+        let connections = self.read_connections(head.connections);
+        let general = self.read_general(REQUIRED_FILE_HINT);
+        let email = self.read_email();
+        let webhooks = self.read_webhooks();
+        let factors = self.read_factors();
+        let passwords = self.read_passwords();
+        let has_branding = self.tree.0.contains_key(BRANDING_FILE);
+        let branding = if has_branding {
+            self.read_plain_file(BRANDING_FILE, "it is there")
+        } else {
+            Some(Branding::default())
+        };
         let has_languages = self.tree.0.contains_key(LANGUAGES_FILE);
-        let languages =
-            if has_languages { self.file(LANGUAGES_FILE, "it is there") } else { Some(Box::default()) };
-        let helpdesk = self.operators(REQUIRED_FILE_HINT);
-        let policies = self.policies(head.policies);
-        let administrators = self.administrators(&policies, REQUIRED_FILE_HINT);
+        let languages = if has_languages {
+            self.read_plain_file(LANGUAGES_FILE, "it is there")
+        } else {
+            Some(Box::default())
+        };
+        let helpdesk = self.read_helpdesk_groups(REQUIRED_FILE_HINT);
+        let policies = self.read_policies(head.policies);
+        let administrators = self.read_administrators(&policies, REQUIRED_FILE_HINT);
         Some(ParsedTree {
             revision: head.revision,
             config: RealmConfig {
@@ -165,8 +174,8 @@ impl<'a> TreeParser<'a> {
                 administrators: administrators?,
                 helpdesk: helpdesk?,
                 general: GeneralSettings {
-                    mail: mail?.map(Box::new),
-                    looks: looks?,
+                    email: email?.map(Box::new),
+                    branding: branding?,
                     languages: languages?,
                     webhooks: webhooks?,
                     factors: Box::new(factors?),
@@ -177,48 +186,49 @@ impl<'a> TreeParser<'a> {
         })
     }
 
-    fn line(&self, file: &str, field: &str) -> Option<usize> {
+    fn field_line(&self, file: &str, field: &str) -> Option<usize> {
         line_of(self.tree.0.get(file)?, field)
     }
 
     /// The names in a list, without those that are there twice.
-    fn names(&mut self, file: &str, list: &str, names: Vec<String>) -> Vec<String> {
+    fn unique_names(&mut self, file: &str, list: &str, names: Vec<String>) -> Vec<String> {
         let mut seen = BTreeSet::new();
-        let mut kept = Vec::with_capacity(names.len());
+        let mut unique = Vec::with_capacity(names.len());
         for (index, name) in names.into_iter().enumerate() {
             if seen.insert(name.clone()) {
-                kept.push(name);
+                unique.push(name);
             } else {
-                let line = self.line(file, &format!("{list}[{index}]"));
-                self.refuse(file, line, format!("{list}: `{name}` is named twice"));
+                let line = self.field_line(file, &format!("{list}[{index}]"));
+                self.add_problem(file, line, format!("{list}: `{name}` is named twice"));
             }
         }
-        kept
+        unique
     }
 
-    fn connections(&mut self, listed: Vec<String>) -> Vec<DomainConnection> {
-        let names = self.names(TREE_FILE, "connections", listed);
+    fn read_connections(&mut self, listed: Vec<String>) -> Vec<DomainConnection> {
+        let names = self.unique_names(TREE_FILE, "connections", listed);
         let mut connections = Vec::with_capacity(names.len());
         for name in &names {
             let path = format!("connections/{name}.toml");
             let listed_in = format!("the list of connections in tree.toml names `{name}`");
-            let Some(file) = self.noted::<ConnectionFile>(&path, &listed_in, &notation::CONNECTION_NOTATION)
+            let Some(file) =
+                self.read_file::<ConnectionFile>(&path, &listed_in, &notation::CONNECTION_NOTATION)
             else {
                 continue;
             };
             self.aliases.push((file.alias.clone(), file.id));
             let endpoint = match file.endpoint {
                 EndpointFile::Embedded => DirectoryEndpoint::Embedded,
-                EndpointFile::Ldaps(ldaps) => match self.kept_password(file.id) {
+                EndpointFile::Ldaps(ldaps) => match self.stored_password(file.id) {
                     Some(bind_password) => DirectoryEndpoint::Ldaps(LdapsSettings { bind_password, ..ldaps }),
                     None => {
-                        let line = self.line(&path, "endpoint.ldaps.bind_password");
+                        let line = self.field_line(&path, "endpoint.ldaps.bind_password");
                         let message = format!(
                             "bind_password: the realm keeps no password for the connection {}; enter the connection \
                              with `passquorum connection set --id {}`, then export again",
                             file.id, file.id
                         );
-                        self.refuse(&path, line, message);
+                        self.add_problem(&path, line, message);
                         continue;
                     }
                 },
@@ -231,20 +241,22 @@ impl<'a> TreeParser<'a> {
                 former_profile_attribute: file.former_profile_attribute,
             });
         }
-        self.places.connections = names;
+        self.file_names.connections = names;
         connections
     }
 
     /// The mail settings, or that there are none; nothing when they cannot be read.
-    fn mail(&mut self) -> Option<Option<EmailSettings>> {
+    fn read_email(&mut self) -> Option<Option<EmailSettings>> {
         if !self.tree.0.contains_key(EMAIL_FILE) {
             return Some(None);
         }
-        let mut mail: EmailSettings = self.noted(EMAIL_FILE, "it is there", &notation::EMAIL_NOTATION)?;
-        let kept = self.present.general.mail.as_ref().map(|kept| kept.servers.as_slice()).unwrap_or_default();
-        for (index, server) in mail.servers.iter_mut().enumerate() {
+        let mut email: EmailSettings =
+            self.read_file(EMAIL_FILE, "it is there", &notation::EMAIL_NOTATION)?;
+        let stored =
+            self.current.general.email.as_ref().map(|stored| stored.servers.as_slice()).unwrap_or_default();
+        for (index, server) in email.servers.iter_mut().enumerate() {
             let Some(login) = &mut server.login else { continue };
-            match SmtpServer::kept_password(kept, &server.host, &login.user, login.oauth.as_ref()) {
+            match SmtpServer::stored_password(stored, &server.host, &login.user, login.oauth.as_ref()) {
                 Some(password) => login.password = password.clone(),
                 None => {
                     let field = format!("servers[{index}].login.password");
@@ -253,42 +265,42 @@ impl<'a> TreeParser<'a> {
                          `passquorum mail set`, then export again",
                         login.user, server.host
                     );
-                    self.refuse(EMAIL_FILE, self.line(EMAIL_FILE, &field), message);
+                    self.add_problem(EMAIL_FILE, self.field_line(EMAIL_FILE, &field), message);
                 }
             }
         }
-        Some(Some(mail))
+        Some(Some(email))
     }
 
     /// The webhooks; nothing when they cannot be read.
-    fn webhooks(&mut self) -> Option<Vec<Webhook>> {
+    fn read_webhooks(&mut self) -> Option<Vec<Webhook>> {
         if !self.tree.0.contains_key(WEBHOOKS_FILE) {
             return Some(Vec::new());
         }
         let WebhooksFile { webhooks: files } =
-            self.noted(WEBHOOKS_FILE, "it is there", &notation::WEBHOOKS_NOTATION)?;
+            self.read_file(WEBHOOKS_FILE, "it is there", &notation::WEBHOOKS_NOTATION)?;
         let mut webhooks = Vec::with_capacity(files.len());
         for (index, file) in files.into_iter().enumerate() {
             let id = file.id;
-            let kept = &self.present.general.webhooks;
-            let Some(url) = Webhook::meant_url(kept, id, &file.url) else {
+            let stored = &self.current.general.webhooks;
+            let Some(url) = Webhook::resolve_redacted_url(stored, id, &file.url) else {
                 let field = format!("webhooks[{index}].url");
                 let message = format!("{field}: {}", Webhook::NO_STORED_URL_MESSAGE);
-                self.refuse(WEBHOOKS_FILE, self.line(WEBHOOKS_FILE, &field), message);
+                self.add_problem(WEBHOOKS_FILE, self.field_line(WEBHOOKS_FILE, &field), message);
                 continue;
             };
             let mut webhook = Webhook { url, ..file };
-            if !webhook.adopt_secrets(kept) {
+            if !webhook.adopt_secrets(stored) {
                 let Webhook { name, url, .. } = &webhook;
-                let lacks =
-                    if Webhook::kept_secret(kept, id, url).is_none() { "secret" } else { "credential" };
-                let field = format!("webhooks[{index}].{lacks}");
+                let missing =
+                    if Webhook::stored_secret(stored, id, url).is_none() { "secret" } else { "credential" };
+                let field = format!("webhooks[{index}].{missing}");
                 let message = format!(
-                    "{field}: the realm keeps no {lacks} for the webhook {name} at {}; enter it on the Admin site or by \
+                    "{field}: the realm keeps no {missing} for the webhook {name} at {}; enter it on the Admin site or by \
                      PUT /api/v1/webhooks/{id}, then export again",
                     url.host()
                 );
-                self.refuse(WEBHOOKS_FILE, self.line(WEBHOOKS_FILE, &field), message);
+                self.add_problem(WEBHOOKS_FILE, self.field_line(WEBHOOKS_FILE, &field), message);
                 continue;
             }
             webhooks.push(webhook);
@@ -297,36 +309,37 @@ impl<'a> TreeParser<'a> {
     }
 
     /// The settings for factors; nothing when they cannot be read.
-    fn factors(&mut self) -> Option<FactorSettings> {
+    fn read_factors(&mut self) -> Option<FactorSettings> {
         if !self.tree.0.contains_key(FACTORS_FILE) {
             return Some(FactorSettings::default());
         }
-        let mut factors = self.noted(FACTORS_FILE, "it is there", &notation::FACTORS_NOTATION)?;
-        for (field, mut holder) in holders(&mut factors).filter(|(_, holder)| holder.secret().is_some()) {
-            let kept = holder.kept(&self.present.general.factors);
-            if kept.is_none() {
+        let mut factors = self.read_file(FACTORS_FILE, "it is there", &notation::FACTORS_NOTATION)?;
+        for (field, mut owner) in owners(&mut factors).filter(|(_, owner)| owner.secret().is_some()) {
+            let stored = owner.stored_secret(&self.current.general.factors);
+            if stored.is_none() {
                 let message = format!(
                     "{field}: the realm keeps no secret for this server; enter it with `passquorum factors set-secret {} \
                      --from {FACTORS_FILE}`, then export again",
-                    holder.name()
+                    owner.name()
                 );
-                self.refuse(FACTORS_FILE, self.line(FACTORS_FILE, &field), message);
+                self.add_problem(FACTORS_FILE, self.field_line(FACTORS_FILE, &field), message);
             }
-            holder.set(kept);
+            owner.set_secret(stored);
         }
         Some(factors)
     }
 
-    fn kept_password(&self, id: ConnectionId) -> Option<Sealed> {
-        match &self.present.connection(id)?.endpoint {
+    fn stored_password(&self, id: ConnectionId) -> Option<Sealed> {
+        match &self.current.connection(id)?.endpoint {
             DirectoryEndpoint::Ldaps(ldaps) => Some(ldaps.bind_password.clone()),
             DirectoryEndpoint::Embedded => None,
         }
     }
 
     /// The connection that people call so.
-    fn connection(&mut self, file: &str, field: &str, alias: &str) -> Option<ConnectionId> {
-        let found = passquorum_text::named(&self.aliases, |(known, _)| known, alias).map(|(_, id)| *id);
+    fn resolve_alias(&mut self, file: &str, field: &str, alias: &str) -> Option<ConnectionId> {
+        let found =
+            passquorum_text::find_by_name(&self.aliases, |(known, _)| known, alias).map(|(_, id)| *id);
         // A connection whose file cannot be read may be the one that is meant.
         let all_read = !self.problems.iter().any(|problem| problem.file.starts_with("connections/"));
         if found.is_none() && all_read {
@@ -335,12 +348,12 @@ impl<'a> TreeParser<'a> {
             let message = format!(
                 "{field}: no connection has the alias `{alias}`; expected one of the aliases: {known}"
             );
-            self.refuse(file, self.line(file, field), message);
+            self.add_problem(file, self.field_line(file, field), message);
         }
         found
     }
 
-    fn general(&mut self, needed: &str) -> Option<GeneralSettings> {
+    fn read_general(&mut self, missing_hint: &str) -> Option<GeneralSettings> {
         const GENERAL_FILE: &str = "general.toml";
         for (field, file) in [
             ("mail", EMAIL_FILE),
@@ -350,48 +363,49 @@ impl<'a> TreeParser<'a> {
             ("factors", FACTORS_FILE),
             ("passwords", PASSWORDS_FILE),
         ] {
-            if let Some(line) = self.line(GENERAL_FILE, field) {
-                self.refuse(
+            if let Some(line) = self.field_line(GENERAL_FILE, field) {
+                self.add_problem(
                     GENERAL_FILE,
                     Some(line),
                     format!("{field}: write this into a file of its own, {file}"),
                 );
             }
         }
-        let mut general: GeneralSettings = self.noted(GENERAL_FILE, needed, &notation::GENERAL_NOTATION)?;
+        let mut general: GeneralSettings =
+            self.read_file(GENERAL_FILE, missing_hint, &notation::GENERAL_NOTATION)?;
         if let Some(database) = &mut general.history.database {
             const PASSWORD_FIELD: &str = "history.database.password";
-            let Some(kept) = self.present.general.history.kept_password(database).cloned() else {
+            let Some(stored) = self.current.general.history.stored_password(database).cloned() else {
                 let message = format!(
                     "{PASSWORD_FIELD}: the realm keeps no password for this server and user; enter it with `passquorum history \
                      move`, then export again"
                 );
-                self.refuse(GENERAL_FILE, self.line(GENERAL_FILE, PASSWORD_FIELD), message);
+                self.add_problem(GENERAL_FILE, self.field_line(GENERAL_FILE, PASSWORD_FIELD), message);
                 return None;
             };
-            database.password = kept;
+            database.password = stored;
         }
         Some(general)
     }
 
-    fn operators(&mut self, needed: &str) -> Option<Vec<RoleScope>> {
+    fn read_helpdesk_groups(&mut self, missing_hint: &str) -> Option<Vec<RoleScope>> {
         const HELPDESK_FILE: &str = "helpdesk.toml";
-        let file: RolesFile = self.noted(HELPDESK_FILE, needed, &notation::GROUPS_NOTATION)?;
+        let file: RolesFile = self.read_file(HELPDESK_FILE, missing_hint, &notation::GROUPS_NOTATION)?;
         Some(file.groups)
     }
 
-    fn administrators(
+    fn read_administrators(
         &mut self,
         policies: &[ManagementPolicy],
-        needed: &str,
+        missing_hint: &str,
     ) -> Option<Vec<AdministratorGroup>> {
-        let file: AdministratorsFile = self.file(ADMINISTRATORS_FILE, needed)?;
+        let file: AdministratorsFile = self.read_plain_file(ADMINISTRATORS_FILE, missing_hint)?;
         let mut groups = Vec::with_capacity(file.groups.len());
         for (index, file) in file.groups.into_iter().enumerate() {
-            let at = format!("groups[{index}]");
-            let role = self.admin_role(&at, &file, policies);
+            let prefix = format!("groups[{index}]");
+            let role = self.resolve_admin_role(&prefix, &file, policies);
             let connection =
-                self.connection(ADMINISTRATORS_FILE, &format!("{at}.connection"), &file.connection);
+                self.resolve_alias(ADMINISTRATORS_FILE, &format!("{prefix}.connection"), &file.connection);
             if let (Some(connection), Some(role)) = (connection, role) {
                 groups.push(AdministratorGroup { connection, group: file.group, role });
             }
@@ -399,26 +413,32 @@ impl<'a> TreeParser<'a> {
         Some(groups)
     }
 
-    fn admin_role(
+    fn resolve_admin_role(
         &mut self,
-        at: &str,
+        prefix: &str,
         file: &AdministratorFile,
         policies: &[ManagementPolicy],
     ) -> Option<AdminRole> {
-        let field = format!("{at}.policies");
+        let field = format!("{prefix}.policies");
         let role = match file.role {
             TreeAdminRole::PolicyAdministrator => {
-                let mut named = BTreeSet::new();
+                let mut ids = BTreeSet::new();
                 for name in &file.policies {
                     let found = policies.iter().find(|policy| policy.name == *name);
                     // A policy whose files cannot be read may be the one that is meant.
-                    if found.is_none() && !self.problems.iter().any(|one| one.file.starts_with("policies/")) {
+                    if found.is_none()
+                        && !self.problems.iter().any(|problem| problem.file.starts_with("policies/"))
+                    {
                         let message = format!("{field}: no policy has the name `{name}`");
-                        self.refuse(ADMINISTRATORS_FILE, self.line(ADMINISTRATORS_FILE, &field), message);
+                        self.add_problem(
+                            ADMINISTRATORS_FILE,
+                            self.field_line(ADMINISTRATORS_FILE, &field),
+                            message,
+                        );
                     }
-                    named.insert(found?.id);
+                    ids.insert(found?.id);
                 }
-                return Some(AdminRole::PolicyAdministrator(named));
+                return Some(AdminRole::PolicyAdministrator(ids));
             }
             TreeAdminRole::Full => AdminRole::Full,
             TreeAdminRole::ReadOnly => AdminRole::ReadOnly,
@@ -427,39 +447,40 @@ impl<'a> TreeParser<'a> {
         };
         if !file.policies.is_empty() {
             let message = format!("{field}: only the role policy-administrator names policies");
-            self.refuse(ADMINISTRATORS_FILE, self.line(ADMINISTRATORS_FILE, &field), message);
+            self.add_problem(ADMINISTRATORS_FILE, self.field_line(ADMINISTRATORS_FILE, &field), message);
         }
         Some(role)
     }
 
-    fn policies(&mut self, listed: Vec<String>) -> Vec<ManagementPolicy> {
-        let names = self.names(TREE_FILE, "policies", listed);
-        names.iter().filter_map(|name| self.policy(name)).collect()
+    fn read_policies(&mut self, listed: Vec<String>) -> Vec<ManagementPolicy> {
+        let names = self.unique_names(TREE_FILE, "policies", listed);
+        names.iter().filter_map(|name| self.read_policy(name)).collect()
     }
 
-    fn policy(&mut self, name: &str) -> Option<ManagementPolicy> {
+    fn read_policy(&mut self, name: &str) -> Option<ManagementPolicy> {
         let folder = format!("policies/{name}");
-        let needed = format!("the list of policies in tree.toml names `{name}`");
+        let missing_hint = format!("the list of policies in tree.toml names `{name}`");
         let path = format!("{folder}/policy.toml");
-        let file: Option<PolicyFile> = self.noted(&path, &needed, &notation::POLICY_NOTATION);
-        let qa: Option<QaPolicy> = self.file(&format!("{folder}/questions.toml"), &needed);
-        let rules: Option<PasswordFile> = self.file(&format!("{folder}/password.toml"), &needed);
+        let file: Option<PolicyFile> = self.read_file(&path, &missing_hint, &notation::POLICY_NOTATION);
+        let qa: Option<QaPolicy> = self.read_plain_file(&format!("{folder}/questions.toml"), &missing_hint);
+        let rules: Option<PasswordFile> =
+            self.read_plain_file(&format!("{folder}/password.toml"), &missing_hint);
         let Some(file) = file else {
-            self.unknown.push(format!("{folder}/workflows/"));
+            self.skipped_folders.push(format!("{folder}/workflows/"));
             return None;
         };
-        let names = self.names(&path, "workflows", file.workflows);
+        let names = self.unique_names(&path, "workflows", file.workflows);
         let mut workflows = Vec::with_capacity(names.len());
         for name in &names {
             let listed_in = format!("the list of workflows in {path} names `{name}`");
-            let workflow: Option<Workflow> = self.noted(
+            let workflow: Option<Workflow> = self.read_file(
                 &format!("{folder}/workflows/{name}.toml"),
                 &listed_in,
                 &notation::WORKFLOW_NOTATION,
             );
             workflows.extend(workflow);
         }
-        self.places.policies.push(PolicyFileNames { folder, workflows: names });
+        self.file_names.policies.push(PolicyFileNames { folder, workflows: names });
         Some(ManagementPolicy {
             id: file.id,
             name: file.name,
@@ -479,15 +500,16 @@ impl<'a> TreeParser<'a> {
     }
 
     /// Files that no list names: somebody forgot to, or took a name out and left the file.
-    fn unread(&mut self) {
-        let is_lost = |path: &String| {
-            !self.read.contains(path) && !self.unknown.iter().any(|folder| path.starts_with(folder))
+    fn report_unlisted_files(&mut self) {
+        let is_unlisted = |path: &String| {
+            !self.visited.contains(path)
+                && !self.skipped_folders.iter().any(|folder| path.starts_with(folder))
         };
-        let lost: Vec<String> = self.tree.0.keys().filter(|path| is_lost(path)).cloned().collect();
-        for path in lost {
+        let unlisted: Vec<String> = self.tree.0.keys().filter(|path| is_unlisted(path)).cloned().collect();
+        for path in unlisted {
             let message = "no list names this file; name it in tree.toml (or a workflow in its policy.toml), or \
                            remove it";
-            self.refuse(&path, None, message.to_owned());
+            self.add_problem(&path, None, message.to_owned());
         }
     }
 }

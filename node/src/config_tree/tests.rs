@@ -3,7 +3,7 @@
 use super::arbitrary;
 use super::*;
 use passquorum_domain::config::{
-    ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings, differences,
+    ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings, diff_configs,
 };
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::RoleScope;
@@ -20,17 +20,17 @@ const FORM: PayloadKind = PayloadKind::new(9999, 1);
 proptest! {
     #[test]
     fn a_tree_reads_back_as_the_same_configuration_and_its_plan_is_empty(config in arbitrary::config()) {
-        let tree = ConfigTree::of(&config).unwrap();
+        let tree = ConfigTree::from_config(&config).unwrap();
         let read = tree.parse(&config).map_err(|problems| TestCaseError::fail(problems.to_string()))?;
         prop_assert_eq!(read.revision, config.revision);
         prop_assert_eq!(&read.config, &config);
-        prop_assert_eq!(differences(&config, &read.config), vec![]);
-        prop_assert_eq!(ConfigTree::of(&read.config).unwrap(), tree, "the same configuration gives the same files");
+        prop_assert_eq!(diff_configs(&config, &read.config), vec![]);
+        prop_assert_eq!(ConfigTree::from_config(&read.config).unwrap(), tree, "the same configuration gives the same files");
     }
 
     #[test]
     fn a_tree_without_the_paths_of_webhooks_reads_back_with_them(config in arbitrary::config()) {
-        let tree = ConfigTree::of(&config.without_webhook_paths()).unwrap();
+        let tree = ConfigTree::from_config(&config.without_webhook_paths()).unwrap();
         let read = tree.parse(&config).map_err(|problems| TestCaseError::fail(problems.to_string()))?;
         prop_assert_eq!(read.config, config);
     }
@@ -51,7 +51,7 @@ proptest! {
             general: pick(mixed[3]).general.clone(),
         };
         let same = RealmConfig { revision: one.revision, ..next.clone() } == one;
-        prop_assert_eq!(differences(&one, &next).is_empty(), same);
+        prop_assert_eq!(diff_configs(&one, &next).is_empty(), same);
     }
 
     #[test]
@@ -63,7 +63,7 @@ proptest! {
             2 => next.policies.iter_mut().for_each(|policy| policy.qa.questions.reverse()),
             _ => next.policies.iter_mut().for_each(|policy| policy.workflows.reverse()),
         }
-        prop_assert_eq!(differences(&config, &next).is_empty(), config == next);
+        prop_assert_eq!(diff_configs(&config, &next).is_empty(), config == next);
     }
 
     #[test]
@@ -76,13 +76,13 @@ proptest! {
 
     #[test]
     fn a_tree_of_another_revision_says_so_and_nothing_else(config in arbitrary::config(), revision in 0_u64..99) {
-        let moved = ConfigTree::of(&config).unwrap().at_revision(Revision(revision));
-        prop_assert_eq!(moved, ConfigTree::of(&RealmConfig { revision: Revision(revision), ..config }).unwrap());
+        let moved = ConfigTree::from_config(&config).unwrap().with_revision(Revision(revision));
+        prop_assert_eq!(moved, ConfigTree::from_config(&RealmConfig { revision: Revision(revision), ..config }).unwrap());
     }
 
     #[test]
     fn no_text_makes_reading_panic(config in arbitrary::config(), file in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>(), put in "\\PC{0,8}") {
-        let mut tree = ConfigTree::of(&config).unwrap();
+        let mut tree = ConfigTree::from_config(&config).unwrap();
         let files: Vec<String> = tree.0.keys().cloned().collect();
         let text = tree.0.get_mut(file.get(&files)).unwrap();
         let mut chars: Vec<char> = text.chars().collect();
@@ -124,7 +124,7 @@ fn problems(tree: &ConfigTree) -> Vec<String> {
 }
 
 fn edited(file: &str, from: &str, to: &str) -> ConfigTree {
-    let mut tree = ConfigTree::of(&config()).unwrap();
+    let mut tree = ConfigTree::from_config(&config()).unwrap();
     let text = tree.0.get_mut(file).unwrap();
     assert!(text.contains(from), "{text}");
     *text = text.replacen(from, to, 1);
@@ -133,7 +133,7 @@ fn edited(file: &str, from: &str, to: &str) -> ConfigTree {
 
 #[test]
 fn the_files_are_as_people_read_them() {
-    let tree = ConfigTree::of(&config()).unwrap();
+    let tree = ConfigTree::from_config(&config()).unwrap();
     let connection = "\
 # A domain that users live in. The access account's password is never here: \"kept\" leaves it is in
 # the realm; `passquorum connection set` enters another.
@@ -182,24 +182,24 @@ fn a_group_keeps_its_connection_beside_one_whose_alias_differs_by_a_blank() {
         ..config.connections[0].clone()
     };
     config.connections.insert(0, other);
-    assert_eq!(ConfigTree::of(&config).unwrap().parse(&config).unwrap().config, config);
+    assert_eq!(ConfigTree::from_config(&config).unwrap().parse(&config).unwrap().config, config);
 }
 
 #[test]
 fn no_sealed_value_is_written() {
     let sealed = serde_json::to_value(Sealed(Blob::from(&b"planted"[..]))).unwrap();
-    let tree = ConfigTree::of(&config()).unwrap();
+    let tree = ConfigTree::from_config(&config()).unwrap();
     let texts: String = tree.0.values().cloned().collect();
     assert!(!texts.contains(sealed.as_str().unwrap()) && !texts.contains("planted"));
 }
 
 #[test]
-fn what_is_unknown_or_of_another_type_is_named_with_its_line_and_what_was_expected() {
+fn unknown_fields_and_wrong_types_report_their_line() {
     let unknown = edited("general.toml", "organisation", "colour = \"blue\"\norganisation");
-    let told = problems(&unknown);
+    let messages = problems(&unknown);
     assert!(
-        told[0].starts_with("general.toml:3: unknown field `colour`, expected one of `organisation`"),
-        "{told:?}"
+        messages[0].starts_with("general.toml:3: unknown field `colour`, expected one of `organisation`"),
+        "{messages:?}"
     );
     for (typed, found) in
         [("\"many\"", "invalid type: string \"many\""), ("-1", "invalid value: integer `-1`")]
@@ -236,7 +236,7 @@ fn what_is_unknown_or_of_another_type_is_named_with_its_line_and_what_was_expect
 }
 
 #[test]
-fn what_is_not_valid_is_named_with_its_line() {
+fn invalid_value_is_reported_with_its_line() {
     let empty = edited("general.toml", "organisation = \"passquorum\"", "organisation = \"\"");
     assert_eq!(
         problems(&empty),
@@ -247,10 +247,10 @@ fn what_is_not_valid_is_named_with_its_line() {
         problems(&server),
         ["connections/corp.toml:11: endpoint.ldaps.servers[1]: use ldaps://host or ldaps://host:port"]
     );
-    let stranger = edited("administrators.toml", "connection = \"CORP\"", "connection = \"OTHER\"");
-    let told = "administrators.toml:5: groups[0].connection: no connection has the alias `OTHER`; expected one of the \
+    let unknown_alias = edited("administrators.toml", "connection = \"CORP\"", "connection = \"OTHER\"");
+    let messages = "administrators.toml:5: groups[0].connection: no connection has the alias `OTHER`; expected one of the \
                 aliases: `CORP`";
-    assert_eq!(problems(&stranger), [told]);
+    assert_eq!(problems(&unknown_alias), [messages]);
     let typed = edited("administrators.toml", "connection = \"CORP\"", "connection = \"Corp\"");
     assert!(typed.parse(&config()).is_ok(), "an alias has no case");
     let fresh = edited("connections/corp.toml", "000000000001", "000000000002");
@@ -271,12 +271,15 @@ fn the_settings_for_factors_have_times_aliases_and_no_secret() {
     let mut stored = config();
     *stored.general.factors = factors_from_text("f.toml", text.to_owned(), &stored).unwrap();
     stored.general.factors.radius.as_mut().unwrap().servers[0].secret = Sealed(Blob::from(&b"planted"[..]));
-    let tree = ConfigTree::of(&stored).unwrap();
+    let tree = ConfigTree::from_config(&stored).unwrap();
     assert!(tree.0["factors.toml"].ends_with(text), "{}", tree.0["factors.toml"]);
     assert_eq!(tree.parse(&stored).unwrap().config, stored);
-    let told = problems(&tree);
-    assert!(told[0].starts_with("factors.toml:9: radius.servers[0].secret: the realm keeps no"), "{told:?}");
-    assert!(told[0].contains("set-secret radius:nps:1812 --from"), "{told:?}");
+    let messages = problems(&tree);
+    assert!(
+        messages[0].starts_with("factors.toml:9: radius.servers[0].secret: the realm keeps no"),
+        "{messages:?}"
+    );
+    assert!(messages[0].contains("set-secret radius:nps:1812 --from"), "{messages:?}");
 }
 
 #[test]
@@ -290,7 +293,7 @@ fn a_tree_names_the_connection_of_a_system_by_alias_and_keeps_a_token_for_its_ur
         { "name": "wiki", "label": "Wiki", "target": { "scim": scim } },
     ]);
     stored.general.passwords.connected_systems = serde_json::from_value(systems).unwrap();
-    let mut tree = ConfigTree::of(&stored).unwrap();
+    let mut tree = ConfigTree::from_config(&stored).unwrap();
     assert_eq!(tree.parse(&stored).unwrap().config, stored);
     let text = tree.0.get_mut("passwords.toml").unwrap();
     assert!(text.contains("connection = \"CORP\"") && text.contains("token = \"kept\""), "{text}");
@@ -303,8 +306,8 @@ fn a_tree_names_the_connection_of_a_system_by_alias_and_keeps_a_token_for_its_ur
 }
 
 #[test]
-fn a_file_that_is_missing_or_that_no_list_names_is_told() {
-    let mut tree = ConfigTree::of(&config()).unwrap();
+fn missing_or_unlisted_file_is_reported() {
+    let mut tree = ConfigTree::from_config(&config()).unwrap();
     let helpdesk = tree.0.remove("helpdesk.toml").unwrap();
     tree.0.insert("connections/old.toml".into(), helpdesk);
     assert_eq!(

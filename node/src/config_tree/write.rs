@@ -46,13 +46,14 @@ const QUESTIONS_COMMENT: &str = "The list of security questions, and the require
 const PASSWORD_RULES_COMMENT: &str = "Password rules in addition to the domain's.";
 const WORKFLOW_COMMENT: &str = "A workflow: its activities in order.";
 
-pub(super) fn tree(config: &RealmConfig) -> Result<ConfigTree, SerializeTreeError> {
+pub(super) fn serialize_tree(config: &RealmConfig) -> Result<ConfigTree, SerializeTreeError> {
     let mut writer = TreeWriter { tree: ConfigTree::default(), config };
-    let connections = names(config.connections.iter().map(|connection| connection.alias.as_str()));
-    let policies = names(config.policies.iter().map(|policy| policy.name.as_str()));
+    let connections =
+        unique_file_names(config.connections.iter().map(|connection| connection.alias.as_str()));
+    let policies = unique_file_names(config.policies.iter().map(|policy| policy.name.as_str()));
     for (name, connection) in connections.iter().zip(&config.connections) {
         let file = connection_file(connection);
-        writer.put(
+        writer.add_file(
             format!("connections/{name}.toml"),
             CONNECTION_COMMENT,
             &notation::CONNECTION_NOTATION,
@@ -60,61 +61,66 @@ pub(super) fn tree(config: &RealmConfig) -> Result<ConfigTree, SerializeTreeErro
         )?;
     }
     for (name, policy) in policies.iter().zip(&config.policies) {
-        writer.policy(&format!("policies/{name}"), policy)?;
+        writer.add_policy(&format!("policies/{name}"), policy)?;
     }
-    let GeneralSettings { mail, webhooks, looks, languages, factors, passwords, .. } = &config.general;
+    let GeneralSettings { email, webhooks, branding, languages, factors, passwords, .. } = &config.general;
     let general = GeneralSettings {
-        mail: None,
+        email: None,
         webhooks: Vec::new(),
-        looks: Branding::default(),
+        branding: Branding::default(),
         languages: Box::default(),
         factors: Box::default(),
         passwords: Box::default(),
         ..config.general.clone()
     };
-    writer.put("general.toml".to_owned(), GENERAL_COMMENT, &notation::GENERAL_NOTATION, &general)?;
-    if let Some(mail) = mail {
-        writer.put(EMAIL_FILE.to_owned(), EMAIL_COMMENT, &notation::EMAIL_NOTATION, mail)?;
+    writer.add_file("general.toml".to_owned(), GENERAL_COMMENT, &notation::GENERAL_NOTATION, &general)?;
+    if let Some(email) = email {
+        writer.add_file(EMAIL_FILE.to_owned(), EMAIL_COMMENT, &notation::EMAIL_NOTATION, email)?;
     }
     if !webhooks.is_empty() {
         let file = WebhooksFile { webhooks: webhooks.clone() };
-        writer.put(WEBHOOKS_FILE.to_owned(), WEBHOOKS_COMMENT, &notation::WEBHOOKS_NOTATION, &file)?;
+        writer.add_file(WEBHOOKS_FILE.to_owned(), WEBHOOKS_COMMENT, &notation::WEBHOOKS_NOTATION, &file)?;
     }
-    if !factors.is_usual() {
-        writer.put(FACTORS_FILE.to_owned(), FACTORS_COMMENT, &notation::FACTORS_NOTATION, factors)?;
+    if !factors.is_default() {
+        writer.add_file(FACTORS_FILE.to_owned(), FACTORS_COMMENT, &notation::FACTORS_NOTATION, factors)?;
     }
-    if !passwords.is_usual() {
-        writer.put(
+    if !passwords.is_default() {
+        writer.add_file(
             PASSWORDS_FILE.to_owned(),
             PASSWORD_POLICIES_COMMENT,
             &notation::PASSWORDS_NOTATION,
             passwords,
         )?;
     }
-    if !languages.is_usual() {
-        writer.put(LANGUAGES_FILE.to_owned(), LANGUAGES_COMMENT, &notation::PLAIN_NOTATION, languages)?;
+    if !languages.is_default() {
+        writer.add_file(
+            LANGUAGES_FILE.to_owned(),
+            LANGUAGES_COMMENT,
+            &notation::PLAIN_NOTATION,
+            languages,
+        )?;
     }
-    if !looks.is_usual() {
-        writer.put(BRANDING_FILE.to_owned(), BRANDING_COMMENT, &notation::PLAIN_NOTATION, looks)?;
+    if !branding.is_default() {
+        writer.add_file(BRANDING_FILE.to_owned(), BRANDING_COMMENT, &notation::PLAIN_NOTATION, branding)?;
     }
-    let groups = config.administrators.iter().map(|group| writer.administrator(group)).collect();
+    let groups = config.administrators.iter().map(|group| writer.administrator_entry(group)).collect();
     let administrators = AdministratorsFile { groups };
-    writer.put(
+    writer.add_file(
         "administrators.toml".to_owned(),
         ADMINISTRATORS_COMMENT,
         &notation::PLAIN_NOTATION,
         &administrators,
     )?;
     let helpdesk = RolesFile { groups: config.helpdesk.clone() };
-    writer.put("helpdesk.toml".to_owned(), HELPDESK_COMMENT, &notation::GROUPS_NOTATION, &helpdesk)?;
+    writer.add_file("helpdesk.toml".to_owned(), HELPDESK_COMMENT, &notation::GROUPS_NOTATION, &helpdesk)?;
     let head = TreeFile { format: FORMAT_VERSION, revision: config.revision, connections, policies };
-    writer.put(TREE_FILE.to_owned(), TREE_COMMENT, &notation::PLAIN_NOTATION, &head)?;
+    writer.add_file(TREE_FILE.to_owned(), TREE_COMMENT, &notation::PLAIN_NOTATION, &head)?;
     Ok(writer.tree)
 }
 
 /// One file, with a comment at its head.
-pub(super) fn text(comment: &str, content: &impl Serialize) -> Result<String, SerializeTreeError> {
-    Ok(print::file(comment, &toml::Table::try_from(content)?))
+pub(super) fn serialize_file(comment: &str, content: &impl Serialize) -> Result<String, SerializeTreeError> {
+    Ok(print::format_file(comment, &toml::Table::try_from(content)?))
 }
 
 struct TreeWriter<'a> {
@@ -123,26 +129,26 @@ struct TreeWriter<'a> {
 }
 
 impl TreeWriter<'_> {
-    fn put(
+    fn add_file(
         &mut self,
         path: String,
         comment: &str,
-        form: &FileNotation,
+        notation: &FileNotation,
         content: &impl Serialize,
     ) -> Result<(), SerializeTreeError> {
         let mut document = toml::Table::try_from(content)?;
-        form.write(&mut document, |id| {
+        notation.encode(&mut document, |id| {
             let connection =
                 self.config.connections.iter().find(|connection| connection.id.to_string() == id);
             // One that is not there keeps its id, which then is no alias either.
             connection.map_or(id, |connection| &connection.alias).to_owned()
         });
-        self.tree.0.insert(path, print::file(comment, &document));
+        self.tree.0.insert(path, print::format_file(comment, &document));
         Ok(())
     }
 
     /// One that names a policy which is not there keeps its id, which then is no name either.
-    fn administrator(&self, administrators: &AdministratorGroup) -> AdministratorFile {
+    fn administrator_entry(&self, administrators: &AdministratorGroup) -> AdministratorFile {
         let AdministratorGroup { connection, group, role } = administrators;
         let (role, policies) = match role {
             AdminRole::Full => (TreeAdminRole::Full, None),
@@ -161,24 +167,24 @@ impl TreeWriter<'_> {
         }
     }
 
-    fn policy(&mut self, folder: &str, policy: &ManagementPolicy) -> Result<(), SerializeTreeError> {
-        let workflows = names(policy.workflows.iter().map(|workflow| workflow.name.as_str()));
+    fn add_policy(&mut self, folder: &str, policy: &ManagementPolicy) -> Result<(), SerializeTreeError> {
+        let workflows = unique_file_names(policy.workflows.iter().map(|workflow| workflow.name.as_str()));
         for (name, workflow) in workflows.iter().zip(&policy.workflows) {
-            self.put(
+            self.add_file(
                 format!("{folder}/workflows/{name}.toml"),
                 WORKFLOW_COMMENT,
                 &notation::WORKFLOW_NOTATION,
                 workflow,
             )?;
         }
-        self.put(
+        self.add_file(
             format!("{folder}/questions.toml"),
             QUESTIONS_COMMENT,
             &notation::PLAIN_NOTATION,
             &policy.qa,
         )?;
         let rules = PasswordFile { rules: policy.password_rules.clone() };
-        self.put(
+        self.add_file(
             format!("{folder}/password.toml"),
             PASSWORD_RULES_COMMENT,
             &notation::PLAIN_NOTATION,
@@ -198,7 +204,7 @@ impl TreeWriter<'_> {
             first_password: policy.first_password.clone(),
             connected_systems: policy.connected_systems.clone(),
         };
-        self.put(format!("{folder}/policy.toml"), POLICY_COMMENT, &notation::POLICY_NOTATION, &file)
+        self.add_file(format!("{folder}/policy.toml"), POLICY_COMMENT, &notation::POLICY_NOTATION, &file)
     }
 }
 
@@ -216,23 +222,23 @@ fn connection_file(connection: &DomainConnection) -> ConnectionFile {
 }
 
 /// A file name for each thing: its name in small letters, digits and hyphens, with a number where that is taken.
-fn names<'a>(things: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let mut taken = BTreeSet::new();
-    things
-        .map(|thing| {
-            let plain = file_name(thing);
-            let numbered = (2_usize..).map(|number| format!("{plain}-{number}"));
-            let free = std::iter::once(plain.clone()).chain(numbered).find(|name| !taken.contains(name));
-            let name = free.unwrap_or(plain);
-            taken.insert(name.clone());
+fn unique_file_names<'a>(titles: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let mut used = BTreeSet::new();
+    titles
+        .map(|title| {
+            let base = file_name(title);
+            let numbered = (2_usize..).map(|number| format!("{base}-{number}"));
+            let free = std::iter::once(base.clone()).chain(numbered).find(|name| !used.contains(name));
+            let name = free.unwrap_or(base);
+            used.insert(name.clone());
             name
         })
         .collect()
 }
 
-fn file_name(thing: &str) -> String {
+fn file_name(title: &str) -> String {
     const MAX_NAME_LEN: usize = 40;
-    let words: Vec<String> = thing
+    let words: Vec<String> = title
         .split(|c: char| !c.is_ascii_alphanumeric())
         .filter(|word| !word.is_empty())
         .map(str::to_ascii_lowercase)
@@ -248,7 +254,7 @@ mod tests {
 
     #[test]
     fn file_names_are_plain_and_never_the_same() {
-        let things =
+        let titles =
             ["Forgot My Password", "forgot-my password!", "../..", "Ärzte", "", "forgot my password 2"];
         let expected = [
             "forgot-my-password",
@@ -258,6 +264,6 @@ mod tests {
             "unnamed-2",
             "forgot-my-password-2-2",
         ];
-        assert_eq!(names(things.into_iter()), expected);
+        assert_eq!(unique_file_names(titles.into_iter()), expected);
     }
 }

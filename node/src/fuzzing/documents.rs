@@ -30,10 +30,10 @@ pub fn config_trees(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     let files = text.split("=== ").filter_map(|file| file.split_once('\n'));
     let tree = ConfigTree(files.map(|(path, text)| (path.to_owned(), text.to_owned())).collect());
-    let Ok(read) = tree.parse(&RealmConfig::empty()) else { return };
-    let written = ConfigTree::of(&read.config).expect("what was read can be written");
-    let again = written.parse(&read.config).expect("what was written can be read");
-    assert_eq!(ConfigTree::of(&again.config).expect("what was read can be written"), written);
+    let Ok(parsed) = tree.parse(&RealmConfig::empty()) else { return };
+    let serialized = ConfigTree::from_config(&parsed.config).expect("what was read can be written");
+    let reparsed = serialized.parse(&parsed.config).expect("what was written can be read");
+    assert_eq!(ConfigTree::from_config(&reparsed.config).expect("what was read can be written"), serialized);
 }
 
 /// Takes the bytes as a voter's rows and users, stores them, and then as a question to that store.
@@ -41,22 +41,22 @@ pub fn history_messages(data: &[u8]) {
     let keys = HistoryKeys::new(Arc::new(Keyring::create(Arc::new(ConstantEntropy), REALM_ID)));
     let store = EmbeddedStore::in_memory(keys.clone());
     RUNTIME.block_on(async {
-        let answer = |_| async { Some(data.to_vec()) };
-        let rows = peer::entries(None, answer).await.unwrap_or_default();
+        let respond = |_| async { Some(data.to_vec()) };
+        let rows = peer::fetch_entries(None, respond).await.unwrap_or_default();
         let offered = rows.len() as u64;
-        if let Ok(taken) = store.append(None, rows).await {
-            assert!(taken <= offered);
-            assert_eq!(store.extent().await.expect("a store can be read").entries, taken);
-            let all = HistoryFilter {
+        if let Ok(appended) = store.append(None, rows).await {
+            assert!(appended <= offered);
+            assert_eq!(store.extent().await.expect("a store can be read").entries, appended);
+            let filter = HistoryFilter {
                 from: Timestamp(0),
                 until: Timestamp(u64::MAX),
                 events: Vec::new(),
                 person: None,
             };
-            drop((store.read(&all, None, 100).await, verify(&store, &keys).await));
+            drop((store.read(&filter, None, 100).await, verify(&store, &keys).await));
         }
-        drop(store.keep_users(peer::users(None, answer).await.unwrap_or_default()).await);
-        drop(peer::answer(&store, data).await);
+        drop(store.upsert_users(peer::fetch_users(None, respond).await.unwrap_or_default()).await);
+        drop(peer::handle_request(&store, data).await);
     });
 }
 
@@ -64,40 +64,41 @@ pub fn history_messages(data: &[u8]) {
 pub fn controller_rules(data: &[u8]) {
     let values: Vec<_> = data.split(|byte| *byte == 0).collect();
     let Some(document) = chunks::join(&values) else { return };
-    assert!(PublishedRules::read(&document, |_, _| false).is_err());
-    let Ok(read) = PublishedRules::read(&document, |_, _| true) else { return };
-    let Ok(written) = read.rules.document(read.issued, |_| Ok::<_, Infallible>(vec![1]));
-    let again = PublishedRules::read(written.as_bytes(), |_, _| true).expect("what was written can be read");
-    assert_eq!(again.rules, read.rules);
+    assert!(PublishedRules::verify_and_parse(&document, |_, _| false).is_err());
+    let Ok(parsed) = PublishedRules::verify_and_parse(&document, |_, _| true) else { return };
+    let Ok(serialized) = parsed.rules.to_signed_document(parsed.issued, |_| Ok::<_, Infallible>(vec![1]));
+    let reparsed = PublishedRules::verify_and_parse(serialized.as_bytes(), |_, _| true)
+        .expect("what was written can be read");
+    assert_eq!(reparsed.rules, parsed.rules);
 }
 
 /// Opens a list of breached passwords and looks into its first and last bucket. Reads the lines that such a list is made of.
 pub fn breach_lists(data: &[u8]) {
     breaches::fuzzing::lines(data);
     let Ok(mut list) = BreachedPasswords::open(Cursor::new(data)) else { return };
-    drop((list.holds("password"), list.holds_key(0), list.holds_key(u64::MAX)));
+    drop((list.contains("password"), list.contains_prefix(0), list.contains_prefix(u64::MAX)));
 }
 
 /// Reads what a computer's client reads: its settings, a proxy script, a service connection point, a URL, a redirect, a proxy's answer,
 /// and the entries by which it reminds its user.
 pub fn client_settings(data: &[u8]) {
     drop(registration(data));
-    drop(futures::executor::block_on(crate::http::proxy_protocol::client(&mut &*data)));
-    drop(spe::refusal(&String::from_utf8_lossy(data), "proxy:3128", "pw.example.com:443"));
-    if let Some(proxy) = ClientSettings::read_bytes(data).ok().and_then(|settings| settings.proxy) {
+    drop(futures::executor::block_on(crate::http::proxy_protocol::read_client_address(&mut &*data)));
+    drop(spe::parse_proxy_refusal(&String::from_utf8_lossy(data), "proxy:3128", "pw.example.com:443"));
+    if let Some(proxy) = ClientSettings::from_bytes(data).ok().and_then(|settings| settings.proxy) {
         drop(proxy.route(&TargetUrl::parse("https://pw.example.com/").expect("it is a URL")));
     }
     let Ok(text) = std::str::from_utf8(data) else { return };
-    drop(ProxyScript::read(text).map(|script| script.ways()));
+    drop(ProxyScript::parse(text).map(|script| script.choices()));
     let rule = PointFilter { affinity: None, now: Duration::ZERO, max_age: site_selection::MAX_AGE };
-    drop(site_selection::urls_of(&rule.choose(&[DiscoveredPoint::read(text.lines())])));
+    drop(site_selection::unique_urls(&rule.select_usable(&[DiscoveredPoint::from_keywords(text.lines())])));
     for target in text.lines().filter_map(TargetUrl::parse) {
         assert!(TargetUrl::parse(&target.origin()).is_some_and(|origin| origin.is_same_origin(&target)));
     }
 }
 
 fn registration(data: &[u8]) -> Result<RegistrationStatus, ClientDirectoryError> {
-    reminder::registration(
+    reminder::read_registration(
         &mut ReplayController(data.split(|byte| *byte == 0).collect()),
         "alice@example.com",
         None,
@@ -145,7 +146,7 @@ mod tests {
     fn every_input_of_breach_lists_passes() {
         let lines =
             "5BAA61E4C9B93F3F0682250B6CF8331B7EE68FD8:3\nalice:500:lm:8846F7EAEE8FB117AD06BDD830B7586C:::";
-        let short = passquorum_rules::breaches::short_list(["password", "letmein"]);
+        let short = passquorum_rules::breaches::build_test_list(["password", "letmein"]);
         replay(
             "breach_lists",
             breach_lists,

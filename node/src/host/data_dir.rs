@@ -13,7 +13,7 @@ pub struct DataDir(PathBuf);
 impl DataDir {
     /// The directory at this path. It need not exist yet.
     #[must_use]
-    pub fn at(path: &Path) -> Self {
+    pub fn new(path: &Path) -> Self {
         Self(path.to_owned())
     }
 
@@ -31,7 +31,7 @@ impl DataDir {
     /// The file system refuses.
     pub fn owner(&self) -> io::Result<Option<(u32, String)>> {
         match self.0.metadata() {
-            Ok(found) => Ok(Some((found.uid(), service::user_name(Path::new("/"), found.uid())))),
+            Ok(metadata) => Ok(Some((metadata.uid(), service::user_name(Path::new("/"), metadata.uid())))),
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(error),
         }
@@ -50,55 +50,55 @@ impl DataDir {
 
     /// The node's settings. The file exists once `init` or `join` has succeeded.
     #[must_use]
-    pub fn settings(&self) -> PathBuf {
+    pub fn config_file(&self) -> PathBuf {
         self.0.join("node.toml")
     }
 
     /// Private keys and certificates.
     #[must_use]
-    pub fn keys(&self) -> PathBuf {
+    pub fn keys_dir(&self) -> PathBuf {
         self.0.join("keys")
     }
 
     /// The Raft log, the state and the snapshots.
     #[must_use]
-    pub fn store(&self) -> PathBuf {
+    pub fn store_dir(&self) -> PathBuf {
         self.0.join("store")
     }
 
     /// The embedded history store. Only nodes that hold keys have one.
     #[must_use]
-    pub fn history(&self) -> PathBuf {
+    pub fn history_file(&self) -> PathBuf {
         self.0.join("history").join("history.sqlite")
     }
 
     /// The kept parts of a state that diverged.
     #[must_use]
-    pub fn evidence(&self) -> PathBuf {
+    pub fn evidence_dir(&self) -> PathBuf {
         self.0.join("evidence")
     }
 
     /// The reports of drills with `--live`.
     #[must_use]
-    pub fn drills(&self) -> PathBuf {
+    pub fn drills_dir(&self) -> PathBuf {
         self.0.join("drills")
     }
 
     /// The data that a recovery found when it began this epoch.
     #[must_use]
-    pub fn before_recovery(&self, epoch: u32) -> PathBuf {
+    pub fn pre_recovery_dir(&self, epoch: u32) -> PathBuf {
         self.0.join(format!("before-recovery-{epoch}"))
     }
 
     /// The socket for the command line.
     #[must_use]
-    pub fn socket(&self) -> PathBuf {
+    pub fn socket_path(&self) -> PathBuf {
         self.0.join("admin.sock")
     }
 
     /// The process id of the running node.
     #[must_use]
-    pub fn pid(&self) -> PathBuf {
+    pub fn pid_file(&self) -> PathBuf {
         self.0.join("node.pid")
     }
 }

@@ -27,10 +27,10 @@ impl NodeEnv {
     ///
     /// # Errors
     /// The credential cannot be used.
-    pub fn real() -> Result<Self, ProtectionError> {
+    pub fn system() -> Result<Self, ProtectionError> {
         let entropy: Arc<dyn Entropy> = Arc::new(SystemEntropy);
         let credentials = std::env::var_os("CREDENTIALS_DIRECTORY");
-        let protection = KeyProtection::of_host(credentials.as_deref(), Arc::clone(&entropy))?;
+        let protection = KeyProtection::from_credentials_dir(credentials.as_deref(), Arc::clone(&entropy))?;
         Ok(Self { clock: Arc::new(SystemClock), entropy, net: Arc::new(TcpNet), protection, manual: &[] })
     }
 }
@@ -38,23 +38,23 @@ impl NodeEnv {
 impl NodeEnv {
     /// The same environment with a clock that is wrong, for drills.
     #[must_use]
-    pub fn with_clock_offset(self, milliseconds: i64) -> Self {
-        if milliseconds == 0 {
+    pub fn with_clock_offset(self, offset_ms: i64) -> Self {
+        if offset_ms == 0 {
             return self;
         }
-        tracing::warn!(milliseconds, "a drill: this node's clock is set wrong on purpose");
-        Self { clock: Arc::new(OffsetClock { right: self.clock, milliseconds }), ..self }
+        tracing::warn!(milliseconds = offset_ms, "a drill: this node's clock is set wrong on purpose");
+        Self { clock: Arc::new(OffsetClock { inner: self.clock, offset_ms }), ..self }
     }
 }
 
 struct OffsetClock {
-    right: Arc<dyn Clock>,
-    milliseconds: i64,
+    inner: Arc<dyn Clock>,
+    offset_ms: i64,
 }
 
 impl Clock for OffsetClock {
     fn now(&self) -> Timestamp {
-        Timestamp(self.right.now().0.saturating_add_signed(self.milliseconds))
+        Timestamp(self.inner.now().0.saturating_add_signed(self.offset_ms))
     }
 }
 

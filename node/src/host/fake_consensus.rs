@@ -3,7 +3,7 @@
 use crate::host::env::{SystemClock, SystemEntropy};
 use async_trait::async_trait;
 use passquorum_domain::ports::{
-    Clock as _, ClusterStatus, Consensus, Consistency, LogPositions, ProposeError, ReadError, fresh_uuid,
+    Clock as _, ClusterStatus, Consensus, Consistency, LogPositions, ProposeError, ReadError, random_uuid,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -18,17 +18,17 @@ use std::sync::{Arc, Mutex};
 pub(crate) struct FakeConsensus(Mutex<RealmState>);
 
 impl FakeConsensus {
-    pub(crate) fn with(state: RealmState) -> Self {
+    pub(crate) fn with_state(state: RealmState) -> Self {
         Self(Mutex::new(state))
     }
 
     /// Raises the feature level to the current one.
     pub(crate) async fn upgrade(&self) {
-        while self.local().level() < FeatureLevel::CURRENT {
-            let from = self.local().level();
-            let action = Action::RaiseLevel { from, to: from.next(), asked: vec![self.node()] };
+        while self.local_state().level() < FeatureLevel::CURRENT {
+            let from = self.local_state().level();
+            let action = Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![self.node_id()] };
             let at = SystemClock.now();
-            let request = RequestId::internal(at, fresh_uuid(&SystemEntropy));
+            let request = RequestId::internal(at, random_uuid(&SystemEntropy));
             let command = Command { request, at, actor: Actor::Realm, detail: None, action };
             self.propose(command).await.unwrap().unwrap();
         }
@@ -42,14 +42,14 @@ impl Consensus for FakeConsensus {
     }
 
     async fn read(&self, _: Consistency) -> Result<Arc<RealmState>, ReadError> {
-        Ok(self.local())
+        Ok(self.local_state())
     }
 
-    fn local(&self) -> Arc<RealmState> {
+    fn local_state(&self) -> Arc<RealmState> {
         Arc::new(self.0.lock().unwrap().clone())
     }
 
-    fn node(&self) -> NodeId {
+    fn node_id(&self) -> NodeId {
         NodeId(1)
     }
 

@@ -55,13 +55,13 @@ pub struct KeyProtection {
 /// The content of a file, and whether the file was already protected as it should be.
 pub(crate) struct KeyFileContent {
     pub(crate) content: Zeroizing<Vec<u8>>,
-    pub(crate) is_as_wanted: bool,
+    pub(crate) is_up_to_date: bool,
 }
 
 impl KeyProtection {
     /// Protects files only by their mode.
     #[must_use]
-    pub fn by_mode_only(entropy: Arc<dyn Entropy>) -> Self {
+    pub fn unencrypted(entropy: Arc<dyn Entropy>) -> Self {
         Self { key: None, entropy }
     }
 
@@ -69,13 +69,16 @@ impl KeyProtection {
     ///
     /// # Errors
     /// The credential exists and cannot be used.
-    pub fn of_host(folder: Option<&OsStr>, entropy: Arc<dyn Entropy>) -> Result<Self, ProtectionError> {
-        let Some(folder) = folder else { return Ok(Self::by_mode_only(entropy)) };
+    pub fn from_credentials_dir(
+        folder: Option<&OsStr>,
+        entropy: Arc<dyn Entropy>,
+    ) -> Result<Self, ProtectionError> {
+        let Some(folder) = folder else { return Ok(Self::unencrypted(entropy)) };
         let path = Path::new(folder).join(CREDENTIAL_NAME);
         let secret = match std::fs::read(&path) {
             Ok(secret) => Zeroizing::new(secret),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
-                return Ok(Self::by_mode_only(entropy));
+                return Ok(Self::unencrypted(entropy));
             }
             Err(source) => return Err(ProtectionError::Credential { path, source }),
         };
@@ -95,7 +98,7 @@ impl KeyProtection {
         let Some(key) = &self.key else { return Ok(secret_file::write(path, content)?) };
         let mut nonce = [0; NONCE_LEN];
         self.entropy.fill(&mut nonce);
-        let payload = Payload { msg: content, aad: name(path) };
+        let payload = Payload { msg: content, aad: associated_data(path) };
         let sealed = cipher(key).encrypt(XNonce::from_slice(&nonce), payload);
         // XChaCha20-Poly1305 refuses only messages beyond 256 GiB.
         let sealed = sealed.map_err(|_| ProtectionError::DecryptionFailed(path.to_owned()))?;
@@ -106,14 +109,15 @@ impl KeyProtection {
     pub(crate) fn read(&self, path: &Path) -> Result<KeyFileContent, ProtectionError> {
         let content = secret_file::read(path)?;
         let Some(rest) = content.strip_prefix(MAGIC) else {
-            return Ok(KeyFileContent { content, is_as_wanted: self.key.is_none() });
+            return Ok(KeyFileContent { content, is_up_to_date: self.key.is_none() });
         };
         let key = self.key.as_ref().ok_or_else(|| ProtectionError::NoCredential(path.to_owned()))?;
-        let does_not_open = || ProtectionError::DecryptionFailed(path.to_owned());
-        let (nonce, ciphertext) = rest.split_at_checked(NONCE_LEN).ok_or_else(does_not_open)?;
-        let payload = Payload { msg: ciphertext, aad: name(path) };
-        let clear = cipher(key).decrypt(XNonce::from_slice(nonce), payload).map_err(|_| does_not_open())?;
-        Ok(KeyFileContent { content: Zeroizing::new(clear), is_as_wanted: true })
+        let decryption_failed = || ProtectionError::DecryptionFailed(path.to_owned());
+        let (nonce, ciphertext) = rest.split_at_checked(NONCE_LEN).ok_or_else(decryption_failed)?;
+        let payload = Payload { msg: ciphertext, aad: associated_data(path) };
+        let plaintext =
+            cipher(key).decrypt(XNonce::from_slice(nonce), payload).map_err(|_| decryption_failed())?;
+        Ok(KeyFileContent { content: Zeroizing::new(plaintext), is_up_to_date: true })
     }
 }
 
@@ -122,7 +126,7 @@ fn cipher(key: &Zeroizing<[u8; 32]>) -> XChaCha20Poly1305 {
 }
 
 /// Binds an encrypted file to its name, so that it cannot replace another file.
-fn name(path: &Path) -> &[u8] {
+fn associated_data(path: &Path) -> &[u8] {
     path.file_name().map(OsStr::as_encoded_bytes).unwrap_or_default()
 }
 
@@ -134,7 +138,8 @@ mod tests {
     fn with(secret: &str) -> (tempfile::TempDir, KeyProtection) {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join(CREDENTIAL_NAME), secret).unwrap();
-        let protection = KeyProtection::of_host(Some(folder.path().as_os_str()), Arc::new(SystemEntropy));
+        let protection =
+            KeyProtection::from_credentials_dir(Some(folder.path().as_os_str()), Arc::new(SystemEntropy));
         (folder, protection.unwrap())
     }
 
@@ -148,14 +153,14 @@ mod tests {
         let stored = std::fs::read(&path).unwrap();
         assert!(!stored.windows(7).any(|window| window == b"private"));
         let read = protection.read(&path).unwrap();
-        assert_eq!((read.content.as_slice(), read.is_as_wanted), (&b"private"[..], true));
+        assert_eq!((read.content.as_slice(), read.is_up_to_date), (&b"private"[..], true));
 
         std::fs::rename(&path, &other_path).unwrap();
         assert!(matches!(protection.read(&other_path), Err(ProtectionError::DecryptionFailed(_))));
         std::fs::rename(&other_path, &path).unwrap();
         let (_kept, other) = with("another credential");
         assert!(matches!(other.read(&path), Err(ProtectionError::DecryptionFailed(_))));
-        let none = KeyProtection::by_mode_only(Arc::new(SystemEntropy));
+        let none = KeyProtection::unencrypted(Arc::new(SystemEntropy));
         assert!(matches!(none.read(&path), Err(ProtectionError::NoCredential(_))));
     }
 
@@ -163,16 +168,17 @@ mod tests {
     fn a_file_from_before_the_credential_is_read_and_is_to_be_sealed() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("a.key");
-        KeyProtection::by_mode_only(Arc::new(SystemEntropy)).write(&path, b"private").unwrap();
+        KeyProtection::unencrypted(Arc::new(SystemEntropy)).write(&path, b"private").unwrap();
         let (_kept, protection) = with("0123456789abcdef");
         let read = protection.read(&path).unwrap();
-        assert_eq!((read.content.as_slice(), read.is_as_wanted), (&b"private"[..], false));
+        assert_eq!((read.content.as_slice(), read.is_up_to_date), (&b"private"[..], false));
     }
 
     #[test]
     fn a_credential_that_is_no_secret_is_refused_and_none_is_no_error() {
         let folder = tempfile::tempdir().unwrap();
-        let of_host = || KeyProtection::of_host(Some(folder.path().as_os_str()), Arc::new(SystemEntropy));
+        let of_host =
+            || KeyProtection::from_credentials_dir(Some(folder.path().as_os_str()), Arc::new(SystemEntropy));
         assert!(of_host().unwrap().key.is_none());
         std::fs::write(folder.path().join(CREDENTIAL_NAME), "short").unwrap();
         assert!(matches!(of_host(), Err(ProtectionError::ShortCredential(_))));

@@ -23,7 +23,7 @@ pub struct PidFile {
 }
 
 impl PidFile {
-    pub fn claim(path: &Path) -> Result<Self, PidFileError> {
+    pub fn acquire(path: &Path) -> Result<Self, PidFileError> {
         let io = |source| PidFileError::Io { path: path.to_owned(), source };
         let mut file = open(path, true).map_err(io)?;
         match file.try_lock() {
@@ -39,7 +39,7 @@ impl PidFile {
 
 /// The process that runs the node, if there is one.
 #[must_use]
-pub fn running(path: &Path) -> Option<u32> {
+pub fn running_pid(path: &Path) -> Option<u32> {
     let mut file = open(path, false).ok()?;
     let Err(TryLockError::WouldBlock) = file.try_lock_shared() else { return None };
     let mut text = String::new();
@@ -49,7 +49,7 @@ pub fn running(path: &Path) -> Option<u32> {
 }
 
 /// Blocks until no process runs the node.
-pub fn wait_until_ended(path: &Path) -> io::Result<()> {
+pub fn wait_for_release(path: &Path) -> io::Result<()> {
     match open(path, false) {
         // Unlocks explicitly. A process that is just being started has a copy of the open file, and would otherwise
         // keep the lock.
@@ -68,17 +68,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_directory_has_one_process_and_a_stale_file_names_nobody() {
+    fn only_a_live_process_holds_the_directory() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("node.pid");
-        assert_eq!(running(&path), None);
-        wait_until_ended(&path).unwrap();
-        let claim = PidFile::claim(&path).unwrap();
-        assert_eq!(running(&path), Some(std::process::id()));
-        assert!(matches!(PidFile::claim(&path), Err(PidFileError::Running(_))));
+        assert_eq!(running_pid(&path), None);
+        wait_for_release(&path).unwrap();
+        let claim = PidFile::acquire(&path).unwrap();
+        assert_eq!(running_pid(&path), Some(std::process::id()));
+        assert!(matches!(PidFile::acquire(&path), Err(PidFileError::Running(_))));
         drop(claim);
         // A process that another test starts has a copy of all open files for a moment.
-        wait_until_ended(&path).unwrap();
-        assert_eq!(running(&path), None, "the file is still there");
+        wait_for_release(&path).unwrap();
+        assert_eq!(running_pid(&path), None, "the file is still there");
     }
 }

@@ -21,7 +21,7 @@ pub enum SecretFileError {
     #[error(
         "{}: {path} belongs to user {owner}, and this runs as user {user}; {}",
         ErrorCode::KeyExposed,
-        whose_turn(path, *owner, *user)
+        ownership_hint(path, *owner, *user)
     )]
     WrongOwner { path: PathBuf, owner: u32, user: u32 },
     #[error("{path}: {source}")]
@@ -37,7 +37,7 @@ impl SecretFileError {
 
 /// What to do about another user's file. Root should not take it over: a command that was run as root by mistake has
 /// to be run as the owner.
-fn whose_turn(path: &Path, owner: u32, user: u32) -> String {
+fn ownership_hint(path: &Path, owner: u32, user: u32) -> String {
     match user {
         0 => format!("run it as that user: sudo -u '#{owner}' …"),
         _ => format!("give it to this user: chown {user} {}", path.display()),
@@ -47,25 +47,25 @@ fn whose_turn(path: &Path, owner: u32, user: u32) -> String {
 pub fn read(path: &Path) -> Result<Zeroizing<Vec<u8>>, SecretFileError> {
     let user = rustix::process::geteuid().as_raw();
     let file = File::open(path).map_err(|error| match path.metadata() {
-        Ok(found) if error.kind() == io::ErrorKind::PermissionDenied && found.uid() != user => {
-            SecretFileError::WrongOwner { path: path.to_owned(), owner: found.uid(), user }
+        Ok(metadata) if error.kind() == io::ErrorKind::PermissionDenied && metadata.uid() != user => {
+            SecretFileError::WrongOwner { path: path.to_owned(), owner: metadata.uid(), user }
         }
         _ => SecretFileError::io(path)(error),
     })?;
     let metadata = file.metadata().map_err(SecretFileError::io(path))?;
-    check(path, metadata.permissions().mode() & 0o777, metadata.uid(), user)?;
-    bounded_file::read_open(file).map(Zeroizing::new).map_err(SecretFileError::io(path))
+    check_permissions(path, metadata.permissions().mode() & 0o777, metadata.uid(), user)?;
+    bounded_file::read_file(file).map(Zeroizing::new).map_err(SecretFileError::io(path))
 }
 
 /// The secret in a file: its first line, without byte order mark and line end.
-pub fn first_line(saved: &[u8]) -> Result<SecretString, DecodeTextError> {
-    let text = Zeroizing::new(decode(saved)?.text);
+pub fn first_line(bytes: &[u8]) -> Result<SecretString, DecodeTextError> {
+    let text = Zeroizing::new(decode(bytes)?.text);
     Ok(SecretString::from(text.split('\n').next().unwrap_or_default()))
 }
 
 /// Checks that only one user can read a file with this mode and owner. Files of root are accepted for every user,
 /// because root can read everything anyway.
-fn check(path: &Path, mode: u32, owner: u32, user: u32) -> Result<(), SecretFileError> {
+fn check_permissions(path: &Path, mode: u32, owner: u32, user: u32) -> Result<(), SecretFileError> {
     if mode & 0o077 != 0 {
         return Err(SecretFileError::InsecureMode { path: path.to_owned(), mode });
     }
@@ -79,50 +79,50 @@ fn check(path: &Path, mode: u32, owner: u32, user: u32) -> Result<(), SecretFile
 pub fn write(path: &Path, content: &[u8]) -> Result<(), SecretFileError> {
     let mut file = NewSecretFile::create(path)?;
     file.write_all(content).map_err(SecretFileError::io(path))?;
-    file.keep()
+    file.persist()
 }
 
-/// A new file with mode 0600 under a temporary name. It is deleted unless [`NewSecretFile::keep`] is called.
+/// A new file with mode 0600 under a temporary name. It is deleted unless [`NewSecretFile::persist`] is called.
 pub struct NewSecretFile {
     file: File,
-    beside: PathBuf,
+    temp_path: PathBuf,
     path: PathBuf,
 }
 
 impl NewSecretFile {
     pub fn create(path: &Path) -> Result<Self, SecretFileError> {
-        let mut beside = path.as_os_str().to_owned();
-        beside.push(".new");
-        let beside = PathBuf::from(beside);
-        let opened = (|| {
-            match std::fs::remove_file(&beside) {
+        let mut temp_path = path.as_os_str().to_owned();
+        temp_path.push(".new");
+        let temp_path = PathBuf::from(temp_path);
+        let result = (|| {
+            match std::fs::remove_file(&temp_path) {
                 Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
                 _ => {}
             }
-            OpenOptions::new().read(true).write(true).create_new(true).mode(0o600).open(&beside)
+            OpenOptions::new().read(true).write(true).create_new(true).mode(0o600).open(&temp_path)
         })();
-        let file = opened.map_err(SecretFileError::io(path))?;
-        Ok(Self { file, beside, path: path.to_owned() })
+        let file = result.map_err(SecretFileError::io(path))?;
+        Ok(Self { file, temp_path, path: path.to_owned() })
     }
 
     /// Opens the file for reading from its beginning.
     pub fn reader(&self) -> Result<File, SecretFileError> {
-        File::open(&self.beside).map_err(SecretFileError::io(&self.beside))
+        File::open(&self.temp_path).map_err(SecretFileError::io(&self.temp_path))
     }
 
     /// Syncs the file and gives it its final name.
-    pub fn keep(self) -> Result<(), SecretFileError> {
-        let kept = (|| {
+    pub fn persist(self) -> Result<(), SecretFileError> {
+        let result = (|| {
             self.file.sync_all()?;
-            std::fs::rename(&self.beside, &self.path)?;
-            sync_folder_of(&self.path)
+            std::fs::rename(&self.temp_path, &self.path)?;
+            sync_parent_dir(&self.path)
         })();
-        kept.map_err(SecretFileError::io(&self.path))
+        result.map_err(SecretFileError::io(&self.path))
     }
 }
 
 /// Makes a new or changed name in a folder durable.
-fn sync_folder_of(path: &Path) -> io::Result<()> {
+fn sync_parent_dir(path: &Path) -> io::Result<()> {
     match path.parent() {
         None => Ok(()),
         Some(folder) if folder.as_os_str().is_empty() => File::open(".")?.sync_all(),
@@ -143,7 +143,7 @@ impl Write for NewSecretFile {
 impl Drop for NewSecretFile {
     fn drop(&mut self) {
         // After `keep`, the temporary name no longer exists.
-        drop(std::fs::remove_file(&self.beside));
+        drop(std::fs::remove_file(&self.temp_path));
     }
 }
 
@@ -167,7 +167,7 @@ mod tests {
     #[test]
     fn a_secret_of_another_user_is_refused_and_one_of_root_taken() {
         let path = Path::new("key");
-        let words = |owner, user| check(path, 0o600, owner, user).unwrap_err().to_string();
+        let words = |owner, user| check_permissions(path, 0o600, owner, user).unwrap_err().to_string();
         assert!(
             words(7, 8)
                 .ends_with("belongs to user 7, and this runs as user 8; give it to this user: chown 8 key")
@@ -176,8 +176,8 @@ mod tests {
             words(7, 0).ends_with("run it as that user: sudo -u '#7' …"),
             "root does not take over a user's keys"
         );
-        assert!(check(path, 0o400, 0, 8).is_ok());
-        assert!(check(path, 0o600, 8, 8).is_ok());
+        assert!(check_permissions(path, 0o400, 0, 8).is_ok());
+        assert!(check_permissions(path, 0o600, 8, 8).is_ok());
     }
 
     #[test]

@@ -24,7 +24,7 @@ impl ShutdownTrigger {
 
     /// Another receiver of the same signal.
     #[must_use]
-    pub fn listen(&self) -> ShutdownSignal {
+    pub fn subscribe(&self) -> ShutdownSignal {
         ShutdownSignal(self.0.subscribe())
     }
 }

@@ -21,7 +21,7 @@ pub struct SocketError {
 /// Creates the socket. The caller holds the lock of the data directory, so a socket from an earlier process can be
 /// removed.
 pub(crate) fn bind(path: &Path) -> Result<UnixListener, SocketError> {
-    let bound = (|| {
+    let result = (|| {
         match std::fs::remove_file(path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
             _ => {}
@@ -30,7 +30,7 @@ pub(crate) fn bind(path: &Path) -> Result<UnixListener, SocketError> {
         std::fs::set_permissions(path, std::fs::Permissions::from_mode(0o600))?;
         Ok(listener)
     })();
-    bound.map_err(|source| SocketError { path: path.to_owned(), source })
+    result.map_err(|source| SocketError { path: path.to_owned(), source })
 }
 
 /// Serves until the signal to stop.

@@ -12,7 +12,7 @@ use crate::http::tunnel;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, Method, Request, header};
 use http_body_util::Full;
-use passquorum_containment::{PanicError, contain, contained};
+use passquorum_containment::{PanicError, contain, contain_async};
 use passquorum_text::CertificateFile;
 use rustls::RootCertStore;
 use rustls::crypto::ring;
@@ -54,27 +54,27 @@ pub(crate) enum SendError {
 }
 
 /// The authorities in a file or a setting. There must be at least one.
-pub(crate) fn authorities(saved: &[u8]) -> Result<RootCertStore, TrustError> {
-    contain(|| read_authorities(saved)).map_err(|panicked| TrustError::Unusable(panicked.to_string()))?
+pub(crate) fn parse_roots(bytes: &[u8]) -> Result<RootCertStore, TrustError> {
+    contain(|| build_root_store(bytes)).map_err(|panicked| TrustError::Unusable(panicked.to_string()))?
 }
 
-fn read_authorities(saved: &[u8]) -> Result<RootCertStore, TrustError> {
-    let bad = |error: &dyn std::fmt::Display| TrustError::Unusable(error.to_string());
+fn build_root_store(bytes: &[u8]) -> Result<RootCertStore, TrustError> {
+    let to_error = |error: &dyn std::fmt::Display| TrustError::Unusable(error.to_string());
     let mut roots = RootCertStore::empty();
-    for certificate in CertificateFile::read(saved).map_err(|error| bad(&error))?.der {
-        roots.add(CertificateDer::from(certificate)).map_err(|error| bad(&error))?;
+    for certificate in CertificateFile::parse(bytes).map_err(|error| to_error(&error))?.der {
+        roots.add(CertificateDer::from(certificate)).map_err(|error| to_error(&error))?;
     }
     Ok(roots)
 }
 
 /// The authorities that the host trusts.
-pub(crate) fn host_authorities() -> Result<RootCertStore, TrustError> {
+pub(crate) fn system_roots() -> Result<RootCertStore, TrustError> {
     let found = rustls_native_certs::load_native_certs();
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(found.certs);
     if roots.is_empty() {
-        let why = found.errors.first().map_or("none were found".to_owned(), ToString::to_string);
-        return Err(TrustError::NoSystemRoots(why));
+        let reason = found.errors.first().map_or("none were found".to_owned(), ToString::to_string);
+        return Err(TrustError::NoSystemRoots(reason));
     }
     Ok(roots)
 }
@@ -91,14 +91,18 @@ pub(crate) struct HttpEndpoint {
 
 impl HttpEndpoint {
     /// A server. TLS is used if there are authorities that may sign its certificate.
-    pub(crate) fn new(host: &str, port: u16, trusted: Option<RootCertStore>) -> Result<Self, TrustError> {
-        let tls = trusted.map(|roots| connector(host, roots, Some("http/1.1"))).transpose()?;
+    pub(crate) fn new(
+        host: &str,
+        port: u16,
+        trusted_roots: Option<RootCertStore>,
+    ) -> Result<Self, TrustError> {
+        let tls = trusted_roots.map(|roots| tls_connector(host, roots, Some("http/1.1"))).transpose()?;
         Ok(Self { host: host.to_owned(), port, tls, proxy: None })
     }
 
     /// The same server through the node's proxy, unless it is an exception. Without TLS the server is on this host.
-    pub(crate) fn through(self, proxy: Option<&OutgoingProxy>) -> Self {
-        let proxy = proxy.filter(|proxy| self.tls.is_some() && proxy.is_for(&self.host)).cloned();
+    pub(crate) fn with_proxy(self, proxy: Option<&OutgoingProxy>) -> Self {
+        let proxy = proxy.filter(|proxy| self.tls.is_some() && proxy.applies_to(&self.host)).cloned();
         Self { proxy, ..self }
     }
 
@@ -106,12 +110,13 @@ impl HttpEndpoint {
         let Self { host, port, proxy: Some(proxy), .. } = self else {
             return dial(&self.host, self.port).await;
         };
-        let to = if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") };
-        let opened = async {
-            let mut tcp = dial_at(proxy.address.as_str()).await?;
-            tunnel::open(&mut tcp, proxy, &to).await.map(|()| tcp)
+        let destination =
+            if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") };
+        let connecting = async {
+            let mut tcp = dial_any(proxy.address.as_str()).await?;
+            tunnel::open(&mut tcp, proxy, &destination).await.map(|()| tcp)
         };
-        opened.await.map_err(|error| io::Error::other(format!("the proxy {}: {error}", proxy.address)))
+        connecting.await.map_err(|error| io::Error::other(format!("the proxy {}: {error}", proxy.address)))
     }
 
     /// Posts a body and reads the head of the answer. `authority` is the server's host and port as in the URL. The
@@ -135,61 +140,61 @@ impl HttpEndpoint {
         headers: HeaderMap,
         body: Vec<u8>,
     ) -> Result<StreamingResponse, SendError> {
-        let invalid = |what| SendError::Unreachable(io::Error::new(io::ErrorKind::InvalidInput, what));
+        let invalid = |part| SendError::Unreachable(io::Error::new(io::ErrorKind::InvalidInput, part));
         let mut request = Request::new(Full::new(Bytes::from(body)));
         *request.method_mut() = method;
         *request.uri_mut() = path.parse().map_err(|_| invalid("the path of the URL"))?;
         *request.headers_mut() = headers;
         let host = HeaderValue::from_str(authority).map_err(|_| invalid("the host of the URL"))?;
         request.headers_mut().insert(header::HOST, host);
-        contained(self.ask(request)).await?
+        contain_async(self.send_request(request)).await?
     }
 
-    async fn ask(&self, request: Request<Full<Bytes>>) -> Result<StreamingResponse, SendError> {
+    async fn send_request(&self, request: Request<Full<Bytes>>) -> Result<StreamingResponse, SendError> {
         let stream = self.connect().await.map_err(SendError::Unreachable)?;
-        let answer = match &self.tls {
-            None => connection::begin(stream, request).await,
+        let response = match &self.tls {
+            None => connection::send_streaming(stream, request).await,
             Some((tls, name)) => {
                 let stream = tls.connect(name.clone(), stream).await.map_err(SendError::Untrusted)?;
-                connection::begin(stream, request).await
+                connection::send_streaming(stream, request).await
             }
         };
-        Ok(answer?)
+        Ok(response?)
     }
 }
 
 /// Connects to the first address of a host that accepts the connection.
 pub(crate) async fn dial(host: &str, port: u16) -> io::Result<TcpStream> {
-    dial_at((host, port)).await
+    dial_any((host, port)).await
 }
 
-async fn dial_at(server: impl ToSocketAddrs) -> io::Result<TcpStream> {
-    let mut last = io::Error::new(io::ErrorKind::NotFound, "its host has no address");
+async fn dial_any(server: impl ToSocketAddrs) -> io::Result<TcpStream> {
+    let mut last_error = io::Error::new(io::ErrorKind::NotFound, "its host has no address");
     for address in lookup_host(server).await? {
         match timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await {
             Ok(Ok(stream)) => {
                 stream.set_nodelay(true)?;
                 return Ok(stream);
             }
-            Ok(Err(error)) => last = error,
-            Err(_) => last = io::ErrorKind::TimedOut.into(),
+            Ok(Err(error)) => last_error = error,
+            Err(_) => last_error = io::ErrorKind::TimedOut.into(),
         }
     }
-    Err(last)
+    Err(last_error)
 }
 
 /// Sets up TLS for a host whose certificate one of these authorities signed. Also names a protocol to the server, if
 /// there is one (ALPN).
-pub(crate) fn connector(
+pub(crate) fn tls_connector(
     host: &str,
     roots: RootCertStore,
     protocol: Option<&str>,
 ) -> Result<(TlsConnector, ServerName<'static>), TrustError> {
-    let bad = |error: &dyn std::fmt::Display| TrustError::Tls(error.to_string());
-    let name = ServerName::try_from(host.to_owned()).map_err(|error| bad(&error))?;
+    let to_error = |error: &dyn std::fmt::Display| TrustError::Tls(error.to_string());
+    let name = ServerName::try_from(host.to_owned()).map_err(|error| to_error(&error))?;
     let mut config = rustls::ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_protocol_versions(&[&rustls::version::TLS13, &rustls::version::TLS12])
-        .map_err(|error| bad(&error))?
+        .map_err(|error| to_error(&error))?
         .with_root_certificates(roots)
         .with_no_client_auth();
     config.alpn_protocols = protocol.map(|name| name.as_bytes().to_vec()).into_iter().collect();

@@ -14,7 +14,7 @@ use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
-use passquorum_containment::{PanicError, contained};
+use passquorum_containment::{PanicError, contain_async};
 use passquorum_sites::guard_headers;
 use std::convert::Infallible;
 use std::time::Duration;
@@ -40,13 +40,13 @@ where
 {
     let service = service_fn(move |mut request: Request<Incoming>| {
         request.extensions_mut().insert(caller.clone());
-        let answer = router.clone().oneshot(request);
+        let pending = router.clone().oneshot(request);
         async move {
-            let timely = tokio::time::timeout(REQUEST_TIMEOUT, answer).await;
-            let mut response = match timely {
+            let result = tokio::time::timeout(REQUEST_TIMEOUT, pending).await;
+            let mut response = match result {
                 Ok(Ok(response)) => response,
                 Ok(Err(never)) => match never {},
-                Err(_) => too_slow(),
+                Err(_) => timeout_response(),
             };
             guard_headers(response.headers_mut());
             Ok::<_, Infallible>(response)
@@ -58,19 +58,19 @@ where
         .max_buf_size(MAX_HEADER_BYTES)
         .serve_connection(TokioIo::new(WriteDeadline::new(stream, WRITE_TIMEOUT)), service);
     tokio::pin!(connection);
-    let ended = tokio::select! {
-        ended = connection.as_mut() => ended,
+    let result = tokio::select! {
+        result = connection.as_mut() => result,
         () = stop.stopped() => {
             connection.as_mut().graceful_shutdown();
             tokio::time::timeout(SHUTDOWN_TIMEOUT, connection).await.unwrap_or(Ok(()))
         }
     };
-    if let Err(error) = ended {
+    if let Err(error) = result {
         tracing::debug!(%error, "a connection ended early");
     }
 }
 
-fn too_slow() -> Response<Body> {
+fn timeout_response() -> Response<Body> {
     let mut response = Response::new(Body::from("the request took too long\n"));
     *response.status_mut() = StatusCode::REQUEST_TIMEOUT;
     let headers = response.headers_mut();
@@ -91,18 +91,18 @@ pub enum HttpRequestError {
 }
 
 /// Sends one request over a new stream and reads the whole answer. The caller sets the deadline.
-pub(crate) async fn ask<S>(
+pub(crate) async fn send_request<S>(
     stream: S,
     request: Request<Full<Bytes>>,
 ) -> Result<Response<Bytes>, HttpRequestError>
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
-    begin(stream, request).await?.whole().await
+    send_streaming(stream, request).await?.read_to_end().await
 }
 
 /// Sends one request over a new stream and reads the head of the answer. The caller sets the deadline.
-pub(crate) async fn begin<S>(
+pub(crate) async fn send_streaming<S>(
     stream: S,
     request: Request<Full<Bytes>>,
 ) -> Result<StreamingResponse, HttpRequestError>
@@ -111,7 +111,7 @@ where
 {
     let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await?;
     // The library parses the server's answer. If it panics, the request fails.
-    let driver = ConnectionTask(tokio::spawn(contained(connection)));
+    let driver = ConnectionTask(tokio::spawn(contain_async(connection)));
     let (head, body) = sender.send_request(request).await?.into_parts();
     Ok(StreamingResponse { head, body, _driver: driver })
 }
@@ -147,13 +147,13 @@ impl StreamingResponse {
     }
 
     /// The next piece of the body, or `None` at its end.
-    pub(crate) async fn piece(&mut self) -> Result<Option<Bytes>, HttpRequestError> {
+    pub(crate) async fn next_chunk(&mut self) -> Result<Option<Bytes>, HttpRequestError> {
         loop {
             match self.body.frame().await.transpose()? {
                 None => return Ok(None),
                 Some(frame) => {
-                    if let Ok(piece) = frame.into_data() {
-                        return Ok(Some(piece));
+                    if let Ok(chunk) = frame.into_data() {
+                        return Ok(Some(chunk));
                     }
                 }
             }
@@ -161,7 +161,7 @@ impl StreamingResponse {
     }
 
     /// The answer with its whole body.
-    pub(crate) async fn whole(self) -> Result<Response<Bytes>, HttpRequestError> {
+    pub(crate) async fn read_to_end(self) -> Result<Response<Bytes>, HttpRequestError> {
         let body =
             Limited::new(self.body, MAX_RESPONSE_BYTES).collect().await.map_err(HttpRequestError::Body)?;
         Ok(Response::from_parts(self.head, body.to_bytes()))
@@ -187,14 +187,14 @@ mod tests {
         let (mut client, server) = tokio::io::duplex(1024);
         let (_stopper, stop) = shutdown::channel();
         let router = others.route("/", post(|body: Bytes| async move { body }));
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let served = tokio::spawn(serve(server, router, (), stop));
         client.write_all(bytes.as_bytes()).await.unwrap();
-        let mut answer = String::new();
-        let answered = tokio::time::timeout(REQUEST_TIMEOUT * 10, client.read_to_string(&mut answer)).await;
+        let mut pending = String::new();
+        let answered = tokio::time::timeout(REQUEST_TIMEOUT * 10, client.read_to_string(&mut pending)).await;
         answered.expect("the connection is never ended").unwrap();
         served.await.unwrap();
-        (answer, begun.elapsed())
+        (pending, started_at.elapsed())
     }
 
     #[tokio::test(start_paused = true)]
@@ -206,9 +206,9 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_body_that_does_not_come_is_told_so_and_ends_the_connection() {
-        let (answer, took) = answer_to("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nhalf").await;
-        assert!(answer.starts_with("HTTP/1.1 408"), "{answer}");
+    async fn request_body_timeout_closes_the_connection() {
+        let (pending, took) = answer_to("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nhalf").await;
+        assert!(pending.starts_with("HTTP/1.1 408"), "{pending}");
         assert_eq!(took.as_secs(), REQUEST_TIMEOUT.as_secs());
     }
 
@@ -227,7 +227,7 @@ mod tests {
             ),
             ("GET /own HTTP/1.1\r\nHost: x\r\n\r\n", ["script-src 'self'", "max-age=300"]),
         ] {
-            let (answer, _) = answer_of(own.clone(), request).await;
+            let (pending, _) = answer_of(own.clone(), request).await;
             let [policy, caching] = expected;
             for line in [
                 &format!("content-security-policy: {policy}"),
@@ -237,15 +237,15 @@ mod tests {
                 "x-frame-options: DENY",
                 "referrer-policy: no-referrer",
             ] {
-                assert_eq!(answer.lines().filter(|given| *given == line).count(), 1, "{line} in {answer}");
+                assert_eq!(pending.lines().filter(|given| *given == line).count(), 1, "{line} in {pending}");
             }
         }
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_kept_connection_that_asks_nothing_more_is_ended() {
-        let (answer, took) = answer_to("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhi").await;
-        assert!(answer.starts_with("HTTP/1.1 200") && answer.ends_with("hi"), "{answer}");
+        let (pending, took) = answer_to("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhi").await;
+        assert!(pending.starts_with("HTTP/1.1 200") && pending.ends_with("hi"), "{pending}");
         assert_eq!(took.as_secs(), HEADER_TIMEOUT.as_secs());
     }
 }

@@ -5,7 +5,7 @@ use crate::config::{IpNetwork, SiteConnectionLimits};
 use passquorum_domain::rate_limit::{
     LimitKind, NetworkSource, RefusalCounters, SourcePermit, SourceSemaphore,
 };
-use passquorum_raft::refuse;
+use passquorum_raft::record_refusal;
 use std::net::IpAddr;
 use std::sync::Arc;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -13,48 +13,52 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 /// The limits for connections.
 #[derive(Clone)]
 pub struct ConnectionLimiter {
-    room: Arc<Semaphore>,
-    places: Arc<SourceSemaphore>,
-    trusted: Vec<IpNetwork>,
+    total: Arc<Semaphore>,
+    per_source: Arc<SourceSemaphore>,
+    trusted_proxies: Vec<IpNetwork>,
     refusals: Arc<RefusalCounters>,
 }
 
 /// A place for one connection, as long as this is held.
 pub(crate) struct ConnectionPermit {
-    _room: OwnedSemaphorePermit,
-    _place: Option<SourcePermit>,
+    _total: OwnedSemaphorePermit,
+    _source: Option<SourcePermit>,
 }
 
 impl ConnectionLimiter {
     #[must_use]
-    pub fn new(most: SiteConnectionLimits, trusted: Vec<IpNetwork>, refusals: Arc<RefusalCounters>) -> Self {
-        let room = Arc::new(Semaphore::new(most.in_all));
-        Self { room, places: SourceSemaphore::of_each_source(most.per_source), trusted, refusals }
+    pub fn new(
+        limits: SiteConnectionLimits,
+        trusted_proxies: Vec<IpNetwork>,
+        refusals: Arc<RefusalCounters>,
+    ) -> Self {
+        let total = Arc::new(Semaphore::new(limits.total));
+        Self { total, per_source: SourceSemaphore::new(limits.per_source), trusted_proxies, refusals }
     }
 
     /// Waits until the total allows another connection. `None` would mean that the semaphore is closed, which never
     /// happens.
-    pub(crate) async fn room(&self) -> Option<OwnedSemaphorePermit> {
-        if self.room.available_permits() == 0 {
-            refuse(&self.refusals, LimitKind::Connections);
+    pub(crate) async fn acquire(&self) -> Option<OwnedSemaphorePermit> {
+        if self.total.available_permits() == 0 {
+            record_refusal(&self.refusals, LimitKind::Connections);
         }
-        Arc::clone(&self.room).acquire_owned().await.ok()
+        Arc::clone(&self.total).acquire_owned().await.ok()
     }
 
-    pub(crate) fn trusts(&self, address: IpAddr) -> bool {
-        self.trusted.iter().any(|proxies| proxies.contains(address))
+    pub(crate) fn is_trusted(&self, address: IpAddr) -> bool {
+        self.trusted_proxies.iter().any(|proxies| proxies.contains(address))
     }
 
     /// Accepts a connection from an address, unless that address has reached its limit.
-    pub(crate) fn admit(&self, room: OwnedSemaphorePermit, address: IpAddr) -> Option<ConnectionPermit> {
-        if self.trusts(address) {
-            return Some(ConnectionPermit { _room: room, _place: None });
+    pub(crate) fn admit(&self, permit: OwnedSemaphorePermit, address: IpAddr) -> Option<ConnectionPermit> {
+        if self.is_trusted(address) {
+            return Some(ConnectionPermit { _total: permit, _source: None });
         }
-        let place = self.places.take(NetworkSource::from(address));
-        if place.is_none() {
-            refuse(&self.refusals, LimitKind::SourceConnections);
+        let source_permit = self.per_source.try_acquire(NetworkSource::from(address));
+        if source_permit.is_none() {
+            record_refusal(&self.refusals, LimitKind::SourceConnections);
         }
-        Some(ConnectionPermit { _room: room, _place: Some(place?) })
+        Some(ConnectionPermit { _total: permit, _source: Some(source_permit?) })
     }
 
     /// The counter of refused connections.

@@ -30,34 +30,36 @@ pub enum ListenError {
 }
 
 pub async fn bind(address: &str) -> Result<TcpListener, ListenError> {
-    let bound = async {
+    let binding = async {
         let listener = TcpListener::bind(address).await?;
         SockRef::from(&listener).listen(LISTEN_BACKLOG)?;
         Ok(listener)
     };
-    bound.await.map_err(|source| ListenError::Bind { address: address.to_owned(), source })
+    binding.await.map_err(|source| ListenError::Bind { address: address.to_owned(), source })
 }
 
 /// Logs a warning if a configured name resolves to loopback, where other hosts cannot connect. On many hosts
 /// `/etc/hosts` maps the host's own name to such an address.
-pub(crate) async fn warn_of_loopback(config: &NodeConfig) {
+pub(crate) async fn warn_if_loopback(config: &NodeConfig) {
     let peers = config.cluster_listen.as_ref().unwrap_or(&config.cluster_address);
     for (setting, address) in [("site.address", &config.site_address), ("cluster.listen", peers)] {
-        let found = lookup_host(address.as_str()).await.ok().and_then(|mut found| found.next());
-        let Some(found) = found.filter(|found| is_hidden(address, found.ip())) else { continue };
-        let port = found.port();
+        let resolved = lookup_host(address.as_str()).await.ok().and_then(|mut resolved| resolved.next());
+        let Some(resolved) = resolved.filter(|resolved| is_name_for_loopback(address, resolved.ip())) else {
+            continue;
+        };
+        let port = resolved.port();
         tracing::warn!(
             %address,
             "other hosts cannot reach this node here: on this host, /etc/hosts maps the name to {}; write \
              {setting} = \"0.0.0.0:{port}\" in node.toml, or correct /etc/hosts",
-            found.ip()
+            resolved.ip()
         );
     }
 }
 
-fn is_hidden(address: &HostPort, found: IpAddr) -> bool {
+fn is_name_for_loopback(address: &HostPort, resolved: IpAddr) -> bool {
     let is_name = address.ip().is_none() && !address.as_str().starts_with("localhost:");
-    is_name && found.is_loopback()
+    is_name && resolved.is_loopback()
 }
 
 /// What a port expects of a connection.
@@ -83,9 +85,9 @@ pub async fn serve(
         // An idle port must hold no place, since the ports share them.
         let next = async {
             let accepted = listener.accept().await;
-            Some((port.limiter.room().await?, accepted))
+            Some((port.limiter.acquire().await?, accepted))
         };
-        let (room, accepted) = tokio::select! {
+        let (permit, accepted) = tokio::select! {
             next = next => match next {
                 Some(next) => next,
                 None => break,
@@ -98,7 +100,7 @@ pub async fn serve(
                 let port = Arc::clone(&port);
                 let stop = stop.clone();
                 connections.spawn(async move {
-                    if let Err(error) = port.serve(stream, peer.ip(), room, stop).await {
+                    if let Err(error) = port.serve(stream, peer.ip(), permit, stop).await {
                         tracing::debug!(%error, "a connection ended before its first request");
                     }
                 });
@@ -125,30 +127,33 @@ impl ListenerContext {
         &self,
         mut stream: TcpStream,
         mut peer: IpAddr,
-        room: OwnedSemaphorePermit,
+        permit: OwnedSemaphorePermit,
         mut stop: ShutdownSignal,
     ) -> io::Result<()> {
         stream.set_nodelay(true)?;
         if let PortProtocol::Tls { proxy_protocol_from, .. } = &self.protocol
             && proxy_protocol_from.iter().any(|balancers| balancers.contains(peer))
         {
-            let client = in_time(proxy_protocol::client(&mut stream), &mut stop).await;
-            peer = client.inspect_err(|error| warn_of_balancer(peer, error))?.unwrap_or(peer);
+            let client =
+                with_handshake_timeout(proxy_protocol::read_client_address(&mut stream), &mut stop).await;
+            peer = client.inspect_err(|error| warn_missing_proxy_header(peer, error))?.unwrap_or(peer);
         }
-        let Some(_admitted) = self.limiter.admit(room, peer) else { return Ok(()) };
+        let Some(_connection_permit) = self.limiter.admit(permit, peer) else { return Ok(()) };
         match &self.protocol {
             PortProtocol::Tls { config, .. } => {
-                let stream = in_time(TlsAcceptor::from(Arc::clone(config)).accept(stream), &mut stop).await?;
+                let stream =
+                    with_handshake_timeout(TlsAcceptor::from(Arc::clone(config)).accept(stream), &mut stop)
+                        .await?;
                 connection::serve(stream, self.router.clone(), PeerAddress(peer), stop).await;
             }
-            PortProtocol::Plain if self.limiter.trusts(peer) => {
+            PortProtocol::Plain if self.limiter.is_trusted(peer) => {
                 connection::serve(stream, self.router.clone(), PeerAddress(peer), stop).await;
             }
             PortProtocol::Plain => {
-                let why = format!(
+                let message = format!(
                     "Use HTTPS. This port is for proxies, and {peer} is not in site.trusted_proxies.\n"
                 );
-                let refusal = (StatusCode::FORBIDDEN, [(header::CONNECTION, "close")], why);
+                let refusal = (StatusCode::FORBIDDEN, [(header::CONNECTION, "close")], message);
                 connection::serve(stream, Router::new().fallback(refusal), PeerAddress(peer), stop).await;
             }
         }
@@ -156,18 +161,18 @@ impl ListenerContext {
     }
 }
 
-async fn in_time<T>(
+async fn with_handshake_timeout<T>(
     handshake: impl Future<Output = io::Result<T>>,
     stop: &mut ShutdownSignal,
 ) -> io::Result<T> {
     tokio::select! {
-        done = tokio::time::timeout(HANDSHAKE_TIMEOUT, handshake) => done?,
+        result = tokio::time::timeout(HANDSHAKE_TIMEOUT, handshake) => result?,
         () = stop.stopped() => Err(io::ErrorKind::Interrupted.into()),
     }
 }
 
 /// Logs once, since every connection of a balancer with the wrong setting fails. A check of the port alone sends nothing.
-fn warn_of_balancer(balancer: IpAddr, error: &io::Error) {
+fn warn_missing_proxy_header(balancer: IpAddr, error: &io::Error) {
     static WARN_ONCE: Once = Once::new();
     if error.kind() == io::ErrorKind::Other {
         WARN_ONCE.call_once(|| {

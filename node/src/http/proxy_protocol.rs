@@ -12,7 +12,7 @@ const MAX_LINE_LEN: usize = 107;
 const MAX_PAYLOAD_LEN: usize = 4096;
 
 /// The client's address, or `None` for the balancer's own connection, such as a health check. It reads nothing after the header.
-pub(crate) async fn client(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<Option<IpAddr>> {
+pub(crate) async fn read_client_address(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<Option<IpAddr>> {
     let mut header = vec![0; MIN_HEADER_LEN];
     stream.read_exact(&mut header).await?;
     if header.starts_with(v2::PROTOCOL_PREFIX) {
@@ -24,11 +24,11 @@ pub(crate) async fn client(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<
             header.push(stream.read_u8().await?);
         }
     }
-    let source = passquorum_containment::contain(|| source(&header)).ok().flatten();
+    let source = passquorum_containment::contain(|| parse_source(&header)).ok().flatten();
     source.ok_or_else(|| io::Error::other("it sent no header of the PROXY protocol"))
 }
 
-fn source(header: &[u8]) -> Option<Option<IpAddr>> {
+fn parse_source(header: &[u8]) -> Option<Option<IpAddr>> {
     Some(match HeaderResult::parse(header) {
         HeaderResult::V1(header) => match header.ok()?.addresses {
             v1::Addresses::Tcp4(addresses) => Some(addresses.source_address.into()),
@@ -62,11 +62,14 @@ mod tests {
         ] {
             let sent = [header.as_slice(), b"next"].concat();
             let mut stream = sent.as_slice();
-            assert_eq!(client(&mut stream).await.unwrap(), named.map(|text| text.parse().unwrap()));
+            assert_eq!(
+                read_client_address(&mut stream).await.unwrap(),
+                named.map(|text| text.parse().unwrap())
+            );
             assert_eq!(stream, b"next");
         }
         for other in [&[0x16; 200][..], b"PROXY TCP4 x y 1 2\r\n", &second(&[0x21, 0x11, 255, 255, 0])] {
-            assert!(client(&mut &*other).await.is_err(), "{other:?}");
+            assert!(read_client_address(&mut &*other).await.is_err(), "{other:?}");
         }
     }
 }

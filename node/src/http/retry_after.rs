@@ -10,15 +10,15 @@ const MAX_DELAY: Duration = Duration::from_secs(60 * 60);
 pub(crate) fn retry_after(headers: &HeaderMap) -> Option<Duration> {
     let text = |name: HeaderName| headers.get(name)?.to_str().ok().map(str::trim);
     let time = |text: &str| httpdate::parse_http_date(text).ok();
-    let wanted = text(header::RETRY_AFTER)?;
-    let pause = match wanted.parse() {
+    let value = text(header::RETRY_AFTER)?;
+    let delay = match value.parse() {
         Ok(seconds) => Duration::from_secs(seconds),
         Err(_) => {
             let now: SystemTime = time(text(header::DATE)?)?;
-            time(wanted)?.duration_since(now).ok()?
+            time(value)?.duration_since(now).ok()?
         }
     };
-    Some(pause.min(MAX_DELAY))
+    Some(delay.min(MAX_DELAY))
 }
 
 #[cfg(test)]
@@ -29,7 +29,7 @@ mod tests {
     fn read(after: &'static str, date: &'static str) -> Option<u64> {
         let values = [(header::RETRY_AFTER, after), (header::DATE, date)];
         let headers = values.map(|(name, value)| (name, HeaderValue::from_static(value)));
-        retry_after(&headers.into_iter().collect()).map(|pause| pause.as_secs())
+        retry_after(&headers.into_iter().collect()).map(|delay| delay.as_secs())
     }
 
     #[test]
@@ -45,7 +45,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_left_alone_for_longer_than_an_hour() {
+    fn retry_delay_is_capped_at_one_hour() {
         assert_eq!(read("31536000", ""), Some(3600));
         assert_eq!(read("99999999999999999999999999", ""), None);
     }

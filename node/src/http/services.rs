@@ -25,35 +25,38 @@ pub(crate) struct NetworkServices {
 
 #[async_trait]
 impl ExternalServices for NetworkServices {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
-        timeout(Duration::from_millis(request.timeout.0), ask(request, self.proxy.as_ref()))
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+        timeout(Duration::from_millis(request.timeout.0), send_http(request, self.proxy.as_ref()))
             .await
             .unwrap_or(Err(ServiceError::Timeout))
     }
 
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+    async fn connect_udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         let found = timeout(LOOKUP_TIMEOUT, lookup_host(server.as_str())).await;
         let address = found.map_err(|_| unreachable("no name server answers"))?.map_err(unreachable)?.next();
         let address = address.ok_or_else(|| unreachable("its host has no address"))?;
-        let own: SocketAddr = if address.is_ipv4() {
+        let local: SocketAddr = if address.is_ipv4() {
             (Ipv4Addr::UNSPECIFIED, 0).into()
         } else {
             (Ipv6Addr::UNSPECIFIED, 0).into()
         };
-        let socket = UdpSocket::bind(own).await.map_err(unreachable)?;
+        let socket = UdpSocket::bind(local).await.map_err(unreachable)?;
         socket.connect(address).await.map_err(unreachable)?;
         Ok(Box::new(ConnectedUdpSocket(socket)))
     }
 }
 
-async fn ask(request: HttpRequest, proxy: Option<&OutgoingProxy>) -> Result<HttpResponse, ServiceError> {
-    let HttpRequest { method, url, headers, body, authorities, timeout: _ } = request;
-    let trusted = url.is_secure().then(|| match authorities.trim() {
-        "" => client::host_authorities(),
-        own => client::authorities(own.as_bytes()),
+async fn send_http(
+    request: HttpRequest,
+    proxy: Option<&OutgoingProxy>,
+) -> Result<HttpResponse, ServiceError> {
+    let HttpRequest { method, url, headers, body, ca_pem, timeout: _ } = request;
+    let trusted = url.is_secure().then(|| match ca_pem.trim() {
+        "" => client::system_roots(),
+        pem => client::parse_roots(pem.as_bytes()),
     });
     let server = trusted.transpose().and_then(|trusted| HttpEndpoint::new(url.host(), url.port(), trusted));
-    let server = server.map_err(|error| ServiceError::Untrusted(error.to_string()))?.through(proxy);
+    let server = server.map_err(|error| ServiceError::Untrusted(error.to_string()))?.with_proxy(proxy);
     let method = match method {
         HttpMethod::Get => Method::GET,
         HttpMethod::Post => Method::POST,
@@ -66,23 +69,25 @@ async fn ask(request: HttpRequest, proxy: Option<&OutgoingProxy>) -> Result<Http
         let (name, value) = field.ok_or_else(|| unreachable(format!("the header {name} is not valid")))?;
         fields.insert(name, value);
     }
-    let mut answer = match server.send(method, url.authority(), &url.path(), fields, body.to_vec()).await {
-        Ok(answer) => answer,
+    let mut response = match server.send(method, url.authority(), &url.path(), fields, body.to_vec()).await {
+        Ok(response) => response,
         Err(SendError::Unreachable(error)) => return Err(unreachable(error)),
         Err(SendError::Untrusted(error)) => return Err(ServiceError::Untrusted(error.to_string())),
         Err(error) => return Err(ServiceError::Broken(error.to_string())),
     };
     let mut body = Zeroizing::new(Vec::new());
-    while let Some(piece) = answer.piece().await.map_err(|error| ServiceError::Broken(error.to_string()))? {
-        if body.len().saturating_add(piece.len()) > HttpResponse::MAX_BODY_BYTES {
+    while let Some(chunk) =
+        response.next_chunk().await.map_err(|error| ServiceError::Broken(error.to_string()))?
+    {
+        if body.len().saturating_add(chunk.len()) > HttpResponse::MAX_BODY_BYTES {
             return Err(ServiceError::Broken(format!(
                 "it is longer than {} bytes",
                 HttpResponse::MAX_BODY_BYTES
             )));
         }
-        body.extend_from_slice(&piece);
+        body.extend_from_slice(&chunk);
     }
-    Ok(HttpResponse { status: answer.status().as_u16(), body })
+    Ok(HttpResponse { status: response.status().as_u16(), body })
 }
 
 struct ConnectedUdpSocket(UdpSocket);
@@ -93,9 +98,9 @@ impl DatagramSocket for ConnectedUdpSocket {
         self.0.send(datagram).await.map(drop).map_err(unreachable)
     }
 
-    async fn receive(&mut self, within: Span) -> Result<Vec<u8>, ServiceError> {
+    async fn receive(&mut self, max_wait: Span) -> Result<Vec<u8>, ServiceError> {
         let mut datagram = vec![0; MAX_DATAGRAM_BYTES];
-        let received = timeout(Duration::from_millis(within.0), self.0.recv(&mut datagram)).await;
+        let received = timeout(Duration::from_millis(max_wait.0), self.0.recv(&mut datagram)).await;
         let length = received.map_err(|_| ServiceError::Timeout)?.map_err(unreachable)?;
         datagram.truncate(length);
         Ok(datagram)

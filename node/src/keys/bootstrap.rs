@@ -2,11 +2,11 @@
 //! command of the log. The realm key leaves this process only in the first node's wrap.
 
 use crate::keys::ca::{CaError, CertificateAuthority, NewCa, verify};
-use crate::keys::certifier::{CertificateSubject, authority_key_context};
+use crate::keys::certifier::{CertificateSubject, ca_key_context};
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeysError, NewKeys};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::{Clock, Entropy, Vault, VaultError, fresh_uuid};
+use passquorum_domain::ports::{Clock, Entropy, Vault, VaultError, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command, CreateRealm, NewNode};
 use passquorum_domain::state::instance::NodeRole;
@@ -37,7 +37,7 @@ pub struct RealmBootstrap {
     /// The first node's certificate (PEM).
     pub certificate: String,
     /// The authority's certificate (PEM).
-    pub authority: String,
+    pub ca_certificate: String,
     /// The realm key. `init` needs it to encrypt secrets before the node runs.
     pub keyring: Keyring,
 }
@@ -47,50 +47,46 @@ impl RealmBootstrap {
     /// one.
     pub fn prepare(
         keys: &NewKeys,
-        authority: Option<NewCa>,
+        ca: Option<NewCa>,
         first: NewNode,
         config: RealmConfig,
         clock: &dyn Clock,
         entropy: &Arc<dyn Entropy>,
     ) -> Result<Self, BootstrapError> {
-        let realm = RealmId(fresh_uuid(entropy.as_ref()));
+        let realm = RealmId(random_uuid(entropy.as_ref()));
         let now = clock.now();
         let keyring = Keyring::create(Arc::clone(entropy), realm);
-        let authority = authority.map_or_else(|| NewCa::create(realm, now), Ok)?;
-        let signer = CertificateAuthority::open(&authority.certificate, &authority.key)?;
+        let ca = ca.map_or_else(|| NewCa::create(realm, now), Ok)?;
+        let signer = CertificateAuthority::open(&ca.certificate, &ca.key)?;
         let identity = PeerIdentity { realm, epoch: 1, node: FIRST_NODE, role: NodeRole::Voter };
         let mut serial = [0; 16];
         entropy.fill(&mut serial);
         let csr = keys.signing_request()?;
-        let valid = signer.validity(now, config.general.certificate_life);
+        let validity = signer.validity(now, config.general.certificate_life);
         let NewNode { cluster_address, site_url, .. } = &first;
-        let holder =
+        let subject =
             CertificateSubject { node: FIRST_NODE, role: NodeRole::Voter, cluster_address, site_url };
-        let certificate = signer.sign(&csr, &identity, &holder.hosts(), serial, valid)?;
+        let certificate = signer.sign(&csr, &identity, &subject.hosts(), serial, validity)?;
         // Verified before the realm exists, because a realm with an unusable authority would have to be created
         // again.
-        verify(&certificate, &authority.certificate, now)?;
+        verify(&certificate, &ca.certificate, now)?;
         let create = CreateRealm {
             realm,
-            authority: authority.certificate.clone(),
-            authority_key: keyring.seal(
-                KeyPurpose::AuthorityKey,
-                &authority_key_context(realm),
-                &authority.key,
-            )?,
-            wrap: keyring.wrap_for(&keys.wrap.public())?,
+            authority: ca.certificate.clone(),
+            authority_key: keyring.seal(KeyPurpose::AuthorityKey, &ca_key_context(realm), &ca.key)?,
+            wrap: keyring.wrap_for(&keys.wrap.public_key())?,
             first,
             config,
         };
         let command = |action| Command {
-            request: RequestId::internal(now, fresh_uuid(entropy.as_ref())),
+            request: RequestId::internal(now, random_uuid(entropy.as_ref())),
             at: now,
             actor: Actor::LocalOperator(FIRST_NODE),
             detail: None,
             action,
         };
-        let certify = command(Action::CertifyNode { node: FIRST_NODE, until: valid.until });
+        let certify = command(Action::CertifyNode { node: FIRST_NODE, until: validity.until });
         let command = command(Action::CreateRealm(Box::new(create)));
-        Ok(Self { command, certify, certificate, authority: authority.certificate, keyring })
+        Ok(Self { command, certify, certificate, ca_certificate: ca.certificate, keyring })
     }
 }

@@ -44,8 +44,8 @@ const MAX_CERTIFICATE_LIFETIME: Span = Span::hours(24 * 398);
 
 impl ValidityPeriod {
     #[must_use]
-    pub fn lasting(from: Timestamp, life: Span) -> Self {
-        Self { from, until: from.plus(life) }
+    pub fn with_lifetime(from: Timestamp, lifetime: Span) -> Self {
+        Self { from, until: from.plus(lifetime) }
     }
 }
 
@@ -92,47 +92,47 @@ pub struct NewCa {
 impl NewCa {
     pub fn create(realm: RealmId, now: Timestamp) -> Result<Self, CaError> {
         let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)?;
-        let certificate = own_authority(realm, now).self_signed(&key)?.pem();
+        let certificate = realm_ca_params(realm, now).self_signed(&key)?.pem();
         Ok(Self { certificate, key: Zeroizing::new(key.serialize_der()) })
     }
 
     /// Uses the operator's own authority, such as an intermediate one of a company. It takes the certificate and the
     /// private key (PKCS#8), both PEM. Clients that trust the company's root then also trust the sites of the realm.
-    pub fn bring(certificate: &str, key: &str, now: Timestamp) -> Result<Self, CaError> {
-        let unfit = |why: &str| CaError::Unsuitable(why.to_owned());
+    pub fn import(certificate: &str, key: &str, now: Timestamp) -> Result<Self, CaError> {
+        let unsuitable = |reason: &str| CaError::Unsuitable(reason.to_owned());
         let pair = KeyPair::from_pem_and_sign_algo(key, &PKCS_ECDSA_P256_SHA256);
-        let own = pair.as_ref().map(|pair| pair.subject_public_key_info()).unwrap_or_default();
-        let read = CertificateFile::read(certificate.as_bytes());
-        let read = read.map_err(|why| CaError::Unsuitable(format!("the certificate: {why}")))?;
-        let der = read.chain_of(&own).into_iter().next().map(CertificateDer::from);
-        let der = der.ok_or_else(|| unfit("there is no certificate"))?;
+        let public_key = pair.as_ref().map(|pair| pair.subject_public_key_info()).unwrap_or_default();
+        let file = CertificateFile::parse(certificate.as_bytes());
+        let file = file.map_err(|reason| CaError::Unsuitable(format!("the certificate: {reason}")))?;
+        let der = file.into_chain(&public_key).into_iter().next().map(CertificateDer::from);
+        let der = der.ok_or_else(|| unsuitable("there is no certificate"))?;
         let (_, parsed) =
-            X509Certificate::from_der(&der).map_err(|_| unfit("the certificate cannot be read"))?;
-        let signs =
+            X509Certificate::from_der(&der).map_err(|_| unsuitable("the certificate cannot be read"))?;
+        let can_sign =
             parsed.key_usage().is_ok_and(|usage| usage.is_some_and(|usage| usage.value.key_cert_sign()));
-        if !parsed.is_ca() || !signs {
-            return Err(unfit("the certificate is not one of an authority (CA:TRUE and keyCertSign)"));
+        if !parsed.is_ca() || !can_sign {
+            return Err(unsuitable("the certificate is not one of an authority (CA:TRUE and keyCertSign)"));
         }
         // The parser's error could quote the key, so it is not passed on.
         let pair =
-            pair.map_err(|_| unfit("the key is not an EC P-256 key in PKCS#8 PEM (BEGIN PRIVATE KEY)"))?;
+            pair.map_err(|_| unsuitable("the key is not an EC P-256 key in PKCS#8 PEM (BEGIN PRIVATE KEY)"))?;
         if parsed.public_key().raw != pair.subject_public_key_info().as_slice() {
-            return Err(unfit("the key does not match the certificate"));
+            return Err(unsuitable("the key does not match the certificate"));
         }
-        let valid = validity_of(&der).ok_or_else(|| unfit("its dates cannot be read"))?;
-        if now < valid.from || valid.until < now.plus(MIN_REMAINING_VALIDITY) {
-            return Err(unfit("the certificate is not valid for the next 30 days"));
+        let validity = validity_of(&der).ok_or_else(|| unsuitable("its dates cannot be read"))?;
+        if now < validity.from || validity.until < now.plus(MIN_REMAINING_VALIDITY) {
+            return Err(unsuitable("the certificate is not valid for the next 30 days"));
         }
         // Leaves out the certificates above it, because clients that trust them already have them.
-        let certificate = pem_of(&der);
+        let certificate = to_pem(&der);
         Ok(Self { certificate, key: Zeroizing::new(pair.serialize_der()) })
     }
 }
 
 /// The parameters of the realm's own authority certificate.
-fn own_authority(realm: RealmId, now: Timestamp) -> CertificateParams {
-    let valid = ValidityPeriod { from: now.minus(CA_BACKDATE), until: now.plus(CA_LIFETIME) };
-    let mut params = params(&format!("passquorum realm {realm}"), valid);
+fn realm_ca_params(realm: RealmId, now: Timestamp) -> CertificateParams {
+    let validity = ValidityPeriod { from: now.minus(CA_BACKDATE), until: now.plus(CA_LIFETIME) };
+    let mut params = base_params(&format!("passquorum realm {realm}"), validity);
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
     params
@@ -144,7 +144,7 @@ pub struct CertificateAuthority {
     issuer: Issuer<'static, KeyPair>,
     /// The name as encoded in the authority's certificate.
     name: Vec<u8>,
-    until: Timestamp,
+    expires_at: Timestamp,
 }
 
 /// The period in which a certificate is valid.
@@ -160,21 +160,21 @@ impl CertificateAuthority {
         let key = PrivatePkcs8KeyDer::from(key);
         let key = KeyPair::from_pkcs8_der_and_sign_algo(&key, &PKCS_ECDSA_P256_SHA256)?;
         let der = CertificateDer::from_pem_slice(certificate.as_bytes()).map_err(|_| CaError::Damaged)?;
-        let until = validity_of(&der).ok_or(CaError::Damaged)?.until;
+        let expires_at = validity_of(&der).ok_or(CaError::Damaged)?.until;
         let (_, parsed) = X509Certificate::from_der(&der).map_err(|_| CaError::Damaged)?;
         let mut params = CertificateParams::default();
         if let Some(id) = chain::key_id(&parsed) {
             params.key_identifier_method = KeyIdMethod::PreSpecified(id);
         }
         let name = parsed.subject().as_raw().to_vec();
-        Ok(Self { issuer: Issuer::new(params, key), name, until })
+        Ok(Self { issuer: Issuer::new(params, key), name, expires_at })
     }
 
     /// Creates another certificate of the same authority, for the case that the present one is not valid yet. It can
     /// replace the present one wherever that is trusted. This works only for an authority that the realm created
     /// itself.
-    pub fn redated(&self, realm: RealmId, now: Timestamp, serial: [u8; 16]) -> Result<String, CaError> {
-        let mut params = own_authority(realm, now);
+    pub fn reissue(&self, realm: RealmId, now: Timestamp, serial: [u8; 16]) -> Result<String, CaError> {
+        let mut params = realm_ca_params(realm, now);
         params.serial_number = Some(SerialNumber::from_slice(&serial));
         let certificate = params.self_signed(self.issuer.key())?;
         let (_, parsed) = X509Certificate::from_der(certificate.der()).map_err(|_| CaError::Damaged)?;
@@ -186,12 +186,13 @@ impl CertificateAuthority {
 
     /// The validity of a certificate that is signed now for this life. It ends no later than the authority's own.
     #[must_use]
-    pub fn validity(&self, now: Timestamp, life: Span) -> ValidityPeriod {
-        let before =
-            Span(life.0 / 10).min(Span(MAX_CERTIFICATE_LIFETIME.0.saturating_sub(life.0))).max(CLOCK_SKEW);
+    pub fn validity(&self, now: Timestamp, lifetime: Span) -> ValidityPeriod {
+        let backdate = Span(lifetime.0 / 10)
+            .min(Span(MAX_CERTIFICATE_LIFETIME.0.saturating_sub(lifetime.0)))
+            .max(CLOCK_SKEW);
         // Certificates store whole seconds.
-        let until = Timestamp(now.plus(life).min(self.until).0 / 1000 * 1000);
-        ValidityPeriod { from: now.minus(before), until }
+        let until = Timestamp(now.plus(lifetime).min(self.expires_at).0 / 1000 * 1000);
+        ValidityPeriod { from: now.minus(backdate), until }
     }
 
     /// Signs a certificate for the key of a signing request (PEM). The certificate names the node and the hosts of
@@ -202,19 +203,22 @@ impl CertificateAuthority {
         identity: &PeerIdentity,
         hosts: &[String],
         serial: [u8; 16],
-        valid: ValidityPeriod,
+        validity: ValidityPeriod,
     ) -> Result<String, CaError> {
         let mut request = CertificateSigningRequestParams::from_pem(csr).map_err(CaError::BadRequest)?;
-        let mut params = params(&format!("passquorum node {}", identity.node), valid);
-        params.subject_alt_names =
-            vec![uri(identity)?, dns(&identity.dns_name())?, dns(PeerIdentity::shared_name(identity.role))?];
+        let mut params = base_params(&format!("passquorum node {}", identity.node), validity);
+        params.subject_alt_names = vec![
+            uri_san(identity)?,
+            dns_san(&identity.dns_name())?,
+            dns_san(PeerIdentity::shared_name(identity.role))?,
+        ];
         for host in hosts {
-            if !identity.may_be_at(host) {
+            if !identity.may_use_host(host) {
                 return Err(CaError::ReservedName(host.clone()));
             }
             let name = match host.parse::<IpAddr>() {
                 Ok(address) => SanType::IpAddress(address),
-                Err(_) => dns(host)?,
+                Err(_) => dns_san(host)?,
             };
             if !params.subject_alt_names.contains(&name) {
                 params.subject_alt_names.push(name);
@@ -228,7 +232,7 @@ impl CertificateAuthority {
             vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         request.params = params;
         let certificate = request.signed_by(&self.issuer)?;
-        Ok(pem_of(&chain::issued_by(&self.name, self.issuer.key(), certificate.der())?))
+        Ok(to_pem(&chain::sign_with_issuer(&self.name, self.issuer.key(), certificate.der())?))
     }
 }
 
@@ -273,41 +277,41 @@ pub fn host_of(address: &str) -> &str {
     authority.rsplit_once(':').map_or(authority, |(host, _)| host)
 }
 
-fn pem_of(certificate: &CertificateDer<'_>) -> String {
+fn to_pem(certificate: &CertificateDer<'_>) -> String {
     let text = STANDARD.encode(certificate);
     let lines: Vec<&str> =
         text.as_bytes().chunks(64).filter_map(|line| std::str::from_utf8(line).ok()).collect();
     format!("-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n", lines.join("\n"))
 }
 
-fn params(name: &str, valid: ValidityPeriod) -> CertificateParams {
+fn base_params(name: &str, validity: ValidityPeriod) -> CertificateParams {
     let mut params = CertificateParams::default();
     params.distinguished_name = DistinguishedName::new();
     params.distinguished_name.push(DnType::CommonName, name);
-    params.not_before = date(valid.from);
-    params.not_after = date(valid.until);
+    params.not_before = to_datetime(validity.from);
+    params.not_after = to_datetime(validity.until);
     params
 }
 
-fn date(at: Timestamp) -> OffsetDateTime {
+fn to_datetime(at: Timestamp) -> OffsetDateTime {
     let seconds = i64::try_from(at.0 / 1000).unwrap_or(i64::MAX);
     OffsetDateTime::from_unix_timestamp(seconds).unwrap_or(OffsetDateTime::UNIX_EPOCH)
 }
 
-fn uri(identity: &PeerIdentity) -> Result<SanType, CaError> {
+fn uri_san(identity: &PeerIdentity) -> Result<SanType, CaError> {
     let text = identity.uri();
     text.clone().try_into().map(SanType::URI).map_err(|_| CaError::BadName(text))
 }
 
-fn dns(name: &str) -> Result<SanType, CaError> {
-    let fits = !name.is_empty()
+fn dns_san(name: &str) -> Result<SanType, CaError> {
+    let is_valid = !name.is_empty()
         && name.len() <= 253
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.');
-    let bad = || CaError::BadName(name.to_owned());
-    if !fits {
-        return Err(bad());
+    let bad_name = || CaError::BadName(name.to_owned());
+    if !is_valid {
+        return Err(bad_name());
     }
-    name.to_owned().try_into().map(SanType::DnsName).map_err(|_| bad())
+    name.to_owned().try_into().map(SanType::DnsName).map_err(|_| bad_name())
 }
 
 /// A signing request for a node's own key. Its subject is empty, since the authority decides about the names.
@@ -334,14 +338,14 @@ mod tests {
     }
 
     #[test]
-    fn a_signed_certificate_names_the_node_and_the_authority_is_pinned_by_its_key() {
+    fn pinned_ca_signs_certificates_that_name_the_node() {
         let new = NewCa::create(realm(), NOW).unwrap();
         let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
         let hosts = ["127.0.0.1".to_owned(), "node.example.com".to_owned()];
         let pem = authority.sign(&csr, &identity(), &hosts, [5; 16], VALID).unwrap();
         let der = CertificateDer::from_pem_slice(pem.as_bytes()).unwrap();
-        assert_eq!(PeerIdentity::of_certificate(&der).unwrap(), identity());
+        assert_eq!(PeerIdentity::from_certificate(&der).unwrap(), identity());
         assert_eq!(validity_of(&der).unwrap().until, VALID.until);
         let (_, parsed) = X509Certificate::from_der(&der).unwrap();
         let authority_der = CertificateDer::from_pem_slice(new.certificate.as_bytes()).unwrap();
@@ -359,8 +363,9 @@ mod tests {
         let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
         let bad_host = authority.sign(&csr, &identity(), &["a b".to_owned()], [5; 16], VALID);
         assert!(matches!(bad_host, Err(CaError::BadName(_))));
-        for bad in ["", "-----BEGIN CERTIFICATE REQUEST-----\nAAAA\n-----END CERTIFICATE REQUEST-----\n"] {
-            let refused = authority.sign(bad, &identity(), &[], [5; 16], VALID);
+        for bad_name in ["", "-----BEGIN CERTIFICATE REQUEST-----\nAAAA\n-----END CERTIFICATE REQUEST-----\n"]
+        {
+            let refused = authority.sign(bad_name, &identity(), &[], [5; 16], VALID);
             assert!(matches!(refused, Err(CaError::BadRequest(_))));
         }
     }
@@ -369,19 +374,22 @@ mod tests {
     fn a_certificate_begins_well_before_it_is_made_and_is_not_longer_than_browsers_take() {
         let new = NewCa::create(realm(), NOW).unwrap();
         let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
-        for (life, before) in [(1, 1), (24 * 90, 24 * 9), (24 * 390, 24 * 8), (24 * 398, 1)] {
-            let valid = authority.validity(NOW, Span::hours(life));
+        for (lifetime, backdate) in [(1, 1), (24 * 90, 24 * 9), (24 * 390, 24 * 8), (24 * 398, 1)] {
+            let validity = authority.validity(NOW, Span::hours(lifetime));
             assert_eq!(
-                valid,
-                ValidityPeriod { from: NOW.minus(Span::hours(before)), until: NOW.plus(Span::hours(life)) }
+                validity,
+                ValidityPeriod {
+                    from: NOW.minus(Span::hours(backdate)),
+                    until: NOW.plus(Span::hours(lifetime))
+                }
             );
         }
-        let own = CertificateDer::from_pem_slice(new.certificate.as_bytes()).unwrap();
-        assert!(validity_of(&own).unwrap().from < NOW.minus(Span::hours(24 * 365 * 9)));
+        let public_key = CertificateDer::from_pem_slice(new.certificate.as_bytes()).unwrap();
+        assert!(validity_of(&public_key).unwrap().from < NOW.minus(Span::hours(24 * 365 * 9)));
     }
 
     #[test]
-    fn nodes_inside_share_a_name_that_none_of_the_perimeter_can_get() {
+    fn dmz_nodes_cannot_get_the_shared_internal_name() {
         let new = NewCa::create(realm(), NOW).unwrap();
         let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
@@ -427,11 +435,11 @@ mod tests {
     fn company(usages: Vec<KeyUsagePurpose>) -> (String, String, String) {
         let root_key = KeyPair::generate().unwrap();
         let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256).unwrap();
-        let valid = ValidityPeriod::lasting(NOW, Span::hours(24 * 365));
-        let mut root = params("Example Root", valid);
+        let validity = ValidityPeriod::with_lifetime(NOW, Span::hours(24 * 365));
+        let mut root = base_params("Example Root", validity);
         root.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         let root_pem = root.self_signed(&root_key).unwrap().pem();
-        let mut below = params("Example Passwords", valid);
+        let mut below = base_params("Example Passwords", validity);
         below.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
         below.key_usages = usages;
         let certificate = below.signed_by(&key, &Issuer::new(root, root_key)).unwrap().pem();
@@ -439,13 +447,13 @@ mod tests {
     }
 
     #[test]
-    fn who_trusts_a_companys_root_trusts_the_nodes_of_a_realm_below_it() {
+    fn node_certificates_chain_to_the_company_root() {
         let (root, certificate, key) = company(vec![KeyUsagePurpose::KeyCertSign]);
         // The file may also contain the root, even in first place.
-        let brought = NewCa::bring(&format!("{root}{certificate}"), &key, NOW).unwrap();
+        let brought = NewCa::import(&format!("{root}{certificate}"), &key, NOW).unwrap();
         let authority = CertificateAuthority::open(&brought.certificate, &brought.key).unwrap();
-        let valid = authority.validity(NOW, Span::hours(24 * 3650));
-        assert!(valid.until < NOW.plus(Span::hours(24 * 366)), "no certificate outlives its authority");
+        let validity = authority.validity(NOW, Span::hours(24 * 3650));
+        assert!(validity.until < NOW.plus(Span::hours(24 * 366)), "no certificate outlives its authority");
         let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
         let hosts = ["pw.example.com".to_owned()];
         let node = authority.sign(&csr, &identity(), &hosts, [5; 16], VALID).unwrap();
@@ -468,19 +476,19 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_an_authority_is_named() {
+    fn unusable_ca_is_rejected_with_the_reason() {
         let (root, certificate, key) = company(vec![KeyUsagePurpose::KeyCertSign]);
         let (_, no_authority, its_key) = company(vec![KeyUsagePurpose::DigitalSignature]);
         let late = NOW.plus(Span::hours(24 * 340));
-        for (certificate, key, now, why) in [
+        for (certificate, key, now, reason) in [
             ("no PEM", key.as_str(), NOW, "contains no certificate"),
             (&*no_authority, &*its_key, NOW, "keyCertSign"),
             (&*certificate, &*its_key, NOW, "does not match the certificate"),
             (&*certificate, &*root, NOW, "P-256"),
             (&*certificate, &*key, late, "30 days"),
         ] {
-            let refused = NewCa::bring(certificate, key, now).map(|_| ()).unwrap_err().to_string();
-            assert!(refused.contains(why), "{refused}");
+            let refused = NewCa::import(certificate, key, now).map(|_| ()).unwrap_err().to_string();
+            assert!(refused.contains(reason), "{refused}");
         }
     }
 }

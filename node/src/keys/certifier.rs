@@ -67,56 +67,56 @@ pub struct RealmCertifier {
 
 /// The context that the authority's private key is encrypted for.
 #[must_use]
-pub fn authority_key_context(realm: RealmId) -> Vec<u8> {
+pub fn ca_key_context(realm: RealmId) -> Vec<u8> {
     realm.0.as_bytes().to_vec()
 }
 
 impl RealmCertifier {
     /// Signs a certificate for the key of a signing request.
-    pub fn sign(
+    pub fn sign_for(
         &self,
         state: &RealmState,
-        holder: &CertificateSubject<'_>,
+        subject: &CertificateSubject<'_>,
         csr: &str,
     ) -> Result<SignedCertificate, CertifyError> {
         let realm = state.realm().ok_or(VaultError::NoKey)?;
         let config = state.config().ok_or(VaultError::NoKey)?;
-        let authority = self.authority(realm)?;
+        let ca = self.open_ca(realm)?;
         let now: Timestamp = self.clock.now();
-        let valid = authority.validity(now, config.general.certificate_life);
+        let validity = ca.validity(now, config.general.certificate_life);
         let identity =
-            PeerIdentity { realm: realm.id, epoch: realm.epoch, node: holder.node, role: holder.role };
+            PeerIdentity { realm: realm.id, epoch: realm.epoch, node: subject.node, role: subject.role };
         let mut serial = [0; 16];
         self.entropy.fill(&mut serial);
-        let certificate = contain(|| authority.sign(csr, &identity, &holder.hosts(), serial, valid))??;
-        Ok(SignedCertificate { certificate, until: valid.until })
+        let certificate = contain(|| ca.sign(csr, &identity, &subject.hosts(), serial, validity))??;
+        Ok(SignedCertificate { certificate, expires_at: validity.until })
     }
 
     pub fn sign_text(&self, realm: &Realm, purpose: &str, text: &str) -> Result<Vec<u8>, CertifyError> {
-        Ok(self.authority(realm)?.sign_text(purpose, text)?)
+        Ok(self.open_ca(realm)?.sign_text(purpose, text)?)
     }
 
-    /// The authority's certificate with new dates, from [`CertificateAuthority::redated`].
-    fn redate(&self, realm: &Realm) -> Result<String, CertifyError> {
+    /// The authority's certificate with new dates, from [`CertificateAuthority::reissue`].
+    fn reissue_ca(&self, realm: &Realm) -> Result<String, CertifyError> {
         let mut serial = [0; 16];
         self.entropy.fill(&mut serial);
-        Ok(self.authority(realm)?.redated(realm.id, self.clock.now(), serial)?)
+        Ok(self.open_ca(realm)?.reissue(realm.id, self.clock.now(), serial)?)
     }
 
-    fn authority(&self, realm: &Realm) -> Result<CertificateAuthority, CertifyError> {
-        let context = authority_key_context(realm.id);
+    fn open_ca(&self, realm: &Realm) -> Result<CertificateAuthority, CertifyError> {
+        let context = ca_key_context(realm.id);
         let key = self.keyring.open(KeyPurpose::AuthorityKey, &context, &realm.authority_key)?;
         Ok(CertificateAuthority::open(&realm.authority, &key)?)
     }
 }
 
 impl CertificateSigner for RealmCertifier {
-    fn certify(&self, state: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String> {
-        self.sign(state, &CertificateSubject::from(node), csr).map_err(|error| error.to_string())
+    fn sign(&self, state: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String> {
+        self.sign_for(state, &CertificateSubject::from(node), csr).map_err(|error| error.to_string())
     }
 
-    fn redate_authority(&self, state: &RealmState) -> Result<String, String> {
+    fn reissue_ca_certificate(&self, state: &RealmState) -> Result<String, String> {
         let realm = state.realm().ok_or(VaultError::NoKey).map_err(|error| error.to_string())?;
-        self.redate(realm).map_err(|error| error.to_string())
+        self.reissue_ca(realm).map_err(|error| error.to_string())
     }
 }

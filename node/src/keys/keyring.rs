@@ -43,9 +43,9 @@ type SymmetricKey = Zeroizing<[u8; 32]>;
 #[derive(Clone)]
 struct KeyMaterial {
     realm: RealmId,
-    hash: SymmetricKey,
-    data: BTreeMap<u32, SymmetricKey>,
-    sealing: u32,
+    root_hash_key: SymmetricKey,
+    data_keys: BTreeMap<u32, SymmetricKey>,
+    active_generation: u32,
     /// The keys that were derived from `hash`. Deriving one takes longer than a keyed hash.
     hash_keys: Arc<ArcSwap<BTreeMap<KeyPurpose, SymmetricKey>>>,
 }
@@ -53,14 +53,14 @@ struct KeyMaterial {
 /// The realm's keys, or nothing until this node has received them.
 pub struct Keyring {
     entropy: Arc<dyn Entropy>,
-    ring: ArcSwapOption<KeyMaterial>,
+    material: ArcSwapOption<KeyMaterial>,
     /// Notified when keys from a wrap were accepted.
-    arrivals: Notify,
+    keys_changed: Notify,
 }
 
 impl std::fmt::Debug for Keyring {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Keyring(holds a key: {})", self.holds_key())
+        write!(f, "Keyring(holds a key: {})", self.has_keys())
     }
 }
 
@@ -68,41 +68,46 @@ impl Keyring {
     /// A key ring without keys: for a joining node, and permanently for a learner in the DMZ.
     #[must_use]
     pub fn empty(entropy: Arc<dyn Entropy>) -> Self {
-        Self { entropy, ring: ArcSwapOption::empty(), arrivals: Notify::new() }
+        Self { entropy, material: ArcSwapOption::empty(), keys_changed: Notify::new() }
     }
 
     /// A key ring with new keys, whose data key has the first generation. Only for `init`.
     #[must_use]
     pub fn create(entropy: Arc<dyn Entropy>, realm: RealmId) -> Self {
-        let data = BTreeMap::from([(1, draw(entropy.as_ref()))]);
-        let ring =
-            KeyMaterial { realm, hash: draw(entropy.as_ref()), data, sealing: 1, hash_keys: Arc::default() };
-        Self { entropy, ring: ArcSwapOption::from_pointee(ring), arrivals: Notify::new() }
+        let data_keys = BTreeMap::from([(1, generate_key(entropy.as_ref()))]);
+        let material = KeyMaterial {
+            realm,
+            root_hash_key: generate_key(entropy.as_ref()),
+            data_keys,
+            active_generation: 1,
+            hash_keys: Arc::default(),
+        };
+        Self { entropy, material: ArcSwapOption::from_pointee(material), keys_changed: Notify::new() }
     }
 
     /// Whether this node has the realm's keys.
     #[must_use]
-    pub fn holds_key(&self) -> bool {
-        self.ring.load().is_some()
+    pub fn has_keys(&self) -> bool {
+        self.material.load().is_some()
     }
 
     /// Takes the keys from a wrap for this node, and encrypts with the given one from now on.
-    pub fn unwrap_from(
+    pub fn load_wrap(
         &self,
-        own: &WrapKey,
+        wrap_key: &WrapKey,
         realm: RealmId,
         wrap: &KeyWrap,
-        sealing: u32,
+        active_generation: u32,
     ) -> Result<(), VaultError> {
-        let ring =
-            KeyMaterial::parse(realm, &own.open(realm, wrap)?, sealing).ok_or(VaultError::DoesNotOpen)?;
-        self.ring.store(Some(Arc::new(ring)));
-        self.arrivals.notify_waiters();
+        let material = KeyMaterial::parse(realm, &wrap_key.open(realm, wrap)?, active_generation)
+            .ok_or(VaultError::DoesNotOpen)?;
+        self.material.store(Some(Arc::new(material)));
+        self.keys_changed.notify_waiters();
         Ok(())
     }
 
-    pub fn wrap_for(&self, public: &WrapPublicKey) -> Result<KeyWrap, VaultError> {
-        self.ring()?.wrap_for(public, self.entropy.as_ref())
+    pub fn wrap_for(&self, public_key: &WrapPublicKey) -> Result<KeyWrap, VaultError> {
+        self.material()?.wrap_for(public_key, self.entropy.as_ref())
     }
 
     /// Wraps the keys and a new data key for these nodes. The new key is only in the wraps, not in this ring.
@@ -110,10 +115,10 @@ impl Keyring {
         &self,
         holders: &[(NodeId, WrapPublicKey)],
     ) -> Result<Vec<(NodeId, KeyWrap)>, VaultError> {
-        let mut ring = KeyMaterial::clone(self.ring()?.as_ref());
-        let generation = ring.newest().checked_add(1).ok_or(VaultError::NoKey)?;
-        ring.data.insert(generation, draw(self.entropy.as_ref()));
-        ring.wraps_for(holders, self.entropy.as_ref())
+        let mut material = KeyMaterial::clone(self.material()?.as_ref());
+        let generation = material.newest_generation().checked_add(1).ok_or(VaultError::NoKey)?;
+        material.data_keys.insert(generation, generate_key(self.entropy.as_ref()));
+        material.wraps_for(holders, self.entropy.as_ref())
     }
 
     /// Wraps all keys except one for these nodes.
@@ -122,71 +127,77 @@ impl Keyring {
         generation: u32,
         holders: &[(NodeId, WrapPublicKey)],
     ) -> Result<Vec<(NodeId, KeyWrap)>, VaultError> {
-        let mut ring = KeyMaterial::clone(self.ring()?.as_ref());
-        ring.data.remove(&generation);
-        ring.wraps_for(holders, self.entropy.as_ref())
+        let mut material = KeyMaterial::clone(self.material()?.as_ref());
+        material.data_keys.remove(&generation);
+        material.wraps_for(holders, self.entropy.as_ref())
     }
 
     /// The newest generation in this ring.
     #[must_use]
-    pub fn newest(&self) -> Option<u32> {
-        self.ring.load().as_ref().map(|ring| ring.newest())
+    pub fn newest_generation(&self) -> Option<u32> {
+        self.material.load().as_ref().map(|material| material.newest_generation())
     }
 
     /// Waits until the newest generation in this ring is a different one.
-    pub async fn moved_on_from(&self, generation: u32) {
+    pub async fn wait_for_generation_change(&self, generation: u32) {
         loop {
-            let arrival = self.arrivals.notified();
-            if self.newest() != Some(generation) {
+            let notified = self.keys_changed.notified();
+            if self.newest_generation() != Some(generation) {
                 return;
             }
-            arrival.await;
+            notified.await;
         }
     }
 
-    fn ring(&self) -> Result<Arc<KeyMaterial>, VaultError> {
-        self.ring.load_full().ok_or(VaultError::NoKey)
+    fn material(&self) -> Result<Arc<KeyMaterial>, VaultError> {
+        self.material.load_full().ok_or(VaultError::NoKey)
     }
 }
 
-fn draw(entropy: &dyn Entropy) -> SymmetricKey {
+fn generate_key(entropy: &dyn Entropy) -> SymmetricKey {
     let mut key = Zeroizing::new([0; 32]);
     entropy.fill(key.as_mut_slice());
     key
 }
 
 impl KeyMaterial {
-    fn newest(&self) -> u32 {
-        self.data.last_key_value().map_or(self.sealing, |(generation, _)| *generation)
+    fn newest_generation(&self) -> u32 {
+        self.data_keys.last_key_value().map_or(self.active_generation, |(generation, _)| *generation)
     }
 
     /// The bytes to wrap: the hash key, then each data key after its generation (4 bytes, big-endian), in ascending
     /// order.
     fn to_bytes(&self) -> Zeroizing<Vec<u8>> {
         // The capacity is sufficient from the start, because growing would leave a copy in memory.
-        let mut bytes = Zeroizing::new(Vec::with_capacity(32 + 36 * self.data.len()));
-        bytes.extend_from_slice(self.hash.as_slice());
-        for (generation, key) in &self.data {
+        let mut bytes = Zeroizing::new(Vec::with_capacity(32 + 36 * self.data_keys.len()));
+        bytes.extend_from_slice(self.root_hash_key.as_slice());
+        for (generation, key) in &self.data_keys {
             bytes.extend_from_slice(&generation.to_be_bytes());
             bytes.extend_from_slice(key.as_slice());
         }
         bytes
     }
 
-    fn parse(realm: RealmId, bytes: &[u8], sealing: u32) -> Option<Self> {
+    fn parse(realm: RealmId, bytes: &[u8], active_generation: u32) -> Option<Self> {
         let (hash, mut rest) = bytes.split_first_chunk::<32>()?;
-        let mut data = BTreeMap::new();
+        let mut data_keys = BTreeMap::new();
         while let Some((generation, after)) = rest.split_first_chunk::<4>() {
             let (key, after) = after.split_first_chunk::<32>()?;
-            data.insert(u32::from_be_bytes(*generation), Zeroizing::new(*key));
+            data_keys.insert(u32::from_be_bytes(*generation), Zeroizing::new(*key));
             rest = after;
         }
-        let whole = rest.is_empty() && data.contains_key(&sealing);
-        whole.then_some(Self { realm, hash: Zeroizing::new(*hash), data, sealing, hash_keys: Arc::default() })
+        let is_valid = rest.is_empty() && data_keys.contains_key(&active_generation);
+        is_valid.then_some(Self {
+            realm,
+            root_hash_key: Zeroizing::new(*hash),
+            data_keys,
+            active_generation,
+            hash_keys: Arc::default(),
+        })
     }
 
-    fn wrap_for(&self, public: &WrapPublicKey, entropy: &dyn Entropy) -> Result<KeyWrap, VaultError> {
-        public.seal(self.realm, self.newest(), &self.to_bytes(), entropy)
+    fn wrap_for(&self, public_key: &WrapPublicKey, entropy: &dyn Entropy) -> Result<KeyWrap, VaultError> {
+        public_key.seal(self.realm, self.newest_generation(), &self.to_bytes(), entropy)
     }
 
     fn wraps_for(
@@ -194,40 +205,40 @@ impl KeyMaterial {
         holders: &[(NodeId, WrapPublicKey)],
         entropy: &dyn Entropy,
     ) -> Result<Vec<(NodeId, KeyWrap)>, VaultError> {
-        holders.iter().map(|(node, public)| Ok((*node, self.wrap_for(public, entropy)?))).collect()
+        holders.iter().map(|(node, public_key)| Ok((*node, self.wrap_for(public_key, entropy)?))).collect()
     }
 
     /// Derives the key of one purpose.
-    fn subkey(&self, key: &SymmetricKey, purpose: KeyPurpose) -> SymmetricKey {
+    fn derive_subkey(&self, key: &SymmetricKey, purpose: KeyPurpose) -> SymmetricKey {
         let mut out = Zeroizing::new([0; 32]);
         let hkdf = Hkdf::<Sha256>::new(Some(self.realm.0.as_bytes()), key.as_slice());
         // HKDF-SHA-256 gives up to 8,160 bytes, so 32 bytes cannot fail.
-        let expanded = hkdf.expand(label(purpose), out.as_mut_slice());
+        let expanded = hkdf.expand(kdf_label(purpose), out.as_mut_slice());
         debug_assert!(expanded.is_ok());
         out
     }
 
     fn hash_key(&self, purpose: KeyPurpose) -> SymmetricKey {
-        if let Some(known) = self.hash_keys.load().get(&purpose) {
-            return known.clone();
+        if let Some(cached) = self.hash_keys.load().get(&purpose) {
+            return cached.clone();
         }
-        let key = self.subkey(&self.hash, purpose);
-        self.hash_keys.rcu(|known| {
-            let mut known = BTreeMap::clone(known);
-            known.insert(purpose, key.clone());
-            known
+        let key = self.derive_subkey(&self.root_hash_key, purpose);
+        self.hash_keys.rcu(|cached| {
+            let mut cached = BTreeMap::clone(cached);
+            cached.insert(purpose, key.clone());
+            cached
         });
         key
     }
 
     fn cipher(&self, generation: u32, purpose: KeyPurpose) -> Option<XChaCha20Poly1305> {
-        let key = self.data.get(&generation)?;
-        Some(XChaCha20Poly1305::new(self.subkey(key, purpose).as_slice().into()))
+        let key = self.data_keys.get(&generation)?;
+        Some(XChaCha20Poly1305::new(self.derive_subkey(key, purpose).as_slice().into()))
     }
 }
 
 /// The label in the key derivation. Changing one would make all existing values unreadable.
-fn label(purpose: KeyPurpose) -> &'static [u8] {
+fn kdf_label(purpose: KeyPurpose) -> &'static [u8] {
     match purpose {
         KeyPurpose::Profile => b"passquorum/1/profile",
         KeyPurpose::ServiceAccount => b"passquorum/1/service-account",
@@ -256,19 +267,19 @@ fn label(purpose: KeyPurpose) -> &'static [u8] {
 }
 
 /// Binds a sealed value to its header, purpose and context.
-fn associated(header: &[u8], purpose: KeyPurpose, context: &[u8]) -> Vec<u8> {
-    [header, label(purpose), b"\0", context].concat()
+fn associated_data(header: &[u8], purpose: KeyPurpose, context: &[u8]) -> Vec<u8> {
+    [header, kdf_label(purpose), b"\0", context].concat()
 }
 
 impl Vault for Keyring {
-    fn seal(&self, purpose: KeyPurpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
-        let ring = self.ring()?;
+    fn seal(&self, purpose: KeyPurpose, context: &[u8], plaintext: &[u8]) -> Result<Sealed, VaultError> {
+        let material = self.material()?;
         let mut nonce = [0; NONCE_LEN];
         self.entropy.fill(&mut nonce);
-        let header = Sealed::header(ring.sealing);
-        let aad = associated(&header, purpose, context);
-        let payload = Payload { msg: clear, aad: &aad };
-        let cipher = ring.cipher(ring.sealing, purpose).ok_or(VaultError::NoKey)?;
+        let header = Sealed::header(material.active_generation);
+        let aad = associated_data(&header, purpose, context);
+        let payload = Payload { msg: plaintext, aad: &aad };
+        let cipher = material.cipher(material.active_generation, purpose).ok_or(VaultError::NoKey)?;
         // XChaCha20-Poly1305 refuses only messages beyond 256 GiB.
         let sealed = cipher.encrypt(XNonce::from_slice(&nonce), payload);
         let sealed = sealed.map_err(|_| VaultError::DoesNotOpen)?;
@@ -281,21 +292,21 @@ impl Vault for Keyring {
         context: &[u8],
         sealed: &Sealed,
     ) -> Result<Zeroizing<Vec<u8>>, VaultError> {
-        let ring = self.ring()?;
+        let material = self.material()?;
         let bytes = sealed.0.as_bytes();
         let generation = sealed.generation().ok_or(VaultError::DoesNotOpen)?;
-        let cipher = ring.cipher(generation, purpose).ok_or(VaultError::DoesNotOpen)?;
+        let cipher = material.cipher(generation, purpose).ok_or(VaultError::DoesNotOpen)?;
         let (header, rest) = bytes.split_at_checked(HEADER_LEN - NONCE_LEN).ok_or(VaultError::DoesNotOpen)?;
         let (nonce, ciphertext) = rest.split_at_checked(NONCE_LEN).ok_or(VaultError::DoesNotOpen)?;
-        let aad = associated(header, purpose, context);
+        let aad = associated_data(header, purpose, context);
         let payload = Payload { msg: ciphertext, aad: &aad };
-        let clear = cipher.decrypt(XNonce::from_slice(nonce), payload);
-        clear.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
+        let plaintext = cipher.decrypt(XNonce::from_slice(nonce), payload);
+        plaintext.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
     }
 
     fn keyed_hash(&self, purpose: KeyPurpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
-        let ring = self.ring()?;
-        let subkey = ring.hash_key(purpose);
+        let material = self.material()?;
+        let subkey = material.hash_key(purpose);
         // HMAC takes a key of any length.
         let mut mac =
             <Hmac<Sha256> as Mac>::new_from_slice(subkey.as_slice()).map_err(|_| VaultError::NoKey)?;
@@ -309,17 +320,17 @@ mod tests {
     use super::*;
     use crate::host::env::SystemEntropy;
 
-    fn ring() -> Keyring {
+    fn material() -> Keyring {
         Keyring::create(Arc::new(SystemEntropy), RealmId(uuid::Uuid::from_u128(7)))
     }
 
     #[test]
-    fn what_is_sealed_opens_only_for_its_purpose_and_context() {
-        let ring = ring();
-        let sealed = ring.seal(KeyPurpose::Profile, b"alice", b"clear text").unwrap();
-        assert_eq!(ring.open(KeyPurpose::Profile, b"alice", &sealed).unwrap().as_slice(), b"clear text");
-        assert_eq!(ring.open(KeyPurpose::Profile, b"bob", &sealed), Err(VaultError::DoesNotOpen));
-        assert_eq!(ring.open(KeyPurpose::Session, b"alice", &sealed), Err(VaultError::DoesNotOpen));
+    fn sealed_value_is_bound_to_purpose_and_context() {
+        let material = material();
+        let sealed = material.seal(KeyPurpose::Profile, b"alice", b"clear text").unwrap();
+        assert_eq!(material.open(KeyPurpose::Profile, b"alice", &sealed).unwrap().as_slice(), b"clear text");
+        assert_eq!(material.open(KeyPurpose::Profile, b"bob", &sealed), Err(VaultError::DoesNotOpen));
+        assert_eq!(material.open(KeyPurpose::Session, b"alice", &sealed), Err(VaultError::DoesNotOpen));
         let another_realm_key = Keyring::create(Arc::new(SystemEntropy), RealmId(uuid::Uuid::from_u128(7)));
         assert_eq!(
             another_realm_key.open(KeyPurpose::Profile, b"alice", &sealed),
@@ -329,15 +340,15 @@ mod tests {
 
     #[test]
     fn every_changed_or_missing_byte_is_noticed() {
-        let ring = ring();
-        let sealed = ring.seal(KeyPurpose::Session, b"", b"clear").unwrap();
+        let material = material();
+        let sealed = material.seal(KeyPurpose::Session, b"", b"clear").unwrap();
         let bytes = sealed.0.as_bytes();
         assert!(!bytes.windows(5).any(|window| window == b"clear"));
         for at in 0..bytes.len() {
             let mut changed = bytes.to_vec();
             changed[at] ^= 1;
             for bad in [changed, bytes[..at].to_vec()] {
-                let opened = ring.open(KeyPurpose::Session, b"", &Sealed(Blob::from(bad)));
+                let opened = material.open(KeyPurpose::Session, b"", &Sealed(Blob::from(bad)));
                 assert_eq!(opened, Err(VaultError::DoesNotOpen), "byte {at}");
             }
         }
@@ -345,58 +356,58 @@ mod tests {
 
     #[test]
     fn equal_clear_texts_never_look_equal_and_keyed_hashes_differ_by_purpose() {
-        let ring = ring();
+        let material = material();
         assert_ne!(
-            ring.seal(KeyPurpose::Session, b"", b"x").unwrap(),
-            ring.seal(KeyPurpose::Session, b"", b"x").unwrap()
+            material.seal(KeyPurpose::Session, b"", b"x").unwrap(),
+            material.seal(KeyPurpose::Session, b"", b"x").unwrap()
         );
-        let hash = |purpose| ring.keyed_hash(purpose, b"x").unwrap();
+        let hash = |purpose| material.keyed_hash(purpose, b"x").unwrap();
         assert_eq!(hash(KeyPurpose::Token), hash(KeyPurpose::Token));
         assert_ne!(hash(KeyPurpose::Token), hash(KeyPurpose::Subject));
     }
 
     #[test]
     fn a_wrap_opens_with_the_key_it_was_made_for_and_in_its_realm_only() {
-        let ring = ring();
-        let own = WrapKey::generate(&SystemEntropy);
+        let material = material();
+        let wrap_key = WrapKey::generate(&SystemEntropy);
         let other = WrapKey::generate(&SystemEntropy);
-        let wrap = ring.wrap_for(&own.public()).unwrap();
-        let sealed = ring.seal(KeyPurpose::Profile, b"", b"clear").unwrap();
+        let wrap = material.wrap_for(&wrap_key.public_key()).unwrap();
+        let sealed = material.seal(KeyPurpose::Profile, b"", b"clear").unwrap();
         let joined = Keyring::empty(Arc::new(SystemEntropy));
         assert_eq!(joined.open(KeyPurpose::Profile, b"", &sealed), Err(VaultError::NoKey));
         let realm = RealmId(uuid::Uuid::from_u128(7));
-        assert_eq!(joined.unwrap_from(&other, realm, &wrap, 1), Err(VaultError::DoesNotOpen));
+        assert_eq!(joined.load_wrap(&other, realm, &wrap, 1), Err(VaultError::DoesNotOpen));
         let elsewhere = RealmId(uuid::Uuid::from_u128(8));
-        assert_eq!(joined.unwrap_from(&own, elsewhere, &wrap, 1), Err(VaultError::DoesNotOpen));
-        joined.unwrap_from(&own, realm, &wrap, 1).unwrap();
+        assert_eq!(joined.load_wrap(&wrap_key, elsewhere, &wrap, 1), Err(VaultError::DoesNotOpen));
+        joined.load_wrap(&wrap_key, realm, &wrap, 1).unwrap();
         assert_eq!(joined.open(KeyPurpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
-        assert!(!format!("{joined:?} {own:?}").contains("bytes"));
+        assert!(!format!("{joined:?} {wrap_key:?}").contains("bytes"));
     }
 
     #[test]
-    fn a_new_key_seals_once_it_is_told_to_and_the_old_one_opens_until_it_is_gone() {
-        let ring = ring();
+    fn key_rotation_keeps_the_old_key_until_removal() {
+        let material = material();
         let realm = RealmId(uuid::Uuid::from_u128(7));
-        let own = WrapKey::generate(&SystemEntropy);
-        let holders = [(NodeId(1), own.public())];
-        let old = ring.seal(KeyPurpose::Profile, b"", b"old").unwrap();
-        let hash = ring.keyed_hash(KeyPurpose::Subject, b"alice").unwrap();
+        let wrap_key = WrapKey::generate(&SystemEntropy);
+        let holders = [(NodeId(1), wrap_key.public_key())];
+        let old = material.seal(KeyPurpose::Profile, b"", b"old").unwrap();
+        let hash = material.keyed_hash(KeyPurpose::Subject, b"alice").unwrap();
 
-        let (_, wrap) = ring.wraps_with_new_key(&holders).unwrap().pop().unwrap();
+        let (_, wrap) = material.wraps_with_new_key(&holders).unwrap().pop().unwrap();
         assert_eq!(wrap.generation, 2);
-        ring.unwrap_from(&own, realm, &wrap, 1).unwrap();
-        assert_eq!(ring.seal(KeyPurpose::Profile, b"", b"x").unwrap().generation(), Some(1));
-        ring.unwrap_from(&own, realm, &wrap, 2).unwrap();
-        let new = ring.seal(KeyPurpose::Profile, b"", b"new").unwrap();
+        material.load_wrap(&wrap_key, realm, &wrap, 1).unwrap();
+        assert_eq!(material.seal(KeyPurpose::Profile, b"", b"x").unwrap().generation(), Some(1));
+        material.load_wrap(&wrap_key, realm, &wrap, 2).unwrap();
+        let new = material.seal(KeyPurpose::Profile, b"", b"new").unwrap();
         assert_eq!(new.generation(), Some(2));
-        assert_eq!(ring.open(KeyPurpose::Profile, b"", &old).unwrap().as_slice(), b"old");
-        assert_eq!(ring.keyed_hash(KeyPurpose::Subject, b"alice").unwrap(), hash);
+        assert_eq!(material.open(KeyPurpose::Profile, b"", &old).unwrap().as_slice(), b"old");
+        assert_eq!(material.keyed_hash(KeyPurpose::Subject, b"alice").unwrap(), hash);
 
-        let (_, wrap) = ring.wraps_without(1, &holders).unwrap().pop().unwrap();
+        let (_, wrap) = material.wraps_without(1, &holders).unwrap().pop().unwrap();
         assert_eq!(wrap.generation, 2);
-        assert_eq!(ring.unwrap_from(&own, realm, &wrap, 1), Err(VaultError::DoesNotOpen));
-        ring.unwrap_from(&own, realm, &wrap, 2).unwrap();
-        assert_eq!(ring.open(KeyPurpose::Profile, b"", &old), Err(VaultError::DoesNotOpen));
-        assert_eq!(ring.open(KeyPurpose::Profile, b"", &new).unwrap().as_slice(), b"new");
+        assert_eq!(material.load_wrap(&wrap_key, realm, &wrap, 1), Err(VaultError::DoesNotOpen));
+        material.load_wrap(&wrap_key, realm, &wrap, 2).unwrap();
+        assert_eq!(material.open(KeyPurpose::Profile, b"", &old), Err(VaultError::DoesNotOpen));
+        assert_eq!(material.open(KeyPurpose::Profile, b"", &new).unwrap().as_slice(), b"new");
     }
 }

@@ -46,7 +46,7 @@ pub struct NewKeys {
 pub struct TlsPair {
     /// The node's identity in the certificate.
     pub identity: PeerIdentity,
-    pub valid: ValidityPeriod,
+    pub validity: ValidityPeriod,
     /// The certificate (PEM).
     pub certificate: String,
     /// The private key (PEM).
@@ -56,7 +56,7 @@ pub struct TlsPair {
 pub struct NodeKeys {
     pub tls: TlsPair,
     /// The authority's certificate (PEM).
-    pub authority: String,
+    pub ca_certificate: String,
     pub wrap: WrapKey,
 }
 
@@ -70,28 +70,28 @@ pub struct KeyFolder {
 impl KeyFolder {
     /// The file with the TLS key and its certificate. Its existence means that the node belongs to a realm.
     #[must_use]
-    pub fn tls_pair(&self) -> PathBuf {
+    pub fn tls_pair_path(&self) -> PathBuf {
         self.path.join("node.key")
     }
 
-    fn wrap_key(&self) -> PathBuf {
+    fn wrap_key_path(&self) -> PathBuf {
         self.path.join("wrap.key")
     }
 
-    fn authority(&self) -> PathBuf {
+    fn ca_path(&self) -> PathBuf {
         self.path.join("authority.crt")
     }
 
     /// Replaces the authority's certificate with another one of the same authority. The node uses it from its next
     /// start on.
-    pub fn save_authority(&self, certificate: &str) -> Result<(), KeysError> {
-        Ok(secret_file::write(&self.authority(), certificate.as_bytes())?)
+    pub fn save_ca(&self, certificate: &str) -> Result<(), KeysError> {
+        Ok(secret_file::write(&self.ca_path(), certificate.as_bytes())?)
     }
 
     /// Reads the file of a private key, and writes it again if it lacks the current protection.
     fn read(&self, path: &Path) -> Result<Zeroizing<Vec<u8>>, KeysError> {
-        let KeyFileContent { content, is_as_wanted } = self.protection.read(path)?;
-        if !is_as_wanted {
+        let KeyFileContent { content, is_up_to_date } = self.protection.read(path)?;
+        if !is_up_to_date {
             self.protection.write(path, &content)?;
             tracing::info!(path = %path.display(), "encrypted a private key with the host's secret");
         }
@@ -109,10 +109,10 @@ impl NewTlsKey {
     }
 
     /// Combines the key with its certificate. The caller saves the pair in the folder.
-    pub fn certified(self, certificate: &str, folder: &KeyFolder) -> Result<TlsPair, KeysError> {
+    pub fn into_pair(self, certificate: &str, folder: &KeyFolder) -> Result<TlsPair, KeysError> {
         let key = Zeroizing::new(self.0.serialize_pem());
-        let both = Zeroizing::new(format!("{}\n{}\n", key.trim_end(), certificate.trim_end()));
-        TlsPair::parse(&both, &folder.tls_pair())
+        let pem = Zeroizing::new(format!("{}\n{}\n", key.trim_end(), certificate.trim_end()));
+        TlsPair::parse(&pem, &folder.tls_pair_path())
     }
 }
 
@@ -126,12 +126,17 @@ impl NewKeys {
     }
 
     /// Writes everything into `keys/` and returns it as the node will read it.
-    pub fn save(self, folder: &KeyFolder, certificate: &str, authority: &str) -> Result<NodeKeys, KeysError> {
+    pub fn save(
+        self,
+        folder: &KeyFolder,
+        certificate: &str,
+        ca_certificate: &str,
+    ) -> Result<NodeKeys, KeysError> {
         std::fs::create_dir_all(&folder.path).map_err(SecretFileError::io(&folder.path))?;
-        folder.protection.write(&folder.wrap_key(), self.wrap.to_bytes().as_slice())?;
-        secret_file::write(&folder.authority(), authority.as_bytes())?;
+        folder.protection.write(&folder.wrap_key_path(), self.wrap.to_bytes().as_slice())?;
+        secret_file::write(&folder.ca_path(), ca_certificate.as_bytes())?;
         // Written last, because this file marks the node as a member of the realm.
-        self.tls.certified(certificate, folder)?.save(folder)?;
+        self.tls.into_pair(certificate, folder)?.save(folder)?;
         NodeKeys::load(folder)
     }
 }
@@ -139,50 +144,55 @@ impl NewKeys {
 impl TlsPair {
     /// Replaces the node's previous pair. After a crash the file has either the old or the new pair.
     pub fn save(&self, folder: &KeyFolder) -> Result<(), KeysError> {
-        let both = Zeroizing::new(format!("{}{}", self.key.as_str(), self.certificate));
-        Ok(folder.protection.write(&folder.tls_pair(), both.as_bytes())?)
+        let pem = Zeroizing::new(format!("{}{}", self.key.as_str(), self.certificate));
+        Ok(folder.protection.write(&folder.tls_pair_path(), pem.as_bytes())?)
     }
 
     /// The node's certificate followed by the authority's (PEM).
     #[must_use]
-    pub fn chain(&self, authority: &str) -> String {
-        format!("{}\n{authority}", self.certificate.trim_end())
+    pub fn chain(&self, ca_certificate: &str) -> String {
+        format!("{}\n{ca_certificate}", self.certificate.trim_end())
     }
 
-    fn parse(both: &str, path: &Path) -> Result<Self, KeysError> {
+    fn parse(pem: &str, path: &Path) -> Result<Self, KeysError> {
         let damaged = || KeysError::Damaged(path.to_owned());
-        let begin = both.find("-----BEGIN CERTIFICATE-----").ok_or_else(damaged)?;
-        let (key, certificate) = both.split_at(begin);
+        let start = pem.find("-----BEGIN CERTIFICATE-----").ok_or_else(damaged)?;
+        let (key, certificate) = pem.split_at(start);
         let pair = KeyPair::from_pem(key).map_err(|_| damaged())?;
         let der = CertificateDer::from_pem_slice(certificate.as_bytes()).map_err(|_| damaged())?;
-        if !is_for(&der, &pair) {
+        if !matches_key(&der, &pair) {
             return Err(damaged());
         }
-        let identity = PeerIdentity::of_certificate(&der)
+        let identity = PeerIdentity::from_certificate(&der)
             .map_err(|source| KeysError::Certificate { path: path.to_owned(), source })?;
-        let valid = validity_of(&der).ok_or_else(damaged)?;
-        Ok(Self { identity, valid, certificate: certificate.to_owned(), key: Zeroizing::new(key.to_owned()) })
+        let validity = validity_of(&der).ok_or_else(damaged)?;
+        Ok(Self {
+            identity,
+            validity,
+            certificate: certificate.to_owned(),
+            key: Zeroizing::new(key.to_owned()),
+        })
     }
 }
 
-fn is_for(certificate: &CertificateDer<'_>, key: &KeyPair) -> bool {
+fn matches_key(certificate: &CertificateDer<'_>, key: &KeyPair) -> bool {
     X509Certificate::from_der(certificate)
         .is_ok_and(|(_, parsed)| parsed.public_key().raw == key.subject_public_key_info().as_slice())
 }
 
 /// Whether an authority signed a certificate. Both are PEM.
-fn is_signed_by(certificate: &str, authority: &str) -> bool {
+fn is_signed_by(certificate: &str, ca_certificate: &str) -> bool {
     let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).ok();
-    let Some((certificate, authority)) = der(certificate).zip(der(authority)) else { return false };
-    match (X509Certificate::from_der(&certificate), X509Certificate::from_der(&authority)) {
-        (Ok((_, certificate)), Ok((_, authority))) => {
-            certificate.verify_signature(Some(authority.public_key())).is_ok()
+    let Some((certificate, ca_certificate)) = der(certificate).zip(der(ca_certificate)) else { return false };
+    match (X509Certificate::from_der(&certificate), X509Certificate::from_der(&ca_certificate)) {
+        (Ok((_, certificate)), Ok((_, ca_certificate))) => {
+            certificate.verify_signature(Some(ca_certificate.public_key())).is_ok()
         }
         _ => false,
     }
 }
 
-fn text(bytes: &[u8], path: &Path) -> Result<Zeroizing<String>, KeysError> {
+fn decode_utf8(bytes: &[u8], path: &Path) -> Result<Zeroizing<String>, KeysError> {
     let text = std::str::from_utf8(bytes).map_err(|_| KeysError::Damaged(path.to_owned()))?;
     Ok(Zeroizing::new(text.to_owned()))
 }
@@ -190,16 +200,16 @@ fn text(bytes: &[u8], path: &Path) -> Result<Zeroizing<String>, KeysError> {
 impl NodeKeys {
     /// Reads `keys/`. Fails if other users can read a private key.
     pub fn load(folder: &KeyFolder) -> Result<Self, KeysError> {
-        let wrap_path = folder.wrap_key();
+        let wrap_path = folder.wrap_key_path();
         let wrap = WrapKey::from_bytes(&folder.read(&wrap_path)?).ok_or(KeysError::Damaged(wrap_path))?;
-        let authority_path = folder.authority();
-        let authority = text(&secret_file::read(&authority_path)?, &authority_path)?.to_string();
-        let tls_path = folder.tls_pair();
-        let tls = TlsPair::parse(&text(&folder.read(&tls_path)?, &tls_path)?, &tls_path)?;
-        if !is_signed_by(&tls.certificate, &authority) {
+        let ca_path = folder.ca_path();
+        let ca_certificate = decode_utf8(&secret_file::read(&ca_path)?, &ca_path)?.to_string();
+        let tls_path = folder.tls_pair_path();
+        let tls = TlsPair::parse(&decode_utf8(&folder.read(&tls_path)?, &tls_path)?, &tls_path)?;
+        if !is_signed_by(&tls.certificate, &ca_certificate) {
             return Err(KeysError::Damaged(tls_path));
         }
-        Ok(Self { tls, authority, wrap })
+        Ok(Self { tls, ca_certificate, wrap })
     }
 }
 
@@ -221,25 +231,26 @@ mod tests {
         let new = NewCa::create(realm, Timestamp(0)).unwrap();
         let keys = NewKeys::generate(&SystemEntropy).unwrap();
         let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: NodeRole::Voter };
-        let valid = ValidityPeriod::lasting(Timestamp(0), Span::hours(1));
+        let validity = ValidityPeriod::with_lifetime(Timestamp(0), Span::hours(1));
         let signer = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         let csr = keys.signing_request().unwrap();
-        let certificate = signer.sign(&csr, &identity, &[], [1; 16], valid).unwrap();
+        let certificate = signer.sign(&csr, &identity, &[], [1; 16], validity).unwrap();
         let plain = KeyFolder {
             path: host.path().join("keys"),
-            protection: KeyProtection::by_mode_only(Arc::new(SystemEntropy)),
+            protection: KeyProtection::unencrypted(Arc::new(SystemEntropy)),
         };
         let saved = keys.save(&plain, &certificate, &new.certificate).unwrap();
 
         std::fs::write(host.path().join(CREDENTIAL_NAME), [7; 32]).unwrap();
         let protection =
-            KeyProtection::of_host(Some(host.path().as_os_str()), Arc::new(SystemEntropy)).unwrap();
+            KeyProtection::from_credentials_dir(Some(host.path().as_os_str()), Arc::new(SystemEntropy))
+                .unwrap();
         let sealed = KeyFolder { protection, ..plain.clone() };
         for _ in 0..2 {
             let loaded = NodeKeys::load(&sealed).unwrap();
             assert_eq!(loaded.tls.key, saved.tls.key);
             assert_eq!(loaded.wrap.to_bytes(), saved.wrap.to_bytes());
-            for path in [sealed.tls_pair(), sealed.wrap_key()] {
+            for path in [sealed.tls_pair_path(), sealed.wrap_key_path()] {
                 let stored = std::fs::read(path).unwrap();
                 assert!(!stored.windows(7).any(|window| window == b"PRIVATE"));
                 assert!(!stored.windows(32).any(|window| window == saved.wrap.to_bytes().as_slice()));

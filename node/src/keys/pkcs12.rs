@@ -30,19 +30,19 @@ pub(super) struct Pkcs12 {
 
 impl Pkcs12 {
     /// Returns `None` for a file of another format.
-    pub(super) fn open(saved: &[u8], password: &str) -> Result<Option<Self>, Pkcs12Error> {
-        if CertificateFile::read(saved) != Err(ParseCertificateError::KeyStore) {
+    pub(super) fn open(bytes: &[u8], password: &str) -> Result<Option<Self>, Pkcs12Error> {
+        if CertificateFile::parse(bytes) != Err(ParseCertificateError::KeyStore) {
             return Ok(None);
         }
-        let archive = contain(|| Pkcs12Archive::from_pkcs12(saved, password))
+        let archive = contain(|| Pkcs12Archive::from_pkcs12(bytes, password))
             .map_err(|panicked| Pkcs12Error::Unreadable(panicked.to_string()))?
             .map_err(|error| match error {
                 Error::MacError(_) if password.is_empty() => Pkcs12Error::NeedsPassword,
                 Error::MacError(_) => Pkcs12Error::WrongPassword,
                 error => Pkcs12Error::Unreadable(error.to_string()),
             })?;
-        let [only] = archive.keys.as_slice() else { return Err(Pkcs12Error::Keys(archive.keys.len())) };
+        let [key_bag] = archive.keys.as_slice() else { return Err(Pkcs12Error::Keys(archive.keys.len())) };
         let certificates = archive.certs.iter().flat_map(|bag| bag.cert.as_der()).copied().collect();
-        Ok(Some(Self { certificates, key: Zeroizing::new(only.key.as_der().to_vec()) }))
+        Ok(Some(Self { certificates, key: Zeroizing::new(key_bag.key.as_der().to_vec()) }))
     }
 }

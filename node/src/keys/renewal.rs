@@ -23,7 +23,7 @@
 use crate::host::shutdown::ShutdownSignal;
 use crate::keys::ca::{ValidityPeriod, validity_of_pem};
 use crate::keys::node_keys::{KeyFolder, KeysError, NewTlsKey, TlsPair};
-use crate::keys::site_tls::{SiteTls, SiteTlsError, certified};
+use crate::keys::site_tls::{SiteTls, SiteTlsError, parse_certified_key};
 use async_trait::async_trait;
 use passquorum_domain::ports::{Clock, Consensus as _, Entropy, KeyAdminError, MembershipError};
 use passquorum_domain::state::audit::Actor;
@@ -48,16 +48,16 @@ pub trait CertificateSource: Send + Sync {
     async fn renew_certificate(&self, csr: String, actor: Actor) -> Result<String, MembershipError>;
 
     /// Signs a certificate on this node itself, for the time without a leader. It is not recorded.
-    fn certify_itself(&self, csr: &str) -> Result<String, MembershipError>;
+    fn sign_locally(&self, csr: &str) -> Result<String, MembershipError>;
 
     /// Creates another certificate of the realm's authority that is valid now. It is not recorded.
-    fn redate_authority(&self) -> Result<String, MembershipError>;
+    fn reissue_ca(&self) -> Result<String, MembershipError>;
 
     /// The current leader, which signs.
     fn leadership(&self) -> Leadership;
 
     /// Whether this node's clock agrees with the majority's, as far as this node knows.
-    fn clock_is_fit(&self) -> bool;
+    fn is_clock_in_sync(&self) -> bool;
 }
 
 #[async_trait]
@@ -66,19 +66,19 @@ impl CertificateSource for Cluster {
         Self::renew_certificate(self, csr, actor).await
     }
 
-    fn certify_itself(&self, csr: &str) -> Result<String, MembershipError> {
-        Self::certify_itself(self, csr)
+    fn sign_locally(&self, csr: &str) -> Result<String, MembershipError> {
+        Self::sign_own_certificate(self, csr)
     }
 
-    fn redate_authority(&self) -> Result<String, MembershipError> {
-        Self::redate_authority(self)
+    fn reissue_ca(&self) -> Result<String, MembershipError> {
+        Self::reissue_ca_certificate(self)
     }
 
     fn leadership(&self) -> Leadership {
         *Self::leadership(self).borrow()
     }
 
-    fn clock_is_fit(&self) -> bool {
+    fn is_clock_in_sync(&self) -> bool {
         self.status().clock_fit
     }
 }
@@ -113,7 +113,7 @@ impl From<RenewalError> for KeyAdminError {
 pub struct CertificateRenewer {
     pub folder: KeyFolder,
     /// The authority's certificate (PEM).
-    pub authority: String,
+    pub ca_certificate: String,
     pub source: Arc<dyn CertificateSource>,
     /// The TLS settings of connections between nodes.
     pub peers: Arc<PeerTls>,
@@ -128,99 +128,100 @@ pub struct CertificateRenewer {
 /// The validity of the current certificate, and the time of its renewal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RenewalPlan {
-    due: Timestamp,
-    valid: ValidityPeriod,
+    due_at: Timestamp,
+    validity: ValidityPeriod,
 }
 
 impl RenewalPlan {
     /// The certificate in use is a temporary one that the realm should replace.
     const OVERDUE: Self =
-        Self { due: Timestamp(0), valid: ValidityPeriod { from: Timestamp(0), until: Timestamp(0) } };
+        Self { due_at: Timestamp(0), validity: ValidityPeriod { from: Timestamp(0), until: Timestamp(0) } };
 
     /// Renewal is due after two thirds of the life, minus a random part of up to a tenth of it. So nodes that were
     /// certified together do not all renew at the same time.
     #[must_use]
-    pub fn of(valid: ValidityPeriod, entropy: &dyn Entropy) -> Self {
-        let life = valid.until.since(valid.from).0;
+    pub fn new(validity: ValidityPeriod, entropy: &dyn Entropy) -> Self {
+        let lifetime = validity.until.since(validity.from).0;
         let mut random = [0; 2];
         entropy.fill(&mut random);
-        let jitter = life / 10 / 65_536 * u64::from(u16::from_be_bytes(random));
-        Self { due: valid.from.plus(Span(life / 3 * 2 - jitter)), valid }
+        let jitter = lifetime / 10 / 65_536 * u64::from(u16::from_be_bytes(random));
+        Self { due_at: validity.from.plus(Span(lifetime / 3 * 2 - jitter)), validity }
     }
 }
 
 /// Whether there is a leader that was not asked yet and may be of this release.
-fn can_be_another(now: Leadership, asked: Leadership) -> bool {
-    now.leader.is_some() && now != asked
+fn has_new_leader(current: Leadership, previous: Leadership) -> bool {
+    current.leader.is_some() && current != previous
 }
 
 impl CertificateRenewer {
     /// Renews whatever is due, until the signal to stop.
     pub async fn run(self: Arc<Self>, entropy: Arc<dyn Entropy>, mut stop: ShutdownSignal) {
-        let mut rounds = interval(CHECK_INTERVAL);
-        rounds.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut pause: u32 = 0;
-        let mut signed_under = Leadership::default();
-        let mut authority_from = validity_of_pem(&self.authority).map(|valid| valid.from);
+        let mut ticks = interval(CHECK_INTERVAL);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut checks_to_skip: u32 = 0;
+        let mut last_signer = Leadership::default();
+        let mut ca_valid_from = validity_of_pem(&self.ca_certificate).map(|validity| validity.from);
         loop {
             tokio::select! {
                 biased;
                 () = stop.stopped() => return,
-                _ = rounds.tick() => {}
+                _ = ticks.tick() => {}
             }
             self.reload_site();
             let plan = *self.plan.lock().await;
             let now = self.clock.now();
             let leadership = self.source.leadership();
-            let is_early = now < plan.valid.from && self.source.clock_is_fit();
-            if let Some(begins) = authority_from.filter(|from| now < *from && self.source.clock_is_fit())
-                && self.redate_authority(begins)
+            let is_early = now < plan.validity.from && self.source.is_clock_in_sync();
+            if let Some(valid_from) =
+                ca_valid_from.filter(|from| now < *from && self.source.is_clock_in_sync())
+                && self.reissue_ca(valid_from)
             {
-                authority_from = None;
+                ca_valid_from = None;
             }
-            let is_nameless = !self.site.shows_shared_name() && can_be_another(leadership, signed_under);
-            if pause > 0 || !(plan.due <= now || is_early || is_nameless) {
-                pause = pause.saturating_sub(1);
+            let lacks_shared_name = !self.site.has_shared_name() && has_new_leader(leadership, last_signer);
+            if checks_to_skip > 0 || !(plan.due_at <= now || is_early || lacks_shared_name) {
+                checks_to_skip = checks_to_skip.saturating_sub(1);
                 continue;
             }
             if is_early {
                 tracing::warn!(
-                    begins = %utc::format(plan.valid.from),
+                    begins = %utc::format(plan.validity.from),
                     "this node's certificate is not valid yet: the clock was ahead when it was issued; requesting a new one"
                 );
             }
-            let renewed = tokio::select! {
+            let result = tokio::select! {
                 biased;
                 () = stop.stopped() => return,
-                renewed = self.renew(entropy.as_ref(), Actor::Realm) => renewed,
+                result = self.renew(entropy.as_ref(), Actor::Realm) => result,
             };
-            signed_under = leadership;
-            if let Err(error) = renewed {
-                signed_under = Leadership::default();
-                tracing::warn!(%error, ends_at_ms = plan.valid.until.0, "could not renew the node's certificate yet; trying again");
-                if let Err(error) = self.stand_in().await {
+            last_signer = leadership;
+            if let Err(error) = result {
+                last_signer = Leadership::default();
+                tracing::warn!(%error, ends_at_ms = plan.validity.until.0, "could not renew the node's certificate yet; trying again");
+                if let Err(error) = self.use_temporary_if_expired().await {
                     tracing::error!(%error, "the node's certificate has expired; if the realm does not renew it, join the node again");
                 }
-                pause = CHECKS_BEFORE_RETRY;
+                checks_to_skip = CHECKS_BEFORE_RETRY;
             }
         }
     }
 
     /// Whether the authority now has a certificate that is valid.
-    fn redate_authority(&self, begins: Timestamp) -> bool {
-        let begins = utc::format(begins);
-        let redated = self.source.redate_authority().map_err(RenewalError::from);
-        match redated.and_then(|certificate| Ok(self.folder.save_authority(&certificate)?)) {
+    fn reissue_ca(&self, valid_from: Timestamp) -> bool {
+        let valid_from = utc::format(valid_from);
+        let reissued = self.source.reissue_ca().map_err(RenewalError::from);
+        match reissued.and_then(|certificate| Ok(self.folder.save_ca(&certificate)?)) {
             Ok(()) => {
                 tracing::warn!(
-                    %begins,
+                    begins = %valid_from,
                     "the certificate of the realm's authority is not valid yet: the clock was ahead when the realm was created; \
                      keys/authority.crt now holds a valid one: install it on load balancers and browsers that have the old one"
                 );
                 true
             }
             Err(error) => {
-                tracing::debug!(%begins, %error, "the certificate of the realm's authority is not valid yet");
+                tracing::debug!(begins = %valid_from, %error, "the certificate of the realm's authority is not valid yet");
                 false
             }
         }
@@ -241,28 +242,28 @@ impl CertificateRenewer {
         let mut plan = self.plan.lock().await;
         let key = NewTlsKey::generate()?;
         let certificate = self.source.renew_certificate(key.signing_request()?, actor).await?;
-        let pair = key.certified(&certificate, &self.folder)?;
+        let pair = key.into_pair(&certificate, &self.folder)?;
         // An unusable certificate is refused before it replaces the working pair.
         let (for_peers, for_site) = self.prepare(&pair)?;
         pair.save(&self.folder)?;
-        self.put_in_use(for_peers, for_site);
-        let valid = pair.valid;
-        *plan = RenewalPlan::of(valid, entropy);
-        tracing::info!(ends_at_ms = valid.until.0, "renewed the node's certificate");
-        Ok(valid.until)
+        self.activate(for_peers, for_site);
+        let validity = pair.validity;
+        *plan = RenewalPlan::new(validity, entropy);
+        tracing::info!(ends_at_ms = validity.until.0, "renewed the node's certificate");
+        Ok(validity.until)
     }
 
     /// Uses a certificate that this node signs itself, if the current one has expired.
-    async fn stand_in(&self) -> Result<(), RenewalError> {
+    async fn use_temporary_if_expired(&self) -> Result<(), RenewalError> {
         let mut plan = self.plan.lock().await;
-        if self.clock.now() < plan.valid.until {
+        if self.clock.now() < plan.validity.until {
             return Ok(());
         }
         let key = NewTlsKey::generate()?;
-        let certificate = self.source.certify_itself(&key.signing_request()?)?;
-        let pair = key.certified(&certificate, &self.folder)?;
+        let certificate = self.source.sign_locally(&key.signing_request()?)?;
+        let pair = key.into_pair(&certificate, &self.folder)?;
         let (for_peers, for_site) = self.prepare(&pair)?;
-        self.put_in_use(for_peers, for_site);
+        self.activate(for_peers, for_site);
         // Each failed attempt signs a new one. If the clock is wrong now, the next certificate has the right dates.
         *plan = RenewalPlan::OVERDUE;
         tracing::warn!(
@@ -272,15 +273,15 @@ impl CertificateRenewer {
     }
 
     fn prepare(&self, pair: &TlsPair) -> Result<(RenewedCertificate, Arc<CertifiedKey>), RenewalError> {
-        let chain = pair.chain(&self.authority);
-        let for_peers = self.peers.prepare(&chain, &pair.key)?;
-        let for_site = certified("the node's certificate", chain.as_bytes(), pair.key.as_bytes())?;
+        let chain = pair.chain(&self.ca_certificate);
+        let for_peers = self.peers.prepare_renewal(&chain, &pair.key)?;
+        let for_site = parse_certified_key("the node's certificate", chain.as_bytes(), pair.key.as_bytes())?;
         Ok((for_peers, for_site))
     }
 
-    fn put_in_use(&self, for_peers: RenewedCertificate, for_site: Arc<CertifiedKey>) {
-        self.peers.put_in_use(for_peers);
-        self.site.put_in_use(for_site);
+    fn activate(&self, for_peers: RenewedCertificate, for_site: Arc<CertifiedKey>) {
+        self.peers.activate(for_peers);
+        self.site.set_node_certificate(for_site);
     }
 }
 

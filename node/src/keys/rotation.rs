@@ -11,7 +11,7 @@ use crate::keys::keyring::{Keyring, WrapKey, WrapPublicKey};
 use passquorum_domain::authentication::credential::{Credential, ResealedCredential};
 use passquorum_domain::ports::{
     Clock, Consensus, Consistency, Entropy, KeyAdminError, Leadership, ProposeError, ReadError, Vault as _,
-    VaultError, fresh_uuid,
+    VaultError, random_uuid,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -34,7 +34,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 pub struct KeyReceiver {
     pub realm: RealmId,
     /// The key that opens the wraps.
-    pub own: WrapKey,
+    pub wrap_key: WrapKey,
     /// Receives the keys.
     pub keyring: Arc<Keyring>,
 }
@@ -50,12 +50,12 @@ impl KeyReceiver {
         let mut seen = None;
         loop {
             let state = Arc::clone(&states.borrow_and_update());
-            let brought = self.brought(&state, keys.node());
-            if brought != seen {
-                self.take(brought.as_ref());
-                seen = brought;
+            let current = self.current_wrap(&state, keys.node());
+            if current != seen {
+                self.load_keys(current.as_ref());
+                seen = current;
             }
-            let unconfirmed = self.unconfirmed(&state, keys.node());
+            let unconfirmed = self.unconfirmed_generation(&state, keys.node());
             let confirmed = async {
                 let Some(generation) = unconfirmed else { return std::future::pending().await };
                 let action = Action::ConfirmKey { node: keys.node(), generation };
@@ -75,13 +75,13 @@ impl KeyReceiver {
     }
 
     /// This node's wrap, and the generation that encrypts new values.
-    fn brought(&self, state: &RealmState, node: NodeId) -> Option<(KeyWrap, u32)> {
-        Some((state.wrap(node)?.clone(), state.keys()?.sealing))
+    fn current_wrap(&self, state: &RealmState, node: NodeId) -> Option<(KeyWrap, u32)> {
+        Some((state.key_wrap(node)?.clone(), state.keys()?.sealing))
     }
 
-    fn take(&self, brought: Option<&(KeyWrap, u32)>) {
-        let Some((wrap, sealing)) = brought else { return };
-        match self.keyring.unwrap_from(&self.own, self.realm, wrap, *sealing) {
+    fn load_keys(&self, current: Option<&(KeyWrap, u32)>) {
+        let Some((wrap, sealing)) = current else { return };
+        match self.keyring.load_wrap(&self.wrap_key, self.realm, wrap, *sealing) {
             Ok(()) => tracing::info!(sealing, newest = wrap.generation, "received the realm's keys"),
             Err(error) => {
                 tracing::error!(%error, "cannot decrypt the realm's keys with this node's key")
@@ -90,11 +90,11 @@ impl KeyReceiver {
     }
 
     /// The newest key that this node has but has not confirmed.
-    fn unconfirmed(&self, state: &RealmState, node: NodeId) -> Option<u32> {
+    fn unconfirmed_generation(&self, state: &RealmState, node: NodeId) -> Option<u32> {
         let next = state.keys()?.next.as_ref()?;
-        let holds =
-            state.wrap(node)?.generation == next.generation && self.keyring.newest() == Some(next.generation);
-        (holds && !next.held_by.contains(&node)).then_some(next.generation)
+        let has_key = state.key_wrap(node)?.generation == next.generation
+            && self.keyring.newest_generation() == Some(next.generation);
+        (has_key && !next.held_by.contains(&node)).then_some(next.generation)
     }
 }
 
@@ -137,12 +137,12 @@ impl From<RotationStepError> for KeyAdminError {
 
 impl KeyRotation {
     fn node(&self) -> NodeId {
-        self.consensus.node()
+        self.consensus.node_id()
     }
 
     async fn commit(&self, actor: Actor, action: Action) -> Result<(), RotationStepError> {
         let at = self.clock.now();
-        let request = RequestId::internal(at, fresh_uuid(self.entropy.as_ref()));
+        let request = RequestId::internal(at, random_uuid(self.entropy.as_ref()));
         let outcome = self.consensus.propose(Command { request, at, actor, detail: None, action }).await?;
         Ok(outcome.map(drop)?)
     }
@@ -153,7 +153,7 @@ impl KeyRotation {
         if state.keys().is_some_and(|keys| !keys.has_room()) {
             return Err(RotationStepError::TooManyKeys);
         }
-        let wraps = self.keyring.wraps_with_new_key(&holders(&state)?)?;
+        let wraps = self.keyring.wraps_with_new_key(&holder_public_keys(&state)?)?;
         let generation = wraps.first().map(|(_, wrap)| wrap.generation).ok_or(VaultError::NoKey)?;
         self.commit(actor, Action::BeginRotation(new_wraps(&state, wraps)?)).await?;
         Ok(generation)
@@ -162,23 +162,23 @@ impl KeyRotation {
     /// Removes an older data key from the wraps.
     pub async fn retire(&self, generation: u32, actor: Actor) -> Result<(), RotationStepError> {
         let state = self.consensus.read(Consistency::Linearizable).await?;
-        let wraps = self.keyring.wraps_without(generation, &holders(&state)?)?;
+        let wraps = self.keyring.wraps_without(generation, &holder_public_keys(&state)?)?;
         let wraps = new_wraps(&state, wraps)?;
         self.commit(actor, Action::RetireKey { generation, wraps }).await
     }
 
     /// Maintains the keys while this node leads, until the signal to stop.
     pub async fn run(self: Arc<Self>, leadership: watch::Receiver<Leadership>, mut stop: ShutdownSignal) {
-        let mut is_told = false;
+        let mut has_warned = false;
         loop {
             tokio::select! {
                 biased;
                 () = stop.stopped() => return,
                 () = sleep(POLL_INTERVAL) => {}
             }
-            let leads = || leadership.borrow().leader == Some(self.node());
-            let held_up = leads() && is_held_up(&self.consensus.local());
-            if held_up && !is_told {
+            let is_leader = || leadership.borrow().leader == Some(self.node());
+            let blocked = is_leader() && is_blocked(&self.consensus.local_state());
+            if blocked && !has_warned {
                 let code = ErrorCode::TooManyKeys;
                 let remedy = ErrorCode::TooManyKeys.remedy();
                 tracing::warn!(
@@ -187,10 +187,10 @@ impl KeyRotation {
                      keys. {remedy}"
                 );
             }
-            is_told = held_up;
-            let mut from = KeyedHash([0; 32]);
-            while leads() && !stop.is_stopped() {
-                match self.step(&mut from).await {
+            has_warned = blocked;
+            let mut cursor = KeyedHash([0; 32]);
+            while is_leader() && !stop.is_stopped() {
+                match self.run_next_step(&mut cursor).await {
                     Ok(true) => {}
                     Ok(false) => break,
                     Err(error) => {
@@ -203,13 +203,15 @@ impl KeyRotation {
     }
 
     /// Does the next step, if there is one. Returns whether there was. `from` is the user whose credentials come next.
-    async fn step(&self, from: &mut KeyedHash) -> Result<bool, RotationStepError> {
-        if !self.keyring.holds_key() || next_step(&self.consensus.local(), *from) == RotationStep::Nothing {
+    async fn run_next_step(&self, cursor: &mut KeyedHash) -> Result<bool, RotationStepError> {
+        if !self.keyring.has_keys()
+            || next_step(&self.consensus.local_state(), *cursor) == RotationStep::Nothing
+        {
             return Ok(false);
         }
         // The last committed command may not be applied on this node yet.
         let state = self.consensus.read(Consistency::Linearizable).await?;
-        match next_step(&state, *from) {
+        match next_step(&state, *cursor) {
             RotationStep::Nothing => Ok(false),
             RotationStep::Rotate => {
                 let generation = self.rotate(Actor::Realm).await?;
@@ -221,14 +223,14 @@ impl KeyRotation {
             }
             RotationStep::Reseal(value, sealing) => self.reseal(&value, sealing).await,
             RotationStep::ResealCredentials(stale, sealing) => {
-                *from = stale.last().map_or(*from, |(subject, _)| *subject);
+                *cursor = stale.last().map_or(*cursor, |(subject, _)| *subject);
                 self.reseal_credentials(&stale, sealing).await
             }
         }
     }
 
     async fn reseal(&self, value: &SealedValue<'_>, sealing: u32) -> Result<bool, RotationStepError> {
-        let new = self.seal_anew(value)?;
+        let new = self.reencrypt(value)?;
         if new.generation() != Some(sealing) {
             // This node is still receiving the key that encrypts new values.
             return Ok(false);
@@ -249,7 +251,7 @@ impl KeyRotation {
         for &(subject, Credential { id, content, .. }) in stale {
             let context = Credential::context(subject, *id);
             let content =
-                self.seal_anew(&SealedValue { purpose: KeyPurpose::Credential, context, sealed: content })?;
+                self.reencrypt(&SealedValue { purpose: KeyPurpose::Credential, context, sealed: content })?;
             if content.generation() != Some(sealing) {
                 return Ok(false);
             }
@@ -258,9 +260,9 @@ impl KeyRotation {
         self.commit(Actor::Realm, Action::ResealCredentials(resealed)).await.map(|()| true)
     }
 
-    fn seal_anew(&self, value: &SealedValue<'_>) -> Result<Sealed, VaultError> {
-        let clear = self.keyring.open(value.purpose, &value.context, value.sealed)?;
-        self.keyring.seal(value.purpose, &value.context, &clear)
+    fn reencrypt(&self, value: &SealedValue<'_>) -> Result<Sealed, VaultError> {
+        let plaintext = self.keyring.open(value.purpose, &value.context, value.sealed)?;
+        self.keyring.seal(value.purpose, &value.context, &plaintext)
     }
 }
 
@@ -275,17 +277,17 @@ enum RotationStep<'a> {
     ResealCredentials(Vec<(KeyedHash, &'a Credential)>, u32),
 }
 
-fn next_step(state: &RealmState, from: KeyedHash) -> RotationStep<'_> {
+fn next_step(state: &RealmState, cursor: KeyedHash) -> RotationStep<'_> {
     let Some(keys) = state.keys().filter(|keys| keys.next.is_none()) else { return RotationStep::Nothing };
     if keys.due && keys.has_room() {
         return RotationStep::Rotate;
     }
-    let is_stale = |sealed: &Sealed| sealed.generation().is_some_and(|of| of < keys.sealing);
+    let is_stale = |sealed: &Sealed| sealed.generation().is_some_and(|generation| generation < keys.sealing);
     if let Some(value) = state.sealed_values().find(|value| is_stale(value.sealed)) {
         return RotationStep::Reseal(value, keys.sealing);
     }
     let stale: Vec<_> =
-        state.stale_credentials(keys.sealing, from).take(ResealedCredential::BATCH_SIZE).collect();
+        state.stale_credentials(keys.sealing, cursor).take(ResealedCredential::BATCH_SIZE).collect();
     if stale.is_empty() {
         RotationStep::Nothing
     } else {
@@ -294,12 +296,12 @@ fn next_step(state: &RealmState, from: KeyedHash) -> RotationStep<'_> {
 }
 
 /// Whether a new key is due but cannot be created before an older one is deleted.
-fn is_held_up(state: &RealmState) -> bool {
+fn is_blocked(state: &RealmState) -> bool {
     state.keys().is_some_and(|keys| keys.due && !keys.has_room())
 }
 
-fn holders(state: &RealmState) -> Result<Vec<(NodeId, WrapPublicKey)>, VaultError> {
-    let holders = state.staying_key_holders().into_iter();
+fn holder_public_keys(state: &RealmState) -> Result<Vec<(NodeId, WrapPublicKey)>, VaultError> {
+    let holders = state.active_key_holders().into_iter();
     let public = |node| {
         let bytes = state.instance(node).map(|instance| &instance.wrap_key);
         // The key was valid when the node was admitted.

@@ -93,8 +93,8 @@ pub enum SealedFileError {
     #[error(transparent)]
     TooOld(#[from] RealmTooOldError),
     /// The file has other contents than the caller wants.
-    #[error("{code}: it contains {found}, not {wanted}", code = ErrorCode::FileVersion)]
-    WrongKind { found: SealedFileKind, wanted: SealedFileKind },
+    #[error("{code}: it contains {found}, not {expected}", code = ErrorCode::FileVersion)]
+    WrongKind { found: SealedFileKind, expected: SealedFileKind },
     #[error("{code}: its header is damaged: {0}", code = ErrorCode::FileDamaged)]
     Header(CodecError),
     #[error("{code}: its header would be {0} bytes long", code = ErrorCode::FileDamaged)]
@@ -123,7 +123,7 @@ pub enum SealedFileError {
 }
 
 /// All bytes up to the end of the header.
-fn preamble(header: &SealedFileHeader) -> Result<Vec<u8>, CodecError> {
+fn encode_preamble(header: &SealedFileHeader) -> Result<Vec<u8>, CodecError> {
     let header = codec::encode(HEADER_KIND, header)?;
     let length = u32::try_from(header.len()).unwrap_or(u32::MAX);
     Ok([MAGIC.as_slice(), &FORMAT_VERSION.to_be_bytes(), &length.to_be_bytes(), &header].concat())
@@ -143,21 +143,21 @@ impl<R: Read> SealedFile<R> {
     /// The input is not a sealed file, has another format, or is damaged.
     pub fn read(mut input: R) -> Result<Self, SealedFileError> {
         let mut magic = [0; MAGIC.len()];
-        exactly(&mut input, &mut magic, SealedFileError::NotSealed)?;
+        read_exact_or(&mut input, &mut magic, SealedFileError::NotSealed)?;
         if magic != MAGIC {
             return Err(SealedFileError::NotSealed);
         }
         let mut format = [0; 2];
-        exactly(&mut input, &mut format, SealedFileError::Truncated(0))?;
+        read_exact_or(&mut input, &mut format, SealedFileError::Truncated(0))?;
         if format != FORMAT_VERSION.to_be_bytes() {
             return Err(SealedFileError::Format(u16::from_be_bytes(format)));
         }
         let mut length = [0; 4];
-        exactly(&mut input, &mut length, SealedFileError::Truncated(0))?;
+        read_exact_or(&mut input, &mut length, SealedFileError::Truncated(0))?;
         let size = u32::from_be_bytes(length);
-        let fits = usize::try_from(size).ok().filter(|size| *size <= MAX_HEADER_BYTES);
-        let mut envelope = vec![0; fits.ok_or(SealedFileError::HeaderSize(size))?];
-        exactly(&mut input, &mut envelope, SealedFileError::Truncated(0))?;
+        let checked_size = usize::try_from(size).ok().filter(|size| *size <= MAX_HEADER_BYTES);
+        let mut envelope = vec![0; checked_size.ok_or(SealedFileError::HeaderSize(size))?];
+        read_exact_or(&mut input, &mut envelope, SealedFileError::Truncated(0))?;
         let header = codec::decode(HEADER_KIND, &envelope).map_err(SealedFileError::Header)?;
         let preamble = [magic.as_slice(), &format, &length, &envelope].concat();
         Ok(Self { header, preamble, input })
@@ -172,34 +172,38 @@ impl<R: Read> SealedFile<R> {
     ///
     /// # Errors
     /// The secret is wrong.
-    pub fn key(&self, secret: RecipientSecret) -> Result<WrapKey, SealedFileError> {
-        self.header.recipient.key(secret)
+    pub fn private_key(&self, secret: RecipientSecret) -> Result<WrapKey, SealedFileError> {
+        self.header.recipient.private_key(secret)
     }
 
-    /// Opens the file with the key of [`SealedFile::key`].
+    /// Opens the file with the key of [`SealedFile::private_key`].
     ///
     /// # Errors
     /// The file is cut short or damaged, or has other contents than `wanted`.
     pub fn open(
         mut self,
         key: &WrapKey,
-        wanted: SealedFileKind,
+        expected: SealedFileKind,
     ) -> Result<PlaintextReader<R>, SealedFileError> {
         let found = self.header.contents;
-        if found != wanted {
-            return Err(SealedFileError::WrongKind { found, wanted });
+        if found != expected {
+            return Err(SealedFileError::WrongKind { found, expected });
         }
         let mut encapped = [0; 32];
-        exactly(&mut self.input, &mut encapped, SealedFileError::Truncated(0))?;
+        read_exact_or(&mut self.input, &mut encapped, SealedFileError::Truncated(0))?;
         let stream = key.open_stream(&self.preamble, &encapped).map_err(|_| SealedFileError::Damaged(0))?;
         Ok(PlaintextReader::new(self.input, stream))
     }
 }
 
 /// Fills the buffer. An earlier end of the input gives the error `short`.
-fn exactly(input: &mut impl Read, buffer: &mut [u8], short: SealedFileError) -> Result<(), SealedFileError> {
+fn read_exact_or(
+    input: &mut impl Read,
+    buffer: &mut [u8],
+    eof_error: SealedFileError,
+) -> Result<(), SealedFileError> {
     input.read_exact(buffer).map_err(|error| match error.kind() {
-        io::ErrorKind::UnexpectedEof => short,
+        io::ErrorKind::UnexpectedEof => eof_error,
         _ => SealedFileError::Io(error),
     })
 }

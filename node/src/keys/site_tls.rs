@@ -12,7 +12,7 @@ use crate::keys::pkcs12::Pkcs12;
 use arc_swap::{ArcSwap, ArcSwapOption};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::PeerIdentity;
-use passquorum_text::{CertificateFile, plain_pem};
+use passquorum_text::{CertificateFile, normalize_pem};
 use rustls::crypto::ring;
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
@@ -32,8 +32,8 @@ pub const JOIN_SERVER_NAME: &str = "join.passquorum";
 #[derive(Debug, thiserror::Error)]
 pub enum SiteTlsError {
     /// The certificate or the key is not valid.
-    #[error("{what} cannot be used for TLS: {message}")]
-    Certificate { what: String, message: String },
+    #[error("{label} cannot be used for TLS: {message}")]
+    Certificate { label: String, message: String },
     #[error("{0} has expired or is not valid yet; check its dates and this node's clock")]
     NotValidNow(PathBuf),
     #[error(transparent)]
@@ -49,11 +49,11 @@ pub struct SiteTls {
 
 struct ReloadableCertificate {
     files: SiteCertificate,
-    used: ArcSwap<CertifiedKey>,
+    active: ArcSwap<CertifiedKey>,
     /// The contents of the files when they were last read.
-    read: Mutex<CertificateFileContents>,
+    last_contents: Mutex<CertificateFileContents>,
     /// A certificate from the files that is not valid now, while the one in use is.
-    waiting: ArcSwapOption<CertifiedKey>,
+    pending: ArcSwapOption<CertifiedKey>,
 }
 
 #[derive(PartialEq, Eq)]
@@ -76,17 +76,20 @@ impl SiteTls {
         key_pem: &str,
         site: Option<&SiteCertificate>,
     ) -> Result<Arc<Self>, SiteTlsError> {
-        let node =
-            ArcSwap::new(certified("the node's certificate", chain_pem.as_bytes(), key_pem.as_bytes())?);
+        let node = ArcSwap::new(parse_certified_key(
+            "the node's certificate",
+            chain_pem.as_bytes(),
+            key_pem.as_bytes(),
+        )?);
         let site = site
             .map(|files| {
                 let content = CertificateFileContents::read(files)?;
-                let used = ArcSwap::new(content.certified(files)?);
+                let active = ArcSwap::new(content.to_certified_key(files)?);
                 Ok::<_, SiteTlsError>(ReloadableCertificate {
                     files: files.clone(),
-                    used,
-                    read: Mutex::new(content),
-                    waiting: ArcSwapOption::empty(),
+                    active,
+                    last_contents: Mutex::new(content),
+                    pending: ArcSwapOption::empty(),
                 })
             })
             .transpose()?;
@@ -94,23 +97,23 @@ impl SiteTls {
     }
 
     /// The TLS settings of the listener.
-    pub fn config(self: &Arc<Self>) -> Result<Arc<rustls::ServerConfig>, SiteTlsError> {
-        let bad = |error: rustls::Error| SiteTlsError::Certificate {
-            what: "TLS 1.2 and 1.3".to_owned(),
+    pub fn server_config(self: &Arc<Self>) -> Result<Arc<rustls::ServerConfig>, SiteTlsError> {
+        let to_error = |error: rustls::Error| SiteTlsError::Certificate {
+            label: "TLS 1.2 and 1.3".to_owned(),
             message: error.to_string(),
         };
         let mut config = rustls::ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_protocol_versions(&[&rustls::version::TLS13, &rustls::version::TLS12])
-            .map_err(bad)?
+            .map_err(to_error)?
             .with_no_client_auth()
             .with_cert_resolver(Arc::clone(self) as _);
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
-        config.ticketer = ring::Ticketer::new().map_err(bad)?;
+        config.ticketer = ring::Ticketer::new().map_err(to_error)?;
         Ok(Arc::new(config))
     }
 
     /// Presents a renewed certificate of the node, starting with the next handshake.
-    pub fn put_in_use(&self, node: Arc<CertifiedKey>) {
+    pub fn set_node_certificate(&self, node: Arc<CertifiedKey>) {
         self.node.store(node);
     }
 
@@ -119,63 +122,63 @@ impl SiteTls {
     pub fn reload(&self, now: Timestamp) -> Result<bool, SiteTlsError> {
         let Some(site) = &self.site else { return Ok(false) };
         let content = CertificateFileContents::read(&site.files)?;
-        let mut read = site.read.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_new = *read != content;
+        let mut last_contents = site.last_contents.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_new = *last_contents != content;
         if is_new {
-            *read = content;
-            site.waiting.store(None);
-            site.waiting.store(Some(read.certified(&site.files)?));
+            *last_contents = content;
+            site.pending.store(None);
+            site.pending.store(Some(last_contents.to_certified_key(&site.files)?));
         }
-        let Some(next) = site.waiting.load_full() else { return Ok(false) };
+        let Some(next) = site.pending.load_full() else { return Ok(false) };
         let is_valid = |key: &CertifiedKey| {
             key.cert
                 .first()
                 .and_then(validity_of)
-                .is_some_and(|valid| (valid.from..=valid.until).contains(&now))
+                .is_some_and(|validity| (validity.from..=validity.until).contains(&now))
         };
-        if !is_valid(&next) && is_valid(&site.used.load()) {
+        if !is_valid(&next) && is_valid(&site.active.load()) {
             return if is_new {
                 Err(SiteTlsError::NotValidNow(site.files.certificate.clone()))
             } else {
                 Ok(false)
             };
         }
-        site.waiting.store(None);
-        site.used.store(next);
+        site.pending.store(None);
+        site.active.store(next);
         Ok(true)
     }
 
     /// Whether the node's certificate has the name by which load balancers recognise nodes.
     #[must_use]
-    pub fn shows_shared_name(&self) -> bool {
-        self.node.load().cert.first().is_some_and(|own| PeerIdentity::has_shared_name(own))
+    pub fn has_shared_name(&self) -> bool {
+        self.node.load().cert.first().is_some_and(|certificate| PeerIdentity::has_shared_name(certificate))
     }
 
     /// Whether the site's files hold a certificate that is not in use, because it is not valid now.
     #[must_use]
     pub fn has_unused_certificate(&self) -> bool {
-        self.site.as_ref().is_some_and(|site| site.waiting.load().is_some())
+        self.site.as_ref().is_some_and(|site| site.pending.load().is_some())
     }
 
     /// When the certificate for browsers expires.
     #[must_use]
-    pub fn ends_at(&self) -> Option<Timestamp> {
-        self.validity().map(|valid| valid.until)
+    pub fn expires_at(&self) -> Option<Timestamp> {
+        self.validity().map(|validity| validity.until)
     }
 
     /// The validity of the certificate for browsers.
     #[must_use]
     pub fn validity(&self) -> Option<ValidityPeriod> {
-        let used = self.site.as_ref().map_or_else(|| self.node.load_full(), |site| site.used.load_full());
-        validity_of(used.cert.first()?)
+        let active = self.site.as_ref().map_or_else(|| self.node.load_full(), |site| site.active.load_full());
+        validity_of(active.cert.first()?)
     }
 }
 
 impl ResolvesServerCert for SiteTls {
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        let joins = hello.server_name() == Some(JOIN_SERVER_NAME);
-        let site = self.site.as_ref().filter(|_| !joins);
-        Some(site.map_or_else(|| self.node.load_full(), |site| site.used.load_full()))
+        let is_join = hello.server_name() == Some(JOIN_SERVER_NAME);
+        let site = self.site.as_ref().filter(|_| !is_join);
+        Some(site.map_or_else(|| self.node.load_full(), |site| site.active.load_full()))
     }
 }
 
@@ -187,51 +190,53 @@ impl CertificateFileContents {
         Ok(Self { chain, key: secret_file::read(&files.key)?, password: password.unwrap_or_default() })
     }
 
-    fn certified(&self, files: &SiteCertificate) -> Result<Arc<CertifiedKey>, SiteTlsError> {
-        let what = format!("the site certificate {}", files.certificate.display());
+    fn to_certified_key(&self, files: &SiteCertificate) -> Result<Arc<CertifiedKey>, SiteTlsError> {
+        let label = format!("the site certificate {}", files.certificate.display());
         let bad_key = |message| SiteTlsError::Certificate {
-            what: format!("the site key {}", files.key.display()),
+            label: format!("the site key {}", files.key.display()),
             message,
         };
         let password = secret_file::first_line(&self.password)
-            .map_err(|why| bad_key(format!("site.key_password_file: {why}")))?;
-        match Pkcs12::open(&self.key, password.expose_secret()).map_err(|why| bad_key(why.to_string()))? {
-            Some(both) if self.chain == *self.key => certified(&what, &both.certificates, &both.key),
-            Some(Pkcs12 { key, .. }) => certified(&what, &self.chain, &key),
-            None => certified(&what, &self.chain, &self.key),
+            .map_err(|error| bad_key(format!("site.key_password_file: {error}")))?;
+        match Pkcs12::open(&self.key, password.expose_secret()).map_err(|error| bad_key(error.to_string()))? {
+            Some(archive) if self.chain == *self.key => {
+                parse_certified_key(&label, &archive.certificates, &archive.key)
+            }
+            Some(Pkcs12 { key, .. }) => parse_certified_key(&label, &self.chain, &key),
+            None => parse_certified_key(&label, &self.chain, &self.key),
         }
     }
 }
 
 /// Reads a certificate with its chain, in any order and format, and its key. The key must belong to the certificate.
-pub fn certified(what: &str, chain: &[u8], key: &[u8]) -> Result<Arc<CertifiedKey>, SiteTlsError> {
-    let bad = |message: String| SiteTlsError::Certificate { what: what.to_owned(), message };
-    let read = CertificateFile::read(chain).map_err(|error| bad(error.to_string()))?;
-    let key = private_key(key).map_err(bad)?;
+pub fn parse_certified_key(label: &str, chain: &[u8], key: &[u8]) -> Result<Arc<CertifiedKey>, SiteTlsError> {
+    let to_error = |message: String| SiteTlsError::Certificate { label: label.to_owned(), message };
+    let certificates = CertificateFile::parse(chain).map_err(|error| to_error(error.to_string()))?;
+    let key = parse_private_key(key).map_err(to_error)?;
     let key = ring::default_provider().key_provider.load_private_key(key);
-    let key = key.map_err(|error| bad(format!("its private key: {error}")))?;
+    let key = key.map_err(|error| to_error(format!("its private key: {error}")))?;
     let public = key.public_key().map(|public| public.to_vec()).unwrap_or_default();
-    let chain = read.chain_of(&public).into_iter().map(CertificateDer::from).collect();
+    let chain = certificates.into_chain(&public).into_iter().map(CertificateDer::from).collect();
     let certified = CertifiedKey::new(chain, key);
     match certified.keys_match() {
         Err(rustls::Error::InconsistentKeys(rustls::InconsistentKeys::KeyMismatch)) => {
-            Err(bad("the private key does not match any of its certificates".to_owned()))
+            Err(to_error("the private key does not match any of its certificates".to_owned()))
         }
         Err(rustls::Error::InconsistentKeys(rustls::InconsistentKeys::Unknown)) | Ok(()) => {
             Ok(Arc::new(certified))
         }
-        Err(error) => Err(bad(error.to_string())),
+        Err(error) => Err(to_error(error.to_string())),
     }
 }
 
 /// Reads a private key in PEM or DER.
-fn private_key(saved: &[u8]) -> Result<PrivateKeyDer<'static>, String> {
+fn parse_private_key(bytes: &[u8]) -> Result<PrivateKeyDer<'static>, String> {
     const ENCRYPTED_KEY_ERROR: &str = "its private key is protected by a passphrase, which the node cannot enter when it starts; \
                        save the key without one, in a file of mode 600: openssl pkey -in KEY -out site.key";
-    if let Ok(key) = PrivateKeyDer::try_from(saved) {
+    if let Ok(key) = PrivateKeyDer::try_from(bytes) {
         return Ok(key.clone_key());
     }
-    let pem = Zeroizing::new(plain_pem(saved).map_err(|error| format!("its private key: {error}"))?);
+    let pem = Zeroizing::new(normalize_pem(bytes).map_err(|error| format!("its private key: {error}"))?);
     PrivateKeyDer::from_pem_slice(pem.as_bytes()).map_err(|error| {
         if pem.contains("ENCRYPTED") {
             ENCRYPTED_KEY_ERROR.to_owned()
@@ -253,14 +258,14 @@ pub(crate) mod tests {
         pair_valid(ValidityPeriod { from: Timestamp(0), until })
     }
 
-    fn pair_valid(valid: ValidityPeriod) -> (String, String) {
+    fn pair_valid(validity: ValidityPeriod) -> (String, String) {
         let realm = RealmId(uuid::Uuid::from_u128(1));
         let new = NewCa::create(realm, Timestamp(0)).unwrap();
         let key = rcgen::KeyPair::generate().unwrap();
         let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: NodeRole::Voter };
         let signer = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         let csr = signing_request(&key).unwrap();
-        (signer.sign(&csr, &identity, &[], [1; 16], valid).unwrap(), key.serialize_pem())
+        (signer.sign(&csr, &identity, &[], [1; 16], validity).unwrap(), key.serialize_pem())
     }
 
     /// Any certificate, for tests where it does not matter.
@@ -273,29 +278,32 @@ pub(crate) mod tests {
     fn a_certificate_goes_first_however_its_file_was_saved() {
         let realm = RealmId(uuid::Uuid::from_u128(1));
         let authority = NewCa::create(realm, Timestamp(0)).unwrap().certificate;
-        let (own, key) = pair(Timestamp(60_000));
-        let parts = CertificateFile::read(format!("{own}{authority}").as_bytes()).unwrap();
+        let (certificate, key) = pair(Timestamp(60_000));
+        let parts = CertificateFile::parse(format!("{certificate}{authority}").as_bytes()).unwrap();
         let der: Vec<u8> = parts.der.concat();
-        for (form, saved) in [
-            ("in order", format!("{own}{authority}").into_bytes()),
-            ("the authority first", format!("{authority}{own}").into_bytes()),
-            ("joined without a line end", format!("{}{authority}", own.trim()).into_bytes()),
-            ("with a byte order mark", format!("\u{feff}{own}{authority}").into_bytes()),
-            ("with its key", format!("{key}{own}{authority}").into_bytes()),
+        for (form, bytes) in [
+            ("in order", format!("{certificate}{authority}").into_bytes()),
+            ("the authority first", format!("{authority}{certificate}").into_bytes()),
+            ("joined without a line end", format!("{}{authority}", certificate.trim()).into_bytes()),
+            ("with a byte order mark", format!("\u{feff}{certificate}{authority}").into_bytes()),
+            ("with its key", format!("{key}{certificate}{authority}").into_bytes()),
             ("DER", der),
         ] {
-            let used = certified("it", &saved, key.as_bytes()).unwrap();
-            let used: Vec<Vec<u8>> = used.cert.iter().map(|one| one.to_vec()).collect();
-            assert_eq!(used, parts.der, "{form}");
+            let active = parse_certified_key("it", &bytes, key.as_bytes()).unwrap();
+            let active: Vec<Vec<u8>> = active.cert.iter().map(|one| one.to_vec()).collect();
+            assert_eq!(active, parts.der, "{form}");
         }
         let joined = format!("\u{feff}{}", key.replace('\n', ""));
-        assert!(certified("it", own.as_bytes(), joined.as_bytes()).is_ok(), "a key on one line");
+        assert!(
+            parse_certified_key("it", certificate.as_bytes(), joined.as_bytes()).is_ok(),
+            "a key on one line"
+        );
         let refused = |chain: &str, key: &str| {
-            certified("it", chain.as_bytes(), key.as_bytes()).unwrap_err().to_string()
+            parse_certified_key("it", chain.as_bytes(), key.as_bytes()).unwrap_err().to_string()
         };
         assert!(refused(&authority, &key).contains("the private key does not match any of its certificates"));
         assert!(refused("", &key).contains("it contains no certificate"));
-        assert!(refused(&own, &key.replace("PRIVATE", "ENCRYPTED PRIVATE")).contains("openssl pkey"));
+        assert!(refused(&certificate, &key.replace("PRIVATE", "ENCRYPTED PRIVATE")).contains("openssl pkey"));
     }
 
     /// Opens a PKCS#12 file that OpenSSL wrote, and returns the number of certificates that browsers get.
@@ -310,11 +318,11 @@ pub(crate) mod tests {
         let pfx = save("site.pfx", &std::fs::read(fixture).unwrap());
         let key_password_file = password_file.map(|content| save("password", content));
         let files = SiteCertificate { certificate: pfx.clone(), key: pfx, key_password_file };
-        let used = CertificateFileContents::read(&files)
+        let active = CertificateFileContents::read(&files)
             .unwrap()
-            .certified(&files)
+            .to_certified_key(&files)
             .map_err(|error| error.to_string())?;
-        Ok(used.cert.len())
+        Ok(active.cert.len())
     }
 
     #[test]
@@ -343,7 +351,7 @@ pub(crate) mod tests {
     }
 
     #[test]
-    fn changed_files_are_used_once_they_fit_together_and_bad_ones_are_told_once() {
+    fn changed_files_are_reloaded_only_when_valid() {
         const MINUTE: u64 = 60_000;
         let folder = tempfile::tempdir().unwrap();
         let files = SiteCertificate {
@@ -358,17 +366,17 @@ pub(crate) mod tests {
         write(&pair(Timestamp(MINUTE)));
         let (chain, key) = pair(Timestamp(5 * MINUTE));
         let tls = SiteTls::open(&chain, &key, Some(&files)).unwrap();
-        assert_eq!(tls.ends_at(), Some(Timestamp(MINUTE)));
+        assert_eq!(tls.expires_at(), Some(Timestamp(MINUTE)));
         assert!(!tls.reload(Timestamp(0)).unwrap());
 
         let next = pair(Timestamp(2 * MINUTE));
         secret_file::write(&files.certificate, next.0.as_bytes()).unwrap();
         assert!(tls.reload(Timestamp(0)).is_err(), "the key is still the old one's");
         assert!(!tls.reload(Timestamp(0)).unwrap());
-        assert_eq!(tls.ends_at(), Some(Timestamp(MINUTE)));
+        assert_eq!(tls.expires_at(), Some(Timestamp(MINUTE)));
         write(&next);
         assert!(tls.reload(Timestamp(0)).unwrap());
-        assert_eq!(tls.ends_at(), Some(Timestamp(2 * MINUTE)));
+        assert_eq!(tls.expires_at(), Some(Timestamp(2 * MINUTE)));
 
         let now = Timestamp(MINUTE + 1000);
         write(&pair(Timestamp(MINUTE)));
@@ -376,8 +384,8 @@ pub(crate) mod tests {
         assert!(!tls.reload(now).unwrap());
         write(&pair_valid(ValidityPeriod { from: Timestamp(2 * MINUTE), until: Timestamp(9 * MINUTE) }));
         assert!(matches!(tls.reload(now), Err(SiteTlsError::NotValidNow(_))));
-        assert_eq!(tls.ends_at(), Some(Timestamp(2 * MINUTE)));
+        assert_eq!(tls.expires_at(), Some(Timestamp(2 * MINUTE)));
         assert!(tls.reload(Timestamp(2 * MINUTE)).unwrap(), "it is used once its time has come");
-        assert_eq!(tls.ends_at(), Some(Timestamp(9 * MINUTE)));
+        assert_eq!(tls.expires_at(), Some(Timestamp(9 * MINUTE)));
     }
 }

@@ -17,14 +17,14 @@ pub struct TokenSecret(Zeroizing<String>);
 impl TokenSecret {
     /// Generates a secret.
     #[must_use]
-    pub fn draw(entropy: &dyn Entropy) -> Self {
+    pub fn generate(entropy: &dyn Entropy) -> Self {
         let mut bytes = Zeroizing::new([0; 32]);
         entropy.fill(bytes.as_mut_slice());
         Self(Zeroizing::new(URL_SAFE_NO_PAD.encode(bytes.as_slice())))
     }
 
     fn parse(text: &str) -> Result<Self, ParseTokenError> {
-        bytes32(text)?;
+        decode_32_bytes(text)?;
         Ok(Self(Zeroizing::new(text.to_owned())))
     }
 
@@ -61,7 +61,7 @@ impl JoinTokenText {
         let parts: Vec<&str> = text.trim().split('.').collect();
         let ["pq1", id, secret, pin] = parts.as_slice() else { return Err(ParseTokenError) };
         let id = JoinTokenId(uuid::Uuid::try_parse(id).map_err(|_| ParseTokenError)?);
-        Ok(Self { id, secret: TokenSecret::parse(secret)?, pin: bytes32(pin)? })
+        Ok(Self { id, secret: TokenSecret::parse(secret)?, pin: decode_32_bytes(pin)? })
     }
 
     /// The text of the token, which contains the secret.
@@ -78,7 +78,7 @@ pub fn reveal_api_token(id: ApiTokenId, secret: &TokenSecret) -> String {
     format!("pqa1.{}.{}", id.0.simple(), secret.0.as_str())
 }
 
-fn bytes32(text: &str) -> Result<[u8; 32], ParseTokenError> {
+fn decode_32_bytes(text: &str) -> Result<[u8; 32], ParseTokenError> {
     let bytes = Zeroizing::new(URL_SAFE_NO_PAD.decode(text).map_err(|_| ParseTokenError)?);
     bytes.as_slice().try_into().map_err(|_| ParseTokenError)
 }
@@ -91,7 +91,7 @@ mod tests {
     #[test]
     fn a_token_reads_back_and_prints_nothing_of_its_secret() {
         let id = JoinTokenId(uuid::Uuid::from_u128(9));
-        let token = JoinTokenText { id, secret: TokenSecret::draw(&SystemEntropy), pin: [3; 32] };
+        let token = JoinTokenText { id, secret: TokenSecret::generate(&SystemEntropy), pin: [3; 32] };
         let text = token.reveal();
         assert_eq!(JoinTokenText::parse(&format!(" {text}\n")), Ok(token.clone()));
         assert!(format!("{token:?}").contains("TokenSecret(..)"));

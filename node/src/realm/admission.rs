@@ -11,7 +11,7 @@ use crate::keys::token::{JoinTokenText, TokenSecret, reveal_api_token};
 use async_trait::async_trait;
 use passquorum_domain::ports::{
     AdmissionError, Clock, Consensus, Consistency, Entropy, JoinGrant, JoinRequest, MembershipError,
-    NodeAdmission, ProposeError, ReadError, Vault, VaultError, fresh_uuid,
+    NodeAdmission, ProposeError, ReadError, Vault, VaultError, random_uuid,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -55,46 +55,49 @@ impl RealmAdmission {
         actor: Actor,
         action: Action,
     ) -> Result<Result<CommandEffect, Rejection>, ProposeError> {
-        self.propose_noted(actor, action, None).await
+        self.propose_with_detail(actor, action, None).await
     }
 
     /// Does the same with an encrypted note for the audit.
-    async fn propose_noted(
+    async fn propose_with_detail(
         &self,
         actor: Actor,
         action: Action,
         detail: Option<Sealed>,
     ) -> Result<Result<CommandEffect, Rejection>, ProposeError> {
         let at = self.clock.now();
-        let request = RequestId::internal(at, fresh_uuid(self.entropy.as_ref()));
+        let request = RequestId::internal(at, random_uuid(self.entropy.as_ref()));
         self.consensus.propose(Command { request, at, actor, detail, action }).await
     }
 
-    async fn state(&self) -> Result<Arc<RealmState>, AdmissionError> {
-        let read = self.consensus.read(Consistency::Linearizable).await;
-        read.map_err(|error| match error {
+    async fn read_state(&self) -> Result<Arc<RealmState>, AdmissionError> {
+        let result = self.consensus.read(Consistency::Linearizable).await;
+        result.map_err(|error| match error {
             ReadError::NoQuorum => ProposeError::NoQuorum.into(),
             ReadError::Busy => ProposeError::Busy.into(),
         })
     }
 
     /// Creates a join token, and the record that the realm stores of it.
-    fn fresh_token(
+    fn new_join_token(
         &self,
         state: &RealmState,
         role: NodeRole,
-        life: Span,
+        lifetime: Span,
     ) -> Result<(JoinTokenText, JoinToken), AdmissionError> {
         let realm = state.realm().ok_or(VaultError::NoKey)?;
         let pin = pin_of_pem(&realm.authority).map_err(|_| VaultError::DoesNotOpen)?;
         let entropy = self.entropy.as_ref();
-        let text =
-            JoinTokenText { id: JoinTokenId(fresh_uuid(entropy)), secret: TokenSecret::draw(entropy), pin };
+        let text = JoinTokenText {
+            id: JoinTokenId(random_uuid(entropy)),
+            secret: TokenSecret::generate(entropy),
+            pin,
+        };
         let token = JoinToken {
             id: text.id,
             secret: self.keyring.keyed_hash(KeyPurpose::Token, text.secret.as_bytes())?,
             role,
-            expires_at: self.clock.now().plus(life),
+            expires_at: self.clock.now().plus(lifetime),
             used_by: None,
         };
         Ok((text, token))
@@ -110,7 +113,7 @@ impl RealmAdmission {
         node: &NewNode,
     ) -> Result<NodeId, AdmissionError> {
         loop {
-            let wrap = self.wrap(role, node)?;
+            let wrap = self.wrap_keys(role, node)?;
             let generation = wrap.as_ref().map(|wrap| wrap.generation);
             let admit = AdmitNode { token, secret, node: node.clone(), wrap };
             match (
@@ -119,18 +122,19 @@ impl RealmAdmission {
             ) {
                 (Ok(CommandEffect::Admitted(node)), _) => return Ok(node),
                 (Err(Rejection::KeysChanged), Some(generation)) => {
-                    let moved_on = timeout(KEY_WAIT_TIMEOUT, self.keyring.moved_on_from(generation)).await;
-                    moved_on.map_err(|_| ProposeError::Busy)?;
+                    let result =
+                        timeout(KEY_WAIT_TIMEOUT, self.keyring.wait_for_generation_change(generation)).await;
+                    result.map_err(|_| ProposeError::Busy)?;
                 }
                 (outcome, _) => {
-                    done(outcome)?;
-                    return Err(bad("request", "the cluster gave an unexpected answer".to_owned()));
+                    map_rejection(outcome)?;
+                    return Err(bad_request("request", "the cluster gave an unexpected answer".to_owned()));
                 }
             }
         }
     }
 
-    fn wrap(
+    fn wrap_keys(
         &self,
         role: NodeRole,
         node: &NewNode,
@@ -138,63 +142,71 @@ impl RealmAdmission {
         if !role.holds_keys() {
             return Ok(None);
         }
-        let bad = || bad("node.wrap_key", "this is not an X25519 public key".to_owned());
-        let public = WrapPublicKey::from_bytes(&node.wrap_key).ok_or_else(bad)?;
+        let invalid_key = || bad_request("node.wrap_key", "this is not an X25519 public key".to_owned());
+        let public = WrapPublicKey::from_bytes(&node.wrap_key).ok_or_else(invalid_key)?;
         match self.keyring.wrap_for(&public) {
             Ok(wrap) => Ok(Some(wrap)),
             Err(VaultError::NoKey) => Err(VaultError::NoKey.into()),
-            Err(VaultError::DoesNotOpen) => Err(bad()),
+            Err(VaultError::DoesNotOpen) => Err(invalid_key()),
         }
     }
 }
 
-fn bad(field: &'static str, message: String) -> AdmissionError {
+fn bad_request(field: &'static str, message: String) -> AdmissionError {
     AdmissionError::BadRequest { field, message }
 }
 
-fn done<T>(outcome: Result<T, Rejection>) -> Result<T, AdmissionError> {
+fn map_rejection<T>(outcome: Result<T, Rejection>) -> Result<T, AdmissionError> {
     outcome.map_err(|rejection| match rejection {
         Rejection::TokenInvalid => AdmissionError::TokenInvalid,
-        other => bad("request", other.to_string()),
+        other => bad_request("request", other.to_string()),
     })
 }
 
-fn check(node: &NewNode, level: FeatureLevel) -> Result<(), AdmissionError> {
+fn validate_node(node: &NewNode, level: FeatureLevel) -> Result<(), AdmissionError> {
     let name = node.name.trim();
     if name.is_empty() || name.chars().nth(100).is_some() || name.chars().any(char::is_control) {
-        return Err(bad("node.name", "use 1 to 100 characters, none of them control characters".to_owned()));
+        return Err(bad_request(
+            "node.name",
+            "use 1 to 100 characters, none of them control characters".to_owned(),
+        ));
     }
     if let Err(error) = node.cluster_address.parse::<crate::config::HostPort>() {
-        return Err(bad("node.cluster_address", error.to_string()));
+        return Err(bad_request("node.cluster_address", error.to_string()));
     }
     match node.site_url.parse::<crate::config::SiteUrl>() {
-        Ok(url) if url.needs() <= level => Ok(()),
-        Ok(_) => {
-            Err(bad("node.site_url", "a path needs feature level 8; finish the upgrade first".to_owned()))
-        }
-        Err(error) => Err(bad("node.site_url", error.to_string())),
+        Ok(url) if url.required_level() <= level => Ok(()),
+        Ok(_) => Err(bad_request(
+            "node.site_url",
+            "a path needs feature level 8; finish the upgrade first".to_owned(),
+        )),
+        Err(error) => Err(bad_request("node.site_url", error.to_string())),
     }
 }
 
 #[async_trait]
 impl NodeAdmission for RealmAdmission {
-    async fn admit(&self, request: JoinRequest, supports: FeatureLevel) -> Result<JoinGrant, AdmissionError> {
+    async fn admit(
+        &self,
+        request: JoinRequest,
+        supported_level: FeatureLevel,
+    ) -> Result<JoinGrant, AdmissionError> {
         let token = JoinTokenText::parse(&request.token).map_err(|_| AdmissionError::TokenInvalid)?;
         let secret = self.keyring.keyed_hash(KeyPurpose::Token, token.secret.as_bytes())?;
-        let state = self.state().await?;
-        let known = state.join_token(token.id).filter(|known| known.secret.matches(&secret));
-        let role = known.ok_or(AdmissionError::TokenInvalid)?.role;
+        let state = self.read_state().await?;
+        let stored = state.join_token(token.id).filter(|stored| stored.secret.matches(&secret));
+        let role = stored.ok_or(AdmissionError::TokenInvalid)?.role;
         // Checked only now, so that a caller without a valid token learns nothing.
         let level = state.level();
-        if supports < level {
-            return Err(AdmissionError::ProgramTooOld { level, supports });
+        if supported_level < level {
+            return Err(AdmissionError::ProgramTooOld { level, supports: supported_level });
         }
-        check(&request.node, level)?;
+        validate_node(&request.node, level)?;
         let realm = state.realm().ok_or(VaultError::NoKey)?;
-        self.wrap(role, &request.node)?;
+        self.wrap_keys(role, &request.node)?;
         let NewNode { cluster_address, site_url, .. } = &request.node;
         let sign = |node| {
-            let signed = self.certifier.sign(
+            let signed = self.certifier.sign_for(
                 &state,
                 &CertificateSubject { node, role, cluster_address, site_url },
                 &request.csr,
@@ -202,20 +214,20 @@ impl NodeAdmission for RealmAdmission {
             signed.map_err(|error| match error {
                 CertifyError::Vault(error) => error.into(),
                 CertifyError::Ca(CaError::BadRequest(_)) | CertifyError::Request(_) => {
-                    bad("csr", error.to_string())
+                    bad_request("csr", error.to_string())
                 }
-                CertifyError::Ca(_) => bad("node", error.to_string()),
+                CertifyError::Ca(_) => bad_request("node", error.to_string()),
             })
         };
         // A trial signature first, so that a bad request does not use the token up.
         sign(NodeId(0))?;
         let address = request.node.cluster_address.clone();
         let node = self.register(token.id, secret, role, &request.node).await?;
-        let SignedCertificate { certificate, until } = sign(node)?;
-        let certify = Action::CertifyNode { node, until };
+        let SignedCertificate { certificate, expires_at } = sign(node)?;
+        let certify = Action::CertifyNode { node, until: expires_at };
         // The token is used up now. An error saying that nothing was changed would make the caller try again with it.
         let certified = self.propose(Actor::JoinToken(token.id), certify).await;
-        done(certified.map_err(|_| ProposeError::Unknown)?)?;
+        map_rejection(certified.map_err(|_| ProposeError::Unknown)?)?;
         if let Err(error) = self.learners.add_learner(node, &address).await {
             // The leader adds registered nodes to the membership by itself.
             tracing::warn!(%node, %error, "admitted a node, but could not add it to the cluster yet; the leader will");
@@ -228,11 +240,11 @@ impl NodeAdmission for RealmAdmission {
         &self,
         actor: Actor,
         role: NodeRole,
-        life: Span,
+        lifetime: Span,
     ) -> Result<String, AdmissionError> {
-        let state = self.state().await?;
-        let (text, token) = self.fresh_token(&state, role, life)?;
-        done(self.propose(actor, Action::CreateJoinToken(token)).await?)?;
+        let state = self.read_state().await?;
+        let (text, token) = self.new_join_token(&state, role, lifetime)?;
+        map_rejection(self.propose(actor, Action::CreateJoinToken(token)).await?)?;
         Ok(text.reveal())
     }
 
@@ -240,15 +252,15 @@ impl NodeAdmission for RealmAdmission {
         &self,
         actor: Actor,
         replaces: NodeId,
-        life: Span,
+        lifetime: Span,
     ) -> Result<String, AdmissionError> {
-        let state = self.state().await?;
+        let state = self.read_state().await?;
         let instance = state.instance(replaces).filter(|instance| instance.is_active());
         let role = instance.ok_or(MembershipError::NoSuchNode(replaces))?.role;
-        let (text, token) = self.fresh_token(&state, role, life)?;
+        let (text, token) = self.new_join_token(&state, role, lifetime)?;
         match self.propose(actor, Action::CreateReplacement { token, replaces }).await? {
             Err(Rejection::NotFound) => Err(MembershipError::NoSuchNode(replaces).into()),
-            outcome => done(outcome).map(|_| text.reveal()),
+            outcome => map_rejection(outcome).map(|_| text.reveal()),
         }
     }
 
@@ -257,19 +269,19 @@ impl NodeAdmission for RealmAdmission {
         actor: Actor,
         name: &str,
         scopes: BTreeSet<ApiScope>,
-        life: Option<Span>,
+        lifetime: Option<Span>,
     ) -> Result<String, AdmissionError> {
-        let id = ApiTokenId(fresh_uuid(self.entropy.as_ref()));
-        let secret = TokenSecret::draw(self.entropy.as_ref());
+        let id = ApiTokenId(random_uuid(self.entropy.as_ref()));
+        let secret = TokenSecret::generate(self.entropy.as_ref());
         let token = ApiToken {
             id,
             secret: self.keyring.keyed_hash(KeyPurpose::Token, secret.as_bytes())?,
             name: name.to_owned(),
             scopes,
-            expires_at: life.map(|life| self.clock.now().plus(life)),
+            expires_at: lifetime.map(|lifetime| self.clock.now().plus(lifetime)),
         };
-        let detail = self.keyring.seal(KeyPurpose::AuditDetail, &[], token.described().as_bytes())?;
-        done(self.propose_noted(actor, Action::CreateApiToken(token), Some(detail)).await?)?;
+        let detail = self.keyring.seal(KeyPurpose::AuditDetail, &[], token.audit_description().as_bytes())?;
+        map_rejection(self.propose_with_detail(actor, Action::CreateApiToken(token), Some(detail)).await?)?;
         Ok(reveal_api_token(id, &secret))
     }
 }

@@ -63,20 +63,20 @@ pub struct RealmBundles {
 }
 
 impl BundleService for RealmBundles {
-    fn write(&self, contents: &BundledWorkflows) -> Result<String, BundleError> {
-        let state = self.consensus.local();
+    fn sign(&self, contents: &BundledWorkflows) -> Result<String, BundleError> {
+        let state = self.consensus.local_state();
         let realm = realm_of(&state)?;
-        write(contents, &realm.authority, |text| {
+        write_bundle(contents, &realm.authority, |text| {
             let signed = self.certifier.sign_text(realm, SIGNATURE_PURPOSE, text);
             signed.map_err(|error| BundleError::SigningFailed(error.to_string()))
         })
     }
 
-    fn read(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError> {
-        let state = self.consensus.local();
-        let own = signer_of_pem(&realm_of(&state)?.authority);
-        let own = own.map_err(|error| BundleError::SigningFailed(error.to_string()))?.fingerprint;
-        read(text, |signer| signer.fingerprint == own || Some(signer.fingerprint) == trusted)
+    fn verify(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError> {
+        let state = self.consensus.local_state();
+        let local = signer_of_pem(&realm_of(&state)?.authority);
+        let local = local.map_err(|error| BundleError::SigningFailed(error.to_string()))?.fingerprint;
+        read_bundle(text, |signer| signer.fingerprint == local || Some(signer.fingerprint) == trusted)
     }
 }
 
@@ -84,36 +84,36 @@ fn realm_of(state: &RealmState) -> Result<&Realm, BundleError> {
     state.realm().ok_or_else(|| BundleError::SigningFailed("there is no realm yet".to_owned()))
 }
 
-fn write(
+fn write_bundle(
     contents: &BundledWorkflows,
     certificate: &str,
     sign: impl FnOnce(&str) -> Result<Vec<u8>, BundleError>,
 ) -> Result<String, BundleError> {
-    let not_written =
+    let to_error =
         |error: crate::config_tree::SerializeTreeError| BundleError::SigningFailed(error.to_string());
     let BundledWorkflows { workflows, questions } = contents.clone();
     let contents = ContentsFile { format: FORMAT_VERSION, questions, workflows };
-    let contents = to_text(HEADER_COMMENT, &contents).map_err(not_written)? + "\n";
+    let contents = to_text(HEADER_COMMENT, &contents).map_err(to_error)? + "\n";
     let signature =
         BundleSignature { certificate: certificate.to_owned(), value: STANDARD.encode(sign(&contents)?) };
-    let signature = to_text("", &SignatureFile { signature }).map_err(not_written)?;
+    let signature = to_text("", &SignatureFile { signature }).map_err(to_error)?;
     Ok([contents, signature].concat())
 }
 
 /// Reads a bundle from a trusted signer.
-pub(crate) fn read(
+pub(crate) fn read_bundle(
     text: &str,
     is_trusted: impl FnOnce(&BundleSigner) -> bool,
 ) -> Result<SignedBundle, BundleError> {
-    let (contents, signer) = signed(text)?;
+    let (contents, signer) = verify_signature(text)?;
     if !is_trusted(&signer) {
         return Err(BundleError::UntrustedSigner(signer));
     }
-    Ok(SignedBundle { signer, contents: workflows_in(contents)? })
+    Ok(SignedBundle { signer, contents: parse_workflows(contents)? })
 }
 
 /// Parses the workflows in the signed text.
-pub(crate) fn workflows_in(contents: &str) -> Result<BundledWorkflows, BundleError> {
+pub(crate) fn parse_workflows(contents: &str) -> Result<BundledWorkflows, BundleError> {
     let unreadable = BundleError::Unreadable;
     let ContentsFile { format, questions, workflows } = from_text("its contents", contents)
         .map_err(|problem| unreadable(format!("{problem}; a newer release may have written it")))?;
@@ -122,17 +122,17 @@ pub(crate) fn workflows_in(contents: &str) -> Result<BundledWorkflows, BundleErr
             "format {format} is not known here; this program reads format {FORMAT_VERSION}"
         )));
     }
-    let is_twice = |(place, one): (usize, &Workflow)| {
-        workflows.iter().skip(place + 1).any(|other| other.is_same(one) || other.id == one.id)
+    let is_duplicate = |(index, workflow): (usize, &Workflow)| {
+        workflows.iter().skip(index + 1).any(|other| other.is_same(workflow) || other.id == workflow.id)
     };
-    if workflows.iter().enumerate().any(is_twice) {
+    if workflows.iter().enumerate().any(is_duplicate) {
         return Err(unreadable("two of its workflows are identical or have the same id".to_owned()));
     }
     Ok(BundledWorkflows { workflows, questions })
 }
 
 /// Verifies the signature and returns the signed text and the signer.
-fn signed(text: &str) -> Result<(&str, BundleSigner), BundleError> {
+fn verify_signature(text: &str) -> Result<(&str, BundleSigner), BundleError> {
     let end = text.rfind(SIGNATURE_MARKER).ok_or(BundleError::Unsigned)?;
     // The line break before the heading belongs to the signed text.
     let (contents, rest) = text.split_at(end + 1);

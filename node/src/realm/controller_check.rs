@@ -38,18 +38,18 @@ pub(crate) enum ControllerProbeResult {
 /// The routes have no guard: merge them into the router of the local socket only.
 pub(crate) fn router(directories: Arc<dyn DirectoryProvider>) -> Router {
     Router::new()
-        .route(&format!("{ROUTE_PATH}/{{id}}"), post(check))
+        .route(&format!("{ROUTE_PATH}/{{id}}"), post(check_controllers))
         .route(&format!("{ROUTE_PATH}/{{id}}/roles"), post(check_roles))
         .with_state(directories)
 }
 
-async fn check(
+async fn check_controllers(
     State(directories): State<Arc<dyn DirectoryProvider>>,
     Path(id): Path<ConnectionId>,
 ) -> Json<Vec<ControllerProbe>> {
     Json(match directories.open(id).await {
-        Ok(directory) => directory.check_each().await.into_iter().map(tried).collect(),
-        Err(error) => vec![ControllerProbe { reply: fails(&error), controller: error.dc }],
+        Ok(directory) => directory.check_controllers().await.into_iter().map(to_probe).collect(),
+        Err(error) => vec![ControllerProbe { reply: failure_result(&error), controller: error.dc }],
     })
 }
 
@@ -59,20 +59,20 @@ async fn check_roles(
     Json(groups): Json<Vec<DistinguishedName>>,
 ) -> Json<Vec<String>> {
     Json(match directories.open(id).await {
-        Ok(directory) => unproven_roles::notices(&*directory, &groups).await,
+        Ok(directory) => unproven_roles::list_notices(&*directory, &groups).await,
         Err(error) => vec![error.to_string()],
     })
 }
 
-fn tried(ControllerCheck { dc, outcome }: ControllerCheck) -> ControllerProbe {
+fn to_probe(ControllerCheck { dc, outcome }: ControllerCheck) -> ControllerProbe {
     let reply = match outcome {
         CheckOutcome::Healthy => ControllerProbeResult::Serves,
-        CheckOutcome::Failed(error) => fails(&error),
+        CheckOutcome::Failed(error) => failure_result(&error),
         CheckOutcome::Skipped => ControllerProbeResult::Skipped,
     };
     ControllerProbe { controller: dc, reply }
 }
 
-fn fails(error: &DirectoryError) -> ControllerProbeResult {
+fn failure_result(error: &DirectoryError) -> ControllerProbeResult {
     ControllerProbeResult::Fails { why: error.reason.to_string(), remedy: error.reason.remedy().to_owned() }
 }

@@ -32,8 +32,8 @@ pub struct RealmDirectories {
     consensus: Arc<dyn Consensus>,
     vault: Arc<dyn Vault>,
     demo_file: Option<PathBuf>,
-    names: Arc<DnsResolver>,
-    open: Mutex<BTreeMap<ConnectionId, CachedDirectory>>,
+    resolver: Arc<DnsResolver>,
+    cache: Mutex<BTreeMap<ConnectionId, CachedDirectory>>,
     container: Mutex<Option<CachedContainer>>,
     controller_domains: Mutex<BTreeMap<ConnectionId, Arc<ControllerDomain>>>,
 }
@@ -52,7 +52,7 @@ struct CachedContainer {
 
 /// A domain whose controllers get the password rules.
 pub struct ControllerDomain {
-    opened_for: (DomainConnection, DistinguishedName),
+    cache_key: (DomainConnection, DistinguishedName),
     pub rules: Arc<dyn StorageContainer>,
     pub breaches: Arc<dyn StorageContainer>,
     pub controllers: LdapsControllers,
@@ -65,21 +65,27 @@ impl RealmDirectories {
         consensus: Arc<dyn Consensus>,
         vault: Arc<dyn Vault>,
         demo_file: Option<PathBuf>,
-        names: DnsResolver,
+        resolver: DnsResolver,
     ) -> Self {
-        let names = Arc::new(names);
-        let (open, container, controller_domains) = Default::default();
-        Self { consensus, vault, demo_file, names, open, container, controller_domains }
+        let resolver = Arc::new(resolver);
+        let (cache, container, controller_domains) = Default::default();
+        Self { consensus, vault, demo_file, resolver, cache, container, controller_domains }
     }
 
     fn connect(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(settings) => {
                 let password = self.bind_password(connection.id, settings)?;
-                let names = Arc::clone(&self.names);
-                ldaps::open(connection.id, settings, names, password, ProfileAttributes::of(connection))
+                let resolver = Arc::clone(&self.resolver);
+                ldaps::open(
+                    connection.id,
+                    settings,
+                    resolver,
+                    password,
+                    ProfileAttributes::for_connection(connection),
+                )
             }
-            DirectoryEndpoint::Embedded => Ok(Arc::new(self.embedded(connection.id)?)),
+            DirectoryEndpoint::Embedded => Ok(Arc::new(self.open_embedded(connection.id)?)),
         }
     }
 
@@ -92,11 +98,11 @@ impl RealmDirectories {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(settings) => {
                 let password = self.bind_password(connection.id, settings)?;
-                let names = Arc::clone(&self.names);
-                container::open(realm, connection.id, settings, names, password, &mirror.container)
+                let resolver = Arc::clone(&self.resolver);
+                container::open(realm, connection.id, settings, resolver, password, &mirror.container)
             }
             DirectoryEndpoint::Embedded => {
-                let directory = self.embedded(connection.id)?;
+                let directory = self.open_embedded(connection.id)?;
                 Ok(Arc::new(DemoContainer::open(directory, realm, &mirror.container)))
             }
         }
@@ -110,7 +116,8 @@ impl RealmDirectories {
     ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Ok(None) };
         let password = self.bind_password(connection.id, settings)?;
-        connection_points::open(realm, connection.id, settings, Arc::clone(&self.names), password).map(Some)
+        connection_points::open(realm, connection.id, settings, Arc::clone(&self.resolver), password)
+            .map(Some)
     }
 
     /// Opens the mirror container that the configuration in this state names, and passes it to the function, if there
@@ -118,28 +125,28 @@ impl RealmDirectories {
     fn with_mirror<T>(
         &self,
         state: &RealmState,
-        look: impl FnOnce(&CachedContainer) -> T,
+        select: impl FnOnce(&CachedContainer) -> T,
     ) -> Result<Option<T>, DirectoryError> {
         let (Some(realm), Some(config)) = (state.realm(), state.config()) else { return Ok(None) };
-        let mut open = self.container.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut cache = self.container.lock().unwrap_or_else(PoisonError::into_inner);
         let Some(mirror) = &config.general.mirror else {
-            *open = None;
+            *cache = None;
             return Ok(None);
         };
         let connection = config.connection(mirror.connection);
-        let connection = connection.ok_or_else(|| refused(DirectoryErrorKind::NotFound))?;
-        if let Some(present) = open.as_ref()
-            && (&present.connection, &present.mirror) == (connection, mirror)
+        let connection = connection.ok_or_else(|| open_error(DirectoryErrorKind::NotFound))?;
+        if let Some(cached) = cache.as_ref()
+            && (&cached.connection, &cached.mirror) == (connection, mirror)
         {
-            return Ok(Some(look(present)));
+            return Ok(Some(select(cached)));
         }
-        let opened = CachedContainer {
+        let entry = CachedContainer {
             connection: connection.clone(),
             mirror: mirror.clone(),
             container: self.connect_container(realm.id, connection, mirror)?,
             points: self.connect_points(realm.id, connection)?,
         };
-        Ok(Some(look(open.insert(opened))))
+        Ok(Some(select(cache.insert(entry))))
     }
 
     /// Opens the containers and controllers of a domain, unless they are open with these settings.
@@ -150,26 +157,26 @@ impl RealmDirectories {
         id: ConnectionId,
         rules: &DistinguishedName,
     ) -> Result<Arc<ControllerDomain>, DirectoryError> {
-        let not_found = || refused(DirectoryErrorKind::NotFound);
+        let not_found = || open_error(DirectoryErrorKind::NotFound);
         let connection = config.connection(id).ok_or_else(not_found)?;
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Err(not_found()) };
-        let opened_for = (connection.clone(), rules.clone());
-        let mut open = self.controller_domains.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(present) = open.get(&id).filter(|present| present.opened_for == opened_for) {
-            return Ok(Arc::clone(present));
+        let cache_key = (connection.clone(), rules.clone());
+        let mut cache = self.controller_domains.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(cached) = cache.get(&id).filter(|cached| cached.cache_key == cache_key) {
+            return Ok(Arc::clone(cached));
         }
         let password = self.bind_password(id, settings)?;
         let container =
-            |dn| container::open(realm, id, settings, Arc::clone(&self.names), password.clone(), dn);
+            |dn| container::open(realm, id, settings, Arc::clone(&self.resolver), password.clone(), dn);
         let breaches =
             DistinguishedName::parse(&breaches_container(rules.as_str())).map_err(|_| not_found())?;
         let domain = Arc::new(ControllerDomain {
-            opened_for,
+            cache_key,
             rules: container(rules)?,
             breaches: container(&breaches)?,
-            controllers: LdapsControllers::open(id, settings, Arc::clone(&self.names), password.clone())?,
+            controllers: LdapsControllers::open(id, settings, Arc::clone(&self.resolver), password.clone())?,
         });
-        open.insert(id, Arc::clone(&domain));
+        cache.insert(id, Arc::clone(&domain));
         Ok(domain)
     }
 
@@ -183,20 +190,21 @@ impl RealmDirectories {
         settings: &LdapsSettings,
     ) -> Result<SecretString, DirectoryError> {
         let context = id.0.as_bytes();
-        let clear = self.vault.open(KeyPurpose::ServiceAccount, context, &settings.bind_password).map_err(
-            |problem| {
-                tracing::error!(connection = %id, %problem, "cannot decrypt the access account's password");
-                refused(DirectoryErrorKind::BindRefused)
+        let plaintext = self.vault.open(KeyPurpose::ServiceAccount, context, &settings.bind_password).map_err(
+            |error| {
+                tracing::error!(connection = %id, problem = %error, "cannot decrypt the access account's password");
+                open_error(DirectoryErrorKind::BindRefused)
             },
         )?;
-        let password = std::str::from_utf8(&clear).map_err(|_| refused(DirectoryErrorKind::BindRefused))?;
+        let password =
+            std::str::from_utf8(&plaintext).map_err(|_| open_error(DirectoryErrorKind::BindRefused))?;
         Ok(SecretString::from(password))
     }
 
-    fn embedded(&self, id: ConnectionId) -> Result<DemoDirectory, DirectoryError> {
+    fn open_embedded(&self, id: ConnectionId) -> Result<DemoDirectory, DirectoryError> {
         let file = self.demo_file.as_ref().ok_or_else(|| {
             tracing::error!("the realm uses the embedded directory, but demo.directory is not set");
-            refused(DirectoryErrorKind::Unreachable)
+            open_error(DirectoryErrorKind::Unreachable)
         })?;
         Ok(DemoDirectory::open(file, id))
     }
@@ -208,15 +216,15 @@ pub struct NoDirectories;
 #[async_trait]
 impl DirectoryProvider for NoDirectories {
     async fn open(&self, _: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
-        Err(refused(DirectoryErrorKind::Unreachable))
+        Err(open_error(DirectoryErrorKind::Unreachable))
     }
 
-    async fn try_out(&self, _: &DomainConnection) -> Result<(), DirectoryError> {
-        Err(refused(DirectoryErrorKind::Unreachable))
+    async fn test_connection(&self, _: &DomainConnection) -> Result<(), DirectoryError> {
+        Err(open_error(DirectoryErrorKind::Unreachable))
     }
 }
 
-fn refused(reason: DirectoryErrorKind) -> DirectoryError {
+fn open_error(reason: DirectoryErrorKind) -> DirectoryError {
     DirectoryError {
         dc: "the domain connection".to_owned(),
         operation: "open",
@@ -229,35 +237,38 @@ fn refused(reason: DirectoryErrorKind) -> DirectoryError {
 #[async_trait]
 impl DirectoryProvider for RealmDirectories {
     async fn open(&self, id: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
-        let state = self.consensus.local();
-        let known = |id| state.config().and_then(|config| config.connection(id));
-        let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner);
+        let state = self.consensus.local_state();
+        let configured = |id| state.config().and_then(|config| config.connection(id));
+        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         // An open directory keeps checking its domain controllers, so those no longer configured are closed.
-        open.retain(|id, _| known(*id).is_some());
-        let connection = known(id).ok_or_else(|| refused(DirectoryErrorKind::NotFound))?;
-        if let Some(present) = open.get(&id).filter(|present| present.connection == *connection) {
-            return Ok(Arc::clone(&present.directory));
+        cache.retain(|id, _| configured(*id).is_some());
+        let connection = configured(id).ok_or_else(|| open_error(DirectoryErrorKind::NotFound))?;
+        if let Some(cached) = cache.get(&id).filter(|cached| cached.connection == *connection) {
+            return Ok(Arc::clone(&cached.directory));
         }
         let directory = self.connect(connection)?;
-        open.insert(
+        cache.insert(
             id,
             CachedDirectory { connection: connection.clone(), directory: Arc::clone(&directory) },
         );
         Ok(directory)
     }
 
-    async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
-        self.connect(connection)?.check().await
+    async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
+        self.connect(connection)?.check_connection().await
     }
 
     async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
-        passquorum_ad_sync::discovery::discover(&self.names, name).await
+        passquorum_ad_sync::discovery::discover(&self.resolver, name).await
     }
 
-    async fn points(&self, id: ConnectionId) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
-        let state = self.consensus.local();
+    async fn connection_points(
+        &self,
+        id: ConnectionId,
+    ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
+        let state = self.consensus.local_state();
         let (Some(realm), Some(config)) = (state.realm(), state.config()) else { return Ok(None) };
-        let connection = config.connection(id).ok_or_else(|| refused(DirectoryErrorKind::NotFound))?;
+        let connection = config.connection(id).ok_or_else(|| open_error(DirectoryErrorKind::NotFound))?;
         if config.windows_domains().all(|domain| domain.id != id) {
             return Ok(None);
         }
@@ -270,31 +281,34 @@ impl DirectoryProvider for RealmDirectories {
         request: &SelfTestRequest<'_>,
         listener: &mut dyn SelfTestListener,
     ) -> Result<(), DirectoryError> {
-        let state = self.consensus.local();
-        let not_found = || refused(DirectoryErrorKind::NotFound);
+        let state = self.consensus.local_state();
+        let not_found = || open_error(DirectoryErrorKind::NotFound);
         let connection = state.config().and_then(|config| config.connection(id)).ok_or_else(not_found)?;
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Err(not_found()) };
         let domain = TestedDomain {
             connection: id,
             settings,
-            names: Arc::clone(&self.names),
+            resolver: Arc::clone(&self.resolver),
             bind_password: self.bind_password(id, settings)?,
-            attributes: ProfileAttributes::of(connection),
+            attributes: ProfileAttributes::for_connection(connection),
         };
-        domain.test(request, listener).await
+        domain.run_selftest(request, listener).await
     }
 
-    async fn mirrored(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
-        self.container(&self.consensus.local())
+    async fn mirror_container(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
+        self.open_container(&self.consensus.local_state())
     }
 }
 
 impl ContainerProvider for RealmDirectories {
-    fn container(&self, state: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
-        Ok(self.with_mirror(state, |open| Arc::clone(&open.container))?)
+    fn open_container(
+        &self,
+        state: &RealmState,
+    ) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
+        Ok(self.with_mirror(state, |cached| Arc::clone(&cached.container))?)
     }
 
-    fn points(&self, state: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
+    fn open_points(&self, state: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
         Ok(self.with_mirror(state, |open| open.points.clone())?.flatten())
     }
 }
@@ -308,7 +322,7 @@ mod tests {
     use crate::keys::node_keys::NewKeys;
     use passquorum_ad_sync::demo;
     use passquorum_domain::config::ConfigChange;
-    use passquorum_domain::ports::{Clock, Entropy, fresh_uuid};
+    use passquorum_domain::ports::{Clock, Entropy, random_uuid};
     use passquorum_domain::state::audit::Actor;
     use passquorum_domain::state::command::{Action, Command, NewNode};
     use passquorum_domain::types::ids::{NodeId, RequestId};
@@ -332,7 +346,7 @@ mod tests {
             name: "one".to_owned(),
             cluster_address: "10.0.0.1:7400".to_owned(),
             site_url: "https://one.example".to_owned(),
-            wrap_key: keys.wrap.public().to_bytes(),
+            wrap_key: keys.wrap.public_key().to_bytes(),
         };
         let mut config = RealmConfig::empty();
         config.connections.push(connection("comment"));
@@ -343,9 +357,9 @@ mod tests {
     }
 
     async fn change(cluster: &FakeConsensus, change: ConfigChange) {
-        let base = cluster.local().config().unwrap().revision;
+        let base = cluster.local_state().config().unwrap().revision;
         let command = Command {
-            request: RequestId::Internal(fresh_uuid(&SystemEntropy)),
+            request: RequestId::Internal(random_uuid(&SystemEntropy)),
             at: SystemClock.now(),
             actor: Actor::LocalOperator(NodeId(1)),
             detail: None,
@@ -361,7 +375,7 @@ mod tests {
         demo::seed(&file, &demo::DemoSeed::demo()).unwrap();
         let (cluster, vault) = realm().await;
         let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::of_host());
+            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::from_system());
         let first = directories.open(CONNECTION).await.unwrap();
         assert!(Arc::ptr_eq(&first, &directories.open(CONNECTION).await.unwrap()));
         change(&cluster, ConfigChange::PutConnection(Box::new(connection("info")))).await;
@@ -374,10 +388,10 @@ mod tests {
         let (cluster, vault) = realm().await;
         let file = folder.path().join("directory.json");
         let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::of_host());
-        let container = || directories.container(&cluster.local()).unwrap();
+            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::from_system());
+        let container = || directories.open_container(&cluster.local_state()).unwrap();
         assert!(container().is_none());
-        let mut general = cluster.local().config().unwrap().general.clone();
+        let mut general = cluster.local_state().config().unwrap().general.clone();
         let mut opened = Vec::new();
         for name in ["CN=one,DC=x", "CN=two,DC=x"] {
             let container_dn = DistinguishedName::parse(name).unwrap();
@@ -390,20 +404,20 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_the_configuration_does_not_name_any_more_is_closed() {
+    async fn directories_removed_from_the_configuration_are_closed() {
         let folder = tempfile::tempdir().unwrap();
         let (cluster, vault) = realm().await;
         let file = folder.path().join("directory.json");
         let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::of_host());
-        let mut general = cluster.local().config().unwrap().general.clone();
+            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::from_system());
+        let mut general = cluster.local_state().config().unwrap().general.clone();
         let container = DistinguishedName::parse("CN=one,DC=x").unwrap();
         general.mirror = Some(MirrorSettings { connection: CONNECTION, container });
         change(&cluster, ConfigChange::SetGeneral(general.clone())).await;
-        let container = Arc::downgrade(&directories.container(&cluster.local()).unwrap().unwrap());
+        let container = Arc::downgrade(&directories.open_container(&cluster.local_state()).unwrap().unwrap());
         general.mirror = None;
         change(&cluster, ConfigChange::SetGeneral(general)).await;
-        assert!(directories.container(&cluster.local()).unwrap().is_none());
+        assert!(directories.open_container(&cluster.local_state()).unwrap().is_none());
         assert!(container.upgrade().is_none());
 
         let directory = Arc::downgrade(&directories.open(CONNECTION).await.unwrap());
@@ -416,9 +430,9 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_unknown_connection_and_a_host_without_the_embedded_directory_are_told_apart() {
+    async fn unknown_connection_differs_from_missing_embedded_directory() {
         let (cluster, vault) = realm().await;
-        let directories = RealmDirectories::new(cluster, vault, None, DnsResolver::of_host());
+        let directories = RealmDirectories::new(cluster, vault, None, DnsResolver::from_system());
         let unknown = ConnectionId(uuid::Uuid::from_u128(2));
         for (id, reason) in
             [(unknown, DirectoryErrorKind::NotFound), (CONNECTION, DirectoryErrorKind::Unreachable)]

@@ -9,8 +9,8 @@ use std::sync::Arc;
 
 /// The number of a new epoch: the time in seconds, but always higher than the previous epoch. So two clusters that
 /// are made from the same backup or disks have different epochs.
-pub(crate) fn number(before: u32, now: Timestamp) -> u32 {
-    u32::try_from(now.0 / 1000).unwrap_or(u32::MAX).max(before.saturating_add(1))
+pub(crate) fn next_number(previous: u32, now: Timestamp) -> u32 {
+    u32::try_from(now.0 / 1000).unwrap_or(u32::MAX).max(previous.saturating_add(1))
 }
 
 /// The authority of a realm that is not running.
@@ -24,8 +24,8 @@ mod tests {
 
     #[test]
     fn epochs_follow_the_clock_and_never_fall_behind_the_one_before() {
-        assert_eq!(number(1, Timestamp(1_800_000_000_999)), 1_800_000_000);
-        assert_eq!(number(1_800_000_000, Timestamp(1_800_000_000_999)), 1_800_000_001);
-        assert_eq!(number(7, Timestamp(0)), 8);
+        assert_eq!(next_number(1, Timestamp(1_800_000_000_999)), 1_800_000_000);
+        assert_eq!(next_number(1_800_000_000, Timestamp(1_800_000_000_999)), 1_800_000_001);
+        assert_eq!(next_number(7, Timestamp(0)), 8);
     }
 }

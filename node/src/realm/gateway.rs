@@ -16,7 +16,7 @@ use passquorum_domain::rate_limit::{
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
-use passquorum_raft::{Cluster, Gateway, GatewayError, MAX_STEP_BYTES, ResendSafety, refuse};
+use passquorum_raft::{Cluster, Gateway, GatewayError, MAX_STEP_BYTES, ResendSafety, record_refusal};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::self_service::wire::{VoterTransport, dispatch};
 use passquorum_sites_engine::self_service::{SelfService, SelfServiceRequest, SelfServiceResponse};
@@ -41,53 +41,53 @@ impl VoterTransport for GatewayClient {
     async fn send(
         &self,
         visitor: &Visitor,
-        ask: SelfServiceRequest,
+        request: SelfServiceRequest,
     ) -> Result<SelfServiceResponse, AppError> {
-        let repeat = if ask.is_repeatable() { ResendSafety::Safe } else { ResendSafety::Unsafe };
+        let resend = if request.is_idempotent() { ResendSafety::Safe } else { ResendSafety::Unsafe };
         let bytes =
-            Zeroizing::new(codec::encode(REQUEST_KIND, &(visitor, &ask)).map_err(AppError::internal)?);
-        drop(ask);
+            Zeroizing::new(codec::encode(REQUEST_KIND, &(visitor, &request)).map_err(AppError::internal)?);
+        drop(request);
         if bytes.len() > MAX_STEP_BYTES {
             return Err(AppError::new(ErrorCode::TooLarge));
         }
-        let answer = self.0.ask_a_voter(bytes, repeat, is_cut_off).await.map_err(|error| {
-            let code = match error {
-                GatewayError::NoVoter => ErrorCode::NoVoter,
-                GatewayError::Busy => ErrorCode::Busy,
-                GatewayError::Lost => ErrorCode::UnknownOutcome,
-            };
-            AppError::new(code).because(error)
-        })?;
-        codec::decode::<Result<SelfServiceResponse, AppError>>(RESPONSE_KIND, &answer)
+        let response =
+            self.0.forward_to_voter(bytes, resend, is_voter_unavailable).await.map_err(|error| {
+                let code = match error {
+                    GatewayError::NoVoter => ErrorCode::NoVoter,
+                    GatewayError::Busy => ErrorCode::Busy,
+                    GatewayError::Lost => ErrorCode::UnknownOutcome,
+                };
+                AppError::new(code).with_cause(error)
+            })?;
+        codec::decode::<Result<SelfServiceResponse, AppError>>(RESPONSE_KIND, &response)
             .map_err(AppError::internal)?
     }
 }
 
 /// The failure in an answer, even if the run can continue.
-fn failure(answer: &Result<SelfServiceResponse, AppError>) -> Option<&AppError> {
-    match answer {
-        Err(failure)
+fn response_error(response: &Result<SelfServiceResponse, AppError>) -> Option<&AppError> {
+    match response {
+        Err(error)
         | Ok(
-            SelfServiceResponse::Failed { failure, .. }
-            | SelfServiceResponse::Retry { shown: Err(failure), .. },
-        ) => Some(failure),
+            SelfServiceResponse::Failed { error, .. } | SelfServiceResponse::Retry { step: Err(error), .. },
+        ) => Some(error),
         Ok(_) => None,
     }
 }
 
 /// Whether a voter can currently serve no request, because it has no quorum or its clock is wrong.
-fn is_cut_off(answer: &[u8]) -> bool {
-    let answer = codec::decode::<Result<SelfServiceResponse, AppError>>(RESPONSE_KIND, answer);
-    let failure = answer.as_ref().ok().and_then(failure);
-    failure.is_some_and(|failure| matches!(failure.code, ErrorCode::NoQuorum | ErrorCode::ClockSkew))
+fn is_voter_unavailable(response: &[u8]) -> bool {
+    let response = codec::decode::<Result<SelfServiceResponse, AppError>>(RESPONSE_KIND, response);
+    let failure = response.as_ref().ok().and_then(response_error);
+    failure.is_some_and(|error| matches!(error.code, ErrorCode::NoQuorum | ErrorCode::ClockSkew))
 }
 
 /// Runs steps for users of nodes in the perimeter.
 pub struct GatewayServer {
-    work: Arc<dyn SelfService>,
+    service: Arc<dyn SelfService>,
     can_serve: Box<dyn Fn() -> bool + Send + Sync>,
-    places: Arc<SourceSemaphore<(NodeId, NetworkSource)>>,
-    steps: WindowLimiter<(NodeId, NetworkSource)>,
+    concurrency: Arc<SourceSemaphore<(NodeId, NetworkSource)>>,
+    rate_limiter: WindowLimiter<(NodeId, NetworkSource)>,
     clock: Arc<dyn Clock>,
     refusals: Arc<RefusalCounters>,
 }
@@ -95,52 +95,53 @@ pub struct GatewayServer {
 impl GatewayServer {
     /// Runs their steps with `work` while this node can.
     pub fn new(
-        work: Arc<dyn SelfService>,
+        service: Arc<dyn SelfService>,
         can_serve: impl Fn() -> bool + Send + Sync + 'static,
         clock: Arc<dyn Clock>,
         refusals: Arc<RefusalCounters>,
     ) -> Self {
         Self {
-            work,
+            service,
             can_serve: Box::new(can_serve),
-            places: SourceSemaphore::of_each_source(MAX_CONCURRENT_STEPS),
-            steps: WindowLimiter::new(MAX_STEPS_PER_WINDOW, RATE_LIMIT_WINDOW),
+            concurrency: SourceSemaphore::new(MAX_CONCURRENT_STEPS),
+            rate_limiter: WindowLimiter::new(MAX_STEPS_PER_WINDOW, RATE_LIMIT_WINDOW),
             clock,
             refusals,
         }
     }
 
-    async fn serve(&self, by_way_of: NodeId, ask: &[u8]) -> Result<SelfServiceResponse, AppError> {
-        let read = codec::decode::<(Visitor, SelfServiceRequest)>(REQUEST_KIND, ask);
-        let (visitor, ask) = read.map_err(|error| AppError::new(ErrorCode::BadInput).because(error))?;
-        let source = (by_way_of, NetworkSource::from(visitor.source()));
+    async fn serve(&self, dmz_node: NodeId, request: &[u8]) -> Result<SelfServiceResponse, AppError> {
+        let decoded = codec::decode::<(Visitor, SelfServiceRequest)>(REQUEST_KIND, request);
+        let (visitor, request) =
+            decoded.map_err(|error| AppError::new(ErrorCode::BadInput).with_cause(error))?;
+        let source = (dmz_node, NetworkSource::from(visitor.source()));
         let now = self.clock.now();
-        let place = match self.steps.refuses(source, now) {
+        let permit = match self.rate_limiter.retry_after(source, now) {
             Some(_) => None,
-            None => self.places.take(source),
+            None => self.concurrency.try_acquire(source),
         };
-        let Some(_held) = place else {
-            refuse(&self.refusals, LimitKind::SourceRequests);
+        let Some(_permit) = permit else {
+            record_refusal(&self.refusals, LimitKind::SourceRequests);
             return Err(AppError::new(ErrorCode::TooManyRequests));
         };
-        self.steps.count(source, now);
-        let request = visitor.request();
-        let answer = dispatch(&*self.work, &visitor.told_by(by_way_of), ask).await;
-        if let Some(failure) = failure(&answer) {
-            failure.log(request);
+        self.rate_limiter.record_failure(source, now);
+        let request_id = visitor.request_id();
+        let response = dispatch(&*self.service, &visitor.via_node(dmz_node), request).await;
+        if let Some(error) = response_error(&response) {
+            error.log(request_id);
         }
-        answer
+        response
     }
 }
 
 #[async_trait]
 impl Gateway for GatewayServer {
-    async fn answer(&self, by_way_of: NodeId, ask: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
+    async fn handle(&self, dmz_node: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
         if !(self.can_serve)() {
             return None;
         }
-        let answer = self.serve(by_way_of, &ask).await;
-        match codec::encode(RESPONSE_KIND, &answer) {
+        let response = self.serve(dmz_node, &request).await;
+        match codec::encode(RESPONSE_KIND, &response) {
             Ok(bytes) => Some(bytes),
             Err(error) => {
                 tracing::error!(%error, "cannot encode an answer to a node in the perimeter");
@@ -155,9 +156,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_voter_without_the_others_is_told_from_one_that_refuses() {
-        let is_cut_off = |answer: Result<SelfServiceResponse, AppError>| {
-            is_cut_off(&codec::encode(RESPONSE_KIND, &answer).unwrap())
+    fn isolated_voter_is_distinguished_from_refusing_voter() {
+        let is_cut_off = |response: Result<SelfServiceResponse, AppError>| {
+            is_voter_unavailable(&codec::encode(RESPONSE_KIND, &response).unwrap())
         };
         let cut_off = |code| is_cut_off(Err(AppError::new(code)));
         assert!(cut_off(ErrorCode::NoQuorum) && cut_off(ErrorCode::ClockSkew));

@@ -1,6 +1,6 @@
 //! Connects all parts of a node, in this order: storage → cluster → key ring → admission and directories → sites, API
-//! and health → listeners and the leader's duties. What a node serves depends on its role: see `NodeComponents::inner` and
-//! `NodeComponents::perimeter`.
+//! and health → listeners and the leader's duties. What a node serves depends on its role: see `NodeComponents::build_internal` and
+//! `NodeComponents::build_dmz`.
 
 mod components;
 mod leader_tasks;
@@ -41,8 +41,8 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::RealmTooOldError;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::storage_engine::StorageEngine;
-use passquorum_raft::{Cluster, PeerTls, coded, storage_code};
-use passquorum_sites::{LocaleError, Locales, under_prefix};
+use passquorum_raft::{Cluster, PeerTls, format_with_code, storage_code};
+use passquorum_sites::{LocaleError, Locales, mount_under_prefix};
 use passquorum_storage::StoreError;
 use std::io;
 use std::sync::Arc;
@@ -57,7 +57,7 @@ pub enum StartError {
     Claim(#[from] PidFileError),
     #[error(transparent)]
     Keys(#[from] KeysError),
-    #[error("{}", coded(.0))]
+    #[error("{}", format_with_code(.0))]
     Storage(#[from] StoreError),
     #[error(transparent)]
     PeerTls(#[from] passquorum_raft::PeerTlsError),
@@ -93,12 +93,12 @@ pub struct Node {
     pub(crate) data: DataDir,
     pub(crate) cluster: Arc<Cluster>,
     pub(crate) health: Arc<HealthChecker>,
-    pub(crate) stopper: ShutdownTrigger,
+    pub(crate) shutdown: ShutdownTrigger,
     pub(crate) drain: Duration,
     pub(crate) engine: Option<StorageEngine>,
     pub(crate) extensions: Arc<NodeExtensions>,
     pub(crate) tasks: JoinSet<&'static str>,
-    pub(crate) _claim: PidFile,
+    pub(crate) _pid_file: PidFile,
 }
 
 impl Node {
@@ -108,27 +108,27 @@ impl Node {
     /// # Errors
     /// Returns [`StartError`]. Nothing keeps running then.
     pub async fn start(config: NodeConfig, env: NodeEnv) -> Result<Self, StartError> {
-        let claim = PidFile::claim(&config.data.pid())?;
+        let pid_file = PidFile::acquire(&config.data.pid_file())?;
         let locales = config
             .site_locales
             .as_deref()
             .map_or_else(|| Ok(Locales::built_in()), Locales::with_directory)?;
-        let key_folder = KeyFolder { path: config.data.keys(), protection: env.protection.clone() };
+        let key_folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection.clone() };
         let keys = NodeKeys::load(&key_folder)?;
         let identity = keys.tls.identity;
-        let chain = keys.tls.chain(&keys.authority);
+        let chain = keys.tls.chain(&keys.ca_certificate);
         let site_tls = SiteTls::open(&chain, &keys.tls.key, config.site_certificate.as_ref())?;
-        let tls = site_tls.config()?;
+        let tls = site_tls.server_config()?;
         let peer_tls = peer_tls(&keys)?;
         let site_listener = listener::bind(config.site_address.as_str()).await?;
         let plain_listener = match &config.plain_address {
             Some(address) => Some(listener::bind(address.as_str()).await?),
             None => None,
         };
-        let socket = admin_socket::bind(&config.data.socket())?;
+        let socket = admin_socket::bind(&config.data.socket_path())?;
 
         let cluster = start_cluster(&config, Arc::clone(&peer_tls), &env).await?;
-        listener::warn_of_loopback(&config).await;
+        listener::warn_if_loopback(&config).await;
         let metrics = Arc::new(Metrics::default());
         let consensus: Arc<dyn Consensus> = Arc::new(InstrumentedConsensus {
             inner: Arc::clone(&cluster) as _,
@@ -140,35 +140,35 @@ impl Node {
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
         });
-        cluster.certify_with(Arc::clone(&certifier) as _);
+        cluster.set_certificate_signer(Arc::clone(&certifier) as _);
         let renewal = Arc::new(CertificateRenewer {
             folder: key_folder,
-            authority: keys.authority,
+            ca_certificate: keys.ca_certificate,
             source: Arc::clone(&cluster) as _,
             peers: peer_tls,
             site: Arc::clone(&site_tls),
             clock: Arc::clone(&env.clock),
-            plan: Mutex::new(RenewalPlan::of(keys.tls.valid, env.entropy.as_ref())),
+            plan: Mutex::new(RenewalPlan::new(keys.tls.validity, env.entropy.as_ref())),
         });
-        let key_admin = Arc::new(KeyRotation {
+        let key_rotation = Arc::new(KeyRotation {
             consensus: Arc::clone(&cluster) as _,
             keyring: Arc::clone(&keyring),
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
         });
-        let (told, mirrored) = watch::channel(MirrorStatus::Waiting);
-        let (told_points, published) = watch::channel(MirrorStatus::Waiting);
+        let (mirror_tx, mirror_rx) = watch::channel(MirrorStatus::Waiting);
+        let (points_tx, points_rx) = watch::channel(MirrorStatus::Waiting);
         let health = HealthChecker::new(
             Arc::clone(&cluster) as _,
             Arc::clone(&keyring),
             identity.role,
-            [mirrored, published],
+            [mirror_rx, points_rx],
             cluster.refusals(),
             site_tls,
         );
-        let breaches = breach_list(&config);
-        let extensions = Arc::new(NodeExtensions::of_this_program(config.commands.clone()));
-        let parts = NodeComponents {
+        let breaches = open_breach_list(&config);
+        let extensions = Arc::new(NodeExtensions::for_current_exe(config.commands.clone()));
+        let components = NodeComponents {
             config: &config,
             cluster: &cluster,
             consensus: &consensus,
@@ -176,55 +176,61 @@ impl Node {
             keyring: &keyring,
             certifier: &certifier,
             renewal: &renewal,
-            key_admin: &key_admin,
+            key_rotation: &key_rotation,
             env: &env,
             locales: &locales,
             breaches: &breaches,
             extensions: &extensions,
         };
-        let (served, duties) = match identity.role {
-            NodeRole::DmzLearner => (parts.perimeter(Arc::new(health.behind(cluster.lenders()))), None),
+        let (routers, leader_tasks) = match identity.role {
+            NodeRole::DmzLearner => (
+                components.build_dmz(Arc::new(health.with_connected_voters(cluster.connected_voters()))),
+                None,
+            ),
             NodeRole::Voter | NodeRole::SiteLearner => {
-                let (served, duties) =
-                    parts.inner(Arc::new(health.telling(Arc::clone(&breaches))), [told, told_points]);
-                (served, Some(duties))
+                let (routers, leader_tasks) = components.build_internal(
+                    Arc::new(health.with_breach_list(Arc::clone(&breaches))),
+                    [mirror_tx, points_tx],
+                );
+                (routers, Some(leader_tasks))
             }
         };
-        let NodeRouters { health, public, local } = served;
+        let NodeRouters { health, public, local } = routers;
         let trusted = config.trusted_proxies.clone();
         let limiter = ConnectionLimiter::new(config.site_connections, trusted, cluster.refusals());
-        let count = |router| request_count::wrap(router, Arc::clone(&metrics), cluster.refusals());
-        let public = under_prefix(count(public), &config.site_url);
-        let local = count(local);
+        let with_metrics =
+            |router| request_count::with_request_metrics(router, Arc::clone(&metrics), cluster.refusals());
+        let public = mount_under_prefix(with_metrics(public), &config.site_url);
+        let local = with_metrics(local);
 
-        let (stopper, stop) = shutdown::channel();
+        let (shutdown, stop) = shutdown::channel();
         let mut tasks = JoinSet::new();
         if let Some(plain) = plain_listener {
-            let served =
+            let server =
                 listener::serve(plain, limiter.clone(), PortProtocol::Plain, public.clone(), stop.clone());
-            tasks.spawn(named("the HTTP listener", served));
+            tasks.spawn(named_task("the HTTP listener", server));
         }
         let tls = PortProtocol::Tls { config: tls, proxy_protocol_from: config.proxy_protocol_from.into() };
-        tasks.spawn(named(
+        tasks.spawn(named_task(
             "the HTTPS listener",
             listener::serve(site_listener, limiter, tls, public, stop.clone()),
         ));
-        tasks.spawn(named("the local socket", admin_socket::serve(socket, local, stop.clone())));
-        tasks.spawn(named("the metrics", keep_metrics(metrics, stop.clone())));
+        tasks.spawn(named_task("the local socket", admin_socket::serve(socket, local, stop.clone())));
+        tasks.spawn(named_task("the metrics", run_metrics_upkeep(metrics, stop.clone())));
         if let Some(path) = config.local_storage {
             let consensus = Arc::clone(&cluster) as _;
-            let keep = local_storage::keep(path, config.name.clone(), consensus, stop.clone());
-            tasks.spawn(named("Local.storage", keep));
+            let writer = local_storage::keep_updated(path, config.name.clone(), consensus, stop.clone());
+            tasks.spawn(named_task("Local.storage", writer));
         }
-        if let Some(duties) = duties {
-            duties.begin(&mut tasks, &stop);
-            let arrival = KeyReceiver { realm: identity.realm, own: keys.wrap, keyring };
-            let arrival = arrival.run(Arc::clone(&key_admin), cluster.states(), stop.clone());
-            tasks.spawn(named("the key ring", arrival));
-            let rotation = key_admin.run(cluster.leadership(), stop.clone());
-            tasks.spawn(named("the rotation of keys", rotation));
+        if let Some(leader_tasks) = leader_tasks {
+            leader_tasks.spawn(&mut tasks, &stop);
+            let key_receiver = KeyReceiver { realm: identity.realm, wrap_key: keys.wrap, keyring };
+            let key_receiver = key_receiver.run(Arc::clone(&key_rotation), cluster.states(), stop.clone());
+            tasks.spawn(named_task("the key ring", key_receiver));
+            let rotation = key_rotation.run(cluster.leadership(), stop.clone());
+            tasks.spawn(named_task("the rotation of keys", rotation));
         }
-        tasks.spawn(named("the certificates", renewal.run(env.entropy, stop)));
+        tasks.spawn(named_task("the certificates", renewal.run(env.entropy, stop)));
         let site = config.site_url.as_str();
         let peers = config.cluster_address.as_str();
         tracing::info!(node = %identity.node, role = %identity.role, site, peers, "the node is running");
@@ -234,32 +240,34 @@ impl Node {
             engine: config.engine,
             cluster,
             health,
-            stopper,
+            shutdown,
             drain,
             extensions,
             tasks,
-            _claim: claim,
+            _pid_file: pid_file,
         })
     }
 
     /// Applies the realm's logging rules, and logs the audit.
-    pub fn log_with(&mut self, log: LogControl) {
-        let follow = log.follow(self.cluster.node(), self.cluster.states(), self.stopper.listen());
-        self.tasks.spawn(named("the log", follow));
-        let records = audit_log::follow(self.cluster.node(), self.cluster.states(), self.stopper.listen());
-        self.tasks.spawn(named("the audit's log", records));
+    pub fn attach_logging(&mut self, log: LogControl) {
+        let follow =
+            log.follow_rules(self.cluster.node_id(), self.cluster.states(), self.shutdown.subscribe());
+        self.tasks.spawn(named_task("the log", follow));
+        let records =
+            audit_log::follow(self.cluster.node_id(), self.cluster.states(), self.shutdown.subscribe());
+        self.tasks.spawn(named_task("the audit's log", records));
     }
 
     /// Reports the node's status to systemd, if systemd started this process.
     ///
     /// # Errors
     /// systemd's socket cannot be reached.
-    pub fn tell_systemd(&mut self) -> io::Result<()> {
-        let Some(manager) = SystemdNotifier::of_this_process()? else { return Ok(()) };
+    pub fn start_systemd_notifier(&mut self) -> io::Result<()> {
+        let Some(notifier) = SystemdNotifier::from_env()? else { return Ok(()) };
         let health = Arc::clone(&self.health);
-        let probe = ProgressProbe::of(Arc::clone(&self.cluster));
-        let told = systemd::keep_notified(manager, health, probe, self.stopper.listen());
-        self.tasks.spawn(named("systemd's watch", told));
+        let probe = ProgressProbe::new(Arc::clone(&self.cluster));
+        let task = systemd::run_notifier(notifier, health, probe, self.shutdown.subscribe());
+        self.tasks.spawn(named_task("systemd's watch", task));
         Ok(())
     }
 }
@@ -267,18 +275,18 @@ impl Node {
 /// TLS between nodes with this node's keys.
 pub fn peer_tls(keys: &NodeKeys) -> Result<Arc<PeerTls>, StartError> {
     let identity = keys.tls.identity;
-    let chain = keys.tls.chain(&keys.authority);
-    let tls = PeerTls::new(&chain, &keys.tls.key, &keys.authority, identity.realm, identity.epoch)?;
+    let chain = keys.tls.chain(&keys.ca_certificate);
+    let tls = PeerTls::new(&chain, &keys.tls.key, &keys.ca_certificate, identity.realm, identity.epoch)?;
     Ok(Arc::new(tls))
 }
 
 /// Opens the configured list of breached passwords. The node starts even if the list cannot be used, because the
 /// realm needs its vote. Policies that require the list then accept no new password on this node.
-fn breach_list(config: &NodeConfig) -> Arc<dyn BreachList> {
+fn open_breach_list(config: &NodeConfig) -> Arc<dyn BreachList> {
     let Some(path) = &config.breached_passwords else { return Arc::new(NoBreachList) };
     let list = BreachFile(path.clone());
-    match list.check() {
-        Ok(known) => tracing::info!(known, "loaded the list of breached passwords"),
+    match list.count_entries() {
+        Ok(count) => tracing::info!(known = count, "loaded the list of breached passwords"),
         Err(error) => {
             tracing::error!(
                 %error,
@@ -289,25 +297,25 @@ fn breach_list(config: &NodeConfig) -> Arc<dyn BreachList> {
     Arc::new(list)
 }
 
-async fn named(name: &'static str, task: impl Future<Output = ()>) -> &'static str {
+async fn named_task(name: &'static str, task: impl Future<Output = ()>) -> &'static str {
     task.await;
     name
 }
 
 /// Runs a leader's duty until the signal to stop, which cancels it.
-async fn until_stop(duty: impl Future<Output = ()>, mut stop: shutdown::ShutdownSignal) {
+async fn run_until_stopped(task: impl Future<Output = ()>, mut stop: shutdown::ShutdownSignal) {
     tokio::select! {
         biased;
         () = stop.stopped() => {}
-        () = duty => stop.stopped().await,
+        () = task => stop.stopped().await,
     }
 }
 
 /// Maintains the metrics until the signal to stop.
-async fn keep_metrics(metrics: Arc<Metrics>, mut stop: shutdown::ShutdownSignal) {
+async fn run_metrics_upkeep(metrics: Arc<Metrics>, mut stop: shutdown::ShutdownSignal) {
     tokio::select! {
         () = stop.stopped() => {}
-        () = metrics.tidy() => {}
+        () = metrics.run_upkeep() => {}
     }
 }
 

@@ -20,26 +20,26 @@ use std::path::PathBuf;
 ///
 /// # Errors
 /// The file system refuses.
-pub(crate) fn keep(data: &DataDir, evidence: &DivergenceEvidence) -> Result<PathBuf, SecretFileError> {
-    let folder = data.evidence().join(format!("diverged-{}", evidence.report.index));
+pub(crate) fn save(data: &DataDir, evidence: &DivergenceEvidence) -> Result<PathBuf, SecretFileError> {
+    let folder = data.evidence_dir().join(format!("diverged-{}", evidence.report.index));
     DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(SecretFileError::io(&folder))?;
     let report = serde_json::to_vec_pretty(&evidence.report)
         .map_err(|error| SecretFileError::io(&folder)(std::io::Error::other(error)))?;
     secret_file::write(&folder.join("report.json"), &report)?;
     let mut cells = Vec::new();
     for (key, value) in evidence.cells() {
-        put(&mut cells, &key);
-        put(&mut cells, &value);
+        append_with_length(&mut cells, &key);
+        append_with_length(&mut cells, &value);
     }
     secret_file::write(&folder.join("cells"), &cells)?;
     let mut log = Vec::new();
-    evidence.log.iter().for_each(|entry| put(&mut log, entry));
+    evidence.log.iter().for_each(|entry| append_with_length(&mut log, entry));
     secret_file::write(&folder.join("log"), &log)?;
     Ok(folder)
 }
 
-fn put(file: &mut Vec<u8>, bytes: &[u8]) {
+fn append_with_length(buffer: &mut Vec<u8>, bytes: &[u8]) {
     // Keys, values and entries have at most a few MiB.
-    file.extend_from_slice(&u32::try_from(bytes.len()).unwrap_or(u32::MAX).to_be_bytes());
-    file.extend_from_slice(bytes);
+    buffer.extend_from_slice(&u32::try_from(bytes.len()).unwrap_or(u32::MAX).to_be_bytes());
+    buffer.extend_from_slice(bytes);
 }

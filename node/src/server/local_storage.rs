@@ -12,7 +12,7 @@ use std::{fs, io};
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Keeps the file current until the signal to stop. Then it says that the instance is not the Primary.
-pub(crate) async fn keep(
+pub(crate) async fn keep_updated(
     path: PathBuf,
     name: String,
     consensus: Arc<dyn Consensus>,
@@ -22,7 +22,7 @@ pub(crate) async fn keep(
     loop {
         let primary = !stop.is_stopped() && is_primary(&consensus.status());
         if written != Some(primary) {
-            match write(&path, &document(&name, primary)) {
+            match write_atomically(&path, &render_xml(&name, primary)) {
                 Ok(()) => written = Some(primary),
                 Err(error) => {
                     tracing::warn!(path = %path.display(), %error, "cannot write Local.storage")
@@ -44,18 +44,18 @@ fn is_primary(status: &ClusterStatus) -> bool {
     status.leader == Some(status.node) && status.quorum
 }
 
-fn document(name: &str, primary: bool) -> String {
+fn render_xml(name: &str, primary: bool) -> String {
     let role = if primary { "Primary" } else { "Secondary" };
     format!(
         "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n\
          <!-- Written by passquorum. Editing this file has no effect. -->\n\
          <settings>\n  <setting name=\"instanceName\" value=\"{}\" />\n  <setting name=\"role\" value=\"{role}\" />\n\
          </settings>\n",
-        escaped(name)
+        escape_xml(name)
     )
 }
 
-fn escaped(text: &str) -> String {
+fn escape_xml(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -72,10 +72,10 @@ fn escaped(text: &str) -> String {
 }
 
 /// Writes to a temporary name and renames, so that a reader always finds the complete file.
-fn write(path: &Path, text: &str) -> io::Result<()> {
-    let beside = path.with_added_extension("new");
-    fs::write(&beside, text)?;
-    fs::rename(&beside, path)
+fn write_atomically(path: &Path, text: &str) -> io::Result<()> {
+    let temp_path = path.with_added_extension("new");
+    fs::write(&temp_path, text)?;
+    fs::rename(&temp_path, path)
 }
 
 #[cfg(test)]
@@ -89,7 +89,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("Local.storage");
         let (stopper, stop) = shutdown::channel();
-        let kept = tokio::spawn(keep(path.clone(), "n<1>".into(), Arc::new(FakeConsensus::default()), stop));
+        let kept =
+            tokio::spawn(keep_updated(path.clone(), "n<1>".into(), Arc::new(FakeConsensus::default()), stop));
         let says = |role: &str| {
             let line = format!("<setting name=\"role\" value=\"{role}\" />");
             fs::read_to_string(&path).is_ok_and(|text| text.contains(&line) && text.contains("\"n&lt;1>\""))

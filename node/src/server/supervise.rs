@@ -43,9 +43,9 @@ pub enum FatalNodeError {
         "{}: this node's state differs from the majority's, so the node has left the cluster for good; the evidence \
          is in {}; keep the data directory, remove the node, and join again with an empty directory",
         ErrorCode::Diverged,
-        kept.display()
+        evidence_dir.display()
     )]
-    Diverged { kept: PathBuf },
+    Diverged { evidence_dir: PathBuf },
     #[error(
         "{}: {} {}",
         ErrorCode::ProgramTooOld,
@@ -56,19 +56,19 @@ pub enum FatalNodeError {
     #[error(transparent)]
     Engine(#[from] JournalUnsupportedError),
     /// The disk refused an operation, or its data is damaged.
-    #[error("{code}: {} ({why}) {}", code.meaning(), code.remedy())]
+    #[error("{code}: {} ({reason}) {}", code.meaning(), code.remedy())]
     Storage {
         code: ErrorCode,
         /// The error text of the storage.
-        why: String,
+        reason: String,
     },
 }
 
 /// openraft passes on only the text of a storage error. The text of damaged data begins with the word that is
 /// searched here.
-fn storage_failed(why: String) -> FatalNodeError {
-    let code = if why.contains("corrupt ") { ErrorCode::Corrupt } else { ErrorCode::DiskFailed };
-    FatalNodeError::Storage { code, why }
+fn storage_error(reason: String) -> FatalNodeError {
+    let code = if reason.contains("corrupt ") { ErrorCode::Corrupt } else { ErrorCode::DiskFailed };
+    FatalNodeError::Storage { code, reason }
 }
 
 impl FatalNodeError {
@@ -80,13 +80,16 @@ impl FatalNodeError {
 
 /// Returns if the realm's feature level does not allow the chosen engine. A new node replays the realm's earlier levels, so the level
 /// counts only once the node has applied its own admission, and while it has not moved its log.
-async fn refused_engine(cluster: &Cluster, chosen: Option<StorageEngine>) -> JournalUnsupportedError {
+async fn wait_for_unsupported_engine(
+    cluster: &Cluster,
+    configured: Option<StorageEngine>,
+) -> JournalUnsupportedError {
     let mut states = cluster.states();
-    let node = cluster.node();
+    let node = cluster.node_id();
     let level = states.wait_for(|state| state.instance(node).is_some()).await.map(|state| state.level());
     let is_in_use =
-        cluster.status().members.iter().any(|member| member.id == node && member.engine == chosen);
-    match level.ok().zip(chosen).map(|(level, engine)| engine.check(level)) {
+        cluster.status().members.iter().any(|member| member.id == node && member.engine == configured);
+    match level.ok().zip(configured).map(|(level, engine)| engine.check(level)) {
         Some(Err(refusal)) if !is_in_use => refusal,
         _ => std::future::pending().await,
     }
@@ -114,38 +117,38 @@ impl Node {
         signal: impl Future<Output = &'static str>,
     ) -> Result<(), FatalNodeError> {
         let mut phase = self.cluster.phase();
-        let failed = tokio::select! {
+        let failure = tokio::select! {
             name = signal => {
                 tracing::info!(signal = name, "the node stops");
                 None
             }
-            refused = refused_engine(&self.cluster, self.engine) => Some(refused.into()),
-            ended = self.tasks.join_next() => Some(FatalNodeError::Task(match ended {
+            error = wait_for_unsupported_engine(&self.cluster, self.engine) => Some(error.into()),
+            result = self.tasks.join_next() => Some(FatalNodeError::Task(match result {
                 Some(Ok(name)) => name.to_owned(),
                 Some(Err(error)) => error.to_string(),
                 None => "everything".to_owned(),
             })),
-            ended = phase.wait_for(|phase| *phase != MemberPhase::Running) => Some(match ended.map(|phase| *phase) {
+            result = phase.wait_for(|phase| *phase != MemberPhase::Running) => Some(match result.map(|phase| *phase) {
                 Ok(MemberPhase::Removed) => FatalNodeError::Removed,
                 Ok(MemberPhase::Outdated) => FatalNodeError::Outdated,
                 Ok(MemberPhase::ProgramTooOld) => FatalNodeError::ProgramTooOld,
-                Ok(MemberPhase::Diverged) => FatalNodeError::Diverged { kept: self.data.evidence() },
-                _ => storage_failed(self.cluster.storage_failure().unwrap_or_default()),
+                Ok(MemberPhase::Diverged) => FatalNodeError::Diverged { evidence_dir: self.data.evidence_dir() },
+                _ => storage_error(self.cluster.storage_failure().unwrap_or_default()),
             }),
         };
-        if let Some(failed) = &failed {
-            tracing::error!(%failed, "the node stops");
+        if let Some(failure) = &failure {
+            tracing::error!(failed = %failure, "the node stops");
         }
         if let Some(evidence) = self.cluster.evidence() {
-            match evidence::keep(&self.data, &evidence) {
+            match evidence::save(&self.data, &evidence) {
                 Ok(folder) => {
                     tracing::error!(folder = %folder.display(), "saved the evidence of the divergence; keep this folder")
                 }
                 Err(error) => tracing::error!(%error, "cannot save the evidence of the divergence"),
             }
         }
-        self.health.drain();
-        if failed.is_none() {
+        self.health.start_draining();
+        if failure.is_none() {
             if !self.drain.is_zero() {
                 tracing::info!(
                     drain = ?self.drain,
@@ -153,19 +156,19 @@ impl Node {
                 );
                 tokio::time::sleep(self.drain).await;
             }
-            self.extensions.finish().await;
+            self.extensions.drain().await;
             // These requests are open at another node, so they are not among this node's tasks.
             if timeout(OPEN_REQUESTS_TIMEOUT, self.cluster.close_gateway()).await.is_err() {
                 tracing::warn!("interrupted some requests that came through nodes in the perimeter");
             }
         }
         self.stop().await;
-        failed.map_or(Ok(()), Err)
+        failure.map_or(Ok(()), Err)
     }
 
     /// Stops in order.
     pub async fn stop(mut self) {
-        self.health.drain();
+        self.health.start_draining();
         let status = self.cluster.status();
         if status.leader == Some(status.node) && status.quorum && status.members.len() > 1 {
             let actor = Actor::LocalOperator(status.node);
@@ -175,28 +178,28 @@ impl Node {
                 Err(_) => tracing::warn!("could not transfer leadership in time"),
             }
         }
-        self.stopper.stop();
-        let ended =
+        self.shutdown.stop();
+        let result =
             timeout(OPEN_REQUESTS_TIMEOUT, async { while self.tasks.join_next().await.is_some() {} }).await;
-        if ended.is_err() {
+        if result.is_err() {
             tracing::warn!("interrupted some requests that did not end in time");
             self.tasks.shutdown().await;
         }
-        self.tell_outcomes().await;
+        self.wait_for_open_tickets().await;
         self.cluster.halt().await;
         tracing::info!("the node has stopped");
     }
 
     /// Commits the outcomes of the tickets that this node is still working on.
-    async fn tell_outcomes(&self) {
+    async fn wait_for_open_tickets(&self) {
         if *self.cluster.phase().borrow() != MemberPhase::Running {
             return;
         }
-        let own = self.cluster.node();
-        let is_open = |ticket: &Ticket| ticket.node == own && ticket.state == TicketState::Open;
+        let node = self.cluster.node_id();
+        let is_open = |ticket: &Ticket| ticket.node == node && ticket.state == TicketState::Open;
         let mut states = self.cluster.states();
-        let told = states.wait_for(|state| !state.tickets().any(is_open));
-        if timeout(DETACHED_WORK_TIMEOUT, told).await.is_err() {
+        let all_closed = states.wait_for(|state| !state.tickets().any(is_open));
+        if timeout(DETACHED_WORK_TIMEOUT, all_closed).await.is_err() {
             tracing::warn!(
                 "could not record how some directory changes ended; the audit will show them as unknown"
             );

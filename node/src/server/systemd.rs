@@ -28,24 +28,24 @@ pub(crate) struct SystemdNotifier {
 #[async_trait]
 pub(crate) trait LivenessProbe: Send {
     /// Whether the node makes progress, as far as this can be found out in the given time.
-    async fn is_alive(&mut self, within: Duration) -> bool;
+    async fn is_alive(&mut self, timeout: Duration) -> bool;
 }
 
 impl SystemdNotifier {
     /// The systemd that started this process, or `None`.
-    pub(crate) fn of_this_process() -> io::Result<Option<Self>> {
+    pub(crate) fn from_env() -> io::Result<Option<Self>> {
         let Some(address) = env::var_os("NOTIFY_SOCKET").and_then(|address| address.into_string().ok())
         else {
             return Ok(None);
         };
         let number = |name: &str| env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
-        let meant = number("WATCHDOG_PID").is_none_or(|pid| pid == u64::from(std::process::id()));
-        let watchdog = number("WATCHDOG_USEC").filter(|_| meant).map(Duration::from_micros);
-        Self::at(&address, watchdog).map(Some)
+        let is_our_pid = number("WATCHDOG_PID").is_none_or(|pid| pid == u64::from(std::process::id()));
+        let watchdog = number("WATCHDOG_USEC").filter(|_| is_our_pid).map(Duration::from_micros);
+        Self::connect(&address, watchdog).map(Some)
     }
 
     /// The address is a path, or a name after `@` in the abstract namespace.
-    fn at(address: &str, watchdog: Option<Duration>) -> io::Result<Self> {
+    fn connect(address: &str, watchdog: Option<Duration>) -> io::Result<Self> {
         let socket = UnixDatagram::unbound()?;
         socket.set_nonblocking(true)?;
         match address.strip_prefix('@') {
@@ -55,34 +55,34 @@ impl SystemdNotifier {
         Ok(Self { socket, watchdog })
     }
 
-    fn notify(&self, news: &str) {
-        if let Err(error) = self.socket.send(news.as_bytes()) {
+    fn notify(&self, message: &str) {
+        if let Err(error) = self.socket.send(message.as_bytes()) {
             tracing::warn!(%error, "cannot report the node's status to systemd");
         }
     }
 }
 
 /// Reports the node's status to systemd until the node stops.
-pub(crate) async fn keep_notified(
-    manager: SystemdNotifier,
+pub(crate) async fn run_notifier(
+    notifier: SystemdNotifier,
     health: Arc<HealthChecker>,
     mut probe: impl LivenessProbe,
     mut stop: ShutdownSignal,
 ) {
     // Three checks fit into the watchdog's time, so that a late one does no harm.
-    let pause =
-        manager.watchdog.map_or(DEFAULT_CHECK_INTERVAL, |watchdog| watchdog / 3).min(DEFAULT_CHECK_INTERVAL);
-    manager.notify("READY=1");
-    let mut told = String::new();
+    let interval =
+        notifier.watchdog.map_or(DEFAULT_CHECK_INTERVAL, |watchdog| watchdog / 3).min(DEFAULT_CHECK_INTERVAL);
+    notifier.notify("READY=1");
+    let mut last_status = String::new();
     loop {
-        let now = health.readiness().to_string();
-        if now != told {
-            manager.notify(&format!("STATUS={now}"));
-            told = now;
+        let current = health.readiness().to_string();
+        if current != last_status {
+            notifier.notify(&format!("STATUS={current}"));
+            last_status = current;
         }
-        if manager.watchdog.is_some() {
-            if probe.is_alive(pause).await {
-                manager.notify("WATCHDOG=1");
+        if notifier.watchdog.is_some() {
+            if probe.is_alive(interval).await {
+                notifier.notify("WATCHDOG=1");
             } else {
                 tracing::error!(
                     "the node makes no progress; it does not notify systemd's watchdog, which will restart it"
@@ -90,43 +90,43 @@ pub(crate) async fn keep_notified(
             }
         }
         tokio::select! {
-            () = tokio::time::sleep(pause) => {}
+            () = tokio::time::sleep(interval) => {}
             () = stop.stopped() => break,
         }
     }
-    manager.notify("STOPPING=1\nSTATUS=the node is stopping");
+    notifier.notify("STOPPING=1\nSTATUS=the node is stopping");
 }
 
 /// Checks Raft and the disk.
 pub(crate) struct ProgressProbe {
     cluster: Arc<Cluster>,
-    seen: LogPositions,
+    last_positions: LogPositions,
     /// In how many checks in a row the disk has written nothing.
-    stuck: u32,
+    stalled_checks: u32,
 }
 
 /// The disk may pause for this many checks.
 const MAX_STALLED_CHECKS: u32 = 5;
 
 impl ProgressProbe {
-    pub(crate) fn of(cluster: Arc<Cluster>) -> Self {
-        Self { cluster, seen: LogPositions::default(), stuck: 0 }
+    pub(crate) fn new(cluster: Arc<Cluster>) -> Self {
+        Self { cluster, last_positions: LogPositions::default(), stalled_checks: 0 }
     }
 }
 
 /// In how many checks in a row, including this one, the disk has written nothing although data is waiting.
-fn stuck(before: u32, seen: LogPositions, now: LogPositions) -> u32 {
-    let stands = now.durable < now.last && now.durable == seen.durable;
-    if stands { before.saturating_add(1) } else { 0 }
+fn count_stalled_checks(count: u32, previous: LogPositions, current: LogPositions) -> u32 {
+    let is_stalled = current.durable < current.last && current.durable == previous.durable;
+    if is_stalled { count.saturating_add(1) } else { 0 }
 }
 
 #[async_trait]
 impl LivenessProbe for ProgressProbe {
-    async fn is_alive(&mut self, within: Duration) -> bool {
-        let now = self.cluster.status().log;
-        self.stuck = stuck(self.stuck, self.seen, now);
-        self.seen = now;
-        self.stuck <= MAX_STALLED_CHECKS && self.cluster.answers(within).await
+    async fn is_alive(&mut self, timeout: Duration) -> bool {
+        let current = self.cluster.status().log;
+        self.stalled_checks = count_stalled_checks(self.stalled_checks, self.last_positions, current);
+        self.last_positions = current;
+        self.stalled_checks <= MAX_STALLED_CHECKS && self.cluster.is_responsive(timeout).await
     }
 }
 
@@ -180,10 +180,11 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("notify");
         let socket = tokio::net::UnixDatagram::bind(&path).unwrap();
-        let manager = SystemdNotifier::at(path.to_str().unwrap(), Some(Duration::from_millis(30))).unwrap();
+        let notifier =
+            SystemdNotifier::connect(path.to_str().unwrap(), Some(Duration::from_millis(30))).unwrap();
         let (stopper, stop) = shutdown::channel();
         let alive = Arc::new(AtomicBool::new(true));
-        let told = tokio::spawn(keep_notified(manager, health(), Given(Arc::clone(&alive)), stop));
+        let notifier = tokio::spawn(run_notifier(notifier, health(), Given(Arc::clone(&alive)), stop));
         assert_eq!(next(&socket).await, "READY=1");
         assert_eq!(
             next(&socket).await,
@@ -194,7 +195,7 @@ mod tests {
         }
         alive.store(false, Ordering::SeqCst);
         stopper.stop();
-        told.await.unwrap();
+        notifier.await.unwrap();
         let mut last = next(&socket).await;
         while last == "WATCHDOG=1" {
             last = next(&socket).await;
@@ -208,12 +209,13 @@ mod tests {
         let path = folder.path().join("notify");
         let socket = UnixDatagram::bind(&path).unwrap();
         socket.set_nonblocking(true).unwrap();
-        let manager = SystemdNotifier::at(path.to_str().unwrap(), Some(Duration::from_secs(30))).unwrap();
+        let notifier =
+            SystemdNotifier::connect(path.to_str().unwrap(), Some(Duration::from_secs(30))).unwrap();
         let (stopper, stop) = shutdown::channel();
-        let told = tokio::spawn(keep_notified(manager, health(), Given(Arc::default()), stop));
+        let notifier = tokio::spawn(run_notifier(notifier, health(), Given(Arc::default()), stop));
         tokio::time::sleep(Duration::from_secs(120)).await;
         stopper.stop();
-        told.await.unwrap();
+        notifier.await.unwrap();
         let mut buffer = [0; 512];
         while let Ok(length) = socket.recv(&mut buffer) {
             assert_ne!(&buffer[..length], b"WATCHDOG=1");
@@ -224,7 +226,7 @@ mod tests {
     fn a_name_in_the_abstract_namespace_is_reached_too() {
         let name = format!("passquorum-test-{}", std::process::id());
         let socket = UnixDatagram::bind_addr(&SocketAddr::from_abstract_name(&name).unwrap()).unwrap();
-        SystemdNotifier::at(&format!("@{name}"), None).unwrap().notify("READY=1");
+        SystemdNotifier::connect(&format!("@{name}"), None).unwrap().notify("READY=1");
         let mut buffer = [0; 16];
         let length = socket.recv(&mut buffer).unwrap();
         assert_eq!(&buffer[..length], b"READY=1");
@@ -233,11 +235,11 @@ mod tests {
     #[test]
     fn a_disk_that_takes_nothing_of_what_waits_is_no_progress() {
         let at = |last, durable| LogPositions { last, durable, ..LogPositions::default() };
-        let mut seen = (0_u32, LogPositions::default());
-        let mut moves = |now: LogPositions| {
-            seen.0 = stuck(seen.0, seen.1, now);
-            seen.1 = now;
-            seen.0 <= MAX_STALLED_CHECKS
+        let mut previous = (0_u32, LogPositions::default());
+        let mut moves = |current: LogPositions| {
+            previous.0 = count_stalled_checks(previous.0, previous.1, current);
+            previous.1 = current;
+            previous.0 <= MAX_STALLED_CHECKS
         };
         assert!((0..20).all(|_| moves(at(5, 5))), "nothing waits");
         assert!((0..MAX_STALLED_CHECKS).all(|_| moves(at(6, 5))), "it may pause");

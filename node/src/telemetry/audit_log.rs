@@ -35,28 +35,28 @@ pub(crate) async fn follow(
             return;
         }
         let state = states.borrow_and_update().clone();
-        let joined = state.instance(node).map(|own| own.joined_at);
-        last = log_records(&state, last, joined);
+        let joined_at = state.instance(node).map(|instance| instance.joined_at);
+        last = log_records(&state, last, joined_at);
     }
 }
 
 /// Logs the records after the given one that are newer than the node's joining. Returns the number of the last one.
-fn log_records(state: &RealmState, after: u64, joined: Option<Timestamp>) -> u64 {
-    let new: Vec<_> = state.audit().rev().take_while(|record| record.seq > after).collect();
-    let of_its_time = |record: &&AuditRecord| joined.is_some_and(|joined| joined <= record.at);
-    new.into_iter().rev().filter(of_its_time).for_each(line);
+fn log_records(state: &RealmState, after: u64, joined_at: Option<Timestamp>) -> u64 {
+    let records: Vec<_> = state.audit().rev().take_while(|record| record.seq > after).collect();
+    let is_after_join = |record: &&AuditRecord| joined_at.is_some_and(|joined_at| joined_at <= record.at);
+    records.into_iter().rev().filter(is_after_join).for_each(log_record);
     state.totals().audit_seq
 }
 
-fn line(record: &AuditRecord) {
+fn log_record(record: &AuditRecord) {
     let AuditRecord { seq, at, actor, event, subject, .. } = record;
     let is_label = matches!(event, AuditEvent::LabelWritten(..) | AuditEvent::LabelRemoved(_));
     if is_label && !tracing::event_enabled!(target: AUDIT_TARGET, Level::DEBUG) {
         return;
     }
-    let actor = kind(actor);
-    let refused = refusal(event);
-    let event = kind(event);
+    let actor = variant_name(actor);
+    let refused = refusal_code(event);
+    let event = variant_name(event);
     let subject = subject.map(tracing::field::display);
     if is_label {
         tracing::debug!(target: AUDIT_TARGET, seq, at = at.0, actor, event, refused, subject, "audit");
@@ -66,7 +66,7 @@ fn line(record: &AuditRecord) {
 }
 
 /// The error code of a refusal.
-fn refusal(event: &AuditEvent) -> Option<&'static str> {
+fn refusal_code(event: &AuditEvent) -> Option<&'static str> {
     match event {
         AuditEvent::Refused(rejection) => Some(rejection.code().as_str()),
         _ => None,
@@ -74,7 +74,7 @@ fn refusal(event: &AuditEvent) -> Option<&'static str> {
 }
 
 /// The name of an enum variant without its fields.
-fn kind(value: &impl Debug) -> String {
+fn variant_name(value: &impl Debug) -> String {
     let mut name = format!("{value:?}");
     name.truncate(name.find(|c: char| !c.is_alphanumeric()).unwrap_or(name.len()));
     name
@@ -104,11 +104,11 @@ mod tests {
         record(&mut state, 2, Actor::User(person), Action::LiftLock(person));
         let event = AuditEvent::SignedIn(Site::Admin);
         record(&mut state, 3, Actor::Realm, Action::Record { event, subject: Some(person) });
-        let logged = |joined: Option<Timestamp>| {
+        let logged = |joined_at: Option<Timestamp>| {
             let lines = tempfile::NamedTempFile::new().unwrap();
             let file = Arc::new(lines.reopen().unwrap());
             let subscriber = tracing_subscriber::fmt().with_writer(file).with_ansi(false).finish();
-            let last = tracing::subscriber::with_default(subscriber, || log_records(&state, seen, joined));
+            let last = tracing::subscriber::with_default(subscriber, || log_records(&state, seen, joined_at));
             assert_eq!(last, before(&state));
             std::fs::read_to_string(lines.path()).unwrap()
         };
@@ -122,8 +122,8 @@ mod tests {
 
     #[test]
     fn a_variant_is_named_without_what_it_holds() {
-        assert_eq!(kind(&Actor::User(KeyedHash([7; 32]))), "User");
-        assert_eq!(kind(&AuditEvent::AttemptCounted { remaining: 3 }), "AttemptCounted");
-        assert_eq!(kind(&AuditEvent::LockLifted), "LockLifted");
+        assert_eq!(variant_name(&Actor::User(KeyedHash([7; 32]))), "User");
+        assert_eq!(variant_name(&AuditEvent::AttemptCounted { remaining: 3 }), "AttemptCounted");
+        assert_eq!(variant_name(&AuditEvent::LockLifted), "LockLifted");
     }
 }

@@ -3,7 +3,7 @@
 use passquorum_domain::config::log_rule::LogComponent;
 
 /// The beginning of a component's log targets.
-pub(super) fn target(component: LogComponent) -> &'static str {
+pub(super) fn log_target(component: LogComponent) -> &'static str {
     match component {
         LogComponent::Node => "passquorum_node",
         LogComponent::Raft => "passquorum_raft",
@@ -16,5 +16,5 @@ pub(super) fn target(component: LogComponent) -> &'static str {
 
 /// The component that logs with this target.
 pub(super) fn component_of(name: &str) -> Option<LogComponent> {
-    LogComponent::ALL.into_iter().find(|component| name.starts_with(target(*component)))
+    LogComponent::ALL.into_iter().find(|component| name.starts_with(log_target(*component)))
 }

@@ -36,15 +36,15 @@ pub struct HealthChecker {
     pub consensus: Arc<dyn Consensus>,
     pub keyring: Arc<Keyring>,
     pub role: NodeRole,
-    mirrored: watch::Receiver<MirrorStatus>,
-    published: watch::Receiver<MirrorStatus>,
+    mirror_status: watch::Receiver<MirrorStatus>,
+    points_status: watch::Receiver<MirrorStatus>,
     refusals: Arc<RefusalCounters>,
     site_tls: Arc<SiteTls>,
     /// The list of breached passwords. Nodes in the perimeter have none, because they do not change passwords
     /// themselves.
     breaches: Option<Arc<dyn BreachList>>,
     /// The voters that a node in the perimeter can reach. Other nodes have none.
-    lenders: Option<watch::Receiver<BTreeSet<NodeId>>>,
+    connected_voters: Option<watch::Receiver<BTreeSet<NodeId>>>,
     draining: AtomicBool,
 }
 
@@ -56,7 +56,7 @@ pub struct NodeStatus {
     /// The state of the mirror in the directory.
     pub mirror: MirrorStatus,
     /// The state of the service connection points. A node of the previous release does not report it.
-    #[serde(default = "no_points")]
+    #[serde(default = "default_points")]
     pub points: MirrorStatus,
     /// When the certificate of each node expires.
     pub certificates: BTreeMap<NodeId, Timestamp>,
@@ -64,21 +64,21 @@ pub struct NodeStatus {
     pub site_certificate: Option<Timestamp>,
     /// When the certificate for browsers becomes valid. A time in the future means that the clock was ahead when it
     /// was issued. The same is true of the next field.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub site_certificate_begins: Option<Timestamp>,
+    #[serde(rename = "site_certificate_begins", default, skip_serializing_if = "Option::is_none")]
+    pub site_certificate_valid_from: Option<Timestamp>,
     /// Whether the files of `site.certificate` hold another one, which is not valid now.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub site_certificate_unused: bool,
     /// When the certificate of the realm's authority becomes valid.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub authority_begins: Option<Timestamp>,
+    #[serde(rename = "authority_begins", default, skip_serializing_if = "Option::is_none")]
+    pub ca_valid_from: Option<Timestamp>,
     /// The fingerprint by which other realms identify this one: the SHA-256 hash of its authority's certificate. A
     /// node of the previous release does not report it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub authority: Option<CaFingerprint>,
+    #[serde(rename = "authority", default, skip_serializing_if = "Option::is_none")]
+    pub ca_fingerprint: Option<CaFingerprint>,
     /// On a node in the perimeter: the connected voters.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub lenders: Option<BTreeSet<NodeId>>,
+    #[serde(rename = "lenders", default, skip_serializing_if = "Option::is_none")]
+    pub connected_voters: Option<BTreeSet<NodeId>>,
     /// Whether this node can look up breached passwords. Missing on a node in the perimeter and on one of the
     /// previous release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -109,7 +109,7 @@ pub enum BreachStatus {
     Missing(String),
 }
 
-fn no_points() -> MirrorStatus {
+fn default_points() -> MirrorStatus {
     MirrorStatus::Off
 }
 
@@ -126,7 +126,7 @@ impl HealthChecker {
         consensus: Arc<dyn Consensus>,
         keyring: Arc<Keyring>,
         role: NodeRole,
-        [mirrored, published]: [watch::Receiver<MirrorStatus>; 2],
+        [mirror_status, points_status]: [watch::Receiver<MirrorStatus>; 2],
         refusals: Arc<RefusalCounters>,
         site_tls: Arc<SiteTls>,
     ) -> Self {
@@ -135,30 +135,30 @@ impl HealthChecker {
             consensus,
             keyring,
             role,
-            mirrored,
-            published,
+            mirror_status,
+            points_status,
             refusals,
             site_tls,
             breaches: None,
-            lenders: None,
+            connected_voters: None,
             draining,
         }
     }
 
     /// Adds the list of breached passwords of a node that changes passwords.
     #[must_use]
-    pub fn telling(self, breaches: Arc<dyn BreachList>) -> Self {
+    pub fn with_breach_list(self, breaches: Arc<dyn BreachList>) -> Self {
         Self { breaches: Some(breaches), ..self }
     }
 
     /// Makes this the health of a node in the perimeter, which is ready only while it reaches a voter.
     #[must_use]
-    pub fn behind(self, lenders: watch::Receiver<BTreeSet<NodeId>>) -> Self {
-        Self { lenders: Some(lenders), ..self }
+    pub fn with_connected_voters(self, voters: watch::Receiver<BTreeSet<NodeId>>) -> Self {
+        Self { connected_voters: Some(voters), ..self }
     }
 
     /// Makes the node not ready, because it is about to stop.
-    pub fn drain(&self) {
+    pub fn start_draining(&self) {
         self.draining.store(true, Ordering::Relaxed);
     }
 
@@ -172,33 +172,33 @@ impl HealthChecker {
     #[must_use]
     pub fn readiness(&self) -> Readiness {
         let status = self.consensus.status();
-        let holds_key = self.keyring.holds_key() || !self.role.holds_keys();
+        let holds_key = self.keyring.has_keys() || !self.role.holds_keys();
         let draining = self.is_draining();
-        let cut_off = self.lenders.as_ref().is_some_and(|lenders| lenders.borrow().is_empty());
-        readiness(&status, holds_key, draining, cut_off)
+        let is_isolated = self.connected_voters.as_ref().is_some_and(|voters| voters.borrow().is_empty());
+        evaluate_readiness(&status, holds_key, draining, is_isolated)
     }
 
     #[must_use]
     pub fn status(&self) -> NodeStatus {
-        let state = self.consensus.local();
-        let ends = |instance: &Instance| Some((instance.id, state.certificate_end(instance.id)?));
-        let authority = state.realm().map(|realm| realm.authority.as_str());
+        let state = self.consensus.local_state();
+        let expiry = |instance: &Instance| Some((instance.id, state.certificate_expiry(instance.id)?));
+        let ca = state.realm().map(|realm| realm.authority.as_str());
         let idle = state.config().map(|config| config.idle_policies(state.statistics())).unwrap_or_default();
         NodeStatus {
             idle_policies: idle.into_iter().map(|policy| policy.name.clone()).collect(),
-            controllers: DomainControllers::of(&state),
+            controllers: DomainControllers::from_state(&state),
             factors: projections::factors::findings(&state),
             notices: Vec::new(),
             cluster: self.consensus.status(),
-            mirror: self.mirrored.borrow().clone(),
-            points: self.published.borrow().clone(),
-            certificates: state.instances().filter_map(ends).collect(),
-            site_certificate: self.site_tls.ends_at(),
+            mirror: self.mirror_status.borrow().clone(),
+            points: self.points_status.borrow().clone(),
+            certificates: state.instances().filter_map(expiry).collect(),
+            site_certificate: self.site_tls.expires_at(),
             site_certificate_unused: self.site_tls.has_unused_certificate(),
-            site_certificate_begins: self.site_tls.validity().map(|valid| valid.from),
-            authority_begins: authority.and_then(validity_of_pem).map(|valid| valid.from),
-            authority: authority.and_then(|authority| Some(signer_of_pem(authority).ok()?.fingerprint)),
-            lenders: self.lenders.as_ref().map(|lenders| lenders.borrow().clone()),
+            site_certificate_valid_from: self.site_tls.validity().map(|validity| validity.from),
+            ca_valid_from: ca.and_then(validity_of_pem).map(|validity| validity.from),
+            ca_fingerprint: ca.and_then(|ca| Some(signer_of_pem(ca).ok()?.fingerprint)),
+            connected_voters: self.connected_voters.as_ref().map(|voters| voters.borrow().clone()),
             breached_passwords: self.breaches.as_ref().map(|list| breach_status(&**list, state.config())),
         }
     }
@@ -211,8 +211,8 @@ impl HealthChecker {
 
 fn breach_status(list: &dyn BreachList, config: Option<&Arc<RealmConfig>>) -> BreachStatus {
     let is_needed = || config.is_some_and(|config| config.refuses_breached());
-    match list.check() {
-        Ok(known) => BreachStatus::Known(known),
+    match list.count_entries() {
+        Ok(count) => BreachStatus::Known(count),
         Err(error) if is_needed() => BreachStatus::Missing(error.to_string()),
         Err(error) => BreachStatus::NotNeeded(error.to_string()),
     }
@@ -231,12 +231,18 @@ impl fmt::Display for Readiness {
     }
 }
 
-fn readiness(status: &ClusterStatus, holds_key: bool, draining: bool, cut_off: bool) -> Readiness {
-    let lag = status.members.iter().find(|member| member.id == status.node).map(|own| own.lag.unwrap_or(0));
+fn evaluate_readiness(
+    status: &ClusterStatus,
+    holds_key: bool,
+    draining: bool,
+    is_isolated: bool,
+) -> Readiness {
+    let lag =
+        status.members.iter().find(|member| member.id == status.node).map(|member| member.lag.unwrap_or(0));
     // Monitoring systems compare these texts, so they keep their words.
     let checks = [
         (draining, "the node is stopping"),
-        (cut_off, "no voter can be reached (PQ-NO-VOTER)"),
+        (is_isolated, "no voter can be reached (PQ-NO-VOTER)"),
         (status.leader.is_none(), "no leader is known"),
         (!status.quorum, "no quorum stands behind the leader"),
         (lag.is_none(), "the node is not a member of the realm"),
@@ -245,16 +251,20 @@ fn readiness(status: &ClusterStatus, holds_key: bool, draining: bool, cut_off: b
         (!status.takes_part, "the voters have not welcomed the node yet"),
         (!status.clock_fit, "the clock is too far from the majority's (PQ-CLOCK-SKEW)"),
     ];
-    let reasons: Vec<_> = checks.into_iter().filter(|(wrong, _)| *wrong).map(|(_, reason)| reason).collect();
+    let reasons: Vec<_> =
+        checks.into_iter().filter(|(failed, _)| *failed).map(|(_, reason)| reason).collect();
     Readiness { ready: reasons.is_empty(), reasons }
 }
 
 /// The health checks for load balancers. They are open to everyone and reveal nothing about the realm.
-pub fn probes(health: Arc<HealthChecker>) -> Router {
-    Router::new().route("/live", get(|| async { "alive\n" })).route("/ready", get(ready)).with_state(health)
+pub fn probe_router(health: Arc<HealthChecker>) -> Router {
+    Router::new()
+        .route("/live", get(|| async { "alive\n" }))
+        .route("/ready", get(show_readiness))
+        .with_state(health)
 }
 
-async fn ready(State(health): State<Arc<HealthChecker>>) -> Response {
+async fn show_readiness(State(health): State<Arc<HealthChecker>>) -> Response {
     let readiness = health.readiness();
     let status = if readiness.ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     (status, Json(readiness)).into_response()
@@ -268,7 +278,7 @@ mod tests {
     use passquorum_domain::types::ids::NodeId;
 
     fn status() -> ClusterStatus {
-        let own = MemberStatus {
+        let member = MemberStatus {
             id: NodeId(1),
             name: "one".to_owned(),
             role: MemberRole::Voter,
@@ -278,7 +288,7 @@ mod tests {
             site_url: "https://one".to_owned(),
             applied: Some(10),
             lag: Some(0),
-            answers: None,
+            is_responsive: None,
             engine: None,
         };
         ClusterStatus {
@@ -294,13 +304,13 @@ mod tests {
             state_bytes: 0,
             level: FeatureLevel::CURRENT,
             log: LogPositions::default(),
-            members: vec![own],
+            members: vec![member],
         }
     }
 
     #[test]
     fn a_node_is_ready_only_with_quorum_log_key_and_voters_and_no_stop_under_way() {
-        assert!(readiness(&status(), true, false, false).ready);
+        assert!(evaluate_readiness(&status(), true, false, false).ready);
         let mut no_quorum = status();
         no_quorum.quorum = false;
         let mut behind = status();
@@ -313,7 +323,7 @@ mod tests {
         unwelcome.takes_part = false;
         let mut leaderless = status();
         leaderless.leader = None;
-        for (status, holds_key, draining, cut_off) in [
+        for (status, holds_key, draining, is_isolated) in [
             (no_quorum, true, false, false),
             (behind, true, false, false),
             (outside, true, false, false),
@@ -324,7 +334,7 @@ mod tests {
             (status(), true, true, false),
             (status(), true, false, true),
         ] {
-            let readiness = readiness(&status, holds_key, draining, cut_off);
+            let readiness = evaluate_readiness(&status, holds_key, draining, is_isolated);
             assert_eq!((readiness.ready, readiness.reasons.len()), (false, 1));
         }
     }

@@ -59,7 +59,7 @@ enum CommandMetric {
 }
 
 impl CommandMetric {
-    fn of(action: &Action) -> Self {
+    fn for_action(action: &Action) -> Self {
         match action {
             Action::CountAttempt { .. } | Action::CountMethodAttempt(_) => Self::Attempt,
             Action::DecideAttempt { right, .. } | Action::DecideMethodAttempt { right, .. } => {
@@ -72,8 +72,8 @@ impl CommandMetric {
 }
 
 impl InstrumentedConsensus {
-    fn count(&self, counted: CommandMetric, outcome: &CommandOutcome) {
-        match (counted, outcome) {
+    fn record_outcome(&self, metric: CommandMetric, outcome: &CommandOutcome) {
+        match (metric, outcome) {
             (
                 CommandMetric::Attempt,
                 Ok(CommandEffect::Attempt(AttemptVerdict::Locked { .. }))
@@ -85,7 +85,7 @@ impl InstrumentedConsensus {
                 self.metrics.count_attempt(if right { "right" } else { "wrong" });
             }
             (CommandMetric::Ticket(id, result), Ok(_)) => {
-                if let Some(ticket) = self.inner.local().ticket(id) {
+                if let Some(ticket) = self.inner.local_state().ticket(id) {
                     self.metrics.count_ticket(ticket.kind, &result);
                 }
             }
@@ -97,33 +97,33 @@ impl InstrumentedConsensus {
 #[async_trait]
 impl Consensus for InstrumentedConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
-        let counted = CommandMetric::of(&command.action);
-        let began = Instant::now();
+        let metric = CommandMetric::for_action(&command.action);
+        let started = Instant::now();
         let span = tracing::info_span!(target: otlp::TRACE_TARGET, "propose", result = Empty, error = Empty);
-        let answer = self.inner.propose(command).instrument(span.clone()).await;
-        let result = match &answer {
+        let response = self.inner.propose(command).instrument(span.clone()).await;
+        let result = match &response {
             Ok(Ok(_)) => SUCCESS_LABEL,
             Ok(Err(rejection)) => rejection.code().as_str(),
             Err(error) => error.code().as_str(),
         };
         record_result(&span, result);
-        self.metrics.count_proposal(result, began.elapsed());
-        if let Ok(outcome) = &answer {
-            self.count(counted, outcome);
+        self.metrics.count_proposal(result, started.elapsed());
+        if let Ok(outcome) = &response {
+            self.record_outcome(metric, outcome);
         }
-        answer
+        response
     }
 
     async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
         self.inner.read(consistency).await
     }
 
-    fn local(&self) -> Arc<RealmState> {
-        self.inner.local()
+    fn local_state(&self) -> Arc<RealmState> {
+        self.inner.local_state()
     }
 
-    fn node(&self) -> NodeId {
-        self.inner.node()
+    fn node_id(&self) -> NodeId {
+        self.inner.node_id()
     }
 
     fn status(&self) -> ClusterStatus {
@@ -144,19 +144,19 @@ impl DirectoryProvider for InstrumentedDirectories {
         Ok(Arc::new(InstrumentedDirectory { inner, metrics: Arc::clone(&self.metrics) }))
     }
 
-    async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
-        self.inner.try_out(connection).await
+    async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
+        self.inner.test_connection(connection).await
     }
 
     async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
         self.inner.discover(name).await
     }
 
-    async fn points(
+    async fn connection_points(
         &self,
         connection: ConnectionId,
     ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
-        self.inner.points(connection).await
+        self.inner.connection_points(connection).await
     }
 
     async fn selftest(
@@ -168,8 +168,8 @@ impl DirectoryProvider for InstrumentedDirectories {
         self.inner.selftest(connection, request, listener).await
     }
 
-    async fn mirrored(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
-        self.inner.mirrored().await
+    async fn mirror_container(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
+        self.inner.mirror_container().await
     }
 }
 
@@ -179,12 +179,12 @@ struct InstrumentedDirectory {
 }
 
 impl InstrumentedDirectory {
-    async fn count<T>(
+    async fn measure<T>(
         &self,
         operation: &'static str,
         call: impl Future<Output = Result<T, DirectoryError>>,
     ) -> Result<T, DirectoryError> {
-        let began = Instant::now();
+        let started = Instant::now();
         let span = tracing::info_span!(
             target: otlp::TRACE_TARGET,
             "directory",
@@ -193,96 +193,99 @@ impl InstrumentedDirectory {
             result = Empty,
             error = Empty,
         );
-        let answer = call.instrument(span.clone()).await;
-        let result = answer.as_ref().map_or_else(|error| error.reason.code().as_str(), |_| SUCCESS_LABEL);
+        let response = call.instrument(span.clone()).await;
+        let result = response.as_ref().map_or_else(|error| error.reason.code().as_str(), |_| SUCCESS_LABEL);
         record_result(&span, result);
-        self.metrics.count_directory(operation, result, began.elapsed());
-        answer
+        self.metrics.count_directory_request(operation, result, started.elapsed());
+        response
     }
 }
 
 #[async_trait]
 impl Directory for InstrumentedDirectory {
-    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
-        self.count("find", self.inner.find(name)).await
+    async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
+        self.measure("find", self.inner.find_user(name)).await
     }
 
-    async fn find_near(
+    async fn find_user_near(
         &self,
         name: &LoginName,
         near: &ClientController,
     ) -> Result<UserLookup, DirectoryError> {
-        self.count("find", self.inner.find_near(name, near)).await
+        self.measure("find", self.inner.find_user_near(name, near)).await
     }
 
-    async fn search(
+    async fn search_users(
         &self,
         query: &PersonQuery,
-        shown: &[&'static str],
-        most: u32,
+        attributes: &[&'static str],
+        limit: u32,
     ) -> Result<Vec<UserCandidate>, DirectoryError> {
-        self.count("search", self.inner.search(query, shown, most)).await
+        self.measure("search", self.inner.search_users(query, attributes, limit)).await
     }
 
-    async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
-        self.count("read", self.inner.read(user)).await
+    async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
+        self.measure("read", self.inner.read_user(user)).await
     }
 
-    async fn attributes(
+    async fn read_attributes(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<UserAttribute>,
+        attributes: &BTreeSet<UserAttribute>,
     ) -> Result<BTreeMap<UserAttribute, String>, DirectoryError> {
-        self.count("attributes", self.inner.attributes(user, wanted)).await
+        self.measure("attributes", self.inner.read_attributes(user, attributes)).await
     }
 
-    async fn values(
+    async fn read_attribute_values(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<AttributeName>,
+        attributes: &BTreeSet<AttributeName>,
     ) -> Result<BTreeMap<AttributeName, Vec<String>>, DirectoryError> {
-        self.count("attributes", self.inner.values(user, wanted)).await
+        self.measure("attributes", self.inner.read_attribute_values(user, attributes)).await
     }
 
     async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
-        self.count("password-rules", self.inner.strictest_lockout()).await
+        self.measure("password-rules", self.inner.strictest_lockout()).await
     }
 
     async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
-        self.count("attributes", self.inner.account_use(user)).await
+        self.measure("attributes", self.inner.account_use(user)).await
     }
 
     async fn password_expiry(&self, user: &UserRef) -> Result<Option<Timestamp>, DirectoryError> {
-        self.count("attributes", self.inner.password_expiry(user)).await
+        self.measure("attributes", self.inner.password_expiry(user)).await
     }
 
     async fn password_ages(&self, user: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
-        self.count("password-rules", self.inner.password_ages(user)).await
+        self.measure("password-rules", self.inner.password_ages(user)).await
     }
 
-    async fn belonging(
+    async fn read_memberships(
         &self,
         user: &UserRecord,
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
     ) -> Result<ScopeMemberships, DirectoryError> {
-        self.count("belonging", self.inner.belonging(user, groups, containers)).await
+        self.measure("belonging", self.inner.read_memberships(user, groups, containers)).await
     }
 
-    async fn objects(
+    async fn search_objects(
         &self,
         query: &ObjectQuery,
-        most: u32,
+        limit: u32,
     ) -> Result<Vec<DistinguishedName>, DirectoryError> {
-        self.count("search", self.inner.objects(query, most)).await
+        self.measure("search", self.inner.search_objects(query, limit)).await
     }
 
-    async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError> {
-        self.count("missing", self.inner.missing(names)).await
+    async fn find_missing(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
+        self.measure("missing", self.inner.find_missing(names)).await
     }
 
     async fn unknown_attributes(&self, names: &[String]) -> Result<Vec<String>, DirectoryError> {
-        self.count("missing", self.inner.unknown_attributes(names)).await
+        self.measure("missing", self.inner.unknown_attributes(names)).await
     }
 
     async fn check_password(
@@ -290,7 +293,7 @@ impl Directory for InstrumentedDirectory {
         user: &UserRecord,
         password: &Password,
     ) -> Result<PasswordCheck, DirectoryError> {
-        self.count("check-password", self.inner.check_password(user, password)).await
+        self.measure("check-password", self.inner.check_password(user, password)).await
     }
 
     async fn reset_password(
@@ -299,7 +302,7 @@ impl Directory for InstrumentedDirectory {
         new: &Password,
         options: ResetOptions,
     ) -> Result<(), DirectoryError> {
-        self.count("reset-password", self.inner.reset_password(user, new, options)).await
+        self.measure("reset-password", self.inner.reset_password(user, new, options)).await
     }
 
     async fn change_password(
@@ -308,48 +311,48 @@ impl Directory for InstrumentedDirectory {
         old: &Password,
         new: &Password,
     ) -> Result<(), DirectoryError> {
-        self.count("change-password", self.inner.change_password(user, old, new)).await
+        self.measure("change-password", self.inner.change_password(user, old, new)).await
     }
 
     async fn unlock(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.count("unlock", self.inner.unlock(user)).await
+        self.measure("unlock", self.inner.unlock(user)).await
     }
 
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.count("enable", self.inner.enable(user)).await
+        self.measure("enable", self.inner.enable(user)).await
     }
 
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.count("set-must-change", self.inner.set_must_change(user)).await
+        self.measure("set-must-change", self.inner.set_must_change(user)).await
     }
 
-    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
-        self.count("list", self.inner.list(listing)).await
+    async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
+        self.measure("list", self.inner.list_users(filter)).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
-        self.count("may-change-password", self.inner.may_change_password(user)).await
+        self.measure("may-change-password", self.inner.may_change_password(user)).await
     }
 
-    async fn may_write_own(
+    async fn may_write_own_attribute(
         &self,
         user: &UserRef,
         password: Option<&Password>,
         attribute: IdentifyingAttribute,
     ) -> Result<bool, DirectoryError> {
-        self.count("rights", self.inner.may_write_own(user, password, attribute)).await
+        self.measure("rights", self.inner.may_write_own_attribute(user, password, attribute)).await
     }
 
     async fn password_owner(&self, user: &UserRef) -> Result<PasswordOwner, DirectoryError> {
-        self.count("password-rules", self.inner.password_owner(user)).await
+        self.measure("password-rules", self.inner.password_owner(user)).await
     }
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
-        self.count("password-rules", self.inner.password_rules(user)).await
+        self.measure("password-rules", self.inner.password_rules(user)).await
     }
 
     async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError> {
-        self.count("read-profile", self.inner.read_profile(user)).await
+        self.measure("read-profile", self.inner.read_profile(user)).await
     }
 
     async fn write_profile(
@@ -358,37 +361,37 @@ impl Directory for InstrumentedDirectory {
         expected: &DirectoryProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
-        self.count("write-profile", self.inner.write_profile(user, expected, new)).await
+        self.measure("write-profile", self.inner.write_profile(user, expected, new)).await
     }
 
-    async fn computer(
+    async fn find_computer(
         &self,
         name: &ComputerName,
         groups: &[DistinguishedName],
     ) -> Result<Option<ComputerAccount>, DirectoryError> {
-        self.count("find-computer", self.inner.computer(name, groups)).await
+        self.measure("find-computer", self.inner.find_computer(name, groups)).await
     }
 
     async fn enrolled_computers(
         &self,
         groups: &[DistinguishedName],
     ) -> Result<Vec<ComputerAccount>, DirectoryError> {
-        self.count("list-computers", self.inner.enrolled_computers(groups)).await
+        self.measure("list-computers", self.inner.enrolled_computers(groups)).await
     }
 
-    async fn check(&self) -> Result<(), DirectoryError> {
-        self.count("check", self.inner.check()).await
+    async fn check_connection(&self) -> Result<(), DirectoryError> {
+        self.measure("check", self.inner.check_connection()).await
     }
 
-    async fn rights(&self, asked: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
-        self.count("rights", self.inner.rights(asked)).await
+    async fn check_rights(&self, query: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
+        self.measure("rights", self.inner.check_rights(query)).await
     }
 
-    fn pushes(&self) -> Option<PushReport> {
-        self.inner.pushes()
+    fn push_report(&self) -> Option<PushReport> {
+        self.inner.push_report()
     }
 
-    async fn check_each(&self) -> Vec<ControllerCheck> {
-        self.inner.check_each().await
+    async fn check_controllers(&self) -> Vec<ControllerCheck> {
+        self.inner.check_controllers().await
     }
 }

@@ -51,24 +51,24 @@ pub fn install(
     identity: &PeerIdentity,
 ) -> Result<(LogControl, Option<OtlpExporter>), LogError> {
     let settings = &config.log;
-    let traces = config.otlp.as_ref().is_some_and(|otlp| otlp.send.traces);
-    let base = LogFilter::read(&settings.filter);
+    let traces = config.otlp.as_ref().is_some_and(|otlp| otlp.signals.traces);
+    let base = LogFilter::parse(&settings.filter);
     let (filter, handle) = reload::Layer::new(base.with_rules(&[], NodeId(0), traces));
     let resource = || otlp::resource(&config.name, identity);
     let otlp = config.otlp.as_ref().map(|otlp| OtlpExporter::start(otlp, resource())).transpose()?;
-    let (exporter, to_collector) = otlp.unzip();
-    if let Err(error) = subscriber(filter, to_collector, settings)?.try_init() {
+    let (exporter, otlp_layer) = otlp.unzip();
+    if let Err(error) = build_subscriber(filter, otlp_layer, settings)?.try_init() {
         tracing::debug!(%error, "logging is already set up");
     }
     if !base.problems.is_empty() {
-        tell_problems(&base.problems, settings);
+        report_filter_problems(&base.problems, settings);
     }
     Ok((LogControl { base, traces, filter: handle }, exporter))
 }
 
 /// Reports mistakes in the filter to the log and also to standard error, because the filter may hide errors, and
 /// nobody may read the log file.
-fn tell_problems(problems: &[String], settings: &LogSettings) {
+fn report_filter_problems(problems: &[String], settings: &LogSettings) {
     const FILTER_HINT: &str = "use a filter such as info or info,passquorum_raft=debug";
     let problems = problems.join("; ");
     tracing::error!(%problems, "log.filter in node.toml is wrong: {FILTER_HINT}");
@@ -81,27 +81,28 @@ fn tell_problems(problems: &[String], settings: &LogSettings) {
 /// The filter is at the bottom, then the collector, which gets everything that passes the filter, and at the top the
 /// log lines, which omit traces. If the last two were swapped, the filter would be evaluated again for every log
 /// statement of every library.
-fn subscriber<C>(
+fn build_subscriber<C>(
     filter: reload::Layer<EnvFilter, Registry>,
-    to_collector: Option<C>,
+    otlp_layer: Option<C>,
     settings: &LogSettings,
 ) -> Result<impl Subscriber + Send + Sync + use<C>, LogError>
 where
     C: Layer<Layered<reload::Layer<EnvFilter, Registry>, Registry>> + Send + Sync + 'static,
 {
-    let lines = lines(settings)?.with_filter(filter_fn(|metadata| metadata.target() != otlp::TRACE_TARGET));
-    Ok(tracing_subscriber::registry().with(filter).with(to_collector).with(lines))
+    let lines =
+        output_layer(settings)?.with_filter(filter_fn(|metadata| metadata.target() != otlp::TRACE_TARGET));
+    Ok(tracing_subscriber::registry().with(filter).with(otlp_layer).with(lines))
 }
 
-fn lines<S>(settings: &LogSettings) -> Result<Box<dyn Layer<S> + Send + Sync>, LogError>
+fn output_layer<S>(settings: &LogSettings) -> Result<Box<dyn Layer<S> + Send + Sync>, LogError>
 where
     S: Subscriber + for<'a> LookupSpan<'a>,
 {
     let writer = match &settings.file {
         Some(file) => {
-            let opened = LogFile::open(file.clone());
-            let opened = opened.map_err(|source| LogError::File { path: file.path.clone(), source })?;
-            BoxMakeWriter::new(Mutex::new(opened))
+            let log_file = LogFile::open(file.clone());
+            let log_file = log_file.map_err(|source| LogError::File { path: file.path.clone(), source })?;
+            BoxMakeWriter::new(Mutex::new(log_file))
         }
         None => BoxMakeWriter::new(io::stderr),
     };
@@ -114,17 +115,17 @@ where
 
 impl LogControl {
     /// Applies the realm's logging rules for one node until the signal to stop.
-    pub async fn follow(
+    pub async fn follow_rules(
         self,
         node: NodeId,
         mut states: watch::Receiver<Arc<RealmState>>,
         mut stop: ShutdownSignal,
     ) {
-        let mut in_force = Vec::new();
+        let mut active_rules = Vec::new();
         loop {
             let state = states.borrow_and_update().clone();
             let rules = state.config().map(|config| config.general.logging.clone()).unwrap_or_default();
-            if rules != in_force {
+            if rules != active_rules {
                 tracing::info!(
                     rules = ?rules.iter().map(ToString::to_string).collect::<Vec<_>>(),
                     "applying the realm's logging rules"
@@ -132,7 +133,7 @@ impl LogControl {
                 if let Err(error) = self.filter.reload(self.base.with_rules(&rules, node, self.traces)) {
                     tracing::warn!(%error, "cannot apply the realm's logging rules");
                 }
-                in_force = rules;
+                active_rules = rules;
             }
             let changed = tokio::select! {
                 changed = states.changed() => changed.is_ok(),
@@ -155,7 +156,7 @@ mod tests {
     /// What passes the filter for one component, at three levels.
     fn lets(base: &str, rules: &[&str], node: u64) -> [bool; 3] {
         let rules: Vec<LogRule> = rules.iter().map(|rule| rule.parse().unwrap()).collect();
-        let filter = LogFilter::read(base).with_rules(&rules, NodeId(node), false);
+        let filter = LogFilter::parse(base).with_rules(&rules, NodeId(node), false);
         let subscriber = Registry::default().with(filter);
         tracing::subscriber::with_default(subscriber, || {
             [
@@ -173,8 +174,8 @@ mod tests {
 
     #[test]
     fn a_collector_does_not_have_statements_judged_that_the_filter_leaves_out() {
-        let (filter, _handle) = reload::Layer::new(LogFilter::read("info").with_rules(&[], NodeId(1), true));
-        let subscriber = subscriber(filter, Some(Taker), &LogSettings::default()).unwrap();
+        let (filter, _handle) = reload::Layer::new(LogFilter::parse("info").with_rules(&[], NodeId(1), true));
+        let subscriber = build_subscriber(filter, Some(Taker), &LogSettings::default()).unwrap();
         assert_eq!(subscriber.max_level_hint(), Some(LevelFilter::INFO));
     }
 

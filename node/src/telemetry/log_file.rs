@@ -30,14 +30,14 @@ impl LogFile {
     pub(crate) fn open(settings: LogFileSettings) -> io::Result<Self> {
         let mut log = Self { settings, file: None, size: 0 };
         log.reopen()?;
-        let surplus = (log.settings.keep + 1..).map(|number| log.older(number));
+        let surplus = (log.settings.max_old_files + 1..).map(|number| log.rotated_path(number));
         for file in surplus.take_while(|file| file.exists()) {
             fs::remove_file(file)?;
         }
         Ok(log)
     }
 
-    fn older(&self, number: usize) -> PathBuf {
+    fn rotated_path(&self, number: usize) -> PathBuf {
         let mut name = self.settings.path.clone().into_os_string();
         name.push(format!(".{number}"));
         name.into()
@@ -53,42 +53,42 @@ impl LogFile {
     /// Renames each file to the next number and deletes the oldest.
     fn rotate(&mut self) -> io::Result<()> {
         self.file = None;
-        for number in (0..self.settings.keep).rev() {
-            let from = if number == 0 { self.settings.path.clone() } else { self.older(number) };
-            match fs::rename(from, self.older(number + 1)) {
+        for number in (0..self.settings.max_old_files).rev() {
+            let from = if number == 0 { self.settings.path.clone() } else { self.rotated_path(number) };
+            match fs::rename(from, self.rotated_path(number + 1)) {
                 Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
                 _ => {}
             }
         }
-        if self.settings.keep == 0 {
+        if self.settings.max_old_files == 0 {
             fs::remove_file(&self.settings.path)?;
         }
         self.reopen()
     }
 
-    fn put(&mut self, line: &[u8]) -> io::Result<()> {
+    fn append_line(&mut self, line: &[u8]) -> io::Result<()> {
         if self.file.is_none() {
             self.reopen()?;
         }
         let length = line.len() as u64;
-        if self.size > 0 && self.size + length > self.settings.most_bytes {
+        if self.size > 0 && self.size + length > self.settings.max_bytes {
             self.rotate()?;
         }
         let Some(file) = &mut self.file else { return Err(io::ErrorKind::NotFound.into()) };
         // If the disk fills up in the middle of a line, the written part counts too.
-        let written = file.write_all(line);
+        let result = file.write_all(line);
         self.size = file.metadata().map_or(self.size + length, |metadata| metadata.len());
-        written
+        result
     }
 }
 
 impl Write for LogFile {
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
-        let written = match line.get(..MAX_LINE_BYTES) {
-            Some(start) if line.len() > MAX_LINE_BYTES => self.put(&[start, b"\n"].concat()),
-            _ => self.put(line),
+        let result = match line.get(..MAX_LINE_BYTES) {
+            Some(start) if line.len() > MAX_LINE_BYTES => self.append_line(&[start, b"\n"].concat()),
+            _ => self.append_line(line),
         };
-        if written.is_err() {
+        if result.is_err() {
             LINES_LOST.fetch_add(1, Ordering::Relaxed);
         }
         Ok(line.len())
@@ -104,8 +104,8 @@ mod tests {
     use super::*;
     use std::path::Path;
 
-    fn settings(folder: &Path, most_bytes: u64, keep: usize) -> LogFileSettings {
-        LogFileSettings { path: folder.join("node.log"), most_bytes, keep }
+    fn settings(folder: &Path, max_bytes: u64, max_old_files: usize) -> LogFileSettings {
+        LogFileSettings { path: folder.join("node.log"), max_bytes, max_old_files }
     }
 
     fn files(folder: &Path) -> Vec<(String, u64)> {
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_process_goes_on_where_the_last_one_ended_and_keeps_what_it_is_told_to() {
+    fn restart_continues_the_log_with_configured_retention() {
         let folder = tempfile::tempdir().unwrap();
         let mut log = LogFile::open(settings(folder.path(), 100, 3)).unwrap();
         (0..50).for_each(|_| log.write_all(b"0123456789\n").unwrap());
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_finds_no_disk_is_counted_and_nobody_fails() {
+    fn failed_log_write_is_counted_and_not_fatal() {
         let folder = tempfile::tempdir().unwrap();
         let inside = folder.path().join("gone");
         fs::create_dir(&inside).unwrap();

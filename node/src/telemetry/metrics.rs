@@ -76,9 +76,9 @@ struct RequestMetrics {
 }
 
 impl RequestMetrics {
-    fn count(&self, took: Duration) {
+    fn record(&self, elapsed: Duration) {
         self.count.increment(1);
-        self.durations.record(took);
+        self.durations.record(elapsed);
     }
 }
 
@@ -92,14 +92,14 @@ impl Default for Metrics {
             HISTOGRAMS.into_iter().for_each(|(name, help)| describe_histogram!(name, help));
         });
         let metrics = Self { recorder, requests: Mutex::default(), proposals: Mutex::default() };
-        metrics.begin_at_zero();
+        metrics.register_zero_values();
         metrics
     }
 }
 
 impl Metrics {
     /// Creates the counters for alerts with the value 0. Otherwise a rate would miss the first event.
-    fn begin_at_zero(&self) {
+    fn register_zero_values(&self) {
         with_local_recorder(&self.recorder, || {
             for kind in ["reset", "change", "unlock", "write-profile"] {
                 for result in ["done", "failed", "unknown"] {
@@ -117,7 +117,7 @@ impl Metrics {
         });
     }
 
-    pub(crate) fn count_request(&self, site: &'static str, status: StatusCode, took: Duration) {
+    pub(crate) fn count_request(&self, site: &'static str, status: StatusCode, elapsed: Duration) {
         let class = match status.as_u16() / 100 {
             1 => "1xx",
             2 => "2xx",
@@ -125,7 +125,7 @@ impl Metrics {
             4 => "4xx",
             _ => "5xx",
         };
-        let find = || {
+        let register = || {
             let count = counter!("pq_http_requests_total", "site" => site, "status" => class);
             RequestMetrics {
                 count,
@@ -135,24 +135,32 @@ impl Metrics {
         let mut requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner);
         requests
             .entry((site, class))
-            .or_insert_with(|| with_local_recorder(&self.recorder, find))
-            .count(took);
+            .or_insert_with(|| with_local_recorder(&self.recorder, register))
+            .record(elapsed);
     }
 
-    pub(crate) fn count_proposal(&self, result: &'static str, took: Duration) {
-        let find = || RequestMetrics {
+    pub(crate) fn count_proposal(&self, result: &'static str, elapsed: Duration) {
+        let register = || RequestMetrics {
             count: counter!("pq_proposals_total", "result" => result),
             durations: histogram!("pq_proposal_duration_seconds"),
         };
         let mut proposals = self.proposals.lock().unwrap_or_else(PoisonError::into_inner);
-        proposals.entry(result).or_insert_with(|| with_local_recorder(&self.recorder, find)).count(took);
+        proposals
+            .entry(result)
+            .or_insert_with(|| with_local_recorder(&self.recorder, register))
+            .record(elapsed);
     }
 
-    pub(crate) fn count_directory(&self, operation: &'static str, result: &'static str, took: Duration) {
+    pub(crate) fn count_directory_request(
+        &self,
+        operation: &'static str,
+        result: &'static str,
+        elapsed: Duration,
+    ) {
         with_local_recorder(&self.recorder, || {
             counter!("pq_directory_requests_total", "operation" => operation, "result" => result)
                 .increment(1);
-            histogram!("pq_directory_request_duration_seconds", "operation" => operation).record(took);
+            histogram!("pq_directory_request_duration_seconds", "operation" => operation).record(elapsed);
         });
     }
 
@@ -198,7 +206,7 @@ impl Metrics {
     }
 
     /// Sorts measurements into their buckets regularly, as long as this is polled.
-    pub(crate) async fn tidy(&self) {
+    pub(crate) async fn run_upkeep(&self) {
         loop {
             tokio::time::sleep(UPKEEP_INTERVAL).await;
             self.recorder.handle().run_upkeep();

@@ -11,21 +11,21 @@ use http::header;
 use std::sync::Arc;
 
 /// The routes for monitoring. The caller adds access control before merging them.
-pub(crate) fn router(scraped: MonitoringState) -> Router {
-    let show = |State(scraped): State<Arc<MonitoringState>>| async move { Json(scraped.health.status()) };
+pub(crate) fn router(state: MonitoringState) -> Router {
+    let show_status = |State(state): State<Arc<MonitoringState>>| async move { Json(state.health.status()) };
     Router::new()
-        .route("/status", get(show))
+        .route("/status", get(show_status))
         .route("/metrics", get(show_metrics))
-        .with_state(Arc::new(scraped))
+        .with_state(Arc::new(state))
 }
 
 pub(crate) struct MonitoringState {
     pub(crate) health: Arc<HealthChecker>,
     pub(crate) metrics: Arc<Metrics>,
-    pub(crate) around: ScrapeContext,
+    pub(crate) context: ScrapeContext,
 }
 
-async fn show_metrics(State(scraped): State<Arc<MonitoringState>>) -> Response {
-    let text = gauges::render(&scraped.metrics, &scraped.health, &scraped.around);
+async fn show_metrics(State(state): State<Arc<MonitoringState>>) -> Response {
+    let text = gauges::render(&state.metrics, &state.health, &state.context);
     ([(header::CONTENT_TYPE, "text/plain; version=0.0.4")], text).into_response()
 }

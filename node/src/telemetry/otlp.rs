@@ -21,7 +21,7 @@ pub(crate) use layer::OtlpLayer;
 pub(crate) use queue::{ExportOutcome, OtlpSignal};
 
 #[cfg(any(test, fuzzing))]
-pub(crate) use {collector::headers_in, sender::refused};
+pub(crate) use {collector::parse_headers, sender::rejected_count};
 
 use crate::config::OtlpSettings;
 use collector::CollectorClient;
@@ -45,15 +45,15 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 static EXPORT_COUNTERS: OnceLock<Arc<ExportCounters>> = OnceLock::new();
 
 /// The number of records of one kind with this outcome, or 0 without a collector.
-pub(crate) fn count(signal: OtlpSignal, count: ExportOutcome) -> u64 {
-    EXPORT_COUNTERS.get().map_or(0, |counts| counts.read(signal, count))
+pub(crate) fn export_count(signal: OtlpSignal, outcome: ExportOutcome) -> u64 {
+    EXPORT_COUNTERS.get().map_or(0, |counts| counts.get(signal, outcome))
 }
 
 /// The sending thread. Dropping this ends it. Only [`OtlpExporter::finish`] sends the remaining records.
 #[derive(Debug)]
 pub struct OtlpExporter {
     stop: [oneshot::Sender<()>; 2],
-    ended: oneshot::Receiver<()>,
+    done: oneshot::Receiver<()>,
 }
 
 impl OtlpExporter {
@@ -72,33 +72,33 @@ impl OtlpExporter {
         let runtime = runtime.map_err(CollectorError::Thread)?;
         let (stop_logs, logs_stopped) = oneshot::channel();
         let (stop_traces, traces_stopped) = oneshot::channel();
-        let (told, ended) = oneshot::channel();
-        let trouble = Arc::new(OutageLog::new(Arc::clone(&counts)));
+        let (done_tx, done) = oneshot::channel();
+        let outage_log = Arc::new(OutageLog::new(Arc::clone(&counts)));
         let sender = |signal, inbox| {
             let collector = Arc::clone(&collector);
             let counts = Arc::clone(&counts);
-            BatchSender::new(signal, inbox, collector, resource.clone(), counts, Arc::clone(&trouble))
+            BatchSender::new(signal, inbox, collector, resource.clone(), counts, Arc::clone(&outage_log))
         };
         let logs = sender(OtlpSignal::Logs, inboxes.logs);
         let traces = sender(OtlpSignal::Traces, inboxes.traces);
         let run = move || {
-            layer::leave_this_thread_out();
+            layer::exclude_current_thread();
             runtime.block_on(async {
                 tokio::join!(logs.run(logs_stopped, FLUSH_TIMEOUT), traces.run(traces_stopped, FLUSH_TIMEOUT))
             });
             // Does not wait for a name lookup that is still running.
             runtime.shutdown_background();
             // If the node no longer waits, nothing receives this.
-            let _ = told.send(());
+            let _ = done_tx.send(());
         };
         std::thread::Builder::new().name("otlp".to_owned()).spawn(run).map_err(CollectorError::Thread)?;
-        Ok((Self { stop: [stop_logs, stop_traces], ended }, OtlpLayer::new(outbox, settings.send)))
+        Ok((Self { stop: [stop_logs, stop_traces], done }, OtlpLayer::new(outbox, settings.signals)))
     }
 
     /// Sends the remaining records, for a short time at most.
     pub async fn finish(self) {
-        let told = self.stop.map(|stop| stop.send(()).is_ok());
-        if told.contains(&true) && tokio::time::timeout(SHUTDOWN_TIMEOUT, self.ended).await.is_err() {
+        let signalled = self.stop.map(|stop| stop.send(()).is_ok());
+        if signalled.contains(&true) && tokio::time::timeout(SHUTDOWN_TIMEOUT, self.done).await.is_err() {
             tracing::warn!("could not send the last records to the OTLP collector in time");
         }
     }

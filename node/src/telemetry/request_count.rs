@@ -10,7 +10,7 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use http::Method;
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
-use passquorum_raft::refuse;
+use passquorum_raft::record_refusal;
 use std::sync::Arc;
 use tokio::time::Instant;
 use tracing::field::Empty;
@@ -20,34 +20,38 @@ use tracing::{Instrument as _, Span};
 const PROBE_PATHS: [&str; 3] = ["live", "ready", "metrics"];
 
 /// Adds the counter to a router.
-pub(crate) fn wrap(router: Router, metrics: Arc<Metrics>, refusals: Arc<RefusalCounters>) -> Router {
-    router.layer(from_fn_with_state((metrics, refusals), count))
+pub(crate) fn with_request_metrics(
+    router: Router,
+    metrics: Arc<Metrics>,
+    refusals: Arc<RefusalCounters>,
+) -> Router {
+    router.layer(from_fn_with_state((metrics, refusals), count_request))
 }
 
-async fn count(
+async fn count_request(
     State((metrics, refusals)): State<(Arc<Metrics>, Arc<RefusalCounters>)>,
     request: Request,
     next: Next,
 ) -> Response {
-    let site = site_of(request.uri().path());
-    let span = span_of(request.method(), site);
-    let began = Instant::now();
+    let site = site_label(request.uri().path());
+    let span = request_span(request.method(), site);
+    let started = Instant::now();
     let response = next.run(request).instrument(span.clone()).await;
     span.record("http.response.status_code", response.status().as_u16());
     if response.status().is_server_error() {
         span.record("error", response.status().as_str());
     }
-    metrics.count_request(site, response.status(), began.elapsed());
+    metrics.count_request(site, response.status(), started.elapsed());
     if let Some(limit) = response.extensions().get::<LimitKind>() {
-        refuse(&refusals, *limit);
+        record_refusal(&refusals, *limit);
     }
     response
 }
 
 /// The trace span of a request. Unusual methods are replaced, because any client can invent one.
-fn span_of(method: &Method, site: &'static str) -> Span {
-    let usual = [Method::GET, Method::HEAD, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
-    let method = usual.iter().find(|usual| *usual == method).map_or("_OTHER", Method::as_str);
+fn request_span(method: &Method, site: &'static str) -> Span {
+    let standard = [Method::GET, Method::HEAD, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
+    let method = standard.iter().find(|standard| *standard == method).map_or("_OTHER", Method::as_str);
     if PROBE_PATHS.contains(&site) {
         return Span::none();
     }
@@ -62,7 +66,7 @@ fn span_of(method: &Method, site: &'static str) -> Span {
     )
 }
 
-fn site_of(path: &str) -> &'static str {
+fn site_label(path: &str) -> &'static str {
     let first = path.split('/').nth(1).unwrap_or_default();
     [
         "self-service",
@@ -104,13 +108,13 @@ mod tests {
 
     #[test]
     fn a_path_is_counted_by_its_first_part_only() {
-        assert_eq!(site_of("/self-service/identify"), "self-service");
-        assert_eq!(site_of("/PMUser/x"), "other");
-        assert_eq!(site_of("*"), "other");
+        assert_eq!(site_label("/self-service/identify"), "self-service");
+        assert_eq!(site_label("/PMUser/x"), "other");
+        assert_eq!(site_label("*"), "other");
     }
 
     #[tokio::test]
-    async fn what_a_limit_refused_is_in_the_metrics_by_the_limits_name() {
+    async fn refusals_appear_in_metrics_by_limit_name() {
         let (_mirror, mirrored) = watch::channel(MirrorStatus::Waiting);
         let refusals = RefusalCounters::new(Arc::new(SystemClock));
         let keyring = Arc::new(Keyring::empty(Arc::new(SystemEntropy)));
@@ -126,15 +130,15 @@ mod tests {
             tls,
         ));
         let metrics = Arc::new(Metrics::default());
-        let around = ScrapeContext { data: DataDir::at(Path::new("/")), started: Timestamp(1_000) };
-        let scraped = MonitoringState { health, metrics: Arc::clone(&metrics), around };
+        let context = ScrapeContext { data: DataDir::new(Path::new("/")), started_at: Timestamp(1_000) };
+        let scraped = MonitoringState { health, metrics: Arc::clone(&metrics), context };
         let refusing = get(|| async {
             let mut response = Response::new(Body::empty());
             response.extensions_mut().insert(LimitKind::WrongTokens);
             response
         });
         let router = Router::new().route("/refusing", refusing).merge(monitoring::router(scraped));
-        let router = wrap(router, metrics, refusals);
+        let router = with_request_metrics(router, metrics, refusals);
         let ask = async |path: &str| {
             let request = Request::get(path).body(Body::empty()).unwrap();
             let body = router.clone().oneshot(request).await.unwrap().into_body();

@@ -86,18 +86,19 @@ fn each_element_has_its_field_in_the_presentation_and_no_field_is_without() {
             "enum" => "dropdownList",
             other => panic!("{other}: an element that this test does not know"),
         };
-        let wanted: Vec<_> = elements.iter().map(|e| (field_of(e.tag_name().name()), of(e, "id"))).collect();
+        let expected: Vec<_> =
+            elements.iter().map(|e| (field_of(e.tag_name().name()), of(e, "id"))).collect();
         let shown: Vec<_> = fields.iter().map(|f| (f.tag_name().name(), of(f, "refId"))).collect();
-        assert_eq!(wanted, shown, "{id}");
+        assert_eq!(expected, shown, "{id}");
         for (element, field) in elements.iter().zip(&fields) {
             let label = field.descendants().filter_map(|node| node.text()).collect::<String>();
             assert!(!label.trim().is_empty(), "{field:?} has no label");
             if element.has_tag_name((NAMESPACE, "decimal")) {
                 let number =
                     |node: &Node<'_, '_>, name| node.attribute(name).unwrap().parse::<u32>().unwrap();
-                let least = number(element, "minValue");
-                let most = number(element, "maxValue");
-                assert!((least..=most).contains(&number(field, "defaultValue")), "{field:?}");
+                let min = number(element, "minValue");
+                let max = number(element, "maxValue");
+                assert!((min..=max).contains(&number(field, "defaultValue")), "{field:?}");
             }
         }
     }
@@ -122,10 +123,10 @@ fn names_are_unique_categories_are_there_and_every_value_lies_in_our_own_key() {
         let children: Vec<_> =
             policy.children().filter(Node::is_element).map(|child| child.tag_name().name()).collect();
         let order = ["parentCategory", "supportedOn", "enabledValue", "disabledValue", "elements"];
-        let places: Vec<_> =
+        let locations: Vec<_> =
             children.iter().map(|child| order.iter().position(|known| known == child).unwrap()).collect();
         assert!(
-            places.is_sorted() && children.starts_with(&["parentCategory", "supportedOn"]),
+            locations.is_sorted() && children.starts_with(&["parentCategory", "supportedOn"]),
             "{children:?}"
         );
         assert_eq!(policy.has_attribute("valueName"), children.contains(&"enabledValue"));

@@ -10,7 +10,7 @@ fn workflows(realm: &Realm, arguments: &[&str]) -> Ran {
 }
 
 async fn config(realm: &Realm) -> Value {
-    serde_json::from_str(&realm.ask(Method::GET, 1, "/api/v1/config", "").await.1).unwrap()
+    serde_json::from_str(&realm.request(Method::GET, 1, "/api/v1/config", "").await.1).unwrap()
 }
 
 #[tokio::test]
@@ -26,7 +26,7 @@ async fn workflows_go_from_test_to_production_once_production_trusts_their_signe
     let workflow = next["policies"][0]["workflows"][0]["name"].as_str().unwrap().to_owned();
     next["policies"][0]["workflows"][0]["name"] = json!("Lost it");
     let change = json!({ "base": next["revision"], "change": { "PutPolicy": next["policies"][0] } });
-    let changed = test.ask(Method::POST, 1, "/api/v1/config/changes", &change.to_string()).await;
+    let changed = test.request(Method::POST, 1, "/api/v1/config/changes", &change.to_string()).await;
     assert_eq!(changed.0, 200, "{}", changed.1);
 
     let none = workflows(&test, &["export", "--policy", &policy, "--workflow", &workflow, "--out", file]);
@@ -49,9 +49,9 @@ async fn workflows_go_from_test_to_production_once_production_trusts_their_signe
     let authority = status["authority"].as_str().unwrap();
     let shown = run(&["status", "--dir", &test.data_dir(1)]).out;
     assert!(shown.contains(&format!("the realm's CA: {authority}")), "{shown}");
-    let stranger = bring(&production, &[]);
-    assert_eq!(stranger.code, 1, "{stranger:?}");
-    assert!(stranger.err.contains(&format!("with the fingerprint {authority}")), "{}", stranger.err);
+    let untrusted = bring(&production, &[]);
+    assert_eq!(untrusted.code, 1, "{untrusted:?}");
+    assert!(untrusted.err.contains(&format!("with the fingerprint {authority}")), "{}", untrusted.err);
 
     let before = config(&production).await;
     let planned = bring(&production, &["--trust", authority, "--dry-run"]);

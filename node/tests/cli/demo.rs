@@ -48,7 +48,7 @@ async fn status_is_the_same_on_every_node(realm: &Realm) -> u64 {
         for id in 1..=3 {
             let ran = run(&["status", "--json", "--dir", &realm.data_dir(id)]);
             assert_eq!(ran.code, 0, "{}", ran.err);
-            let (code, over_https) = realm.ask(Method::GET, id, "/status", "").await;
+            let (code, over_https) = realm.request(Method::GET, id, "/status", "").await;
             assert_eq!(code, 200);
             for text in [ran.out, over_https] {
                 let status: Value = serde_json::from_str(&text).unwrap();
@@ -70,11 +70,12 @@ async fn status_is_the_same_on_every_node(realm: &Realm) -> u64 {
 async fn pages_and_metrics_are_served(realm: &Realm) {
     // While leadership moves, a node is not ready for a moment.
     for path in ["/live", "/ready", "/self-service/", "/static/passquorum.css"] {
-        until(path, || async { (realm.ask(Method::GET, 2, path, "").await.0 == 200).then_some(()) }).await;
+        until(path, || async { (realm.request(Method::GET, 2, path, "").await.0 == 200).then_some(()) })
+            .await;
     }
     for name in ["pq_raft_term ", "pq_raft_has_leader 1", "pq_ready 1", "pq_http_requests_total{"] {
         until(name, || async {
-            realm.ask(Method::GET, 2, "/metrics", "").await.1.contains(name).then_some(())
+            realm.request(Method::GET, 2, "/metrics", "").await.1.contains(name).then_some(())
         })
         .await;
     }

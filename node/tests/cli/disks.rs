@@ -32,7 +32,7 @@ async fn an_old_copy_of_a_data_directory_is_refused_and_the_realm_goes_on() {
     }
     realm.put(3, "after", "1").await;
     assert_eq!(realm.get(1, "while-it-ran").await, "1");
-    let (_, metrics) = realm.ask(Method::GET, 1, "/metrics", "").await;
+    let (_, metrics) = realm.request(Method::GET, 1, "/metrics", "").await;
     assert!(metrics.contains("pq_clock_fit 1"), "{metrics}");
     assert_eq!(realm.stop().await, 0);
 }

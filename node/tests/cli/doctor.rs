@@ -83,7 +83,7 @@ fn mute_server() -> String {
 }
 
 /// The address of a mail server for one session, and the verbs that it hears.
-fn mail_server() -> (String, Receiver<String>) {
+fn smtp_server() -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();
     let (hear, heard) = channel();
@@ -99,7 +99,7 @@ fn mail_server() -> (String, Receiver<String>) {
 }
 
 #[tokio::test]
-async fn a_newcomer_is_led_from_step_to_step_and_told_of_a_controller_that_is_none() {
+async fn doctor_guides_setup_and_reports_an_invalid_controller() {
     let node = First::start().await;
     let next = || node.done("status").out.split_once("NEXT: ").map(|(_, step)| step.to_owned());
     assert!(next().unwrap().contains("passquorum connection set --alias"));
@@ -145,7 +145,7 @@ async fn a_newcomers_mistake_is_answered_with_the_next_command() {
 }
 
 #[tokio::test]
-async fn the_check_follows_backup_mail_servers_and_queue_and_a_node_that_stopped() {
+async fn doctor_tracks_backup_email_and_stopped_nodes() {
     let mut node = First::start().await;
     let dir = node.dir().to_owned();
     let (_, report) = checked(&dir);
@@ -155,7 +155,7 @@ async fn the_check_follows_backup_mail_servers_and_queue_and_a_node_that_stopped
     let recipient = run(&["backup", "keygen", &format!("{dir}/key")]).out;
     node.done(&format!("backup {dir}/backup --recipient {}", recipient.trim()));
     let mute = mute_server();
-    let (server, heard) = mail_server();
+    let (server, heard) = smtp_server();
     node.done(&format!(
         "mail set --security none --sender it@corp.example --server {mute} --server {server}"
     ));

@@ -22,7 +22,7 @@ fn a_backup_or_a_survivor_brings_the_realm_back() {
 }
 
 #[test]
-fn a_site_in_the_perimeter_reports_that_it_is_cut_off_and_the_voters_are_not_affected() {
+fn isolated_dmz_site_does_not_affect_voters() {
     let report = drill("partition-dmz", &[]);
     assert_eq!((&report["requests_failed"], &report["rpo_writes"]), (&Value::from(0), &Value::from(0)));
     let measures = &report["measures"];
@@ -36,22 +36,22 @@ fn every_key_is_replaced_and_no_request_fails() {
     let report = drill("rotate-keys", &[]);
     assert_eq!((&report["requests_failed"], &report["rpo_writes"]), (&Value::from(0), &Value::from(0)));
     assert_eq!(report["measures"]["key_generation"], 2, "{report}");
-    let told = timeline(&report);
+    let events = timeline(&report);
     for node in 1..=3 {
-        assert!(told.contains(&format!("node {node} has a new certificate")), "{told}");
+        assert!(events.contains(&format!("node {node} has a new certificate")), "{events}");
     }
-    assert!(told.contains("every node encrypts with data key 2"), "{told}");
+    assert!(events.contains("every node encrypts with data key 2"), "{events}");
 }
 
 #[test]
 fn each_node_is_upgraded_and_one_goes_back_and_no_request_fails() {
     let report = drill("rolling-upgrade", &["--earlier", env!("CARGO_BIN_EXE_passquorum")]);
     assert_eq!((&report["requests_failed"], &report["rpo_writes"]), (&Value::from(0), &Value::from(0)));
-    let told = timeline(&report);
+    let events = timeline(&report);
     for node in 1..=3 {
-        assert!(told.contains(&format!("node {node} runs the new program")), "{told}");
+        assert!(events.contains(&format!("node {node} runs the new program")), "{events}");
     }
-    assert!(told.contains("went back to the earlier program"), "{told}");
+    assert!(events.contains("went back to the earlier program"), "{events}");
 }
 
 #[test]
@@ -67,9 +67,9 @@ fn a_drill_refuses_a_directory_that_is_not_empty_and_the_options_of_other_drills
         (&["rolling-upgrade", "--earlier", "/nowhere/passquorum"], "/nowhere/passquorum: No such file"),
     ];
     for (arguments, why) in wrong {
-        let ran = command().arg("drill").args(arguments).env("TMPDIR", dir).output().unwrap();
-        let said = String::from_utf8(ran.stderr).unwrap();
-        assert_eq!(ran.status.code(), Some(64), "{arguments:?}: {said}");
-        assert!(said.contains(why), "{arguments:?}: {said}");
+        let output = command().arg("drill").args(arguments).env("TMPDIR", dir).output().unwrap();
+        let stderr = String::from_utf8(output.stderr).unwrap();
+        assert_eq!(output.status.code(), Some(64), "{arguments:?}: {stderr}");
+        assert!(stderr.contains(why), "{arguments:?}: {stderr}");
     }
 }

@@ -11,7 +11,7 @@ use std::path::Path;
 const PASSPHRASE: &str = "a long enough passphrase for golden data\n";
 
 #[test]
-fn a_backup_of_the_release_before_is_whole_and_restored_at_its_level() {
+fn golden_backup_is_restored_at_its_feature_level() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
     let backup = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cli/golden/earlier.backup");

@@ -23,10 +23,10 @@ async fn a_realm_with_a_node_on_sled_keeps_every_write_while_each_node_is_killed
     let mut realm = Realm::start(&folder.path().join("realm")).await;
     let dir = realm.data_dir(2);
     let settings = Path::new(&dir).join("node.toml");
-    let usual = std::fs::read_to_string(&settings).unwrap();
+    let original = std::fs::read_to_string(&settings).unwrap();
     realm.put(1, "first", "in the journal").await;
     realm.kill(2).await;
-    std::fs::write(&settings, format!("{usual}\n[storage]\nengine = 'sled'\n")).unwrap();
+    std::fs::write(&settings, format!("{original}\n[storage]\nengine = 'sled'\n")).unwrap();
     realm.restart(2).await;
     until_shown(&realm, 1, ["journal", "sled", "journal"]).await;
     let table = run(&["status", "--dir", &dir]).out;
@@ -42,7 +42,7 @@ async fn a_realm_with_a_node_on_sled_keeps_every_write_while_each_node_is_killed
     for id in 1..=3 {
         realm.kill(id).await;
     }
-    std::fs::write(&settings, usual).unwrap();
+    std::fs::write(&settings, original).unwrap();
     realm.cluster.launch(1).unwrap();
     realm.cluster.launch(3).unwrap();
     realm.restart(2).await;

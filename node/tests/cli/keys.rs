@@ -43,7 +43,7 @@ fn intermediate() -> (String, String) {
 }
 
 #[test]
-fn a_realm_begins_below_an_authority_of_the_companys_or_not_at_all() {
+fn init_with_a_company_ca_is_atomic() {
     let folder = tempfile::tempdir().unwrap();
     let (pem, key) = intermediate();
     let certificate = folder.path().join("authority.crt");

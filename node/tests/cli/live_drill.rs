@@ -67,7 +67,7 @@ fn passphrase(folder: &std::path::Path) -> String {
 
 /// Starts a live drill and waits until it is under way. A drill that ended because the realm was not yet healthy is
 /// started again.
-async fn begun(realm: &Realm, arguments: &[&str]) -> Child {
+async fn start_drill(realm: &Realm, arguments: &[&str]) -> Child {
     let begin = || {
         let mut drill = command();
         drill.arg("drill").args(arguments).args(["--live", "--yes", "--json"]);
@@ -79,7 +79,7 @@ async fn begun(realm: &Realm, arguments: &[&str]) -> Child {
         if has_ended {
             *child.borrow_mut() = begin();
         }
-        (realm.ask(Method::GET, 1, "/api/v1/labels/drill", "").await.0 == 200).then_some(())
+        (realm.request(Method::GET, 1, "/api/v1/labels/drill", "").await.0 == 200).then_some(())
     })
     .await;
     child.into_inner()
@@ -139,16 +139,16 @@ async fn live_drills_leave_the_realm_as_it_was() {
     let drills: Vec<_> = kept.iter().map(|name| name.split_once("Z-").unwrap().1).collect();
     assert_eq!(drills, ["kill-leader.json", "rotate-keys.json", "restore-backup.json"], "{kept:?}");
 
-    let audit = realm.ask(Method::GET, 1, "/api/v1/audit?limit=1000", "").await.1;
+    let audit = realm.request(Method::GET, 1, "/api/v1/audit?limit=1000", "").await.1;
     for event in ["DrillBegun", "DrillEnded"] {
         assert_eq!(audit.matches(event).count(), 3, "{event}: {audit}");
     }
 
     // A drill also cleans up when its terminal is closed.
-    let child = begun(&realm, &["restore-backup", "--dir", &dir]).await;
+    let child = start_drill(&realm, &["restore-backup", "--dir", &dir]).await;
     kill_process(Pid::from_child(&child), Signal::HUP).unwrap();
-    let ran = child.wait_with_output().unwrap();
-    let report: Value = serde_json::from_slice(&ran.stdout).unwrap();
+    let output = child.wait_with_output().unwrap();
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!(report["faults"], json!(["stopped by a signal"]), "{report}");
     assert_eq!(labels(folder.path(), &dir), 1, "labels are left behind: {report}");
 
@@ -170,17 +170,17 @@ async fn a_live_drill_gives_up_cleans_up_and_reports_it_when_writes_are_no_longe
     let folder = tempfile::tempdir().unwrap();
     let mut realm = healthy(folder.path()).await;
     let dir = realm.data_dir(1);
-    let mut child = begun(&realm, &["kill-leader", "--abort-after", "1s", "--dir", &dir]).await;
+    let mut child = start_drill(&realm, &["kill-leader", "--abort-after", "1s", "--dir", &dir]).await;
     // Both fail at once, however long the first takes to end.
     realm.cluster.pause(3).unwrap();
     realm.kill(2).await;
     realm.kill(3).await;
-    let mut said = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
-    assert!(said.any(|line| line.contains("given up: ")), "it does not give up");
+    let mut stderr = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
+    assert!(stderr.any(|line| line.contains("given up: ")), "it does not give up");
     realm.restart(2).await;
-    let ran = child.wait_with_output().unwrap();
-    assert_eq!(ran.status.code(), Some(1));
-    let report: Value = serde_json::from_slice(&ran.stdout).unwrap();
+    let output = child.wait_with_output().unwrap();
+    assert_eq!(output.status.code(), Some(1));
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!((&report["ok"], &report["rpo_writes"]), (&json!(false), &json!(0)), "{report}");
     assert!(report["faults"][0].as_str().unwrap().starts_with("given up"), "{report}");
     assert!(report["timeline"].to_string().contains("writes are acknowledged"), "{report}");

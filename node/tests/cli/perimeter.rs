@@ -6,7 +6,7 @@ use crate::memory::{Needle, found_in_files, found_in_memory};
 use crate::program::run;
 use crate::realm::{Realm, until};
 use crate::realm_key::realm_keys;
-use crate::released::hold_perimeter_metrics;
+use crate::released::check_dmz_metrics;
 use crate::visitor::Visitor;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
@@ -75,7 +75,7 @@ fn secrets(realm: &Realm, bobs: &str) -> Vec<Needle> {
 }
 
 #[tokio::test]
-async fn a_person_registers_and_resets_through_the_perimeter_while_voters_die_and_nothing_stays_there() {
+async fn dmz_node_statelessly_serves_users_while_voters_die() {
     let folder = tempfile::tempdir().unwrap();
     let mut realm = Realm::start(&folder.path().join("realm")).await;
     let dmz = Joined::start(&realm, folder.path(), "dmz-learner", |settings| settings).await;
@@ -121,7 +121,7 @@ async fn a_person_registers_and_resets_through_the_perimeter_while_voters_die_an
 }
 
 #[tokio::test]
-async fn a_perimeter_node_serves_one_site_and_says_so_when_no_voter_is_reached() {
+async fn dmz_node_reports_unreachable_voters() {
     let folder = tempfile::tempdir().unwrap();
     let mut realm = Realm::start(&folder.path().join("realm")).await;
     let dmz = Joined::start(&realm, folder.path(), "dmz-learner", |settings| settings).await;
@@ -141,19 +141,19 @@ async fn a_perimeter_node_serves_one_site_and_says_so_when_no_voter_is_reached()
     assert!(refused.err.contains("PQ-NOT-THIS-NODE"), "{}", refused.err);
     assert!(refused.err.contains(&realm.node(1).health), "{}", refused.err);
 
-    hold_perimeter_metrics(&dmz.dir).await;
+    check_dmz_metrics(&dmz.dir).await;
 
     // Without a quorum the pages still load, and a step reports that nothing was done.
     let mut visitor = Visitor::of(&dmz);
     assert_eq!(visitor.start("forgot-password", "alice").await, 200);
     realm.kill(1).await;
     realm.kill(2).await;
-    dmz.until_it_says(|status, text| status == 503 && text.contains("quorum")).await;
+    dmz.wait_for_response(|status, text| status == 503 && text.contains("quorum")).await;
     assert_eq!(visitor.reload().await, 503);
     assert!(visitor.page().contains("PQ-NO-QUORUM"), "{}", visitor.page());
 
     realm.kill(3).await;
-    dmz.until_it_says(|status, text| status == 503 && text.contains("PQ-NO-VOTER")).await;
+    dmz.wait_for_response(|status, text| status == 503 && text.contains("PQ-NO-VOTER")).await;
     // A new run in the same browser would end the first one.
     let mut another = Visitor::of(&dmz);
     assert_eq!(another.open("/self-service/").await, 200, "the front page needs no voter");

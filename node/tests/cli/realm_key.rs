@@ -20,9 +20,9 @@ const GENERATION: u32 = 1;
 
 /// The hash key and the data key, as a node with these private keys would unwrap them.
 pub(crate) fn realm_keys(keys: &Path, store: &Path) -> [Vec<u8>; 2] {
-    let protection = KeyProtection::by_mode_only(Arc::new(SystemEntropy));
+    let protection = KeyProtection::unencrypted(Arc::new(SystemEntropy));
     let keys = NodeKeys::load(&KeyFolder { path: keys.to_owned(), protection }).unwrap();
-    let public = keys.wrap.public().to_bytes();
+    let public = keys.wrap.public_key().to_bytes();
     let private = <X25519HkdfSha256 as Kem>::PrivateKey::from_bytes(keys.wrap.to_bytes().as_slice()).unwrap();
     let info = [b"passquorum/1/realm-key/".as_slice(), keys.tls.identity.realm.0.as_bytes()].concat();
     let open = |wrap: &[u8]| {
@@ -48,9 +48,9 @@ pub(crate) fn realm_keys(keys: &Path, store: &Path) -> [Vec<u8>; 2] {
             for at in memmem::find_iter(&bytes, &public) {
                 // The registration of a node contains its public key, followed by its wrap.
                 let after = &bytes[at + public.len()..];
-                let wraps = memmem::find_iter(after, &BEFORE).take_while(|place| *place < 4);
+                let wraps = memmem::find_iter(after, &BEFORE).take_while(|offset| *offset < 4);
                 let mut wraps =
-                    wraps.filter_map(|place| after.get(place + BEFORE.len()..place + BEFORE.len() + WRAP));
+                    wraps.filter_map(|offset| after.get(offset + BEFORE.len()..offset + BEFORE.len() + WRAP));
                 if let Some(keys) = wraps.find_map(open) {
                     return [keys[..32].to_vec(), keys[36..].to_vec()];
                 }

@@ -30,7 +30,7 @@ fn refused(ran: &Ran, word: &str) {
 }
 
 #[tokio::test]
-async fn a_backup_is_sealed_whole_audited_and_what_is_wrong_with_one_is_said() {
+async fn backup_is_sealed_audited_and_verifiable() {
     let folder = tempfile::tempdir().unwrap();
     let realm = Realm::start(&folder.path().join("d")).await;
     let planted = "a value that stands in clear on disks only";
@@ -87,7 +87,7 @@ async fn a_backup_is_sealed_whole_audited_and_what_is_wrong_with_one_is_said() {
         "nothing unfinished is left"
     );
 
-    let (_, audit) = realm.ask(Method::GET, 3, "/api/v1/audit?limit=1000", "").await;
+    let (_, audit) = realm.request(Method::GET, 3, "/api/v1/audit?limit=1000", "").await;
     assert_eq!(audit.matches("BackupBegun").count(), 3, "{audit}");
     assert_eq!(realm.stop().await, 0);
 }
@@ -99,7 +99,7 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     for number in 0..40 {
         realm.put(1, &format!("label-{number}"), &format!("value {number}")).await;
     }
-    let (_, config) = realm.ask(Method::GET, 1, "/api/v1/config", "").await;
+    let (_, config) = realm.request(Method::GET, 1, "/api/v1/config", "").await;
     // Node 3 stops first, so that its log is shorter.
     realm.kill(3).await;
     realm.put(1, "late", "acknowledged").await;
@@ -125,17 +125,17 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     for number in 0..40 {
         assert_eq!(realm.get(1, &format!("label-{number}")).await, format!("value {number}"));
     }
-    assert_eq!(realm.ask(Method::GET, 1, "/api/v1/config", "").await.1, config);
-    let (_, audit) = realm.ask(Method::GET, 1, "/api/v1/audit?limit=1000", "").await;
+    assert_eq!(realm.request(Method::GET, 1, "/api/v1/config", "").await.1, config);
+    let (_, audit) = realm.request(Method::GET, 1, "/api/v1/audit?limit=1000", "").await;
     assert!(audit.contains("RealmRecovered"), "{audit}");
 
     realm.cluster.launch(2).unwrap();
-    let said = until("node 1 refuses node 2", || async {
+    let log = until("node 1 refuses node 2", || async {
         let log = std::fs::read_to_string(folder.path().join("d/node-1.log")).unwrap();
         log.contains("refused a peer's connection").then_some(log)
     })
     .await;
-    assert!(said.contains("/1/node/2/voter"), "{said}");
+    assert!(log.contains("/1/node/2/voter"), "{log}");
     realm.put(1, "after", "acknowledged").await;
     let status = done(&run(&["status", "--json", "--dir", &one]));
     assert_eq!(status["members"].as_array().unwrap().len(), 1, "{status}");
@@ -158,7 +158,7 @@ async fn one_backup_is_made_at_a_time_and_a_reader_that_leaves_makes_room() {
     let body = serde_json::json!({ "recipient": recipient.trim() }).to_string();
     let unread = realm.send(Method::POST, 2, "/api/v1/backups", &body).await;
     assert_eq!(unread.status().as_u16(), 200);
-    let (status, busy) = realm.ask(Method::POST, 2, "/api/v1/backups", &body).await;
+    let (status, busy) = realm.request(Method::POST, 2, "/api/v1/backups", &body).await;
     assert_eq!(status, 503, "{busy}");
     assert!(busy.contains("PQ-BUSY"), "{busy}");
     realm.put(2, "meanwhile", "1").await;

@@ -12,7 +12,7 @@ mod running;
 mod settings;
 mod written;
 
-pub(crate) use metrics::hold_perimeter_metrics;
+pub(crate) use metrics::check_dmz_metrics;
 
 use crate::golden::lacks;
 

@@ -9,7 +9,7 @@ use std::path::Path;
 const NEW_PASSWORD: &str = "Failover-Passw0rd-31";
 
 async fn find_leader(realm: &Realm, id: u64) -> Option<u64> {
-    let (_, status) = realm.ask(Method::GET, id, "/status", "").await;
+    let (_, status) = realm.request(Method::GET, id, "/status", "").await;
     serde_json::from_str::<Value>(&status).unwrap()["leader"].as_u64()
 }
 

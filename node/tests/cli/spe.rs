@@ -82,7 +82,7 @@ async fn a_way_without_a_fault_ends_at_the_page() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn each_fault_of_a_certificate_is_told_apart() {
+async fn certificate_errors_are_distinguished() {
     let world = World::new();
     let good = || |_: &str| page("200 OK", "<a href=\"/logon-old/start/forgot-password\">");
     let expired = Server::tls(&world.certificate(&["localhost"], Dates::Past), good()).await;
@@ -93,15 +93,15 @@ async fn each_fault_of_a_certificate_is_told_apart() {
     let other = Server::tls(&world.certificate(&["pw.example"], Dates::Valid), good()).await;
     let found = expect(&world, &other.url("/"), &[], 1, &["certificate-wrong-name"]);
     assert!(found.saw("certificate").contains("names pw.example"), "{}", found.report);
-    let stranger = World::new();
-    let unknown = Server::tls(&stranger.certificate(&["localhost"], Dates::Valid), good()).await;
+    let other_realm = World::new();
+    let unknown = Server::tls(&other_realm.certificate(&["localhost"], Dates::Valid), good()).await;
     expect(&world, &unknown.url("/"), &[], 1, &["certificate-unknown-authority"]);
     let clear = Server::clear(good()).await;
     expect(&world, &format!("https://localhost:{}/", clear.port), &[], 1, &["tls-failed"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn each_fault_of_a_url_and_of_a_page_is_told_apart() {
+async fn url_and_page_errors_are_distinguished() {
     let world = World::new();
     expect(&world, "pw.example", &[], 1, &["url-invalid"]);
     expect(&world, "https://no-such-host.invalid/PMUser/", &[], 1, &["name-unresolved"]);
@@ -136,7 +136,7 @@ async fn each_fault_of_a_url_and_of_a_page_is_told_apart() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_proxy_is_gone_through_or_said_to_be_what_is_wrong() {
+async fn proxy_is_used_or_reported_as_the_cause() {
     let world = World::new();
     let site = Server::tls(&world.certificate(&["localhost"], Dates::Valid), |_| {
         page("200 OK", "<a href=\"/logon-old/start/forgot-password\">")
@@ -185,9 +185,9 @@ fn path(file: &Path) -> &str {
 #[tokio::test(flavor = "multi_thread")]
 async fn one_of_several_servers_behind_a_url_that_does_not_serve_is_noticed() {
     let world = World::new();
-    let asked = std::sync::atomic::AtomicUsize::new(0);
+    let requests = std::sync::atomic::AtomicUsize::new(0);
     let site = Server::tls(&world.certificate(&["localhost"], Dates::Valid), move |_| {
-        match asked.fetch_add(1, std::sync::atomic::Ordering::SeqCst) % 3 {
+        match requests.fetch_add(1, std::sync::atomic::Ordering::SeqCst) % 3 {
             2 => site::plain("200 OK", "<title>Nobody's</title>"),
             _ => page("200 OK", "<a href=\"/logon-old/start/forgot-password\">"),
         }

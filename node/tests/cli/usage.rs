@@ -151,7 +151,7 @@ fn asking_a_node_that_does_not_run_fails_and_says_how_to_start_it() {
     let nothing = folder.path().join("nothing");
     let nothing = nothing.to_str().unwrap();
     std::fs::write(folder.path().join("node.toml"), "").unwrap();
-    for (dir, told) in [
+    for (dir, expected) in [
         (dir, format!("start it with: passquorum run --dir {dir}")),
         (nothing, format!("{nothing} contains no node; name the data directory")),
     ] {
@@ -163,7 +163,7 @@ fn asking_a_node_that_does_not_run_fails_and_says_how_to_start_it() {
         ] {
             let ran = run(arguments);
             assert_eq!(ran.code, 1, "{arguments:?}");
-            assert!(ran.err.contains(&told), "{}", ran.err);
+            assert!(ran.err.contains(&expected), "{}", ran.err);
         }
     }
     assert_eq!(run(&["status", "--check", "--dir", dir]).code, 2, "it does not run");
@@ -221,7 +221,7 @@ fn joining_with_what_is_no_token_or_at_a_closed_port_changes_nothing() {
 }
 
 #[test]
-fn a_join_tells_what_each_server_said() {
+fn join_reports_each_servers_response() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("node");
     let closed =

@@ -43,9 +43,9 @@ async fn a_node_whose_disk_is_full_stops_says_so_and_has_everything_once_there_i
         written += 1;
     }
     realm.cluster.ended(2).await.unwrap();
-    let said = std::fs::read_to_string(dir.join("demo/node-2.log")).unwrap();
-    assert!(said.contains("PQ-DISK-FAILED"), "{said}");
-    assert!(!said.contains("panicked"), "{said}");
+    let stderr = std::fs::read_to_string(dir.join("demo/node-2.log")).unwrap();
+    assert!(stderr.contains("PQ-DISK-FAILED"), "{stderr}");
+    assert!(!stderr.contains("panicked"), "{stderr}");
     realm.put(3, "after", "acknowledged").await;
 
     let again = realm.run_until_exit(2);

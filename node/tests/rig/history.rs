@@ -16,14 +16,14 @@ fn json_of(dir: &str, arguments: &[&str]) -> Value {
 }
 
 fn move_to(dir: &str, server: &PostgresServer, database: &str, password: &str) -> Ran {
-    let authority = server.authority();
+    let authority = server.ca_file();
     let to = ["--to", server.address(), "--database", database, "--authorities", authority.to_str().unwrap()];
     run_with_input(&[&["history", "move", "--dir", dir], to.as_slice()].concat(), &format!("{password}\n"))
 }
 
 /// The hashes of all audit records in hexadecimal digits, oldest first.
 async fn audit(realm: &Realm, id: u64) -> Vec<String> {
-    let (_, page) = realm.ask(Method::GET, id, "/api/v1/audit?limit=1000", "").await;
+    let (_, page) = realm.request(Method::GET, id, "/api/v1/audit?limit=1000", "").await;
     let page: Value = serde_json::from_str(&page).unwrap();
     let hex = |byte: &Value| format!("{:02x}", byte.as_u64().unwrap());
     let hash = |record: &Value| record["hash"].as_array().unwrap().iter().map(hex).collect();

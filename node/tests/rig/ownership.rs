@@ -17,8 +17,8 @@ fn a_node_is_made_and_recovered_by_the_owner_of_its_directory_only() {
     ] {
         let ran = run(&verb);
         assert_eq!(ran.code, 64, "{verb:?}: {ran:?}");
-        let said = format!("{dir} belongs to the user ");
-        assert!(ran.err.contains(&said) && ran.err.contains("sudo -u "), "{verb:?}: {}", ran.err);
+        let expected = format!("{dir} belongs to the user ");
+        assert!(ran.err.contains(&expected) && ran.err.contains("sudo -u "), "{verb:?}: {}", ran.err);
     }
     assert_eq!(folder.path().read_dir().unwrap().count(), 0);
 }

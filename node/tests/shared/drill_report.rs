@@ -7,12 +7,12 @@ use serde_json::Value;
 /// Runs a drill to its end and returns its report.
 pub(crate) fn drill(name: &str, more: &[&str]) -> Value {
     let folder = tempfile::tempdir().unwrap();
-    let ran =
+    let output =
         command().args(["drill", name, "--json"]).args(more).env("TMPDIR", folder.path()).output().unwrap();
-    let said = String::from_utf8(ran.stderr).unwrap();
-    assert!(ran.status.success(), "{name}: {said}{}", String::from_utf8_lossy(&ran.stdout));
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert!(output.status.success(), "{name}: {stderr}{}", String::from_utf8_lossy(&output.stdout));
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0, "{name} leaves something behind");
-    let report: Value = serde_json::from_slice(&ran.stdout).unwrap();
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!((&report["drill"], &report["ok"]), (&Value::from(name), &Value::from(true)), "{report}");
     assert_eq!((&report["nodes"], &report["live"]), (&Value::from(3), &Value::from(false)), "{report}");
     assert!(report["rto_ms"].as_u64().unwrap() > 0, "{report}");

@@ -57,17 +57,17 @@ pub(crate) fn hold(file: &str, offered: &BTreeSet<String>) {
 /// The lines that are no longer offered, and the arguments that a released command did not require.
 pub(crate) fn lacks(released: &BTreeSet<&str>, offered: &BTreeSet<String>) -> BTreeSet<String> {
     let is_offered = |line: &str| match line.strip_suffix(NO_VALUE) {
-        Some(place) => {
-            offered.iter().any(|now| now.strip_prefix(place).is_some_and(|rest| rest.starts_with(' ')))
+        Some(path) => {
+            offered.iter().any(|now| now.strip_prefix(path).is_some_and(|rest| rest.starts_with(' ')))
         }
         None => line.contains(NEEDS) || offered.contains(line),
     };
     let gone = released.iter().filter(|line| !is_offered(line)).map(|line| (*line).to_owned());
     let is_new = |line: &&String| {
-        let Some((place, choices)) = line.split_once(NEEDS) else { return false };
+        let Some((path, choices)) = line.split_once(NEEDS) else { return false };
         let choices: BTreeSet<_> = choices.split('|').collect();
-        let before = released.iter().filter_map(|line| line.split_once(NEEDS)).filter(|(at, _)| *at == place);
-        released.contains(place)
+        let before = released.iter().filter_map(|line| line.split_once(NEEDS)).filter(|(at, _)| *at == path);
+        released.contains(path)
             && !before.into_iter().any(|(_, before)| before.split('|').all(|one| choices.contains(one)))
     };
     gone.chain(offered.iter().filter(is_new).cloned()).collect()
@@ -96,23 +96,23 @@ pub(crate) fn report(release: &str, file: &str, lacking: BTreeSet<String>) {
 }
 
 /// Adds each field of a value with its type. The place of the whole answer ends with a colon.
-pub(crate) fn fields(place: &str, value: &Value, offered: &mut BTreeSet<String>) {
-    let apart = if place.ends_with(':') { " " } else { "" };
+pub(crate) fn fields(path: &str, value: &Value, offered: &mut BTreeSet<String>) {
+    let apart = if path.ends_with(':') { " " } else { "" };
     let kind = match value {
         Value::Null => "null",
         Value::Bool(_) => "boolean",
         Value::Number(_) => "number",
         Value::String(_) => "string",
         Value::Array(items) => {
-            items.iter().for_each(|item| fields(&format!("{place}{apart}[]"), item, offered));
+            items.iter().for_each(|item| fields(&format!("{path}{apart}[]"), item, offered));
             "array"
         }
         Value::Object(named) => {
-            named.iter().for_each(|(name, field)| fields(&format!("{place}{apart}.{name}"), field, offered));
+            named.iter().for_each(|(name, field)| fields(&format!("{path}{apart}.{name}"), field, offered));
             "object"
         }
     };
-    offered.insert(format!("{place} {kind}"));
+    offered.insert(format!("{path} {kind}"));
 }
 
 /// Compares the fields of a drill's report with those of each release.

@@ -78,12 +78,12 @@ impl Joined {
     }
 
     /// Waits until the node reports that it is ready, or that it is not. Returns the answer.
-    pub(crate) async fn until_ready(&self, wanted: bool) -> String {
-        self.until_it_says(|status, _| (status == 200) == wanted).await
+    pub(crate) async fn until_ready(&self, expected: bool) -> String {
+        self.wait_for_response(|status, _| (status == 200) == expected).await
     }
 
     /// Waits for an answer of `/ready` that satisfies the condition.
-    pub(crate) async fn until_it_says(&self, is_it: impl Fn(u16, &str) -> bool) -> String {
+    pub(crate) async fn wait_for_response(&self, is_it: impl Fn(u16, &str) -> bool) -> String {
         let url = format!("{}/ready", self.url);
         until(&format!("{url} gives the expected response"), || async {
             let answer = self.client.get(&url).send().await.ok()?;

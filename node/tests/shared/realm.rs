@@ -35,7 +35,7 @@ impl Realm {
         });
         let line = cluster.demo_line().unwrap().json.clone();
         let authority = std::fs::read(line["authority"].as_str().unwrap()).unwrap();
-        let builder = https::builder(Trust::Authority(&authority)).unwrap();
+        let builder = https::builder(Trust::Ca(&authority)).unwrap();
         Self { cluster, line, client: builder.timeout(Duration::from_secs(20)).build().unwrap() }
     }
 
@@ -49,12 +49,12 @@ impl Realm {
 
     /// Sends a request to a path below a node's health URL, with the API token. If there was no quorum, nothing was
     /// done, and the request is repeated.
-    pub(crate) async fn ask(&self, method: Method, id: u64, path: &str, body: &str) -> (u16, String) {
-        self.ask_past(&["PQ-NO-QUORUM"], method, id, path, body).await
+    pub(crate) async fn request(&self, method: Method, id: u64, path: &str, body: &str) -> (u16, String) {
+        self.request_with_retry(&["PQ-NO-QUORUM"], method, id, path, body).await
     }
 
     /// Repeats the request while the answer has one of these codes.
-    async fn ask_past(
+    async fn request_with_retry(
         &self,
         codes: &[&str],
         method: Method,
@@ -82,12 +82,13 @@ impl Realm {
     pub(crate) async fn put(&self, id: u64, key: &str, value: &str) {
         // Writing the same label again does no harm.
         let codes = ["PQ-NO-QUORUM", "PQ-UNKNOWN-OUTCOME"];
-        let answer = self.ask_past(&codes, Method::PUT, id, &format!("/api/v1/labels/{key}"), value).await;
+        let answer =
+            self.request_with_retry(&codes, Method::PUT, id, &format!("/api/v1/labels/{key}"), value).await;
         assert_eq!(answer.0, 200, "node {id}: {}", answer.1);
     }
 
     pub(crate) async fn get(&self, id: u64, key: &str) -> String {
-        let answer = self.ask(Method::GET, id, &format!("/api/v1/labels/{key}"), "").await;
+        let answer = self.request(Method::GET, id, &format!("/api/v1/labels/{key}"), "").await;
         assert_eq!(answer.0, 200, "node {id}: {}", answer.1);
         answer.1
     }

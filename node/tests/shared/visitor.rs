@@ -23,7 +23,7 @@ impl Visitor {
     /// Visits a site, and trusts the CA of the node with this data directory.
     pub(crate) fn new(site: &str, data_dir: &Path) -> Self {
         let authority = std::fs::read(data_dir.join("keys/authority.crt")).unwrap();
-        let client = https::builder(Trust::Authority(&authority))
+        let client = https::builder(Trust::Ca(&authority))
             .unwrap()
             .cookie_store(true)
             .redirect(Policy::none())
@@ -76,8 +76,8 @@ impl Visitor {
     }
 
     /// The first question that can be chosen at this position.
-    pub(crate) fn choice(&self, place: usize) -> String {
-        let select = format!("name=\"question-{place}\"");
+    pub(crate) fn choice(&self, index: usize) -> String {
+        let select = format!("name=\"question-{index}\"");
         let (_, options) = self.page().split_once(&select).unwrap();
         let (_, option) = options.split_once("<option value=\"\">").unwrap();
         let (_, id) = option.split_once("<option value=\"").unwrap();
@@ -86,15 +86,15 @@ impl Visitor {
 
     /// The answers to the questions of the page, in the order of the page.
     pub(crate) fn in_order<'a>(&self, answers: &'a [(String, String)]) -> Vec<(String, &'a str)> {
-        let mut asked: Vec<_> = answers
+        let mut questions: Vec<_> = answers
             .iter()
             .filter_map(|(question, answer)| Some((self.page().find(question)?, answer.as_str())))
             .collect();
-        asked.sort_unstable();
-        asked
+        questions.sort_unstable();
+        questions
             .into_iter()
             .enumerate()
-            .map(|(place, (_, answer))| (format!("answer-{place}"), answer))
+            .map(|(index, (_, answer))| (format!("answer-{index}"), answer))
             .collect()
     }
 }

@@ -1,6 +1,6 @@
 //! The realm configuration: what an administrator edits, revision by revision.
 //!
-//! A configuration is changed only by [`RealmConfig::with`], which returns every problem at once. Secrets in it are
+//! A configuration is changed only by [`RealmConfig::with_change`], which returns every problem at once. Secrets in it are
 //! sealed before they get here.
 
 pub mod admin_role;
@@ -45,20 +45,20 @@ pub use branding::{
     ParseColourError,
 };
 pub use connection::{DirectoryEndpoint, DomainConnection, LdapsSettings};
-pub use difference::{FieldDifference, ObjectChange, ObjectDifference, PathPart, differences, summary};
+pub use difference::{FieldDifference, ObjectChange, ObjectDifference, PathPart, diff_configs, summarize};
 pub use general::{GeneralSettings, MirrorSettings};
 pub use history::{HistoryDatabase, HistorySettings};
 pub use logon::{LogonIdentifier, LogonSettings, PersonSearch, VisibleAttribute};
 pub use offline::OfflineSettings;
-pub use personal_data::{PersonalData, masked};
+pub use personal_data::{PersonalData, mask_name};
 pub use reports::{PeriodDirection, ReportKind, ReportSettings};
 pub use save_checks::{INVALID_BASE_MESSAGE, NamedObject};
 pub use sharing::ConnectionUse;
-pub use undo::{UndoError, undone};
+pub use undo::{UndoError, undo_change};
 pub use validation_error::{ConfigObjectKind, InvalidField, LimitUnit, ValidationError};
 pub use workflow_bundle::{BundledQuestion, BundledWorkflows, MissingQuestionsError};
 
-use self::validation_error::between;
+use self::validation_error::range_error;
 use crate::authentication::method_attempt::{AttemptOrigin, GuessRules};
 use crate::config::admin_role::AdministratorGroup;
 
@@ -92,13 +92,13 @@ pub struct RealmConfig {
 impl ConfigChange {
     /// The lowest feature level that allows this change.
     #[must_use]
-    pub fn needs(&self) -> FeatureLevel {
+    pub fn required_level(&self) -> FeatureLevel {
         match self {
-            Self::PutConnection(connection) => connection.needs(),
-            Self::SetGeneral(general) => general.needs(),
-            Self::Replace(config) => config.needs(),
-            Self::PutPolicy(policy) => policy.needs(),
-            Self::SetAdministrators(groups) => AdministratorGroup::all_need(groups),
+            Self::PutConnection(connection) => connection.required_level(),
+            Self::SetGeneral(general) => general.required_level(),
+            Self::Replace(config) => config.required_level(),
+            Self::PutPolicy(policy) => policy.required_level(),
+            Self::SetAdministrators(groups) => AdministratorGroup::required_level(groups),
             Self::RemoveConnection(_) | Self::RemovePolicy(_) | Self::SetHelpdesk(_) => FeatureLevel::START,
         }
     }
@@ -144,8 +144,8 @@ impl RealmConfig {
 
     /// The rules against guesses at one place, for a user of this policy.
     #[must_use]
-    pub fn guess_rules(&self, place: AttemptOrigin, policy: Option<PolicyId>) -> GuessRules {
-        let (separate_counters, max_failures) = match (place, policy.and_then(|id| self.policy(id))) {
+    pub fn guess_rules(&self, origin: AttemptOrigin, policy: Option<PolicyId>) -> GuessRules {
+        let (separate_counters, max_failures) = match (origin, policy.and_then(|id| self.policy(id))) {
             (AttemptOrigin::SignIn, _) => {
                 (self.general.attempts.staff_separate_counters, self.general.attempts.staff_max_failures)
             }
@@ -158,10 +158,10 @@ impl RealmConfig {
     /// Whether some rule spares the browsers in which a user has succeeded.
     #[must_use]
     pub fn remembers_browsers(&self) -> bool {
-        let of_policy =
+        let policy_rules =
             |policy: &ManagementPolicy| self.guess_rules(AttemptOrigin::SelfService, Some(policy.id));
-        self.guess_rules(AttemptOrigin::SignIn, None).are_on()
-            || self.policies.iter().map(of_policy).any(GuessRules::are_on)
+        self.guess_rules(AttemptOrigin::SignIn, None).is_enabled()
+            || self.policies.iter().map(policy_rules).any(GuessRules::is_enabled)
     }
 
     /// The configuration of a new realm.
@@ -179,10 +179,11 @@ impl RealmConfig {
 
     /// The lowest feature level that allows this configuration.
     #[must_use]
-    pub fn needs(&self) -> FeatureLevel {
-        let connections = self.connections.iter().map(DomainConnection::needs);
-        let policies = self.policies.iter().map(ManagementPolicy::needs);
-        let others = [self.general.needs(), AdministratorGroup::all_need(&self.administrators)];
+    pub fn required_level(&self) -> FeatureLevel {
+        let connections = self.connections.iter().map(DomainConnection::required_level);
+        let policies = self.policies.iter().map(ManagementPolicy::required_level);
+        let others =
+            [self.general.required_level(), AdministratorGroup::required_level(&self.administrators)];
         connections.chain(policies).chain(others).max().unwrap_or_default()
     }
 
@@ -197,13 +198,13 @@ impl RealmConfig {
     }
 
     /// Applies a change and raises the revision. If the result is invalid, returns a message for each problem.
-    pub fn with(&self, change: ConfigChange) -> Result<Self, Vec<ConfigProblem>> {
-        self.changed(change, FeatureLevel::CURRENT)
-            .map_err(|faults| faults.into_iter().map(ConfigProblem::from).collect())
+    pub fn with_change(&self, change: ConfigChange) -> Result<Self, Vec<ConfigProblem>> {
+        self.with_change_at_level(change, FeatureLevel::CURRENT)
+            .map_err(|errors| errors.into_iter().map(ConfigProblem::from).collect())
     }
 
-    /// Like [`Self::with`], but returns the problems as codes, the form that the state stores.
-    pub(crate) fn changed(
+    /// Like [`Self::with_change`], but returns the problems as codes, the form that the state stores.
+    pub(crate) fn with_change_at_level(
         &self,
         change: ConfigChange,
         level: FeatureLevel,
@@ -211,13 +212,13 @@ impl RealmConfig {
         let mut next = self.clone();
         match change {
             ConfigChange::PutConnection(connection) => {
-                put(&mut next.connections, *connection, |left, right| left.id == right.id);
+                upsert(&mut next.connections, *connection, |left, right| left.id == right.id);
             }
             ConfigChange::RemoveConnection(id) => {
                 remove(&mut next.connections, "connections", |connection| connection.id == id)?;
             }
             ConfigChange::PutPolicy(policy) => {
-                put(&mut next.policies, *policy, |left, right| left.id == right.id);
+                upsert(&mut next.policies, *policy, |left, right| left.id == right.id);
             }
             ConfigChange::RemovePolicy(id) => {
                 remove(&mut next.policies, "policies", |policy| policy.id == id)?;
@@ -228,116 +229,132 @@ impl RealmConfig {
             ConfigChange::Replace(config) => next = *config,
         }
         next.revision = self.revision.next();
-        let mut check = next.checked(level);
-        check.keeps_full_role(self, &next);
-        let problems = check.problems;
+        let mut validator = next.validate(level);
+        validator.check_full_role_remains(self, &next);
+        let problems = validator.problems;
         if problems.is_empty() { Ok(next) } else { Err(problems) }
     }
 
     /// Validates the configuration and returns a message for each problem.
     #[must_use]
     pub fn problems(&self) -> Vec<ConfigProblem> {
-        self.faults(FeatureLevel::CURRENT).into_iter().map(ConfigProblem::from).collect()
+        self.invalid_fields(FeatureLevel::CURRENT).into_iter().map(ConfigProblem::from).collect()
     }
 
-    pub(crate) fn faults(&self, level: FeatureLevel) -> Vec<InvalidField> {
-        self.checked(level).problems
+    pub(crate) fn invalid_fields(&self, level: FeatureLevel) -> Vec<InvalidField> {
+        self.validate(level).problems
     }
 
-    fn checked(&self, level: FeatureLevel) -> ConfigValidator {
-        let known =
+    fn validate(&self, level: FeatureLevel) -> ConfigValidator {
+        let connections =
             self.connections.iter().map(|connection| (connection.id, connection.has_users())).collect();
-        let sends_mail = self.general.mail.is_some();
+        let sends_email = self.general.email.is_some();
         let factors = self.general.factors.clone();
-        let mut check = ConfigValidator { level, known, sends_mail, factors, problems: Vec::new() };
-        check.text("general.organisation", &self.general.organisation, 1..=100);
-        check.lockout("general.source_limit", &self.general.source_limit);
+        let mut validator =
+            ConfigValidator { level, connections, sends_email, factors, problems: Vec::new() };
+        validator.check_text("general.organisation", &self.general.organisation, 1..=100);
+        validator.check_lockout("general.source_limit", &self.general.source_limit);
         for (index, policy) in self.policies.iter().enumerate() {
-            let at = format!("policies[{index}].first_password");
-            check.first_password(&at, &policy.first_password, &self.general.factors);
+            let path = format!("policies[{index}].first_password");
+            validator.check_first_password(&path, &policy.first_password, &self.general.factors);
         }
-        check.max_failures("general.attempts.staff_max_failures", self.general.attempts.staff_max_failures);
-        check.span("general.session", self.general.session, Span::minutes(1), Span::hours(8));
-        check.span(
+        validator.check_max_failures(
+            "general.attempts.staff_max_failures",
+            self.general.attempts.staff_max_failures,
+        );
+        validator.check_span("general.session", self.general.session, Span::minutes(1), Span::hours(8));
+        validator.check_span(
             "general.certificate_life",
             self.general.certificate_life,
             Span::hours(1),
             Span::hours(24 * 398),
         );
         if let Some(mirror) = &self.general.mirror {
-            check.mirror("general.mirror", mirror);
+            validator.check_mirror("general.mirror", mirror);
         }
-        if let Some(mail) = &self.general.mail {
-            check.mail("general.mail", mail);
+        if let Some(email) = &self.general.email {
+            validator.check_email("general.mail", email);
         }
         if let Some(identifier) = &self.general.logon.identifier {
-            check.attribute("general.logon.identifier.attribute", &identifier.attribute);
-            check.text("general.logon.identifier.label", &identifier.label, 1..=100);
+            validator.check_attribute("general.logon.identifier.attribute", &identifier.attribute);
+            validator.check_text("general.logon.identifier.label", &identifier.label, 1..=100);
         }
         if let Some(search) = &self.general.logon.search {
-            if !(1..=PersonSearch::MAX_USERS).contains(&search.most) {
-                check.add("general.logon.search.most".to_owned(), between(1, 20, LimitUnit::People));
+            if !(1..=PersonSearch::MAX_USERS).contains(&search.max_results) {
+                validator
+                    .add_error("general.logon.search.most".to_owned(), range_error(1, 20, LimitUnit::People));
             }
             if self.general.personal_data == PersonalData::Hidden {
-                check.add("general.logon.search".to_owned(), ValidationError::HiddenNames);
+                validator.add_error("general.logon.search".to_owned(), ValidationError::HiddenNames);
             }
         }
-        check.problems.extend(self.general.looks.problems(level));
-        check.webhooks("general.webhooks", &self.general.webhooks);
-        check.factor_settings("general.factors", &self.general.factors);
-        check.leavers("general.leavers", &self.general.leavers);
-        check.passwords("general.passwords", self);
-        check.connected_systems(self);
-        check.windows_domains(self);
-        check.offline(&self.general);
-        check.reports(&self.general.reports);
-        check.history(&self.general.history);
-        check.at_most_100("general.monitors", self.general.monitors.len());
-        check.at_most_100("general.logging", self.general.logging.len());
+        validator.problems.extend(self.general.branding.validate(level));
+        validator.check_webhooks("general.webhooks", &self.general.webhooks);
+        validator.check_factor_settings("general.factors", &self.general.factors);
+        validator.check_leavers("general.leavers", &self.general.leavers);
+        validator.check_passwords("general.passwords", self);
+        validator.check_connected_systems(self);
+        validator.check_windows_domains(self);
+        validator.check_offline(&self.general);
+        validator.check_reports(&self.general.reports);
+        validator.check_history(&self.general.history);
+        validator.check_list_len("general.monitors", self.general.monitors.len());
+        validator.check_list_len("general.logging", self.general.logging.len());
         let mut aliases = BTreeSet::new();
         let mut ids = BTreeSet::new();
         for (index, connection) in self.connections.iter().enumerate() {
-            let at = format!("connections[{index}]");
-            check.connection(&at, connection);
+            let path = format!("connections[{index}]");
+            validator.check_connection(&path, connection);
             if !aliases.insert(connection.alias.to_lowercase()) {
-                check.add(format!("{at}.alias"), ValidationError::RepeatedAlias);
+                validator.add_error(format!("{path}.alias"), ValidationError::RepeatedAlias);
             }
             if !ids.insert(connection.id) {
-                check.add(format!("{at}.id"), ValidationError::RepeatedId(ConfigObjectKind::Connection));
+                validator.add_error(
+                    format!("{path}.id"),
+                    ValidationError::RepeatedId(ConfigObjectKind::Connection),
+                );
             }
         }
         let mut names = BTreeSet::new();
         let mut ids = BTreeSet::new();
         for (index, policy) in self.policies.iter().enumerate() {
-            let at = format!("policies[{index}]");
-            check.policy(&at, policy);
+            let path = format!("policies[{index}]");
+            validator.check_policy(&path, policy);
             if !names.insert(policy.name.to_lowercase()) {
-                check.add(format!("{at}.name"), ValidationError::RepeatedName(ConfigObjectKind::Policy));
+                validator.add_error(
+                    format!("{path}.name"),
+                    ValidationError::RepeatedName(ConfigObjectKind::Policy),
+                );
             }
             if !ids.insert(policy.id) {
-                check.add(format!("{at}.id"), ValidationError::RepeatedId(ConfigObjectKind::Policy));
+                validator
+                    .add_error(format!("{path}.id"), ValidationError::RepeatedId(ConfigObjectKind::Policy));
             }
         }
-        check.administrators(self);
+        validator.check_administrators(self);
         for (index, scope) in self.helpdesk.iter().enumerate() {
-            check.connection_id(format!("helpdesk[{index}].connection"), scope.connection);
+            validator.check_connection_id(format!("helpdesk[{index}].connection"), scope.connection);
         }
-        check
+        validator
     }
 }
 
-fn put<T>(items: &mut Vec<T>, item: T, same: impl Fn(&T, &T) -> bool) {
-    match items.iter_mut().find(|present| same(present, &item)) {
-        Some(present) => *present = item,
+fn upsert<T>(items: &mut Vec<T>, item: T, is_same: impl Fn(&T, &T) -> bool) {
+    match items.iter_mut().find(|existing| is_same(existing, &item)) {
+        Some(existing) => *existing = item,
         None => items.push(item),
     }
 }
 
-fn remove<T>(items: &mut Vec<T>, field: &str, which: impl Fn(&T) -> bool) -> Result<(), Vec<InvalidField>> {
+fn remove<T>(
+    items: &mut Vec<T>,
+    field: &str,
+    predicate: impl Fn(&T) -> bool,
+) -> Result<(), Vec<InvalidField>> {
     let before = items.len();
-    items.retain(|item| !which(item));
+    items.retain(|item| !predicate(item));
     if items.len() == before {
-        return Err(vec![InvalidField { field: field.to_owned(), fault: ValidationError::NotThere }]);
+        return Err(vec![InvalidField { field: field.to_owned(), error: ValidationError::NotThere }]);
     }
     Ok(())
 }
@@ -346,9 +363,9 @@ fn remove<T>(items: &mut Vec<T>, field: &str, which: impl Fn(&T) -> bool) -> Res
 struct ConfigValidator {
     level: FeatureLevel,
     /// The connections, and whether each has users.
-    known: BTreeMap<ConnectionId, bool>,
+    connections: BTreeMap<ConnectionId, bool>,
     /// Whether the realm has mail servers.
-    sends_mail: bool,
+    sends_email: bool,
     factors: Box<factors::FactorSettings>,
     problems: Vec<InvalidField>,
 }

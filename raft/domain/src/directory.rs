@@ -17,7 +17,7 @@ pub use identity::{DirectoryId, NamingRoot, UserId};
 pub use kind::{DirectoryKind, ParseDirectoryKindError};
 pub use login_name::{LoginName, implicit_upn};
 pub use password_rules::{DomainLockout, DomainPasswordAges, DomainPasswordRules, RulesSource};
-pub use person_query::{PersonQuery, digits_of};
+pub use person_query::{PersonQuery, extract_digits};
 pub use server::{
     AddressError, CLIENT_CONTROLLER, ControllerAddress, DEFAULT_CONTROLLER, START_TLS_SCHEME, ServerEntry,
 };
@@ -62,7 +62,7 @@ pub struct DistinguishedName(String);
 
 impl DistinguishedName {
     /// Accepts a DN: not empty, at most 2,048 characters, `attribute=value` parts, no control characters.
-    /// [`Self::misspelling`] says whether the directory could have such an object.
+    /// [`Self::syntax_error`] says whether the directory could have such an object.
     pub fn parse(text: &str) -> Result<Self, NameError> {
         let text = text.trim();
         if text.is_empty() {
@@ -88,7 +88,7 @@ impl DistinguishedName {
     /// Whether this DN is `ancestor` or below it. The parts are compared as [`Self::is_same`] does.
     #[must_use]
     pub fn is_within(&self, ancestor: &Self) -> bool {
-        normal(&self.0).ends_with(&normal(&ancestor.0))
+        normalize_dn(&self.0).ends_with(&normalize_dn(&ancestor.0))
     }
 
     /// The object that holds this one.
@@ -115,13 +115,13 @@ impl DistinguishedName {
     /// no difference (RFC 4514, RFC 4518), nor do the old semicolons and quotes (RFC 2253, 4).
     #[must_use]
     pub fn is_same(&self, other: &Self) -> bool {
-        normal(&self.0) == normal(&other.0)
+        normalize_dn(&self.0) == normalize_dn(&other.0)
     }
 
     /// A value that is equal for two names exactly if [`Self::is_same`].
     #[must_use]
-    pub fn normalised(&self) -> NormalizedDn {
-        NormalizedDn(normal(&self.0))
+    pub fn normalized(&self) -> NormalizedDn {
+        NormalizedDn(normalize_dn(&self.0))
     }
 
     /// Whether a quote is opened and not closed. It swallows all following parts, so no object is at or below
@@ -172,7 +172,7 @@ impl ClientController {
 
     /// Whether this name equals the host's full name or its first label.
     #[must_use]
-    pub fn is(&self, host: &str) -> bool {
+    pub fn matches_host(&self, host: &str) -> bool {
         let first_label = || host.split('.').next() == Some(self.0.as_str());
         // The first octet of an IP address is not a host name.
         host == self.0 || (host.parse::<std::net::IpAddr>().is_err() && first_label())
@@ -180,30 +180,30 @@ impl ClientController {
 }
 
 /// The parts of a DN, each a sorted list of types and values. It has one at least, since a DN has an equals sign.
-fn normal(dn: &str) -> Vec<Vec<(String, String)>> {
+fn normalize_dn(dn: &str) -> Vec<Vec<(String, String)>> {
     let part = |rdn: &str| {
         let pair = |pair: &str| {
             let (kind, value) = pair.split_once('=').unwrap_or((pair, ""));
-            (kind.trim().to_lowercase(), plain_value(value))
+            (kind.trim().to_lowercase(), normalize_value(value))
         };
-        let mut pairs: Vec<_> = unescaped(rdn, &['+']).into_iter().map(pair).collect();
+        let mut pairs: Vec<_> = split_unescaped(rdn, &['+']).into_iter().map(pair).collect();
         pairs.sort();
         pairs
     };
-    unescaped(dn, &[',', ';']).into_iter().filter(|rdn| !rdn.trim().is_empty()).map(part).collect()
+    split_unescaped(dn, &[',', ';']).into_iter().filter(|rdn| !rdn.trim().is_empty()).map(part).collect()
 }
 
 /// Splits at each separator that is neither escaped by a backslash nor inside quotes.
-fn unescaped<'a>(text: &'a str, separators: &[char]) -> Vec<&'a str> {
+fn split_unescaped<'a>(text: &'a str, separators: &[char]) -> Vec<&'a str> {
     let mut parts = Vec::new();
     let mut start = 0;
     let mut escaped = false;
     let mut quoted = false;
-    for (at, c) in text.char_indices() {
+    for (index, c) in text.char_indices() {
         quoted ^= c == '"' && !escaped;
         if separators.contains(&c) && !escaped && !quoted {
-            parts.extend(text.get(start..at));
-            start = at + c.len_utf8();
+            parts.extend(text.get(start..index));
+            start = index + c.len_utf8();
         }
         escaped = c == '\\' && !escaped;
     }
@@ -212,7 +212,7 @@ fn unescaped<'a>(text: &'a str, separators: &[char]) -> Vec<&'a str> {
 }
 
 /// Normalises a value: removes escapes and quotes, folds case, and leaves one space between words.
-fn plain_value(value: &str) -> String {
+fn normalize_value(value: &str) -> String {
     let mut bytes = Vec::with_capacity(value.len());
     let mut rest = value.as_bytes();
     while let Some((&byte, after)) = rest.split_first() {
@@ -284,7 +284,7 @@ pub struct ListedUser {
     /// When the password was set, if that was requested and the domain can demand a change of it.
     pub password_set: Option<Timestamp>,
     /// The values in which operators search, by attribute, if they were requested.
-    pub searched: BTreeMap<&'static str, String>,
+    pub search_values: BTreeMap<&'static str, String>,
 }
 
 impl From<UserRecord> for ListedUser {
@@ -296,7 +296,7 @@ impl From<UserRecord> for ListedUser {
             created: None,
             password_expires: None,
             password_set: None,
-            searched: BTreeMap::new(),
+            search_values: BTreeMap::new(),
         }
     }
 }
@@ -315,7 +315,8 @@ pub struct UserRecord {
     /// displayName, or the account name.
     pub display_name: String,
     /// mail, when set.
-    pub mail: Option<String>,
+    #[serde(rename = "mail")]
+    pub email: Option<String>,
     /// What prevents a logon.
     pub status: AccountStatus,
     /// When the password was last set, if the directory says so.
@@ -331,7 +332,7 @@ impl UserRecord {
             "sAMAccountName" => Some(&self.account),
             "userPrincipalName" => self.upn.as_deref(),
             "displayName" => Some(&self.display_name),
-            "mail" => self.mail.as_deref(),
+            "mail" => self.email.as_deref(),
             _ => None,
         }
     }
@@ -380,7 +381,7 @@ mod tests {
         for bad in ["", ".", "a b", "a/b", "ldaps://a", "a:636", "a\r\nb", "[::1]", &"x".repeat(254)] {
             assert_eq!(named(bad), None, "{bad}");
         }
-        let is = |text: &str, host| ClientController::parse(text).unwrap().is(host);
+        let is = |text: &str, host| ClientController::parse(text).unwrap().matches_host(host);
         assert!(is("DC1", "dc1.corp.example") && is("dc1.corp.example", "dc1.corp.example"));
         assert!(!is("dc1.evil.example", "dc1.corp.example") && !is("dc", "dc1") && !is("127", "127.0.0.1"));
     }
@@ -405,7 +406,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quote_that_is_not_closed_is_told_from_one_that_belongs_to_a_value() {
+    fn unclosed_quote_is_distinguished_from_literal_quote() {
         let dn = |text| DistinguishedName::parse(text).unwrap();
         for open in ["OU=\"Admins,DC=x", "OU=Admins\",DC=x", "OU=\"a\\\",DC=x", "OU=\\\\\"a,DC=x"] {
             assert!(dn(open).has_open_quote(), "{open}");

@@ -17,5 +17,7 @@ pub use outbox::{
 pub use settings::{
     EmailSettings, EmailText, NoticeRecipients, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };
-pub use template::{EmailParameter, EmailParameters, EmailTemplate, EmailTemplateError, check, escaped};
+pub use template::{
+    EmailParameter, EmailParameters, EmailTemplate, EmailTemplateError, check_template, escape_html,
+};
 pub use texts::RenderedEmail;

@@ -24,34 +24,38 @@ use serde::de::DeserializeOwned;
 use std::sync::LazyLock;
 
 static CORPUS_RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
-    Corpus::read().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules).collect()
+    Corpus::load().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules).collect()
 });
 
 /// JSON of a whole configuration, of one change, and of a node that introduces itself.
 pub fn config_json(data: &[u8]) {
-    if let Some(config) = from_json::<RealmConfig>(data) {
-        let counted = config.problems().len();
-        let taken = take(ConfigChange::Replace(Box::new(config)));
-        assert_eq!(taken, counted == 0, "an import is taken exactly when nothing is wrong with it");
+    if let Some(config) = roundtrip_json::<RealmConfig>(data) {
+        let problem_count = config.problems().len();
+        let is_accepted = try_change(ConfigChange::Replace(Box::new(config)));
+        assert_eq!(
+            is_accepted,
+            problem_count == 0,
+            "an import is taken exactly when nothing is wrong with it"
+        );
     }
-    if let Some(change) = from_json::<ConfigChange>(data) {
-        take(change);
+    if let Some(change) = roundtrip_json::<ConfigChange>(data) {
+        try_change(change);
     }
-    from_json::<NewNode>(data);
+    roundtrip_json::<NewNode>(data);
 }
 
 /// Reads a value; what was read has to survive being written and read again.
-fn from_json<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(data: &[u8]) -> Option<T> {
+fn roundtrip_json<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(data: &[u8]) -> Option<T> {
     let value: T = serde_json::from_slice(data).ok()?;
-    let written = serde_json::to_vec(&value).expect("what was read can be written");
-    let again: T = serde_json::from_slice(&written).expect("what was written can be read");
-    assert_eq!(again, value);
+    let json = serde_json::to_vec(&value).expect("what was read can be written");
+    let reparsed: T = serde_json::from_slice(&json).expect("what was written can be read");
+    assert_eq!(reparsed, value);
     Some(value)
 }
 
-fn take(change: ConfigChange) -> bool {
+fn try_change(change: ConfigChange) -> bool {
     let base = RealmConfig::empty();
-    match base.with(change) {
+    match base.with_change(change) {
         Ok(next) => {
             assert!(next.problems().is_empty());
             assert_eq!(next.revision, Revision(1));
@@ -67,11 +71,11 @@ fn take(change: ConfigChange) -> bool {
 /// Lines as the keywords that realm and computers publish, and as the names and codes that people type.
 pub fn offline(data: &[u8]) {
     let lines: Vec<String> = String::from_utf8_lossy(data).lines().map(str::to_owned).collect();
-    if let Some(enrolment) = ComputerEnrolment::read(&lines) {
-        assert_eq!(ComputerEnrolment::read(&enrolment.keywords()), Some(enrolment));
+    if let Some(enrolment) = ComputerEnrolment::from_keywords(&lines) {
+        assert_eq!(ComputerEnrolment::from_keywords(&enrolment.to_keywords()), Some(enrolment));
     }
-    if let Some(offer) = OfflineOffer::read(&lines) {
-        assert_eq!(OfflineOffer::read(&offer.keywords()), Some(offer));
+    if let Some(offer) = OfflineOffer::from_keywords(&lines) {
+        assert_eq!(OfflineOffer::from_keywords(&offer.to_keywords()), Some(offer));
     }
     for line in &lines {
         if let Ok(name) = ComputerName::parse(line) {
@@ -116,9 +120,9 @@ pub fn names(data: &[u8]) {
         let display_name = text.to_owned();
         let owner = AccountDetails { account, display_name, ..AccountDetails::default() };
         let lists = WordLists::new();
-        let facts = RuleContext { present: Some(second), ..RuleContext::of(&owner, &lists) };
+        let context = RuleContext { current_password: Some(second), ..RuleContext::new(&owner, &lists) };
         for rule in &*CORPUS_RULES {
-            let _ = rule.accepts(password.expose(), &facts);
+            let _ = rule.accepts(password.expose(), &context);
         }
     }
 }

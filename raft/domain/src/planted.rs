@@ -54,14 +54,14 @@ mod switch {
     }
 
     /// Plants a bug on this thread, or none.
-    pub fn set(plant: Option<PlantedBug>) {
-        PLANTED.set(plant);
+    pub fn set(bug: Option<PlantedBug>) {
+        PLANTED.set(bug);
     }
 
     /// Whether a bug is planted.
     #[must_use]
-    pub fn on(plant: PlantedBug) -> bool {
-        PLANTED.get() == Some(plant)
+    pub fn is_active(bug: PlantedBug) -> bool {
+        PLANTED.get() == Some(bug)
     }
 }
 
@@ -90,11 +90,11 @@ pub(crate) use clock::clock;
 pub use clock::set_clock;
 
 #[cfg(feature = "planted")]
-pub use switch::{on, set};
+pub use switch::{is_active, set};
 
 /// Whether a bug is planted: never.
 #[cfg(not(feature = "planted"))]
 #[must_use]
-pub const fn on(_plant: PlantedBug) -> bool {
+pub const fn is_active(_plant: PlantedBug) -> bool {
     false
 }

@@ -57,20 +57,20 @@ pub struct ManagementPolicy {
     /// What users can do.
     pub workflows: Vec<Workflow>,
     /// Who gets notices about the results by mail.
-    #[serde(default, with = "document::only", skip_serializing_if = "NoticeRecipients::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "NoticeRecipients::is_default")]
     pub notices: NoticeRecipients,
     /// Who may help these users, and with what.
-    #[serde(default, with = "document::only", skip_serializing_if = "HelpdeskPolicy::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "HelpdeskPolicy::is_default")]
     pub helpdesk: HelpdeskPolicy,
     /// Which users it invites to register, and whom it reminds of what.
-    #[serde(default, with = "document::only", skip_serializing_if = "EnforcementRules::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "EnforcementRules::is_default")]
     pub enforcement: EnforcementRules,
     /// Without a list each workflow has its own methods.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub methods: Option<MethodList>,
-    #[serde(default, with = "document::only", skip_serializing_if = "Safeguards::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "Safeguards::is_default")]
     pub safeguards: Safeguards,
-    #[serde(default, with = "document::only", skip_serializing_if = "FirstPasswordSettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "FirstPasswordSettings::is_default")]
     pub first_password: FirstPasswordSettings,
     /// The connected systems that get a new password too.
     #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
@@ -91,27 +91,31 @@ impl ManagementPolicy {
     }
 
     /// The lowest feature level that allows this policy.
-    pub(crate) fn needs(&self) -> FeatureLevel {
+    pub(crate) fn required_level(&self) -> FeatureLevel {
         let mut activities = self.workflows.iter().flat_map(|workflow| &workflow.activities);
         if self.methods.is_some()
-            || !self.safeguards.is_usual()
-            || !self.first_password.is_usual()
+            || !self.safeguards.is_default()
+            || !self.first_password.is_default()
             || !self.connected_systems.is_empty()
             || self.helpdesk.tasks.contains(&HelpdeskTask::SendFirstPasswordLink)
             || self.helpdesk.passcode_hours.is_some()
             || self.password_policy().refuses_common()
-            || activities.clone().any(Activity::is_of_eighth_level)
-            || activities.clone().flat_map(Activity::read_attributes).any(|one| one.is_of_eighth_level())
+            || activities.clone().any(Activity::needs_eighth_level)
+            || activities
+                .clone()
+                .flat_map(Activity::readable_attributes)
+                .any(|attribute| attribute.needs_eighth_level())
         {
             return FeatureLevel::EIGHTH;
         }
-        let is_later = self.helpdesk.is_of_seventh_level() || activities.any(Activity::is_of_seventh_level);
-        if is_later { FeatureLevel::SEVENTH } else { FeatureLevel::START }
+        let needs_seventh =
+            self.helpdesk.needs_seventh_level() || activities.any(Activity::needs_seventh_level);
+        if needs_seventh { FeatureLevel::SEVENTH } else { FeatureLevel::START }
     }
 
     /// Whether it has a workflow in which a passcode proves the user's identity.
     #[must_use]
-    pub fn takes_passcodes(&self) -> bool {
+    pub fn accepts_passcodes(&self) -> bool {
         self.workflows
             .iter()
             .filter(|workflow| workflow.enabled)
@@ -121,9 +125,9 @@ impl ManagementPolicy {
 
     /// Whether its users may reset a forgotten password for a computer that is away from the network.
     #[must_use]
-    pub fn resets_offline(&self) -> bool {
+    pub fn allows_offline_reset(&self) -> bool {
         let mut activities =
-            self.workflow(WorkflowKind::ForgotPassword).into_iter().flat_map(|one| &one.activities);
+            self.workflow(WorkflowKind::ForgotPassword).into_iter().flat_map(|workflow| &workflow.activities);
         activities.any(|activity| matches!(activity, Activity::ResetPassword(reset) if reset.offline))
     }
 
@@ -157,9 +161,9 @@ impl ManagementPolicy {
 
     /// The custom workflow with this id, if it is enabled.
     #[must_use]
-    pub fn custom(&self, id: WorkflowId) -> Option<&Workflow> {
-        let is_it = |workflow: &&Workflow| workflow.id == id && workflow.kind == WorkflowKind::Custom;
-        self.workflows.iter().find(is_it).filter(|workflow| workflow.enabled)
+    pub fn custom_workflow(&self, id: WorkflowId) -> Option<&Workflow> {
+        let is_match = |workflow: &&Workflow| workflow.id == id && workflow.kind == WorkflowKind::Custom;
+        self.workflows.iter().find(is_match).filter(|workflow| workflow.enabled)
     }
 
     /// The workflow of one kind, if it is enabled.
@@ -170,7 +174,7 @@ impl ManagementPolicy {
 
     /// Whether a group or an OU is allowed in its scope.
     #[must_use]
-    pub fn allows_anybody(&self) -> bool {
+    pub fn has_allowed_scope(&self) -> bool {
         self.scope.iter().any(|scope| !scope.allowed_groups.is_empty() || !scope.allowed_ous.is_empty())
     }
 }

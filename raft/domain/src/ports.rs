@@ -152,10 +152,10 @@ pub trait Consensus: Send + Sync {
     async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError>;
 
     /// What this node has applied.
-    fn local(&self) -> Arc<RealmState>;
+    fn local_state(&self) -> Arc<RealmState>;
 
     /// This node's id.
-    fn node(&self) -> NodeId;
+    fn node_id(&self) -> NodeId;
 
     /// The cluster as this node sees it.
     fn status(&self) -> ClusterStatus;
@@ -184,7 +184,7 @@ pub struct ClusterStatus {
     /// Whether this node's clock is near enough to the majority's for it to lead and to write.
     pub clock_fit: bool,
     /// Whether a majority of the voters has accepted this node since it started. Until then it may be a stale copy.
-    #[serde(default = "yes")]
+    #[serde(default = "default_true")]
     pub takes_part: bool,
     #[serde(default)]
     pub log: LogPositions,
@@ -196,7 +196,7 @@ pub struct ClusterStatus {
 }
 
 /// The default for nodes of an earlier release, which do not report whether they take part.
-fn yes() -> bool {
+fn default_true() -> bool {
     true
 }
 
@@ -234,8 +234,8 @@ pub struct MemberStatus {
     pub lag: Option<u64>,
     /// Whether it answered when this node last contacted every member, which happens every few seconds.
     /// `None` until then.
-    #[serde(default)]
-    pub answers: Option<bool>,
+    #[serde(rename = "answers", default)]
+    pub is_responsive: Option<bool>,
     /// The engine that it last reported to this node. Programs of earlier releases report none.
     #[serde(default)]
     pub engine: Option<StorageEngine>,
@@ -330,7 +330,7 @@ pub trait Entropy: Send + Sync {
 }
 
 /// Draws a random (version 4) UUID.
-pub fn fresh_uuid(entropy: &dyn Entropy) -> uuid::Uuid {
+pub fn random_uuid(entropy: &dyn Entropy) -> uuid::Uuid {
     let mut bytes = [0; 16];
     entropy.fill(&mut bytes);
     uuid::Builder::from_random_bytes(bytes).into_uuid()
@@ -421,14 +421,18 @@ impl AdmissionError {
 pub trait NodeAdmission: Send + Sync {
     /// Uses a join token up, signs the node's certificate, and adds it as a learner.
     /// `supports` is the highest feature level of the node's program.
-    async fn admit(&self, request: JoinRequest, supports: FeatureLevel) -> Result<JoinGrant, AdmissionError>;
+    async fn admit(
+        &self,
+        request: JoinRequest,
+        supported_level: FeatureLevel,
+    ) -> Result<JoinGrant, AdmissionError>;
 
     /// Creates a single-use join token for a role.
     async fn create_join_token(
         &self,
         actor: Actor,
         role: NodeRole,
-        life: crate::types::time::Span,
+        lifetime: crate::types::time::Span,
     ) -> Result<String, AdmissionError>;
 
     /// Creates a single-use join token for a node that replaces another one. The other node is removed after
@@ -437,7 +441,7 @@ pub trait NodeAdmission: Send + Sync {
         &self,
         actor: Actor,
         replaces: NodeId,
-        life: crate::types::time::Span,
+        lifetime: crate::types::time::Span,
     ) -> Result<String, AdmissionError>;
 
     /// Creates an API token.
@@ -446,6 +450,6 @@ pub trait NodeAdmission: Send + Sync {
         actor: Actor,
         name: &str,
         scopes: std::collections::BTreeSet<crate::state::token::ApiScope>,
-        life: Option<crate::types::time::Span>,
+        lifetime: Option<crate::types::time::Span>,
     ) -> Result<String, AdmissionError>;
 }

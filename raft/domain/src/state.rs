@@ -131,16 +131,16 @@ pub struct RealmState {
     /// The mails that wait, and those that were closed lately.
     pub(crate) outbox: OrdMap<EmailId, QueuedEmail>,
     /// Recently mailed codes, by subject.
-    pub(crate) mail_codes: OrdMap<KeyedHash, EmailCode>,
+    pub(crate) email_codes: OrdMap<KeyedHash, EmailCode>,
     /// The notices that users have turned off, by subject.
-    pub(crate) turned_off: OrdMap<KeyedHash, BTreeSet<NotificationEvent>>,
+    pub(crate) disabled_notifications: OrdMap<KeyedHash, BTreeSet<NotificationEvent>>,
     /// The daily tasks that were ever started or requested.
     pub(crate) tasks: OrdMap<DailyTask, TaskRecord>,
     pub(crate) statistics: Option<Arc<UserStatistics>>,
     /// The delivery progress of each configured webhook.
     pub(crate) webhooks: OrdMap<WebhookId, WebhookProgress>,
     /// Sessions that ended early, with their original expiry times.
-    pub(crate) ended: OrdMap<SessionId, Timestamp>,
+    pub(crate) ended_sessions: OrdMap<SessionId, Timestamp>,
     /// What users have registered besides their profiles, by subject. A change during a snapshot copies its neighbours in the map,
     /// so users' values are shared.
     pub(crate) credentials: OrdMap<(KeyedHash, CredentialId), Arc<Credential>>,
@@ -162,7 +162,7 @@ pub struct RealmState {
     /// By subject, the latest first.
     pub(crate) known_browsers: OrdMap<KeyedHash, Vec<KnownBrowser>>,
     /// By source.
-    pub(crate) right_attempts: OrdMap<KeyedHash, SuccessfulAttempts>,
+    pub(crate) successful_attempts: OrdMap<KeyedHash, SuccessfulAttempts>,
     /// The directory of each naming root that can be nested, in the order of their first use.
     pub(crate) naming_roots: Arc<Vec<(NamingRoot, DirectoryId)>>,
     /// The directory that owns every id without a record of its own.
@@ -214,7 +214,7 @@ impl RealmState {
     /// The previous revision, if it is kept. Revision numbers jump after a restore.
     #[must_use]
     pub fn revision_before(&self, revision: Revision) -> Option<&StoredRevision> {
-        self.revisions.range(..revision).next_back().map(|(_, kept)| kept)
+        self.revisions.range(..revision).next_back().map(|(_, stored)| stored)
     }
 
     #[must_use]
@@ -249,7 +249,7 @@ impl RealmState {
 
     /// A node's key wrap.
     #[must_use]
-    pub fn wrap(&self, id: NodeId) -> Option<&KeyWrap> {
+    pub fn key_wrap(&self, id: NodeId) -> Option<&KeyWrap> {
         self.wraps.get(&id)
     }
 
@@ -261,7 +261,7 @@ impl RealmState {
 
     /// When the node's newest certificate expires.
     #[must_use]
-    pub fn certificate_end(&self, id: NodeId) -> Option<Timestamp> {
+    pub fn certificate_expiry(&self, id: NodeId) -> Option<Timestamp> {
         self.certificates.get(&id).copied()
     }
 
@@ -275,7 +275,7 @@ impl RealmState {
     ///
     /// # Errors
     /// Its level is below [`FeatureLevel::SIXTH`].
-    pub fn check_age(&self) -> Result<(), RealmTooOldError> {
+    pub fn check_min_level(&self) -> Result<(), RealmTooOldError> {
         let is_too_old = self.realm.is_some() && self.level < FeatureLevel::SIXTH;
         if is_too_old { Err(RealmTooOldError(self.level)) } else { Ok(()) }
     }
@@ -350,6 +350,9 @@ impl RealmState {
 
     /// Records that concern one subject, latest first.
     pub fn audit_of(&self, subject: KeyedHash) -> impl Iterator<Item = &AuditRecord> {
-        self.audit.values().rev().filter(move |record| record.subjects().any(|of| of == subject))
+        self.audit
+            .values()
+            .rev()
+            .filter(move |record| record.subjects().any(|candidate| candidate == subject))
     }
 }

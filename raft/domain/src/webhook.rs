@@ -100,15 +100,15 @@ impl Webhook {
 
     /// The stored credential of this webhook, as long as its servers stay the same.
     #[must_use]
-    pub fn kept_credential(&self, webhooks: &[Self]) -> Option<Sealed> {
+    pub fn stored_credential(&self, webhooks: &[Self]) -> Option<Sealed> {
         let context = self.credential_context();
-        webhooks.iter().find(|kept| kept.credential_context() == context)?.credential.clone()
+        webhooks.iter().find(|stored| stored.credential_context() == context)?.credential.clone()
     }
 
     /// Takes the sealed values that are stored for it. Returns whether they are all there.
     pub fn adopt_secrets(&mut self, stored: &[Self]) -> bool {
-        let credential = self.credential.as_ref().map(|_| self.kept_credential(stored));
-        match (Self::kept_secret(stored, self.id, &self.url), credential) {
+        let credential = self.credential.as_ref().map(|_| self.stored_credential(stored));
+        match (Self::stored_secret(stored, self.id, &self.url), credential) {
             (None, _) | (_, Some(None)) => return false,
             (Some(secret), credential) => {
                 (self.secret, self.credential) = (secret.clone(), credential.flatten())
@@ -133,13 +133,13 @@ impl Webhook {
 
     /// The stored secret of a webhook, as long as its host stays the same. Syslog needs none, and always gets the empty one.
     #[must_use]
-    pub fn kept_secret<'a>(webhooks: &'a [Self], id: WebhookId, url: &ReceiverUrl) -> Option<&'a Sealed> {
+    pub fn stored_secret<'a>(webhooks: &'a [Self], id: WebhookId, url: &ReceiverUrl) -> Option<&'a Sealed> {
         if url.is_syslog() {
             return Some(&NO_SECRET);
         }
         let context = Self::context(id, url);
-        let kept = webhooks.iter().find(|webhook| Self::context(webhook.id, &webhook.url) == context);
-        kept.filter(|webhook| webhook.has_secret()).map(|webhook| &webhook.secret)
+        let stored = webhooks.iter().find(|webhook| Self::context(webhook.id, &webhook.url) == context);
+        stored.filter(|webhook| webhook.has_secret()).map(|webhook| &webhook.secret)
     }
 
     fn no_secret() -> Sealed {
@@ -154,13 +154,13 @@ impl Webhook {
 
     /// The lowest feature level that allows this webhook.
     #[must_use]
-    pub fn needs(&self) -> FeatureLevel {
+    pub fn required_level(&self) -> FeatureLevel {
         let has_client =
             self.token_url.is_some() || !self.token_client.is_empty() || !self.token_scope.is_empty();
         if self.credential.is_some() || has_client || self.line_feed {
             return FeatureLevel::EIGHTH;
         }
-        let is_of_first_release = self.format.is_native() && self.details.is_empty() && !self.url.is_syslog();
-        if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH }
+        let fits_start_level = self.format.is_native() && self.details.is_empty() && !self.url.is_syslog();
+        if fits_start_level { FeatureLevel::START } else { FeatureLevel::SEVENTH }
     }
 }

@@ -32,10 +32,10 @@ pub struct RecoveredState {
     /// The state with every entry of the log applied. The last entries may never have been acknowledged.
     pub state: Arc<RealmState>,
     /// The end of the log.
-    pub reached: LogEnd,
+    pub log_end: LogEnd,
 }
 
-fn failed(error: StorageError<u64>) -> StoreError {
+fn to_store_error(error: StorageError<u64>) -> StoreError {
     StoreError::Stopped(error.to_string())
 }
 
@@ -43,10 +43,10 @@ fn failed(error: StorageError<u64>) -> StoreError {
 ///
 /// # Errors
 /// Returns [`ClusterStartError`] if the storage is damaged, in use, or must not be used.
-pub async fn survey(directory: &Path) -> Result<RecoveredState, ClusterStartError> {
+pub async fn recover_state(directory: &Path) -> Result<RecoveredState, ClusterStartError> {
     let RaftStore { mut log, mut state } =
-        RaftStore::<TypeConfig, Replica>::open(directory, EngineKind::of(directory)?)?;
-    match store::standing(&log.records())? {
+        RaftStore::<TypeConfig, Replica>::open(directory, EngineKind::detect(directory)?)?;
+    match store::load_expulsion(&log.records())? {
         None => {}
         Some(ExpulsionReason::Diverged(index)) => return Err(ClusterStartError::Diverged { index }),
         Some(ExpulsionReason::Outdated) => return Err(ClusterStartError::Outdated),
@@ -54,17 +54,17 @@ pub async fn survey(directory: &Path) -> Result<RecoveredState, ClusterStartErro
     let last = log.last_log_id().max(state.last_applied());
     while state.last_applied() < last {
         let next = state.last_applied().map_or(0, |applied| applied.index.saturating_add(1));
-        let entries = log.limited_get_log_entries(next, u64::MAX).await.map_err(failed)?;
+        let entries = log.limited_get_log_entries(next, u64::MAX).await.map_err(to_store_error)?;
         if entries.is_empty() {
             return Err(StoreError::Refused(format!("the log has no entry {next}")).into());
         }
-        state.apply(entries).await.map_err(failed)?;
+        state.apply(entries).await.map_err(to_store_error)?;
     }
-    let reached = last
+    let log_end = last
         .map_or(LogEnd { term: 0, index: 0 }, |last| LogEnd { term: last.leader_id.term, index: last.index });
     let published = state.subscribe();
     let state = published.borrow().machine.state();
-    Ok(RecoveredState { state, reached })
+    Ok(RecoveredState { state, log_end })
 }
 
 /// Writes the storage of a node that forms a cluster by itself, from a state with a new epoch. `reached` is the end
@@ -72,17 +72,24 @@ pub async fn survey(directory: &Path) -> Result<RecoveredState, ClusterStartErro
 ///
 /// # Errors
 /// Returns [`StoreError::Refused`] if the storage already exists, or another error of the disk.
-pub async fn found(
+pub async fn create_storage(
     directory: &Path,
     state: RealmState,
     node: NodeId,
     cluster_address: &str,
-    reached: LogEnd,
+    log_end: LogEnd,
 ) -> Result<(), StoreError> {
     let epoch = state.realm().map_or(0, |realm| realm.epoch);
-    let term = (u64::from(epoch) << EPOCH_TERM_BITS).max(reached.term.saturating_add(1));
-    let last = LogId::new(CommittedLeaderId::new(term, node.0), reached.index.saturating_add(1));
+    let term = (u64::from(epoch) << EPOCH_TERM_BITS).max(log_end.term.saturating_add(1));
+    let last = LogId::new(CommittedLeaderId::new(term, node.0), log_end.index.saturating_add(1));
     let info = NodeInfo { cluster_address: cluster_address.to_owned() };
     let members = Membership::new(vec![BTreeSet::from([node.0])], BTreeMap::from([(node.0, info)]));
-    RaftStore::<TypeConfig, Replica>::found(directory, node.0, last, Replica::holding(state), members).await
+    RaftStore::<TypeConfig, Replica>::create_with_state(
+        directory,
+        node.0,
+        last,
+        Replica::from_state(state),
+        members,
+    )
+    .await
 }

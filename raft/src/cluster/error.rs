@@ -20,7 +20,7 @@ pub fn storage_code(error: &StoreError) -> Option<ErrorCode> {
 
 /// The text of a storage error after its code.
 #[must_use]
-pub fn coded(error: &StoreError) -> String {
+pub fn format_with_code(error: &StoreError) -> String {
     storage_code(error).map_or_else(|| error.to_string(), |code| format!("{code}: {error}"))
 }
 
@@ -71,7 +71,7 @@ pub enum ClusterStartError {
     )]
     ProgramTooOld { level: FeatureLevel },
     /// The storage cannot be read.
-    #[error("{}", coded(.0))]
+    #[error("{}", format_with_code(.0))]
     Storage(#[from] StoreError),
     /// Raft does not start with this storage.
     #[error("cannot start Raft: {0}")]

@@ -34,11 +34,11 @@ impl Consensus for Cluster {
         }
     }
 
-    fn local(&self) -> Arc<RealmState> {
+    fn local_state(&self) -> Arc<RealmState> {
         self.member.state()
     }
 
-    fn node(&self) -> NodeId {
+    fn node_id(&self) -> NodeId {
         self.member.node
     }
 
@@ -57,7 +57,7 @@ impl LeaderReads for Cluster {
 #[async_trait]
 impl MembershipAdmin for Cluster {
     async fn promote(&self, node: NodeId, actor: Actor) -> Result<(), MembershipError> {
-        self.member.change(MembershipChange::Promote { node, actor }).await.map(drop)
+        self.member.change_membership(MembershipChange::Promote { node, actor }).await.map(drop)
     }
 
     async fn remove(&self, node: NodeId, removal: RemovalMode, actor: Actor) -> Result<(), MembershipError> {
@@ -65,15 +65,15 @@ impl MembershipAdmin for Cluster {
             RemovalMode::Safe => MembershipChange::Remove { node, actor },
             RemovalMode::Forced => MembershipChange::ForceRemove { node, actor },
         };
-        self.member.change(change).await.map(drop)
+        self.member.change_membership(change).await.map(drop)
     }
 
     async fn move_node(&self, node: NodeId, to: HostPort, actor: Actor) -> Result<(), MembershipError> {
-        self.member.change(MembershipChange::Move { node, to, actor }).await.map(drop)
+        self.member.change_membership(MembershipChange::Move { node, to, actor }).await.map(drop)
     }
 
     async fn transfer_leader(&self, to: Option<NodeId>, actor: Actor) -> Result<NodeId, MembershipError> {
-        self.member.change(MembershipChange::Transfer { to, actor }).await
+        self.member.change_membership(MembershipChange::Transfer { to, actor }).await
     }
 }
 
@@ -106,13 +106,13 @@ impl Cluster {
     /// # Errors
     /// Returns [`GatewayError`].
     /// See [`GatewayError`].
-    pub async fn ask_a_voter(
+    pub async fn forward_to_voter(
         &self,
-        ask: Zeroizing<Vec<u8>>,
-        repeat: ResendSafety,
+        request: Zeroizing<Vec<u8>>,
+        resend: ResendSafety,
         is_cut_off: fn(&[u8]) -> bool,
     ) -> Result<Vec<u8>, GatewayError> {
-        self.member.dispatcher.ask_a_voter(&self.member.peers, ask, repeat, is_cut_off).await
+        self.member.dispatcher.forward_to_voter(&self.member.peers, request, resend, is_cut_off).await
     }
 
     /// From now on, if this node is a voter, peers that hold keys can copy its history. Only the first call has an effect.
@@ -127,14 +127,14 @@ impl Cluster {
     }
 
     /// Returns `None` if the voter does not answer in time, or cannot read its history now.
-    pub async fn ask_history(&self, voter: NodeId, question: Vec<u8>) -> Option<Vec<u8>> {
-        self.member.ask_history(voter, question).await
+    pub async fn request_history(&self, voter: NodeId, request: Vec<u8>) -> Option<Vec<u8>> {
+        self.member.request_history(voter, request).await
     }
 
     /// The voters that a node in the perimeter can reach.
     #[must_use]
-    pub fn lenders(&self) -> watch::Receiver<BTreeSet<NodeId>> {
-        self.member.peers.lenders()
+    pub fn connected_voters(&self) -> watch::Receiver<BTreeSet<NodeId>> {
+        self.member.peers.connected_voters()
     }
 
     /// Creates another certificate (PEM) of the realm's authority that is valid now. It is not recorded.
@@ -142,8 +142,8 @@ impl Cluster {
     /// # Errors
     /// Returns [`MembershipError::Refused`], for example if this node does not have the realm's keys, or the realm
     /// did not create its authority.
-    pub fn redate_authority(&self) -> Result<String, MembershipError> {
+    pub fn reissue_ca_certificate(&self) -> Result<String, MembershipError> {
         let state = self.member.state();
-        self.member.certifier()?.redate_authority(&state).map_err(MembershipError::Refused)
+        self.member.signer()?.reissue_ca_certificate(&state).map_err(MembershipError::Refused)
     }
 }

@@ -18,21 +18,21 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// Keeps the connections open as long as the member lives.
 pub(crate) async fn run(member: Weak<Member>) {
     let mut streams = JoinSet::new();
-    let mut lent_to = BTreeSet::new();
+    let mut connected = BTreeSet::new();
     loop {
         {
             let Some(member) = member.upgrade() else { return };
             while let Some(ended) = streams.try_join_next() {
                 match ended {
-                    Ok(node) => drop(lent_to.remove(&node)),
+                    Ok(node) => drop(connected.remove(&node)),
                     Err(error) => {
                         tracing::error!(%error, "the task that serves a node in the perimeter failed")
                     }
                 }
             }
-            for (node, address) in member.perimeter() {
-                if lent_to.insert(node) {
-                    streams.spawn(lend(Arc::clone(&member), node, address));
+            for (node, address) in member.dmz_nodes() {
+                if connected.insert(node) {
+                    streams.spawn(serve_dmz_node(Arc::clone(&member), node, address));
                 }
             }
         }
@@ -41,11 +41,12 @@ pub(crate) async fn run(member: Weak<Member>) {
 }
 
 /// Opens a connection and serves the node's requests until the connection ends. Returns the node.
-async fn lend(member: Arc<Member>, node: NodeId, address: String) -> NodeId {
-    match member.peers.open(node, &address).await {
+async fn serve_dmz_node(member: Arc<Member>, node: NodeId, address: String) -> NodeId {
+    match member.peers.connect(node, &address).await {
         Ok(stream) => {
             tracing::info!(%node, address, "connected to a node in the perimeter; it can now send requests");
-            let ended = server::lend(stream, Arc::clone(&member) as Arc<dyn PeerService>).await;
+            let ended =
+                server::serve_reverse_stream(stream, Arc::clone(&member) as Arc<dyn PeerService>).await;
             tracing::info!(%node, ?ended, "the connection to a node in the perimeter ended");
         }
         Err(error) => tracing::debug!(%node, address, %error, "cannot reach a node in the perimeter"),
@@ -55,15 +56,15 @@ async fn lend(member: Arc<Member>, node: NodeId, address: String) -> NodeId {
 
 impl Member {
     /// The nodes that this voter connects to, with their addresses.
-    fn perimeter(&self) -> Vec<(NodeId, String)> {
-        if self.certified_role != NodeRole::Voter || !self.integrity.serves() {
+    fn dmz_nodes(&self) -> Vec<(NodeId, String)> {
+        if self.certified_role != NodeRole::Voter || !self.integrity.is_serving() {
             return Vec::new();
         }
         let state = self.state();
-        let perimeter = state
+        let nodes = state
             .instances()
             .filter(|instance| instance.role == NodeRole::DmzLearner && !instance.is_removed())
             .map(|instance| (instance.id, instance.cluster_address.clone()));
-        perimeter.collect()
+        nodes.collect()
     }
 }

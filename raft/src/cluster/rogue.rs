@@ -63,17 +63,17 @@ pub enum RogueResponse {
 
 impl Cluster {
     /// Sends a demand to a peer in the name of this member.
-    pub async fn demand(&self, of: NodeId, demand: RogueRequest) -> RogueResponse {
+    pub async fn send_rogue_request(&self, target: NodeId, request: RogueRequest) -> RogueResponse {
         let member = &self.member;
-        let Some(address) = member.address_of(of) else { return RogueResponse::NoResponse };
-        let peer = member.peer(of, address);
+        let Some(address) = member.address_of(target) else { return RogueResponse::NoResponse };
+        let peer = member.peer(target, address);
         let term = member.metrics.borrow().current_term + 1;
         let candidate = Vote::new(term, member.node.0);
         let leader = Vote::new_committed(term, member.node.0);
-        match demand {
+        match request {
             RogueRequest::Vote => {
-                let rpc = VoteRequest::new(candidate, member.durable.appended());
-                ask::<_, VoteResponse<u64>>(&peer, PeerRequestKind::Vote, &rpc).await
+                let rpc = VoteRequest::new(candidate, member.durable.last_appended());
+                send::<_, VoteResponse<u64>>(&peer, PeerRequestKind::Vote, &rpc).await
             }
             RogueRequest::Follow => {
                 let rpc = AppendEntriesRequest {
@@ -82,34 +82,38 @@ impl Cluster {
                     entries: Vec::new(),
                     leader_commit: None,
                 };
-                ask::<_, AppendEntriesResponse<u64>>(&peer, PeerRequestKind::Append, &rpc).await
+                send::<_, AppendEntriesResponse<u64>>(&peer, PeerRequestKind::Append, &rpc).await
             }
             RogueRequest::Snapshot => {
                 let begin = SnapshotBegin { vote: leader, meta: SnapshotMeta::default(), length: 1 };
-                ask::<_, SnapshotLength>(&peer, PeerRequestKind::SnapshotBegin, &begin).await
+                send::<_, SnapshotLength>(&peer, PeerRequestKind::SnapshotBegin, &begin).await
             }
             RogueRequest::PreVote => {
-                let question = PreVoteRequest { last: member.durable.appended() };
-                ask::<_, PreVoteResponse>(&peer, PeerRequestKind::PreVote, &question).await
+                let rpc = PreVoteRequest { last: member.durable.last_appended() };
+                send::<_, PreVoteResponse>(&peer, PeerRequestKind::PreVote, &rpc).await
             }
-            RogueRequest::Elect => ask::<_, EmptyMessage>(&peer, PeerRequestKind::Elect, &EmptyMessage).await,
-            RogueRequest::Leave => ask::<_, EmptyMessage>(&peer, PeerRequestKind::Expel, &EmptyMessage).await,
+            RogueRequest::Elect => {
+                send::<_, EmptyMessage>(&peer, PeerRequestKind::Elect, &EmptyMessage).await
+            }
+            RogueRequest::Leave => {
+                send::<_, EmptyMessage>(&peer, PeerRequestKind::Expel, &EmptyMessage).await
+            }
             RogueRequest::Join(node, cluster_address) => {
-                change(&peer, MembershipChange::AddLearner { node, cluster_address }).await
+                send_change(&peer, MembershipChange::AddLearner { node, cluster_address }).await
             }
             RogueRequest::Promote(node) => {
-                change(&peer, MembershipChange::Promote { node, actor: member.actor() }).await
+                send_change(&peer, MembershipChange::Promote { node, actor: member.actor() }).await
             }
             RogueRequest::Remove(node) => {
-                change(&peer, MembershipChange::Remove { node, actor: member.actor() }).await
+                send_change(&peer, MembershipChange::Remove { node, actor: member.actor() }).await
             }
             RogueRequest::Lead(node) => {
-                change(&peer, MembershipChange::Transfer { to: Some(node), actor: member.actor() }).await
+                send_change(&peer, MembershipChange::Transfer { to: Some(node), actor: member.actor() }).await
             }
             RogueRequest::Propose(command) => {
-                match peer.ask(PeerRequestKind::Propose, &*command, RESPONSE_TIMEOUT).await {
+                match peer.send(PeerRequestKind::Propose, &*command, RESPONSE_TIMEOUT).await {
                     Ok(ProposeResponse::Forbidden) => RogueResponse::Refused,
-                    answer => reply(answer),
+                    response => to_rogue_response(response),
                 }
             }
         }
@@ -122,21 +126,21 @@ impl Member {
     }
 }
 
-async fn change(peer: &PeerClient, change: MembershipChange) -> RogueResponse {
-    ask::<_, MembershipResponse>(peer, PeerRequestKind::Membership, &change).await
+async fn send_change(peer: &PeerClient, change: MembershipChange) -> RogueResponse {
+    send::<_, MembershipResponse>(peer, PeerRequestKind::Membership, &change).await
 }
 
-async fn ask<Q: WireMessage, A: WireMessage + Debug>(
+async fn send<Q: WireMessage, A: WireMessage + Debug>(
     peer: &PeerClient,
-    request: PeerRequestKind,
+    kind: PeerRequestKind,
     message: &Q,
 ) -> RogueResponse {
-    reply(peer.ask::<Q, A>(request, message, RESPONSE_TIMEOUT).await)
+    to_rogue_response(peer.send::<Q, A>(kind, message, RESPONSE_TIMEOUT).await)
 }
 
-fn reply<A: Debug>(answer: Result<A, PeerError>) -> RogueResponse {
-    match answer {
-        Ok(answer) => RogueResponse::Served(format!("{answer:?}")),
+fn to_rogue_response<A: Debug>(response: Result<A, PeerError>) -> RogueResponse {
+    match response {
+        Ok(response) => RogueResponse::Served(format!("{response:?}")),
         Err(PeerError::Call(CallError::Refused(
             PeerRefusal::Forbidden | PeerRefusal::Removed | PeerRefusal::ForeignRealm,
         ))) => RogueResponse::Refused,

@@ -1,7 +1,7 @@
 //! Serves the requests of peers.
 
 use crate::integrity::store::ExpulsionReason;
-use crate::member::{Member, served_as};
+use crate::member::{Member, effective_role};
 use crate::membership::upgrade;
 use crate::transport::client::PeerConnection;
 use crate::transport::frame::PeerRefusal;
@@ -24,7 +24,7 @@ use std::io;
 use zeroize::Zeroizing;
 
 /// A peer may only send its own vote.
-fn own_vote(peer: &PeerIdentity, vote: &Vote<u64>) -> Result<(), PeerRefusal> {
+fn check_own_vote(peer: &PeerIdentity, vote: &Vote<u64>) -> Result<(), PeerRefusal> {
     match vote.leader_id().voted_for() {
         Some(node) if node == peer.node.0 => Ok(()),
         _ => Err(PeerRefusal::Malformed),
@@ -32,7 +32,7 @@ fn own_vote(peer: &PeerIdentity, vote: &Vote<u64>) -> Result<(), PeerRefusal> {
 }
 
 /// Whether only the current leader may send this request.
-fn is_leaders(request: PeerRequestKind) -> bool {
+fn is_leader_only(request: PeerRequestKind) -> bool {
     matches!(
         request,
         PeerRequestKind::Append
@@ -47,10 +47,10 @@ impl PeerService for Member {
     fn admit(&self, peer: &PeerIdentity) -> Result<NodeRole, PeerRefusal> {
         let published = self.published.borrow();
         match published.machine.view().instance(peer.node) {
-            Some(instance) if !instance.is_removed() => Ok(served_as(instance.role)),
+            Some(instance) if !instance.is_removed() => Ok(effective_role(instance.role)),
             Some(_) => Err(PeerRefusal::Removed),
             // This node may be new or behind. The authority signed the peer's certificate, so its role is accepted.
-            None => Ok(served_as(peer.role)),
+            None => Ok(effective_role(peer.role)),
         }
     }
 
@@ -58,13 +58,13 @@ impl PeerService for Member {
         self.role()
     }
 
-    fn ping_answer(&self) -> Vec<u8> {
+    fn ping_response(&self) -> Vec<u8> {
         self.own_engine().map(|engine| engine.to_string().into_bytes()).unwrap_or_default()
     }
 
-    async fn borrow(&self, stream: PeerConnection) -> io::Result<()> {
+    async fn use_reverse_stream(&self, stream: PeerConnection) -> io::Result<()> {
         tracing::info!(lender = %stream.peer.node, "a voter connected; this node can now send it requests");
-        self.peers.borrow(stream).await
+        self.peers.use_reverse_stream(stream).await
     }
 
     async fn serve(
@@ -75,66 +75,68 @@ impl PeerService for Member {
         payload: Vec<u8>,
     ) -> Result<Vec<u8>, PeerRefusal> {
         let may_vote = request != PeerRequestKind::Vote || self.has_been_member();
-        if !self.integrity.serves() || !self.integrity.gate().lets(peer.node, request) || !may_vote {
+        if !self.integrity.is_serving() || !self.integrity.gate().allows(peer.node, request) || !may_vote {
             return Err(PeerRefusal::NotRunning);
         }
-        if is_leaders(request) && self.leadership.borrow().leader == Some(peer.node) {
+        if is_leader_only(request) && self.leadership.borrow().leader == Some(peer.node) {
             // Recorded before the entries are written, because this node's disk may be slow.
-            self.leader_contact.note();
+            self.leader_contact.record();
         }
         match request {
             PeerRequestKind::Append => {
-                let rpc = AppendEntriesRequest::<TypeConfig>::from_peer(&payload)?;
-                own_vote(peer, &rpc.vote)?;
+                let rpc = AppendEntriesRequest::<TypeConfig>::decode_request(&payload)?;
+                check_own_vote(peer, &rpc.vote)?;
                 let vote = rpc.vote;
                 let commit = rpc.leader_commit;
                 if vote >= self.metrics.borrow().vote {
                     // Recorded before the new leader's vote is written to this node's disk.
-                    self.leader_contact.note();
+                    self.leader_contact.record();
                 }
-                let answer = self.raft.append_entries(rpc).await.map_err(|_| PeerRefusal::NotRunning)?;
-                if !matches!(answer, AppendEntriesResponse::HigherVote(_)) {
-                    self.leader_contact.note();
+                let response = self.raft.append_entries(rpc).await.map_err(|_| PeerRefusal::NotRunning)?;
+                if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
+                    self.leader_contact.record();
                 }
-                if answer.is_success() {
-                    self.integrity.witnesses().led(peer.node, vote, commit);
+                if response.is_success() {
+                    self.integrity.witnesses().record_leader(peer.node, vote, commit);
                 }
-                answer.into_answer()
+                response.into_response()
             }
             PeerRequestKind::Vote => {
-                let rpc = VoteRequest::<u64>::from_peer(&payload)?;
-                own_vote(peer, &rpc.vote)?;
+                let rpc = VoteRequest::<u64>::decode_request(&payload)?;
+                check_own_vote(peer, &rpc.vote)?;
                 // The candidate that this node last voted for never became leader: this node's slow disk may make
                 // every vote arrive too late. Then only this node can win an election.
-                let given = self.metrics.borrow().vote;
-                let in_vain = !given.is_committed() && own_vote(peer, &given).is_ok();
-                if !in_vain && self.pre_vote(&PreVoteRequest { last: rpc.last_log_id }).0 {
+                let last_vote = self.metrics.borrow().vote;
+                let was_wasted = !last_vote.is_committed() && check_own_vote(peer, &last_vote).is_ok();
+                if !was_wasted && self.handle_pre_vote(&PreVoteRequest { last: rpc.last_log_id }).0 {
                     // While the disk writes the vote, this node must not start an election against the candidate.
-                    self.leader_contact.note();
+                    self.leader_contact.record();
                 }
-                let answer = self.raft.vote(rpc).await.map_err(|_| PeerRefusal::NotRunning)?;
-                if answer.vote_granted {
-                    self.leader_contact.note();
+                let response = self.raft.vote(rpc).await.map_err(|_| PeerRefusal::NotRunning)?;
+                if response.vote_granted {
+                    self.leader_contact.record();
                 }
-                answer.into_answer()
+                response.into_response()
             }
-            PeerRequestKind::PreVote => self.pre_vote(&PreVoteRequest::from_peer(&payload)?).into_answer(),
+            PeerRequestKind::PreVote => {
+                self.handle_pre_vote(&PreVoteRequest::decode_request(&payload)?).into_response()
+            }
             PeerRequestKind::SnapshotBegin => {
-                let begin = SnapshotBegin::from_peer(&payload)?;
-                own_vote(peer, &begin.vote)?;
-                self.arriving.begin(&self.raft, peer.node, begin).await?.into_answer()
+                let begin = SnapshotBegin::decode_request(&payload)?;
+                check_own_vote(peer, &begin.vote)?;
+                self.snapshot_receiver.begin(&self.raft, peer.node, begin).await?.into_response()
             }
             PeerRequestKind::SnapshotChunk => {
-                let chunk = SnapshotChunk::from_peer(&payload)?;
-                self.arriving.take(peer.node, chunk).await?.into_answer()
+                let chunk = SnapshotChunk::decode_request(&payload)?;
+                self.snapshot_receiver.append_chunk(peer.node, chunk).await?.into_response()
             }
             PeerRequestKind::SnapshotInstall => {
-                let install = SnapshotInstall::from_peer(&payload)?;
-                own_vote(peer, &install.vote)?;
-                self.arriving.install(&self.raft, peer.node, install).await?.into_answer()
+                let install = SnapshotInstall::decode_request(&payload)?;
+                check_own_vote(peer, &install.vote)?;
+                self.snapshot_receiver.install(&self.raft, peer.node, install).await?.into_response()
             }
             PeerRequestKind::Elect => {
-                if !self.elections || !self.integrity.clock_lets_lead() {
+                if !self.can_campaign || !self.integrity.clock_allows_leading() {
                     return Err(PeerRefusal::Malformed);
                 }
                 // Only the leader may transfer its leadership. A former leader will notice by itself that it was
@@ -142,40 +144,40 @@ impl PeerService for Member {
                 if self.leadership.borrow().leader == Some(peer.node) {
                     // Neither another voter nor this node's timer may start the next term before this election is
                     // decided.
-                    self.leader_contact.note();
-                    if !self.open_term().await {
+                    self.leader_contact.record();
+                    if !self.start_term().await {
                         return Err(PeerRefusal::NotRunning);
                     }
                 }
-                EmptyMessage.into_answer()
+                EmptyMessage.into_response()
             }
             PeerRequestKind::Membership => {
-                let change = MembershipChange::from_peer(&payload)?;
-                self.change_here(change).await.into_answer()
+                let change = MembershipChange::decode_request(&payload)?;
+                self.change_as_leader(change).await.into_response()
             }
             PeerRequestKind::Propose => {
-                let command = Command::from_peer(&payload)?;
-                self.propose_for(role, command, payload.len()).await.into_answer()
+                let command = Command::decode_request(&payload)?;
+                self.propose_for_peer(role, command, payload.len()).await.into_response()
             }
-            PeerRequestKind::ReadIndex => self.read_point_for_peer().await.into_answer(),
-            PeerRequestKind::Report => self.report().into_answer(),
-            PeerRequestKind::Level => upgrade::supported().into_answer(),
+            PeerRequestKind::ReadIndex => self.read_index_for_peer().await.into_response(),
+            PeerRequestKind::Report => self.leader_report().into_response(),
+            PeerRequestKind::Level => upgrade::local_support().into_response(),
             PeerRequestKind::History => self.serve_history(&payload).await,
             PeerRequestKind::Renew => {
-                let renew = RenewalRequest::from_peer(&payload)?;
-                self.renew_here(peer.node, &renew).await.into_answer()
+                let request = RenewalRequest::decode_request(&payload)?;
+                self.renew_as_leader(peer.node, &request).await.into_response()
             }
             PeerRequestKind::Gateway => {
-                self.dispatcher.pass(peer.node, Zeroizing::new(payload)).await.into_answer()
+                self.dispatcher.dispatch(peer.node, Zeroizing::new(payload)).await.into_response()
             }
             // The transport handles these requests itself.
             PeerRequestKind::Ping | PeerRequestKind::ReverseStream => Ok(Vec::new()),
-            PeerRequestKind::Digests => self.digest_report().into_answer(),
+            PeerRequestKind::Digests => self.digest_report().into_response(),
             PeerRequestKind::Introduce => {
-                let introduction = IntroductionRequest::from_peer(&payload)?;
-                let recognition: IntroductionResponse =
-                    match self.integrity.witnesses().recognise(peer.node, &introduction) {
-                        Ok(()) => Ok(self.roster().await.ok_or(PeerRefusal::NotRunning)?),
+                let introduction = IntroductionRequest::decode_request(&payload)?;
+                let response: IntroductionResponse =
+                    match self.integrity.witnesses().check_introduction(peer.node, &introduction) {
+                        Ok(()) => Ok(self.member_list().await.ok_or(PeerRefusal::NotRunning)?),
                         Err(objection) => {
                             tracing::error!(
                                 %peer, ?objection, "refused a node: it came back with an old copy of its disk"
@@ -183,21 +185,21 @@ impl PeerService for Member {
                             Err(objection)
                         }
                     };
-                recognition.into_answer()
+                response.into_response()
             }
             PeerRequestKind::Announce => {
-                let AddressAnnouncement(to) = AddressAnnouncement::from_peer(&payload)?;
+                let AddressAnnouncement(to) = AddressAnnouncement::decode_request(&payload)?;
                 // The node comes from the certificate, so no node can move another one.
                 let change = MembershipChange::Move { node: peer.node, to, actor: Actor::Realm };
-                match self.change(change).await {
+                match self.change_membership(change).await {
                     Ok(node) => MembershipResponse::Done(node),
                     Err(error) => MembershipResponse::Failed(error),
                 }
-                .into_answer()
+                .into_response()
             }
             PeerRequestKind::Expel => {
-                self.condemn(ExpulsionReason::Outdated).await;
-                EmptyMessage.into_answer()
+                self.expel_self(ExpulsionReason::Outdated).await;
+                EmptyMessage.into_response()
             }
         }
     }

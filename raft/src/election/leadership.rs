@@ -7,23 +7,23 @@ use passquorum_domain::ports::Leadership;
 use passquorum_domain::types::ids::NodeId;
 use tokio::sync::watch;
 
-fn seen_in(metrics: &RaftMetrics<u64, NodeInfo>) -> Leadership {
+fn from_metrics(metrics: &RaftMetrics<u64, NodeInfo>) -> Leadership {
     Leadership { leader: metrics.current_leader.map(NodeId), term: metrics.current_term }
 }
 
 /// Follows Raft's metrics until Raft stops.
-pub(crate) async fn follow(raft: Raft<TypeConfig>, leadership: watch::Sender<Leadership>) {
+pub(crate) async fn publish(raft: Raft<TypeConfig>, leadership: watch::Sender<Leadership>) {
     let mut metrics = raft.metrics();
     loop {
-        let now = {
+        let current = {
             let metrics = metrics.borrow_and_update();
             // The last metrics of a failed Raft may describe something that never reached its disk, and it no longer
             // leads.
             let failed = metrics.running_state.is_err();
-            let known = Leadership { leader: None, ..*leadership.borrow() };
-            if failed { known } else { seen_in(&metrics) }
+            let previous = Leadership { leader: None, ..*leadership.borrow() };
+            if failed { previous } else { from_metrics(&metrics) }
         };
-        leadership.send_if_modified(|known| std::mem::replace(known, now) != now);
+        leadership.send_if_modified(|previous| std::mem::replace(previous, current) != current);
         if metrics.changed().await.is_err() {
             return;
         }

@@ -30,24 +30,24 @@ const MAX_ELECTION_ATTEMPTS: u32 = 5;
 struct TransferGuard<'a>(&'a Member);
 
 impl<'a> TransferGuard<'a> {
-    fn begin(member: &'a Member) -> Option<Self> {
-        let begun = !member.handing_over.swap(true, Ordering::SeqCst);
-        begun.then_some(Self(member))
+    fn try_acquire(member: &'a Member) -> Option<Self> {
+        let acquired = !member.is_transferring.swap(true, Ordering::SeqCst);
+        acquired.then_some(Self(member))
     }
 }
 
 impl Drop for TransferGuard<'_> {
     fn drop(&mut self) {
         self.0.raft.runtime_config().heartbeat(true);
-        self.0.handing_over.store(false, Ordering::SeqCst);
+        self.0.is_transferring.store(false, Ordering::SeqCst);
     }
 }
 
 impl Member {
-    pub(crate) async fn hand_over(&self, to: Option<NodeId>) -> Result<NodeId, MembershipError> {
-        let target = self.choose(to)?;
+    pub(crate) async fn transfer_leadership(&self, to: Option<NodeId>) -> Result<NodeId, MembershipError> {
+        let target = self.choose_successor(to)?;
         let address = self.address_of(target).ok_or(MembershipError::NoSuchNode(target))?;
-        let Some(_handover) = TransferGuard::begin(self) else {
+        let Some(_guard) = TransferGuard::try_acquire(self) else {
             return Err(MembershipError::Refused("leadership is already being transferred".into()));
         };
         self.wait_for_log(target).await?;
@@ -62,7 +62,7 @@ impl Member {
         let peer = self.peer(target, address);
         for _ in 0..MAX_ELECTION_ATTEMPTS {
             match peer
-                .ask::<EmptyMessage, EmptyMessage>(
+                .send::<EmptyMessage, EmptyMessage>(
                     PeerRequestKind::Elect,
                     &EmptyMessage,
                     ELECTION_RETRY_DELAY,
@@ -73,16 +73,16 @@ impl Member {
                 // to one and a half intervals away.
                 Err(PeerError::Call(CallError::Refused(_))) if to.is_some() => {
                     drop(self.raft.trigger().heartbeat().await);
-                    let why =
+                    let reason =
                         format!("node {target} cannot start an election now; this node remains the leader");
-                    return Err(MembershipError::Refused(why));
+                    return Err(MembershipError::Refused(reason));
                 }
                 Err(error) => {
                     tracing::warn!(node = %target, %error, "the next leader has not started an election yet")
                 }
                 Ok(EmptyMessage) => {}
             }
-            if let Some(leader) = self.other_leader(ELECTION_RETRY_DELAY).await {
+            if let Some(leader) = self.wait_for_other_leader(ELECTION_RETRY_DELAY).await {
                 return Ok(leader);
             }
         }
@@ -90,7 +90,7 @@ impl Member {
     }
 
     /// The given voter, or the one with the most complete log.
-    fn choose(&self, to: Option<NodeId>) -> Result<NodeId, MembershipError> {
+    fn choose_successor(&self, to: Option<NodeId>) -> Result<NodeId, MembershipError> {
         let metrics = self.metrics.borrow();
         let mut voters = metrics.membership_config.voter_ids().filter(|voter| *voter != self.node.0);
         if let Some(target) = to {
@@ -107,16 +107,17 @@ impl Member {
         let matched =
             |voter: &u64| metrics.replication.as_ref().and_then(|all| all.get(voter)).copied().flatten();
         let state = self.state();
-        let stays = |voter: &u64| state.instance(NodeId(*voter)).is_none_or(|instance| instance.is_active());
-        let best = voters.filter(stays).max_by_key(matched).map(NodeId);
+        let is_active =
+            |voter: &u64| state.instance(NodeId(*voter)).is_none_or(|instance| instance.is_active());
+        let best = voters.filter(is_active).max_by_key(matched).map(NodeId);
         best.ok_or_else(|| MembershipError::QuorumAtRisk("there is no other voter".into()))
     }
 
     async fn wait_for_log(&self, target: NodeId) -> Result<(), MembershipError> {
         let mut metrics = self.metrics.clone();
-        let complete = metrics.wait_for(|now| {
-            let matched = now.replication.as_ref().and_then(|all| all.get(&target.0)).copied().flatten();
-            matched.map(|log| log.index) >= now.last_log_index
+        let complete = metrics.wait_for(|current| {
+            let matched = current.replication.as_ref().and_then(|all| all.get(&target.0)).copied().flatten();
+            matched.map(|log| log.index) >= current.last_log_index
         });
         match timeout(CATCH_UP_TIMEOUT, complete).await {
             Ok(Ok(_)) => Ok(()),
@@ -125,10 +126,10 @@ impl Member {
         }
     }
 
-    async fn other_leader(&self, within: Duration) -> Option<NodeId> {
-        let deadline = Instant::now() + within;
+    async fn wait_for_other_leader(&self, time_limit: Duration) -> Option<NodeId> {
+        let deadline = Instant::now() + time_limit;
         let mut leadership = self.leadership.clone();
-        let moved = leadership.wait_for(|now| now.leader.is_some_and(|leader| leader != self.node));
+        let moved = leadership.wait_for(|current| current.leader.is_some_and(|leader| leader != self.node));
         let found = tokio::time::timeout_at(deadline, moved).await.ok()?.ok()?;
         found.leader
     }

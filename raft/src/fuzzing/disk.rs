@@ -1,6 +1,6 @@
 //! Fuzzes the data that a member reads from its disk, and the snapshots from peers.
 
-use super::{enveloped, parts};
+use super::{split_parts, wrap_in_envelope};
 use crate::MemberStore;
 use crate::types::NodeInfo;
 use futures::FutureExt;
@@ -20,7 +20,7 @@ const KEY_KIND: PayloadKind = PayloadKind::new(100, 1);
 const CELL_KIND: PayloadKind = PayloadKind::new(101, 1);
 
 /// The disk in memory completes everything at once, so no future ever waits.
-fn now<T>(future: impl Future<Output = T>) -> T {
+fn expect_ready<T>(future: impl Future<Output = T>) -> T {
     future.now_or_never().expect("the disk in memory never waits")
 }
 
@@ -28,17 +28,17 @@ fn now<T>(future: impl Future<Output = T>) -> T {
 /// refuse. If it starts, it must start again with the same data.
 pub fn stored_state(data: &[u8]) {
     let disk = MemoryDisk::default();
-    for part in parts(data) {
-        let Some((what, rest)) = part.split_first() else { continue };
-        let (key, value) = match what {
+    for part in split_parts(data) {
+        let Some((selector, rest)) = part.split_first() else { continue };
+        let (key, value) = match selector {
             0 => {
                 let Some((index, payload)) = rest.split_first() else { continue };
                 let key = [b"L".as_slice(), &u64::from(*index).to_be_bytes(), &[0, 0]].concat();
-                (key, enveloped(ENTRY_KIND, payload))
+                (key, wrap_in_envelope(ENTRY_KIND, payload))
             }
-            1 => (b"V".to_vec(), enveloped(VOTE_KIND, rest)),
-            2 => (b"P".to_vec(), enveloped(PURGED_KIND, rest)),
-            3 => (b"C".to_vec(), enveloped(COMMITTED_KIND, rest)),
+            1 => (b"V".to_vec(), wrap_in_envelope(VOTE_KIND, rest)),
+            2 => (b"P".to_vec(), wrap_in_envelope(PURGED_KIND, rest)),
+            3 => (b"C".to_vec(), wrap_in_envelope(COMMITTED_KIND, rest)),
             _ => {
                 let Some((key, value)) = split(rest) else { continue };
                 if key.first().is_none_or(|first| *first == u8::MAX) {
@@ -51,16 +51,17 @@ pub fn stored_state(data: &[u8]) {
         batch.put(key, value);
         disk.raft.write(batch, Durability::Synced).expect("the disk in memory takes everything");
     }
-    let Ok(MemberStore { mut log, mut state }) = MemberStore::memory(&disk) else { return };
-    drop(now(log.try_get_log_entries(..)));
-    drop(now(log.read_vote()));
-    drop(now(log.read_committed()));
-    drop(now(log.get_log_state()));
+    let Ok(MemberStore { mut log, mut state }) = MemberStore::open_in_memory(&disk) else { return };
+    drop(expect_ready(log.try_get_log_entries(..)));
+    drop(expect_ready(log.read_vote()));
+    drop(expect_ready(log.read_committed()));
+    drop(expect_ready(log.get_log_state()));
     let machine = state.subscribe().borrow().machine.state();
-    now(async { state.get_snapshot_builder().await.build_snapshot().await }).expect("a state has a snapshot");
+    expect_ready(async { state.get_snapshot_builder().await.build_snapshot().await })
+        .expect("a state has a snapshot");
     drop((log, state));
-    let again = MemberStore::memory(&disk).expect("what was opened can be opened again");
-    assert_eq!(again.state.subscribe().borrow().machine.state(), machine);
+    let reopened = MemberStore::open_in_memory(&disk).expect("what was opened can be opened again");
+    assert_eq!(reopened.state.subscribe().borrow().machine.state(), machine);
 }
 
 /// Splits the bytes; the first byte is the length of the first part.
@@ -73,25 +74,25 @@ fn split(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
 /// checksum, and header and cells have valid envelopes; if the first byte is one, the cells are also in order. The
 /// member must refuse the snapshot, or install it and start with it.
 pub fn snapshots(data: &[u8]) {
-    let Some((whole, rest)) = data.split_first() else { return };
-    if *whole == 0 {
-        receive(rest, &SnapshotMeta::default());
+    let Some((mode, rest)) = data.split_first() else { return };
+    if *mode == 0 {
+        receive_snapshot(rest, &SnapshotMeta::default());
         return;
     }
-    let mut given = parts(rest);
-    let header = enveloped(META_KIND, given.next().unwrap_or_default());
-    let mut bytes = [length(&header).as_slice(), &header].concat();
+    let mut inputs = split_parts(rest);
+    let header = wrap_in_envelope(META_KIND, inputs.next().unwrap_or_default());
+    let mut bytes = [length_prefix(&header).as_slice(), &header].concat();
     let mut count = 0_u64;
-    let mut cells: Vec<_> = given
+    let mut cells: Vec<_> = inputs
         .filter_map(split)
-        .map(|(key, value)| (enveloped(KEY_KIND, key), enveloped(CELL_KIND, value)))
+        .map(|(key, value)| (wrap_in_envelope(KEY_KIND, key), wrap_in_envelope(CELL_KIND, value)))
         .collect();
-    if *whole == 1 {
+    if *mode == 1 {
         cells.sort();
     }
     for (key, value) in cells {
-        for piece in [length(&key).as_slice(), &length(&value), &key, &value] {
-            bytes.extend_from_slice(piece);
+        for chunk in [length_prefix(&key).as_slice(), &length_prefix(&value), &key, &value] {
+            bytes.extend_from_slice(chunk);
         }
         count += 1;
     }
@@ -100,26 +101,26 @@ pub fn snapshots(data: &[u8]) {
     let digest = Sha256::digest(&bytes);
     bytes.extend_from_slice(&digest);
     let meta: Result<SnapshotMeta<u64, NodeInfo>, _> = codec::decode(META_KIND, &header);
-    receive(&bytes, &meta.unwrap_or_default());
+    receive_snapshot(&bytes, &meta.unwrap_or_default());
 }
 
-fn length(bytes: &[u8]) -> [u8; 4] {
+fn length_prefix(bytes: &[u8]) -> [u8; 4] {
     u32::try_from(bytes.len()).expect("a fuzzer's input is small").to_be_bytes()
 }
 
-fn receive(bytes: &[u8], meta: &SnapshotMeta<u64, NodeInfo>) {
+fn receive_snapshot(bytes: &[u8], meta: &SnapshotMeta<u64, NodeInfo>) {
     let disk = MemoryDisk::default();
-    let MemberStore { mut state, log } = MemberStore::memory(&disk).expect("an empty disk opens");
+    let MemberStore { mut state, log } = MemberStore::open_in_memory(&disk).expect("an empty disk opens");
     let mut body: Box<SnapshotBody> =
-        now(state.begin_receiving_snapshot()).expect("the disk in memory takes everything");
+        expect_ready(state.begin_receiving_snapshot()).expect("the disk in memory takes everything");
     body.append(0, bytes).expect("the disk in memory takes everything");
     let verified = body.verify().is_ok();
-    let Ok(()) = now(state.install_snapshot(meta, body)) else { return };
+    let Ok(()) = expect_ready(state.install_snapshot(meta, body)) else { return };
     assert!(verified, "a snapshot that the check refuses was installed");
     let machine = state.subscribe().borrow().machine.state();
     drop((log, state));
     if meta.last_log_id.is_some() {
-        let again = MemberStore::memory(&disk).expect("an installed snapshot opens");
-        assert_eq!(again.state.subscribe().borrow().machine.state(), machine);
+        let reopened = MemberStore::open_in_memory(&disk).expect("an installed snapshot opens");
+        assert_eq!(reopened.state.subscribe().borrow().machine.state(), machine);
     }
 }

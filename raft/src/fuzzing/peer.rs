@@ -1,6 +1,6 @@
 //! Fuzzes the data that a peer sends: frames, messages and its certificate.
 
-use super::enveloped;
+use super::wrap_in_envelope;
 use crate::transport::frame::{self, FrameTag, PeerRefusal};
 use crate::transport::identity::PeerIdentity;
 use crate::transport::request::{MAX_RESPONSE_BYTES, PeerRequestKind};
@@ -27,37 +27,37 @@ use serde::de::DeserializeOwned;
 pub fn peer_frames(data: &[u8]) {
     let mut stream = data;
     let mut written = Vec::new();
-    while let Some(Ok(head)) = frame::read_head(&mut stream).now_or_never() {
+    while let Some(Ok(head)) = frame::read_header(&mut stream).now_or_never() {
         let limit = match head.tag {
-            FrameTag::Request(request) => request.limit(),
+            FrameTag::Request(request) => request.max_payload_bytes(),
             FrameTag::Response | FrameTag::Refused | FrameTag::Welcome => MAX_RESPONSE_BYTES,
         };
         let Some(Ok(payload)) = frame::read_payload(&mut stream, head, limit).now_or_never() else { return };
         assert!(payload.len() <= limit);
-        frame::put(&mut written, head.id, head.tag, &payload);
+        frame::encode(&mut written, head.id, head.tag, &payload);
         assert!(data.starts_with(&written));
         match head.tag {
-            FrameTag::Request(request) => request_of(request, &payload),
-            FrameTag::Refused => assert!(PeerRefusal::of(&payload).payload().len() == 1),
+            FrameTag::Request(request) => decode_request(request, &payload),
+            FrameTag::Refused => assert!(PeerRefusal::from_payload(&payload).payload().len() == 1),
             FrameTag::Response | FrameTag::Welcome => {}
         }
     }
 }
 
 /// Decodes a request like the service does.
-fn request_of(request: PeerRequestKind, payload: &[u8]) {
+fn decode_request(request: PeerRequestKind, payload: &[u8]) {
     match request {
-        PeerRequestKind::Append => drop(AppendEntriesRequest::<TypeConfig>::from_peer(payload)),
-        PeerRequestKind::Vote => drop(VoteRequest::<u64>::from_peer(payload)),
-        PeerRequestKind::SnapshotBegin => drop(SnapshotBegin::from_peer(payload)),
-        PeerRequestKind::SnapshotChunk => drop(SnapshotChunk::from_peer(payload)),
-        PeerRequestKind::SnapshotInstall => drop(SnapshotInstall::from_peer(payload)),
-        PeerRequestKind::Membership => drop(MembershipChange::from_peer(payload)),
-        PeerRequestKind::Propose => drop(Command::from_peer(payload)),
-        PeerRequestKind::PreVote => drop(PreVoteRequest::from_peer(payload)),
-        PeerRequestKind::Introduce => drop(IntroductionRequest::from_peer(payload)),
-        PeerRequestKind::Announce => drop(AddressAnnouncement::from_peer(payload)),
-        PeerRequestKind::Renew => drop(RenewalRequest::from_peer(payload)),
+        PeerRequestKind::Append => drop(AppendEntriesRequest::<TypeConfig>::decode_request(payload)),
+        PeerRequestKind::Vote => drop(VoteRequest::<u64>::decode_request(payload)),
+        PeerRequestKind::SnapshotBegin => drop(SnapshotBegin::decode_request(payload)),
+        PeerRequestKind::SnapshotChunk => drop(SnapshotChunk::decode_request(payload)),
+        PeerRequestKind::SnapshotInstall => drop(SnapshotInstall::decode_request(payload)),
+        PeerRequestKind::Membership => drop(MembershipChange::decode_request(payload)),
+        PeerRequestKind::Propose => drop(Command::decode_request(payload)),
+        PeerRequestKind::PreVote => drop(PreVoteRequest::decode_request(payload)),
+        PeerRequestKind::Introduce => drop(IntroductionRequest::decode_request(payload)),
+        PeerRequestKind::Announce => drop(AddressAnnouncement::decode_request(payload)),
+        PeerRequestKind::Renew => drop(RenewalRequest::decode_request(payload)),
         PeerRequestKind::Elect
         | PeerRequestKind::ReadIndex
         | PeerRequestKind::Report
@@ -75,55 +75,55 @@ fn request_of(request: PeerRequestKind, payload: &[u8]) {
 pub fn peer_messages(data: &[u8]) {
     let Some((kind, payload)) = data.split_first() else { return };
     match kind {
-        1 => stored::<Entry<TypeConfig>>(1, payload),
-        2 => stored::<Vote<u64>>(2, payload),
-        3 => stored::<LogId<u64>>(3, payload),
-        4 => stored::<Option<LogId<u64>>>(4, payload),
-        6 => stored::<SnapshotMeta<u64, NodeInfo>>(6, payload),
-        7 => stored::<StoredMembership<u64, NodeInfo>>(7, payload),
-        100 => stored::<CellKey>(100, payload),
-        101 => stored::<StateCell>(101, payload),
-        110 => message::<AppendEntriesRequest<TypeConfig>>(payload),
-        111 => message::<AppendEntriesResponse<u64>>(payload),
-        112 => message::<VoteRequest<u64>>(payload),
-        113 => message::<VoteResponse<u64>>(payload),
-        114 => message::<SnapshotBegin>(payload),
-        115 => message::<SnapshotLength>(payload),
-        116 => message::<SnapshotChunk>(payload),
-        117 => message::<SnapshotInstall>(payload),
-        118 => message::<SnapshotResponse<u64>>(payload),
-        119 => message::<EmptyMessage>(payload),
-        120 => message::<Command>(payload),
-        121 => message::<ProposeResponse>(payload),
-        122 => message::<ReadIndexResponse>(payload),
-        123 => message::<Option<LeaderReport>>(payload),
-        124 => message::<MembershipChange>(payload),
-        125 => message::<MembershipResponse>(payload),
-        126 => message::<DigestReport>(payload),
-        128 => message::<IntroductionRequest>(payload),
-        129 => message::<IntroductionResponse>(payload),
-        130 => message::<PreVoteRequest>(payload),
-        131 => message::<PreVoteResponse>(payload),
-        132 => message::<AddressAnnouncement>(payload),
-        133 => message::<RenewalRequest>(payload),
-        134 => message::<RenewalOutcome>(payload),
-        135 => message::<GatewayResponse>(payload),
-        136 => message::<LevelResponse>(payload),
+        1 => roundtrip_stored::<Entry<TypeConfig>>(1, payload),
+        2 => roundtrip_stored::<Vote<u64>>(2, payload),
+        3 => roundtrip_stored::<LogId<u64>>(3, payload),
+        4 => roundtrip_stored::<Option<LogId<u64>>>(4, payload),
+        6 => roundtrip_stored::<SnapshotMeta<u64, NodeInfo>>(6, payload),
+        7 => roundtrip_stored::<StoredMembership<u64, NodeInfo>>(7, payload),
+        100 => roundtrip_stored::<CellKey>(100, payload),
+        101 => roundtrip_stored::<StateCell>(101, payload),
+        110 => roundtrip_message::<AppendEntriesRequest<TypeConfig>>(payload),
+        111 => roundtrip_message::<AppendEntriesResponse<u64>>(payload),
+        112 => roundtrip_message::<VoteRequest<u64>>(payload),
+        113 => roundtrip_message::<VoteResponse<u64>>(payload),
+        114 => roundtrip_message::<SnapshotBegin>(payload),
+        115 => roundtrip_message::<SnapshotLength>(payload),
+        116 => roundtrip_message::<SnapshotChunk>(payload),
+        117 => roundtrip_message::<SnapshotInstall>(payload),
+        118 => roundtrip_message::<SnapshotResponse<u64>>(payload),
+        119 => roundtrip_message::<EmptyMessage>(payload),
+        120 => roundtrip_message::<Command>(payload),
+        121 => roundtrip_message::<ProposeResponse>(payload),
+        122 => roundtrip_message::<ReadIndexResponse>(payload),
+        123 => roundtrip_message::<Option<LeaderReport>>(payload),
+        124 => roundtrip_message::<MembershipChange>(payload),
+        125 => roundtrip_message::<MembershipResponse>(payload),
+        126 => roundtrip_message::<DigestReport>(payload),
+        128 => roundtrip_message::<IntroductionRequest>(payload),
+        129 => roundtrip_message::<IntroductionResponse>(payload),
+        130 => roundtrip_message::<PreVoteRequest>(payload),
+        131 => roundtrip_message::<PreVoteResponse>(payload),
+        132 => roundtrip_message::<AddressAnnouncement>(payload),
+        133 => roundtrip_message::<RenewalRequest>(payload),
+        134 => roundtrip_message::<RenewalOutcome>(payload),
+        135 => roundtrip_message::<GatewayResponse>(payload),
+        136 => roundtrip_message::<LevelResponse>(payload),
         _ => {}
     }
 }
 
-fn message<T: WireMessage>(payload: &[u8]) {
-    value::<T>(T::KIND, payload);
+fn roundtrip_message<T: WireMessage>(payload: &[u8]) {
+    roundtrip::<T>(T::KIND, payload);
 }
 
-fn stored<T: Serialize + DeserializeOwned>(id: u16, payload: &[u8]) {
-    value::<T>(PayloadKind::new(id, 1), payload);
+fn roundtrip_stored<T: Serialize + DeserializeOwned>(id: u16, payload: &[u8]) {
+    roundtrip::<T>(PayloadKind::new(id, 1), payload);
 }
 
 /// A value that can be decoded must have exactly one encoding.
-fn value<T: Serialize + DeserializeOwned>(kind: PayloadKind, payload: &[u8]) {
-    let Ok(first) = codec::decode::<T>(kind, &enveloped(kind, payload)) else { return };
+fn roundtrip<T: Serialize + DeserializeOwned>(kind: PayloadKind, payload: &[u8]) {
+    let Ok(first) = codec::decode::<T>(kind, &wrap_in_envelope(kind, payload)) else { return };
     let once = codec::encode(kind, &first).expect("what was decoded can be encoded");
     let second: T = codec::decode(kind, &once).expect("what was encoded can be decoded");
     let twice = codec::encode(kind, &second).expect("what was decoded can be encoded");
@@ -132,7 +132,7 @@ fn value<T: Serialize + DeserializeOwned>(kind: PayloadKind, payload: &[u8]) {
 
 /// Reads a certificate, and an identity as text.
 pub fn identities(data: &[u8]) {
-    let from_certificate = PeerIdentity::of_certificate(data);
+    let from_certificate = PeerIdentity::from_certificate(data);
     let text = String::from_utf8_lossy(data);
     for identity in [from_certificate, PeerIdentity::parse(&text)].into_iter().flatten() {
         assert_eq!(PeerIdentity::parse(&identity.uri()), Ok(identity));

@@ -1,6 +1,6 @@
 //! Fuzzes sequences of commands that are applied to the state.
 
-use super::parts;
+use super::split_parts;
 use crate::replication::state_machine::Replica;
 use crate::types::CommandBatch;
 use crate::wire::WireMessage;
@@ -13,17 +13,22 @@ use passquorum_storage::state_machine::{CommandPosition, StateMachine};
 /// the digest of all cells. The cells must restore the state, the audit must stay a chain, and the same commands must
 /// give the same state.
 pub fn commands(data: &[u8]) {
-    let commands: Vec<Command> =
-        parts(data).filter_map(|part| Command::decode(&super::enveloped(Command::KIND, part)).ok()).collect();
-    let replica = applied(&commands);
-    assert_eq!(replica.digest(), CellsDigest::of(replica.cells()), "a change was not named as touched");
+    let commands: Vec<Command> = split_parts(data)
+        .filter_map(|part| Command::decode(&super::wrap_in_envelope(Command::KIND, part)).ok())
+        .collect();
+    let replica = apply_all(&commands);
+    assert_eq!(
+        replica.digest(),
+        CellsDigest::from_cells(replica.cells()),
+        "a change was not named as touched"
+    );
     let restored = Replica::empty().restore(replica.cells()).expect("a state's own cells restore it");
     assert_eq!(restored.state(), replica.state());
     assert_eq!(verify_chain(replica.view().audit()), Ok(()));
-    assert_eq!(applied(&commands).state(), replica.state());
+    assert_eq!(apply_all(&commands).state(), replica.state());
 }
 
-fn applied(commands: &[Command]) -> Replica {
+fn apply_all(commands: &[Command]) -> Replica {
     let mut replica = Replica::empty();
     for (index, command) in (1..).zip(commands) {
         let outcomes = replica.apply(CommandPosition { term: 1, index }, CommandBatch(vec![command.clone()]));

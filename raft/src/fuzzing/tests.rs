@@ -60,7 +60,7 @@ fn actions() -> Vec<Action> {
     let attempt = AttemptId(Uuid::from_u128(2));
     let target = AttemptTarget::Source(KeyedHash([3; 32]));
     let ticket = TicketId(Uuid::from_u128(4));
-    let mail = EmailId(Uuid::from_u128(5));
+    let email = EmailId(Uuid::from_u128(5));
     let key = LabelKey::parse("label").unwrap();
     let join = |id| JoinToken {
         id,
@@ -111,7 +111,7 @@ fn actions() -> Vec<Action> {
         Action::RaiseLevel {
             from: FeatureLevel::START,
             to: FeatureLevel::START.next(),
-            asked: vec![NodeId(1), NodeId(2)],
+            confirmed_nodes: vec![NodeId(1), NodeId(2)],
         },
         Action::Record { event: AuditEvent::DrillEnded { drill: drill(), ok: true }, subject: None },
         Action::Record { event: AuditEvent::PointRemoved, subject: None },
@@ -119,13 +119,13 @@ fn actions() -> Vec<Action> {
         Action::Record { event: AuditEvent::ProfileRewritten, subject: None },
         Action::Record { event: AuditEvent::ProfilesBegun(ProfileTask::AcceptRewritten), subject: None },
         Action::QueueMail {
-            id: mail,
+            id: email,
             subject: Some(KeyedHash([3; 32])),
             content: Sealed(Blob::from(&b"sealed"[..])),
             not_after: Timestamp(START + 60_000),
         },
-        Action::ClaimMail { id: mail, claim: EmailClaim { term: 1, until: Timestamp(START + 20_000) } },
-        Action::CloseMail { id: mail, result: EmailResult::Refused { code: 550 } },
+        Action::ClaimMail { id: email, claim: EmailClaim { term: 1, until: Timestamp(START + 20_000) } },
+        Action::CloseMail { id: email, result: EmailResult::Refused { code: 550 } },
     ]
 }
 
@@ -143,7 +143,7 @@ fn some_commands() -> Vec<Command> {
 /// The payload in the envelope of a value.
 fn payload(value: &impl Serialize) -> Vec<u8> {
     let envelope = codec::encode(PayloadKind::new(900, 1), value).unwrap();
-    codec::open(&envelope).unwrap().1.to_vec()
+    codec::parse_envelope(&envelope).unwrap().1.to_vec()
 }
 
 fn part(bytes: &[u8]) -> Vec<u8> {
@@ -183,7 +183,7 @@ fn meta() -> SnapshotMeta<u64, NodeInfo> {
 fn cells() -> Vec<Vec<u8>> {
     let mut replica = Replica::empty();
     replica.apply(passquorum_storage::CommandPosition { term: 1, index: 1 }, CommandBatch(some_commands()));
-    let inner = |envelope: &[u8]| codec::open(envelope).unwrap().1.to_vec();
+    let inner = |envelope: &[u8]| codec::parse_envelope(envelope).unwrap().1.to_vec();
     let pair = |(key, cell): (Vec<u8>, Vec<u8>)| {
         let key = inner(&key);
         [&[u8::try_from(key.len()).unwrap()], key.as_slice(), &inner(&cell)].concat()
@@ -195,14 +195,14 @@ fn cells() -> Vec<Vec<u8>> {
 fn every_input_of_peer_frames_passes() {
     let mut requests = Vec::new();
     let vote = VoteRequest::<u64>::new(Vote::new(1, 7), Some(id(3)));
-    frame::put(&mut requests, 1, FrameTag::Request(PeerRequestKind::Vote), &vote.encode().unwrap());
-    frame::put(&mut requests, 2, FrameTag::Request(PeerRequestKind::Ping), &[]);
+    frame::encode(&mut requests, 1, FrameTag::Request(PeerRequestKind::Vote), &vote.encode().unwrap());
+    frame::encode(&mut requests, 2, FrameTag::Request(PeerRequestKind::Ping), &[]);
     let command = some_commands().remove(6).encode().unwrap();
-    frame::put(&mut requests, 3, FrameTag::Request(PeerRequestKind::Propose), &command);
+    frame::encode(&mut requests, 3, FrameTag::Request(PeerRequestKind::Propose), &command);
     let mut answers = Vec::new();
-    frame::put(&mut answers, 0, FrameTag::Welcome, &[]);
-    frame::put(&mut answers, 1, FrameTag::Refused, &PeerRefusal::Malformed.payload());
-    frame::put(&mut answers, 3, FrameTag::Response, &ProposeResponse::NotLeader.encode().unwrap());
+    frame::encode(&mut answers, 0, FrameTag::Welcome, &[]);
+    frame::encode(&mut answers, 1, FrameTag::Refused, &PeerRefusal::Malformed.payload());
+    frame::encode(&mut answers, 3, FrameTag::Response, &ProposeResponse::NotLeader.encode().unwrap());
     replay("peer_frames", peer_frames, vec![("requests", requests), ("answers", answers)]);
 }
 
@@ -223,7 +223,7 @@ fn every_input_of_peer_messages_passes() {
         ("command", tagged(120, &payload(&some_commands()[0]))),
         ("proposed", tagged(121, &payload(&ProposeResponse::Unknown))),
         ("change", tagged(124, &payload(&raise))),
-        ("supported", tagged(136, &payload(&crate::membership::upgrade::supported()))),
+        ("supported", tagged(136, &payload(&crate::membership::upgrade::local_support()))),
         ("entry", tagged(1, &payload(&entries()[0]))),
         ("meta", tagged(6, &payload(&meta()))),
     ];

@@ -38,7 +38,7 @@ impl DivergenceEvidence {
         node: NodeId,
         finding: &DigestMismatch,
         agreed: Option<u64>,
-        said: &BTreeMap<NodeId, StateDigests>,
+        reported: &BTreeMap<NodeId, StateDigests>,
         log: Vec<Vec<u8>>,
         replica: Replica,
     ) -> Self {
@@ -52,7 +52,7 @@ impl DivergenceEvidence {
             ours: finding.ours.to_string(),
             theirs: finding.theirs.to_string(),
             agreed,
-            digests: said.iter().map(|(node, digests)| (node.0, points(digests))).collect(),
+            digests: reported.iter().map(|(node, digests)| (node.0, points(digests))).collect(),
         };
         Self { report, log, replica }
     }

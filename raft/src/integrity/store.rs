@@ -32,7 +32,7 @@ pub(crate) enum ExpulsionReason {
 }
 
 /// Reads the reason, or `None` if the member may start.
-pub(crate) fn standing(records: &MemberRecords) -> Result<Option<ExpulsionReason>, StoreError> {
+pub(crate) fn load_expulsion(records: &MemberRecords) -> Result<Option<ExpulsionReason>, StoreError> {
     records.read(EXPULSION_KIND, EXPULSION_NAME)
 }
 
@@ -61,43 +61,47 @@ impl IntegrityStore {
     }
 
     /// Stores durably that this member must not start again.
-    pub(crate) async fn condemn(&self, standing: ExpulsionReason) -> Result<(), StoreError> {
+    pub(crate) async fn save_expulsion(&self, reason: ExpulsionReason) -> Result<(), StoreError> {
         match &*self.0.lock().await {
-            Some(open) => open.records.write(EXPULSION_KIND, EXPULSION_NAME, &standing, Durability::Synced),
+            Some(handles) => {
+                handles.records.write(EXPULSION_KIND, EXPULSION_NAME, &reason, Durability::Synced)
+            }
             None => Err(StoreError::Stopped("the member has stopped".into())),
         }
     }
 
     /// Stores the list of members that this member has received. At its next start, the sender may be gone, and this
     /// member's own log may not contain other members.
-    pub(crate) async fn keep_roster(&self, told: &MemberList) -> Result<(), StoreError> {
+    pub(crate) async fn save_member_list(&self, members: &MemberList) -> Result<(), StoreError> {
         match &*self.0.lock().await {
-            Some(open) => open.records.write(MEMBER_LIST_KIND, MEMBER_LIST_NAME, told, Durability::Synced),
+            Some(handles) => {
+                handles.records.write(MEMBER_LIST_KIND, MEMBER_LIST_NAME, members, Durability::Synced)
+            }
             None => Ok(()),
         }
     }
 
     /// The stored list of members.
-    pub(crate) async fn roster(&self) -> Result<Option<MemberList>, StoreError> {
+    pub(crate) async fn load_member_list(&self) -> Result<Option<MemberList>, StoreError> {
         match &*self.0.lock().await {
-            Some(open) => open.records.read(MEMBER_LIST_KIND, MEMBER_LIST_NAME),
+            Some(handles) => handles.records.read(MEMBER_LIST_KIND, MEMBER_LIST_NAME),
             None => Ok(None),
         }
     }
 
     /// Saves new observations about the other members.
-    pub(crate) async fn note(&self, witnesses: &WitnessTable) -> Result<(), StoreError> {
+    pub(crate) async fn save_witnesses(&self, witnesses: &WitnessTable) -> Result<(), StoreError> {
         match &*self.0.lock().await {
-            Some(open) => witnesses.save(&open.records),
+            Some(handles) => witnesses.save(&handles.records),
             None => Ok(()),
         }
     }
 
     /// The last entries of the log after an index, each encoded.
-    pub(crate) async fn tail(&self, behind: u64, last: u64) -> Vec<Vec<u8>> {
-        let from = behind.max(last.saturating_sub(MAX_EVIDENCE_ENTRIES));
-        let Some(open) = &mut *self.0.lock().await else { return Vec::new() };
-        match open.log.try_get_log_entries(from..=last).await {
+    pub(crate) async fn read_log_tail(&self, after: u64, last: u64) -> Vec<Vec<u8>> {
+        let from = after.max(last.saturating_sub(MAX_EVIDENCE_ENTRIES));
+        let Some(handles) = &mut *self.0.lock().await else { return Vec::new() };
+        match handles.log.try_get_log_entries(from..=last).await {
             Ok(entries) => {
                 entries.iter().filter_map(|entry| entry.encode().ok()).map(|bytes| bytes.to_vec()).collect()
             }

@@ -11,7 +11,7 @@ use passquorum_storage::CellsDigest;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl StateDigests {
-    fn at(&self, index: u64) -> Option<CellsDigest> {
+    fn digest_at(&self, index: u64) -> Option<CellsDigest> {
         let mut all = self.checkpoints.iter().chain([&self.tip]);
         all.find(|checkpoint| checkpoint.index == index).map(|checkpoint| checkpoint.digest)
     }
@@ -39,45 +39,45 @@ pub(crate) struct DigestVerdict {
     /// A difference for which there is no majority yet.
     pub(crate) undecided: Option<u64>,
     /// Set if this member is wrong.
-    pub(crate) wrong: Option<DigestMismatch>,
+    pub(crate) mismatch: Option<DigestMismatch>,
 }
 
 /// The digests of all members, as one of them knows them.
 pub(crate) struct DigestComparison<'a> {
-    pub(crate) own: NodeId,
+    pub(crate) local_node: NodeId,
     pub(crate) digests: &'a StateDigests,
     pub(crate) voters: &'a BTreeSet<NodeId>,
     pub(crate) leader: Option<NodeId>,
     /// The digests of the other members.
-    pub(crate) heard: &'a BTreeMap<NodeId, StateDigests>,
+    pub(crate) reported: &'a BTreeMap<NodeId, StateDigests>,
     /// Whether to decide without the voters that have not answered.
-    pub(crate) patience_is_over: bool,
+    pub(crate) must_decide: bool,
 }
 
 impl DigestComparison<'_> {
     /// Compares this member with the voters at every common index, oldest first.
-    pub(crate) fn judge(&self) -> DigestVerdict {
+    pub(crate) fn evaluate(&self) -> DigestVerdict {
         let mut verdict = DigestVerdict::default();
         for index in self.digests.indexes() {
-            let Some(ours) = self.digests.at(index) else { continue };
+            let Some(ours) = self.digests.digest_at(index) else { continue };
             let mut ballots: BTreeMap<NodeId, CellsDigest> = BTreeMap::new();
-            for (node, digests) in self.heard {
+            for (node, digests) in self.reported {
                 if self.voters.contains(node) && digests.scheme == self.digests.scheme {
-                    ballots.extend(digests.at(index).map(|digest| (*node, digest)));
+                    ballots.extend(digests.digest_at(index).map(|digest| (*node, digest)));
                 }
             }
-            if self.voters.contains(&self.own) {
-                ballots.insert(self.own, ours);
+            if self.voters.contains(&self.local_node) {
+                ballots.insert(self.local_node, ours);
             }
-            self.judge_at(index, ours, &ballots, &mut verdict);
-            if verdict.wrong.is_some() {
+            self.evaluate_at(index, ours, &ballots, &mut verdict);
+            if verdict.mismatch.is_some() {
                 break;
             }
         }
         verdict
     }
 
-    fn judge_at(
+    fn evaluate_at(
         &self,
         index: u64,
         ours: CellsDigest,
@@ -93,20 +93,20 @@ impl DigestComparison<'_> {
             return;
         }
         if let Some(theirs) = ballots.values().copied().find(is_majority) {
-            verdict.wrong = Some(DigestMismatch { index, ours, theirs });
+            verdict.mismatch = Some(DigestMismatch { index, ours, theirs });
             return;
         }
         if others().next().is_none() {
             return;
         }
-        let everybody = ballots.len() == self.voters.len();
-        let leaders = self.leader.and_then(|leader| ballots.get(&leader)).copied();
-        match leaders {
-            Some(theirs) if everybody || self.patience_is_over => {
+        let all_responded = ballots.len() == self.voters.len();
+        let leader_digest = self.leader.and_then(|leader| ballots.get(&leader)).copied();
+        match leader_digest {
+            Some(theirs) if all_responded || self.must_decide => {
                 if theirs == ours {
                     verdict.others_wrong.extend(others());
                 } else {
-                    verdict.wrong = Some(DigestMismatch { index, ours, theirs });
+                    verdict.mismatch = Some(DigestMismatch { index, ours, theirs });
                 }
             }
             _ => verdict.undecided = verdict.undecided.or(Some(index)),
@@ -125,7 +125,7 @@ mod tests {
         digest
     }
 
-    fn says(points: &[(u64, u8)]) -> StateDigests {
+    fn digests_at(points: &[(u64, u8)]) -> StateDigests {
         let mut checkpoints: Vec<_> =
             points.iter().map(|(index, n)| DigestCheckpoint { index: *index, digest: digest(*n) }).collect();
         let tip = checkpoints.pop().unwrap();
@@ -133,29 +133,29 @@ mod tests {
     }
 
     /// The verdict of each member that answers, with voters 1 to `voters` and leader 1.
-    fn verdicts(voters: u64, patience_is_over: bool, members: &[(u64, &[(u64, u8)])]) -> Vec<DigestVerdict> {
+    fn verdicts(voters: u64, timed_out: bool, members: &[(u64, &[(u64, u8)])]) -> Vec<DigestVerdict> {
         let voters: BTreeSet<_> = (1..=voters).map(NodeId).collect();
         let all: BTreeMap<_, _> =
-            members.iter().map(|(node, points)| (NodeId(*node), says(points))).collect();
+            members.iter().map(|(node, points)| (NodeId(*node), digests_at(points))).collect();
         let judge = |own: &NodeId| {
             let mut heard = all.clone();
             let digests = heard.remove(own).unwrap();
             let leader = Some(NodeId(1));
             let court = DigestComparison {
-                own: *own,
+                local_node: *own,
                 digests: &digests,
                 voters: &voters,
                 leader,
-                heard: &heard,
-                patience_is_over,
+                reported: &heard,
+                must_decide: timed_out,
             };
-            court.judge()
+            court.evaluate()
         };
         all.keys().map(judge).collect()
     }
 
     fn wrong(verdicts: &[DigestVerdict]) -> Vec<Option<u64>> {
-        verdicts.iter().map(|verdict| verdict.wrong.map(|finding| finding.index)).collect()
+        verdicts.iter().map(|verdict| verdict.mismatch.map(|finding| finding.index)).collect()
     }
 
     #[test]
@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn a_learner_is_judged_by_voters_and_judges_nobody() {
+    fn only_voters_count_towards_a_verdict() {
         let good: &[(u64, u8)] = &[(256, 1)];
         let bad: &[(u64, u8)] = &[(256, 9)];
         let found = verdicts(2, true, &[(1, good), (2, good), (3, bad), (4, bad), (5, bad)]);
@@ -216,16 +216,16 @@ mod tests {
     #[test]
     fn digests_that_were_made_in_another_way_are_not_compared() {
         let voters: BTreeSet<_> = [NodeId(1), NodeId(2)].into();
-        let newer = StateDigests { scheme: [2; 3], ..says(&[(256, 2)]) };
+        let newer = StateDigests { scheme: [2; 3], ..digests_at(&[(256, 2)]) };
         let heard = BTreeMap::from([(NodeId(1), newer)]);
         let court = DigestComparison {
-            own: NodeId(2),
-            digests: &says(&[(256, 1)]),
+            local_node: NodeId(2),
+            digests: &digests_at(&[(256, 1)]),
             voters: &voters,
             leader: Some(NodeId(1)),
-            heard: &heard,
-            patience_is_over: true,
+            reported: &heard,
+            must_decide: true,
         };
-        assert_eq!(court.judge(), DigestVerdict::default());
+        assert_eq!(court.evaluate(), DigestVerdict::default());
     }
 }

@@ -8,7 +8,7 @@ pub struct SignedCertificate {
     /// The certificate (PEM).
     pub certificate: String,
     /// When it expires.
-    pub until: Timestamp,
+    pub expires_at: Timestamp,
 }
 
 pub trait CertificateSigner: Send + Sync {
@@ -16,14 +16,14 @@ pub trait CertificateSigner: Send + Sync {
     ///
     /// # Errors
     /// Returns the reason as a text for the operator.
-    fn certify(&self, state: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String>;
+    fn sign(&self, state: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String>;
 
     /// Creates another certificate (PEM) of the same authority that is valid now, if the clock was ahead when the
     /// present one was created.
     ///
     /// # Errors
     /// Returns the reason as a text for the operator.
-    fn redate_authority(&self, _state: &RealmState) -> Result<String, String> {
+    fn reissue_ca_certificate(&self, _state: &RealmState) -> Result<String, String> {
         Err("this node cannot sign certificates for the realm".to_owned())
     }
 }

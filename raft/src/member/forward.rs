@@ -28,7 +28,7 @@ const MAX_SKEW: Span = Span::seconds(60);
 /// commit what users and the helpdesk need, but no tokens, nodes or configuration, which would give somebody rights.
 /// A node in the perimeter commits nothing: voters do the work for its users.
 fn may_propose(role: NodeRole, action: &Action) -> bool {
-    if action.is_leaders_own() {
+    if action.is_leader_only() {
         return false;
     }
     match role {
@@ -80,14 +80,14 @@ fn may_propose(role: NodeRole, action: &Action) -> bool {
     }
 }
 
-fn distance(a: Timestamp, b: Timestamp) -> Span {
+fn abs_diff(a: Timestamp, b: Timestamp) -> Span {
     a.since(b).max(b.since(a))
 }
 
 impl Member {
     /// Commits a command, wherever the leader is.
     pub(crate) async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
-        if !self.integrity.serves() {
+        if !self.integrity.is_serving() {
             return Err(ProposeError::NoQuorum);
         }
         let payload = match command.encode() {
@@ -95,19 +95,19 @@ impl Member {
             _ => return Ok(Err(Rejection::TooLarge)),
         };
         if !may_propose(self.role(), &command.action) {
-            return Err(self.forbidden());
+            return Err(self.forbidden_error());
         }
-        let deadline = Instant::now() + self.tuning.patience;
-        self.hold_against_the_level(&command.action).await?;
+        let deadline = Instant::now() + self.tuning.request_timeout;
+        self.check_level(&command.action).await?;
         let mut in_doubt = false;
         loop {
-            match self.try_once(&command, &payload, deadline).await {
+            match self.try_propose(&command, &payload, deadline).await {
                 Ok(ProposeResponse::Committed(outcome)) => return Ok(outcome),
                 Ok(ProposeResponse::NotLeader | ProposeResponse::NoQuorum) => {}
                 Ok(ProposeResponse::ClockSkew) if !in_doubt => return Err(ProposeError::ClockSkew),
-                Ok(ProposeResponse::Forbidden) if !in_doubt => return Err(self.forbidden()),
+                Ok(ProposeResponse::Forbidden) if !in_doubt => return Err(self.forbidden_error()),
                 Ok(ProposeResponse::LevelTooLow(level)) if !in_doubt => {
-                    return Err(ProposeError::LevelTooLow { needs: command.action.needs(), level });
+                    return Err(ProposeError::LevelTooLow { needs: command.action.required_level(), level });
                 }
                 Ok(ProposeResponse::Busy) | Err(PeerError::Call(CallError::Busy)) if !in_doubt => {
                     return Err(ProposeError::Busy);
@@ -133,8 +133,8 @@ impl Member {
 
     /// Refuses actions that the realm's feature level does not allow, before they are sent. A leader of an earlier
     /// release would not understand them. This node may be behind, so it checks again after a linearizable read.
-    async fn hold_against_the_level(&self, action: &Action) -> Result<(), ProposeError> {
-        let needs = action.needs();
+    async fn check_level(&self, action: &Action) -> Result<(), ProposeError> {
+        let needs = action.required_level();
         if needs <= self.state().level() {
             return Ok(());
         }
@@ -147,55 +147,63 @@ impl Member {
     }
 
     /// The error that names a voter, which may do what this node may not.
-    pub(crate) fn forbidden(&self) -> ProposeError {
+    pub(crate) fn forbidden_error(&self) -> ProposeError {
         ProposeError::Forbidden { voters: self.state().voter_sites() }
     }
 
-    async fn try_once(
+    async fn try_propose(
         &self,
         command: &Command,
         payload: &Bytes,
         deadline: Instant,
     ) -> Result<ProposeResponse, PeerError> {
-        match self.lead() {
-            LeaderLocation::Local => Ok(self.propose_here(command.clone(), payload.len(), deadline).await),
+        match self.leader_location() {
+            LeaderLocation::Local => {
+                Ok(self.propose_as_leader(command.clone(), payload.len(), deadline).await)
+            }
             LeaderLocation::Unknown => Ok(ProposeResponse::NotLeader),
             LeaderLocation::Remote { node, address } => {
-                let within = deadline.saturating_duration_since(Instant::now()).max(Duration::from_millis(1));
-                let answer = self
+                let time_limit =
+                    deadline.saturating_duration_since(Instant::now()).max(Duration::from_millis(1));
+                let response = self
                     .peers
-                    .call(node, &address, PeerRequestKind::Propose, payload.clone(), within)
+                    .call(node, &address, PeerRequestKind::Propose, payload.clone(), time_limit)
                     .await?;
-                Ok(ProposeResponse::decode(&answer)?)
+                Ok(ProposeResponse::decode(&response)?)
             }
         }
     }
 
     /// Commits a proposal that a peer has forwarded.
-    pub(crate) async fn propose_for(&self, role: NodeRole, command: Command, size: usize) -> ProposeResponse {
+    pub(crate) async fn propose_for_peer(
+        &self,
+        role: NodeRole,
+        command: Command,
+        size: usize,
+    ) -> ProposeResponse {
         if !may_propose(role, &command.action) {
             return ProposeResponse::Forbidden;
         }
-        self.propose_here(command, size, Instant::now() + self.tuning.patience).await
+        self.propose_as_leader(command, size, Instant::now() + self.tuning.request_timeout).await
     }
 
-    pub(crate) async fn propose_here(
+    pub(crate) async fn propose_as_leader(
         &self,
         command: Command,
         size: usize,
         deadline: Instant,
     ) -> ProposeResponse {
-        if !self.leads() {
+        if !self.is_leader() {
             return ProposeResponse::NotLeader;
         }
         if !self.has_quorum() {
             return ProposeResponse::NoQuorum;
         }
-        if distance(command.at, self.clock.now()) > MAX_SKEW {
+        if abs_diff(command.at, self.clock.now()) > MAX_SKEW {
             return ProposeResponse::ClockSkew;
         }
         let state = self.state();
-        if command.action.needs() > state.level() {
+        if command.action.required_level() > state.level() {
             return ProposeResponse::LevelTooLow(state.level());
         }
         if !has_room(&state, &command.action) {
@@ -211,17 +219,17 @@ impl Member {
             return ProposeResponse::Committed(Err(Rejection::RealmFull));
         }
         drop(state);
-        let _admits = if matches!(command.action, Action::AdmitNode(_)) {
-            let Ok(admits) = timeout_at(deadline, self.admitting.read()).await else {
+        let _admission = if matches!(command.action, Action::AdmitNode(_)) {
+            let Ok(guard) = timeout_at(deadline, self.admission_lock.read()).await else {
                 return ProposeResponse::Busy;
             };
-            Some(admits)
+            Some(guard)
         } else {
             None
         };
         match self.proposals.push(command, size) {
-            Err(nothing_done) => nothing_done,
-            Ok(answer) => match timeout_at(deadline, answer).await {
+            Err(refusal) => refusal,
+            Ok(response) => match timeout_at(deadline, response).await {
                 Ok(Ok(proposed)) => proposed,
                 Ok(Err(_)) | Err(_) => ProposeResponse::Unknown,
             },
@@ -255,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn a_site_learner_does_what_visitors_need_and_a_node_in_the_perimeter_nothing() {
+    fn site_learners_forward_user_actions_and_dmz_nodes_none() {
         let attempt = AttemptId(Uuid::nil());
         let user = AttemptTarget::User(HASH);
         let source = AttemptTarget::Source(HASH);
@@ -294,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn what_gives_power_is_for_voters_alone() {
+    fn privileged_actions_are_limited_to_voters() {
         let token = JoinToken {
             id: JoinTokenId(Uuid::nil()),
             secret: HASH,
@@ -327,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_sends_a_change_of_a_nodes_standing_or_of_the_level_to_the_leader() {
+    fn membership_and_level_changes_cannot_be_forwarded() {
         for action in [
             Action::BeginRemoval(NodeId(1)),
             Action::RemoveNode(NodeId(1)),
@@ -336,7 +344,7 @@ mod tests {
             Action::RaiseLevel {
                 from: FeatureLevel::START,
                 to: FeatureLevel::START.next(),
-                asked: vec![NodeId(1)],
+                confirmed_nodes: vec![NodeId(1)],
             },
         ] {
             assert_eq!(may(&action), [false; 3], "{action:?}");
@@ -345,7 +353,7 @@ mod tests {
 
     #[test]
     fn distance_has_no_direction() {
-        assert_eq!(distance(Timestamp(5), Timestamp(9)), Span(4));
-        assert_eq!(distance(Timestamp(9), Timestamp(5)), Span(4));
+        assert_eq!(abs_diff(Timestamp(5), Timestamp(9)), Span(4));
+        assert_eq!(abs_diff(Timestamp(9), Timestamp(5)), Span(4));
     }
 }

@@ -15,7 +15,7 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 #[async_trait]
 pub trait HistorySource: Send + Sync {
     /// Returns `None` if the question cannot be read, or the store cannot be used now.
-    async fn answer(&self, question: &[u8]) -> Option<Vec<u8>>;
+    async fn handle(&self, request: &[u8]) -> Option<Vec<u8>>;
 }
 
 impl Member {
@@ -27,17 +27,17 @@ impl Member {
         self.voters().into_iter().map(NodeId).filter(|voter| *voter != self.node).collect()
     }
 
-    pub(crate) async fn ask_history(&self, voter: NodeId, question: Vec<u8>) -> Option<Vec<u8>> {
+    pub(crate) async fn request_history(&self, voter: NodeId, request: Vec<u8>) -> Option<Vec<u8>> {
         let address = self.address_of(voter)?;
-        let answer = self
+        let response = self
             .peers
-            .call(voter, &address, PeerRequestKind::History, question.into(), RESPONSE_TIMEOUT)
+            .call(voter, &address, PeerRequestKind::History, request.into(), RESPONSE_TIMEOUT)
             .await;
-        answer.inspect_err(|error| tracing::debug!(%voter, %error, "a voter sent no history")).ok()
+        response.inspect_err(|error| tracing::debug!(%voter, %error, "a voter sent no history")).ok()
     }
 
-    pub(crate) async fn serve_history(&self, question: &[u8]) -> Result<Vec<u8>, PeerRefusal> {
+    pub(crate) async fn serve_history(&self, request: &[u8]) -> Result<Vec<u8>, PeerRefusal> {
         let source = self.history.get().ok_or(PeerRefusal::NotRunning)?;
-        source.answer(question).await.ok_or(PeerRefusal::NotRunning)
+        source.handle(request).await.ok_or(PeerRefusal::NotRunning)
     }
 }

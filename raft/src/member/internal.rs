@@ -9,36 +9,36 @@ use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::RequestId;
 use uuid::Uuid;
 
-pub(crate) fn refused(error: impl ToString) -> MembershipError {
+pub(crate) fn refusal_error(error: impl ToString) -> MembershipError {
     MembershipError::Refused(error.to_string())
 }
 
 impl Member {
     /// Commits a command of the realm in the name of an actor, wherever the leader is.
     pub(crate) async fn commit(&self, actor: Actor, action: Action) -> Result<(), MembershipError> {
-        let outcome = self.propose(self.command(actor, action)).await?;
-        outcome.map(drop).map_err(rejected)
+        let outcome = self.propose(self.new_command(actor, action)).await?;
+        outcome.map(drop).map_err(rejection_error)
     }
 
-    pub(crate) fn command(&self, actor: Actor, action: Action) -> Command {
+    pub(crate) fn new_command(&self, actor: Actor, action: Action) -> Command {
         let at = self.clock.now();
-        Command { request: RequestId::internal(at, self.fresh_uuid()), at, actor, detail: None, action }
+        Command { request: RequestId::internal(at, self.random_uuid()), at, actor, detail: None, action }
     }
 
     /// Generates a request id, which must be unique but not secret.
-    fn fresh_uuid(&self) -> Uuid {
+    fn random_uuid(&self) -> Uuid {
         let mut bytes = [0; 16];
         rand::RngCore::fill_bytes(&mut JitterRng, &mut bytes);
         uuid::Builder::from_random_bytes(bytes).into_uuid()
     }
 }
 
-pub(crate) fn rejected(rejection: Rejection) -> MembershipError {
+pub(crate) fn rejection_error(rejection: Rejection) -> MembershipError {
     match rejection {
-        Rejection::NotFound => refused("the node is no longer in the registry"),
-        Rejection::ConditionFailed { .. } => {
-            refused("a node joined or the feature level rose in the meantime; see passquorum upgrade status")
-        }
-        rejection => refused(rejection),
+        Rejection::NotFound => refusal_error("the node is no longer in the registry"),
+        Rejection::ConditionFailed { .. } => refusal_error(
+            "a node joined or the feature level rose in the meantime; see passquorum upgrade status",
+        ),
+        rejection => refusal_error(rejection),
     }
 }

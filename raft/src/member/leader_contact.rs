@@ -16,7 +16,7 @@ impl LeaderContact {
     }
 
     /// Records a contact now.
-    pub(crate) fn note(&self) {
+    pub(crate) fn record(&self) {
         *self.lock() = Instant::now();
     }
 

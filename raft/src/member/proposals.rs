@@ -7,7 +7,7 @@
 //! would wait until their time runs out.
 
 use crate::member::Member;
-use crate::transport::refuse::refuse;
+use crate::transport::refuse::record_refusal;
 use crate::types::CommandBatch;
 use crate::wire::ProposeResponse;
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
@@ -32,25 +32,25 @@ const MAX_QUEUED_BYTES: usize = 32 * 1024 * 1024;
 struct PendingProposal {
     command: Command,
     size: usize,
-    answer: oneshot::Sender<ProposeResponse>,
+    reply: oneshot::Sender<ProposeResponse>,
     /// Held while the command waits.
-    room: OwnedSemaphorePermit,
+    permit: OwnedSemaphorePermit,
 }
 
 /// The end of the queue where a leader's proposals are added.
 pub(crate) struct ProposalQueue {
     waiters: mpsc::Sender<PendingProposal>,
-    room: Arc<Semaphore>,
+    capacity: Arc<Semaphore>,
     refusals: Arc<RefusalCounters>,
 }
 
 /// The end of the queue where entries are made.
 pub(crate) struct ProposalBatcher(mpsc::Receiver<PendingProposal>);
 
-pub(crate) fn queue(refusals: Arc<RefusalCounters>) -> (ProposalQueue, ProposalBatcher) {
+pub(crate) fn channel(refusals: Arc<RefusalCounters>) -> (ProposalQueue, ProposalBatcher) {
     let (waiters, entries) = mpsc::channel(MAX_QUEUED_COMMANDS);
-    let room = Arc::new(Semaphore::new(MAX_QUEUED_BYTES));
-    (ProposalQueue { waiters, room, refusals }, ProposalBatcher(entries))
+    let capacity = Arc::new(Semaphore::new(MAX_QUEUED_BYTES));
+    (ProposalQueue { waiters, capacity, refusals }, ProposalBatcher(entries))
 }
 
 impl ProposalQueue {
@@ -62,13 +62,13 @@ impl ProposalQueue {
         size: usize,
     ) -> Result<oneshot::Receiver<ProposeResponse>, ProposeResponse> {
         let busy = || {
-            refuse(&self.refusals, LimitKind::Proposals);
+            record_refusal(&self.refusals, LimitKind::Proposals);
             ProposeResponse::Busy
         };
         let bytes = u32::try_from(size).map_err(|_| busy())?;
-        let room = Arc::clone(&self.room).try_acquire_many_owned(bytes).map_err(|_| busy())?;
-        let (answer, receiver) = oneshot::channel();
-        match self.waiters.try_send(PendingProposal { command, size, answer, room }) {
+        let permit = Arc::clone(&self.capacity).try_acquire_many_owned(bytes).map_err(|_| busy())?;
+        let (reply, receiver) = oneshot::channel();
+        match self.waiters.try_send(PendingProposal { command, size, reply, permit }) {
             Ok(()) => Ok(receiver),
             Err(TrySendError::Full(_)) => Err(busy()),
             Err(TrySendError::Closed(_)) => Err(ProposeResponse::NotLeader),
@@ -79,54 +79,58 @@ impl ProposalQueue {
 impl ProposalBatcher {
     /// Writes entries as long as the member lives.
     pub(crate) async fn run(mut self, member: Weak<Member>) {
-        let under_way = Arc::new(Semaphore::new(MAX_IN_FLIGHT));
+        let in_flight = Arc::new(Semaphore::new(MAX_IN_FLIGHT));
         loop {
-            let Ok(permit) = Arc::clone(&under_way).acquire_owned().await else { return };
+            let Ok(permit) = Arc::clone(&in_flight).acquire_owned().await else { return };
             let Some(first) = self.0.recv().await else { return };
             let Some(member) = member.upgrade() else { return };
             let mut commands = Vec::new();
-            let mut answers = Vec::new();
+            let mut replies = Vec::new();
             let mut bytes = 0;
             let mut next = Some(first);
-            while let Some(PendingProposal { command, size, answer, room: _room }) = next {
-                if !answer.is_closed() {
+            while let Some(PendingProposal { command, size, reply, permit: _permit }) = next {
+                if !reply.is_closed() {
                     bytes += size;
                     commands.push(command);
-                    answers.push(answer);
+                    replies.push(reply);
                 }
-                let room = commands.len() < MAX_BATCH_COMMANDS && bytes < MAX_BATCH_BYTES;
-                next = if room { self.0.try_recv().ok() } else { None };
+                let has_room = commands.len() < MAX_BATCH_COMMANDS && bytes < MAX_BATCH_BYTES;
+                next = if has_room { self.0.try_recv().ok() } else { None };
             }
             if commands.is_empty() {
                 continue;
             }
             tokio::spawn(async move {
-                write(&member, commands, answers).await;
+                write_batch(&member, commands, replies).await;
                 drop(permit);
             });
         }
     }
 }
 
-async fn write(member: &Member, commands: Vec<Command>, answers: Vec<oneshot::Sender<ProposeResponse>>) {
-    let nothing_done = |answers: Vec<oneshot::Sender<ProposeResponse>>| {
-        for answer in answers {
-            answer.send(ProposeResponse::NotLeader).ok();
+async fn write_batch(
+    member: &Member,
+    commands: Vec<Command>,
+    replies: Vec<oneshot::Sender<ProposeResponse>>,
+) {
+    let reply_not_leader = |replies: Vec<oneshot::Sender<ProposeResponse>>| {
+        for reply in replies {
+            reply.send(ProposeResponse::NotLeader).ok();
         }
     };
-    if !member.leads() {
-        return nothing_done(answers);
+    if !member.is_leader() {
+        return reply_not_leader(replies);
     }
     let Ok(written) = member.raft.client_write_ff(CommandBatch(commands)).await else {
         // Raft accepts no more messages, so it did not receive this one.
-        return nothing_done(answers);
+        return reply_not_leader(replies);
     };
     // The wait is limited, because an entry that a snapshot replaced is never answered and must not delay the
     // following ones. After any other result the outcome is unknown, and dropping the answers reports this. An entry
     // that a new leader cut from this log may still be in another log and be committed later.
-    if let Ok(Ok(Ok(written))) = timeout(member.tuning.patience, written).await {
-        for (answer, outcome) in answers.into_iter().zip(written.data.0) {
-            answer.send(ProposeResponse::Committed(outcome)).ok();
+    if let Ok(Ok(Ok(written))) = timeout(member.tuning.request_timeout, written).await {
+        for (reply, outcome) in replies.into_iter().zip(written.data.0) {
+            reply.send(ProposeResponse::Committed(outcome)).ok();
         }
     }
 }
@@ -147,9 +151,9 @@ mod tests {
     }
 
     #[test]
-    fn a_queue_that_nobody_empties_refuses_what_has_no_room_and_takes_it_again_later() {
+    fn full_queue_refuses_proposals_until_drained() {
         let refusals = RefusalCounters::new(Arc::new(Hand::default()));
-        let (proposals, mut entries) = queue(Arc::clone(&refusals));
+        let (proposals, mut entries) = channel(Arc::clone(&refusals));
         for _ in 0..MAX_QUEUED_COMMANDS {
             assert!(proposals.push(command(), 1).is_ok());
         }
@@ -161,7 +165,7 @@ mod tests {
 
     #[test]
     fn a_few_large_commands_fill_the_queue_too() {
-        let (proposals, mut entries) = queue(RefusalCounters::new(Arc::new(Hand::default())));
+        let (proposals, mut entries) = channel(RefusalCounters::new(Arc::new(Hand::default())));
         let large = MAX_QUEUED_BYTES / 4;
         for _ in 0..4 {
             assert!(proposals.push(command(), large).is_ok());
@@ -173,7 +177,7 @@ mod tests {
 
     #[test]
     fn a_queue_whose_member_is_gone_did_nothing() {
-        let (proposals, entries) = queue(RefusalCounters::new(Arc::new(Hand::default())));
+        let (proposals, entries) = channel(RefusalCounters::new(Arc::new(Hand::default())));
         drop(entries);
         assert_eq!(proposals.push(command(), 1).err(), Some(ProposeResponse::NotLeader));
     }

@@ -5,7 +5,7 @@
 use crate::member::{LeaderLocation, Member};
 use crate::planted::{self, RaftBug};
 use crate::replication::state_machine::Replica;
-use crate::transport::refuse::refuse;
+use crate::transport::refuse::record_refusal;
 use crate::transport::request::PeerRequestKind;
 use crate::types::TypeConfig;
 use crate::wire::{EmptyMessage, ReadIndexResponse};
@@ -35,19 +35,19 @@ pub(crate) struct ReadQueue {
 /// The end of the queue where rounds are run.
 pub(crate) struct ReadBatcher(mpsc::Receiver<PendingRead>);
 
-pub(crate) fn gate(refusals: Arc<RefusalCounters>) -> (ReadQueue, ReadBatcher) {
+pub(crate) fn channel(refusals: Arc<RefusalCounters>) -> (ReadQueue, ReadBatcher) {
     let (waiters, rounds) = mpsc::channel(MAX_QUEUED_READS);
     (ReadQueue { waiters, refusals }, ReadBatcher(rounds))
 }
 
 impl ReadQueue {
     /// Waits for the next round together with other readers.
-    fn enter(&self) -> Result<oneshot::Receiver<Result<Option<u64>, ReadError>>, ReadError> {
-        let (waiter, point) = oneshot::channel();
+    fn enqueue(&self) -> Result<oneshot::Receiver<Result<Option<u64>, ReadError>>, ReadError> {
+        let (waiter, read_index) = oneshot::channel();
         match self.waiters.try_send(waiter) {
-            Ok(()) => Ok(point),
+            Ok(()) => Ok(read_index),
             Err(TrySendError::Full(_)) => {
-                refuse(&self.refusals, LimitKind::Reads);
+                record_refusal(&self.refusals, LimitKind::Reads);
                 Err(ReadError::Busy)
             }
             Err(TrySendError::Closed(_)) => Err(ReadError::NoQuorum),
@@ -69,10 +69,10 @@ impl ReadBatcher {
                 continue;
             }
             let Some(member) = member.upgrade() else { return };
-            let point = member.find_read_point(Instant::now() + member.tuning.patience).await;
+            let read_index = member.wait_for_read_index(Instant::now() + member.tuning.request_timeout).await;
             for waiter in waiting {
                 // The reader may have gone.
-                waiter.send(point).ok();
+                waiter.send(read_index).ok();
             }
         }
     }
@@ -91,29 +91,29 @@ impl Member {
         let read = self.read_current().await?;
         let index = read.last_applied.map_or(0, |id| id.index);
         match self.leading_term() {
-            Some(now) if now == term => Ok(LeaderRead { term, index, state: read.machine.state() }),
+            Some(current) if current == term => Ok(LeaderRead { term, index, state: read.machine.state() }),
             _ => Err(ReadError::NoQuorum),
         }
     }
 
     async fn read_current(&self) -> Result<Arc<PublishedState<TypeConfig, Replica>>, ReadError> {
         // A node in the perimeter sends whole steps to voters and never decides anything itself.
-        if !self.integrity.serves() || !self.role().holds_keys() {
+        if !self.integrity.is_serving() || !self.role().holds_keys() {
             return Err(ReadError::NoQuorum);
         }
-        let deadline = Instant::now() + self.tuning.patience;
-        let point = timeout_at(deadline, self.reads.enter()?).await;
-        let Ok(Ok(index)) = point else { return Err(ReadError::NoQuorum) };
+        let deadline = Instant::now() + self.tuning.request_timeout;
+        let read_index = timeout_at(deadline, self.reads.enqueue()?).await;
+        let Ok(Ok(index)) = read_index else { return Err(ReadError::NoQuorum) };
         let index = index?;
         let mut published = self.published.clone();
-        let applied = published.wait_for(|now| now.last_applied.map(|id| id.index) >= index);
-        let Ok(Ok(now)) = timeout_at(deadline, applied).await else { return Err(ReadError::NoQuorum) };
-        Ok(Arc::clone(&now))
+        let applied = published.wait_for(|current| current.last_applied.map(|id| id.index) >= index);
+        let Ok(Ok(current)) = timeout_at(deadline, applied).await else { return Err(ReadError::NoQuorum) };
+        Ok(Arc::clone(&current))
     }
 
-    async fn find_read_point(&self, deadline: Instant) -> Result<Option<u64>, ReadError> {
+    async fn wait_for_read_index(&self, deadline: Instant) -> Result<Option<u64>, ReadError> {
         loop {
-            if let ReadIndexResponse::At(index) = self.ask_read_point().await {
+            if let ReadIndexResponse::At(index) = self.request_read_index().await {
                 return Ok(index);
             }
             if !self.wait_to_retry(deadline).await {
@@ -122,34 +122,34 @@ impl Member {
         }
     }
 
-    async fn ask_read_point(&self) -> ReadIndexResponse {
-        match self.lead() {
-            LeaderLocation::Local => self.read_point_here().await,
+    async fn request_read_index(&self) -> ReadIndexResponse {
+        match self.leader_location() {
+            LeaderLocation::Local => self.read_index_as_leader().await,
             LeaderLocation::Unknown => ReadIndexResponse::NotHere,
             LeaderLocation::Remote { node, address } => {
-                let answer = self
+                let response = self
                     .peer(node, address)
-                    .ask(PeerRequestKind::ReadIndex, &EmptyMessage, ROUND_TIMEOUT)
+                    .send(PeerRequestKind::ReadIndex, &EmptyMessage, ROUND_TIMEOUT)
                     .await;
-                answer.unwrap_or(ReadIndexResponse::NotHere)
+                response.unwrap_or(ReadIndexResponse::NotHere)
             }
         }
     }
 
     /// Answers a peer's request for a read index. It shares the rounds of this node's own readers.
-    pub(crate) async fn read_point_for_peer(&self) -> ReadIndexResponse {
-        if !self.leads() {
+    pub(crate) async fn read_index_for_peer(&self) -> ReadIndexResponse {
+        if !self.is_leader() {
             return ReadIndexResponse::NotHere;
         }
-        let Ok(point) = self.reads.enter() else { return ReadIndexResponse::NotHere };
-        match timeout(ROUND_TIMEOUT, point).await {
+        let Ok(read_index) = self.reads.enqueue() else { return ReadIndexResponse::NotHere };
+        match timeout(ROUND_TIMEOUT, read_index).await {
             Ok(Ok(Ok(index))) => ReadIndexResponse::At(index),
             _ => ReadIndexResponse::NotHere,
         }
     }
 
-    async fn read_point_here(&self) -> ReadIndexResponse {
-        if !self.leads() {
+    async fn read_index_as_leader(&self) -> ReadIndexResponse {
+        if !self.is_leader() {
             return ReadIndexResponse::NotHere;
         }
         if planted::on(RaftBug::ReadWithoutReadIndex) {
@@ -177,14 +177,14 @@ mod tests {
     use crate::transport::refuse::tests::Hand;
 
     #[test]
-    fn a_gate_that_nobody_opens_refuses_one_reader_too_many() {
+    fn blocked_gate_refuses_readers_over_the_limit() {
         let refusals = RefusalCounters::new(Arc::new(Hand::default()));
-        let (gate, mut rounds) = gate(Arc::clone(&refusals));
-        let waiting: Vec<_> = (0..MAX_QUEUED_READS).map(|_| gate.enter().unwrap()).collect();
-        assert_eq!(gate.enter().err(), Some(ReadError::Busy));
+        let (gate, mut rounds) = channel(Arc::clone(&refusals));
+        let waiting: Vec<_> = (0..MAX_QUEUED_READS).map(|_| gate.enqueue().unwrap()).collect();
+        assert_eq!(gate.enqueue().err(), Some(ReadError::Busy));
         assert_eq!(refusals.count(LimitKind::Reads), 1);
         drop(rounds.0.try_recv().unwrap());
-        assert!(gate.enter().is_ok());
+        assert!(gate.enqueue().is_ok());
         drop(waiting);
     }
 }

@@ -47,7 +47,7 @@ pub(crate) fn is_full(state: &RealmState, state_bytes: u64, action: &Action) -> 
         Action::AddCredential { subject, credential }
         | Action::ChangeCredential { subject, change: CredentialChange::Add(credential), .. } => {
             let kind = credential.kind;
-            !(kind.is_single() && state.credentials(*subject).any(|present| present.kind == kind))
+            !(kind.is_single() && state.credentials(*subject).any(|current| current.kind == kind))
         }
         Action::PutLabel { key, value, .. } => label_growth(state, key, value) > 0,
         _ => false,
@@ -59,10 +59,10 @@ fn label_growth(state: &RealmState, key: &LabelKey, value: &Blob) -> usize {
 }
 
 fn config_has_room(state: &RealmState, change: &ConfigChange) -> bool {
-    let Some(present) = state.config() else { return true };
+    let Some(current) = state.config() else { return true };
     // An invalid change is refused later, with the reasons, when it is applied.
-    let Ok(next) = present.with(change.clone()) else { return true };
-    check_config_size(present, next).is_ok()
+    let Ok(next) = current.with_change(change.clone()) else { return true };
+    check_config_size(current, next).is_ok()
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -71,11 +71,11 @@ pub struct ConfigTooLargeError(usize);
 
 /// # Errors
 /// The leader would refuse to replace `present` by `next`.
-pub fn check_config_size(present: &RealmConfig, next: RealmConfig) -> Result<(), ConfigTooLargeError> {
+pub fn check_config_size(current: &RealmConfig, next: RealmConfig) -> Result<(), ConfigTooLargeError> {
     let size = |config| cell_size(&StateCell::ConfigDocument(JsonDocument(Arc::new(config))));
     match size(next) {
         Some(next)
-            if next <= MAX_CONFIG_BYTES || size(present.clone()).is_some_and(|present| next <= present) =>
+            if next <= MAX_CONFIG_BYTES || size(current.clone()).is_some_and(|current| next <= current) =>
         {
             Ok(())
         }
@@ -122,9 +122,9 @@ mod tests {
 
     #[test]
     fn a_configuration_that_is_too_large_can_be_made_smaller() {
-        let takes = |present: usize, change: ConfigChange| {
+        let takes = |current: usize, change: ConfigChange| {
             let mut state = RealmState::default();
-            let config = RealmConfig { connections: vec![connection(present)], ..RealmConfig::empty() };
+            let config = RealmConfig { connections: vec![connection(current)], ..RealmConfig::empty() };
             state.restore_cell(CellKey::Config, StateCell::Config(Arc::new(config))).unwrap();
             has_room(&state, &Action::change_config(Revision(0), change))
         };
@@ -154,7 +154,7 @@ mod tests {
             subject,
             by: None,
             change: CredentialChange::Add(credential(kind)),
-            mails: Vec::new(),
+            emails: Vec::new(),
         };
         let mut state = RealmState::default();
         assert!(!is_full(&state, MAX_STATE_BYTES, &add(CredentialKind::App)), "before level 8");

@@ -27,53 +27,53 @@ pub(crate) struct ReceivedReport {
 }
 
 /// Asks the leader regularly, and a new leader at once, as long as the member lives.
-pub(crate) async fn follow_leader(member: Weak<Member>) {
+pub(crate) async fn poll_leader(member: Weak<Member>) {
     let Some(leadership) = member.upgrade().map(|member| member.leadership.clone()) else { return };
-    let ask = || {
+    let poll = || {
         let member = member.upgrade();
         async move {
-            member?.ask_leader().await;
+            member?.fetch_leader_report().await;
             Some(())
         }
     };
-    keep_asking(leadership, ask).await;
+    poll_repeatedly(leadership, poll).await;
 }
 
 /// Repeats the request until there is no leader or leadership is no longer published. After a change of leadership,
 /// the request to the old leader is dropped.
-async fn keep_asking<F>(mut leadership: watch::Receiver<Leadership>, ask: impl Fn() -> F)
+async fn poll_repeatedly<F>(mut leadership: watch::Receiver<Leadership>, poll: impl Fn() -> F)
 where
     F: Future<Output = Option<()>>,
 {
     loop {
-        let asked = async {
-            ask().await?;
+        let round = async {
+            poll().await?;
             sleep(POLL_INTERVAL).await;
             Some(())
         };
         tokio::select! {
             biased;
             changed = leadership.changed() => if changed.is_err() { return },
-            lives = asked => if lives.is_none() { return },
+            alive = round => if alive.is_none() { return },
         }
     }
 }
 
 impl Member {
-    async fn ask_leader(&self) {
-        let LeaderLocation::Remote { node, address } = self.lead() else { return };
+    async fn fetch_leader_report(&self) {
+        let LeaderLocation::Remote { node, address } = self.leader_location() else { return };
         // The time of the request, since the report may be as old as that.
         let at = Instant::now();
         if let Ok(Some(report)) =
-            self.peer(node, address).ask(PeerRequestKind::Report, &EmptyMessage, MAX_REPORT_AGE).await
+            self.peer(node, address).send(PeerRequestKind::Report, &EmptyMessage, MAX_REPORT_AGE).await
         {
-            self.heard.send_replace(Some(ReceivedReport { at, leader: node, report }));
+            self.last_report.send_replace(Some(ReceivedReport { at, leader: node, report }));
         }
     }
 
     /// This leader's report, or `None` if another node leads.
-    pub(crate) fn report(&self) -> Option<LeaderReport> {
-        if !matches!(self.lead(), LeaderLocation::Local) {
+    pub(crate) fn leader_report(&self) -> Option<LeaderReport> {
+        if !matches!(self.leader_location(), LeaderLocation::Local) {
             return None;
         }
         let quorum = self.has_quorum();
@@ -87,12 +87,16 @@ impl Member {
 
     pub(crate) fn status(&self) -> ClusterStatus {
         let leader = self.leadership.borrow().leader;
-        let (report, fresh) = match self.report() {
+        let (report, fresh) = match self.leader_report() {
             Some(report) => (Some(report), true),
-            None => match self.heard.borrow().as_ref().filter(|heard| Some(heard.leader) == leader) {
-                Some(heard) => (Some(heard.report.clone()), heard.at.elapsed() <= MAX_REPORT_AGE),
-                None => (None, false),
-            },
+            None => {
+                match self.last_report.borrow().as_ref().filter(|received| Some(received.leader) == leader) {
+                    Some(received) => {
+                        (Some(received.report.clone()), received.at.elapsed() <= MAX_REPORT_AGE)
+                    }
+                    None => (None, false),
+                }
+            }
         };
         let published = self.published.borrow().clone();
         let state = published.machine.state();
@@ -104,23 +108,23 @@ impl Member {
         let index = |id: Option<LogId<u64>>| id.map_or(0, |id| id.index);
         let metrics = self.metrics.borrow();
         let groups = metrics.membership_config.membership().get_joint_config();
-        let answers = self.integrity.answers.borrow().clone();
+        let responsive = self.integrity.responsive.borrow().clone();
         let members = state.instances().filter(|instance| !instance.is_removed()).map(|instance| {
             let id = instance.id;
             let reached = if id == self.node { applied } else { matched.get(&id).copied().flatten() };
             // While the voters are changing, a node counts as a voter only if it is one before and after the change.
-            let votes = groups.iter().all(|group| group.contains(&id.0));
+            let is_voter = groups.iter().all(|group| group.contains(&id.0));
             MemberStatus {
                 id,
                 name: instance.name.clone(),
-                role: if votes { MemberRole::Voter } else { MemberRole::Learner },
+                role: if is_voter { MemberRole::Voter } else { MemberRole::Learner },
                 joined_as: Some(instance.role),
                 cluster_address: instance.cluster_address.clone(),
                 leader: leader == Some(id),
                 site_url: instance.site_url.clone(),
                 applied: reached,
                 lag: last_log.zip(reached).map(|(last, reached)| last.saturating_sub(reached)),
-                answers: answers.get(&id).copied(),
+                is_responsive: responsive.get(&id).copied(),
                 engine: if id == self.node {
                     self.own_engine()
                 } else {
@@ -135,14 +139,16 @@ impl Member {
             revision: state.config().map_or(0, |config| config.revision.0),
             level: state.level(),
             state_bytes: published.machine.bytes(),
-            quorum: self.integrity.serves() && fresh && report.as_ref().is_some_and(|report| report.quorum),
-            checked: *self.integrity.checked.borrow(),
+            quorum: self.integrity.is_serving()
+                && fresh
+                && report.as_ref().is_some_and(|report| report.quorum),
+            checked: *self.integrity.verified_index.borrow(),
             clock_ahead_ms: clock.offset_ms,
-            clock_fit: clock.fit,
+            clock_fit: clock.is_in_sync,
             takes_part: self.integrity.gate().is_open(),
             log: LogPositions {
-                last: index(self.durable.appended()),
-                durable: index(self.durable.last()),
+                last: index(self.durable.last_appended()),
+                durable: index(self.durable.last_durable()),
                 snapshot: index(metrics.snapshot),
                 purged: index(metrics.purged),
             },
@@ -158,14 +164,14 @@ mod tests {
     use tokio::time::timeout;
 
     #[tokio::test(start_paused = true)]
-    async fn a_new_leader_is_asked_at_once_though_the_one_before_never_answers() {
+    async fn new_leader_is_queried_despite_a_hanging_request() {
         let (elected, leadership) = watch::channel(Leadership { leader: Some(NodeId(1)), term: 1 });
         let known = leadership.clone();
-        let begun = Instant::now();
-        let asked = RefCell::new(Vec::new());
-        let follow = keep_asking(leadership, || async {
+        let started_at = Instant::now();
+        let queried = RefCell::new(Vec::new());
+        let follow = poll_repeatedly(leadership, || async {
             let leader = known.borrow().leader?;
-            asked.borrow_mut().push((leader, begun.elapsed()));
+            queried.borrow_mut().push((leader, started_at.elapsed()));
             if leader == NodeId(1) { std::future::pending().await } else { Some(()) }
         });
         let elect = async {
@@ -178,6 +184,6 @@ mod tests {
             .await
             .expect("it ends with the member");
         let at = |leader, polls: u32| (NodeId(leader), polls * POLL_INTERVAL);
-        assert_eq!(asked.into_inner(), [at(1, 0), at(2, 2), at(2, 3)]);
+        assert_eq!(queried.into_inner(), [at(1, 0), at(2, 2), at(2, 3)]);
     }
 }

@@ -19,9 +19,9 @@ pub struct RaftTuning {
     /// The most entries in one append request.
     pub append_entries: u64,
     /// The time limit for a proposal or a linearizable read, including changes of leadership.
-    pub patience: Duration,
+    pub request_timeout: Duration,
     /// A learner has caught up when it is at most this many entries behind the leader.
-    pub caught_up_within: u64,
+    pub max_lag: u64,
     /// How long a learner must stay that close before it gets its vote.
     pub stabilisation: Duration,
     /// After this time without contact the leader removes a voter. Without a value, it never does.
@@ -29,7 +29,7 @@ pub struct RaftTuning {
     /// The same for a member without a vote.
     pub dead_learner_after: Option<Duration>,
     /// The fewest voters that a removal for silence may leave.
-    pub fewest_voters: usize,
+    pub min_voters: usize,
 }
 
 impl Default for RaftTuning {
@@ -41,12 +41,12 @@ impl Default for RaftTuning {
             snapshot_every: 5000,
             keep_entries: 10_000,
             append_entries: 300,
-            patience: Duration::from_secs(5),
-            caught_up_within: 100,
+            request_timeout: Duration::from_secs(5),
+            max_lag: 100,
             stabilisation: Duration::ZERO,
             dead_voter_after: None,
             dead_learner_after: None,
-            fewest_voters: 3,
+            min_voters: 3,
         }
     }
 }
@@ -64,9 +64,9 @@ pub enum TuningError {
     NoJitter { election_min: Duration, election_max: Duration },
     /// Proposals would fail before a new leader can be elected.
     #[error(
-        "the time limit for requests ({patience:?}) must be at least three times the longest election time ({election_max:?})"
+        "the time limit for requests ({request_timeout:?}) must be at least three times the longest election time ({election_max:?})"
     )]
-    RequestTimeoutTooShort { patience: Duration, election_max: Duration },
+    RequestTimeoutTooShort { request_timeout: Duration, election_max: Duration },
     /// A number is zero or out of range.
     #[error("{0} is out of range")]
     OutOfRange(&'static str),
@@ -78,7 +78,7 @@ impl RaftTuning {
         self.election_min * 3 / 4
     }
 
-    pub(crate) fn config(&self) -> Result<openraft::Config, TuningError> {
+    pub(crate) fn to_openraft_config(&self) -> Result<openraft::Config, TuningError> {
         let min = self.election_min;
         let max = self.election_max;
         if self.heartbeat < Duration::from_millis(10) {
@@ -90,8 +90,11 @@ impl RaftTuning {
         if max <= min {
             return Err(TuningError::NoJitter { election_min: min, election_max: max });
         }
-        if self.patience < max * 3 {
-            return Err(TuningError::RequestTimeoutTooShort { patience: self.patience, election_max: max });
+        if self.request_timeout < max * 3 {
+            return Err(TuningError::RequestTimeoutTooShort {
+                request_timeout: self.request_timeout,
+                election_max: max,
+            });
         }
         if self.snapshot_every == 0 || self.append_entries == 0 {
             return Err(TuningError::OutOfRange("a number of entries"));
@@ -127,17 +130,17 @@ mod tests {
 
     #[test]
     fn the_default_is_valid_and_each_contradiction_is_named() {
-        assert!(RaftTuning::default().config().is_ok());
+        assert!(RaftTuning::default().to_openraft_config().is_ok());
         let with = |change: fn(&mut RaftTuning)| {
             let mut tuning = RaftTuning::default();
             change(&mut tuning);
-            tuning.config().unwrap_err()
+            tuning.to_openraft_config().unwrap_err()
         };
         let short = with(|t| t.election_min = Duration::from_millis(400));
         assert!(matches!(short, TuningError::ElectionTooShort { .. }));
         assert!(matches!(with(|t| t.election_max = t.election_min), TuningError::NoJitter { .. }));
         assert!(matches!(
-            with(|t| t.patience = Duration::from_secs(1)),
+            with(|t| t.request_timeout = Duration::from_secs(1)),
             TuningError::RequestTimeoutTooShort { .. }
         ));
         assert!(matches!(with(|t| t.snapshot_every = 0), TuningError::OutOfRange(_)));

@@ -23,18 +23,18 @@ const RENEWAL_TIMEOUT: Duration = Duration::from_secs(15);
 
 impl Member {
     /// Requests a new certificate for this node, wherever the leader is.
-    pub(crate) async fn renew(&self, renew: RenewalRequest) -> Result<String, MembershipError> {
+    pub(crate) async fn renew_certificate(&self, request: RenewalRequest) -> Result<String, MembershipError> {
         let deadline = Instant::now() + RENEWAL_TIMEOUT;
         loop {
-            let answer = match self.lead() {
-                LeaderLocation::Local => Ok(self.renew_here(self.node, &renew).await),
+            let response = match self.leader_location() {
+                LeaderLocation::Local => Ok(self.renew_as_leader(self.node, &request).await),
                 LeaderLocation::Unknown => Ok(RenewalOutcome::NotLeader),
                 LeaderLocation::Remote { node, address } => {
-                    let within = deadline.saturating_duration_since(Instant::now());
-                    self.peer(node, address).ask(PeerRequestKind::Renew, &renew, within).await
+                    let time_limit = deadline.saturating_duration_since(Instant::now());
+                    self.peer(node, address).send(PeerRequestKind::Renew, &request, time_limit).await
                 }
             };
-            match answer {
+            match response {
                 Ok(RenewalOutcome::Certified(certificate)) => return Ok(certificate),
                 Ok(RenewalOutcome::Failed(error)) => return Err(error),
                 Err(PeerError::Call(CallError::Busy)) => return Err(ProposeError::Busy.into()),
@@ -48,30 +48,34 @@ impl Member {
     }
 
     /// Certifies a node as the leader.
-    pub(crate) async fn renew_here(&self, node: NodeId, renew: &RenewalRequest) -> RenewalOutcome {
-        if !self.leads() {
+    pub(crate) async fn renew_as_leader(&self, node: NodeId, request: &RenewalRequest) -> RenewalOutcome {
+        if !self.is_leader() {
             return RenewalOutcome::NotLeader;
         }
-        match self.certify(node, renew).await {
+        match self.issue_certificate(node, request).await {
             Ok(certificate) => RenewalOutcome::Certified(certificate),
             Err(error) => RenewalOutcome::Failed(error),
         }
     }
 
-    async fn certify(&self, node: NodeId, renew: &RenewalRequest) -> Result<String, MembershipError> {
+    async fn issue_certificate(
+        &self,
+        node: NodeId,
+        request: &RenewalRequest,
+    ) -> Result<String, MembershipError> {
         let state = self.read_linearizable().await.map_err(|_| ProposeError::NoQuorum)?;
-        let certified = self.sign(&state, node, &renew.csr)?;
-        self.commit(renew.actor.clone(), Action::CertifyNode { node, until: certified.until }).await?;
-        tracing::info!(%node, until_ms = certified.until.0, "renewed the certificate of a node");
-        Ok(certified.certificate)
+        let signed = self.sign_certificate(&state, node, &request.csr)?;
+        self.commit(request.actor.clone(), Action::CertifyNode { node, until: signed.expires_at }).await?;
+        tracing::info!(%node, until_ms = signed.expires_at.0, "renewed the certificate of a node");
+        Ok(signed.certificate)
     }
 
     /// Signs a certificate for this node from what it knows about the realm. It is not recorded.
-    pub(crate) fn certify_itself(&self, csr: &str) -> Result<String, MembershipError> {
-        Ok(self.sign(&self.state(), self.node, csr)?.certificate)
+    pub(crate) fn sign_own_certificate(&self, csr: &str) -> Result<String, MembershipError> {
+        Ok(self.sign_certificate(&self.state(), self.node, csr)?.certificate)
     }
 
-    fn sign(
+    fn sign_certificate(
         &self,
         state: &RealmState,
         node: NodeId,
@@ -79,12 +83,12 @@ impl Member {
     ) -> Result<SignedCertificate, MembershipError> {
         let instance = state.instance(node).filter(|instance| instance.is_active());
         let instance = instance.ok_or(MembershipError::NoSuchNode(node))?;
-        self.certifier()?.certify(state, instance, csr).map_err(MembershipError::Refused)
+        self.signer()?.sign(state, instance, csr).map_err(MembershipError::Refused)
     }
 
-    pub(crate) fn certifier(&self) -> Result<&dyn CertificateSigner, MembershipError> {
-        let certifier = self.certifier.get().map(AsRef::as_ref);
-        certifier.ok_or_else(|| {
+    pub(crate) fn signer(&self) -> Result<&dyn CertificateSigner, MembershipError> {
+        let signer = self.signer.get().map(AsRef::as_ref);
+        signer.ok_or_else(|| {
             MembershipError::Refused("the node that signs certificates is still starting".into())
         })
     }

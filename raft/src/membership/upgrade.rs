@@ -11,7 +11,7 @@ use crate::membership::MembershipChangeError;
 use crate::transport::client::PeerConnection;
 use crate::transport::identity::PeerIdentity;
 use crate::transport::request::PeerRequestKind;
-use crate::transport::tls::certificate_of;
+use crate::transport::tls::peer_certificate;
 use crate::wire::{LevelResponse, MembershipChange, WireMessage};
 use bytes::Bytes;
 use futures::future::join_all;
@@ -38,7 +38,7 @@ const RENEWAL_TIMEOUT: Duration = Duration::from_secs(30);
 /// The pause between two checks of the certificates.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(crate) fn supported() -> LevelResponse {
+pub(crate) fn local_support() -> LevelResponse {
     LevelResponse { level: FeatureLevel::CURRENT, version: env!("CARGO_PKG_VERSION").to_owned() }
 }
 
@@ -48,7 +48,7 @@ fn is_version(text: &str) -> bool {
     (1..=64).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
-fn unread(error: ReadError) -> MembershipError {
+fn from_read_error(error: ReadError) -> MembershipError {
     match error {
         ReadError::NoQuorum => ProposeError::NoQuorum,
         ReadError::Busy => ProposeError::Busy,
@@ -60,35 +60,39 @@ impl Member {
     /// The state of the upgrade, from the current answers of all nodes.
     pub(crate) async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError> {
         if self.role() != NodeRole::Voter {
-            return Err(self.forbidden().into());
+            return Err(self.forbidden_error().into());
         }
-        let state = self.read_linearizable().await.map_err(unread)?;
-        Ok(self.ask_everyone(&state).await)
+        let state = self.read_linearizable().await.map_err(from_read_error)?;
+        Ok(self.query_all_levels(&state).await)
     }
 
-    async fn ask_everyone(&self, state: &RealmState) -> UpgradeStatus {
+    async fn query_all_levels(&self, state: &RealmState) -> UpgradeStatus {
         let nodes = state.instances().filter(|instance| !instance.is_removed());
-        let asked = nodes.map(|instance| async move {
+        let queries = nodes.map(|instance| async move {
             NodeSupport {
                 node: instance.id,
                 name: instance.name.clone(),
                 role: instance.role,
-                supports: self.support_of(instance).await,
+                supports: self.query_level(instance).await,
             }
         });
-        UpgradeStatus { level: state.level(), supported: FeatureLevel::CURRENT, nodes: join_all(asked).await }
+        UpgradeStatus {
+            level: state.level(),
+            supported: FeatureLevel::CURRENT,
+            nodes: join_all(queries).await,
+        }
     }
 
-    async fn support_of(&self, instance: &Instance) -> LevelSupport {
+    async fn query_level(&self, instance: &Instance) -> LevelSupport {
         if instance.id == self.node {
-            return supported().into();
+            return local_support().into();
         }
         let address = &instance.cluster_address;
-        let answer = self
+        let response = self
             .peers
             .call(instance.id, address, PeerRequestKind::Level, Bytes::new(), RESPONSE_TIMEOUT)
             .await;
-        match answer.map(|bytes| LevelResponse::decode(&bytes)) {
+        match response.map(|bytes| LevelResponse::decode(&bytes)) {
             Ok(Ok(supported)) if is_version(&supported.version) => supported.into(),
             _ => LevelSupport::Silent,
         }
@@ -99,36 +103,36 @@ impl Member {
     pub(crate) async fn finalise_upgrade(&self, actor: Actor) -> Result<FeatureLevel, MembershipError> {
         // Checked on this node first, since a leader of the earlier release would not understand the request.
         let mut status = self.upgrade_status().await?;
-        while let Some(to) = status.next() {
-            ready(&status)?;
-            self.wait_for_names(to).await?;
-            self.change(MembershipChange::RaiseLevel { to, actor: actor.clone() }).await?;
-            status.level = self.read_linearizable().await.map_err(unread)?.level();
+        while let Some(to) = status.next_level() {
+            check_ready(&status)?;
+            self.wait_for_shared_names(to).await?;
+            self.change_membership(MembershipChange::RaiseLevel { to, actor: actor.clone() }).await?;
+            status.level = self.read_linearizable().await.map_err(from_read_error)?.level();
         }
         Ok(status.level)
     }
 
     /// Gives the nodes time to renew their certificates after the last one was started with this program.
-    async fn wait_for_names(&self, to: FeatureLevel) -> Result<(), MembershipError> {
+    async fn wait_for_shared_names(&self, to: FeatureLevel) -> Result<(), MembershipError> {
         let deadline = Instant::now() + RENEWAL_TIMEOUT;
         loop {
-            let state = self.read_linearizable().await.map_err(unread)?;
-            match self.all_named(&state, to).await {
+            let state = self.read_linearizable().await.map_err(from_read_error)?;
+            match self.check_shared_names(&state, to).await {
                 Err(_) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
-                named => return named,
+                result => return result,
             }
         }
     }
 
     /// Refuses a level that requires shared names while a node presents a certificate without one.
-    async fn all_named(&self, state: &RealmState, to: FeatureLevel) -> Result<(), MembershipError> {
+    async fn check_shared_names(&self, state: &RealmState, to: FeatureLevel) -> Result<(), MembershipError> {
         // Before the realm's first start, no node can sign such certificates.
-        if to != SHARED_NAME_LEVEL || self.certifier.get().is_none() {
+        if to != SHARED_NAME_LEVEL || self.signer.get().is_none() {
             return Ok(());
         }
         let nodes = state.instances().filter(|instance| !instance.is_removed());
-        let looked_at = nodes.map(|node| async move { (node, self.shows_its_name(node).await) });
-        let unnamed: Vec<String> = join_all(looked_at)
+        let checks = nodes.map(|node| async move { (node, self.presents_shared_name(node).await) });
+        let unnamed: Vec<String> = join_all(checks)
             .await
             .into_iter()
             .filter(|(_, is_named)| !is_named)
@@ -145,11 +149,12 @@ impl Member {
         if unnamed.is_empty() { Ok(()) } else { Err(MembershipError::NotReady(unnamed.join("; "))) }
     }
 
-    async fn shows_its_name(&self, node: &Instance) -> bool {
-        match self.peers.open(node.id, &node.cluster_address).await {
+    async fn presents_shared_name(&self, node: &Instance) -> bool {
+        match self.peers.connect(node.id, &node.cluster_address).await {
             Ok(PeerConnection { reader, writer, .. }) => {
                 let stream = reader.into_inner().unsplit(writer);
-                certificate_of(&stream).is_some_and(|shown| PeerIdentity::has_shared_name(shown))
+                peer_certificate(&stream)
+                    .is_some_and(|certificate| PeerIdentity::has_shared_name(certificate))
             }
             // Some hosts cannot reach themselves at the address that others use. This node has requested a new
             // certificate like all others.
@@ -167,33 +172,33 @@ impl Member {
         to: FeatureLevel,
         actor: Actor,
     ) -> Result<NodeId, MembershipChangeError> {
-        let _nobody_comes = self.admitting.write().await;
-        let state = self.read_linearizable().await.map_err(unread)?;
+        let _admission = self.admission_lock.write().await;
+        let state = self.read_linearizable().await.map_err(from_read_error)?;
         let from = state.level();
         if from >= to {
             return Ok(self.node);
         }
-        let status = self.ask_everyone(&state).await;
-        if status.next() != Some(to) {
+        let status = self.query_all_levels(&state).await;
+        if status.next_level() != Some(to) {
             return Err(MembershipError::NotReady(format!(
                 "the leader runs at feature level {from} and supports {}",
                 status.supported
             ))
             .into());
         }
-        ready(&status)?;
-        self.all_named(&state, to).await?;
-        let asked = status.nodes.iter().map(|node| node.node).collect();
-        self.commit_here(actor, Action::RaiseLevel { from, to, asked }).await?;
+        check_ready(&status)?;
+        self.check_shared_names(&state, to).await?;
+        let confirmed_nodes = status.nodes.iter().map(|node| node.node).collect();
+        self.commit_as_leader(actor, Action::RaiseLevel { from, to, confirmed_nodes }).await?;
         tracing::info!(level = %to, "raised the realm's feature level");
         Ok(self.node)
     }
 }
 
-fn ready(status: &UpgradeStatus) -> Result<(), MembershipError> {
-    match status.obstacles() {
+fn check_ready(status: &UpgradeStatus) -> Result<(), MembershipError> {
+    match status.blockers() {
         none if none.is_empty() => Ok(()),
-        obstacles => Err(MembershipError::NotReady(obstacles.join("; "))),
+        blockers => Err(MembershipError::NotReady(blockers.join("; "))),
     }
 }
 
@@ -208,8 +213,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_shown_as_a_version_is_short_and_plain() {
-        assert!(is_version(&supported().version));
+    fn version_string_must_be_short_and_printable() {
+        assert!(is_version(&local_support().version));
         for bad in ["", "1 2", "1\u{1b}[2J", "\u{e9}", &"9".repeat(65)] {
             assert!(!is_version(bad), "{bad}");
         }

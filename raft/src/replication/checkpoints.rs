@@ -17,38 +17,38 @@ const MAX_CHECKPOINTS: usize = 64;
 #[derive(Debug, Clone)]
 pub(crate) struct CheckpointHistory {
     /// The last command that was applied. `None` if the state was restored.
-    seen: Option<u64>,
-    kept: Arc<VecDeque<DigestCheckpoint>>,
+    last_index: Option<u64>,
+    checkpoints: Arc<VecDeque<DigestCheckpoint>>,
 }
 
 impl CheckpointHistory {
     /// For a state that has applied nothing yet.
-    pub(crate) fn from_the_beginning() -> Self {
-        Self { seen: Some(0), kept: Arc::default() }
+    pub(crate) fn for_empty_state() -> Self {
+        Self { last_index: Some(0), checkpoints: Arc::default() }
     }
 
     /// For a state that was restored.
-    pub(crate) fn from_here_on() -> Self {
-        Self { seen: None, kept: Arc::default() }
+    pub(crate) fn for_restored_state() -> Self {
+        Self { last_index: None, checkpoints: Arc::default() }
     }
 
     /// Call this before the command at `index` is applied to a state with this digest.
-    pub(crate) fn reach(&mut self, index: u64, digest: CellsDigest) {
+    pub(crate) fn advance_to(&mut self, index: u64, digest: CellsDigest) {
         let mark = index.saturating_sub(1) / ENTRIES_PER_CHECKPOINT * ENTRIES_PER_CHECKPOINT;
-        let passed = self.seen.is_some_and(|seen| seen <= mark);
-        self.seen = Some(index);
+        let passed = self.last_index.is_some_and(|last_index| last_index <= mark);
+        self.last_index = Some(index);
         if mark == 0 || !passed {
             return;
         }
-        let kept = Arc::make_mut(&mut self.kept);
-        if kept.len() == MAX_CHECKPOINTS {
-            kept.pop_front();
+        let checkpoints = Arc::make_mut(&mut self.checkpoints);
+        if checkpoints.len() == MAX_CHECKPOINTS {
+            checkpoints.pop_front();
         }
-        kept.push_back(DigestCheckpoint { index: mark, digest });
+        checkpoints.push_back(DigestCheckpoint { index: mark, digest });
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = DigestCheckpoint> + '_ {
-        self.kept.iter().copied()
+        self.checkpoints.iter().copied()
     }
 }
 
@@ -68,13 +68,13 @@ mod tests {
 
     #[test]
     fn a_checkpoint_is_the_state_before_the_first_command_behind_it() {
-        let mut all = CheckpointHistory::from_the_beginning();
+        let mut all = CheckpointHistory::for_empty_state();
         for index in (1..=ENTRIES_PER_CHECKPOINT).chain([
             ENTRIES_PER_CHECKPOINT + 9,
             3 * ENTRIES_PER_CHECKPOINT,
             3 * ENTRIES_PER_CHECKPOINT + 1,
         ]) {
-            all.reach(index, digest(index));
+            all.advance_to(index, digest(index));
         }
         let expected = [
             (ENTRIES_PER_CHECKPOINT, ENTRIES_PER_CHECKPOINT + 9),
@@ -87,17 +87,17 @@ mod tests {
 
     #[test]
     fn a_restored_state_claims_nothing_about_what_it_did_not_see() {
-        let mut all = CheckpointHistory::from_here_on();
-        all.reach(ENTRIES_PER_CHECKPOINT + 5, digest(1));
+        let mut all = CheckpointHistory::for_restored_state();
+        all.advance_to(ENTRIES_PER_CHECKPOINT + 5, digest(1));
         assert!(indexes(&all).is_empty());
-        all.reach(2 * ENTRIES_PER_CHECKPOINT + 1, digest(2));
+        all.advance_to(2 * ENTRIES_PER_CHECKPOINT + 1, digest(2));
         assert_eq!(indexes(&all), [2 * ENTRIES_PER_CHECKPOINT]);
     }
 
     #[test]
-    fn their_number_is_bounded() {
-        let mut all = CheckpointHistory::from_the_beginning();
-        (1..200).for_each(|n| all.reach(n * ENTRIES_PER_CHECKPOINT + 1, digest(n)));
+    fn checkpoint_count_is_bounded() {
+        let mut all = CheckpointHistory::for_empty_state();
+        (1..200).for_each(|n| all.advance_to(n * ENTRIES_PER_CHECKPOINT + 1, digest(n)));
         assert_eq!(
             (indexes(&all).len(), indexes(&all).last()),
             (MAX_CHECKPOINTS, Some(&(199 * ENTRIES_PER_CHECKPOINT)))

@@ -31,7 +31,7 @@ pub(crate) struct NetworkFactory {
     pub(crate) peers: Arc<PeerPool>,
     pub(crate) witnesses: Arc<WitnessTable>,
     pub(crate) durable: DurabilityWatch,
-    pub(crate) held_back: Arc<DeferredCommit>,
+    pub(crate) deferred_commit: Arc<DeferredCommit>,
 }
 
 /// The newest commit that was not announced to a follower.
@@ -43,7 +43,11 @@ impl DeferredCommit {
     }
 
     /// The part of a commit that may be announced.
-    fn cut(&self, commit: Option<LogId<u64>>, durable: Option<LogId<u64>>) -> Option<LogId<u64>> {
+    fn limit_to_durable(
+        &self,
+        commit: Option<LogId<u64>>,
+        durable: Option<LogId<u64>>,
+    ) -> Option<LogId<u64>> {
         if commit > durable {
             self.0.send_if_modified(|newest| {
                 let newer = commit > *newest;
@@ -54,7 +58,7 @@ impl DeferredCommit {
         commit.min(durable)
     }
 
-    pub(crate) fn newest(&self) -> watch::Receiver<Option<LogId<u64>>> {
+    pub(crate) fn subscribe(&self) -> watch::Receiver<Option<LogId<u64>>> {
         self.0.subscribe()
     }
 }
@@ -69,7 +73,7 @@ impl RaftNetworkFactory<TypeConfig> for NetworkFactory {
             peer: PeerClient { peers, node: NodeId(target), address },
             witnesses: Arc::clone(&self.witnesses),
             durable: self.durable.clone(),
-            held_back: Arc::clone(&self.held_back),
+            deferred_commit: Arc::clone(&self.deferred_commit),
         }
     }
 }
@@ -79,18 +83,18 @@ pub(crate) struct ReplicationClient {
     peer: PeerClient,
     witnesses: Arc<WitnessTable>,
     durable: DurabilityWatch,
-    held_back: Arc<DeferredCommit>,
+    deferred_commit: Arc<DeferredCommit>,
 }
 
 impl ReplicationClient {
     /// Notifies a peer that its disk is an old copy, and reports it to Raft as unreachable.
     async fn expel(&self) -> RpcError {
         tracing::error!(node = %self.peer.node, "a node lost log entries that it had confirmed: its disk is an old copy");
-        let told = self
+        let result = self
             .peer
-            .ask::<EmptyMessage, EmptyMessage>(PeerRequestKind::Expel, &EmptyMessage, RETRY_BACKOFF)
+            .send::<EmptyMessage, EmptyMessage>(PeerRequestKind::Expel, &EmptyMessage, RETRY_BACKOFF)
             .await;
-        if let Err(error) = &told {
+        if let Err(error) = &result {
             tracing::debug!(%error, "could not notify the node that its disk is an old copy");
         }
         Unreachable::new(&AnyError::error("its disk is an old copy")).into()
@@ -99,7 +103,7 @@ impl ReplicationClient {
 
 /// The time limit for a call from Raft. It is longer than openraft's own deadline, after which openraft tries again at
 /// once. After a failure that is reported from here, openraft would pause first.
-fn patience(option: &RPCOption) -> Duration {
+fn call_timeout(option: &RPCOption) -> Duration {
     option.hard_ttl() * 2
 }
 
@@ -111,13 +115,14 @@ impl RaftNetwork<TypeConfig> for ReplicationClient {
         mut rpc: AppendEntriesRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<u64>, RpcError> {
-        rpc.leader_commit = self.held_back.cut(rpc.leader_commit, self.durable.last());
-        let answer = self.peer.ask(PeerRequestKind::Append, &rpc, patience(&option)).await;
-        let answer = answer.map_err(|e| Unreachable::new(&e))?;
-        if !self.witnesses.appended(self.peer.node, &rpc, &answer) {
+        rpc.leader_commit =
+            self.deferred_commit.limit_to_durable(rpc.leader_commit, self.durable.last_durable());
+        let response = self.peer.send(PeerRequestKind::Append, &rpc, call_timeout(&option)).await;
+        let response = response.map_err(|e| Unreachable::new(&e))?;
+        if !self.witnesses.record_append(self.peer.node, &rpc, &response) {
             return Err(self.expel().await);
         }
-        Ok(answer)
+        Ok(response)
     }
 
     async fn vote(
@@ -125,12 +130,12 @@ impl RaftNetwork<TypeConfig> for ReplicationClient {
         rpc: VoteRequest<u64>,
         option: RPCOption,
     ) -> Result<VoteResponse<u64>, RpcError> {
-        let answer = self.peer.ask(PeerRequestKind::Vote, &rpc, patience(&option)).await;
-        let answer: VoteResponse<u64> = answer.map_err(|e| Unreachable::new(&e))?;
-        if answer.vote_granted {
-            self.witnesses.voted(self.peer.node, &rpc.vote);
+        let response = self.peer.send(PeerRequestKind::Vote, &rpc, call_timeout(&option)).await;
+        let response: VoteResponse<u64> = response.map_err(|e| Unreachable::new(&e))?;
+        if response.vote_granted {
+            self.witnesses.record_vote(self.peer.node, &rpc.vote);
         }
-        Ok(answer)
+        Ok(response)
     }
 
     async fn full_snapshot(

@@ -24,14 +24,14 @@ pub(crate) enum PeerError {
 }
 
 impl PeerClient {
-    pub(crate) async fn ask<Q: WireMessage, A: WireMessage>(
+    pub(crate) async fn send<Q: WireMessage, A: WireMessage>(
         &self,
-        request: PeerRequestKind,
+        kind: PeerRequestKind,
         message: &Q,
-        within: Duration,
+        time_limit: Duration,
     ) -> Result<A, PeerError> {
         let payload = message.encode()?;
-        let answer = self.peers.call(self.node, &self.address, request, payload, within).await?;
-        Ok(A::decode(&answer)?)
+        let response = self.peers.call(self.node, &self.address, kind, payload, time_limit).await?;
+        Ok(A::decode(&response)?)
     }
 }

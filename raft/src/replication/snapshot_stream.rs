@@ -41,15 +41,15 @@ pub(crate) async fn send(
 ) -> Result<SnapshotResponse<u64>, SnapshotSendError> {
     let body = &snapshot.snapshot;
     let begin = SnapshotBegin { vote, meta: snapshot.meta.clone(), length: body.len() };
-    let SnapshotLength(mut offset) = peer.ask(PeerRequestKind::SnapshotBegin, &begin, CHUNK_TIMEOUT).await?;
+    let SnapshotLength(mut offset) = peer.send(PeerRequestKind::SnapshotBegin, &begin, CHUNK_TIMEOUT).await?;
     while offset < body.len() {
         let bytes = body.read_at(offset, SNAPSHOT_CHUNK_BYTES)?.into();
         let chunk = SnapshotChunk { offset, bytes };
-        SnapshotLength(offset) = peer.ask(PeerRequestKind::SnapshotChunk, &chunk, CHUNK_TIMEOUT).await?;
+        SnapshotLength(offset) = peer.send(PeerRequestKind::SnapshotChunk, &chunk, CHUNK_TIMEOUT).await?;
     }
     let install = SnapshotInstall { vote, snapshot_id: snapshot.meta.snapshot_id.clone() };
-    let within = INSTALL_TIMEOUT + Duration::from_secs(body.len() / INSTALL_BYTES_PER_SEC);
-    Ok(peer.ask(PeerRequestKind::SnapshotInstall, &install, within).await?)
+    let time_limit = INSTALL_TIMEOUT + Duration::from_secs(body.len() / INSTALL_BYTES_PER_SEC);
+    Ok(peer.send(PeerRequestKind::SnapshotInstall, &install, time_limit).await?)
 }
 
 struct IncomingSnapshot {
@@ -76,12 +76,12 @@ impl SnapshotReceiver {
             return Err(PeerRefusal::Malformed);
         }
         let mut slot = self.0.lock().await;
-        if let Some(arriving) = slot.as_ref()
-            && arriving.from == from
-            && arriving.meta == begin.meta
-            && arriving.length == begin.length
+        if let Some(incoming) = slot.as_ref()
+            && incoming.from == from
+            && incoming.meta == begin.meta
+            && incoming.length == begin.length
         {
-            return Ok(SnapshotLength(arriving.body.len()));
+            return Ok(SnapshotLength(incoming.body.len()));
         }
         let body = raft.begin_receiving_snapshot().await.map_err(|_| PeerRefusal::NotRunning)?;
         *slot = Some(IncomingSnapshot { from, meta: begin.meta, length: begin.length, body });
@@ -89,26 +89,26 @@ impl SnapshotReceiver {
     }
 
     /// Stores a piece. A piece that has already arrived changes nothing.
-    pub(crate) async fn take(
+    pub(crate) async fn append_chunk(
         &self,
         from: NodeId,
         chunk: SnapshotChunk,
     ) -> Result<SnapshotLength, PeerRefusal> {
         let mut slot = self.0.lock().await;
-        let arriving = slot.as_mut().filter(|a| a.from == from).ok_or(PeerRefusal::Malformed)?;
-        let have = arriving.body.len();
+        let incoming = slot.as_mut().filter(|a| a.from == from).ok_or(PeerRefusal::Malformed)?;
+        let received_len = incoming.body.len();
         let bytes = chunk.bytes.as_bytes();
         let end = chunk.offset.saturating_add(bytes.len() as u64);
-        if bytes.is_empty() || end > arriving.length {
+        if bytes.is_empty() || end > incoming.length {
             return Err(PeerRefusal::Malformed);
         }
-        if chunk.offset == have {
-            arriving.body.append(have, bytes).map_err(|error| {
+        if chunk.offset == received_len {
+            incoming.body.append(received_len, bytes).map_err(|error| {
                 tracing::error!(%error, "cannot store a part of an incoming snapshot");
                 PeerRefusal::NotRunning
             })?;
         }
-        Ok(SnapshotLength(arriving.body.len()))
+        Ok(SnapshotLength(incoming.body.len()))
     }
 
     /// Verifies and installs the snapshot. A damaged one is deleted and sent again from the start.
@@ -124,7 +124,7 @@ impl SnapshotReceiver {
                 a.from == from && a.meta.snapshot_id == install.snapshot_id && a.body.len() == a.length
             })
             .ok_or(PeerRefusal::Malformed)?;
-        let snapshot = body.verified().await.map_err(|error| {
+        let snapshot = body.verify_async().await.map_err(|error| {
             tracing::warn!(%error, peer = %from, "an incoming snapshot is damaged; the leader will send it again");
             PeerRefusal::Malformed
         })?;

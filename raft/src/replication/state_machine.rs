@@ -27,7 +27,7 @@ pub struct Replica {
     state: Arc<RealmState>,
     sums: CellSums,
     /// The encoded bytes of all cells that commands have written since this process started.
-    written: u64,
+    written_bytes: u64,
     checkpoints: CheckpointHistory,
 }
 
@@ -57,10 +57,15 @@ impl Replica {
     }
 
     /// A state that was not built from a log.
-    pub(crate) fn holding(state: RealmState) -> Self {
+    pub(crate) fn from_state(state: RealmState) -> Self {
         let mut sums = CellSums::default();
         cells(&state).for_each(|(key, cell)| sums.add(&key, &cell));
-        Self { state: Arc::new(state), sums, written: 0, checkpoints: CheckpointHistory::from_here_on() }
+        Self {
+            state: Arc::new(state),
+            sums,
+            written_bytes: 0,
+            checkpoints: CheckpointHistory::for_restored_state(),
+        }
     }
 
     /// The encoded size of the state.
@@ -68,8 +73,8 @@ impl Replica {
         self.sums.bytes
     }
 
-    pub(crate) fn written(&self) -> u64 {
-        self.written
+    pub(crate) fn written_bytes(&self) -> u64 {
+        self.written_bytes
     }
 
     pub(crate) fn view(&self) -> &RealmState {
@@ -86,7 +91,7 @@ impl Replica {
     reason = "keys are a few bytes, and what a command may bring is bounded far below the codec's limit where it is \
               proposed; a cell that is left out would make this node differ from the others"
 )]
-fn encoded<T>(result: Result<T, CodecError>) -> T {
+fn expect_encoded<T>(result: Result<T, CodecError>) -> T {
     result.expect("a cell fits into an envelope")
 }
 
@@ -96,21 +101,21 @@ pub(crate) fn cell_size(cell: &StateCell) -> Option<usize> {
 }
 
 fn cell_bytes(state: &RealmState, key: &CellKey) -> Option<Vec<u8>> {
-    state.cell(key).map(|cell| encoded(codec::encode(CELL_KIND, &cell)))
+    state.cell(key).map(|cell| expect_encoded(codec::encode(CELL_KIND, &cell)))
 }
 
-fn with_bytes(key: CellKey) -> (Vec<u8>, CellKey) {
-    (encoded(codec::encode(KEY_KIND, &key)), key)
+fn with_encoded_key(key: CellKey) -> (Vec<u8>, CellKey) {
+    (expect_encoded(codec::encode(KEY_KIND, &key)), key)
 }
 
 /// The keys of the users' cells, in the order of their bytes.
 fn user_keys(state: &RealmState) -> impl Iterator<Item = (Vec<u8>, CellKey)> + Send + '_ {
-    state.user_cell_keys().into_iter().map(|keys| keys.map(with_bytes)).kmerge()
+    state.user_cell_keys().into_iter().map(|keys| keys.map(with_encoded_key)).kmerge()
 }
 
 fn cells(state: &RealmState) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> + Send + '_ {
     let mut others: Vec<_> =
-        state.realm_cell_keys().map(with_bytes).update(|(bytes, _)| bytes.shrink_to_fit()).collect();
+        state.realm_cell_keys().map(with_encoded_key).update(|(bytes, _)| bytes.shrink_to_fit()).collect();
     others.sort();
     user_keys(state).merge(others).filter_map(|(bytes, key)| Some((bytes, cell_bytes(state, &key)?)))
 }
@@ -120,25 +125,25 @@ impl StateMachine for Replica {
     type Outcome = BatchOutcomes;
 
     fn empty() -> Self {
-        Self { checkpoints: CheckpointHistory::from_the_beginning(), ..Self::holding(RealmState::default()) }
+        Self { checkpoints: CheckpointHistory::for_empty_state(), ..Self::from_state(RealmState::default()) }
     }
 
     /// Users' cells that are the same in both states stay where they are. Otherwise a node that has fallen behind would need
     /// memory for two states.
     fn restore(&self, cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, StateMachineError> {
         let mut state = self.state.users_only();
-        let mut present = user_keys(&self.state).peekable();
+        let mut existing = user_keys(&self.state).peekable();
         // These cells exist even before anything was applied.
         let mut sums = Self::empty().sums;
         for (key_bytes, bytes) in cells {
-            while let Some((_, gone)) = present.next_if(|(own, _)| *own < key_bytes) {
-                state.remove_user_cell(&gone);
+            while let Some((_, removed)) = existing.next_if(|(existing_key, _)| *existing_key < key_bytes) {
+                state.remove_user_cell(&removed);
             }
-            let is_present = present.next_if(|(own, _)| *own == key_bytes).is_some();
+            let is_present = existing.next_if(|(existing_key, _)| *existing_key == key_bytes).is_some();
             let key: CellKey =
                 codec::decode(KEY_KIND, &key_bytes).map_err(|e| StateMachineError(format!("a key: {e}")))?;
             // A key must have only one encoding. Otherwise a cell could occur twice.
-            if encoded(codec::encode(KEY_KIND, &key)) != key_bytes {
+            if expect_encoded(codec::encode(KEY_KIND, &key)) != key_bytes {
                 return Err(StateMachineError(format!(
                     "the cell {key:?} is stored under another form of its key"
                 )));
@@ -154,9 +159,9 @@ impl StateMachine for Replica {
                 state.restore_cell(key, cell).map_err(|e| StateMachineError(e.to_string()))?;
             }
         }
-        present.for_each(|(_, gone)| state.remove_user_cell(&gone));
-        let checkpoints = CheckpointHistory::from_here_on();
-        Ok(Self { state: Arc::new(state), sums, written: self.written, checkpoints })
+        existing.for_each(|(_, removed)| state.remove_user_cell(&removed));
+        let checkpoints = CheckpointHistory::for_restored_state();
+        Ok(Self { state: Arc::new(state), sums, written_bytes: self.written_bytes, checkpoints })
     }
 
     fn cells(&self) -> Box<dyn Iterator<Item = (Vec<u8>, Vec<u8>)> + Send + '_> {
@@ -167,12 +172,12 @@ impl StateMachine for Replica {
         self.sums.digest
     }
 
-    fn format(&self) -> u32 {
+    fn format_version(&self) -> u32 {
         self.state.level().number()
     }
 
     fn apply(&mut self, position: CommandPosition, batch: CommandBatch) -> BatchOutcomes {
-        self.checkpoints.reach(position.index, self.sums.digest);
+        self.checkpoints.advance_to(position.index, self.sums.digest);
         let before = Arc::clone(&self.state);
         let state = Arc::make_mut(&mut self.state);
         let mut outcomes = Vec::with_capacity(batch.0.len());
@@ -183,19 +188,19 @@ impl StateMachine for Replica {
             touched.extend(applied.touched);
         }
         for cell_key in touched {
-            let key = encoded(codec::encode(KEY_KIND, &cell_key));
+            let key = expect_encoded(codec::encode(KEY_KIND, &cell_key));
             if let Some(old) = cell_bytes(&before, &cell_key) {
                 self.sums.remove(&key, &old);
             }
             if let Some(new) = cell_bytes(state, &cell_key) {
                 self.sums.add(&key, &new);
-                self.written += (key.len() + new.len()) as u64;
+                self.written_bytes += (key.len() + new.len()) as u64;
             }
         }
         BatchOutcomes(outcomes)
     }
 
-    fn blank() -> BatchOutcomes {
+    fn blank_outcome() -> BatchOutcomes {
         BatchOutcomes(Vec::new())
     }
 }
@@ -255,14 +260,14 @@ mod tests {
     #[test]
     fn the_digest_is_that_of_the_cells_after_each_entry_and_after_a_restore() {
         let mut replica = Replica::empty();
-        assert_eq!(replica.digest(), CellsDigest::of(replica.cells()));
+        assert_eq!(replica.digest(), CellsDigest::from_cells(replica.cells()));
         for index in 1..200 {
             let commands = (0..index % 3 + 1).map(|n| {
                 let number = index * 10 + n;
                 command(number, if index == 1 { create() } else { some_action(number) })
             });
             replica.apply(CommandPosition { term: 1, index }, CommandBatch(commands.collect()));
-            assert_eq!(replica.digest(), CellsDigest::of(replica.cells()), "entry {index}");
+            assert_eq!(replica.digest(), CellsDigest::from_cells(replica.cells()), "entry {index}");
         }
         let restored = Replica::empty().restore(replica.cells()).unwrap();
         assert_eq!(restored.digest(), replica.digest());
@@ -334,8 +339,8 @@ mod tests {
             "else this tests nothing"
         );
         let cell = codec::encode(CELL_KIND, &StateCell::Totals(RealmCounters::default())).unwrap();
-        let own = codec::encode(KEY_KIND, &CellKey::Totals).unwrap();
-        assert!(Replica::empty().restore([(own, cell.clone())].into_iter()).is_ok());
+        let existing_key = codec::encode(KEY_KIND, &CellKey::Totals).unwrap();
+        assert!(Replica::empty().restore([(existing_key, cell.clone())].into_iter()).is_ok());
         assert!(Replica::empty().restore([(longer, cell)].into_iter()).is_err());
     }
 }

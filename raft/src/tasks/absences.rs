@@ -25,7 +25,7 @@ pub(crate) enum AbsenceEvent {
 #[derive(Debug)]
 struct MemberAbsence {
     since: Instant,
-    told: Option<Instant>,
+    logged_at: Option<Instant>,
 }
 
 #[derive(Debug, Default)]
@@ -34,34 +34,34 @@ pub(crate) struct AbsenceTracker(BTreeMap<NodeId, MemberAbsence>);
 impl AbsenceTracker {
     /// Records which members answered, and returns the changes to log. Members that were not asked have left the
     /// cluster.
-    pub(crate) fn note(
+    pub(crate) fn record_round(
         &mut self,
         now: Instant,
-        answers: &BTreeMap<NodeId, bool>,
+        responsive: &BTreeMap<NodeId, bool>,
     ) -> Vec<(NodeId, AbsenceEvent)> {
-        self.0.retain(|node, _| answers.contains_key(node));
-        answers
+        self.0.retain(|node, _| responsive.contains_key(node));
+        responsive
             .iter()
-            .filter_map(|(node, answered)| Some((*node, self.news(*node, now, *answered)?)))
+            .filter_map(|(node, responded)| Some((*node, self.record_member(*node, now, *responded)?)))
             .collect()
     }
 
-    fn news(&mut self, node: NodeId, now: Instant, answered: bool) -> Option<AbsenceEvent> {
-        let away = |absence: &MemberAbsence| now.saturating_duration_since(absence.since);
-        if answered {
+    fn record_member(&mut self, node: NodeId, now: Instant, responded: bool) -> Option<AbsenceEvent> {
+        let absent_for = |absence: &MemberAbsence| now.saturating_duration_since(absence.since);
+        if responded {
             let absence = self.0.remove(&node)?;
-            return absence.told.map(|_| AbsenceEvent::Recovered(away(&absence)));
+            return absence.logged_at.map(|_| AbsenceEvent::Recovered(absent_for(&absence)));
         }
-        let absence = self.0.entry(node).or_insert(MemberAbsence { since: now, told: None });
-        let news = match absence.told {
-            None if away(absence) >= MISSING_THRESHOLD => AbsenceEvent::Missing,
-            Some(told) if now.saturating_duration_since(told) >= REMINDER_INTERVAL => {
-                AbsenceEvent::StillMissing(away(absence))
+        let absence = self.0.entry(node).or_insert(MemberAbsence { since: now, logged_at: None });
+        let event = match absence.logged_at {
+            None if absent_for(absence) >= MISSING_THRESHOLD => AbsenceEvent::Missing,
+            Some(logged_at) if now.saturating_duration_since(logged_at) >= REMINDER_INTERVAL => {
+                AbsenceEvent::StillMissing(absent_for(absence))
             }
             _ => return None,
         };
-        absence.told = Some(now);
-        Some(news)
+        absence.logged_at = Some(now);
+        Some(event)
     }
 }
 
@@ -71,36 +71,40 @@ mod tests {
 
     const NODE: NodeId = NodeId(3);
 
-    fn heard(answers: bool) -> BTreeMap<NodeId, bool> {
-        BTreeMap::from([(NodeId(1), true), (NODE, answers)])
+    fn heard(responsive: bool) -> BTreeMap<NodeId, bool> {
+        BTreeMap::from([(NodeId(1), true), (NODE, responsive)])
     }
 
     #[test]
     fn a_day_without_a_node_is_a_handful_of_lines_and_its_return_is_one() {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let mut absences = AbsenceTracker::default();
-        let looks = (0..24 * 60 * 60).step_by(5).map(|second| begun + Duration::from_secs(second));
-        let told: Vec<_> = looks.flat_map(|now| absences.note(now, &heard(false))).collect();
+        let looks = (0..24 * 60 * 60).step_by(5).map(|second| started_at + Duration::from_secs(second));
+        let reports: Vec<_> = looks.flat_map(|now| absences.record_round(now, &heard(false))).collect();
         let hours = |hours: u64| Duration::from_secs(hours * 60 * 60);
-        assert_eq!(told[0], (NODE, AbsenceEvent::Missing));
-        assert_eq!(told.len(), 4, "{told:?}");
-        let day = begun + hours(24);
-        assert_eq!(absences.note(day, &heard(true)), [(NODE, AbsenceEvent::Recovered(hours(24)))]);
-        assert_eq!(absences.note(day, &heard(true)), []);
+        assert_eq!(reports[0], (NODE, AbsenceEvent::Missing));
+        assert_eq!(reports.len(), 4, "{reports:?}");
+        let day = started_at + hours(24);
+        assert_eq!(absences.record_round(day, &heard(true)), [(NODE, AbsenceEvent::Recovered(hours(24)))]);
+        assert_eq!(absences.record_round(day, &heard(true)), []);
     }
 
     #[test]
     fn one_answer_that_came_late_and_a_node_that_was_removed_are_no_news() {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let mut absences = AbsenceTracker::default();
-        assert_eq!(absences.note(begun, &heard(false)), []);
-        assert_eq!(absences.note(begun + MISSING_THRESHOLD, &heard(true)), []);
-        assert_eq!(absences.note(begun + MISSING_THRESHOLD, &heard(false)), [], "it starts again");
+        assert_eq!(absences.record_round(started_at, &heard(false)), []);
+        assert_eq!(absences.record_round(started_at + MISSING_THRESHOLD, &heard(true)), []);
         assert_eq!(
-            absences.note(begun + 2 * MISSING_THRESHOLD, &heard(false)),
+            absences.record_round(started_at + MISSING_THRESHOLD, &heard(false)),
+            [],
+            "it starts again"
+        );
+        assert_eq!(
+            absences.record_round(started_at + 2 * MISSING_THRESHOLD, &heard(false)),
             [(NODE, AbsenceEvent::Missing)]
         );
-        assert_eq!(absences.note(begun + 3 * MISSING_THRESHOLD, &BTreeMap::new()), []);
-        assert_eq!(absences.note(begun + 4 * MISSING_THRESHOLD, &heard(true)), []);
+        assert_eq!(absences.record_round(started_at + 3 * MISSING_THRESHOLD, &BTreeMap::new()), []);
+        assert_eq!(absences.record_round(started_at + 4 * MISSING_THRESHOLD, &heard(true)), []);
     }
 }

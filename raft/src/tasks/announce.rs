@@ -26,39 +26,45 @@ pub(crate) async fn run(member: Weak<Member>, address: HostPort) {
     loop {
         sleep(POLL_INTERVAL).await;
         let Some(member) = member.upgrade() else { return };
-        let moved = member.state().instance(member.node).is_some_and(|own| {
-            own.is_active() && own.role != NodeRole::DmzLearner && own.cluster_address != address.as_str()
+        let moved = member.state().instance(member.node).is_some_and(|instance| {
+            instance.is_active()
+                && instance.role != NodeRole::DmzLearner
+                && instance.cluster_address != address.as_str()
         });
         if moved {
-            member.announce(&address).await;
+            member.announce_address(&address).await;
         }
     }
 }
 
 impl Member {
-    async fn announce(&self, address: &HostPort) {
+    async fn announce_address(&self, address: &HostPort) {
         let others: Vec<_> = self.voters().into_iter().filter(|voter| *voter != self.node.0).collect();
-        if others.is_empty() && self.leads() {
+        if others.is_empty() && self.is_leader() {
             let node = self.node;
             let change = MembershipChange::Move { node, to: address.clone(), actor: Actor::Realm };
-            return told(&Ok(self.change_here(change).await));
+            return log_response(&Ok(self.change_as_leader(change).await));
         }
         for voter in others.into_iter().map(NodeId) {
-            let Some(at) = self.address_of(voter) else { continue };
+            let Some(voter_address) = self.address_of(voter) else { continue };
             let announcement = AddressAnnouncement(address.clone());
-            let answer =
-                self.peer(voter, at).ask(PeerRequestKind::Announce, &announcement, RESPONSE_TIMEOUT).await;
-            told(&answer);
-            if matches!(answer, Ok(MembershipResponse::Done(_))) {
+            let response = self
+                .peer(voter, voter_address)
+                .send(PeerRequestKind::Announce, &announcement, RESPONSE_TIMEOUT)
+                .await;
+            log_response(&response);
+            if matches!(response, Ok(MembershipResponse::Done(_))) {
                 return;
             }
         }
     }
 }
 
-fn told(answer: &Result<MembershipResponse, PeerError>) {
-    match answer {
+fn log_response(response: &Result<MembershipResponse, PeerError>) {
+    match response {
         Ok(MembershipResponse::Done(_)) => tracing::info!("the realm has recorded this node's new address"),
-        answer => tracing::warn!(?answer, "the realm has not recorded this node's new address yet"),
+        response => {
+            tracing::warn!(answer = ?response, "the realm has not recorded this node's new address yet")
+        }
     }
 }

@@ -36,7 +36,7 @@ const SAVE_INTERVAL: Duration = Duration::from_millis(500);
 /// What a round found out about a member.
 struct PeerObservation {
     /// How far this member's clock is ahead of the other one, in milliseconds.
-    ahead: i64,
+    offset_ms: i64,
     digests: StateDigests,
 }
 
@@ -45,26 +45,26 @@ pub(crate) async fn run(member: Weak<Member>) {
     let mut undecided = 0;
     let mut absences = AbsenceTracker::default();
     loop {
-        let Some(pause) = member.upgrade().map(|member| member.pause_between_rounds()) else { return };
+        let Some(pause) = member.upgrade().map(|member| member.round_interval()) else { return };
         sleep(pause).await;
         let Some(member) = member.upgrade() else { return };
-        let (asked, others) = futures::join!(member.ask_all(), member.ask_learners());
-        let answers = asked.iter().map(|(node, heard)| (*node, heard.is_ok()));
-        let answers: BTreeMap<_, _> =
-            others.iter().map(|(node, told)| (*node, told.is_ok())).chain(answers).collect();
-        for (node, news) in absences.note(Instant::now(), &answers) {
-            let failed = asked.get(&node).and_then(|heard| heard.as_ref().err());
-            let failed = failed.or_else(|| others.get(&node).and_then(|told| told.as_ref().err()));
-            member.log_news(node, news, failed.map_or("", String::as_str));
+        let (voters, learners) = futures::join!(member.query_voters(), member.ping_learners());
+        let responsive = voters.iter().map(|(node, observed)| (*node, observed.is_ok()));
+        let responsive: BTreeMap<_, _> =
+            learners.iter().map(|(node, response)| (*node, response.is_ok())).chain(responsive).collect();
+        for (node, event) in absences.record_round(Instant::now(), &responsive) {
+            let failed = voters.get(&node).and_then(|observed| observed.as_ref().err());
+            let failed = failed.or_else(|| learners.get(&node).and_then(|response| response.as_ref().err()));
+            member.log_absence(node, event, failed.map_or("", String::as_str));
         }
-        member.integrity.answers.send_replace(answers);
-        let heard: BTreeMap<_, _> =
-            asked.into_iter().filter_map(|(node, heard)| Some((node, heard.ok()?))).collect();
-        member.compare_clocks(&heard).await;
-        let said = heard.into_iter().map(|(node, told)| (node, told.digests)).collect();
-        let verdict = member.judge(&said, undecided >= MAX_UNDECIDED_ROUNDS);
+        member.integrity.responsive.send_replace(responsive);
+        let observed: BTreeMap<_, _> =
+            voters.into_iter().filter_map(|(node, observed)| Some((node, observed.ok()?))).collect();
+        member.compare_clocks(&observed).await;
+        let reported = observed.into_iter().map(|(node, response)| (node, response.digests)).collect();
+        let verdict = member.compare_digests(&reported, undecided >= MAX_UNDECIDED_ROUNDS);
         if verdict.agreed.is_some() {
-            let _changed = member.integrity.checked.send_if_modified(|checked| {
+            let _changed = member.integrity.verified_index.send_if_modified(|checked| {
                 let grown = verdict.agreed > *checked;
                 *checked = (*checked).max(verdict.agreed);
                 grown
@@ -83,19 +83,19 @@ pub(crate) async fn run(member: Weak<Member>) {
             }
             None => 0,
         };
-        if let Some(finding) = verdict.wrong {
-            member.leave(&finding, verdict.agreed, &said).await;
+        if let Some(finding) = verdict.mismatch {
+            member.leave_as_diverged(&finding, verdict.agreed, &reported).await;
             return;
         }
     }
 }
 
 /// Saves observations about the other members, as long as the member lives.
-pub(crate) async fn take_notes(member: Weak<Member>) {
+pub(crate) async fn save_witnesses(member: Weak<Member>) {
     loop {
         sleep(SAVE_INTERVAL).await;
         let Some(member) = member.upgrade() else { return };
-        if let Err(error) = member.integrity.books.note(member.integrity.witnesses()).await {
+        if let Err(error) = member.integrity.store.save_witnesses(member.integrity.witnesses()).await {
             tracing::warn!(%error, "cannot save what this node knows about the other nodes");
         }
     }
@@ -118,84 +118,84 @@ impl Member {
         }
     }
 
-    fn log_news(&self, node: NodeId, news: AbsenceEvent, reason: &str) {
+    fn log_absence(&self, node: NodeId, event: AbsenceEvent, reason: &str) {
         let name = self.state().instance(node).map(|instance| instance.name.clone()).unwrap_or_default();
         let name = name.as_str();
-        match news {
+        match event {
             AbsenceEvent::Missing => tracing::warn!(%node, name, reason, "a node does not answer"),
-            AbsenceEvent::StillMissing(away) => {
-                tracing::warn!(%node, name, reason, hours = away.as_secs() / 3600, "a node still does not answer")
+            AbsenceEvent::StillMissing(absent_for) => {
+                tracing::warn!(%node, name, reason, hours = absent_for.as_secs() / 3600, "a node still does not answer")
             }
-            AbsenceEvent::Recovered(away) => {
-                tracing::info!(%node, name, seconds = away.as_secs(), "a node answers again")
+            AbsenceEvent::Recovered(absent_for) => {
+                tracing::info!(%node, name, seconds = absent_for.as_secs(), "a node answers again")
             }
         }
     }
 
     /// Whether each member without a vote answers, or why it cannot be reached. Only voters ask, because other
     /// members may not be able to reach them.
-    async fn ask_learners(&self) -> BTreeMap<NodeId, Result<(), String>> {
+    async fn ping_learners(&self) -> BTreeMap<NodeId, Result<(), String>> {
         let members: Vec<(NodeId, String)> = {
             let metrics = self.metrics.borrow();
             let membership = metrics.membership_config.membership();
             let voters: BTreeSet<u64> = membership.voter_ids().collect();
-            let asked =
+            let targets =
                 membership.nodes().filter(|(id, _)| voters.contains(&self.node.0) && !voters.contains(id));
-            asked.map(|(id, info)| (NodeId(*id), info.cluster_address.clone())).collect()
+            targets.map(|(id, info)| (NodeId(*id), info.cluster_address.clone())).collect()
         };
-        let ask = |(node, address): (NodeId, String)| async move {
-            let told =
+        let query = |(node, address): (NodeId, String)| async move {
+            let response =
                 self.peers.call(node, &address, PeerRequestKind::Ping, Bytes::new(), RESPONSE_TIMEOUT).await;
-            (node, told.map(drop).map_err(|error| error.to_string()))
+            (node, response.map(drop).map_err(|error| error.to_string()))
         };
-        join_all(members.into_iter().map(ask)).await.into_iter().collect()
+        join_all(members.into_iter().map(query)).await.into_iter().collect()
     }
 
     /// The answers of all voters, including this member, or the reasons why they did not answer.
-    async fn ask_all(&self) -> BTreeMap<NodeId, Result<PeerObservation, String>> {
+    async fn query_voters(&self) -> BTreeMap<NodeId, Result<PeerObservation, String>> {
         let members: Vec<(NodeId, String)> = {
             let metrics = self.metrics.borrow();
             let membership = metrics.membership_config.membership();
             let voters: BTreeSet<u64> = membership.voter_ids().collect();
-            let asked = membership.nodes().filter(|(id, _)| voters.contains(id) || **id == self.node.0);
-            asked.map(|(id, info)| (NodeId(*id), info.cluster_address.clone())).collect()
+            let targets = membership.nodes().filter(|(id, _)| voters.contains(id) || **id == self.node.0);
+            targets.map(|(id, info)| (NodeId(*id), info.cluster_address.clone())).collect()
         };
-        let ask = |(node, address): (NodeId, String)| async move {
+        let query = |(node, address): (NodeId, String)| async move {
             if node == self.node {
-                return (node, Ok(PeerObservation { ahead: 0, digests: self.digests() }));
+                return (node, Ok(PeerObservation { offset_ms: 0, digests: self.digests() }));
             }
             let sent = Instant::now();
-            let told = self
+            let response = self
                 .peer(node, address)
-                .ask::<_, DigestReport>(PeerRequestKind::Digests, &EmptyMessage, RESPONSE_TIMEOUT)
+                .send::<_, DigestReport>(PeerRequestKind::Digests, &EmptyMessage, RESPONSE_TIMEOUT)
                 .await;
-            let heard = told.map(|told| {
-                let ahead = clock::ahead(self.clock.now(), sent.elapsed(), told.at);
-                PeerObservation { ahead, digests: told.digests }
+            let observed = response.map(|response| {
+                let offset_ms = clock::estimate_offset_ms(self.clock.now(), sent.elapsed(), response.at);
+                PeerObservation { offset_ms, digests: response.digests }
             });
-            (node, heard.map_err(|error| error.to_string()))
+            (node, observed.map_err(|error| error.to_string()))
         };
-        join_all(members.into_iter().map(ask)).await.into_iter().collect()
+        join_all(members.into_iter().map(query)).await.into_iter().collect()
     }
 
-    fn pause_between_rounds(&self) -> Duration {
+    fn round_interval(&self) -> Duration {
         let compared = self.integrity.clock.borrow().compared;
         self.tuning.heartbeat * if compared { HEARTBEATS_PER_ROUND } else { 1 }
     }
 
     /// While this member's clock is the wrong one, it gives up leadership and starts no elections.
-    async fn compare_clocks(&self, heard: &BTreeMap<NodeId, PeerObservation>) {
+    async fn compare_clocks(&self, observed: &BTreeMap<NodeId, PeerObservation>) {
         let voters = self.voters();
-        let others = heard.iter().filter(|(node, _)| **node != self.node && voters.contains(&node.0));
+        let others = observed.iter().filter(|(node, _)| **node != self.node && voters.contains(&node.0));
         let before = *self.integrity.clock.borrow();
-        let now = if voters.len() == 1 && voters.contains(&self.node.0) {
-            ClockStatus::of_the_only_voter()
+        let current = if voters.len() == 1 && voters.contains(&self.node.0) {
+            ClockStatus::for_only_voter()
         } else {
-            before.after(others.map(|(_, heard)| heard.ahead).collect())
+            before.after_round(others.map(|(_, observed)| observed.offset_ms).collect())
         };
-        self.integrity.clock.send_replace(now);
-        let ahead_ms = now.offset_ms.unwrap_or(0);
-        match (before.fit, now.fit) {
+        self.integrity.clock.send_replace(current);
+        let ahead_ms = current.offset_ms.unwrap_or(0);
+        match (before.is_in_sync, current.is_in_sync) {
             (true, false) => tracing::error!(
                 code = %ErrorCode::ClockSkew, ahead_ms,
                 "this node's clock is too far from the majority's; it will not lead until its clock is set right"
@@ -203,33 +203,33 @@ impl Member {
             (false, true) => tracing::info!(ahead_ms, "this node's clock is right again"),
             _ => {}
         }
-        if !now.fit && self.leads() {
+        if !current.is_in_sync && self.is_leader() {
             self.give_up_leadership().await;
         }
     }
 
-    fn judge(&self, said: &BTreeMap<NodeId, StateDigests>, patience_is_over: bool) -> DigestVerdict {
-        let Some(digests) = said.get(&self.node) else { return DigestVerdict::default() };
+    fn compare_digests(&self, reported: &BTreeMap<NodeId, StateDigests>, must_decide: bool) -> DigestVerdict {
+        let Some(digests) = reported.get(&self.node) else { return DigestVerdict::default() };
         let voters = self.voters().into_iter().map(NodeId).collect();
         let leader = self.leadership.borrow().leader;
-        let court = DigestComparison {
-            own: self.node,
+        let comparison = DigestComparison {
+            local_node: self.node,
             digests,
             voters: &voters,
             leader,
-            heard: said,
-            patience_is_over,
+            reported,
+            must_decide,
         };
-        court.judge()
+        comparison.evaluate()
     }
 
     /// Leaves the cluster for good: stops serving, collects the evidence, records the reason durably and transfers
     /// leadership.
-    async fn leave(
+    async fn leave_as_diverged(
         &self,
         finding: &DigestMismatch,
         agreed: Option<u64>,
-        said: &BTreeMap<NodeId, StateDigests>,
+        reported: &BTreeMap<NodeId, StateDigests>,
     ) {
         let DigestMismatch { index, ours, theirs } = finding;
         tracing::error!(
@@ -238,19 +238,19 @@ impl Member {
         );
         self.integrity.stop_serving();
         let last = self.metrics.borrow().last_log_index.unwrap_or(0);
-        let log = self.integrity.books.tail(agreed.unwrap_or(0), last).await;
+        let log = self.integrity.store.read_log_tail(agreed.unwrap_or(0), last).await;
         let replica = self.published.borrow().machine.clone();
         self.integrity.evidence.send_replace(Some(Arc::new(DivergenceEvidence::new(
-            self.node, finding, agreed, said, log, replica,
+            self.node, finding, agreed, reported, log, replica,
         ))));
-        if matches!(self.lead(), LeaderLocation::Local) {
+        if matches!(self.leader_location(), LeaderLocation::Local) {
             self.give_up_leadership().await;
         }
-        self.condemn(ExpulsionReason::Diverged(*index)).await;
+        self.expel_self(ExpulsionReason::Diverged(*index)).await;
     }
 
     async fn give_up_leadership(&self) {
-        match timeout(TRANSFER_TIMEOUT, self.hand_over(None)).await {
+        match timeout(TRANSFER_TIMEOUT, self.transfer_leadership(None)).await {
             Ok(Ok(leader)) => tracing::info!(%leader, "transferred leadership"),
             Ok(Err(error)) => tracing::warn!(%error, "could not transfer leadership"),
             Err(_) => tracing::warn!("could not transfer leadership in time"),
@@ -258,14 +258,14 @@ impl Member {
     }
 
     /// Records durably that this member must not take part again.
-    pub(crate) async fn condemn(&self, standing: ExpulsionReason) {
+    pub(crate) async fn expel_self(&self, reason: ExpulsionReason) {
         self.integrity.stop_serving();
-        if let Err(error) = self.integrity.books.condemn(standing).await {
+        if let Err(error) = self.integrity.store.save_expulsion(reason).await {
             tracing::error!(
-                %error, ?standing,
+                %error, standing = ?reason,
                 "cannot record that this node must not start again; do not start it with this data directory"
             );
         }
-        self.integrity.condemned.send_replace(Some(standing));
+        self.integrity.expulsion.send_replace(Some(reason));
     }
 }

@@ -20,23 +20,23 @@ pub(crate) async fn run(member: Weak<Member>) {
         let voters = member.voters();
         let state = member.state();
         // A learner may be unable to reach other learners.
-        let is_asked = |node: &NodeId| {
+        let is_target = |node: &NodeId| {
             *node != member.node && (voters.contains(&member.node.0) || voters.contains(&node.0))
         };
-        let asked = state.instances().map(|instance| instance.id).filter(is_asked);
-        join_all(asked.map(|node| member.ask_engine(node))).await;
+        let targets = state.instances().map(|instance| instance.id).filter(is_target);
+        join_all(targets.map(|node| member.query_engine(node))).await;
         drop((member, state));
         sleep(POLL_INTERVAL).await;
     }
 }
 
 impl Member {
-    async fn ask_engine(&self, node: NodeId) {
+    async fn query_engine(&self, node: NodeId) {
         let Some(address) = self.address_of(node) else { return };
-        if let Ok(answer) =
+        if let Ok(response) =
             self.peers.call(node, &address, PeerRequestKind::Ping, Bytes::new(), POLL_INTERVAL).await
         {
-            let engine = str::from_utf8(&answer).ok().and_then(|name| name.parse().ok());
+            let engine = str::from_utf8(&response).ok().and_then(|name| name.parse().ok());
             self.engines.send_modify(|engines| {
                 engines.insert(node, engine);
             });

@@ -15,23 +15,26 @@ const MAX_OBSERVATION_GAP: Duration = Duration::from_secs(10);
 /// Since when each member has been in one state without interruption.
 #[derive(Debug, Default)]
 struct MemberTimers {
-    looked: Option<Instant>,
+    observed_at: Option<Instant>,
     members: BTreeMap<NodeId, Instant>,
 }
 
 impl MemberTimers {
-    fn observe(&mut self, now: Instant, seen: &BTreeSet<NodeId>) {
-        if self.looked.is_none_or(|looked| now.saturating_duration_since(looked) > MAX_OBSERVATION_GAP) {
+    fn observe(&mut self, now: Instant, nodes: &BTreeSet<NodeId>) {
+        if self
+            .observed_at
+            .is_none_or(|observed_at| now.saturating_duration_since(observed_at) > MAX_OBSERVATION_GAP)
+        {
             self.members.clear();
         }
-        self.looked = Some(now);
-        self.members.retain(|member, _| seen.contains(member));
-        for member in seen {
+        self.observed_at = Some(now);
+        self.members.retain(|member, _| nodes.contains(member));
+        for member in nodes {
             self.members.entry(*member).or_insert(now);
         }
     }
 
-    fn span(&self, member: NodeId, now: Instant) -> Option<Duration> {
+    fn elapsed(&self, member: NodeId, now: Instant) -> Option<Duration> {
         self.members.get(&member).map(|since| now.saturating_duration_since(*since))
     }
 }
@@ -40,37 +43,42 @@ impl MemberTimers {
 #[derive(Debug, Default)]
 pub(crate) struct FailureDetector {
     term: u64,
-    kept_up: MemberTimers,
+    caught_up: MemberTimers,
     silent: MemberTimers,
 }
 
 impl FailureDetector {
     /// Starts again for a new term.
-    pub(crate) fn lead(&mut self, term: u64) {
+    pub(crate) fn set_term(&mut self, term: u64) {
         if self.term != term {
             *self = Self { term, ..Self::default() };
         }
     }
 
     /// Records the members that are close to the leader's log now.
-    pub(crate) fn keep_up(&mut self, now: Instant, seen: &BTreeSet<NodeId>) {
-        self.kept_up.observe(now, seen);
+    pub(crate) fn record_caught_up(&mut self, now: Instant, nodes: &BTreeSet<NodeId>) {
+        self.caught_up.observe(now, nodes);
     }
 
     /// Records the members that do not answer now.
-    pub(crate) fn fall_silent(&mut self, now: Instant, seen: &BTreeSet<NodeId>) {
-        self.silent.observe(now, seen);
+    pub(crate) fn record_silent(&mut self, now: Instant, nodes: &BTreeSet<NodeId>) {
+        self.silent.observe(now, nodes);
     }
 
     /// Whether a member has been close to the log without interruption for at least this long.
-    pub(crate) fn is_stable(&self, member: NodeId, now: Instant, least: Duration) -> bool {
-        self.kept_up.span(member, now).is_some_and(|span| span >= least)
+    pub(crate) fn is_stable(&self, member: NodeId, now: Instant, min_duration: Duration) -> bool {
+        self.caught_up.elapsed(member, now).is_some_and(|span| span >= min_duration)
     }
 
     /// The one of these members that has been silent longest, if that is at least this long.
-    pub(crate) fn dead(&self, now: Instant, least: Duration, of: &BTreeSet<NodeId>) -> Option<NodeId> {
-        let silent = of.iter().filter_map(|node| Some((self.silent.span(*node, now)?, *node)));
-        silent.max().filter(|(span, _)| *span >= least).map(|(_, node)| node)
+    pub(crate) fn find_dead(
+        &self,
+        now: Instant,
+        min_duration: Duration,
+        candidates: &BTreeSet<NodeId>,
+    ) -> Option<NodeId> {
+        let silent = candidates.iter().filter_map(|node| Some((self.silent.elapsed(*node, now)?, *node)));
+        silent.max().filter(|(span, _)| *span >= min_duration).map(|(_, node)| node)
     }
 }
 
@@ -78,7 +86,7 @@ impl FailureDetector {
 mod tests {
     use super::*;
 
-    const LEAST: Duration = Duration::from_secs(5);
+    const MIN_DURATION: Duration = Duration::from_secs(5);
 
     fn nodes(ids: &[u64]) -> BTreeSet<NodeId> {
         ids.iter().copied().map(NodeId).collect()
@@ -89,13 +97,13 @@ mod tests {
     }
 
     #[test]
-    fn only_who_keeps_up_all_the_time_is_stable() {
-        let begun = Instant::now();
+    fn only_continuously_current_nodes_are_stable() {
+        let started_at = Instant::now();
         let mut detector = FailureDetector::default();
         for (at, seen) in [(0, &[4, 5][..]), (2, &[4]), (4, &[4, 5]), (5, &[4, 5])] {
-            detector.keep_up(begun + seconds(at), &nodes(seen));
+            detector.record_caught_up(started_at + seconds(at), &nodes(seen));
         }
-        let stable = |node, at| detector.is_stable(NodeId(node), begun + seconds(at), LEAST);
+        let stable = |node, at| detector.is_stable(NodeId(node), started_at + seconds(at), MIN_DURATION);
         assert!(stable(4, 5) && !stable(4, 4), "counted from the first observation");
         assert!(!stable(5, 5) && stable(5, 9), "it fell behind in between");
         assert!(!stable(6, 9), "it was never seen to keep up");
@@ -103,28 +111,34 @@ mod tests {
 
     #[test]
     fn a_new_term_and_a_leader_that_was_held_up_begin_anew() {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let mut detector = FailureDetector::default();
-        detector.lead(1);
-        detector.keep_up(begun, &nodes(&[4]));
-        detector.lead(1);
-        assert!(detector.is_stable(NodeId(4), begun + LEAST, LEAST));
-        detector.lead(2);
-        assert!(!detector.is_stable(NodeId(4), begun + LEAST, LEAST));
-        detector.fall_silent(begun, &nodes(&[4]));
-        let late = begun + MAX_OBSERVATION_GAP + seconds(1);
-        detector.fall_silent(late, &nodes(&[4]));
-        assert_eq!(detector.dead(late, LEAST, &nodes(&[3, 4])), None, "nothing was observed in between");
-        assert_eq!(detector.dead(late + LEAST, LEAST, &nodes(&[3, 4])), Some(NodeId(4)));
+        detector.set_term(1);
+        detector.record_caught_up(started_at, &nodes(&[4]));
+        detector.set_term(1);
+        assert!(detector.is_stable(NodeId(4), started_at + MIN_DURATION, MIN_DURATION));
+        detector.set_term(2);
+        assert!(!detector.is_stable(NodeId(4), started_at + MIN_DURATION, MIN_DURATION));
+        detector.record_silent(started_at, &nodes(&[4]));
+        let late = started_at + MAX_OBSERVATION_GAP + seconds(1);
+        detector.record_silent(late, &nodes(&[4]));
+        assert_eq!(
+            detector.find_dead(late, MIN_DURATION, &nodes(&[3, 4])),
+            None,
+            "nothing was observed in between"
+        );
+        assert_eq!(detector.find_dead(late + MIN_DURATION, MIN_DURATION, &nodes(&[3, 4])), Some(NodeId(4)));
     }
 
     #[test]
-    fn the_one_that_is_silent_longest_is_dead_after_its_time() {
-        let begun = Instant::now();
+    fn first_silent_node_is_dead_after_the_timeout() {
+        let started_at = Instant::now();
         let mut detector = FailureDetector::default();
-        detector.fall_silent(begun, &nodes(&[4]));
-        detector.fall_silent(begun + seconds(1), &nodes(&[2, 4]));
-        let dead = |at, of: &[u64]| detector.dead(begun + seconds(at), LEAST, &nodes(of));
+        detector.record_silent(started_at, &nodes(&[4]));
+        detector.record_silent(started_at + seconds(1), &nodes(&[2, 4]));
+        let dead = |at, candidates: &[u64]| {
+            detector.find_dead(started_at + seconds(at), MIN_DURATION, &nodes(candidates))
+        };
         assert_eq!(dead(4, &[1, 2, 3, 4]), None);
         assert_eq!(dead(9, &[1, 2, 3, 4]), Some(NodeId(4)));
         assert_eq!(dead(9, &[1, 2, 3, 5]), Some(NodeId(2)));

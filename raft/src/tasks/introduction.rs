@@ -25,39 +25,41 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Introduces this member until every voter has answered, as long as the member lives.
 pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest) {
-    let (mut roster, mut welcomed) = match member.upgrade() {
+    let (mut members, mut welcomed) = match member.upgrade() {
         Some(member) => {
-            let by_log =
-                member.raft.with_raft_state(|state| MemberList::of(state.membership_state.effective())).await;
-            let Ok(mut roster) = by_log else { return };
-            match member.integrity.books.roster().await {
-                Ok(Some(told)) => _ = roster.learn(told),
+            let from_log = member
+                .raft
+                .with_raft_state(|state| MemberList::from_membership(state.membership_state.effective()))
+                .await;
+            let Ok(mut members) = from_log else { return };
+            match member.integrity.store.load_member_list().await {
+                Ok(Some(received)) => _ = members.update_if_newer(received),
                 Ok(None) => {}
                 Err(error) => {
                     tracing::warn!(%error, "cannot read the saved list of members; using the one in the log")
                 }
             }
-            (roster, BTreeSet::from([member.node]))
+            (members, BTreeSet::from([member.node]))
         }
         None => return,
     };
-    let mut waiting = roster.voters_without(&welcomed);
+    let mut waiting = members.voters_without(&welcomed);
     loop {
         let Some(member) = member.upgrade() else { return };
-        member.integrity.gate().wait_for(&waiting);
-        if roster.is_majority(&welcomed) {
-            member.open();
+        member.integrity.gate().set_waiting(&waiting);
+        if members.is_majority(&welcomed) {
+            member.open_gate();
         }
         if waiting.is_empty() {
             return;
         }
-        let ask = |voter: NodeId| {
-            let peer = member.peer(voter, roster.address(voter));
+        let introduce = |voter: NodeId| {
+            let peer = member.peer(voter, members.address(voter));
             let introduction = &introduction;
             async move {
                 (
                     voter,
-                    peer.ask::<_, IntroductionResponse>(
+                    peer.send::<_, IntroductionResponse>(
                         PeerRequestKind::Introduce,
                         introduction,
                         RESPONSE_TIMEOUT,
@@ -66,26 +68,26 @@ pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest)
                 )
             }
         };
-        let asked = if member.integrity.gate().is_open() {
+        let targets = if member.integrity.gate().is_open() {
             waiting.clone()
         } else {
             // Only a voter that answers can tell that the silent ones were replaced, so each is asked in every round.
-            roster.voters_without(&BTreeSet::from([member.node]))
+            members.voters_without(&BTreeSet::from([member.node]))
         };
-        let answers = join_all(asked.into_iter().map(ask)).await;
+        let responses = join_all(targets.into_iter().map(introduce)).await;
         let mut learned = false;
-        for (voter, answer) in answers {
-            match answer {
-                Ok(Ok(told)) => {
+        for (voter, response) in responses {
+            match response {
+                Ok(Ok(received)) => {
                     welcomed.insert(voter);
-                    learned |= roster.learn(told);
+                    learned |= members.update_if_newer(received);
                 }
                 Ok(Err(objection)) => {
                     tracing::error!(
                         %voter, ?objection,
                         "this node's disk lacks data that it had confirmed to a voter: it is an old copy"
                     );
-                    member.condemn(ExpulsionReason::Outdated).await;
+                    member.expel_self(ExpulsionReason::Outdated).await;
                     return;
                 }
                 Err(error) => {
@@ -93,18 +95,18 @@ pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest)
                 }
             }
         }
-        if learned && let Err(error) = member.integrity.books.keep_roster(&roster).await {
+        if learned && let Err(error) = member.integrity.store.save_member_list(&members).await {
             tracing::warn!(%error, "cannot save the list of members");
         }
         if member.integrity.gate().is_open() {
             // Only silent voters are still asked, so its own log has to tell it that one of them is removed.
-            let Some(own) = member.roster().await else { return };
-            roster.learn(own);
+            let Some(local) = member.member_list().await else { return };
+            members.update_if_newer(local);
             // Since it takes part, it has confirmed more than its introduction says. So no further voters are asked.
-            let missing = roster.voters_without(&welcomed);
+            let missing = members.voters_without(&welcomed);
             waiting.retain(|voter| missing.contains(voter));
         } else {
-            waiting = roster.voters_without(&welcomed);
+            waiting = members.voters_without(&welcomed);
         }
         let pause = member.tuning.heartbeat;
         drop(member);
@@ -114,12 +116,15 @@ pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest)
 
 impl Member {
     /// The members of the realm, as far as this member knows for certain. `None` if it has stopped.
-    pub(crate) async fn roster(&self) -> Option<MemberList> {
-        self.raft.with_raft_state(|state| MemberList::of(state.membership_state.committed())).await.ok()
+    pub(crate) async fn member_list(&self) -> Option<MemberList> {
+        self.raft
+            .with_raft_state(|state| MemberList::from_membership(state.membership_state.committed()))
+            .await
+            .ok()
     }
 
     /// Lets this member take part.
-    fn open(&self) {
+    fn open_gate(&self) {
         if self.integrity.gate().open() {
             tracing::info!("the voters have confirmed this node's data; it takes part in the cluster");
         }

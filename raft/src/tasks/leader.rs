@@ -35,13 +35,13 @@ pub(crate) async fn run(member: Weak<Member>) {
         sleep(ROUND_INTERVAL).await;
         round = round.wrapping_add(1);
         let Some(member) = member.upgrade() else { return };
-        if !member.leads() || !member.has_quorum() {
+        if !member.is_leader() || !member.has_quorum() {
             continue;
         }
-        let Some(term) = member.informed_term() else { continue };
-        detector.lead(term);
-        let learners = member.learners_that_keep_up();
-        detector.keep_up(Instant::now(), &learners);
+        let Some(term) = member.established_term() else { continue };
+        detector.set_term(term);
+        let learners = member.caught_up_learners();
+        detector.record_caught_up(Instant::now(), &learners);
         if let Err(error) = member.update_membership(&detector).await {
             tracing::warn!(%error, "could not change the cluster's membership yet; trying again");
         }
@@ -50,7 +50,7 @@ pub(crate) async fn run(member: Weak<Member>) {
         {
             tracing::warn!(%error, "could not remove a node that has not answered for too long");
         }
-        let due = round.is_multiple_of(SWEEP_ROUNDS) && member.state().sweep_is_due(member.clock.now());
+        let due = round.is_multiple_of(SWEEP_ROUNDS) && member.state().is_sweep_due(member.clock.now());
         if due && let Err(error) = member.commit(Actor::Realm, Action::Sweep).await {
             tracing::warn!(%error, "could not commit the removal of expired records");
         }
@@ -58,7 +58,7 @@ pub(crate) async fn run(member: Weak<Member>) {
 }
 
 impl Member {
-    fn learners_that_keep_up(&self) -> BTreeSet<NodeId> {
+    fn caught_up_learners(&self) -> BTreeSet<NodeId> {
         let learners: Vec<NodeId> = {
             let metrics = self.metrics.borrow();
             metrics.membership_config.membership().learner_ids().map(NodeId).collect()
@@ -70,32 +70,32 @@ impl Member {
     /// others.
     async fn update_membership(&self, detector: &FailureDetector) -> Result<(), MembershipError> {
         if self.is_joint() {
-            return done(self.settle().await);
+            return into_result(self.finish_joint_change().await);
         }
         let state = self.state();
-        let mut failed = Ok(());
-        let wishes = state.instances().filter_map(|instance| self.next_change(instance, detector));
-        for change in wishes.chain(self.replaced(&state)) {
-            if change.removes() == Some(self.node) {
-                match self.successor().await {
-                    Some(successor) => return self.hand_over(Some(successor)).await.map(drop),
+        let mut result = Ok(());
+        let changes = state.instances().filter_map(|instance| self.next_change(instance, detector));
+        for change in changes.chain(self.replaced_node_removal(&state)) {
+            if change.removed_node() == Some(self.node) {
+                match self.find_successor().await {
+                    Some(successor) => return self.transfer_leadership(Some(successor)).await.map(drop),
                     None => continue,
                 }
             }
             tracing::info!(?change, "changing the cluster's membership");
-            match done(self.change_here(change).await) {
-                Ok(()) => return failed,
-                Err(error) => failed = failed.and(Err(error)),
+            match into_result(self.change_as_leader(change).await) {
+                Ok(()) => return result,
+                Err(error) => result = result.and(Err(error)),
             }
         }
-        failed
+        result
     }
 
     /// The next change for a node that the registry requires.
     fn next_change(&self, instance: &Instance, detector: &FailureDetector) -> Option<MembershipChange> {
-        let Instance { id, role, standing, .. } = *instance;
+        let Instance { id, role, status, .. } = *instance;
         let remove = MembershipChange::Remove { node: id, actor: Actor::Realm };
-        match (standing, self.is_member(id)) {
+        match (status, self.is_member(id)) {
             (InstanceStatus::Leaving(_), true)
                 if planted::on(RaftBug::PromoteLeavingNode) && !self.voters().contains(&id.0) =>
             {
@@ -119,18 +119,18 @@ impl Member {
     }
 
     /// A node whose replacement has taken over, and which can be removed.
-    fn replaced(&self, state: &RealmState) -> Option<MembershipChange> {
-        let serves = |node: &NodeId| {
+    fn replaced_node_removal(&self, state: &RealmState) -> Option<MembershipChange> {
+        let has_taken_over = |node: &NodeId| {
             let instance = state.instance(*node).filter(|instance| instance.is_active());
             instance.is_some_and(|instance| {
-                let votes = self.voters().contains(&node.0);
-                self.has_caught_up(*node) && (votes || instance.role != NodeRole::Voter)
+                let is_voter = self.voters().contains(&node.0);
+                self.has_caught_up(*node) && (is_voter || instance.role != NodeRole::Voter)
             })
         };
-        state.replacements().find_map(|(replaced, token, by)| {
-            by.filter(serves)?;
-            let stays = state.instance(replaced).is_some_and(|instance| instance.is_active());
-            stays.then_some(MembershipChange::Remove { node: replaced, actor: Actor::JoinToken(token) })
+        state.replacements().find_map(|(replaced, token, replacement)| {
+            replacement.filter(has_taken_over)?;
+            let is_active = state.instance(replaced).is_some_and(|instance| instance.is_active());
+            is_active.then_some(MembershipChange::Remove { node: replaced, actor: Actor::JoinToken(token) })
         })
     }
 
@@ -146,14 +146,14 @@ impl Member {
     }
 
     /// The voters that are not leaving.
-    fn staying(&self) -> BTreeSet<NodeId> {
+    fn active_voters(&self) -> BTreeSet<NodeId> {
         let state = self.state();
-        let stays = |node: &NodeId| state.instance(*node).is_some_and(|instance| instance.is_active());
-        self.voters().into_iter().map(NodeId).filter(stays).collect()
+        let is_active = |node: &NodeId| state.instance(*node).is_some_and(|instance| instance.is_active());
+        self.voters().into_iter().map(NodeId).filter(is_active).collect()
     }
 
     /// The members without a vote that are not leaving and are not to become voters.
-    fn learners_that_stay(&self) -> BTreeSet<NodeId> {
+    fn active_learners(&self) -> BTreeSet<NodeId> {
         let state = self.state();
         let voters = self.voters();
         let nodes = state.instances().filter(|node| node.is_active() && node.role != NodeRole::Voter);
@@ -161,8 +161,8 @@ impl Member {
     }
 
     /// A voter that is not leaving and could take over leadership at once.
-    async fn successor(&self) -> Option<NodeId> {
-        for voter in self.staying() {
+    async fn find_successor(&self) -> Option<NodeId> {
+        for voter in self.active_voters() {
             if voter != self.node && self.has_caught_up(voter) && self.is_alive(voter).await {
                 return Some(voter);
             }
@@ -172,30 +172,31 @@ impl Member {
 
     /// Removes a node that has been silent for the configured time, if there is one.
     async fn remove_silent_node(&self, detector: &mut FailureDetector) -> Result<(), MembershipError> {
-        let RaftTuning { dead_voter_after, dead_learner_after, fewest_voters, .. } = self.tuning;
+        let RaftTuning { dead_voter_after, dead_learner_after, min_voters, .. } = self.tuning;
         if dead_voter_after.is_none() && dead_learner_after.is_none() {
             return Ok(());
         }
-        let voters = self.staying();
-        let learners = self.learners_that_stay();
+        let voters = self.active_voters();
+        let learners = self.active_learners();
         let calls =
             voters.union(&learners).map(|node| async { (!self.is_alive(*node).await).then_some(*node) });
         let silent = futures::future::join_all(calls).await.into_iter().flatten().collect();
         let now = Instant::now();
-        detector.fall_silent(now, &silent);
-        let voter = dead_voter_after.filter(|_| voters.len() > fewest_voters);
-        let dead = voter
-            .and_then(|least| detector.dead(now, least, &voters))
-            .or_else(|| dead_learner_after.and_then(|least| detector.dead(now, least, &learners)));
+        detector.record_silent(now, &silent);
+        let voter = dead_voter_after.filter(|_| voters.len() > min_voters);
+        let dead =
+            voter.and_then(|min_duration| detector.find_dead(now, min_duration, &voters)).or_else(|| {
+                dead_learner_after.and_then(|min_duration| detector.find_dead(now, min_duration, &learners))
+            });
         let Some(node) = dead else { return Ok(()) };
         tracing::warn!(%node, "a node has not answered for too long; removing it from the realm");
-        done(self.change_here(MembershipChange::Remove { node, actor: Actor::Realm }).await)
+        into_result(self.change_as_leader(MembershipChange::Remove { node, actor: Actor::Realm }).await)
     }
 }
 
 /// After a loss of leadership, the next leader finishes the change.
-fn done(changed: MembershipResponse) -> Result<(), MembershipError> {
-    match changed {
+fn into_result(response: MembershipResponse) -> Result<(), MembershipError> {
+    match response {
         MembershipResponse::Done(_) | MembershipResponse::NotLeader => Ok(()),
         MembershipResponse::Failed(error) => Err(error),
     }

@@ -24,8 +24,9 @@ struct SnapshotBacklog {
 }
 
 impl SnapshotBacklog {
-    fn is_due(self, state_bytes: u64, every: u64) -> bool {
-        let is_long = self.entries >= every || (self.entries > 0 && self.written >= WRITTEN_BYTES_THRESHOLD);
+    fn is_due(self, state_bytes: u64, min_entries: u64) -> bool {
+        let is_long =
+            self.entries >= min_entries || (self.entries > 0 && self.written >= WRITTEN_BYTES_THRESHOLD);
         is_long && self.written >= state_bytes.saturating_sub(SMALL_STATE_BYTES) / STATE_TO_WRITE_RATIO
     }
 }
@@ -39,7 +40,7 @@ pub(crate) async fn run(member: Weak<Member>, mut states: watch::Receiver<Arc<Re
         let newest = metrics.borrow().snapshot;
         let (applied, written, state_bytes) = {
             let published = member.published.borrow();
-            (published.last_applied, published.machine.written(), published.machine.bytes())
+            (published.last_applied, published.machine.written_bytes(), published.machine.bytes())
         };
         let [applied, covered] = [applied, newest].map(|id| id.map_or(0, |id| id.index + 1));
         let backlog =
@@ -52,7 +53,7 @@ pub(crate) async fn run(member: Weak<Member>, mut states: watch::Receiver<Arc<Re
             return;
         }
         drop(member);
-        if metrics.wait_for(|now| now.snapshot != newest).await.is_err() {
+        if metrics.wait_for(|current| current.snapshot != newest).await.is_err() {
             return;
         }
         states.mark_changed();

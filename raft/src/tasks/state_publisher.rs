@@ -17,12 +17,12 @@ pub(crate) async fn run(member: Arc<Member>, states: watch::Sender<Arc<RealmStat
     let mut published = member.published.clone();
     published.mark_changed();
     let mut pause = pin!(sleep(Duration::ZERO));
-    let mut is_untold = false;
+    let mut needs_notify = false;
     loop {
         tokio::select! {
             biased;
-            () = &mut pause, if is_untold => {
-                is_untold = false;
+            () = &mut pause, if needs_notify => {
+                needs_notify = false;
                 states.send_modify(|_| {});
                 pause.as_mut().reset(Instant::now() + MIN_NOTIFY_INTERVAL);
             }
@@ -30,11 +30,11 @@ pub(crate) async fn run(member: Arc<Member>, states: watch::Sender<Arc<RealmStat
                 if changed.is_err() {
                     return states.send_modify(|_| {});
                 }
-                is_untold = true;
+                needs_notify = true;
                 let mut state = published.borrow_and_update().machine.state();
                 // The former state is dropped outside the lock.
-                states.send_if_modified(|present| {
-                    std::mem::swap(present, &mut state);
+                states.send_if_modified(|current| {
+                    std::mem::swap(current, &mut state);
                     false
                 });
             }

@@ -10,9 +10,9 @@
 use super::frame::{self, FrameTag, PeerRefusal};
 use super::gate::PeerGate;
 use super::identity::PeerIdentity;
-use super::refuse::refuse;
+use super::refuse::record_refusal;
 use super::request::{ConnectionClass, MAX_RESPONSE_BYTES, PeerRequestKind};
-use super::tls::{PeerTls, peer_of};
+use super::tls::{PeerTls, peer_identity};
 use crate::net::{BoxStream, Net};
 use bytes::Bytes;
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
@@ -69,7 +69,7 @@ const CALL_ABANDONED: u8 = 2;
 struct QueuedCall {
     request: PeerRequestKind,
     payload: Bytes,
-    fate: Arc<AtomicU8>,
+    state: Arc<AtomicU8>,
     reply: ResponseSender,
 }
 
@@ -85,18 +85,26 @@ pub(crate) struct PeerPool {
     net: Arc<dyn Net>,
     tls: Arc<PeerTls>,
     links: Mutex<BTreeMap<(NodeId, ConnectionClass), PeerLink>>,
-    outcast: watch::Sender<bool>,
+    removed: watch::Sender<bool>,
     /// The voters whose connections this node uses, if it opens none itself.
-    lenders: watch::Sender<BTreeSet<NodeId>>,
+    connected_voters: watch::Sender<BTreeSet<NodeId>>,
     refusals: Arc<RefusalCounters>,
     pub(crate) gate: PeerGate,
 }
 
 impl PeerPool {
     pub(crate) fn new(net: Arc<dyn Net>, tls: Arc<PeerTls>, refusals: Arc<RefusalCounters>) -> Self {
-        let outcast = watch::Sender::new(false);
-        let lenders = watch::Sender::new(BTreeSet::new());
-        Self { net, tls, links: Mutex::default(), outcast, lenders, refusals, gate: PeerGate::default() }
+        let removed = watch::Sender::new(false);
+        let connected_voters = watch::Sender::new(BTreeSet::new());
+        Self {
+            net,
+            tls,
+            links: Mutex::default(),
+            removed,
+            connected_voters,
+            refusals,
+            gate: PeerGate::default(),
+        }
     }
 
     /// Sends a request to a peer and waits for the answer for at most `within`. May be cancelled at any time.
@@ -106,35 +114,35 @@ impl PeerPool {
         address: &str,
         request: PeerRequestKind,
         payload: Bytes,
-        within: Duration,
+        time_limit: Duration,
     ) -> Result<Vec<u8>, CallError> {
-        if payload.len() > request.limit() {
+        if payload.len() > request.max_payload_bytes() {
             return Err(CallError::NotSent(format!("{request:?} is over its size limit")));
         }
-        if !self.gate.lets(peer, request) {
+        if !self.gate.allows(peer, request) {
             return Err(CallError::NotSent(format!("node {peer} has not confirmed this node's data yet")));
         }
-        let (reply, answer) = oneshot::channel();
+        let (reply, response) = oneshot::channel();
         let fate = Arc::new(AtomicU8::new(CALL_QUEUED));
-        let call = QueuedCall { request, payload, fate: Arc::clone(&fate), reply };
+        let call = QueuedCall { request, payload, state: Arc::clone(&fate), reply };
         let Some(queue) = self.queue(peer, address, request.class()) else {
             return Err(CallError::NotSent(format!("node {peer} has not connected to this node")));
         };
         match queue.try_send(call) {
             Ok(()) => {}
             Err(TrySendError::Full(_)) => {
-                refuse(&self.refusals, LimitKind::PeerCalls);
+                record_refusal(&self.refusals, LimitKind::PeerCalls);
                 return Err(CallError::Busy);
             }
             Err(TrySendError::Closed(_)) => return Err(CallError::NotSent("the node is stopping".into())),
         }
-        match timeout(within, answer).await {
-            Ok(answer) => {
-                let answer = answer.unwrap_or(Err(CallError::Lost));
-                if answer == Err(CallError::Refused(PeerRefusal::Removed)) {
-                    self.outcast.send_if_modified(|outcast| !std::mem::replace(outcast, true));
+        match timeout(time_limit, response).await {
+            Ok(response) => {
+                let response = response.unwrap_or(Err(CallError::Lost));
+                if response == Err(CallError::Refused(PeerRefusal::Removed)) {
+                    self.removed.send_if_modified(|removed| !std::mem::replace(removed, true));
                 }
-                answer
+                response
             }
             Err(_) if fate.swap(CALL_ABANDONED, Ordering::SeqCst) == CALL_SENT => Err(CallError::Lost),
             Err(_) => Err(CallError::NotSent(format!("node {peer} at {address} was not reached in time"))),
@@ -142,35 +150,35 @@ impl PeerPool {
     }
 
     /// The voters that this node in the perimeter can reach.
-    pub(crate) fn lenders(&self) -> watch::Receiver<BTreeSet<NodeId>> {
-        self.lenders.subscribe()
+    pub(crate) fn connected_voters(&self) -> watch::Receiver<BTreeSet<NodeId>> {
+        self.connected_voters.subscribe()
     }
 
     /// Becomes true when a member of the realm reports that this node was removed.
-    pub(crate) fn outcast(&self) -> watch::Receiver<bool> {
-        self.outcast.subscribe()
+    pub(crate) fn watch_removed(&self) -> watch::Receiver<bool> {
+        self.removed.subscribe()
     }
 
     /// Whether the host at an address refuses connections, because no program listens there.
-    pub(crate) async fn refuses(&self, address: &str) -> bool {
+    pub(crate) async fn is_connection_refused(&self, address: &str) -> bool {
         let dialed = self.net.dial(address).await;
         let kind = dialed.err().map(|error| error.kind());
         matches!(kind, Some(io::ErrorKind::ConnectionRefused | io::ErrorKind::ConnectionReset))
     }
 
-    fn links(&self) -> MutexGuard<'_, BTreeMap<(NodeId, ConnectionClass), PeerLink>> {
+    fn lock_links(&self) -> MutexGuard<'_, BTreeMap<(NodeId, ConnectionClass), PeerLink>> {
         self.links.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Whether this node opens connections.
-    fn dials(&self) -> bool {
+    fn can_dial(&self) -> bool {
         self.tls.identity().role != NodeRole::DmzLearner
     }
 
     /// The queue for calls to a peer, or `None` if the peer cannot be reached.
     fn queue(&self, peer: NodeId, address: &str, class: ConnectionClass) -> Option<mpsc::Sender<QueuedCall>> {
-        let mut links = self.links();
-        if !self.dials() {
+        let mut links = self.lock_links();
+        if !self.can_dial() {
             return links.get(&(peer, REVERSE_STREAM_CLASS)).map(|link| link.calls.clone());
         }
         if let Some(link) = links.get(&(peer, class)).filter(|link| link.address == address) {
@@ -189,36 +197,36 @@ impl PeerPool {
     }
 
     /// Opens a connection that a node in the perimeter will use for its requests.
-    pub(crate) async fn open(&self, peer: NodeId, address: &str) -> Result<PeerConnection, CallError> {
+    pub(crate) async fn connect(&self, peer: NodeId, address: &str) -> Result<PeerConnection, CallError> {
         let dialed = timeout(CONNECT_TIMEOUT, self.dialer(peer, address).dial()).await;
         dialed.unwrap_or_else(|_| Err(CallError::NotSent("connecting took too long".into())))
     }
 
     /// Sends requests over a connection that a voter has opened, until it ends.
-    pub(crate) async fn borrow(&self, stream: PeerConnection) -> io::Result<()> {
-        let lender = stream.peer.node;
+    pub(crate) async fn use_reverse_stream(&self, stream: PeerConnection) -> io::Result<()> {
+        let voter = stream.peer.node;
         // Dropped after the queue, so that it sees the closed queue.
-        let _loan = ReverseStreamGuard(self);
+        let _guard = ReverseStreamGuard(self);
         let (calls, mut queue) = mpsc::channel(MAX_QUEUED_CALLS);
         // This ends the earlier connection from the same voter.
-        self.links().insert((lender, REVERSE_STREAM_CLASS), PeerLink { address: String::new(), calls });
-        self.count_lenders();
+        self.lock_links().insert((voter, REVERSE_STREAM_CLASS), PeerLink { address: String::new(), calls });
+        self.publish_connected_voters();
         PeerSession::new(stream, IdlePolicy::KeepAlive).run(None, &mut queue).await;
         queue.close();
-        let error = CallError::NotSent(format!("the connection from node {lender} has ended"));
+        let error = CallError::NotSent(format!("the connection from node {voter} has ended"));
         refuse_all(&mut queue, &error);
         Ok(())
     }
 
-    fn count_lenders(&self) {
-        let lenders =
-            self.links().keys().filter(|key| key.1 == REVERSE_STREAM_CLASS).map(|key| key.0).collect();
-        self.lenders.send_replace(lenders);
+    fn publish_connected_voters(&self) {
+        let connected_voters =
+            self.lock_links().keys().filter(|key| key.1 == REVERSE_STREAM_CLASS).map(|key| key.0).collect();
+        self.connected_voters.send_replace(connected_voters);
     }
 
     /// Closes every connection.
     pub(crate) fn close(&self) {
-        self.links().clear();
+        self.lock_links().clear();
     }
 }
 
@@ -230,8 +238,8 @@ struct ReverseStreamGuard<'a>(&'a PeerPool);
 
 impl Drop for ReverseStreamGuard<'_> {
     fn drop(&mut self) {
-        self.0.links().retain(|_, link| !link.calls.is_closed());
-        self.0.count_lenders();
+        self.0.lock_links().retain(|_, link| !link.calls.is_closed());
+        self.0.publish_connected_voters();
     }
 }
 
@@ -271,17 +279,17 @@ impl PeerDialer {
         let not_sent = |e: io::Error| CallError::NotSent(e.to_string());
         let stream = self.net.dial(&self.address).await.map_err(not_sent)?;
         let stream = self.tls.connect(self.peer, stream).await.map_err(not_sent)?;
-        let identity = peer_of(&stream).map_err(not_sent)?;
-        if identity.node != self.peer || !self.tls.is_kin(&identity) {
+        let identity = peer_identity(&stream).map_err(not_sent)?;
+        if identity.node != self.peer || !self.tls.is_same_realm(&identity) {
             return Err(CallError::NotSent(format!("{identity} answers at {}", self.address)));
         }
         let (reader, writer) = tokio::io::split(stream);
         let mut reader = BufReader::with_capacity(WRITE_BATCH_BYTES, reader);
-        let head = frame::read_head(&mut reader).await.map_err(not_sent)?;
+        let head = frame::read_header(&mut reader).await.map_err(not_sent)?;
         let payload = frame::read_payload(&mut reader, head, 1).await.map_err(not_sent)?;
         match head.tag {
             FrameTag::Welcome => Ok(PeerConnection { peer: identity, reader, writer }),
-            FrameTag::Refused => Err(CallError::Refused(believed(&payload, identity.role))),
+            FrameTag::Refused => Err(CallError::Refused(parse_refusal(&payload, identity.role))),
             other => Err(CallError::NotSent(format!("the peer began with {other:?}"))),
         }
     }
@@ -289,8 +297,8 @@ impl PeerDialer {
 
 /// Reads a refusal. Only a voter is believed when it says that this node was removed. Otherwise an attacker with a
 /// learner's certificate could make voters leave.
-fn believed(payload: &[u8], peer: NodeRole) -> PeerRefusal {
-    match PeerRefusal::of(payload) {
+fn parse_refusal(payload: &[u8], peer: NodeRole) -> PeerRefusal {
+    match PeerRefusal::from_payload(payload) {
         PeerRefusal::Removed if peer != NodeRole::Voter => PeerRefusal::NotRunning,
         refusal => refusal,
     }
@@ -324,12 +332,12 @@ struct PeerSession {
 struct PendingCalls(Mutex<BTreeMap<u64, ResponseSender>>);
 
 impl PendingCalls {
-    fn replies(&self) -> MutexGuard<'_, BTreeMap<u64, ResponseSender>> {
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<u64, ResponseSender>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn is_empty(&self) -> bool {
-        self.replies().is_empty()
+        self.lock().is_empty()
     }
 }
 
@@ -342,44 +350,44 @@ impl PeerSession {
         let Self { stream: PeerConnection { peer, mut reader, mut writer }, idle, waiting } = self;
         let ended = tokio::select! {
             biased;
-            ended = read_answers(&mut reader, peer.role, &waiting) => ended,
+            ended = read_responses(&mut reader, peer.role, &waiting) => ended,
             ended = write_calls(&mut writer, first, calls, &waiting, idle) => ended,
         };
         if let Err(error) = ended {
             tracing::debug!(%error, "the connection to a peer ended");
         }
-        for (_, reply) in std::mem::take(&mut *waiting.replies()) {
+        for (_, reply) in std::mem::take(&mut *waiting.lock()) {
             drop(reply.send(Err(CallError::Lost)));
         }
     }
 }
 
-async fn read_answers(
+async fn read_responses(
     reader: &mut (impl AsyncRead + Unpin),
     peer: NodeRole,
     waiting: &PendingCalls,
 ) -> io::Result<()> {
     loop {
         let head = {
-            let reading = frame::read_head(reader);
+            let reading = frame::read_header(reader);
             tokio::pin!(reading);
-            let mut asked = false;
+            let mut had_pending = false;
             loop {
                 match timeout(IO_TIMEOUT, &mut reading).await {
                     Ok(head) => break head?,
-                    Err(_) if asked => return Err(io::ErrorKind::TimedOut.into()),
-                    Err(_) => asked = !waiting.is_empty(),
+                    Err(_) if had_pending => return Err(io::ErrorKind::TimedOut.into()),
+                    Err(_) => had_pending = !waiting.is_empty(),
                 }
             }
         };
         let payload = timeout(IO_TIMEOUT, frame::read_payload(reader, head, MAX_RESPONSE_BYTES)).await??;
-        let answer = match head.tag {
+        let response = match head.tag {
             FrameTag::Response => Ok(payload),
-            FrameTag::Refused => Err(CallError::Refused(believed(&payload, peer))),
-            other => return Err(frame::invalid(format!("{other:?} is not an answer"))),
+            FrameTag::Refused => Err(CallError::Refused(parse_refusal(&payload, peer))),
+            other => return Err(frame::invalid_data(format!("{other:?} is not an answer"))),
         };
-        if let Some(reply) = waiting.replies().remove(&head.id) {
-            drop(reply.send(answer));
+        if let Some(reply) = waiting.lock().remove(&head.id) {
+            drop(reply.send(response));
         }
     }
 }
@@ -397,13 +405,13 @@ async fn write_calls(
     let mut probes = interval(PROBE_INTERVAL);
     probes.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut idle_probes: u32 = 0;
-    let mut holds_a_step = false;
+    let mut has_user_input = false;
     loop {
-        let under_way = waiting.replies().len();
-        frame::gather(under_way).await;
+        let in_flight = waiting.lock().len();
+        frame::yield_if_busy(in_flight).await;
         while let Some(call) = next {
             id += 1;
-            holds_a_step |= call.request == PeerRequestKind::Gateway;
+            has_user_input |= call.request == PeerRequestKind::Gateway;
             enqueue(&mut buffer, id, call, waiting);
             next = if buffer.len() < WRITE_BATCH_BYTES { calls.try_recv().ok() } else { None };
         }
@@ -413,7 +421,7 @@ async fn write_calls(
                 writer.flush().await
             })
             .await??;
-            if std::mem::take(&mut holds_a_step) {
+            if std::mem::take(&mut has_user_input) {
                 // The buffer may contain what a user typed.
                 buffer.zeroize();
             }
@@ -434,7 +442,7 @@ async fn write_calls(
                     IdlePolicy::KeepAlive => idle_probes.is_multiple_of(REVERSE_KEEPALIVE_TICKS),
                 };
                 if probe {
-                    frame::put(&mut buffer, 0, FrameTag::Request(PeerRequestKind::Ping), &[]);
+                    frame::encode(&mut buffer, 0, FrameTag::Request(PeerRequestKind::Ping), &[]);
                 }
                 None
             }
@@ -445,12 +453,13 @@ async fn write_calls(
 /// Adds a call to the buffer, unless its caller has gone. Nobody would read the answer, and openraft may already have
 /// sent the same request again.
 fn enqueue(buffer: &mut Vec<u8>, id: u64, call: QueuedCall, waiting: &PendingCalls) {
-    let QueuedCall { request, payload, fate, reply } = call;
-    let is_wanted = !reply.is_closed();
-    if is_wanted && fate.compare_exchange(CALL_QUEUED, CALL_SENT, Ordering::SeqCst, Ordering::SeqCst).is_ok()
+    let QueuedCall { request, payload, state, reply } = call;
+    let is_awaited = !reply.is_closed();
+    if is_awaited
+        && state.compare_exchange(CALL_QUEUED, CALL_SENT, Ordering::SeqCst, Ordering::SeqCst).is_ok()
     {
-        waiting.replies().insert(id, reply);
-        frame::put(buffer, id, FrameTag::Request(request), &payload);
+        waiting.lock().insert(id, reply);
+        frame::encode(buffer, id, FrameTag::Request(request), &payload);
     }
 }
 
@@ -461,15 +470,15 @@ mod tests {
     #[test]
     fn a_call_is_sent_only_while_somebody_waits_for_its_answer() {
         let sent = |fate: u8, gone: bool| {
-            let (reply, answer) = oneshot::channel();
+            let (reply, response) = oneshot::channel();
             let fate = Arc::new(AtomicU8::new(fate));
             let call = QueuedCall {
                 request: PeerRequestKind::Ping,
                 payload: Bytes::new(),
-                fate: Arc::clone(&fate),
+                state: Arc::clone(&fate),
                 reply,
             };
-            let _answer = (!gone).then_some(answer);
+            let _answer = (!gone).then_some(response);
             let mut buffer = Vec::new();
             let waiting = PendingCalls::default();
             enqueue(&mut buffer, 1, call, &waiting);
@@ -484,9 +493,12 @@ mod tests {
     #[test]
     fn only_a_voter_is_believed_that_this_node_was_removed() {
         let removed = PeerRefusal::Removed.payload();
-        assert_eq!(believed(&removed, NodeRole::Voter), PeerRefusal::Removed);
-        assert_eq!(believed(&removed, NodeRole::DmzLearner), PeerRefusal::NotRunning);
-        assert_eq!(believed(&removed, NodeRole::SiteLearner), PeerRefusal::NotRunning);
-        assert_eq!(believed(&PeerRefusal::Forbidden.payload(), NodeRole::DmzLearner), PeerRefusal::Forbidden);
+        assert_eq!(parse_refusal(&removed, NodeRole::Voter), PeerRefusal::Removed);
+        assert_eq!(parse_refusal(&removed, NodeRole::DmzLearner), PeerRefusal::NotRunning);
+        assert_eq!(parse_refusal(&removed, NodeRole::SiteLearner), PeerRefusal::NotRunning);
+        assert_eq!(
+            parse_refusal(&PeerRefusal::Forbidden.payload(), NodeRole::DmzLearner),
+            PeerRefusal::Forbidden
+        );
     }
 }

@@ -31,12 +31,12 @@ impl FrameTag {
         }
     }
 
-    fn of(number: u8) -> Option<Self> {
+    fn from_number(number: u8) -> Option<Self> {
         match number {
             TAG_RESPONSE => Some(Self::Response),
             TAG_REFUSED => Some(Self::Refused),
             TAG_WELCOME => Some(Self::Welcome),
-            other => PeerRequestKind::of(other).map(Self::Request),
+            other => PeerRequestKind::from_number(other).map(Self::Request),
         }
     }
 }
@@ -77,7 +77,7 @@ impl PeerRefusal {
         [self.number()]
     }
 
-    pub(crate) fn of(payload: &[u8]) -> Self {
+    pub(crate) fn from_payload(payload: &[u8]) -> Self {
         let known = payload.first().and_then(|n| Self::ALL.into_iter().find(|r| r.number() == *n));
         known.unwrap_or(Self::NotRunning)
     }
@@ -90,7 +90,7 @@ pub(crate) struct FrameHeader {
     pub(crate) length: usize,
 }
 
-pub(crate) fn put(buffer: &mut Vec<u8>, id: u64, tag: FrameTag, payload: &[u8]) {
+pub(crate) fn encode(buffer: &mut Vec<u8>, id: u64, tag: FrameTag, payload: &[u8]) {
     // Both sides limit payloads to a few MiB, so the length always fits.
     let length = u32::try_from(payload.len()).unwrap_or(u32::MAX);
     buffer.extend_from_slice(&length.to_be_bytes());
@@ -100,11 +100,11 @@ pub(crate) fn put(buffer: &mut Vec<u8>, id: u64, tag: FrameTag, payload: &[u8]) 
 }
 
 /// Reads the head of a frame. An unknown tag ends the connection, because the next frame cannot be found any more.
-pub(crate) async fn read_head(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<FrameHeader> {
+pub(crate) async fn read_header(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<FrameHeader> {
     let mut bytes = [0; HEADER_LEN];
     stream.read_exact(&mut bytes).await?;
     let [l0, l1, l2, l3, i0, i1, i2, i3, i4, i5, i6, i7, number] = bytes;
-    let tag = FrameTag::of(number).ok_or_else(|| invalid(format!("unknown tag {number}")))?;
+    let tag = FrameTag::from_number(number).ok_or_else(|| invalid_data(format!("unknown tag {number}")))?;
     Ok(FrameHeader {
         id: u64::from_be_bytes([i0, i1, i2, i3, i4, i5, i6, i7]),
         tag,
@@ -114,30 +114,30 @@ pub(crate) async fn read_head(stream: &mut (impl AsyncRead + Unpin)) -> io::Resu
 
 pub(crate) async fn read_payload(
     stream: &mut (impl AsyncRead + Unpin),
-    head: FrameHeader,
+    header: FrameHeader,
     limit: usize,
 ) -> io::Result<Vec<u8>> {
-    if head.length > limit {
-        return Err(too_long(head, limit));
+    if header.length > limit {
+        return Err(too_long_error(header, limit));
     }
-    let mut payload = vec![0; head.length];
+    let mut payload = vec![0; header.length];
     stream.read_exact(&mut payload).await?;
     Ok(payload)
 }
 
-pub(crate) fn too_long(head: FrameHeader, limit: usize) -> io::Error {
-    invalid(format!("{:?} of {} bytes is over its limit of {limit}", head.tag, head.length))
+pub(crate) fn too_long_error(header: FrameHeader, limit: usize) -> io::Error {
+    invalid_data(format!("{:?} of {} bytes is over its limit of {limit}", header.tag, header.length))
 }
 
-pub(crate) fn invalid(what: String) -> io::Error {
-    io::Error::new(io::ErrorKind::InvalidData, what)
+pub(crate) fn invalid_data(message: String) -> io::Error {
+    io::Error::new(io::ErrorKind::InvalidData, message)
 }
 
 /// Lets other tasks run before a write if this many requests are under way. A task that hands a frame to the writer wakes it at once,
 /// so under load each frame would otherwise get a system call of its own.
-pub(crate) async fn gather(under_way: usize) {
+pub(crate) async fn yield_if_busy(in_flight: usize) {
     const BUSY_THRESHOLD: usize = 8;
-    if under_way >= BUSY_THRESHOLD {
+    if in_flight >= BUSY_THRESHOLD {
         tokio::task::yield_now().await;
     }
 }
@@ -149,28 +149,33 @@ mod tests {
     #[tokio::test]
     async fn a_frame_is_read_as_it_was_written_and_its_limit_holds() {
         let mut bytes = Vec::new();
-        put(&mut bytes, 7, FrameTag::Request(PeerRequestKind::Propose), b"abc");
+        encode(&mut bytes, 7, FrameTag::Request(PeerRequestKind::Propose), b"abc");
         assert_eq!(&bytes[..HEADER_LEN], &[0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 7, 8]);
         let mut stream = bytes.as_slice();
-        let head = read_head(&mut stream).await.unwrap();
-        assert_eq!(head, FrameHeader { id: 7, tag: FrameTag::Request(PeerRequestKind::Propose), length: 3 });
-        assert!(read_payload(&mut stream, head, 2).await.is_err());
-        assert_eq!(read_payload(&mut stream, head, 3).await.unwrap(), b"abc");
+        let header = read_header(&mut stream).await.unwrap();
+        assert_eq!(
+            header,
+            FrameHeader { id: 7, tag: FrameTag::Request(PeerRequestKind::Propose), length: 3 }
+        );
+        assert!(read_payload(&mut stream, header, 2).await.is_err());
+        assert_eq!(read_payload(&mut stream, header, 3).await.unwrap(), b"abc");
     }
 
     #[tokio::test]
     async fn an_unknown_tag_and_an_absurd_length_are_refused() {
         let mut unknown: &[u8] = &[0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 77];
-        assert!(read_head(&mut unknown).await.is_err());
+        assert!(read_header(&mut unknown).await.is_err());
         let mut absurd: &[u8] = &[0xff, 0xff, 0xff, 0xff, 0, 0, 0, 0, 0, 0, 0, 1, 1];
-        let head = read_head(&mut absurd).await.unwrap();
-        assert!(read_payload(&mut absurd, head, PeerRequestKind::Append.limit()).await.is_err());
+        let header = read_header(&mut absurd).await.unwrap();
+        assert!(
+            read_payload(&mut absurd, header, PeerRequestKind::Append.max_payload_bytes()).await.is_err()
+        );
     }
 
     #[test]
     fn a_refusal_comes_back_as_it_was_sent() {
         for refusal in PeerRefusal::ALL {
-            assert_eq!(PeerRefusal::of(&refusal.payload()), refusal);
+            assert_eq!(PeerRefusal::from_payload(&refusal.payload()), refusal);
         }
     }
 }

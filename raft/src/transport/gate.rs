@@ -28,7 +28,7 @@ impl PeerGate {
     }
 
     /// Sets the voters that have not welcomed this member yet.
-    pub(crate) fn wait_for(&self, waiting: &BTreeSet<NodeId>) {
+    pub(crate) fn set_waiting(&self, waiting: &BTreeSet<NodeId>) {
         self.state().waiting.clone_from(waiting);
     }
 
@@ -37,10 +37,10 @@ impl PeerGate {
     }
 
     /// Whether Raft may exchange this request with a peer.
-    pub(crate) fn lets(&self, peer: NodeId, request: PeerRequestKind) -> bool {
-        let of_raft = matches!(request.class(), ConnectionClass::Raft | ConnectionClass::Snapshot)
+    pub(crate) fn allows(&self, peer: NodeId, request: PeerRequestKind) -> bool {
+        let is_raft = matches!(request.class(), ConnectionClass::Raft | ConnectionClass::Snapshot)
             || request == PeerRequestKind::Elect;
         let state = self.state();
-        !of_raft || state.open && !state.waiting.contains(&peer)
+        !is_raft || state.open && !state.waiting.contains(&peer)
     }
 }

@@ -2,7 +2,7 @@
 //! peer that may never speak. So one address gets only a share of the places, and one whose handshakes fail again and again is
 //! refused for the rest of the second. Members that are connected notice nothing of it.
 
-use super::refuse::refuse;
+use super::refuse::record_refusal;
 use passquorum_domain::ports::Clock;
 use passquorum_domain::rate_limit::{
     LimitKind, NetworkSource, RefusalCounters, SourcePermit, SourceSemaphore, WindowLimiter,
@@ -24,7 +24,7 @@ const FAILURE_WINDOW: Span = Span::seconds(1);
 /// Decides which connections may start their handshake.
 pub(crate) struct HandshakeLimiter {
     handshakes: Arc<Semaphore>,
-    places: Arc<SourceSemaphore>,
+    per_source: Arc<SourceSemaphore>,
     failures: WindowLimiter,
     refusals: Arc<RefusalCounters>,
     clock: Arc<dyn Clock>,
@@ -33,15 +33,15 @@ pub(crate) struct HandshakeLimiter {
 /// A connection that may start its handshake. The caller must report the result.
 pub(crate) struct HandshakePermit {
     source: NetworkSource,
-    _room: OwnedSemaphorePermit,
-    _place: SourcePermit,
+    _slot: OwnedSemaphorePermit,
+    _source_permit: SourcePermit,
 }
 
 impl HandshakeLimiter {
     pub(crate) fn new(refusals: Arc<RefusalCounters>, clock: Arc<dyn Clock>) -> Arc<Self> {
         Arc::new(Self {
             handshakes: Arc::new(Semaphore::new(MAX_HANDSHAKES)),
-            places: SourceSemaphore::of_each_source(MAX_HANDSHAKES_PER_SOURCE),
+            per_source: SourceSemaphore::new(MAX_HANDSHAKES_PER_SOURCE),
             failures: WindowLimiter::new(MAX_FAILURES, FAILURE_WINDOW),
             refusals,
             clock,
@@ -49,29 +49,29 @@ impl HandshakeLimiter {
     }
 
     /// Waits until another handshake is allowed. `None` would mean that the semaphore is closed, which never happens.
-    pub(crate) async fn room(&self) -> Option<OwnedSemaphorePermit> {
+    pub(crate) async fn acquire_slot(&self) -> Option<OwnedSemaphorePermit> {
         if self.handshakes.available_permits() == 0 {
-            refuse(&self.refusals, LimitKind::PeerHandshakes);
+            record_refusal(&self.refusals, LimitKind::PeerHandshakes);
         }
         Arc::clone(&self.handshakes).acquire_owned().await.ok()
     }
 
     /// Allows a connection from an address to start its handshake, or refuses it.
-    pub(crate) fn admit(&self, room: OwnedSemaphorePermit, address: IpAddr) -> Option<HandshakePermit> {
+    pub(crate) fn admit(&self, slot: OwnedSemaphorePermit, address: IpAddr) -> Option<HandshakePermit> {
         let source = NetworkSource::from(address);
-        let place = match self.failures.refuses(source, self.clock.now()) {
+        let permit = match self.failures.retry_after(source, self.clock.now()) {
             Some(_) => None,
-            None => self.places.take(source),
+            None => self.per_source.try_acquire(source),
         };
-        if place.is_none() {
-            refuse(&self.refusals, LimitKind::PeerHandshakes);
+        if permit.is_none() {
+            record_refusal(&self.refusals, LimitKind::PeerHandshakes);
         }
-        Some(HandshakePermit { source, _room: room, _place: place? })
+        Some(HandshakePermit { source, _slot: slot, _source_permit: permit? })
     }
 
     /// Records a failed handshake.
-    pub(crate) fn failed(&self, admitted: &HandshakePermit) {
-        self.failures.count(admitted.source, self.clock.now());
+    pub(crate) fn record_failure(&self, permit: &HandshakePermit) {
+        self.failures.record_failure(permit.source, self.clock.now());
     }
 }
 
@@ -86,11 +86,11 @@ mod tests {
     }
 
     async fn admit(limiter: &HandshakeLimiter, last: u8) -> Option<HandshakePermit> {
-        limiter.admit(limiter.room().await.unwrap(), address(last))
+        limiter.admit(limiter.acquire_slot().await.unwrap(), address(last))
     }
 
     #[tokio::test]
-    async fn one_address_leaves_places_for_the_others_and_gets_one_more_when_it_gave_one_back() {
+    async fn handshake_slots_are_limited_per_address() {
         let refusals = RefusalCounters::new(Arc::new(Hand::default()));
         let limiter = HandshakeLimiter::new(Arc::clone(&refusals), Arc::new(Hand::default()));
         let mut held = Vec::new();
@@ -110,8 +110,8 @@ mod tests {
         let limiter =
             HandshakeLimiter::new(RefusalCounters::new(Arc::clone(&clock) as _), Arc::clone(&clock) as _);
         for _ in 0..MAX_FAILURES {
-            let admitted = admit(&limiter, 1).await.unwrap();
-            limiter.failed(&admitted);
+            let permit = admit(&limiter, 1).await.unwrap();
+            limiter.record_failure(&permit);
         }
         assert!(admit(&limiter, 1).await.is_none());
         assert!(admit(&limiter, 2).await.is_some());

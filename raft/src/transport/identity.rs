@@ -65,20 +65,20 @@ impl PeerIdentity {
     /// do not.
     #[must_use]
     pub fn has_shared_name(der: &[u8]) -> bool {
-        let Ok(identity) = Self::of_certificate(der) else { return false };
+        let Ok(identity) = Self::from_certificate(der) else { return false };
         let Ok((_, certificate)) = X509Certificate::from_der(der) else { return false };
-        let wanted = GeneralName::DNSName(Self::shared_name(identity.role));
+        let expected = GeneralName::DNSName(Self::shared_name(identity.role));
         let names = certificate.subject_alternative_name().ok().flatten();
-        names.is_some_and(|names| names.value.general_names.contains(&wanted))
+        names.is_some_and(|names| names.value.general_names.contains(&expected))
     }
 
     /// Whether the certificate may also contain this host name. A node in the perimeter reports its host name itself,
     /// and must not use one that belongs to an internal node.
     #[must_use]
-    pub fn may_be_at(&self, host: &str) -> bool {
+    pub fn may_use_host(&self, host: &str) -> bool {
         let host = host.trim_end_matches('.').to_ascii_lowercase();
-        let is_of_a_node = host.strip_suffix(DNS_SUFFIX).is_some_and(|name| name.starts_with("node"));
-        self.role != NodeRole::DmzLearner || !is_of_a_node || host == self.dns_name()
+        let is_node_name = host.strip_suffix(DNS_SUFFIX).is_some_and(|name| name.starts_with("node"));
+        self.role != NodeRole::DmzLearner || !is_node_name || host == self.dns_name()
     }
 
     /// Reads the form that [`PeerIdentity::uri`] returns.
@@ -102,7 +102,7 @@ impl PeerIdentity {
     ///
     /// # Errors
     /// The certificate names no node, or several.
-    pub fn of_certificate(der: &[u8]) -> Result<Self, IdentityError> {
+    pub fn from_certificate(der: &[u8]) -> Result<Self, IdentityError> {
         let (_, certificate) =
             X509Certificate::from_der(der).map_err(|e| IdentityError::Unreadable(e.to_string()))?;
         let names = certificate
@@ -162,14 +162,14 @@ mod tests {
     }
 
     #[test]
-    fn a_host_in_the_perimeter_is_not_called_like_a_node_inside() {
+    fn dmz_and_internal_node_names_differ() {
         let of = |role| PeerIdentity { realm: RealmId(Uuid::from_u128(9)), epoch: 1, node: NodeId(4), role };
         for host in ["node.passquorum", "Node-1.Passquorum", "node-1.passquorum."] {
-            assert!(!of(NodeRole::DmzLearner).may_be_at(host), "{host}");
-            assert!(of(NodeRole::Voter).may_be_at(host), "{host}");
+            assert!(!of(NodeRole::DmzLearner).may_use_host(host), "{host}");
+            assert!(of(NodeRole::Voter).may_use_host(host), "{host}");
         }
         for host in ["pw.example.com", "10.0.0.1", "node-4.passquorum", "node-1.example.com"] {
-            assert!(of(NodeRole::DmzLearner).may_be_at(host), "{host}");
+            assert!(of(NodeRole::DmzLearner).may_use_host(host), "{host}");
         }
     }
 }

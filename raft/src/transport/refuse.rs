@@ -3,8 +3,8 @@
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 
 /// Counts one refusal, and writes a log line from time to time.
-pub fn refuse(refusals: &RefusalCounters, limit: LimitKind) {
-    if let Some(times) = refusals.note(limit) {
+pub fn record_refusal(refusals: &RefusalCounters, limit: LimitKind) {
+    if let Some(times) = refusals.record(limit) {
         tracing::warn!(%limit, times, "a limit was reached; requests above it were refused");
     }
 }

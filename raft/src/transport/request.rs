@@ -67,7 +67,7 @@ enum AllowedRoles {
 }
 
 impl AllowedRoles {
-    fn hold(self, role: NodeRole) -> bool {
+    fn contains(self, role: NodeRole) -> bool {
         match self {
             Self::Voters => role == NodeRole::Voter,
             Self::KeyHolders => role.holds_keys(),
@@ -138,7 +138,7 @@ impl PeerRequestKind {
         self.row().1
     }
 
-    pub(crate) fn of(number: u8) -> Option<Self> {
+    pub(crate) fn from_number(number: u8) -> Option<Self> {
         Self::TABLE.iter().find(|row| row.1 == number).map(|row| row.0)
     }
 
@@ -148,12 +148,12 @@ impl PeerRequestKind {
     }
 
     /// Whether a node with one role may send it to a node with another role.
-    pub(crate) fn may_pass(self, from: NodeRole, to: NodeRole) -> bool {
-        let (_, _, _, senders, asked, _) = self.row();
-        senders.hold(from) && asked.hold(to)
+    pub(crate) fn is_allowed(self, from: NodeRole, to: NodeRole) -> bool {
+        let (_, _, _, senders, receivers, _) = self.row();
+        senders.contains(from) && receivers.contains(to)
     }
 
-    pub(crate) fn limit(self) -> usize {
+    pub(crate) fn max_payload_bytes(self) -> usize {
         self.row().5
     }
 }
@@ -192,14 +192,18 @@ mod tests {
         ];
         assert_eq!(variants.len(), PeerRequestKind::TABLE.len());
         for request in variants {
-            assert_eq!(PeerRequestKind::of(request.number()), Some(request));
+            assert_eq!(PeerRequestKind::from_number(request.number()), Some(request));
         }
-        assert_eq!(PeerRequestKind::of(0), None);
+        assert_eq!(PeerRequestKind::from_number(0), None);
     }
 
     /// The requests that a node with one role may send to a node with another role.
     fn allowed(from: NodeRole, to: NodeRole) -> BTreeSet<PeerRequestKind> {
-        PeerRequestKind::TABLE.iter().map(|row| row.0).filter(|request| request.may_pass(from, to)).collect()
+        PeerRequestKind::TABLE
+            .iter()
+            .map(|row| row.0)
+            .filter(|request| request.is_allowed(from, to))
+            .collect()
     }
 
     #[test]
@@ -218,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_voter_asks_learners_only_to_follow_or_leave_and_lends_to_the_perimeter() {
+    fn voter_requests_are_restricted_by_target_role() {
         use PeerRequestKind::*;
         let mut follow =
             BTreeSet::from([Append, SnapshotBegin, SnapshotChunk, SnapshotInstall, Ping, Expel, Level]);
@@ -234,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn no_stream_leads_out_of_the_perimeter_and_only_voters_open_one_into_it() {
+    fn dmz_streams_are_opened_only_by_voters() {
         for to in ROLES {
             assert!(!may_dial(NodeRole::DmzLearner, to));
             assert!(may_dial(NodeRole::Voter, to));

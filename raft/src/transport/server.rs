@@ -9,7 +9,7 @@ use super::frame::{self, FrameHeader, FrameTag, PeerRefusal};
 use super::handshake_limiter::HandshakeLimiter;
 use super::identity::PeerIdentity;
 use super::request::{PeerRequestKind, may_dial};
-use super::tls::{PeerTls, peer_of};
+use super::tls::{PeerTls, peer_identity};
 use crate::net::{BoxStream, NetListener};
 use async_trait::async_trait;
 use passquorum_domain::state::instance::NodeRole;
@@ -53,10 +53,10 @@ pub(crate) trait PeerService: Send + Sync + 'static {
     fn role(&self) -> NodeRole;
 
     /// Unlike other answers, this one is given in every phase of the member.
-    fn ping_answer(&self) -> Vec<u8>;
+    fn ping_response(&self) -> Vec<u8>;
 
     /// Sends this node's requests over a connection that a voter has opened, until it ends.
-    async fn borrow(&self, stream: PeerConnection) -> io::Result<()>;
+    async fn use_reverse_stream(&self, stream: PeerConnection) -> io::Result<()>;
 
     /// Carries out a request that the peer's role allows.
     async fn serve(
@@ -78,7 +78,7 @@ pub(crate) async fn listen(
     let peers = Arc::new(InboundConnections::default());
     let mut streams = tokio::task::JoinSet::new();
     loop {
-        let Some(room) = limiter.room().await else { return };
+        let Some(slot) = limiter.acquire_slot().await else { return };
         let (stream, address) = match listener.accept().await {
             Ok(accepted) => accepted,
             Err(error) => {
@@ -87,24 +87,24 @@ pub(crate) async fn listen(
                 continue;
             }
         };
-        let Some(admitted) = limiter.admit(room, address) else { continue };
+        let Some(permit) = limiter.admit(slot, address) else { continue };
         let tls = Arc::clone(&tls);
         let service = Arc::clone(&service);
         let peers = Arc::clone(&peers);
         let limiter = Arc::clone(&limiter);
         streams.spawn(async move {
-            let welcomed = timeout(HANDSHAKE_TIMEOUT, welcome(stream, &tls, service.as_ref())).await;
+            let welcomed = timeout(HANDSHAKE_TIMEOUT, handshake(stream, &tls, service.as_ref())).await;
             if !matches!(welcomed, Ok(Ok(_))) {
-                limiter.failed(&admitted);
+                limiter.record_failure(&permit);
             }
-            drop(admitted);
+            drop(permit);
             let ended = match welcomed {
                 Ok(Ok((stream, peer))) => {
-                    let outlived = peers.enter(peer.node);
+                    let evicted = peers.register(peer.node);
                     tokio::select! {
                         biased;
-                        _ = outlived => Err(io::Error::other("the peer has since opened too many other connections")),
-                        ended = attend(stream, peer, service) => ended,
+                        _ = evicted => Err(io::Error::other("the peer has since opened too many other connections")),
+                        ended = serve_connection(stream, peer, service) => ended,
                     }
                 }
                 Ok(Err(error)) => Err(error),
@@ -125,37 +125,37 @@ struct InboundConnections(Mutex<BTreeMap<NodeId, Vec<oneshot::Sender<()>>>>);
 impl InboundConnections {
     /// Registers a connection. It counts until the returned receiver is dropped. The receiver fires when newer
     /// connections replace this one.
-    fn enter(&self, node: NodeId) -> oneshot::Receiver<()> {
-        let (place, outlived) = oneshot::channel();
+    fn register(&self, node: NodeId) -> oneshot::Receiver<()> {
+        let (sender, evicted) = oneshot::channel();
         let mut peers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let streams = peers.entry(node).or_default();
         streams.retain(|stream| !stream.is_closed());
         if streams.len() >= MAX_CONNECTIONS_PER_PEER {
             streams.remove(0);
         }
-        streams.push(place);
-        outlived
+        streams.push(sender);
+        evicted
     }
 }
 
 type PeerTlsStream = tokio_rustls::TlsStream<BoxStream>;
 
-async fn welcome(
+async fn handshake(
     stream: BoxStream,
     tls: &PeerTls,
     service: &dyn PeerService,
 ) -> io::Result<(PeerTlsStream, PeerIdentity)> {
     let mut stream = tls.accept(stream).await?;
-    let peer = peer_of(&stream)?;
-    let admitted = match tls.is_kin(&peer).then(|| service.admit(&peer)) {
+    let peer = peer_identity(&stream)?;
+    let admitted = match tls.is_same_realm(&peer).then(|| service.admit(&peer)) {
         None => Err(PeerRefusal::ForeignRealm),
         Some(Ok(role)) if !may_dial(role, service.role()) => Err(PeerRefusal::Forbidden),
         Some(admitted) => admitted,
     };
     let mut bytes = Vec::new();
     match admitted {
-        Ok(_) => frame::put(&mut bytes, 0, FrameTag::Welcome, &[]),
-        Err(refusal) => frame::put(&mut bytes, 0, FrameTag::Refused, &refusal.payload()),
+        Ok(_) => frame::encode(&mut bytes, 0, FrameTag::Welcome, &[]),
+        Err(refusal) => frame::encode(&mut bytes, 0, FrameTag::Refused, &refusal.payload()),
     }
     stream.write_all(&bytes).await?;
     stream.flush().await?;
@@ -171,48 +171,55 @@ async fn welcome(
 
 struct ResponseFrame {
     id: u64,
-    answer: Result<Vec<u8>, PeerRefusal>,
+    response: Result<Vec<u8>, PeerRefusal>,
 }
 
 /// Serves a peer until its connection ends, or until the voter reverses it. Then this node sends its requests over
 /// it.
-async fn attend(stream: PeerTlsStream, peer: PeerIdentity, service: Arc<dyn PeerService>) -> io::Result<()> {
+async fn serve_connection(
+    stream: PeerTlsStream,
+    peer: PeerIdentity,
+    service: Arc<dyn PeerService>,
+) -> io::Result<()> {
     let (reader, mut writer) = tokio::io::split(stream);
     let reader = BufReader::with_capacity(WRITE_BATCH_BYTES, reader);
-    let Some(reader) = converse(reader, &mut writer, peer, &service, IDLE_TIMEOUT).await? else {
+    let Some(reader) = serve_requests(reader, &mut writer, peer, &service, IDLE_TIMEOUT).await? else {
         return Ok(());
     };
-    service.borrow(PeerConnection { peer, reader, writer }).await
+    service.use_reverse_stream(PeerConnection { peer, reader, writer }).await
 }
 
 /// Reverses a connection that this node has opened, and serves the requests that arrive over it, until it ends.
-pub(crate) async fn lend(stream: PeerConnection, service: Arc<dyn PeerService>) -> io::Result<()> {
+pub(crate) async fn serve_reverse_stream(
+    stream: PeerConnection,
+    service: Arc<dyn PeerService>,
+) -> io::Result<()> {
     let PeerConnection { peer, reader, mut writer } = stream;
     let mut bytes = Vec::new();
-    frame::put(&mut bytes, 0, FrameTag::Request(PeerRequestKind::ReverseStream), &[]);
+    frame::encode(&mut bytes, 0, FrameTag::Request(PeerRequestKind::ReverseStream), &[]);
     timeout(IO_TIMEOUT, async {
         writer.write_all(&bytes).await?;
         writer.flush().await
     })
     .await??;
-    converse(reader, &mut writer, peer, &service, REVERSE_IDLE_TIMEOUT).await.map(drop)
+    serve_requests(reader, &mut writer, peer, &service, REVERSE_IDLE_TIMEOUT).await.map(drop)
 }
 
 type PeerReader = BufReader<ReadHalf<PeerTlsStream>>;
 
 /// Serves a peer's requests until the connection ends. If the peer reverses it, the reader is returned.
-async fn converse(
+async fn serve_requests(
     reader: PeerReader,
     writer: &mut WriteHalf<PeerTlsStream>,
     peer: PeerIdentity,
     service: &Arc<dyn PeerService>,
-    idle: Duration,
+    idle_timeout: Duration,
 ) -> io::Result<Option<PeerReader>> {
-    let (answers, mut outgoing) = mpsc::channel(MAX_IN_FLIGHT);
+    let (responses, mut outgoing) = mpsc::channel(MAX_IN_FLIGHT);
     tokio::select! {
         biased;
-        ended = write_answers(writer, &mut outgoing) => ended.map(|()| None),
-        ended = read_requests(reader, peer, service, answers, idle) => ended,
+        ended = write_responses(writer, &mut outgoing) => ended.map(|()| None),
+        ended = read_requests(reader, peer, service, responses, idle_timeout) => ended,
     }
 }
 
@@ -220,63 +227,65 @@ async fn read_requests(
     mut reader: PeerReader,
     peer: PeerIdentity,
     service: &Arc<dyn PeerService>,
-    answers: mpsc::Sender<ResponseFrame>,
-    idle: Duration,
+    responses: mpsc::Sender<ResponseFrame>,
+    idle_timeout: Duration,
 ) -> io::Result<Option<PeerReader>> {
     // Dropping it at the end of the connection cancels the requests that are still running.
-    let mut under_way = tokio::task::JoinSet::new();
-    let room = Arc::new(Semaphore::new(MAX_IN_FLIGHT_BYTES));
+    let mut in_flight = tokio::task::JoinSet::new();
+    let capacity = Arc::new(Semaphore::new(MAX_IN_FLIGHT_BYTES));
     loop {
-        let head = timeout(idle, frame::read_head(&mut reader)).await??;
-        let FrameTag::Request(request) = head.tag else {
-            return Err(frame::invalid(format!("{:?} is not a request", head.tag)));
+        let header = timeout(idle_timeout, frame::read_header(&mut reader)).await??;
+        let FrameTag::Request(request) = header.tag else {
+            return Err(frame::invalid_data(format!("{:?} is not a request", header.tag)));
         };
         let role = match service.admit(&peer) {
-            Ok(role) if request.may_pass(role, service.role()) => role,
-            Ok(_) => return refuse(&answers, head, PeerRefusal::Forbidden, &peer).await,
-            Err(refusal) => return refuse(&answers, head, refusal, &peer).await,
+            Ok(role) if request.is_allowed(role, service.role()) => role,
+            Ok(_) => return send_refusal(&responses, header, PeerRefusal::Forbidden, &peer).await,
+            Err(refusal) => return send_refusal(&responses, header, refusal, &peer).await,
         };
-        if head.length > request.limit() {
-            return Err(frame::too_long(head, request.limit()));
+        if header.length > request.max_payload_bytes() {
+            return Err(frame::too_long_error(header, request.max_payload_bytes()));
         }
         if request == PeerRequestKind::ReverseStream {
             return Ok(Some(reader));
         }
-        let bytes = u32::try_from(head.length).unwrap_or(u32::MAX);
-        let Ok(taken) = Arc::clone(&room).acquire_many_owned(bytes).await else { return Ok(None) };
-        let payload = timeout(IO_TIMEOUT, frame::read_payload(&mut reader, head, request.limit())).await??;
-        while under_way.try_join_next().is_some() {}
-        if under_way.len() >= MAX_IN_FLIGHT {
-            under_way.join_next().await;
+        let bytes = u32::try_from(header.length).unwrap_or(u32::MAX);
+        let Ok(permit) = Arc::clone(&capacity).acquire_many_owned(bytes).await else { return Ok(None) };
+        let payload =
+            timeout(IO_TIMEOUT, frame::read_payload(&mut reader, header, request.max_payload_bytes()))
+                .await??;
+        while in_flight.try_join_next().is_some() {}
+        if in_flight.len() >= MAX_IN_FLIGHT {
+            in_flight.join_next().await;
         }
         let service = Arc::clone(service);
-        let answers = answers.clone();
-        under_way.spawn(async move {
-            let answer = match request {
-                PeerRequestKind::Ping => Ok(service.ping_answer()),
+        let responses = responses.clone();
+        in_flight.spawn(async move {
+            let response = match request {
+                PeerRequestKind::Ping => Ok(service.ping_response()),
                 _ => service.serve(&peer, role, request, payload).await,
             };
             // This fails only if the connection has ended, and then the caller knows it.
-            drop(answers.send(ResponseFrame { id: head.id, answer }).await);
-            drop(taken);
+            drop(responses.send(ResponseFrame { id: header.id, response }).await);
+            drop(permit);
         });
     }
 }
 
 /// Sends a refusal without reading the payload, and closes the connection after that.
-async fn refuse(
-    answers: &mpsc::Sender<ResponseFrame>,
-    head: FrameHeader,
+async fn send_refusal(
+    responses: &mpsc::Sender<ResponseFrame>,
+    header: FrameHeader,
     refusal: PeerRefusal,
     peer: &PeerIdentity,
 ) -> io::Result<Option<PeerReader>> {
-    tracing::warn!(%peer, request = ?head.tag, %refusal, "refused a peer's request");
-    drop(answers.send(ResponseFrame { id: head.id, answer: Err(refusal) }).await);
+    tracing::warn!(%peer, request = ?header.tag, %refusal, "refused a peer's request");
+    drop(responses.send(ResponseFrame { id: header.id, response: Err(refusal) }).await);
     // The writer ends the connection after a refusal.
     std::future::pending().await
 }
 
-async fn write_answers(
+async fn write_responses(
     writer: &mut (impl AsyncWrite + Unpin),
     outgoing: &mut mpsc::Receiver<ResponseFrame>,
 ) -> io::Result<()> {
@@ -284,13 +293,13 @@ async fn write_answers(
     let mut last = false;
     while let Some(first) = outgoing.recv().await {
         // Each request under way holds a sender.
-        frame::gather(outgoing.sender_strong_count()).await;
+        frame::yield_if_busy(outgoing.sender_strong_count()).await;
         let mut next = Some(first);
-        while let Some(ResponseFrame { id, answer }) = next {
-            match answer {
-                Ok(payload) => frame::put(&mut buffer, id, FrameTag::Response, &payload),
+        while let Some(ResponseFrame { id, response }) = next {
+            match response {
+                Ok(payload) => frame::encode(&mut buffer, id, FrameTag::Response, &payload),
                 Err(refusal) => {
-                    frame::put(&mut buffer, id, FrameTag::Refused, &refusal.payload());
+                    frame::encode(&mut buffer, id, FrameTag::Refused, &refusal.payload());
                     last |= matches!(
                         refusal,
                         PeerRefusal::Forbidden | PeerRefusal::Removed | PeerRefusal::ForeignRealm
@@ -321,20 +330,21 @@ mod tests {
     #[test]
     fn a_peer_that_opens_stream_after_stream_loses_its_oldest() {
         let peers = InboundConnections::default();
-        let mut streams: Vec<_> = (0..MAX_CONNECTIONS_PER_PEER).map(|_| peers.enter(NodeId(1))).collect();
-        let _of_another = peers.enter(NodeId(2));
+        let mut streams: Vec<_> = (0..MAX_CONNECTIONS_PER_PEER).map(|_| peers.register(NodeId(1))).collect();
+        let _of_another = peers.register(NodeId(2));
         let mut has_ended = |at: usize| streams[at].try_recv() == Err(oneshot::error::TryRecvError::Closed);
         assert!(!has_ended(0));
-        let newest = peers.enter(NodeId(1));
+        let newest = peers.register(NodeId(1));
         assert!(has_ended(0) && !has_ended(1));
         drop(newest);
-        let _in_its_place = peers.enter(NodeId(1));
+        let _replacement = peers.register(NodeId(1));
         assert!(!has_ended(1), "a connection that has ended does not count");
     }
 
     #[test]
     fn every_request_fits_into_what_may_be_under_way() {
-        let limits = (0..=u8::MAX).filter_map(PeerRequestKind::of).map(PeerRequestKind::limit);
+        let limits =
+            (0..=u8::MAX).filter_map(PeerRequestKind::from_number).map(PeerRequestKind::max_payload_bytes);
         assert!(limits.max().unwrap() < MAX_IN_FLIGHT_BYTES);
     }
 }

@@ -29,7 +29,7 @@ const ALPN_PROTOCOL: &[u8] = b"passquorum-peer/1";
 /// This node's certificate and key, and the authority that it trusts.
 pub struct PeerTls {
     identity: PeerIdentity,
-    authority: Arc<RootCertStore>,
+    roots: Arc<RootCertStore>,
     provider: Arc<CryptoProvider>,
     time: Arc<dyn TimeProvider>,
     configs: ArcSwap<TlsConfigs>,
@@ -59,7 +59,7 @@ pub enum PeerTlsError {
     Unusable(String),
 }
 
-fn unusable(error: impl fmt::Display) -> PeerTlsError {
+fn unusable_error(error: impl fmt::Display) -> PeerTlsError {
     PeerTlsError::Unusable(error.to_string())
 }
 
@@ -72,12 +72,12 @@ impl PeerTls {
     pub fn new(
         chain: &str,
         key: &str,
-        authority: &str,
+        ca_pem: &str,
         realm: RealmId,
         epoch: u32,
     ) -> Result<Self, PeerTlsError> {
         let provider = Arc::new(rustls::crypto::ring::default_provider());
-        Self::with_provider(chain, key, authority, realm, epoch, provider, Arc::new(DefaultTimeProvider))
+        Self::with_provider(chain, key, ca_pem, realm, epoch, provider, Arc::new(DefaultTimeProvider))
     }
 
     /// Does the same as [`PeerTls::new`] with other sources of randomness and time, for the simulation.
@@ -87,23 +87,23 @@ impl PeerTls {
     pub fn with_provider(
         chain: &str,
         key: &str,
-        authority: &str,
+        ca_pem: &str,
         realm: RealmId,
         epoch: u32,
         provider: Arc<CryptoProvider>,
         time: Arc<dyn TimeProvider>,
     ) -> Result<Self, PeerTlsError> {
         let mut roots = RootCertStore::empty();
-        for root in certificates("authority's certificate", authority)? {
-            roots.add(root).map_err(unusable)?;
+        for root in parse_certificates("authority's certificate", ca_pem)? {
+            roots.add(root).map_err(unusable_error)?;
         }
         let roots = Arc::new(roots);
-        let (identity, configs) = configure(chain, key, &roots, &provider, &time)?;
+        let (identity, configs) = build_configs(chain, key, &roots, &provider, &time)?;
         if identity.realm != realm || identity.epoch != epoch {
             let needed = format!("realm {realm}, epoch {epoch}");
             return Err(PeerTlsError::OtherIdentity { found: identity, needed });
         }
-        Ok(Self { identity, authority: roots, provider, time, configs: ArcSwap::from_pointee(configs) })
+        Ok(Self { identity, roots, provider, time, configs: ArcSwap::from_pointee(configs) })
     }
 
     /// Checks a renewed certificate chain and its key (PEM), and that peers will accept them.
@@ -111,27 +111,25 @@ impl PeerTls {
     /// # Errors
     /// They cannot be used, the authority did not sign the certificate, it is not valid now, or it names another
     /// node.
-    pub fn prepare(&self, chain: &str, key: &str) -> Result<RenewedCertificate, PeerTlsError> {
-        let (found, configs) = configure(chain, key, &self.authority, &self.provider, &self.time)?;
+    pub fn prepare_renewal(&self, chain: &str, key: &str) -> Result<RenewedCertificate, PeerTlsError> {
+        let (found, configs) = build_configs(chain, key, &self.roots, &self.provider, &self.time)?;
         if found != self.identity {
             return Err(PeerTlsError::OtherIdentity { found, needed: self.identity.uri() });
         }
-        let chain = certificates("certificate", chain)?;
-        let (own, others) = chain.split_first().ok_or_else(|| unusable("it is empty"))?;
-        let name = ServerName::try_from(found.dns_name()).map_err(unusable)?;
-        let now = self.time.current_time().ok_or_else(|| unusable("the time is not known"))?;
-        let verifier = WebPkiServerVerifier::builder_with_provider(
-            Arc::clone(&self.authority),
-            Arc::clone(&self.provider),
-        )
-        .build()
-        .map_err(unusable)?;
-        verifier.verify_server_cert(own, others, &name, &[], now).map_err(unusable)?;
+        let chain = parse_certificates("certificate", chain)?;
+        let (leaf, intermediates) = chain.split_first().ok_or_else(|| unusable_error("it is empty"))?;
+        let name = ServerName::try_from(found.dns_name()).map_err(unusable_error)?;
+        let now = self.time.current_time().ok_or_else(|| unusable_error("the time is not known"))?;
+        let verifier =
+            WebPkiServerVerifier::builder_with_provider(Arc::clone(&self.roots), Arc::clone(&self.provider))
+                .build()
+                .map_err(unusable_error)?;
+        verifier.verify_server_cert(leaf, intermediates, &name, &[], now).map_err(unusable_error)?;
         Ok(RenewedCertificate(Arc::new(configs)))
     }
 
     /// Uses a renewed certificate, starting with the next handshake. Open connections do not change.
-    pub fn put_in_use(&self, RenewedCertificate(configs): RenewedCertificate) {
+    pub fn activate(&self, RenewedCertificate(configs): RenewedCertificate) {
         self.configs.store(configs);
     }
 
@@ -140,11 +138,11 @@ impl PeerTls {
     ///
     /// # Errors
     /// Returns the errors of the check.
-    pub fn once_begun<T>(
+    pub fn verify_ignoring_not_before<T>(
         now: UnixTime,
         check: impl Fn(UnixTime) -> Result<T, rustls::Error>,
     ) -> Result<T, rustls::Error> {
-        not_yet_valid::once_begun(now, check)
+        not_yet_valid::verify_ignoring_not_before(now, check)
     }
 
     #[must_use]
@@ -153,7 +151,7 @@ impl PeerTls {
     }
 
     /// Whether a peer belongs to this realm and epoch.
-    pub(crate) fn is_kin(&self, peer: &PeerIdentity) -> bool {
+    pub(crate) fn is_same_realm(&self, peer: &PeerIdentity) -> bool {
         peer.realm == self.identity.realm && peer.epoch == self.identity.epoch
     }
 
@@ -178,69 +176,69 @@ impl fmt::Debug for PeerTls {
 }
 
 /// The identity of the peer after a handshake.
-pub(crate) fn peer_of(stream: &TlsStream<BoxStream>) -> io::Result<PeerIdentity> {
+pub(crate) fn peer_identity(stream: &TlsStream<BoxStream>) -> io::Result<PeerIdentity> {
     let (_, connection) = stream.get_ref();
     if connection.alpn_protocol() != Some(ALPN_PROTOCOL) {
         return Err(io::Error::other("the peer speaks another protocol"));
     }
     let certificate =
-        certificate_of(stream).ok_or_else(|| io::Error::other("the peer has no certificate"))?;
-    PeerIdentity::of_certificate(certificate).map_err(io::Error::other)
+        peer_certificate(stream).ok_or_else(|| io::Error::other("the peer has no certificate"))?;
+    PeerIdentity::from_certificate(certificate).map_err(io::Error::other)
 }
 
 /// The certificate that the peer has presented.
-pub(crate) fn certificate_of(stream: &TlsStream<BoxStream>) -> Option<&CertificateDer<'static>> {
+pub(crate) fn peer_certificate(stream: &TlsStream<BoxStream>) -> Option<&CertificateDer<'static>> {
     let (_, connection) = stream.get_ref();
     connection.peer_certificates()?.first()
 }
 
-fn certificates(what: &'static str, pem: &str) -> Result<Vec<CertificateDer<'static>>, PeerTlsError> {
+fn parse_certificates(label: &'static str, pem: &str) -> Result<Vec<CertificateDer<'static>>, PeerTlsError> {
     let found: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes())
         .collect::<Result<_, _>>()
-        .map_err(|e| PeerTlsError::Pem(what, e.to_string()))?;
+        .map_err(|e| PeerTlsError::Pem(label, e.to_string()))?;
     if found.is_empty() {
-        Err(PeerTlsError::Pem(what, "it contains no certificate".into()))
+        Err(PeerTlsError::Pem(label, "it contains no certificate".into()))
     } else {
         Ok(found)
     }
 }
 
-fn configure(
+fn build_configs(
     chain: &str,
     key: &str,
     roots: &Arc<RootCertStore>,
     provider: &Arc<CryptoProvider>,
     time: &Arc<dyn TimeProvider>,
 ) -> Result<(PeerIdentity, TlsConfigs), PeerTlsError> {
-    let chain = certificates("certificate", chain)?;
-    let own = chain.first().ok_or_else(|| PeerTlsError::Pem("certificate", "it is empty".into()))?;
-    let identity = PeerIdentity::of_certificate(own)?;
+    let chain = parse_certificates("certificate", chain)?;
+    let leaf = chain.first().ok_or_else(|| PeerTlsError::Pem("certificate", "it is empty".into()))?;
+    let identity = PeerIdentity::from_certificate(leaf)?;
     // The parser's error could quote the key, so it is not passed on.
     let key = PrivateKeyDer::from_pem_slice(key.as_bytes())
         .map_err(|_| PeerTlsError::Pem("private key", "it contains no private key".into()))?;
 
     let servers = WebPkiServerVerifier::builder_with_provider(Arc::clone(roots), Arc::clone(provider))
         .build()
-        .map_err(unusable)?;
+        .map_err(unusable_error)?;
     let mut client = ClientConfig::builder_with_details(Arc::clone(provider), Arc::clone(time))
         .with_protocol_versions(&[&TLS13])
-        .map_err(unusable)?
+        .map_err(unusable_error)?
         .dangerous()
         .with_custom_certificate_verifier(Arc::new(PeerServerVerifier(servers)))
         .with_client_auth_cert(chain.clone(), key.clone_key())
-        .map_err(unusable)?;
+        .map_err(unusable_error)?;
     client.alpn_protocols = vec![ALPN_PROTOCOL.to_vec()];
     client.resumption = Resumption::disabled();
 
     let clients = WebPkiClientVerifier::builder_with_provider(Arc::clone(roots), Arc::clone(provider))
         .build()
-        .map_err(unusable)?;
+        .map_err(unusable_error)?;
     let mut server = ServerConfig::builder_with_details(Arc::clone(provider), Arc::clone(time))
         .with_protocol_versions(&[&TLS13])
-        .map_err(unusable)?
+        .map_err(unusable_error)?
         .with_client_cert_verifier(Arc::new(PeerClientVerifier(clients)))
         .with_single_cert(chain, key)
-        .map_err(unusable)?;
+        .map_err(unusable_error)?;
     server.alpn_protocols = vec![ALPN_PROTOCOL.to_vec()];
     server.session_storage = Arc::new(NoServerSessionStorage {});
     server.send_tls13_tickets = 0;

@@ -37,7 +37,7 @@ impl IncarnationHistory {
     }
 
     /// Whether an incarnation that a peer remembers is in this list, or older than the whole list.
-    pub(crate) fn follow(&self, remembered: Incarnation) -> bool {
+    pub(crate) fn descends_from(&self, remembered: Incarnation) -> bool {
         let same_number = self.0.iter().find(|incarnation| incarnation.number == remembered.number);
         match same_number {
             Some(incarnation) => incarnation.id == remembered.id,
@@ -58,21 +58,21 @@ mod tests {
         incarnations.add();
         let second = incarnations.last().unwrap();
         incarnations.add();
-        assert!(incarnations.follow(second) && incarnations.follow(copy.last().unwrap()));
-        assert!(!copy.follow(second), "the copy ends before it");
+        assert!(incarnations.descends_from(second) && incarnations.descends_from(copy.last().unwrap()));
+        assert!(!copy.descends_from(second), "the copy ends before it");
         let mut other = copy.clone();
         other.add();
-        assert!(!other.follow(second), "the copy was started separately");
-        assert!(!IncarnationHistory::default().follow(second), "an empty disk");
+        assert!(!other.descends_from(second), "the copy was started separately");
+        assert!(!IncarnationHistory::default().descends_from(second), "an empty disk");
     }
 
     #[test]
-    fn incarnations_older_than_those_that_are_told_are_believed() {
+    fn incarnations_older_than_the_reported_history_are_accepted() {
         let mut incarnations = IncarnationHistory::default();
         incarnations.add();
         let first = incarnations.last().unwrap();
         (0..2 * MAX_SENT_INCARNATIONS).for_each(|_| incarnations.add());
         assert_eq!(incarnations.0.len(), MAX_SENT_INCARNATIONS);
-        assert!(incarnations.follow(first));
+        assert!(incarnations.descends_from(first));
     }
 }

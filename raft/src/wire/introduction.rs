@@ -18,7 +18,7 @@ pub(crate) struct HighWaterMark {
 impl HighWaterMark {
     /// The value for a disk. A snapshot is durable before the log that it replaces is deleted. So after a power
     /// failure the log may end before the snapshot, and the entries in the snapshot still count.
-    pub(crate) fn of_disk(
+    pub(crate) fn from_disk(
         vote: Option<Vote<u64>>,
         log: Option<LogId<u64>>,
         snapshot: Option<LogId<u64>>,
@@ -32,7 +32,8 @@ impl HighWaterMark {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct IntroductionRequest {
     pub(crate) incarnations: IncarnationHistory,
-    pub(crate) reach: HighWaterMark,
+    #[serde(rename = "reach")]
+    pub(crate) high_water_mark: HighWaterMark,
 }
 
 /// The answer: the list of members, or an objection.

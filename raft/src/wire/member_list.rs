@@ -16,7 +16,7 @@ pub(crate) struct MemberList {
 }
 
 impl MemberList {
-    pub(crate) fn of(membership: &EffectiveMembership<u64, NodeInfo>) -> Self {
+    pub(crate) fn from_membership(membership: &EffectiveMembership<u64, NodeInfo>) -> Self {
         let addresses = membership.nodes().map(|(id, info)| (NodeId(*id), info.cluster_address.clone()));
         Self {
             as_of: *membership.log_id(),
@@ -26,10 +26,10 @@ impl MemberList {
     }
 
     /// Accepts a received list if it is of a later entry. Returns whether it is.
-    pub(crate) fn learn(&mut self, told: Self) -> bool {
-        let is_later = told.as_of > self.as_of;
+    pub(crate) fn update_if_newer(&mut self, received: Self) -> bool {
+        let is_later = received.as_of > self.as_of;
         if is_later {
-            *self = told;
+            *self = received;
         }
         is_later
     }
@@ -39,13 +39,13 @@ impl MemberList {
     }
 
     /// The voters that are not in this set.
-    pub(crate) fn voters_without(&self, some: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
-        self.voters.difference(some).copied().collect()
+    pub(crate) fn voters_without(&self, nodes: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
+        self.voters.difference(nodes).copied().collect()
     }
 
     /// Whether this set contains a majority of the voters. If there are no voters, the answer is yes.
-    pub(crate) fn is_majority(&self, some: &BTreeSet<NodeId>) -> bool {
-        self.voters.is_empty() || self.voters.intersection(some).count() * 2 > self.voters.len()
+    pub(crate) fn is_majority(&self, nodes: &BTreeSet<NodeId>) -> bool {
+        self.voters.is_empty() || self.voters.intersection(nodes).count() * 2 > self.voters.len()
     }
 }
 
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
     use openraft::CommittedLeaderId;
 
-    fn roster(index: u64, voters: impl IntoIterator<Item = u64>) -> MemberList {
+    fn member_list(index: u64, voters: impl IntoIterator<Item = u64>) -> MemberList {
         MemberList {
             as_of: Some(LogId::new(CommittedLeaderId::new(1, 1), index)),
             addresses: BTreeMap::new(),
@@ -63,22 +63,22 @@ mod tests {
     }
 
     #[test]
-    fn a_later_roster_replaces_an_earlier_one_and_not_the_other_way() {
-        let mut known = roster(5, [1, 2]);
-        assert!(!known.learn(roster(4, [9])));
-        assert_eq!(known, roster(5, [1, 2]));
-        assert!(known.learn(roster(6, [2, 3])));
-        assert_eq!(known, roster(6, [2, 3]));
+    fn only_a_newer_member_list_replaces_the_current() {
+        let mut known = member_list(5, [1, 2]);
+        assert!(!known.update_if_newer(member_list(4, [9])));
+        assert_eq!(known, member_list(5, [1, 2]));
+        assert!(known.update_if_newer(member_list(6, [2, 3])));
+        assert_eq!(known, member_list(6, [2, 3]));
     }
 
     #[test]
     fn a_majority_is_of_the_voters_there_are() {
         let welcomed = BTreeSet::from([NodeId(2), NodeId(3), NodeId(9)]);
-        assert!(!roster(1, [1, 2]).is_majority(&welcomed));
-        assert!(roster(1, [2]).is_majority(&welcomed));
-        assert!(roster(1, [1, 2, 3]).is_majority(&welcomed));
-        assert!(!roster(1, [1, 2, 3, 4]).is_majority(&welcomed));
-        assert!(roster(1, []).is_majority(&BTreeSet::new()));
-        assert_eq!(roster(1, [1, 2, 3]).voters_without(&welcomed), BTreeSet::from([NodeId(1)]));
+        assert!(!member_list(1, [1, 2]).is_majority(&welcomed));
+        assert!(member_list(1, [2]).is_majority(&welcomed));
+        assert!(member_list(1, [1, 2, 3]).is_majority(&welcomed));
+        assert!(!member_list(1, [1, 2, 3, 4]).is_majority(&welcomed));
+        assert!(member_list(1, []).is_majority(&BTreeSet::new()));
+        assert_eq!(member_list(1, [1, 2, 3]).voters_without(&welcomed), BTreeSet::from([NodeId(1)]));
     }
 }

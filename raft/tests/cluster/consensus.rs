@@ -9,7 +9,7 @@ use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_raft::RaftTuning;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_any_node_wrote_every_node_reads() {
+async fn every_node_reads_every_nodes_writes() {
     let rig = Rig::three().await;
     for node in rig.nodes.values() {
         let name = format!("from-{}", node.id);
@@ -73,12 +73,12 @@ async fn many_writers_on_every_node_lose_nothing() {
 
 /// A timeout long enough for a slow machine to commit every accepted proposal.
 fn patient() -> RaftTuning {
-    RaftTuning { patience: LIMIT, ..tuning() }
+    RaftTuning { request_timeout: LIMIT, ..tuning() }
 }
 
 /// Runs on one thread, so that all proposals arrive before the leader handles the first.
 #[tokio::test]
-async fn a_flood_is_told_that_the_leader_is_busy_and_what_was_taken_is_committed() {
+async fn flood_gets_busy_errors_and_accepted_writes_commit() {
     const FLOOD: usize = 6000;
     let rig = Rig::first(patient(), Disk::memory()).await;
     let cluster = rig.any();
@@ -108,7 +108,7 @@ async fn a_flood_is_told_that_the_leader_is_busy_and_what_was_taken_is_committed
 
 /// Runs on one thread, so that all proposals arrive before the node forwards the first.
 #[tokio::test]
-async fn a_flood_on_a_node_that_does_not_lead_is_told_that_it_is_busy() {
+async fn flood_on_a_follower_gets_busy_errors() {
     const FLOOD: usize = 3000;
     let mut rig = Rig::first(patient(), Disk::memory()).await;
     let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await;

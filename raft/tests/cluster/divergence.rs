@@ -42,7 +42,7 @@ fn forge_label(node: &Node, name: &str) {
 async fn write_everywhere(rig: &Rig, name: &str) {
     assert!(matches!(commit(&rig.any(), put(name, "1")).await, Ok(CommandEffect::Label(_))));
     eventually("every member has applied it", || {
-        rig.nodes.values().all(|node| label(&node.cluster.local(), name).is_some()).then_some(())
+        rig.nodes.values().all(|node| label(&node.cluster.local_state(), name).is_some()).then_some(())
     })
     .await;
 }

@@ -23,7 +23,7 @@ async fn isolate(rig: &mut Rig, alone: NodeId) -> Vec<Node> {
 async fn opens_a_term(cluster: &Cluster) -> bool {
     let mut leadership = cluster.leadership();
     let term = leadership.borrow().term;
-    timeout(tuning().election_max * 4, leadership.wait_for(|now| now.term > term)).await.is_ok()
+    timeout(tuning().election_max * 4, leadership.wait_for(|current| current.term > term)).await.is_ok()
 }
 
 #[tokio::test(start_paused = true)]
@@ -53,7 +53,7 @@ async fn a_learner_never_opens_a_term() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dead_leader_is_replaced_long_before_a_silent_one_would_be() {
     let election_max = Duration::from_secs(3000);
-    let tuning = RaftTuning { election_max, patience: election_max * 3, ..tuning() };
+    let tuning = RaftTuning { election_max, request_timeout: election_max * 3, ..tuning() };
     let mut rig = Rig::voters(tuning).await;
     let dead = rig.leader().await;
     let crashed = rig.crash(dead).await;

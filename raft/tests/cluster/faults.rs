@@ -24,7 +24,7 @@ async fn a_crashed_leader_is_replaced_and_takes_part_again_when_it_is_back() {
     rig.restart(crashed).await;
     let back = rig.node(leader.0);
     let state = eventually("the node that was away has the write", || {
-        let state = back.local();
+        let state = back.local_state();
         label(&state, "meanwhile").is_some().then_some(state)
     })
     .await;
@@ -33,7 +33,7 @@ async fn a_crashed_leader_is_replaced_and_takes_part_again_when_it_is_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_quorum_nothing_is_changed_and_it_is_said_and_it_heals() {
+async fn writes_fail_without_a_quorum_until_it_returns() {
     let mut rig = Rig::three().await;
     assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
     let mut crashed = Vec::new();
@@ -78,7 +78,7 @@ async fn a_member_whose_disk_is_full_leaves_service() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_whose_disk_is_full_lets_its_callers_go_however_patient_they_are() {
-    let rig = Rig::first(RaftTuning { patience: LIMIT * 60, ..tuning() }, Disk::memory()).await;
+    let rig = Rig::first(RaftTuning { request_timeout: LIMIT * 60, ..tuning() }, Disk::memory()).await;
     let Disk::Memory(disk) = rig.nodes[&NodeId(1)].disk.clone() else { panic!("not in memory") };
     let cluster = rig.any();
     disk.raft.refuse_writes(Some(WriteFault::DiskFull));

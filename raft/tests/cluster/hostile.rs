@@ -1,7 +1,7 @@
 //! Peers that must not be served: the node refuses them and keeps working.
 
-use crate::rig::{Authority, Disk, EPOCH, Rig, commit, eventually, identity, put, realm, tuning};
-use crate::stranger::{FORBIDDEN, REFUSED, REMOVED, STRANGER, Stranger, WELCOME};
+use crate::rig::{Disk, EPOCH, Rig, TestCa, commit, eventually, identity, put, realm, tuning};
+use crate::stranger::{FORBIDDEN, REFUSED, REMOVED, RawPeer, UNKNOWN_PEER, WELCOME};
 use passquorum_domain::ports::{MembershipAdmin, RemovalMode};
 use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::audit::Actor;
@@ -23,26 +23,26 @@ async fn goes_on(rig: &Rig) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nobody_gets_in_without_a_certificate_of_this_realm() {
+async fn connections_require_a_certificate_of_this_realm() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let address = rig.nodes[&NodeId(1)].address.clone();
     let server = NodeId(1);
 
-    let mut without = Stranger::connect(&address, server, &rig.authority, None).await;
+    let mut without = RawPeer::connect(&address, server, &rig.ca, None).await;
     assert_eq!(without.receive().await, None, "no certificate");
 
-    let other = Authority::new();
+    let other = TestCa::new();
     let foreign = other.issue(&identity(NodeId(1), NodeRole::Voter));
-    let mut foreign = Stranger::connect(&address, server, &rig.authority, Some(foreign)).await;
+    let mut foreign = RawPeer::connect(&address, server, &rig.ca, Some(foreign)).await;
     assert_eq!(foreign.receive().await, None, "another authority's certificate");
 
     for strange in [
         PeerIdentity { realm: RealmId(Uuid::from_u128(1)), ..identity(NodeId(9), NodeRole::Voter) },
         PeerIdentity { epoch: EPOCH + 1, ..identity(NodeId(9), NodeRole::Voter) },
     ] {
-        let certificate = rig.authority.issue(&strange);
-        let mut peer = Stranger::connect(&address, server, &rig.authority, Some(certificate)).await;
-        assert_eq!(peer.receive().await, Some((REFUSED, vec![STRANGER])), "{strange}");
+        let certificate = rig.ca.issue(&strange);
+        let mut peer = RawPeer::connect(&address, server, &rig.ca, Some(certificate)).await;
+        assert_eq!(peer.receive().await, Some((REFUSED, vec![UNKNOWN_PEER])), "{strange}");
         assert_eq!(peer.receive().await, None);
     }
     assert_eq!(realm(), identity(server, NodeRole::Voter).realm);
@@ -70,8 +70,8 @@ async fn silent_streams_of_one_address_leave_room_for_the_others() {
         .await;
     let last = held.last_mut().unwrap().read(&mut [0; 1]).await;
     assert_eq!(last.unwrap_or(0), 0, "it is turned away");
-    let certificate = rig.authority.issue(&identity(NodeId(9), NodeRole::Voter));
-    let mut peer = Stranger::connect(&address, NodeId(1), &rig.authority, Some(certificate)).await;
+    let certificate = rig.ca.issue(&identity(NodeId(9), NodeRole::Voter));
+    let mut peer = RawPeer::connect(&address, NodeId(1), &rig.ca, Some(certificate)).await;
     assert_eq!(peer.receive().await, Some((WELCOME, vec![])));
     goes_on(&rig).await;
     rig.stop().await;
@@ -83,8 +83,8 @@ async fn a_removed_node_is_refused_at_once_on_open_and_on_new_streams() {
     let leader = rig.leader().await;
     let leaving = rig.follower().await;
     let address = rig.nodes[&leader].address.clone();
-    let certificate = rig.authority.issue(&identity(leaving, NodeRole::Voter));
-    let mut open = Stranger::connect(&address, leader, &rig.authority, Some(certificate.clone())).await;
+    let certificate = rig.ca.issue(&identity(leaving, NodeRole::Voter));
+    let mut open = RawPeer::connect(&address, leader, &rig.ca, Some(certificate.clone())).await;
     assert_eq!(open.receive().await, Some((WELCOME, vec![])));
     open.send(0, PING, &[]).await;
     assert!(open.receive().await.is_some());
@@ -98,7 +98,7 @@ async fn a_removed_node_is_refused_at_once_on_open_and_on_new_streams() {
     open.send(0, PING, &[]).await;
     assert_eq!(open.receive().await, Some((REFUSED, vec![REMOVED])));
     assert_eq!(open.receive().await, None);
-    let mut new = Stranger::connect(&address, leader, &rig.authority, Some(certificate)).await;
+    let mut new = RawPeer::connect(&address, leader, &rig.ca, Some(certificate)).await;
     assert_eq!(new.receive().await, Some((REFUSED, vec![REMOVED])));
     let gone = rig.nodes.remove(&leaving).unwrap();
     gone.cluster.halt().await;
@@ -111,8 +111,8 @@ async fn an_absurd_length_and_an_unknown_tag_end_the_stream_and_nothing_else() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let address = rig.nodes[&NodeId(1)].address.clone();
     for (length, tag) in [(u32::MAX, VOTE), (u32::MAX, 1), (0, 77), (1, PING), (0, WELCOME)] {
-        let certificate = rig.authority.issue(&identity(NodeId(9), NodeRole::Voter));
-        let mut peer = Stranger::connect(&address, NodeId(1), &rig.authority, Some(certificate)).await;
+        let certificate = rig.ca.issue(&identity(NodeId(9), NodeRole::Voter));
+        let mut peer = RawPeer::connect(&address, NodeId(1), &rig.ca, Some(certificate)).await;
         assert_eq!(peer.receive().await, Some((WELCOME, vec![])));
         peer.send(length, tag, &[]).await;
         assert_eq!(peer.receive().await, None, "length {length}, tag {tag}");
@@ -129,8 +129,8 @@ async fn a_learner_that_asks_for_a_vote_is_refused_before_its_payload_is_read() 
     let id = rig.admit(NodeRole::SiteLearner, "127.0.0.1:1").await;
     // The role in the registry counts, not the role in the certificate.
     for certified in [NodeRole::SiteLearner, NodeRole::Voter] {
-        let certificate = rig.authority.issue(&identity(id, certified));
-        let mut peer = Stranger::connect(&address, NodeId(1), &rig.authority, Some(certificate)).await;
+        let certificate = rig.ca.issue(&identity(id, certified));
+        let mut peer = RawPeer::connect(&address, NodeId(1), &rig.ca, Some(certificate)).await;
         assert_eq!(peer.receive().await, Some((WELCOME, vec![])));
         peer.send(100, VOTE, &[]).await;
         assert_eq!(peer.receive().await, Some((REFUSED, vec![FORBIDDEN])), "{certified}");

@@ -12,11 +12,12 @@ use passquorum_raft::{MemberPhase, RaftTuning};
 use std::time::Duration;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn leadership_moves_to_the_node_that_is_asked_for() {
+async fn leadership_moves_to_the_requested_node() {
     // The timeouts are so long that no node starts an election on its own, however slow the machine is.
     let election_min = Duration::from_secs(10);
     let election_max = Duration::from_secs(20);
-    let rig = Rig::voters(RaftTuning { election_min, election_max, patience: LIMIT, ..tuning() }).await;
+    let rig =
+        Rig::voters(RaftTuning { election_min, election_max, request_timeout: LIMIT, ..tuning() }).await;
     let leader = rig.leader().await;
     let target = rig.follower().await;
     // The request goes to a follower.
@@ -116,8 +117,8 @@ async fn a_change_that_waited_for_an_election_is_made_by_who_wins_it() {
     let dead = rig.leader().await;
     drop(rig.crash(dead).await);
     let known = rig.nodes.values().next().unwrap();
-    let asked = rig.nodes.values().map(|node| node.cluster.add_learner(known.id, &known.address));
-    for answer in futures::future::join_all(asked).await {
+    let requests = rig.nodes.values().map(|node| node.cluster.add_learner(known.id, &known.address));
+    for answer in futures::future::join_all(requests).await {
         assert_eq!(answer, Ok(()));
     }
     rig.stop().await;
@@ -166,7 +167,10 @@ async fn a_wiped_node_comes_back_under_a_new_id_by_snapshot() {
     let state = newcomer.read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "large-3").map(|value| value.len()), Some(large.len()));
     let leader_state = rig.node(rig.leader().await.0).read(Consistency::Linearizable).await.unwrap();
-    eventually("both have the same state", || (newcomer.local() == rig.any().local()).then_some(())).await;
+    eventually("both have the same state", || {
+        (newcomer.local_state() == rig.any().local_state()).then_some(())
+    })
+    .await;
     assert!(leader_state.totals().audit_seq > 200);
     rig.stop().await;
 }
@@ -177,7 +181,7 @@ async fn wait_for_move(rig: &Rig, node: NodeId, address: &str) {
         let knows = |state: &passquorum_domain::state::RealmState| {
             state.instance(node).is_some_and(|instance| instance.cluster_address == address)
         };
-        rig.nodes.values().all(|member| knows(&member.cluster.local())).then_some(())
+        rig.nodes.values().all(|member| knows(&member.cluster.local_state())).then_some(())
     })
     .await;
 }
@@ -199,7 +203,7 @@ async fn a_node_that_comes_back_at_another_address_tells_the_others() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_operator_says_where_a_node_of_the_perimeter_is() {
+async fn operator_sets_a_dmz_nodes_address() {
     let mut rig = Rig::three().await;
     let moved = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.crash(moved).await;
@@ -207,7 +211,7 @@ async fn an_operator_says_where_a_node_of_the_perimeter_is() {
     let voter = rig.node(rig.follower().await.0);
     voter.move_node(moved, address.parse().unwrap(), Actor::Realm).await.unwrap();
     wait_for_move(&rig, moved, &address).await;
-    assert!(voter.local().audit().any(|record| record.event == AuditEvent::NodeMoved(moved)));
+    assert!(voter.local_state().audit().any(|record| record.event == AuditEvent::NodeMoved(moved)));
     rig.stop().await;
 }
 
@@ -219,7 +223,7 @@ async fn a_learner_is_called_silent_once_it_is_and_not_before() {
     let leader = rig.node(rig.leader().await.0);
     let answers = |node: NodeId| {
         let status = leader.status();
-        status.members.iter().find(|member| member.id == node).map(|member| member.answers)
+        status.members.iter().find(|member| member.id == node).map(|member| member.is_responsive)
     };
     eventually("the leader has heard the voter", || (answers(gone) == Some(Some(true))).then_some(())).await;
     drop(rig.crash(gone).await);

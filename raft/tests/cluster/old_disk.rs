@@ -9,13 +9,13 @@ use passquorum_storage::MemoryDisk;
 
 fn image(node: &Node) -> Disk {
     let Disk::Memory(disk) = &node.disk else { panic!("not in memory") };
-    Disk::Memory(disk.image())
+    Disk::Memory(disk.deep_clone())
 }
 
 async fn write_everywhere(rig: &Rig, name: &str) {
     assert!(matches!(commit(&rig.any(), put(name, "1")).await, Ok(CommandEffect::Label(_))));
     eventually("every member has applied it", || {
-        rig.nodes.values().all(|node| label(&node.cluster.local(), name).is_some()).then_some(())
+        rig.nodes.values().all(|node| label(&node.cluster.local_state(), name).is_some()).then_some(())
     })
     .await;
 }

@@ -2,7 +2,7 @@
 //! only what visitors need.
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, identity, label, put, tuning};
-use crate::stranger::{ANSWER, FORBIDDEN, REFUSED, Stranger, Taken, WELCOME};
+use crate::stranger::{ANSWER, FORBIDDEN, REFUSED, RawPeer, Taken, WELCOME};
 use async_trait::async_trait;
 use passquorum_domain::ports::{
     Consensus, Consistency, MembershipAdmin, ProposeError, ReadError, RemovalMode,
@@ -35,43 +35,43 @@ const REQUESTS: std::ops::RangeInclusive<u8> = 1..=LEVEL;
 /// Answers with its own id and the request, and records which node asked.
 struct Echo {
     own: NodeId,
-    asked_by: Mutex<Vec<NodeId>>,
+    callers: Mutex<Vec<NodeId>>,
 }
 
 #[async_trait]
 impl Gateway for Echo {
-    async fn answer(&self, by_way_of: NodeId, ask: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
-        self.asked_by.lock().unwrap().push(by_way_of);
-        Some(format!("{}:{}", self.own, String::from_utf8_lossy(&ask)).into_bytes())
+    async fn handle(&self, dmz_node: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
+        self.callers.lock().unwrap().push(dmz_node);
+        Some(format!("{}:{}", self.own, String::from_utf8_lossy(&request)).into_bytes())
     }
 }
 
 fn open_gateways(rig: &Rig) -> Vec<Arc<Echo>> {
     let open = |(id, node): (&NodeId, &crate::rig::Node)| {
-        let echo = Arc::new(Echo { own: *id, asked_by: Mutex::default() });
+        let echo = Arc::new(Echo { own: *id, callers: Mutex::default() });
         node.cluster.open_gateway(Arc::clone(&echo) as _);
         echo
     };
     rig.nodes.iter().map(open).collect()
 }
 
-async fn ask(node: &Cluster) -> Result<String, GatewayError> {
-    ask_and_judge(node, ResendSafety::Safe, |_| false).await
+async fn call_voter(node: &Cluster) -> Result<String, GatewayError> {
+    call_voter_with(node, ResendSafety::Safe, |_| false).await
 }
 
-async fn ask_and_judge(
+async fn call_voter_with(
     node: &Cluster,
-    repeat: ResendSafety,
+    resend: ResendSafety,
     is_cut_off: fn(&[u8]) -> bool,
 ) -> Result<String, GatewayError> {
-    let answer = node.ask_a_voter(Zeroizing::new(b"step".to_vec()), repeat, is_cut_off).await;
+    let answer = node.forward_to_voter(Zeroizing::new(b"step".to_vec()), resend, is_cut_off).await;
     answer.map(|answer| String::from_utf8(answer).unwrap())
 }
 
 async fn until_lent_by(node: &Cluster, voters: &[NodeId]) {
     let voters: BTreeSet<_> = voters.iter().copied().collect();
     eventually("these voters have lent a stream, and no other", || {
-        (*node.lenders().borrow() == voters).then_some(())
+        (*node.connected_voters().borrow() == voters).then_some(())
     })
     .await;
 }
@@ -87,15 +87,15 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
     until_lent_by(&node, &voters).await;
     let mut answered = BTreeSet::new();
     for _ in 0..3 {
-        answered.insert(ask(&node).await.unwrap());
+        answered.insert(call_voter(&node).await.unwrap());
     }
     assert_eq!(answered, BTreeSet::from(["1:step".into(), "2:step".into(), "3:step".into()]), "in turn");
-    assert!(echoes.iter().all(|echo| *echo.asked_by.lock().unwrap() == [id]));
+    assert!(echoes.iter().all(|echo| *echo.callers.lock().unwrap() == [id]));
 
     // The node still follows the log, and knows whether there is a quorum.
     let leader = rig.leader().await;
     assert!(matches!(commit(&rig.node(leader.0), put("a", "1")).await, Ok(CommandEffect::Label(_))));
-    eventually("it has what was written", || label(&node.local(), "a")).await;
+    eventually("it has what was written", || label(&node.local_state(), "a")).await;
     eventually("it knows of the quorum", || node.status().quorum.then_some(())).await;
     assert_eq!(node.read(Consistency::Linearizable).await.map(drop), Err(ReadError::NoQuorum));
     assert!(matches!(node.propose(put("b", "1")).await, Err(ProposeError::Forbidden { .. })));
@@ -104,40 +104,40 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
     let left: Vec<_> = voters.iter().copied().filter(|voter| *voter != leader).collect();
     until_lent_by(&node, &left).await;
     for _ in 0..4 {
-        let answer = ask(&node).await.unwrap();
+        let answer = call_voter(&node).await.unwrap();
         assert!(left.iter().any(|voter| answer == format!("{voter}:step")), "{answer}");
     }
     for voter in &left {
         rig.crash(*voter).await;
     }
     until_lent_by(&node, &[]).await;
-    assert_eq!(ask(&node).await, Err(GatewayError::NoVoter));
+    assert_eq!(call_voter(&node).await, Err(GatewayError::NoVoter));
 
     rig.restart(gone).await;
     until_lent_by(&node, &[leader]).await;
-    assert_eq!(ask(&node).await, Err(GatewayError::NoVoter), "it has not opened its gateway");
+    assert_eq!(call_voter(&node).await, Err(GatewayError::NoVoter), "it has not opened its gateway");
     open_gateways(&rig);
-    assert_eq!(ask(&node).await, Ok(format!("{leader}:step")));
+    assert_eq!(call_voter(&node).await, Ok(format!("{leader}:step")));
     rig.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_may_be_repeated_goes_on_to_the_one_voter_that_is_not_cut_off_and_the_rest_then_goes_there() {
+async fn repeatable_requests_fail_over_to_the_connected_voter() {
     let mut rig = Rig::three().await;
     let echoes = open_gateways(&rig);
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
     until_lent_by(&node, &[NodeId(1), NodeId(2), NodeId(3)]).await;
     let is_cut_off = |answer: &[u8]| !answer.starts_with(b"3:");
-    for (repeat, answered) in
+    for (resend, answered) in
         [(ResendSafety::Unsafe, "1:step"), (ResendSafety::Safe, "3:step"), (ResendSafety::Unsafe, "3:step")]
     {
-        assert_eq!(ask_and_judge(&node, repeat, is_cut_off).await.as_deref(), Ok(answered), "{repeat:?}");
+        assert_eq!(call_voter_with(&node, resend, is_cut_off).await.as_deref(), Ok(answered), "{resend:?}");
     }
     // The node does not retry the voters that recently reported being cut off.
-    assert_eq!(ask_and_judge(&node, ResendSafety::Safe, |_| true).await.as_deref(), Ok("3:step"));
-    let asked: Vec<_> = echoes.iter().map(|echo| echo.asked_by.lock().unwrap().len()).collect();
-    assert_eq!(asked, [1, 1, 3]);
+    assert_eq!(call_voter_with(&node, ResendSafety::Safe, |_| true).await.as_deref(), Ok("3:step"));
+    let requests: Vec<_> = echoes.iter().map(|echo| echo.callers.lock().unwrap().len()).collect();
+    assert_eq!(requests, [1, 1, 3]);
     rig.stop().await;
 }
 
@@ -146,14 +146,14 @@ struct Slow(Semaphore);
 
 #[async_trait]
 impl Gateway for Slow {
-    async fn answer(&self, _: NodeId, ask: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
+    async fn handle(&self, _: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
         self.0.acquire().await.ok()?.forget();
-        Some(ask.to_vec())
+        Some(request.to_vec())
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_flood_from_the_perimeter_is_refused_and_the_voters_go_on() {
+async fn flood_from_the_dmz_does_not_stall_voters() {
     let mut rig = Rig::three().await;
     let voters: Vec<_> = rig.nodes.keys().copied().collect();
     let slow = Arc::new(Slow(Semaphore::new(0)));
@@ -163,15 +163,16 @@ async fn a_flood_from_the_perimeter_is_refused_and_the_voters_go_on() {
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
     until_lent_by(&node, &voters).await;
-    let mut asked = tokio::task::JoinSet::new();
+    let mut requests = tokio::task::JoinSet::new();
     for _ in 0..FLOOD {
         let node = Arc::clone(&node);
-        asked.spawn(async move { ask(&node).await });
+        requests.spawn(async move { call_voter(&node).await });
     }
     // Requests over the limit are refused while the accepted ones still wait.
     let refused = FLOOD - voters.len() * AT_A_TIME;
     for _ in 0..refused {
-        let answer = timeout(LIMIT, asked.join_next()).await.expect("what has no place is refused at once");
+        let answer =
+            timeout(LIMIT, requests.join_next()).await.expect("what has no place is refused at once");
         assert_eq!(answer.unwrap().unwrap(), Err(GatewayError::Busy));
     }
     let counted: u64 =
@@ -179,19 +180,19 @@ async fn a_flood_from_the_perimeter_is_refused_and_the_voters_go_on() {
     assert!(counted >= refused as u64, "{counted}");
     assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_))));
     slow.0.add_permits(FLOOD);
-    while let Some(answer) = asked.join_next().await {
+    while let Some(answer) = requests.join_next().await {
         assert_eq!(answer.unwrap(), Ok("step".to_owned()));
     }
     rig.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn with_the_certificate_of_a_perimeter_node_every_request_but_a_visitors_is_refused() {
+async fn dmz_certificate_permits_only_visitor_requests() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     open_gateways(&rig);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let id = rig.admit(NodeRole::DmzLearner, &listener.local_addr().unwrap().to_string()).await;
-    let taken = Taken::over(listener, &rig.authority, id, NodeRole::DmzLearner);
+    let taken = Taken::over(listener, &rig.ca, id, NodeRole::DmzLearner);
     for request in REQUESTS {
         let mut stream = taken.stream_that_begins_with(LEND).await;
         stream.send(0, request, &[]).await;
@@ -213,16 +214,17 @@ async fn with_the_certificate_of_a_perimeter_node_every_request_but_a_visitors_i
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_stream_is_taken_from_the_perimeter_and_only_a_voters_there() {
+async fn dmz_streams_are_accepted_only_from_voters() {
     let mut rig = Rig::three().await;
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     until_lent_by(&rig.node(id.0), &[NodeId(1), NodeId(2), NodeId(3)]).await;
     let learner = rig.admit(NodeRole::SiteLearner, "127.0.0.1:1").await;
-    eventually("the node knows the learner", || rig.node(id.0).local().instance(learner).map(drop)).await;
+    eventually("the node knows the learner", || rig.node(id.0).local_state().instance(learner).map(drop))
+        .await;
     let meet = async |from: NodeId, role: NodeRole, to: NodeId| {
-        let certificate = rig.authority.issue(&identity(from, role));
+        let certificate = rig.ca.issue(&identity(from, role));
         let address = &rig.nodes[&to].address;
-        Stranger::connect(address, to, &rig.authority, Some(certificate)).await.receive().await
+        RawPeer::connect(address, to, &rig.ca, Some(certificate)).await.receive().await
     };
     let refused = Some((REFUSED, vec![FORBIDDEN]));
     assert_eq!(meet(id, NodeRole::DmzLearner, NodeId(1)).await, refused);
@@ -236,7 +238,7 @@ async fn no_stream_is_taken_from_the_perimeter_and_only_a_voters_there() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_perimeter_node_that_is_removed_loses_its_streams() {
+async fn removed_dmz_node_loses_its_streams() {
     let mut rig = Rig::three().await;
     open_gateways(&rig);
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
@@ -248,8 +250,8 @@ async fn a_perimeter_node_that_is_removed_loses_its_streams() {
         (*node.phase().borrow() == MemberPhase::Removed).then_some(())
     })
     .await;
-    let until_nobody_answers = async { while ask(&node).await != Err(GatewayError::NoVoter) {} };
-    timeout(LIMIT, until_nobody_answers).await.expect("nobody does anything for it");
+    let until_no_voter = async { while call_voter(&node).await != Err(GatewayError::NoVoter) {} };
+    timeout(LIMIT, until_no_voter).await.expect("nobody does anything for it");
     drop(node);
     rig.stop().await;
 }

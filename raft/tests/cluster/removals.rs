@@ -34,7 +34,7 @@ async fn wait_for_removal(rig: &Rig, node: NodeId) {
 
 /// The audit events for deciding and completing a removal, each with its actor.
 fn recorded(rig: &Rig, node: NodeId) -> Vec<(Actor, AuditEvent)> {
-    let state = rig.any().local();
+    let state = rig.any().local_state();
     let of_node =
         |event: &AuditEvent| [AuditEvent::NodeLeaving(node), AuditEvent::NodeRemoved(node)].contains(event);
     let records = state.audit().filter(|record| of_node(&record.event));
@@ -50,7 +50,7 @@ async fn a_removal_outlives_the_leader_that_decided_it() {
     let witness = others.next().unwrap();
     let first = rig.node(leader.0);
     let operator = Actor::LocalOperator(leader);
-    let asked = tokio::spawn({
+    let request = tokio::spawn({
         let operator = operator.clone();
         async move { first.remove(leaving, RemovalMode::Safe, operator).await }
     });
@@ -65,7 +65,7 @@ async fn a_removal_outlives_the_leader_that_decided_it() {
     assert_eq!(recorded[0], (operator, AuditEvent::NodeLeaving(leaving)));
     assert_eq!(recorded[1].1, AuditEvent::NodeRemoved(leaving));
     assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
-    asked.abort();
+    request.abort();
     gone.cluster.halt().await;
     rig.stop().await;
 }
@@ -88,7 +88,7 @@ async fn a_node_that_was_away_does_not_wait_for_a_voter_that_was_removed_meanwhi
     gone.cluster.halt().await;
     rig.restart(node).await;
     assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
-    eventually("the node follows", || label(&rig.node(away.0).local(), "after").map(drop)).await;
+    eventually("the node follows", || label(&rig.node(away.0).local_state(), "after").map(drop)).await;
     rig.stop().await;
 }
 
@@ -110,8 +110,8 @@ async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile
     assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_))));
     assert!(!rig.node(away.0).status().takes_part);
     drop(rig.crash(replaced).await);
-    rig.join_in_place_of(replaced).await;
-    eventually("the node follows", || label(&rig.node(away.0).local(), "meanwhile").map(drop)).await;
+    rig.join_replacing(replaced).await;
+    eventually("the node follows", || label(&rig.node(away.0).local_state(), "meanwhile").map(drop)).await;
     rig.stop().await;
 }
 
@@ -153,7 +153,7 @@ async fn the_last_spare_voter_is_given_up_by_force_only() {
         }
         other => panic!("{other:?}"),
     }
-    assert!(rig.any().local().instance(living).unwrap().is_active(), "a refusal changes nothing");
+    assert!(rig.any().local_state().instance(living).unwrap().is_active(), "a refusal changes nothing");
     cluster.remove(living, RemovalMode::Forced, Actor::Realm).await.unwrap();
     let gone = rig.nodes.remove(&living).unwrap();
     wait_for_removal(&rig, living).await;
@@ -193,7 +193,7 @@ async fn a_learner_that_is_silent_for_too_long_is_removed_and_silent_voters_are_
     drop(rig.crash(voter).await);
     drop(rig.crash(learner).await);
     wait_for_removal(&rig, learner).await;
-    let state = rig.any().local();
+    let state = rig.any().local_state();
     for node in [voter, living[0], living[1]] {
         assert!(state.instance(node).unwrap().is_active(), "node {node}");
     }
@@ -201,20 +201,21 @@ async fn a_learner_that_is_silent_for_too_long_is_removed_and_silent_voters_are_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_newcomer_takes_the_place_of_a_dead_voter_and_that_one_goes() {
+async fn new_node_replaces_a_dead_voter() {
     let mut rig = Rig::three().await;
     let dead = rig.follower().await;
     drop(rig.crash(dead).await);
     rig.leader().await;
-    let newcomer = rig.join_in_place_of(dead).await;
+    let newcomer = rig.join_replacing(dead).await;
     rig.wait_for_voter(newcomer).await;
     wait_for_removal(&rig, dead).await;
-    let state = rig.any().local();
+    let state = rig.any().local_state();
     assert_eq!(state.replacements().count(), 0);
     let events: Vec<_> = state.audit().map(|record| record.event.clone()).collect();
-    let place = |event: AuditEvent| events.iter().position(|found| *found == event).unwrap();
+    let index_of = |event: AuditEvent| events.iter().position(|found| *found == event).unwrap();
     assert!(
-        place(AuditEvent::NodeRoleChanged(newcomer, NodeRole::Voter)) < place(AuditEvent::NodeLeaving(dead)),
+        index_of(AuditEvent::NodeRoleChanged(newcomer, NodeRole::Voter))
+            < index_of(AuditEvent::NodeLeaving(dead)),
         "the newcomer votes before the dead one goes"
     );
     assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));

@@ -1,8 +1,8 @@
 //! Certificate renewal over the stream to the leader. The names come from the registry, each renewal is recorded, and a
 //! node that is leaving is refused.
 
-use crate::rig::{Authority, Disk, Rig, commit, eventually, identity, label, put, tuning};
-use crate::stranger::Stranger;
+use crate::rig::{Disk, Rig, TestCa, commit, eventually, identity, label, put, tuning};
+use crate::stranger::RawPeer;
 use passquorum_domain::ports::{Consensus, Consistency, MembershipAdmin, MembershipError, RemovalMode};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -21,16 +21,16 @@ struct Signature;
 const UNTIL: Timestamp = Timestamp(1_900_000_000_000);
 
 impl CertificateSigner for Signature {
-    fn certify(&self, _: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String> {
+    fn sign(&self, _: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String> {
         if csr == "bad" {
             return Err("no signing request".into());
         }
-        Ok(SignedCertificate { certificate: format!("{} {} {csr}", node.id, node.role), until: UNTIL })
+        Ok(SignedCertificate { certificate: format!("{} {} {csr}", node.id, node.role), expires_at: UNTIL })
     }
 }
 
 fn certify_everywhere(rig: &Rig) {
-    rig.nodes.values().for_each(|node| node.cluster.certify_with(Arc::new(Signature)));
+    rig.nodes.values().for_each(|node| node.cluster.set_certificate_signer(Arc::new(Signature)));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -47,11 +47,11 @@ async fn every_role_gets_a_certificate_for_the_name_that_it_has() {
         let got = rig.node(node.0).renew_certificate("key".into(), actor.clone()).await;
         assert_eq!(got, Ok(format!("{node} {role} key")));
         let state = rig.node(leader.0).read(Consistency::Linearizable).await.unwrap();
-        assert_eq!(state.certificate_end(node), Some(UNTIL));
+        assert_eq!(state.certificate_expiry(node), Some(UNTIL));
         let event = AuditEvent::NodeCertified(node, UNTIL);
         assert!(state.audit().any(|record| record.event == event && record.actor == actor));
     }
-    assert_eq!(rig.node(leader.0).certify_itself("own"), Ok(format!("{leader} voter own")));
+    assert_eq!(rig.node(leader.0).sign_own_certificate("own"), Ok(format!("{leader} voter own")));
     let refused = rig.node(dmz.0).renew_certificate("bad".into(), Actor::Realm).await;
     assert_eq!(refused, Err(MembershipError::Refused("no signing request".into())));
     rig.stop().await;
@@ -67,7 +67,7 @@ async fn a_node_that_was_removed_gets_none() {
     let refused = gone.cluster.renew_certificate("key".into(), Actor::Realm).await;
     assert!(refused.is_err(), "{refused:?}");
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
-    assert_eq!(state.certificate_end(leaving), None);
+    assert_eq!(state.certificate_expiry(leaving), None);
     gone.cluster.halt().await;
     rig.stop().await;
 }
@@ -77,13 +77,12 @@ async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones
     let mut rig = Rig::three().await;
     for round in 0..2 {
         for node in rig.nodes.values() {
-            let (chain, key) = rig.authority.issue(&identity(node.id, node.role));
-            let renewed = node.tls.prepare(&chain, &key).unwrap();
-            let shown =
-                async || Stranger::connect(&node.address, node.id, &rig.authority, None).await.certificate();
+            let (chain, key) = rig.ca.issue(&identity(node.id, node.role));
+            let renewed = node.tls.prepare_renewal(&chain, &key).unwrap();
+            let shown = async || RawPeer::connect(&node.address, node.id, &rig.ca, None).await.certificate();
             let der = CertificateDer::from_pem_slice(chain.as_bytes()).unwrap().to_vec();
             assert_ne!(shown().await, der, "it is not in use yet");
-            node.tls.put_in_use(renewed);
+            node.tls.activate(renewed);
             assert_eq!(shown().await, der);
             let key = format!("round-{round}-{}", node.id);
             assert!(matches!(commit(&node.cluster, put(&key, "1")).await, Ok(CommandEffect::Label(_))));
@@ -94,7 +93,7 @@ async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones
     let stopped = rig.crash(follower).await;
     rig.restart(stopped).await;
     eventually("the node that came back has what was written", || {
-        let state = rig.node(follower.0).local();
+        let state = rig.node(follower.0).local_state();
         label(&state, "round-1-3").map(drop)
     })
     .await;
@@ -102,14 +101,14 @@ async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_certificate_of_somebody_else_or_of_another_authority_is_not_taken() {
+async fn certificate_with_wrong_identity_or_ca_is_rejected() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let node = &rig.nodes[&NodeId(1)];
-    let (chain, key) = rig.authority.issue(&identity(NodeId(2), NodeRole::Voter));
-    assert!(matches!(node.tls.prepare(&chain, &key), Err(PeerTlsError::OtherIdentity { .. })));
-    let (chain, key) = Authority::new().issue(&identity(NodeId(1), NodeRole::Voter));
-    assert!(matches!(node.tls.prepare(&chain, &key), Err(PeerTlsError::Unusable(_))));
-    let (chain, _) = rig.authority.issue(&identity(NodeId(1), NodeRole::Voter));
-    assert!(matches!(node.tls.prepare(&chain, &key), Err(PeerTlsError::Unusable(_))), "another key");
+    let (chain, key) = rig.ca.issue(&identity(NodeId(2), NodeRole::Voter));
+    assert!(matches!(node.tls.prepare_renewal(&chain, &key), Err(PeerTlsError::OtherIdentity { .. })));
+    let (chain, key) = TestCa::new().issue(&identity(NodeId(1), NodeRole::Voter));
+    assert!(matches!(node.tls.prepare_renewal(&chain, &key), Err(PeerTlsError::Unusable(_))));
+    let (chain, _) = rig.ca.issue(&identity(NodeId(1), NodeRole::Voter));
+    assert!(matches!(node.tls.prepare_renewal(&chain, &key), Err(PeerTlsError::Unusable(_))), "another key");
     rig.stop().await;
 }

@@ -44,12 +44,12 @@ pub(crate) fn realm() -> RealmId {
 }
 
 /// A certificate authority for the members.
-pub(crate) struct Authority {
+pub(crate) struct TestCa {
     issuer: Issuer<'static, KeyPair>,
     pub(crate) pem: String,
 }
 
-impl Authority {
+impl TestCa {
     pub(crate) fn new() -> Self {
         let key = KeyPair::generate_for(&PKCS_ED25519).unwrap();
         let mut params = CertificateParams::default();
@@ -148,7 +148,7 @@ impl Disk {
 
     async fn open(&self) -> MemberStore {
         match self {
-            Self::Memory(disk) => MemberStore::memory(disk).unwrap(),
+            Self::Memory(disk) => MemberStore::open_in_memory(disk).unwrap(),
             // The previous member may still hold the directory's lock.
             Self::Directory(path) => {
                 eventually("the directory is free", || {
@@ -172,7 +172,7 @@ pub(crate) struct Node {
 
 /// A realm's members.
 pub(crate) struct Rig {
-    pub(crate) authority: Authority,
+    pub(crate) ca: TestCa,
     pub(crate) tuning: RaftTuning,
     pub(crate) nodes: BTreeMap<NodeId, Node>,
     /// If set, the members dial over this network instead of loopback.
@@ -195,7 +195,7 @@ impl Rig {
     }
 
     async fn found(tuning: RaftTuning, disk: Disk, wires: Option<Wires>) -> Self {
-        let mut rig = Self { authority: Authority::new(), tuning, nodes: BTreeMap::new(), wires };
+        let mut rig = Self { ca: TestCa::new(), tuning, nodes: BTreeMap::new(), wires };
         let id = NodeId(1);
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
@@ -204,7 +204,7 @@ impl Rig {
         cluster.initialize(&address).await.unwrap();
         let create = Action::CreateRealm(Box::new(CreateRealm {
             realm: realm(),
-            authority: rig.authority.pem.clone(),
+            authority: rig.ca.pem.clone(),
             authority_key: Sealed(Blob::from(&b"sealed"[..])),
             first: new_node(id, &address),
             wrap: wrap(),
@@ -248,7 +248,7 @@ impl Rig {
     }
 
     /// Admits and starts a voter that replaces another one.
-    pub(crate) async fn join_in_place_of(&mut self, replaces: NodeId) -> NodeId {
+    pub(crate) async fn join_replacing(&mut self, replaces: NodeId) -> NodeId {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
         let token = token(NodeRole::Voter);
@@ -296,11 +296,11 @@ impl Rig {
             listen: address.clone(),
             address: address.parse().unwrap(),
             tuning: self.tuning.clone(),
-            elections: role == NodeRole::Voter,
+            can_campaign: role == NodeRole::Voter,
         };
         let socket = Mutex::new(Some(listener));
         let net = Arc::new(Bound { socket, node: id, role, wires: self.wires.clone() });
-        let tls = self.authority.tls(id, role);
+        let tls = self.ca.tls(id, role);
         let store = disk.open().await;
         let clock = Arc::new(ShiftedClock::default());
         let cluster = Cluster::start(settings, store, net, Arc::clone(&tls), Arc::clone(&clock) as _).await?;
@@ -313,7 +313,7 @@ impl Rig {
         let mut node = self.nodes.remove(&id).unwrap();
         node.cluster.halt().await;
         if let Disk::Memory(disk) = &mut node.disk {
-            *disk = disk.image();
+            *disk = disk.deep_clone();
         }
         node
     }
@@ -377,7 +377,7 @@ impl Rig {
                     member.id == id && member.role == passquorum_domain::ports::MemberRole::Voter
                 });
                 let promoted = AuditEvent::NodeRoleChanged(id, NodeRole::Voter);
-                votes && node.cluster.local().audit().any(|record| record.event == promoted)
+                votes && node.cluster.local_state().audit().any(|record| record.event == promoted)
             });
             all.then_some(())
         })

@@ -1,6 +1,6 @@
 //! A peer that sends and receives raw frames, as client or server, with any certificate.
 
-use crate::rig::{Authority, identity};
+use crate::rig::{TestCa, identity};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use rustls::server::WebPkiClientVerifier;
@@ -17,13 +17,13 @@ pub(crate) const REFUSED: u8 = 129;
 pub(crate) const WELCOME: u8 = 130;
 pub(crate) const FORBIDDEN: u8 = 1;
 pub(crate) const REMOVED: u8 = 2;
-pub(crate) const STRANGER: u8 = 3;
+pub(crate) const UNKNOWN_PEER: u8 = 3;
 const PROTOCOL: &[u8] = b"passquorum-peer/1";
 
 /// One end of a stream.
-pub(crate) struct Stranger(TlsStream<TcpStream>);
+pub(crate) struct RawPeer(TlsStream<TcpStream>);
 
-fn roots(trust: &Authority) -> Arc<RootCertStore> {
+fn roots(trust: &TestCa) -> Arc<RootCertStore> {
     let mut roots = RootCertStore::empty();
     roots.add(CertificateDer::from_pem_slice(trust.pem.as_bytes()).unwrap()).unwrap();
     Arc::new(roots)
@@ -35,11 +35,11 @@ fn certified(own: &(String, String)) -> (Vec<CertificateDer<'static>>, PrivateKe
     (chain, PrivateKeyDer::from_pem_slice(key.as_bytes()).unwrap())
 }
 
-impl Stranger {
+impl RawPeer {
     pub(crate) async fn connect(
         address: &str,
         server: NodeId,
-        trust: &Authority,
+        trust: &TestCa,
         own: Option<(String, String)>,
     ) -> Self {
         let provider = Arc::new(rustls::crypto::ring::default_provider());
@@ -93,7 +93,7 @@ pub(crate) struct Taken {
 }
 
 impl Taken {
-    pub(crate) fn over(listener: TcpListener, authority: &Authority, node: NodeId, role: NodeRole) -> Self {
+    pub(crate) fn over(listener: TcpListener, authority: &TestCa, node: NodeId, role: NodeRole) -> Self {
         let (chain, key) = certified(&authority.issue(&identity(node, role)));
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let peers = WebPkiClientVerifier::builder_with_provider(roots(authority), Arc::clone(&provider));
@@ -108,14 +108,14 @@ impl Taken {
     }
 
     /// The next stream that begins with a request of this kind; others are dropped.
-    pub(crate) async fn stream_that_begins_with(&self, request: u8) -> Stranger {
+    pub(crate) async fn stream_that_begins_with(&self, request: u8) -> RawPeer {
         loop {
             let (stream, _) = self.listener.accept().await.unwrap();
             let Ok(stream) = self.acceptor.accept(stream).await else { continue };
-            let mut stranger = Stranger(TlsStream::Server(stream));
-            stranger.send(0, WELCOME, &[]).await;
-            if stranger.receive().await.is_some_and(|(tag, _)| tag == request) {
-                return stranger;
+            let mut peer = RawPeer(TlsStream::Server(stream));
+            peer.send(0, WELCOME, &[]).await;
+            if peer.receive().await.is_some_and(|(tag, _)| tag == request) {
+                return peer;
             }
         }
     }

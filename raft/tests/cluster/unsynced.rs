@@ -24,11 +24,11 @@ fn memory(disk: &Disk) -> MemoryDisk {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_the_leaders_disk_does_not_have_is_neither_answered_nor_seen_nor_led_on_from() {
+async fn unsynced_leader_entries_are_neither_acknowledged_nor_visible() {
     // The timeouts are so long that no election starts before this test has made its checks.
     let election_min = Duration::from_secs(3);
     let election_max = Duration::from_secs(6);
-    let tuning = RaftTuning { election_min, election_max, patience: election_max * 3, ..tuning() };
+    let tuning = RaftTuning { election_min, election_max, request_timeout: election_max * 3, ..tuning() };
     let mut rig = Rig::voters(tuning).await;
     assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
     let leader = rig.leader().await;
@@ -55,7 +55,7 @@ async fn what_the_leaders_disk_does_not_have_is_neither_answered_nor_seen_nor_le
     let read = timeout(Duration::from_millis(500), read.read(Consistency::Linearizable)).await;
     assert!(!matches!(read, Ok(Ok(_))));
     for node in rig.nodes.values() {
-        assert_eq!(label(&node.cluster.local(), "unsynced"), None, "at {}", node.id);
+        assert_eq!(label(&node.cluster.local_state(), "unsynced"), None, "at {}", node.id);
     }
     assert!(!proposed.is_finished(), "no answer without the disk");
     drop(proposed);
@@ -66,10 +66,10 @@ async fn what_the_leaders_disk_does_not_have_is_neither_answered_nor_seen_nor_le
     disk.raft.set_latency(Duration::ZERO);
     rig.restart(crashed).await;
     assert!(matches!(commit(&rig.any(), put("after", "3")).await, Ok(CommandEffect::Label(_))));
-    let now = *rig.any().leadership().borrow();
-    assert!(now.term > term, "nobody leads on in the term of the lost entries");
+    let current = *rig.any().leadership().borrow();
+    assert!(current.term > term, "nobody leads on in the term of the lost entries");
     let states = eventually("all have the same state", || {
-        let states: Vec<_> = rig.nodes.values().map(|node| node.cluster.local()).collect();
+        let states: Vec<_> = rig.nodes.values().map(|node| node.cluster.local_state()).collect();
         let same = states.windows(2).all(|pair| pair[0] == pair[1]);
         (same && label(&states[0], "after").is_some()).then_some(states)
     })

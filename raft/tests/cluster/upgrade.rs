@@ -19,7 +19,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_raft::types::{CommandBatch, NodeInfo, TypeConfig};
-use passquorum_raft::{LogEnd, MemberPhase, MemberStore, coded};
+use passquorum_raft::{LogEnd, MemberPhase, MemberStore, format_with_code};
 use passquorum_storage::{MemoryDisk, StoreError};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,7 +32,7 @@ fn too_low() -> ProposeError {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_needs_the_next_level_is_refused_on_every_node_until_the_level_was_raised() {
+async fn next_level_commands_are_refused_until_the_upgrade() {
     let mut rig = Rig::three().await;
     let site = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
@@ -43,9 +43,9 @@ async fn what_needs_the_next_level_is_refused_on_every_node_until_the_level_was_
     }
     let status = rig.node(follower.0).upgrade_status().await.unwrap();
     assert_eq!(status.level, FeatureLevel::START);
-    assert_eq!(status.obstacles(), Vec::<String>::new(), "{status:?}");
-    let asked: BTreeSet<NodeId> = status.nodes.iter().map(|node| node.node).collect();
-    assert_eq!(asked, [1, 2, 3].map(NodeId).into_iter().chain([site, dmz]).collect());
+    assert_eq!(status.blockers(), Vec::<String>::new(), "{status:?}");
+    let polled_nodes: BTreeSet<NodeId> = status.nodes.iter().map(|node| node.node).collect();
+    assert_eq!(polled_nodes, [1, 2, 3].map(NodeId).into_iter().chain([site, dmz]).collect());
     for learner in [site, dmz] {
         let refused = rig.node(learner.0).upgrade_status().await;
         let forbidden = matches!(refused, Err(MembershipError::Propose(ProposeError::Forbidden { .. })));
@@ -112,10 +112,10 @@ async fn a_program_that_is_too_old_for_the_disk_does_not_start_on_it() {
     let mut state = RealmState::default();
     state.restore_cell(CellKey::Level, StateCell::Level(too_high())).unwrap();
     let reached = LogEnd { term: 1, index: 1 };
-    passquorum_raft::found(folder.path(), state, NodeId(1), "host:1", reached).await.unwrap();
+    passquorum_raft::create_storage(folder.path(), state, NodeId(1), "host:1", reached).await.unwrap();
     let refused = MemberStore::open(folder.path(), passquorum_storage::EngineKind::Journal).err().unwrap();
     assert!(matches!(refused, StoreError::FormatTooNew { .. }), "{refused}");
-    assert!(coded(&refused).starts_with("PQ-PROGRAM-TOO-OLD"), "{refused}");
+    assert!(format_with_code(&refused).starts_with("PQ-PROGRAM-TOO-OLD"), "{refused}");
 }
 
 fn entry(index: u64, payload: EntryPayload<TypeConfig>) -> Entry<TypeConfig> {
@@ -125,9 +125,10 @@ fn entry(index: u64, payload: EntryPayload<TypeConfig>) -> Entry<TypeConfig> {
 /// The disk of a single-node realm whose log raises the feature level beyond what this program supports.
 async fn a_log_that_rises_too_high(address: &str) -> MemoryDisk {
     let disk = MemoryDisk::default();
-    let MemberStore { mut log, .. } = MemberStore::memory(&disk).unwrap();
-    let raise =
-        |from: FeatureLevel| command(Action::RaiseLevel { from, to: from.next(), asked: vec![NodeId(1)] });
+    let MemberStore { mut log, .. } = MemberStore::open_in_memory(&disk).unwrap();
+    let raise = |from: FeatureLevel| {
+        command(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] })
+    };
     let create = command(Action::CreateRealm(Box::new(CreateRealm {
         realm: realm(),
         authority: "PEM".into(),
@@ -157,6 +158,6 @@ async fn a_member_whose_realm_rises_above_its_program_leaves_and_does_not_come_b
     rig.restart(node).await;
     let phase = rig.node(1).phase();
     eventually("it leaves", || (*phase.borrow() == MemberPhase::ProgramTooOld).then_some(())).await;
-    assert_eq!(rig.node(1).local().level(), too_high());
+    assert_eq!(rig.node(1).local_state().level(), too_high());
     rig.stop().await;
 }

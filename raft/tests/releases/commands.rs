@@ -174,7 +174,7 @@ fn actions() -> Vec<Action> {
     actions.extend((1..6).map(|from| Action::RaiseLevel {
         from: from.into(),
         to: (from + 1).into(),
-        asked: vec![NodeId(1)],
+        confirmed_nodes: vec![NodeId(1)],
     }));
     actions.extend([
         Action::CreateJoinToken(token(1, NodeRole::Voter)),

@@ -122,14 +122,14 @@ fn tasks() -> Vec<Action> {
         requirements: "0707070707070707".parse().unwrap(),
         changed: Timestamp(START),
     };
-    let counted = TaskCount { people: 2, without_address: 1, failed: 1 };
+    let counts = TaskCount { people: 2, without_address: 1, failed: 1 };
     let mail = |number| TaskEmail {
         subject: KeyedHash([number; 32]),
         content: sealed(2),
         not_after: Timestamp(START + 600_000),
     };
     let to = KeyedHash([21; 32]);
-    let advance = TaskAdvance { run: 1, from: None, to, counted, mails: vec![mail(20), mail(21)] };
+    let advance = TaskAdvance { run: 1, from: None, to, counted: counts, emails: vec![mail(20), mail(21)] };
     let policy = PolicyStatistics {
         policy: POLICY,
         users: 9,
@@ -153,11 +153,11 @@ fn tasks() -> Vec<Action> {
         (registration, TaskStep::Advance(Box::new(advance.clone()))),
         (registration, TaskStep::Advance(Box::new(advance))),
         (registration, TaskStep::Hold { run: 1, code: "PQ-DIRECTORY-UNAVAILABLE".into() }),
-        (registration, TaskStep::End { run: 1, counted, statistics: None }),
+        (registration, TaskStep::End { run: 1, counted: counts, statistics: None }),
         (DailyTask::Statistics, plan(1, &[])),
         (
             DailyTask::Statistics,
-            TaskStep::End { run: 1, counted, statistics: Some(JsonDocument(statistics)) },
+            TaskStep::End { run: 1, counted: counts, statistics: Some(JsonDocument(statistics)) },
         ),
         (DailyTask::PasswordExpiry(CONNECTION), plan(1, &[])),
         (DailyTask::PasswordExpiry(ConnectionId(Uuid::nil())), TaskStep::Request),
@@ -175,8 +175,8 @@ pub(crate) fn actions() -> Vec<Action> {
     let ticket = TicketId(Uuid::from_u128(48));
     let kind = TicketKind::RunCommand;
     let node = NodeId(1);
-    let life = Span::minutes(1);
-    actions.push(Action::OpenTicket { ticket, subject: SECRET, kind, node, life });
+    let lifetime = Span::minutes(1);
+    actions.push(Action::OpenTicket { ticket, subject: SECRET, kind, node, life: lifetime });
     actions.push(Action::CloseTicket { ticket, result: TicketResult::Done });
     let sites = [Site::SelfService, Site::Helpdesk, Site::Admin].map(AuditEvent::AccessRefused);
     let events = [AuditEvent::PeopleSearched];

@@ -121,9 +121,9 @@ fn proofs() -> Vec<Step> {
 fn attempts() -> Vec<Step> {
     let limit = json!({ "threshold": 5, "duration": HOUR, "reset_after": HOUR });
     // Each has a counter of its own, so that no lock comes before the end of a streak.
-    let attempt = |number: u8, place: &str, method: Option<&str>, browser: Option<KeyedHash>| {
-        json!({ "id": id(number.into()), "subject": BOB, "counter": hash(number), "policy": (place != "SignIn").then_some(POLICY),
-            "place": place, "method": method, "dialogue": hash(12), "browser": browser,
+    let attempt = |number: u8, location: &str, method: Option<&str>, browser: Option<KeyedHash>| {
+        json!({ "id": id(number.into()), "subject": BOB, "counter": hash(number), "policy": (location != "SignIn").then_some(POLICY),
+            "place": location, "method": method, "dialogue": hash(12), "browser": browser,
             "password_limit": (method == Some("password")).then_some(&limit) })
     };
     let methods = ["password", "questions", "email-code", "app", "radius", "provider", "short-passcode"];

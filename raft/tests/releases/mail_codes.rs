@@ -58,9 +58,9 @@ fn edits() -> impl Iterator<Item = Action> {
 pub(crate) fn actions() -> Vec<Action> {
     let subject = KeyedHash([4; 32]);
     let code = |secret, mail: Option<u128>| {
-        let mail =
+        let email =
             mail.map(|number| SealedEmail { id: EmailId(Uuid::from_u128(number)), content: sealed(2) });
-        Action::SendMailCode(Box::new(NewEmailCode { subject, secret, life: Span::minutes(10), mail }))
+        Action::SendMailCode(Box::new(NewEmailCode { subject, secret, life: Span::minutes(10), mail: email }))
     };
     let attempt = AttemptId(Uuid::from_u128(10));
     let mut actions = vec![

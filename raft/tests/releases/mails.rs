@@ -121,8 +121,8 @@ pub(crate) fn actions() -> Vec<Action> {
     for (number, kind) in (45..).zip([TicketKind::Enable, TicketKind::MustChange, TicketKind::EnforceUpdate])
     {
         let ticket = ticket(number);
-        let life = Span::minutes(1);
-        actions.push(Action::OpenTicket { ticket, subject: SECRET, kind, node: NodeId(1), life });
+        let lifetime = Span::minutes(1);
+        actions.push(Action::OpenTicket { ticket, subject: SECRET, kind, node: NodeId(1), life: lifetime });
         actions.push(Action::CloseTicket { ticket, result: TicketResult::Done });
     }
     let events = [

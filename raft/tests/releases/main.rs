@@ -65,7 +65,7 @@ struct Written {
 /// What this program writes for the commands.
 async fn written(commands: &[Command]) -> Written {
     let disk = MemoryDisk::default();
-    let MemberStore { mut log, mut state } = MemberStore::memory(&disk).unwrap();
+    let MemberStore { mut log, mut state } = MemberStore::open_in_memory(&disk).unwrap();
     log.blocking_append(entries(commands)).await.unwrap();
     let outcomes =
         state.apply(entries(commands)).await.unwrap().into_iter().flat_map(|answer| answer.0).collect();
@@ -102,14 +102,14 @@ async fn read_released(level: u32, commands: &[Command]) {
         writes.put(bytes(key), bytes(value));
     }
     disk.raft.write(writes, Durability::Synced).unwrap();
-    let MemberStore { mut log, mut state } = MemberStore::memory(&disk).unwrap();
+    let MemberStore { mut log, mut state } = MemberStore::open_in_memory(&disk).unwrap();
     let read = log.try_get_log_entries(..).await.unwrap();
     assert_eq!(read, entries(commands));
     state.apply(read).await.unwrap();
     let replayed = state.subscribe().borrow().machine.state();
     assert_eq!(replayed.level().number(), level);
 
-    let MemberStore { mut state, .. } = MemberStore::memory(&MemoryDisk::default()).unwrap();
+    let MemberStore { mut state, .. } = MemberStore::open_in_memory(&MemoryDisk::default()).unwrap();
     let mut body = state.begin_receiving_snapshot().await.unwrap();
     let snapshot = std::fs::read_to_string(golden(level, "snapshot")).unwrap();
     body.append(0, &bytes(snapshot.trim_end())).unwrap();

@@ -26,8 +26,8 @@ fn scope(connection: u128, fields: Value) -> Value {
 }
 
 fn general(fields: Value) -> Value {
-    let usual = json!({ "organisation": "Corp", "session": 900_000, "source_limit": lockout() });
-    json!({ "SetGeneral": with(usual, fields) })
+    let base = json!({ "organisation": "Corp", "session": 900_000, "source_limit": lockout() });
+    json!({ "SetGeneral": with(base, fields) })
 }
 
 fn of_the_realm() -> Vec<Value> {
@@ -79,10 +79,10 @@ fn of_the_realm() -> Vec<Value> {
 
 fn of_connections() -> Vec<Value> {
     let connection = |fields: Value, ldaps: Value| {
-        let usual = json!({ "servers": ["ldaps://dc1"], "base": "OU=People", "authorities": "-----BEGIN CERTIFICATE-----",
+        let base = json!({ "servers": ["ldaps://dc1"], "base": "OU=People", "authorities": "-----BEGIN CERTIFICATE-----",
             "bind_name": "svc", "bind_password": sealed(2) });
         let own = json!({ "id": id(62), "alias": "NEW", "profile_attribute": "comment",
-            "endpoint": { "Ldaps": with(usual, ldaps) } });
+            "endpoint": { "Ldaps": with(base, ldaps) } });
         json!({ "PutConnection": with(own, fields) })
     };
     let sites: Vec<String> = (0..17).map(|number| format!("S{number}")).collect();
@@ -102,9 +102,9 @@ fn policy(fields: Value) -> Value {
             { "id": id(92), "kind": "mandatory", "text": "Where?" }],
         "optional_to_register": 0, "user_defined_to_register": 0, "min_question_length": 1, "min_answer_length": 3,
         "reject_same_answer": true, "reject_answer_in_question": true });
-    let usual = json!({ "id": id(78), "name": "Refused", "scope": [], "password_rules": [], "workflows": [],
+    let base = json!({ "id": id(78), "name": "Refused", "scope": [], "password_rules": [], "workflows": [],
         "lockout": lockout(), "qa": qa });
-    json!({ "PutPolicy": with(usual, fields) })
+    json!({ "PutPolicy": with(base, fields) })
 }
 
 fn of_policies() -> Vec<Value> {
@@ -160,10 +160,10 @@ fn of_workflows() -> Vec<Value> {
     let password = || json!({ "AuthenticateWithPassword": {} });
     let unlock = || json!({ "UnlockAccount": {} });
     let questions = |ask: Value| json!({ "AuthenticateWithQuestions": { "ask": ask, "from": ["own"] } });
-    let around = json!({ "script": "", "reads": [] });
+    let hooks = json!({ "script": "", "reads": [] });
     let own = |fields: Value| json!({ "Custom": with(json!({ "name": "Own", "instruction": "" }), fields) });
     let text = |id: &str, kind: Value| json!({ "id": id, "label": "Text", "kind": kind });
-    let bounds = |least: u16| json!({ "Text": { "least": least, "most": 9 } });
+    let bounds = |min: u16| json!({ "Text": { "least": min, "most": 9 } });
     let translated = with(text("a", bounds(1)), json!({ "options": { "de": ["Eins"] } }));
     let choice =
         with(text("b", json!({ "Choice": ["One", "Two"] })), json!({ "options": { "de": ["Eins"] } }));
@@ -189,18 +189,18 @@ fn of_workflows() -> Vec<Value> {
         json!([{ "AuthenticationMethods": { "offered": [{ "Password": {} }] } }, unlock()]),
         json!([{ "AuthenticateWithMailCode": { "digits": 1, "life": 0 } }, unlock()]),
         json!([password(), { "SubscribeToNotifications": { "offered": [] } }]),
-        json!([password(), { "UnlockAccount": { "around": around } }]),
+        json!([password(), { "UnlockAccount": { "around": hooks } }]),
         json!([questions(json!({ "These": [id(NOWHERE), id(91), id(91)] })), unlock()]),
     ];
     let customs = customs.into_iter().map(|fields| json!([password(), own(fields), unlock()]));
     let all =
         activities.into_iter().chain(customs).map(|activities| workflow(88, "unlock-account", activities));
     let first = with(json!({ "name": "Own", "instruction": "" }), json!({ "name": "" }));
-    let desk =
+    let helpdesk =
         json!({ "id": id(89), "name": "", "enabled": true, "tasks": ["unlock-account"], "first": first });
     vec![
         policy(json!({ "workflows": all.collect::<Vec<_>>() })),
-        policy(json!({ "helpdesk": { "tasks": [], "workflows": vec![desk; 21] } })),
+        policy(json!({ "helpdesk": { "tasks": [], "workflows": vec![helpdesk; 21] } })),
     ]
 }
 

@@ -22,7 +22,7 @@ const CONNECTION: ConnectionId = ConnectionId(Uuid::from_u128(61));
 const WEBHOOK: WebhookId = WebhookId(Uuid::from_u128(95));
 
 fn workflows() -> Value {
-    let around = json!({ "script": "fn pre_load(run) {}", "reads": ["department"], "command": "ask_first" });
+    let hooks = json!({ "script": "fn pre_load(run) {}", "reads": ["department"], "command": "ask_first" });
     let form = json!({ "name": "Which?", "names": { "de": "Welche?" }, "instruction": "One.",
         "instructions": { "de": "Eins." },
         "controls": [{ "id": "note", "label": "Ticket", "labels": { "de": "Vorgang" }, "kind": { "Text": { "least": 1, "most": 9 } } }] });
@@ -30,10 +30,10 @@ fn workflows() -> Value {
         { "id": id(87), "kind": "forgot-password", "name": "Forgot", "description": "", "enabled": true,
             "notices": { "user": true, "administrators": true },
             "activities": [{ "AuthenticateWithMailCode": { "digits": 6, "life": 600_000, "to": "private" } },
-                { "Custom": form }, { "ResetPassword": { "unlock": true, "must_change": false, "around": around } }] },
+                { "Custom": form }, { "ResetPassword": { "unlock": true, "must_change": false, "around": hooks } }] },
         { "id": id(88), "kind": "manage-profile", "name": "Mine", "description": "", "enabled": true,
             "activities": [{ "AuthenticateWithQuestions": { "ask": "All" } },
-                { "RegisterPrivateAddress": { "required": true, "around": around } }] },
+                { "RegisterPrivateAddress": { "required": true, "around": hooks } }] },
     ])
 }
 
@@ -42,11 +42,11 @@ fn edits() -> Vec<Action> {
     let qa = json!({ "questions": [{ "id": id(94), "kind": "mandatory", "text": "Where?" }], "optional_to_register": 0,
         "user_defined_to_register": 0, "min_question_length": 1, "min_answer_length": 1, "reject_same_answer": true,
         "reject_answer_in_question": true });
-    let desk = json!({ "id": id(89), "name": "Back to work", "names": { "de": "Zurück" }, "description": "Both",
+    let helpdesk_workflow = json!({ "id": id(89), "name": "Back to work", "names": { "de": "Zurück" }, "description": "Both",
         "enabled": true, "tasks": ["unlock-account", "reset-password"] });
     let policy = json!({ "id": PolicyId(Uuid::from_u128(77)), "name": "Six", "scope": [], "password_rules": [],
         "lockout": lockout, "qa": qa, "workflows": workflows(),
-        "helpdesk": { "tasks": ["unlock-profile"], "workflows": [desk] } });
+        "helpdesk": { "tasks": ["unlock-profile"], "workflows": [helpdesk_workflow] } });
     let texts = ["address-code", "private-address-changed"].map(
         |template| json!({ "template": template, "language": "de", "subject": "Code", "body": "Hier." }),
     );
@@ -81,11 +81,11 @@ fn leavers() -> Vec<Action> {
         until: Timestamp(START),
         rounds: [].into_iter().collect(),
     };
-    let counted = TaskCount { people: 1, without_address: 0, failed: 0 };
+    let counts = TaskCount { people: 1, without_address: 0, failed: 0 };
     let steps = [
         TaskStep::Request,
         TaskStep::Begin(JsonDocument(plan)),
-        TaskStep::End { run: 1, counted, statistics: None },
+        TaskStep::End { run: 1, counted: counts, statistics: None },
     ];
     steps.map(|step| Action::DailyTask { task, step }).to_vec()
 }

@@ -72,7 +72,7 @@ type NodeJob = Box<dyn FnOnce(SimPorts) -> BoxFuture<'static, ()> + Send>;
 
 /// The parts that all nodes of a run share.
 pub struct SimEnvironment {
-    pub authority: SimulatedCa,
+    pub ca: SimulatedCa,
     /// The cluster's intervals and limits.
     pub tuning: RaftTuning,
     pub trace: Arc<Trace>,
@@ -143,7 +143,7 @@ impl SimulatedNode {
     }
 
     /// Runs a job on the node. The answer is lost if the node's process ends first.
-    pub fn ask<T, F>(&self, job: impl FnOnce(SimPorts) -> F + Send + 'static) -> oneshot::Receiver<T>
+    pub fn run_job<T, F>(&self, job: impl FnOnce(SimPorts) -> F + Send + 'static) -> oneshot::Receiver<T>
     where
         T: Send + 'static,
         F: Future<Output = T> + Send + 'static,
@@ -185,14 +185,15 @@ impl SimulatedNode {
     }
 
     async fn start(&self) -> Result<Arc<Cluster>, String> {
-        let store = MemberStore::memory(&self.disk).map_err(|e| format!("the store does not open: {e}"))?;
-        let tls = self.surroundings.authority.tls(self.id, self.role).map_err(|e| e.to_string())?;
+        let store =
+            MemberStore::open_in_memory(&self.disk).map_err(|e| format!("the store does not open: {e}"))?;
+        let tls = self.surroundings.ca.tls(self.id, self.role).map_err(|e| e.to_string())?;
         let settings = ClusterSettings {
             node: self.id,
             listen: format!("0.0.0.0:{PEER_PORT}"),
             address: Self::address_of(&self.host).parse().map_err(|e| format!("{e}"))?,
             tuning: self.surroundings.tuning.clone(),
-            elections: self.role == NodeRole::Voter,
+            can_campaign: self.role == NodeRole::Voter,
         };
         let clock: Arc<dyn Clock> = Arc::clone(&self.clock) as Arc<dyn Clock>;
         Cluster::start(settings, store, Arc::new(SimulatedNet), Arc::new(tls), clock)

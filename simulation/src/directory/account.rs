@@ -13,7 +13,7 @@ pub struct SimulatedAccount {
     pub account: String,
     pub dn: DistinguishedName,
     /// mail.
-    pub mail: String,
+    pub email: String,
     pub primary_group: DistinguishedName,
     /// The passwords. The present one comes first.
     pub passwords: Vec<String>,
@@ -45,8 +45,9 @@ pub(super) enum PasswordVerdict {
 
 impl SimulatedAccount {
     pub(super) fn held_profile(&self) -> DirectoryProfile {
-        let place = AttributeVersion { attribute: "profile".to_owned(), version: Some(self.profile_version) };
-        DirectoryProfile::in_one(self.profile.clone(), place)
+        let attribute_version =
+            AttributeVersion { attribute: "profile".to_owned(), version: Some(self.profile_version) };
+        DirectoryProfile::in_single_attribute(self.profile.clone(), attribute_version)
     }
 
     pub(super) fn put_profile(&mut self, value: Option<ProfileValue>) {
@@ -65,7 +66,7 @@ impl SimulatedAccount {
         Self {
             account: account.to_owned(),
             dn,
-            mail: format!("{account}@sim.example"),
+            email: format!("{account}@sim.example"),
             primary_group,
             passwords: vec![password.to_owned()],
             password_set: Some(Timestamp(0)),
@@ -92,7 +93,7 @@ impl SimulatedAccount {
             account: self.account.clone(),
             upn: Some(self.upn()),
             display_name: self.account.clone(),
-            mail: Some(self.mail.clone()),
+            email: Some(self.email.clone()),
             status: AccountStatus {
                 locked: self.is_locked(rules, now),
                 disabled: self.disabled,

@@ -77,9 +77,9 @@ impl DirectoryFaultInjector {
         if self.rng.gen_bool(lost_request) {
             return CallDelivery::Lost(CALL_TIMEOUT);
         }
-        let most = if self.rng.gen_bool(slow) { Span(4000) } else { latency };
-        let after = Span(self.rng.gen_range(0..=most.0 / 2));
-        let rest = Span(self.rng.gen_range(0..=most.0 / 2));
+        let max_latency = if self.rng.gen_bool(slow) { Span(4000) } else { latency };
+        let after = Span(self.rng.gen_range(0..=max_latency.0 / 2));
+        let rest = Span(self.rng.gen_range(0..=max_latency.0 / 2));
         let answer = if self.rng.gen_bool(lost_answer) { Err(CALL_TIMEOUT) } else { Ok(rest) };
         CallDelivery::Delivered { after, answer }
     }

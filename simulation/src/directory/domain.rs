@@ -30,13 +30,13 @@ impl SimulatedDomain {
             LoginName::Address(address) => {
                 let implicit = implicit_upn(&user.account, &user.dn);
                 same(&user.upn(), address)
-                    || same(&user.mail, address)
+                    || same(&user.email, address)
                     || implicit.is_some_and(|own| same(&own, address))
             }
             LoginName::Value { attribute, value, .. } => match attribute.to_lowercase().as_str() {
                 "samaccountname" => same(&user.account, value),
                 "userprincipalname" => same(&user.upn(), value),
-                "mail" => same(&user.mail, value),
+                "mail" => same(&user.email, value),
                 _ => false,
             },
         };

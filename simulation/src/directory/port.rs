@@ -71,7 +71,7 @@ impl Directory for SimulatedDirectory {
         .await
     }
 
-    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
+    async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         let this = self.clone();
         let name = name.clone();
         self.call("find user", AccessKind::Read, move |domain, now, _| {
@@ -79,7 +79,7 @@ impl Directory for SimulatedDirectory {
             let record = |(guid, user): (ObjectGuid, &SimulatedAccount)| {
                 user.record(this.reference(guid), &domain.rules, now)
             };
-            let mut records = name.owners(
+            let mut records = name.best_matches(
                 found.map(record).collect(),
                 |record| record.upn.as_deref(),
                 |record| implicit_upn(&record.account, &record.dn),
@@ -96,31 +96,32 @@ impl Directory for SimulatedDirectory {
         .await
     }
 
-    async fn search(
+    async fn search_users(
         &self,
         query: &PersonQuery,
-        shown: &[&'static str],
-        most: u32,
+        attributes: &[&'static str],
+        limit: u32,
     ) -> Result<Vec<UserCandidate>, DirectoryError> {
         let this = self.clone();
         let query = query.clone();
-        let shown = shown.contains(&"mail");
+        let shown = attributes.contains(&"mail");
         self.call("search users", AccessKind::Read, move |domain, now, _| {
             let records = domain
                 .users
                 .iter()
                 .map(|(guid, user)| user.record(this.reference(*guid), &domain.rules, now));
-            let found = records.filter(|record| query.means(&record.display_name, record.mail.as_deref()));
+            let found = records
+                .filter(|record| query.matches_name_or_email(&record.display_name, record.email.as_deref()));
             let candidate = |record: UserRecord| UserCandidate {
-                shown: record.mail.clone().filter(|_| shown).into_iter().collect(),
+                attribute_values: record.email.clone().filter(|_| shown).into_iter().collect(),
                 record,
             };
-            Ok(found.take(most as usize).map(candidate).collect())
+            Ok(found.take(limit as usize).map(candidate).collect())
         })
         .await
     }
 
-    async fn computer(
+    async fn find_computer(
         &self,
         name: &ComputerName,
         _: &[DistinguishedName],
@@ -132,15 +133,15 @@ impl Directory for SimulatedDirectory {
         .await
     }
 
-    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
+    async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
         let this = self.clone();
-        let listing = listing.clone();
+        let filter = filter.clone();
         let users = self.call("list users", AccessKind::Read, move |domain, now, _| {
-            let group = match &listing.member_of {
+            let group = match &filter.member_of {
                 Some(group) => Some(domain.group(group).ok_or(DirectoryErrorKind::NotFound)?),
                 None => None,
             };
-            let has_profile = |user: &SimulatedAccount| match listing.profile {
+            let has_profile = |user: &SimulatedAccount| match filter.profile {
                 ProfileFilter::Any => true,
                 ProfileFilter::InEitherAttribute | ProfileFilter::InCurrentAttribute => {
                     user.profile.is_some()
@@ -157,19 +158,19 @@ impl Directory for SimulatedDirectory {
                 .filter(|(_, user)| group.is_none_or(|group| domain.groups_of(user).contains(group)))
                 .filter(|(_, user)| has_profile(user))
                 .map(|(guid, user)| user.record(this.reference(*guid), &domain.rules, now))
-                .filter(|_| listing.foreign_in.is_none())
-                .filter(|record| listing.below.as_ref().is_none_or(|below| record.dn.is_within(below)))
+                .filter(|_| filter.foreign_value_in.is_none())
+                .filter(|record| filter.base.as_ref().is_none_or(|below| record.dn.is_within(below)))
                 .map(|record| {
                     let value = |name| Some((name, record.attribute(name)?.to_owned()));
-                    let searched = listing.searched_attributes().into_iter().filter_map(value).collect();
-                    ListedUser { searched, ..record.into() }
+                    let search_values = filter.search_attributes().into_iter().filter_map(value).collect();
+                    ListedUser { search_values, ..record.into() }
                 });
             Ok(listed.collect::<Vec<_>>())
         });
         Ok(Box::new(vec![users.await?].into_iter()))
     }
 
-    async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
+    async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
         let guid = user.guid;
         let reference = self.reference(user.guid);
         self.call("read user", AccessKind::Read, move |domain, now, _| {
@@ -179,7 +180,7 @@ impl Directory for SimulatedDirectory {
         .await
     }
 
-    async fn belonging(
+    async fn read_memberships(
         &self,
         user: &UserRecord,
         groups: &[DistinguishedName],
@@ -203,19 +204,22 @@ impl Directory for SimulatedDirectory {
         .await
     }
 
-    async fn objects(
+    async fn search_objects(
         &self,
         query: &ObjectQuery,
-        most: u32,
+        limit: u32,
     ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         let query = query.clone();
         self.call("search groups and OUs", AccessKind::Read, move |domain, _, _| {
-            Ok(query.among(domain.groups.keys(), domain.users.values().map(|user| &user.dn), most))
+            Ok(query.find_matches(domain.groups.keys(), domain.users.values().map(|user| &user.dn), limit))
         })
         .await
     }
 
-    async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError> {
+    async fn find_missing(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         let names = names.to_vec();
         self.call("look for objects", AccessKind::Read, move |domain, _, _| {
             let is_there = |name: &DistinguishedName| domain.group(name).is_some() || domain.holds(name);
@@ -331,7 +335,7 @@ impl Directory for SimulatedDirectory {
         let new = new.cloned();
         self.change("write profile", user.guid, AppliedChange::Profile, move |user, _, _| {
             let held = user.held_profile();
-            let moved_on = new.is_some() && held.next.version != expected.next.version;
+            let moved_on = new.is_some() && held.write_to.version != expected.write_to.version;
             if held.value != expected.value || moved_on {
                 return Err(DirectoryErrorKind::Changed);
             }
@@ -341,7 +345,7 @@ impl Directory for SimulatedDirectory {
         .await
     }
 
-    async fn check(&self) -> Result<(), DirectoryError> {
+    async fn check_connection(&self) -> Result<(), DirectoryError> {
         self.call("reach the domain", AccessKind::Read, |_, _, _| Ok(())).await
     }
 }
@@ -355,7 +359,7 @@ impl DirectoryProvider for SimulatedDirectory {
         Err(super::error("open", DirectoryErrorKind::NotFound))
     }
 
-    async fn try_out(&self, _: &DomainConnection) -> Result<(), DirectoryError> {
-        self.check().await
+    async fn test_connection(&self, _: &DomainConnection) -> Result<(), DirectoryError> {
+        self.check_connection().await
     }
 }

@@ -8,18 +8,19 @@ use uuid::Uuid;
 
 pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
     let broken = |what: String| Err(InvariantError::new("answered-once", what));
-    let mut asked = BTreeMap::new();
+    let mut requests = BTreeMap::new();
     let mut answers = BTreeMap::new();
-    for (place, fact) in evidence.facts.iter().enumerate() {
+    for (index, fact) in evidence.facts.iter().enumerate() {
         match fact {
             Fact::Challenged { run, user, laptop, challenge } => {
-                asked.insert(run, (user, laptop, challenge));
+                requests.insert(run, (user, laptop, challenge));
             }
             Fact::Responded(run, password, response) => {
-                let Some(&(user, laptop, challenge)) = asked.get(run) else {
+                let Some(&(user, laptop, challenge)) = requests.get(run) else {
                     return broken(format!("run {run} read a response without a challenge"));
                 };
-                let first = *answers.entry((laptop.guid, challenge.letters())).or_insert((run, response));
+                let first =
+                    *answers.entry((laptop.guid, challenge.to_compact_string())).or_insert((run, response));
                 if first != (run, response) {
                     return broken(format!(
                         "run {run} read a response to {challenge}, and run {} before",
@@ -29,13 +30,14 @@ pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
                 let reset = AppliedChange::Reset(password.clone());
                 if !evidence
                     .changes()
-                    .any(|(at, _, guid, change)| at < place && guid == *user && *change == reset)
+                    .any(|(at, _, guid, change)| at < index && guid == *user && *change == reset)
                 {
                     return broken(format!("run {run} read a response for a password that was not set"));
                 }
                 let user = Uuid::from_bytes_le(user.0);
-                let expected =
-                    laptop.pairing().and_then(|pairing| pairing.response(*challenge, user, password).ok());
+                let expected = laptop
+                    .pairing()
+                    .and_then(|pairing| pairing.derive_response(*challenge, user, password).ok());
                 if expected != Some(*response) {
                     return broken(format!("the computer refuses the response of run {run}"));
                 }

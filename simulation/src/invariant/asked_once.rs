@@ -6,10 +6,10 @@ use crate::fact_log::{Fact, InvariantInput};
 use std::collections::BTreeMap;
 
 pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
-    let mut asked = BTreeMap::new();
+    let mut requests = BTreeMap::new();
     for fact in &evidence.facts {
         let Fact::ServiceCalled(what, request) = fact else { continue };
-        if *asked.entry(what).or_insert(request) != request {
+        if *requests.entry(what).or_insert(request) != request {
             return Err(InvariantError::new("asked-once", format!("two requests carried {what}")));
         }
     }

@@ -24,17 +24,17 @@ pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
     for (id, users, needs_approval) in tasks {
         let task = evidence.state.bulk_task(id);
         let done = task.filter(|task| task.status(Timestamp(0)) == BulkStatus::Done);
-        let most = usize::from(task.is_some() && allowed(id, needs_approval, usize::MAX));
-        for (guid, place) in users.iter().zip(0..) {
+        let max_count = usize::from(task.is_some() && allowed(id, needs_approval, usize::MAX));
+        for (guid, index) in users.iter().zip(0..) {
             let records =
                 evidence.subjects.get(guid).into_iter().flat_map(|hash| evidence.state.audit_of(*hash));
             let locks =
                 records.filter(|record| matches!(record.event, AuditEvent::SelfServiceLocked { .. })).count();
-            if locks > most || (done.is_some() && locks == 0) {
+            if locks > max_count || (done.is_some() && locks == 0) {
                 return broken(format!("task {id} has locked {guid} {locks} times"));
             }
             let is_changed = evidence.changes().any(|(_, _, changed, _)| changed == *guid);
-            if done.is_some_and(|task| !is_changed && !task.problems.contains_key(&place)) {
+            if done.is_some_and(|task| !is_changed && !task.problems.contains_key(&index)) {
                 return broken(format!(
                     "task {id} is done, and has neither changed {guid} nor a problem with them"
                 ));

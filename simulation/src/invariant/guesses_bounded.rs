@@ -38,9 +38,10 @@ pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
     }
     let whole = evidence.state.audit().next().is_none_or(|first| first.seq == 1);
     for (hash, GuessCounts { wrong, forgiven }) in subjects {
-        let most = evidence.threshold * (1 + forgiven);
-        if wrong > most {
-            let what = format!("{wrong} wrong answers for {hash:?} were checked, and {most} are allowed");
+        let max_guesses = evidence.threshold * (1 + forgiven);
+        if wrong > max_guesses {
+            let what =
+                format!("{wrong} wrong answers for {hash:?} were checked, and {max_guesses} are allowed");
             return Err(InvariantError::new("guesses-bounded", what));
         }
         let is_count = |event: &AuditEvent| matches!(event, AuditEvent::AttemptCounted { .. });

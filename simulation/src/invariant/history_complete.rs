@@ -14,7 +14,7 @@ pub fn check(node: NodeId, entries: &[HistoryEntry], state: &RealmState) -> Resu
         return broken(format!("has the record {} where {seq} belongs", entry.seq));
     }
     for record in state.audit() {
-        let Some(entry) = usize::try_from(record.seq - 1).ok().and_then(|place| entries.get(place)) else {
+        let Some(entry) = usize::try_from(record.seq - 1).ok().and_then(|index| entries.get(index)) else {
             break;
         };
         if entry.hash != record.hash {

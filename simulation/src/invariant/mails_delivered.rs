@@ -17,11 +17,11 @@ pub fn check(facts: &[Fact], known: usize, state: &RealmState) -> Result<(), Inv
     let mut delivered = BTreeSet::new();
     let mut claims = BTreeMap::<EmailId, Vec<_>>::new();
     let mut offers = BTreeMap::<_, usize>::new();
-    for (place, fact) in facts.iter().enumerate() {
+    for (index, fact) in facts.iter().enumerate() {
         match fact {
             Fact::EmailProposed(id, message) => drop(posted.insert(message, *id)),
             Fact::EmailQueued(id) | Fact::CodeStored(_, Some(id))
-                if place < known && state.mail(*id).is_none() =>
+                if index < known && state.email(*id).is_none() =>
             {
                 return broken(format!("mail {id} was queued, and the state does not know it"));
             }
@@ -52,10 +52,10 @@ pub fn check(facts: &[Fact], known: usize, state: &RealmState) -> Result<(), Inv
             return broken(format!("two claims of mail {id} overlap"));
         }
     }
-    for mail in state.outbox() {
-        let is_sent = matches!(&mail.state, EmailState::Closed { result: EmailResult::Sent, .. });
-        if is_sent && !delivered.contains(&Some(mail.id)) {
-            return broken(format!("the state says that mail {} was sent, but no server has it", mail.id));
+    for email in state.outbox() {
+        let is_sent = matches!(&email.state, EmailState::Closed { result: EmailResult::Sent, .. });
+        if is_sent && !delivered.contains(&Some(email.id)) {
+            return broken(format!("the state says that mail {} was sent, but no server has it", email.id));
         }
     }
     Ok(())

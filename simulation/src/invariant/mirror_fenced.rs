@@ -4,7 +4,7 @@
 
 use super::InvariantError;
 use passquorum_domain::ports::{Fence, Leadership};
-use passquorum_domain::projections::mirror::{MirrorDocument, shows_the_same};
+use passquorum_domain::projections::mirror::{MirrorDocument, has_same_projection};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::NodeId;
@@ -73,10 +73,10 @@ impl MirrorModel {
         index: u64,
         state: &Arc<RealmState>,
     ) -> Result<(), InvariantError> {
-        let known = self.last.as_ref().filter(|(last, _)| shows_the_same(last, state));
+        let known = self.last.as_ref().filter(|(last, _)| has_same_projection(last, state));
         let document = match known {
             Some((_, document)) => document.clone(),
-            None => match MirrorDocument::of(state, ANY_LEADER) {
+            None => match MirrorDocument::from_state(state, ANY_LEADER) {
                 Some(projection) => projection.to_document(),
                 None => return Ok(()),
             },

@@ -12,7 +12,7 @@ pub fn check(evidence: &InvariantInput) -> Result<BTreeMap<usize, TicketId>, Inv
     let mut opened = BTreeSet::new();
     let mut open = BTreeMap::new();
     let mut tickets = BTreeMap::new();
-    for (place, fact) in evidence.facts.iter().enumerate() {
+    for (index, fact) in evidence.facts.iter().enumerate() {
         match fact {
             Fact::TicketOpened(node, ticket, subject, _) => {
                 if !opened.insert(*ticket) {
@@ -24,7 +24,7 @@ pub fn check(evidence: &InvariantInput) -> Result<BTreeMap<usize, TicketId>, Inv
                 let subject = evidence.subjects.get(guid);
                 let ticket = subject.and_then(|subject| open.remove(&(*node, *subject)));
                 let without = || broken(format!("node {node} changed {guid} without a ticket of its own"));
-                tickets.insert(place, ticket.ok_or_else(without)?);
+                tickets.insert(index, ticket.ok_or_else(without)?);
             }
             _ => {}
         }

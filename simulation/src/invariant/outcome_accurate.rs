@@ -5,22 +5,22 @@ use super::InvariantError;
 use crate::fact_log::{Fact, InvariantInput, UserOutcome};
 
 pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
-    for (place, fact) in evidence.facts.iter().enumerate() {
-        let Fact::OutcomeReported(run, wish, told) = fact else { continue };
+    for (index, fact) in evidence.facts.iter().enumerate() {
+        let Fact::OutcomeReported(run, wish, outcome) = fact else { continue };
         let made = |before: usize| {
             evidence.changes().any(|(at, _, guid, change)| {
                 at < before && change.fulfils(wish) && evidence.had_proved(*run, guid, at)
             })
         };
         let broken = |what: &str| {
-            let what = format!("run {run} was told {told:?} about {wish:?}, and the directory {what}");
+            let what = format!("run {run} was told {outcome:?} about {wish:?}, and the directory {what}");
             Err(InvariantError::new("outcome-accurate", what))
         };
-        match told {
-            UserOutcome::Done if !made(place) => return broken("has not made the change"),
+        match outcome {
+            UserOutcome::Done if !made(index) => return broken("has not made the change"),
             // A repeated form may be refused because its first copy was accepted. And only a new password shows which request
             // caused a change.
-            UserOutcome::Failed(_) if is_told_apart(evidence, fact) && made(usize::MAX) => {
+            UserOutcome::Failed(_) if has_unique_password(evidence, fact) && made(usize::MAX) => {
                 return broken("has made the change");
             }
             _ => {}
@@ -29,7 +29,7 @@ pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
     Ok(())
 }
 
-fn is_told_apart(evidence: &InvariantInput, answered: &Fact) -> bool {
+fn has_unique_password(evidence: &InvariantInput, answered: &Fact) -> bool {
     let Fact::OutcomeReported(_, wish @ crate::fact_log::RequestedChange::Password(_), _) = answered else {
         return false;
     };

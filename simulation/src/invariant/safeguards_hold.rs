@@ -95,7 +95,7 @@ fn guesses(rng: &mut SmallRng, subject: KeyedHash) -> SafeguardScenario {
             subject,
             counter: subject,
             policy: Some(POLICY_ID),
-            place: AttemptOrigin::SelfService,
+            origin: AttemptOrigin::SelfService,
             method: Some(method),
             dialogue: KeyedHash(rng.r#gen()),
             browser,
@@ -140,12 +140,12 @@ fn passcode(
         false => Action::IssueFirstPasswordLink(Box::new(link)),
     };
     let spend = Action::SpendPasscode { subject, secret };
-    let end = match rng.gen_range(0..3) {
+    let action = match rng.gen_range(0..3) {
         0 => Action::WithdrawPasscode(subject),
         1 => Action::RevokeProofs { subject, by: None },
         _ => spend.clone(),
     };
-    let steps = vec![accepted(issue), accepted(end), invalid(spend)];
+    let steps = vec![accepted(issue), accepted(action), invalid(spend)];
     SafeguardScenario { promise: "a passcode or link works until it is used, withdrawn or revoked", steps }
 }
 
@@ -174,13 +174,13 @@ fn sessions(rng: &mut SmallRng, subject: KeyedHash, until: Timestamp) -> Safegua
     let run = SessionId(KeyedHash(rng.r#gen()));
     let cookie = StoredCookie { content: Sealed(Blob::from(subject.0.to_vec())), until };
     let is_revoked =
-        move |state: &RealmState, run| state.revocation(subject).ends(RevocationMark::default(), run);
+        move |state: &RealmState, run| state.revocation(subject).revokes(RevocationMark::default(), run);
     let steps = vec![
         accepted(Action::StoreCookie { id, cookie: cookie.clone() }),
         accepted(Action::RevokeProofs { subject, by: Some(run) }),
         shown(move |state| is_revoked(state, None) && !is_revoked(state, Some(run))),
         accepted(Action::FinishRun { run, until }),
-        shown(move |state| state.has_ended(run) && state.stored_cookie(id) == Some(&cookie)),
+        shown(move |state| state.is_session_ended(run) && state.stored_cookie(id) == Some(&cookie)),
     ];
     SafeguardScenario { promise: "every node knows stored cookies, revocations and finished runs", steps }
 }
@@ -207,7 +207,9 @@ pub fn of_radius_server() -> SafeguardScenario {
             |state: &RealmState| state.config().is_some_and(|config| config.general.factors.radius.is_none());
         [
             ScenarioStep::Send(action, |outcome| matches!(outcome, Ok(_) | Err(Rejection::NotFound))),
-            shown(move |state| is_removed(state) || state.failing_open().next().is_some() == fails_open),
+            shown(move |state| {
+                is_removed(state) || state.failing_open_servers().next().is_some() == fails_open
+            }),
         ]
     };
     let notes = [true, false, true]

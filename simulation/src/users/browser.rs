@@ -82,7 +82,7 @@ impl SimulatedBrowser {
         let mut path = path.to_owned();
         let mut body = body;
         let mut redirected = false;
-        let mut told = false;
+        let mut has_flash = false;
         for _ in 0..6 {
             let Some((status, headers, bytes)) = self.send(method.clone(), &path, body.clone()).await else {
                 // The browser repeats the request for a page, but not a form.
@@ -97,14 +97,14 @@ impl SimulatedBrowser {
                 Some(to) => {
                     // This cookie carries the result of the form, which the last page shows.
                     let mut cookies = headers.get_all(header::SET_COOKIE).iter();
-                    told |= cookies.any(|cookie| cookie.as_bytes().starts_with(b"__Host-pq-said="));
+                    has_flash |= cookies.any(|cookie| cookie.as_bytes().starts_with(b"__Host-pq-said="));
                     (method, path, body, redirected) = (Method::GET, to.to_owned(), String::new(), true);
                 }
                 None => {
                     let html = String::from_utf8_lossy(&bytes).into_owned();
                     return Some(BrowserResponse {
                         page: ParsedPage { status, html },
-                        redirected: redirected && !told,
+                        redirected: redirected && !has_flash,
                     });
                 }
             }
@@ -130,7 +130,7 @@ impl SimulatedBrowser {
             .ok()?;
         let sites = Arc::clone(&self.sites);
         let run = self.run;
-        let answer = node.ask(move |ports| {
+        let answer = node.run_job(move |ports| {
             RUN.scope(run, async move { whole(sites.of(ports.node)?.oneshot(request).await.ok()?).await })
         });
         let lost = loses && self.rng.gen_bool(LOSS_RATE);

@@ -36,9 +36,9 @@ impl UserWorkloadContext {
     async fn assign_passcode(&self, name: &str) -> Option<(ObjectGuid, String)> {
         let mut browser = SimulatedBrowser::new(&self.stage, &self.sites);
         browser.run = self.next_run();
-        let told =
+        let event =
             TraceEventKind::Client(1000 + browser.run, format!("gives {name} a passcode as the operator"));
-        self.stage.surroundings.trace.record(told);
+        self.stage.surroundings.trace.record(event);
         let mut sign_in = browser.get("/helpdesk/sign-in").await?.page.form_to("/helpdesk/sign-in")?;
         sign_in.fill("name", realm::OPERATOR_ACCOUNT);
         sign_in.fill("password", &self.persons.operators_password()?);

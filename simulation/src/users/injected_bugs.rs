@@ -18,7 +18,7 @@ use tokio::time::sleep;
 use zeroize::Zeroizing;
 
 /// Whether a bug can only show in a realm that sends mail.
-pub(super) fn needs_mail(plant: InjectedBug) -> bool {
+pub(super) fn needs_email(plant: InjectedBug) -> bool {
     match plant {
         InjectedBug::Sites(plant) => match plant {
             SitesBug::CountAfterCheck
@@ -67,7 +67,7 @@ struct BuggyConsensus {
 
 impl BuggyConsensus {
     fn count_later(&self, command: Command, target: AttemptTarget) -> CommandOutcome {
-        if let Some(until) = self.inner.local().locked_until(target, command.at) {
+        if let Some(until) = self.inner.local_state().locked_until(target, command.at) {
             return Err(Rejection::Locked { until });
         }
         let inner = Arc::clone(&self.inner);
@@ -112,12 +112,12 @@ impl Consensus for BuggyConsensus {
         self.inner.read(consistency).await
     }
 
-    fn local(&self) -> Arc<RealmState> {
-        self.inner.local()
+    fn local_state(&self) -> Arc<RealmState> {
+        self.inner.local_state()
     }
 
-    fn node(&self) -> NodeId {
-        self.inner.node()
+    fn node_id(&self) -> NodeId {
+        self.inner.node_id()
     }
 
     fn status(&self) -> ClusterStatus {
@@ -129,8 +129,8 @@ impl Consensus for BuggyConsensus {
 pub(super) struct BuggyVault(pub(super) Arc<dyn Vault>, pub(super) SitesBug);
 
 impl Vault for BuggyVault {
-    fn seal(&self, purpose: KeyPurpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
-        self.0.seal(purpose, context, clear)
+    fn seal(&self, purpose: KeyPurpose, context: &[u8], plaintext: &[u8]) -> Result<Sealed, VaultError> {
+        self.0.seal(purpose, context, plaintext)
     }
 
     fn open(

@@ -61,9 +61,9 @@ impl SimulatedMailer {
         self.inner().codes.clone()
     }
 
-    fn take(&self, mail: &EmailMessage) {
-        self.ledger.note(Fact::EmailDelivered(mail.message_id.clone()));
-        self.inner().codes.extend(realm::owner(mail.to.as_str()).zip(code_in(mail)));
+    fn take(&self, email: &EmailMessage) {
+        self.ledger.note(Fact::EmailDelivered(email.message_id.clone()));
+        self.inner().codes.extend(realm::owner(email.to.as_str()).zip(code_in(email)));
     }
 
     fn draw(&self) -> DeliveryFaults {
@@ -79,8 +79,8 @@ impl SimulatedMailer {
 }
 
 /// The code in a mail, if there is one. No other number in a mail has as many digits.
-pub(super) fn code_in(mail: &EmailMessage) -> Option<String> {
-    let mut numbers = mail.text.split(|letter: char| !letter.is_ascii_digit());
+pub(super) fn code_in(email: &EmailMessage) -> Option<String> {
+    let mut numbers = email.text.split(|letter: char| !letter.is_ascii_digit());
     numbers.find(|number| number.len() == usize::from(realm::CODE_DIGITS)).map(str::to_owned)
 }
 
@@ -92,10 +92,10 @@ impl EmailTransport for SimulatedMailer {
         _: Option<SmtpAccount<'_>>,
         _: &EmailSettings,
         _: &Branding,
-        mail: &EmailMessage,
+        email: &EmailMessage,
         _: &DataSentFlag,
     ) -> SendOutcome {
-        self.ledger.note(Fact::DeliveryAttempted(server.host.clone(), mail.message_id.clone()));
+        self.ledger.note(Fact::DeliveryAttempted(server.host.clone(), email.message_id.clone()));
         let DeliveryFaults { after, is_taken, is_answered } = self.draw();
         sleep(after).await;
         if !is_taken {
@@ -105,7 +105,7 @@ impl EmailTransport for SimulatedMailer {
                 TransientError::new(EmailDeliveryError::Deferred(451), "it answered 451").into()
             };
         }
-        self.take(mail);
+        self.take(email);
         if !is_answered {
             sleep(RESPONSE_TIMEOUT).await;
             return SendOutcome::NoResponse;

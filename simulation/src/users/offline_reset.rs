@@ -57,8 +57,9 @@ impl UserWorkloadContext {
                 realm: offered,
             };
             let (Ok(account), Some(pairing)) = (ComputerName::parse(name), laptop.pairing()) else { return };
-            let keys = vec![EnrolledKeys { computer: laptop.key().public(), realm: offered, made: 0 }];
-            let enrolment = Some(ComputerEnrolment { keys, client: String::new(), seen: 0 });
+            let keys =
+                vec![EnrolledKeys { computer: laptop.key().public_key(), realm: offered, created_at: 0 }];
+            let enrolment = Some(ComputerEnrolment { keys, client: String::new(), last_seen: 0 });
             let computer = ComputerAccount {
                 guid: laptop.guid,
                 name: account.clone(),
@@ -67,25 +68,25 @@ impl UserWorkloadContext {
                 enrolment,
             };
             self.sites.controller.with(|domain| domain.computers.insert(account, computer));
-            screens.lock().await.push((name, laptop, pairing.challenge(rng.r#gen())));
+            screens.lock().await.push((name, laptop, pairing.derive_challenge(rng.r#gen())));
         }
     }
 
     /// Returns the key that some node offers, and now and then changes the keys.
     async fn tend_keys(&self, rng: &mut SmallRng) -> Option<PublicKey> {
         let node = self.stage.nodes().choose(rng).cloned()?;
-        let state = timeout(MAX_THINK_TIME, node.ask(|ports| async move { ports.cluster.local() }))
+        let state = timeout(MAX_THINK_TIME, node.run_job(|ports| async move { ports.cluster.local_state() }))
             .await
             .ok()?
             .ok()?;
-        let offered = state.offline().offered();
+        let offered = state.offline().offered_key();
         let change = match state.offline().keys() {
             [oldest, _, _, ..] => OfflineChange::RetireKey(oldest.public),
             [_, ..] if rng.gen_bool(0.85) => return offered,
             _ => {
                 let secret = SecretKey::from_bytes(rng.r#gen());
                 let sealed = self.sites.keys.seal_offline_key(&secret).ok()?;
-                OfflineChange::AddKey { after: offered, public: secret.public(), secret: sealed }
+                OfflineChange::AddKey { after: offered, public: secret.public_key(), secret: sealed }
             }
         };
         let at = node.clock.now();

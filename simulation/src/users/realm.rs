@@ -98,14 +98,14 @@ pub(super) fn with_history() -> PasswordPolicy {
     let id = PolicyId(Uuid::from_u128(0xb1));
     let history = Rule::History(HistoryRule { remembered: 50 });
     let scope = vec![PasswordScope { connection: CONNECTION_ID, ous: Vec::new(), groups: Vec::new() }];
-    PasswordPolicy { scope, ..PasswordPolicy::of_rules(id, "History", [history]) }
+    PasswordPolicy { scope, ..PasswordPolicy::from_rules(id, "History", [history]) }
 }
 
 /// The mail settings.
-pub(super) fn mail() -> Result<EmailSettings, ParseEmailAddressError> {
+pub(super) fn email_settings() -> Result<EmailSettings, ParseEmailAddressError> {
     let server = |host: &str| SmtpServer {
         host: host.to_owned(),
-        port: SmtpServer::usual_port(),
+        port: SmtpServer::default_port(),
         security: SmtpSecurity::default(),
         authorities: String::new(),
         login: None,
@@ -144,7 +144,7 @@ pub(super) fn tasks_with_codes() -> [Workflow; 2] {
             unlock: true,
             must_change: false,
             offline: false,
-            around: None,
+            hooks: None,
         }),
     ];
     let by_passcode = vec![
@@ -192,7 +192,7 @@ pub(super) fn add(
     let guid = ObjectGuid(rng.r#gen());
     let dn = DistinguishedName::parse(&format!("CN={account},OU=People,{BASE_DN}"))?;
     let mut user = SimulatedAccount::new(account, dn, primary_group()?, &password(rng));
-    user.mail = mailbox(guid);
+    user.email = mailbox(guid);
     domain.users.insert(guid, user);
     Ok(guid)
 }

@@ -29,10 +29,10 @@ pub(super) struct RecordingConsensus {
 impl RecordingConsensus {
     /// Records a mail that a node wants to queue, and returns it.
     fn unseal(&self, id: EmailId, content: &Sealed) -> Option<EmailMessage> {
-        let clear = self.vault.open(KeyPurpose::Mail, id.0.as_bytes(), content).ok()?;
-        let mail: EmailMessage = serde_json::from_slice(&clear).ok()?;
-        self.ledger.note(Fact::EmailProposed(id, mail.message_id.clone()));
-        Some(mail)
+        let plaintext = self.vault.open(KeyPurpose::Mail, id.0.as_bytes(), content).ok()?;
+        let email: EmailMessage = serde_json::from_slice(&plaintext).ok()?;
+        self.ledger.note(Fact::EmailProposed(id, email.message_id.clone()));
+        Some(email)
     }
 }
 
@@ -47,7 +47,7 @@ fn again(command: &Command) -> Command {
 #[async_trait]
 impl Consensus for RecordingConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
-        let node = self.inner.node();
+        let node = self.inner.node_id();
         let run = RUN.try_with(|run| *run).ok();
         let mut when_done = None;
         let mut when_taken_again = None;
@@ -79,19 +79,19 @@ impl Consensus for RecordingConsensus {
                 self.unseal(*id, content);
                 when_done = Some(Fact::EmailQueued(*id));
             }
-            Action::ChangeCredential { mails, .. } => {
-                for mail in mails {
+            Action::ChangeCredential { emails, .. } => {
+                for mail in emails {
                     self.unseal(mail.id, &mail.content);
                 }
             }
             Action::SendMailCode(new) => {
-                let mail = new.mail.as_ref();
-                let written = mail.and_then(|mail| self.unseal(mail.id, &mail.content));
+                let email = new.mail.as_ref();
+                let written = email.and_then(|mail| self.unseal(mail.id, &mail.content));
                 if let Some(run) = run {
                     let code = written.as_ref().and_then(code_in);
                     self.ledger.note(Fact::CodeGenerated(run, new.subject, code));
                 }
-                when_done = Some(Fact::CodeStored(new.subject, mail.map(|mail| mail.id)));
+                when_done = Some(Fact::CodeStored(new.subject, email.map(|mail| mail.id)));
             }
             Action::SpendMailCode { subject, .. } => {
                 when_taken_again = Some((again(&command), Fact::CodeAcceptedAgain(*subject)));
@@ -123,12 +123,12 @@ impl Consensus for RecordingConsensus {
         self.inner.read(consistency).await
     }
 
-    fn local(&self) -> Arc<RealmState> {
-        self.inner.local()
+    fn local_state(&self) -> Arc<RealmState> {
+        self.inner.local_state()
     }
 
-    fn node(&self) -> NodeId {
-        self.inner.node()
+    fn node_id(&self) -> NodeId {
+        self.inner.node_id()
     }
 
     fn status(&self) -> ClusterStatus {

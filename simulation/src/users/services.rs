@@ -109,7 +109,7 @@ fn revealed(hidden: &[u8], authenticator: &[u8]) -> String {
 
 #[async_trait]
 impl ExternalServices for SimulatedServices {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let body = String::from_utf8_lossy(&request.body).into_owned();
         let &[account, code, id] = body.split(' ').collect::<Vec<_>>().as_slice() else {
             return Err(ServiceError::Broken("the request is not of the template".into()));
@@ -121,7 +121,7 @@ impl ExternalServices for SimulatedServices {
         Ok(HttpResponse { status: 200, body: Vec::new().into() })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+    async fn connect_udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         Ok(Box::new(SimulatedSocket { services: self.clone(), answer: None }))
     }
 }
@@ -138,8 +138,8 @@ impl DatagramSocket for SimulatedSocket {
         Ok(())
     }
 
-    async fn receive(&mut self, within: Span) -> Result<Vec<u8>, ServiceError> {
-        self.services.way_back(within).await?;
+    async fn receive(&mut self, timeout: Span) -> Result<Vec<u8>, ServiceError> {
+        self.services.way_back(timeout).await?;
         self.answer.take().ok_or(ServiceError::Timeout)
     }
 }

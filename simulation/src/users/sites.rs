@@ -159,7 +159,7 @@ impl SimulatedSites {
         let mut settings = SiteSettings::new(format!("node-{}", ports.node));
         settings.hashing = HashingMode::Inline;
         settings.answer_cost = HashCost::MIN;
-        settings.answer_grid = Duration::from_millis(20);
+        settings.response_time_step = Duration::from_millis(20);
         Ok((passquorum_sites::Sites::new(sites, settings), postman))
     }
 }

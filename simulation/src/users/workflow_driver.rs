@@ -73,18 +73,18 @@ impl WorkflowDriver {
     }
 
     /// Goes through a task, but sends at most this many forms.
-    pub(super) async fn through(&mut self, task: &str, most: u32) {
+    pub(super) async fn through(&mut self, task: &str, max_steps: u32) {
         self.log(|walk| format!("{task} as {} {:?}", walk.person.account, walk.manner));
         let start = format!("/self-service/start/{task}");
         let Some(mut page) = self.browser.get(&start).await.map(|reply| reply.page) else { return };
-        for _ in 0..most {
+        for _ in 0..max_steps {
             let Some(mut form) = page.form() else { break };
             if self.leaves(&page, &form) {
                 self.leave(form).await;
                 return;
             }
-            let next = match codes::asked(&page) {
-                Some(asked) => self.prove(asked, form).await,
+            let next = match codes::expected_input(&page) {
+                Some(prompt) => self.prove(prompt, form).await,
                 None => {
                     let wish = self.fill(&page, &mut form);
                     self.submit(&form, wish).await
@@ -106,7 +106,7 @@ impl WorkflowDriver {
         if form.has("new") {
             wish = self.choose_password(&mut form);
         }
-        self.ask(&form, wish).await;
+        self.submit_action(&form, wish).await;
     }
 
     fn log(&self, what: impl FnOnce(&Self) -> String) {
@@ -205,9 +205,9 @@ impl WorkflowDriver {
                 question = format!("Where did I hide number {}?", self.browser.rng.r#gen::<u16>());
                 field.value.clone_from(&question);
             } else if field.name.starts_with("answer-") {
-                let asked = if field.label == "Your answer" { &question } else { &field.label };
+                let prompt = if field.label == "Your answer" { &question } else { &field.label };
                 field.value = realm::answer(&mut self.browser.rng);
-                answers.insert(asked.clone(), field.value.clone());
+                answers.insert(prompt.clone(), field.value.clone());
             }
         }
         self.people.persons.learns(self.person.guid, answers);
@@ -216,7 +216,7 @@ impl WorkflowDriver {
 
     async fn submit(&mut self, form: &ParsedForm, wish: Option<RequestedChange>) -> Option<ParsedPage> {
         let page = match wish {
-            Some(wish) => self.ask(form, wish).await,
+            Some(wish) => self.submit_action(form, wish).await,
             None => self.browser.post(form).await.map(|reply| reply.page),
         }?;
         if page.heading() == QUESTIONS_HEADING && page.status == 422 {
@@ -226,7 +226,7 @@ impl WorkflowDriver {
     }
 
     /// Sends a form that requests a change. Without an answer it may send the same form once more.
-    async fn ask(&mut self, form: &ParsedForm, wish: RequestedChange) -> Option<ParsedPage> {
+    async fn submit_action(&mut self, form: &ParsedForm, wish: RequestedChange) -> Option<ParsedPage> {
         let form_sent = form.clone();
         let cookies = self.browser.cookies.clone();
         self.kept = Some(RecordedForm { form: form_sent, cookies, wish: wish.clone() });
@@ -234,9 +234,9 @@ impl WorkflowDriver {
         for _ in 0..=u32::from(again) {
             self.note(Fact::ChangeRequested(self.run, wish.clone()));
             let reply = self.browser.post(form).await;
-            let told = reply.as_ref().map_or(UserOutcome::Nothing, told);
-            self.log(|_| format!("asks for {wish:?} and is told {told:?}"));
-            self.note(Fact::OutcomeReported(self.run, wish.clone(), told));
+            let outcome = reply.as_ref().map_or(UserOutcome::Nothing, user_outcome);
+            self.log(|_| format!("asks for {wish:?} and is told {outcome:?}"));
+            self.note(Fact::OutcomeReported(self.run, wish.clone(), outcome));
             if let Some(reply) = reply {
                 if let (Some(response), RequestedChange::Password(new)) = (reply.page.response(), wish) {
                     self.note(Fact::Responded(self.run, new, response));
@@ -249,7 +249,7 @@ impl WorkflowDriver {
 }
 
 /// The outcome that a page reports.
-fn told(reply: &BrowserResponse) -> UserOutcome {
+fn user_outcome(reply: &BrowserResponse) -> UserOutcome {
     let page = &reply.page;
     let code = page.code().unwrap_or("");
     if DONE_HEADINGS.contains(&page.heading()) || page.response().is_some() {

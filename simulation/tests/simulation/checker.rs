@@ -110,7 +110,7 @@ fn a_chain_of_unknown_operations_explains_an_answer() {
 }
 
 #[test]
-fn what_was_removed_does_not_come_back() {
+fn deleted_value_must_not_reappear() {
     let first = put("1..2", "a", ALWAYS, &ok(1));
     refused(&[first.clone(), delete("3..4", ALWAYS, DELETED), get("5..6", r#""a""#, "1")]);
     accepted(&[first.clone(), delete("3..4", ALWAYS, DELETED), get("5..6", "null", "null")]);
@@ -119,7 +119,7 @@ fn what_was_removed_does_not_come_back() {
 }
 
 #[test]
-fn nothing_done_is_nothing_done() {
+fn unapplied_write_must_not_be_visible() {
     let nothing = put("1..2", "a", ALWAYS, r#""nothing_done""#);
     accepted(&[nothing.clone(), get("3..4", "null", "null")]);
     refused(&[nothing, get("3..4", r#""a""#, "1")]);
@@ -173,9 +173,9 @@ fn random(rng: &mut SmallRng) -> Vec<ClientOperation> {
         let holds = match condition {
             WriteCondition::Always => true,
             WriteCondition::Absent => now.is_none(),
-            WriteCondition::Revision(wanted) => now == Some(wanted),
+            WriteCondition::Revision(expected) => now == Some(expected),
         };
-        let told = history::CurrentRevision { revision: rng.gen_bool(0.7).then_some(now) };
+        let reported = history::CurrentRevision { revision: rng.gen_bool(0.7).then_some(now) };
         let (op, result) = match rng.gen_range(0..5) {
             0 | 1 => {
                 let value = format!("v{}", rng.gen_range(0..3));
@@ -184,7 +184,7 @@ fn random(rng: &mut SmallRng) -> Vec<ClientOperation> {
                     label = Some((value.clone(), revision));
                     history::PutOutcome::Ok { revision }
                 } else {
-                    history::PutOutcome::Refused(told)
+                    history::PutOutcome::Refused(reported)
                 };
                 (LabelOp::Put { key, value, condition }, OpResponse::Put(result))
             }
@@ -194,7 +194,7 @@ fn random(rng: &mut SmallRng) -> Vec<ClientOperation> {
                     label = None;
                     history::DeleteOutcome::Ok(())
                 } else {
-                    history::DeleteOutcome::Refused(told)
+                    history::DeleteOutcome::Refused(reported)
                 };
                 (LabelOp::Delete { key, condition }, OpResponse::Delete(result))
             }

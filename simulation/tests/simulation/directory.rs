@@ -52,9 +52,9 @@ fn domain() -> SimulatedDomain {
         );
         match name {
             "erin" => user.pso = Some((dn("CN=Strict,DC=sim,DC=example"), 16)),
-            "frank" | "grace" => user.mail = "shared@sim.example".to_owned(),
+            "frank" | "grace" => user.email = "shared@sim.example".to_owned(),
             "heidi" => user.disabled = true,
-            "ivan" => (user.protected, user.mail) = (true, "erin@sim.example".to_owned()),
+            "ivan" => (user.protected, user.email) = (true, "erin@sim.example".to_owned()),
             _ => {}
         }
         users.insert(ObjectGuid([100 + number; 16]), user);
@@ -91,7 +91,7 @@ async fn the_simulated_directory_conforms() {
     let known = |account: &str, number: u8| FixtureUser {
         account: account.to_owned(),
         upn: format!("{account}@sim.example"),
-        mail: format!("{account}@sim.example"),
+        email: format!("{account}@sim.example"),
         password: password(&format!("Start-Passw0rd-{number}")),
     };
     let rules = |source, min_length| DomainPasswordRules {
@@ -109,16 +109,16 @@ async fn the_simulated_directory_conforms() {
         strict: known("erin", 5),
         nested: known("carol", 3),
         protected: Some(known("ivan", 9)),
-        shared_mail: "shared@sim.example".to_owned(),
+        shared_email: "shared@sim.example".to_owned(),
         outer_group: group("Users"),
         inner_group: group("Staff"),
         primary_group: Some(group("Domain Users")),
-        is_of_microsoft: true,
+        is_microsoft: true,
         other_group: group("Admins"),
         rules: rules(RulesSource::Domain, 8),
         strict_rules: Some(rules(RulesSource::Pso(dn("CN=Strict,DC=sim,DC=example")), 16)),
         lockout_threshold: 5,
-        listed: None,
+        list_base: None,
         profile_bytes: 6000,
     };
     let (controller, _) = controller(FaultRates::NONE);
@@ -152,7 +152,7 @@ async fn a_request_that_is_lost_changes_nothing_and_the_outcome_is_unknown() {
     let (controller, ledger) = controller(FaultRates { lost_request: 1.0, ..FaultRates::NONE });
     assert_eq!(reset(&controller).await, Err((DirectoryErrorKind::NoResponse, RetrySafety::Unknown)));
     assert_eq!(ledger.facts(), []);
-    let found = controller.seen_by(NODE, CONNECTION).find(&LoginName::parse("alice").unwrap()).await;
+    let found = controller.seen_by(NODE, CONNECTION).find_user(&LoginName::parse("alice").unwrap()).await;
     assert_eq!(found.unwrap_err().reason, DirectoryErrorKind::Unreachable, "a read changes nothing");
 }
 

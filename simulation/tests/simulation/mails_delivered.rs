@@ -8,14 +8,14 @@ use passquorum_simulation::fact_log::Fact;
 use passquorum_simulation::invariant::InvariantError;
 use passquorum_simulation::invariant::mails_delivered::check;
 
-const MAIL: EmailId = EmailId(uuid::Uuid::nil());
+const EMAIL_ID: EmailId = EmailId(uuid::Uuid::nil());
 
 fn until(second: u64) -> EmailClaim {
     EmailClaim { term: 1, until: Timestamp(second * 1000) }
 }
 
 fn claim(from: u64, to: u64) -> Fact {
-    Fact::EmailClaimed(MAIL, Timestamp(from * 1000), until(to))
+    Fact::EmailClaimed(EMAIL_ID, Timestamp(from * 1000), until(to))
 }
 
 fn judged(facts: &[Fact]) -> Result<(), InvariantError> {
@@ -23,14 +23,14 @@ fn judged(facts: &[Fact]) -> Result<(), InvariantError> {
 }
 
 #[test]
-fn a_try_that_is_allowed_before_the_last_one_is_over_is_told() {
+fn overlapping_delivery_attempts_are_detected() {
     assert_eq!(judged(&[claim(60, 180), claim(0, 60)]), Ok(()));
     assert!(judged(&[claim(0, 60), claim(59, 180)]).is_err());
 }
 
 #[test]
 fn a_prolonged_claim_holds_until_it_is_given_back() {
-    let gave_back = |to| Fact::ClaimReleased(MAIL, Timestamp(120_000), until(to));
+    let gave_back = |to| Fact::ClaimReleased(EMAIL_ID, Timestamp(120_000), until(to));
     assert_eq!(judged(&[claim(0, 60), claim(58, 718), gave_back(718), claim(180, 300)]), Ok(()));
     assert!(judged(&[claim(0, 60), claim(58, 718), gave_back(700), claim(180, 300)]).is_err());
 }

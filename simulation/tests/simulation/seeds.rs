@@ -48,10 +48,10 @@ fn fresh_seeds_are_clean() {
 #[test]
 fn every_saved_seed_is_clean() {
     let output = simulate(&["--saved"]);
-    let said = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success(), "{said}");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{stdout}");
     let number = saved_seeds::cases().unwrap().len();
-    assert!(number > 0 && said.contains(&format!("{number} seeds, 0 failed")), "{said}");
+    assert!(number > 0 && stdout.contains(&format!("{number} seeds, 0 failed")), "{stdout}");
 }
 
 #[test]

@@ -32,7 +32,7 @@ fn a_reset_that_goes_by_the_name_is_caught() {
 }
 
 /// Planted bugs with codes, passcodes and mails, each with the invariant that must notice it and the first seed to try.
-const OF_MAIL: [(&str, &str, u64); 6] = [
+const EMAIL_BUGS: [(&str, &str, u64); 6] = [
     ("reuse-code", "code-in-its-run", 0),
     ("code-of-any-run", "code-in-its-run", 39),
     ("any-code", "nobody-elses-code", 15),
@@ -50,8 +50,8 @@ const OF_FACTORS: [(&str, &str, u64); 4] = [
 ];
 
 #[test]
-fn bugs_of_codes_passcodes_and_mails_are_caught() {
-    are_caught(&OF_MAIL, UNMIXED);
+fn code_passcode_and_email_bugs_are_caught() {
+    are_caught(&EMAIL_BUGS, UNMIXED);
 }
 
 #[test]

@@ -32,8 +32,8 @@ mod unlock_account;
 
 pub use captcha::CaptchaCheck;
 pub(crate) use choose_method::used_recovery_code;
-pub use kinds::{blank, kinds};
-pub use step_view::{StepView, form};
+pub use kinds::{from_key, kinds};
+pub use step_view::{StepView, build_form};
 
 use crate::configuration::settings::Setting;
 use crate::error::AppError;
@@ -58,7 +58,7 @@ pub(crate) trait ActivityHandler: Sync {
     fn key(&self) -> &'static str;
 
     /// What it does, in a sentence for administrators.
-    fn about(&self) -> &'static str;
+    fn description(&self) -> &'static str;
 
     /// Its settings, apart from those that need the designer to know the policy's questions or other languages.
     fn settings(&self) -> &'static [Setting] {
@@ -85,9 +85,9 @@ pub(crate) trait ActivityHandler: Sync {
     ) -> Result<StepForm, AppError>;
 
     /// A preview of its page, which needs no user and reads nothing. None if it has no page.
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm>;
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm>;
 
-    /// Handles the submitted form. An activity that may have a script or command does its work through [`hooks::carry_out`].
+    /// Handles the submitted form. An activity that may have a script or command does its work through [`hooks::execute`].
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError>;
 
     /// Why the user cannot complete it now, whatever they enter. Nothing is counted and nothing is changed.
@@ -96,7 +96,7 @@ pub(crate) trait ActivityHandler: Sync {
     }
 
     /// Whether a field keeps its input when the page is shown again. Never true for a secret.
-    fn shows_again(&self, _field: &str) -> bool {
+    fn retains_input(&self, _field: &str) -> bool {
         false
     }
 }
@@ -127,29 +127,29 @@ fn handler(activity: &Activity) -> &dyn ActivityHandler {
     }
 }
 
-fn no_page() -> AppError {
+fn no_page_error() -> AppError {
     AppError::internal("a run stands at an activity that has no page")
 }
 
 /// Whether the user skips an activity. If that cannot be found out they do not, and the step reports the reason.
-pub(crate) async fn is_needless(
+pub(crate) async fn should_skip(
     context: &RunContext<'_>,
     activity: &Activity,
     used_recovery_code: bool,
 ) -> bool {
     match activity {
         Activity::EditProfile(EditProfile { only_when_out_of_date: true, .. }) => {
-            update::satisfies(context).await
+            update::profile_meets_policy(context).await
         }
         Activity::RegisterMethods(RegisterMethods { goal: RegistrationGoal::PassListAgain, .. }) => {
             // A user who may not change their methods here must still get their password.
-            let may_have_lost_device = used_recovery_code && context.clearance().await.is_ok();
+            let may_have_lost_device = used_recovery_code && context.authorize_method_change().await.is_ok();
             !may_have_lost_device && choose_method::can_pass_list(context).await.unwrap_or(false)
         }
         // The exception: an outage must not open this step for a user who has a factor.
         Activity::RegisterMethods(RegisterMethods { goal: RegistrationGoal::MissingFactor, .. }) => {
-            let Ok(state) = context.app.ports.current().await else { return true };
-            !context.factor_status(&state).await.is_ok_and(|status| status.held().is_empty())
+            let Ok(state) = context.app.ports.current_state().await else { return true };
+            !context.factor_status(&state).await.is_ok_and(|status| status.factors().is_empty())
         }
         _ => false,
     }
@@ -180,12 +180,12 @@ pub fn key(activity: &Activity) -> &'static str {
 pub struct ActivityDescriptor {
     pub key: &'static str,
     pub label: &'static str,
-    pub about: &'static str,
+    pub description: &'static str,
 }
 
-pub fn kind(activity: &Activity) -> ActivityDescriptor {
+pub fn descriptor(activity: &Activity) -> ActivityDescriptor {
     let handler = handler(activity);
-    ActivityDescriptor { key: handler.key(), label: handler.label(), about: handler.about() }
+    ActivityDescriptor { key: handler.key(), label: handler.label(), description: handler.description() }
 }
 
 /// The settings of an activity whose form fields can be generated from their descriptions.
@@ -194,14 +194,14 @@ pub fn settings(activity: &Activity) -> &'static [Setting] {
 }
 
 /// An activity's label in the progress bar. None if it has no page.
-pub fn part(activity: &Activity) -> Option<MessageKey> {
+pub fn progress_label(activity: &Activity) -> Option<MessageKey> {
     handler(activity).part()
 }
 
 /// What an activity would change, and which command it would run first.
-pub fn effect(activity: &Activity, record: &UserRecord) -> Option<String> {
+pub fn describe_effect(activity: &Activity, record: &UserRecord) -> Option<String> {
     let effect = handler(activity).effect(record)?;
-    Some(match activity.around().and_then(|around| around.command.as_ref()) {
+    Some(match activity.hooks().and_then(|activity_hooks| activity_hooks.command.as_ref()) {
         Some(command) => format!("Would first run the command {command} on the node. {effect}"),
         None => effect,
     })
@@ -214,18 +214,18 @@ pub(crate) async fn show(
     form: Option<&FormData>,
     texts: &Texts,
 ) -> Result<StepForm, AppError> {
-    let said = hooks::before_page(context, activity.around()).await?;
-    Ok(hooks::saying(said, handler(activity).show(context, form, texts).await?))
+    let script_texts = hooks::pre_load(context, activity.hooks()).await?;
+    Ok(hooks::with_script_texts(script_texts, handler(activity).show(context, form, texts).await?))
 }
 
 /// A preview of an activity's page.
-pub fn example(activity: &Activity, sample: &PreviewContext<'_>) -> Option<StepForm> {
-    Some(hooks::example(activity, handler(activity).example(sample)?))
+pub fn preview(activity: &Activity, context: &PreviewContext<'_>) -> Option<StepForm> {
+    Some(hooks::with_placeholder(activity, handler(activity).example(context)?))
 }
 
 /// The fields that keep their input when the page is shown again.
-pub(crate) fn shown_again(activity: &Activity, form: &FormData) -> Vec<(String, String)> {
-    let fields = form.iter().filter(|(name, _)| handler(activity).shows_again(name));
+pub(crate) fn retained_fields(activity: &Activity, form: &FormData) -> Vec<(String, String)> {
+    let fields = form.iter().filter(|(name, _)| handler(activity).retains_input(name));
     fields.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
@@ -239,19 +239,22 @@ pub(crate) async fn submit(
 }
 
 /// The values that a run would store after the script around an activity. The script refuses or fails as in a real run.
-pub(crate) async fn would_keep(context: &RunContext<'_>, activity: &Activity) -> Result<RunValues, AppError> {
-    match activity.around() {
-        Some(around) => hooks::rehearse(context, around).await,
+pub(crate) async fn dry_run_values(
+    context: &RunContext<'_>,
+    activity: &Activity,
+) -> Result<RunValues, AppError> {
+    match activity.hooks() {
+        Some(activity_hooks) => hooks::dry_run(context, activity_hooks).await,
         None => Ok(context.progress.values.clone()),
     }
 }
 
 /// Why the user cannot complete an activity now, if so, whatever they enter.
-pub(crate) async fn obstacle(
+pub(crate) async fn find_blocker(
     context: &RunContext<'_>,
     activity: &Activity,
 ) -> Result<Option<&'static str>, AppError> {
-    if activity.command().is_some_and(|command| !context.app.ports.extensions.allows(command)) {
+    if activity.command().is_some_and(|command| !context.app.ports.extensions.allows_command(command)) {
         return Ok(Some("The settings of this node do not allow a command with this name."));
     }
     handler(activity).obstacle(context).await

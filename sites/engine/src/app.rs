@@ -39,7 +39,7 @@ pub struct AppInner {
     pub provider_tokens: AccessTokenCache,
     pub script_runs: ScriptRuns,
     pub radius_health: ServerHealth,
-    pub address_books: SearchIndexCache,
+    pub search_indexes: SearchIndexCache,
     pub domain_lockouts: DomainLockouts,
     /// The languages under the configuration that was last asked for.
     locales: Arc<Mutex<(Weak<RealmConfig>, Locales)>>,
@@ -59,7 +59,7 @@ impl App {
     pub fn new(ports: Ports, sources: SourceLimits) -> Self {
         let settings = Arc::clone(sources.settings());
         let hasher = HashingPool::new(settings.hashing);
-        let (discoveries, script_runs, radius_health, address_books, domain_lockouts, census) =
+        let (discoveries, script_runs, radius_health, search_indexes, domain_lockouts, census) =
             Default::default();
         Self(Arc::new(AppInner {
             locales: Arc::new(Mutex::new((Weak::new(), settings.locales.clone()))),
@@ -71,50 +71,50 @@ impl App {
             provider_tokens: AccessTokenCache::default(),
             script_runs,
             radius_health,
-            address_books,
+            search_indexes,
             domain_lockouts,
             census,
         }))
     }
 
     /// The same, but with an empty list of script runs.
-    pub fn with_own_runs(&self) -> Self {
+    pub fn with_empty_script_runs(&self) -> Self {
         Self(Arc::new(AppInner { script_runs: ScriptRuns::default(), ..AppInner::clone(self) }))
     }
 
     /// The languages and texts that the realm has now.
     pub fn locales(&self) -> Locales {
         let config = self.ports.local_config();
-        let mut kept = self.0.locales.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(config) = config.filter(|config| !Arc::downgrade(config).ptr_eq(&kept.0)) {
-            *kept = (Arc::downgrade(&config), self.settings.locales.in_realm(&config.general));
+        let mut cached = self.0.locales.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(config) = config.filter(|config| !Arc::downgrade(config).ptr_eq(&cached.0)) {
+            *cached = (Arc::downgrade(&config), self.settings.locales.for_realm(&config.general));
         }
-        kept.1.clone()
+        cached.1.clone()
     }
 
     /// The texts for a user who talks to a program: in this language, or else in the realm's own.
     pub fn texts_in(&self, language: Option<&Language>) -> Texts {
         let config = self.ports.local_config();
-        let mail = config.as_ref().and_then(|config| config.general.mail.as_ref());
-        self.locales().first_of(language.into_iter().chain(mail.map(|mail| &mail.language)))
+        let email = config.as_ref().and_then(|config| config.general.email.as_ref());
+        self.locales().first_available(language.into_iter().chain(email.map(|email| &email.language)))
     }
 }
 
 impl App {
     /// Runs a step and returns at the next multiple of the time grid, so that its real duration stays hidden.
     pub async fn with_fixed_timing<T>(&self, step: impl Future<Output = T>) -> T {
-        let grid = self.settings.answer_grid;
-        let began = Instant::now();
+        let grid = self.settings.response_time_step;
+        let started_at = Instant::now();
         let result = step.await;
-        if let Some(end) = grid_line(began.elapsed(), grid) {
-            tokio::time::sleep_until(began + end).await;
+        if let Some(end) = round_up_to_grid(started_at.elapsed(), grid) {
+            tokio::time::sleep_until(started_at + end).await;
         }
         result
     }
 }
 
 /// The first multiple of `grid` that is not before `elapsed`.
-pub fn grid_line(elapsed: Duration, grid: Duration) -> Option<Duration> {
-    let lines = elapsed.as_millis().checked_div(grid.as_millis())?.saturating_add(1);
-    u32::try_from(lines).ok().and_then(|lines| grid.checked_mul(lines))
+pub fn round_up_to_grid(elapsed: Duration, grid: Duration) -> Option<Duration> {
+    let steps = elapsed.as_millis().checked_div(grid.as_millis())?.saturating_add(1);
+    u32::try_from(steps).ok().and_then(|steps| grid.checked_mul(steps))
 }

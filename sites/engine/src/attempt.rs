@@ -14,7 +14,7 @@ use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, 
 use passquorum_domain::authentication::method_attempt::{GuessableMethod, MethodAttempt};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
@@ -52,28 +52,28 @@ pub struct AttemptIds {
 
 impl AttemptIds {
     /// New random ids.
-    pub fn fresh(ports: &Ports) -> Self {
-        let request = RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy));
-        Self { request, attempt: AttemptId(fresh_uuid(&*ports.entropy)) }
+    pub fn random(ports: &Ports) -> Self {
+        let request = RequestId::internal(ports.now(), random_uuid(&*ports.entropy));
+        Self { request, attempt: AttemptId(random_uuid(&*ports.entropy)) }
     }
 
     /// Ids that derive from a hash. The cluster remembers them until `then`.
-    pub fn until(then: Timestamp, hash: [u8; 32]) -> Result<Self, AppError> {
-        let (request, attempt) = two(hash)?;
-        Ok(Self { request: RequestId::internal(then, request), attempt: AttemptId(attempt) })
+    pub fn from_hash_until(until: Timestamp, hash: [u8; 32]) -> Result<Self, AppError> {
+        let (request, attempt) = split_into_uuids(hash)?;
+        Ok(Self { request: RequestId::internal(until, request), attempt: AttemptId(attempt) })
     }
 
     /// The same, but remembered for a day.
-    pub fn for_a_day(KeyedHash(hash): KeyedHash) -> Result<Self, AppError> {
-        let (request, attempt) = two(hash)?;
+    pub fn from_hash_for_day(KeyedHash(hash): KeyedHash) -> Result<Self, AppError> {
+        let (request, attempt) = split_into_uuids(hash)?;
         Ok(Self { request: RequestId::Client(request), attempt: AttemptId(attempt) })
     }
 }
 
-fn two(hash: [u8; 32]) -> Result<(Uuid, Uuid), AppError> {
-    let (one, other) = hash.split_at(16);
+fn split_into_uuids(hash: [u8; 32]) -> Result<(Uuid, Uuid), AppError> {
+    let (first, second) = hash.split_at(16);
     let id = |half: &[u8]| half.try_into().map(|half| Builder::from_random_bytes(half).into_uuid());
-    Ok((id(one).map_err(AppError::internal)?, id(other).map_err(AppError::internal)?))
+    Ok((id(first).map_err(AppError::internal)?, id(second).map_err(AppError::internal)?))
 }
 
 /// An attempt that is not counted yet.
@@ -92,14 +92,14 @@ pub struct UncountedAttempt<'a> {
 impl UncountedAttempt<'_> {
     /// Fails if the attempt would be refused now. This writes nothing to the log.
     pub async fn check_locks(&self) -> Result<(), AppError> {
-        let details = self.details(AttemptId(Uuid::nil())).await?;
-        self.refusal(details.as_deref()).await?.map_or(Ok(()), |refusal| Err(refusal.into()))
+        let details = self.method_attempt(AttemptId(Uuid::nil())).await?;
+        self.find_rejection(details.as_deref()).await?.map_or(Ok(()), |refusal| Err(refusal.into()))
     }
 
     /// Counts it with these ids. `source` is what the request was counted as against its address.
     pub async fn count(
         self,
-        mut names: AttemptIds,
+        mut ids: AttemptIds,
         source: Option<SourceAttempts>,
     ) -> Result<CountedAttempt, AppError> {
         let ports = &self.app.ports;
@@ -110,28 +110,28 @@ impl UncountedAttempt<'_> {
             self.check_locks().await?;
         }
         let detail = ports.seal_detail(self.note)?;
-        let (counted, details) = loop {
-            let AttemptIds { request, attempt } = names;
-            let details = self.details(attempt).await?;
+        let (effect, details) = loop {
+            let AttemptIds { request, attempt } = ids;
+            let details = self.method_attempt(attempt).await?;
             let plain = Action::CountAttempt { attempt, target: AttemptTarget::User(subject), policy };
             let action = details.clone().map_or(plain, Action::CountMethodAttempt);
-            match ports.commit_as(request, actor.clone(), action, Some(detail.clone())).await {
+            match ports.commit_with_id(request, actor.clone(), action, Some(detail.clone())).await {
                 // The cluster remembers that it refused this request because of a lock, but that lock has ended since.
-                Err(failure) if failure.until.is_some_and(|until| until <= ports.now()) => {
-                    names = AttemptIds::fresh(ports);
+                Err(error) if error.until.is_some_and(|until| until <= ports.now()) => {
+                    ids = AttemptIds::random(ports);
                 }
-                other => break (other.map_err(unsure)?, details),
+                other => break (other.map_err(explain_unknown_outcome)?, details),
             }
         };
-        let CommandEffect::Attempt(AttemptVerdict::Counted { remaining }) = counted else {
-            return Err(AppError::internal(format!("an attempt was answered with {counted:?}")));
+        let CommandEffect::Attempt(AttemptVerdict::Counted { remaining }) = effect else {
+            return Err(AppError::internal(format!("an attempt was answered with {effect:?}")));
         };
         let next_refusal = match details.as_deref().filter(|_| remaining == 0) {
-            Some(last) => ports.current().await?.refusal_of(last, ports.now()),
+            Some(last) => ports.current_state().await?.attempt_rejection(last, ports.now()),
             None => None,
         };
         Ok(CountedAttempt {
-            attempt: names.attempt,
+            attempt: ids.attempt,
             subject,
             operator: self.operator,
             remaining,
@@ -141,7 +141,7 @@ impl UncountedAttempt<'_> {
         })
     }
 
-    async fn details(&self, id: AttemptId) -> Result<Option<Box<MethodAttempt>>, AppError> {
+    async fn method_attempt(&self, id: AttemptId) -> Result<Option<Box<MethodAttempt>>, AppError> {
         let app = self.app;
         let config = self.config;
         let password_limit = match self.method {
@@ -150,72 +150,72 @@ impl UncountedAttempt<'_> {
             }
             _ => None,
         };
-        if password_limit.is_none() && !self.claimant.rules(config).are_on() {
+        if password_limit.is_none() && !self.claimant.guess_rules(config).is_enabled() {
             return Ok(None);
         }
         Ok(Some(Box::new(MethodAttempt {
             password_limit,
-            ..self.claimant.attempt(&app.ports, id, self.method)?
+            ..self.claimant.to_attempt(&app.ports, id, self.method)?
         })))
     }
 
     /// The cluster is asked only if this node knows of a lock, which may have ended since.
-    async fn refusal(&self, details: Option<&MethodAttempt>) -> Result<Option<Rejection>, AppError> {
+    async fn find_rejection(&self, details: Option<&MethodAttempt>) -> Result<Option<Rejection>, AppError> {
         let ports = &self.app.ports;
         let Some(details) = details else {
             let until = ports.locked_until(AttemptTarget::User(self.claimant.counter)).await?;
             return Ok(until.map(|until| Rejection::Locked { until }));
         };
-        if ports.consensus.local().refusal_of(details, ports.now()).is_none() {
+        if ports.consensus.local_state().attempt_rejection(details, ports.now()).is_none() {
             return Ok(None);
         }
-        Ok(ports.current().await?.refusal_of(details, ports.now()))
+        Ok(ports.current_state().await?.attempt_rejection(details, ports.now()))
     }
 }
 
 /// The failure if it is unknown whether the attempt was counted. Then the secret is not checked.
-fn unsure(failure: AppError) -> AppError {
-    if failure.code == ErrorCode::UnknownOutcome { failure.saying(text::ATTEMPT_UNSURE) } else { failure }
+fn explain_unknown_outcome(error: AppError) -> AppError {
+    if error.code == ErrorCode::UnknownOutcome { error.with_message(text::ATTEMPT_UNSURE) } else { error }
 }
 
 impl CountedAttempt {
     /// Commits the result. It is no error if the counter is gone by now, because the helpdesk or a successful attempt reset it: this
     /// attempt was counted before it was checked.
-    pub async fn decide(&self, ports: &Ports, right: bool) -> Result<(), AppError> {
-        let settled = self.settle(ports, right).await;
-        if let Some(source) = self.source.as_ref().filter(|_| right) {
-            source.take_back(ports).await;
+    pub async fn commit_result(&self, ports: &Ports, is_correct: bool) -> Result<(), AppError> {
+        let result = self.commit_result_once(ports, is_correct).await;
+        if let Some(source) = self.source.as_ref().filter(|_| is_correct) {
+            source.refund(ports).await;
         }
-        match settled {
-            Err(failure) if failure.code != ErrorCode::NotFound => Err(failure),
+        match result {
+            Err(error) if error.code != ErrorCode::NotFound => Err(error),
             _ => Ok(()),
         }
     }
 
     /// Commits the result, but fails with [`ErrorCode::NotFound`] if the attempt was decided before or its counter is gone.
-    pub async fn settle(&self, ports: &Ports, right: bool) -> Result<(), AppError> {
+    pub async fn commit_result_once(&self, ports: &Ports, is_correct: bool) -> Result<(), AppError> {
         let target = AttemptTarget::User(self.subject);
-        let person = || if right { Actor::User(self.subject) } else { Actor::Anonymous };
-        let actor = self.operator.clone().unwrap_or_else(person);
+        let default_actor = || if is_correct { Actor::User(self.subject) } else { Actor::Anonymous };
+        let actor = self.operator.clone().unwrap_or_else(default_actor);
         let action = match self.details.clone() {
-            Some(attempt) => Action::DecideMethodAttempt { attempt, right },
-            None => Action::DecideAttempt { attempt: self.attempt, target, right },
+            Some(attempt) => Action::DecideMethodAttempt { attempt, right: is_correct },
+            None => Action::DecideAttempt { attempt: self.attempt, target, right: is_correct },
         };
-        ports.commit(actor, action).await.map(drop).map_err(unsure)
+        ports.commit(actor, action).await.map(drop).map_err(explain_unknown_outcome)
     }
 
     /// The message for a wrong attempt, with the number of attempts left. Fails if this was the last one.
-    pub fn left_after(
+    pub fn attempts_left_message(
         &self,
         message: MessageKey,
         policy: &ManagementPolicy,
         ports: &Ports,
     ) -> Result<Message, AppError> {
-        self.left_under(message, policy.lockout, ports)
+        self.attempts_left_message_for(message, policy.lockout, ports)
     }
 
     /// The same under these settings.
-    pub fn left_under(
+    pub fn attempts_left_message_for(
         &self,
         message: MessageKey,
         lockout: LockoutSettings,
@@ -226,7 +226,9 @@ impl CountedAttempt {
                 let until = ports.now().plus(lockout.duration);
                 Err(self.next_refusal.clone().unwrap_or(Rejection::Locked { until }).into())
             }
-            left => Ok(MessageKey("attempts-left").with("wrong", Message::from(message)).with("count", left)),
+            remaining => {
+                Ok(MessageKey("attempts-left").with("wrong", Message::from(message)).with("count", remaining))
+            }
         }
     }
 }

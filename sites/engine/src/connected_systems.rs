@@ -101,7 +101,7 @@ impl SystemAccount {
     }
 
     /// The account's name there, or why there is none.
-    pub(crate) fn described(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         match &self.account {
             Ok(TargetAccount::Ldap(ldap)) => ldap.owner.record.dn.to_string(),
             Ok(TargetAccount::Scim(scim)) => scim.name.clone(),
@@ -110,44 +110,44 @@ impl SystemAccount {
     }
 
     /// Sets the password that the user's own directory has taken. `may_have_it` says that an earlier try got no answer.
-    pub(crate) async fn set(
+    pub(crate) async fn set_password(
         self,
         ports: &Ports,
         user: &UserRef,
-        new: &Password,
-        may_have_it: bool,
+        password: &Password,
+        may_be_set: bool,
     ) -> Result<(), SystemError> {
         let account = self.account?;
-        in_time(refuse_writable(ports, &self.system, user, Some(new))).await?;
+        with_lookup_timeout(reject_writable_attribute(ports, &self.system, user, Some(password))).await?;
         let set = async {
             match account {
-                TargetAccount::Ldap(ldap) => ldap.set(new, may_have_it).await,
-                TargetAccount::Scim(scim) => scim.set(new).await,
+                TargetAccount::Ldap(ldap) => ldap.set_password(password, may_be_set).await,
+                TargetAccount::Scim(scim) => scim.set_password(password).await,
             }
         };
-        let late = |_| Err(SystemError::new(ErrorCode::UnknownOutcome, "it did not answer in time"));
-        timeout(SET_TIMEOUT, set).await.unwrap_or_else(late)
+        let on_timeout = |_| Err(SystemError::new(ErrorCode::UnknownOutcome, "it did not answer in time"));
+        timeout(SET_TIMEOUT, set).await.unwrap_or_else(on_timeout)
     }
 }
 
 /// Looks the user up in all systems of their policy at the same time.
-pub(crate) async fn accounts(
+pub(crate) async fn find_accounts(
     ports: &Ports,
     config: &RealmConfig,
     policy: &ManagementPolicy,
     user: &UserRef,
 ) -> Vec<SystemAccount> {
     let systems: Vec<_> = config.connected_systems_of(policy, user.connection).collect();
-    join_all(systems.into_iter().map(|system| account(ports, config, system, user))).await
+    join_all(systems.into_iter().map(|system| find_account(ports, config, system, user))).await
 }
 
 /// Adds the rules of the systems to those of the user's own directory.
-pub(crate) fn with_their_rules(
-    mut own: DomainPasswordRules,
+pub(crate) fn merge_rules(
+    mut merged: DomainPasswordRules,
     accounts: &[SystemAccount],
 ) -> DomainPasswordRules {
-    accounts.iter().filter_map(SystemAccount::rules).for_each(|rules| own.tighten(rules));
-    own
+    accounts.iter().filter_map(SystemAccount::rules).for_each(|rules| merged.tighten(rules));
+    merged
 }
 
 /// Tries a system without changing anything. With a user, it says which account would get their password. Either result is a sentence
@@ -159,53 +159,57 @@ pub async fn check(
     user: Option<&UserRecord>,
 ) -> Result<String, String> {
     let ports = &app.ports;
-    let answers = async {
+    let probe = async {
         match &system.target {
             SystemTarget::Ldap(target) => ldap::check(ports, target).await,
             SystemTarget::Scim(target) => scim::check(ports, target).await,
         }
     };
-    in_time(answers).await.map_err(|error| format!("{} cannot be used: {error}.", system.label))?;
+    with_lookup_timeout(probe).await.map_err(|error| format!("{} cannot be used: {error}.", system.label))?;
     let Some(user) = user else {
         return Ok(format!("{} answers, and has every excluded group.", system.label));
     };
-    let mut found = account(ports, config, system, &user.user).await;
+    let mut found = find_account(ports, config, system, &user.user).await;
     if found.is_found() {
-        found.account = in_time(refuse_writable(ports, system, &user.user, None)).await.and(found.account);
+        found.account = with_lookup_timeout(reject_writable_attribute(ports, system, &user.user, None))
+            .await
+            .and(found.account);
     }
     if found.is_found() {
-        Ok(format!("The password of {} would go to {}.", user.account, found.described()))
+        Ok(format!("The password of {} would go to {}.", user.account, found.describe()))
     } else {
-        Err(format!("The password of {} would not be set: {}.", user.account, found.described()))
+        Err(format!("The password of {} would not be set: {}.", user.account, found.describe()))
     }
 }
 
-pub(crate) async fn account(
+pub(crate) async fn find_account(
     ports: &Ports,
     config: &RealmConfig,
     system: &ConnectedSystem,
     user: &UserRef,
 ) -> SystemAccount {
     let find = async {
-        let value = identifying_value(ports, config, system, user).await?;
+        let value = read_unique_value(ports, config, system, user).await?;
         Ok(match &system.target {
             SystemTarget::Ldap(target) => {
-                TargetAccount::Ldap(Box::new(ldap::find(ports, config, target, user, &value).await?))
+                TargetAccount::Ldap(Box::new(ldap::find_account(ports, config, target, user, &value).await?))
             }
-            SystemTarget::Scim(target) => TargetAccount::Scim(scim::find(ports, target, &value).await?),
+            SystemTarget::Scim(target) => {
+                TargetAccount::Scim(scim::find_account(ports, target, &value).await?)
+            }
         })
     };
-    SystemAccount { system: system.clone(), account: in_time(find).await }
+    SystemAccount { system: system.clone(), account: with_lookup_timeout(find).await }
 }
 
-async fn refuse_writable(
+async fn reject_writable_attribute(
     ports: &Ports,
     system: &ConnectedSystem,
     user: &UserRef,
     password: Option<&Password>,
 ) -> Result<(), SystemError> {
     let directory = ports.directories.open(user.connection).await?;
-    if directory.may_write_own(user, password, system.user_attribute).await? {
+    if directory.may_write_own_attribute(user, password, system.user_attribute).await? {
         let name = system.user_attribute.ldap_name();
         return Err(SystemError::forbidden(format!(
             "the user may write their own {name}, so it proves nothing; remove that right, or match by another attribute"
@@ -214,24 +218,26 @@ async fn refuse_writable(
     Ok(())
 }
 
-async fn in_time<T>(reading: impl Future<Output = Result<T, SystemError>>) -> Result<T, SystemError> {
-    let late = |_| Err(SystemError::new(ErrorCode::ServiceFailed, "it did not answer in time"));
-    timeout(LOOKUP_TIMEOUT, reading).await.unwrap_or_else(late)
+async fn with_lookup_timeout<T>(
+    lookup: impl Future<Output = Result<T, SystemError>>,
+) -> Result<T, SystemError> {
+    let on_timeout = |_| Err(SystemError::new(ErrorCode::ServiceFailed, "it did not answer in time"));
+    timeout(LOOKUP_TIMEOUT, lookup).await.unwrap_or_else(on_timeout)
 }
 
 /// The user's value, if no other user whose password the system gets has it too. Two domains may have the same account name.
-async fn identifying_value(
+async fn read_unique_value(
     ports: &Ports,
     config: &RealmConfig,
     system: &ConnectedSystem,
     user: &UserRef,
 ) -> Result<String, SystemError> {
     let attribute = system.user_attribute;
-    let own = ports.directories.open(user.connection).await?;
+    let directory = ports.directories.open(user.connection).await?;
     let name = attribute.ldap_name();
-    let value = match <[String; 1]>::try_from(values(&*own, user, attribute).await?) {
+    let value = match <[String; 1]>::try_from(read_values(&*directory, user, attribute).await?) {
         Ok([value]) => value,
-        Err(all) if all.is_empty() => {
+        Err(entries) if entries.is_empty() => {
             return Err(SystemError::new(ErrorCode::NotFound, format!("the user has no {name}")));
         }
         Err(_) => return Err(SystemError::forbidden(format!("the user has more than one {name}"))),
@@ -240,35 +246,35 @@ async fn identifying_value(
     let scopes = policies.flat_map(|policy| &policy.scope).map(|scope| scope.connection);
     let sources: BTreeSet<_> =
         scopes.chain([user.connection]).filter(|id| system.connection() != Some(*id)).collect();
-    let wanted = &by_value(attribute, &value);
-    let asked =
-        sources.into_iter().map(|id| async move { ports.directories.open(id).await?.find(wanted).await });
+    let login = &login_by_value(attribute, &value);
+    let lookups =
+        sources.into_iter().map(|id| async move { ports.directories.open(id).await?.find_user(login).await });
     let is_other = |found: &UserLookup| match found {
         UserLookup::NotFound => false,
         UserLookup::One(record) => config.user_id(&record.user) != config.user_id(user),
         UserLookup::Ambiguous => true,
     };
-    if try_join_all(asked).await?.iter().any(is_other) {
+    if try_join_all(lookups).await?.iter().any(is_other) {
         return Err(SystemError::forbidden(format!("another user has the {name} {value:?} too")));
     }
     Ok(value)
 }
 
-fn by_value(attribute: IdentifyingAttribute, value: &str) -> LoginName {
+fn login_by_value(attribute: IdentifyingAttribute, value: &str) -> LoginName {
     LoginName::Value { domain: None, attribute: attribute.ldap_name().to_owned(), value: value.to_owned() }
 }
 
-async fn values(
+async fn read_values(
     directory: &dyn Directory,
     user: &UserRef,
     attribute: IdentifyingAttribute,
 ) -> Result<Vec<String>, DirectoryError> {
-    let wanted = AttributeName::try_from(attribute.ldap_name().to_owned()).into_iter().collect();
-    let all = directory.values(user, &wanted).await?.into_values().flatten();
-    Ok(all.filter(|value| !value.trim().is_empty()).collect())
+    let attributes = AttributeName::try_from(attribute.ldap_name().to_owned()).into_iter().collect();
+    let entries = directory.read_attribute_values(user, &attributes).await?.into_values().flatten();
+    Ok(entries.filter(|value| !value.trim().is_empty()).collect())
 }
 
 /// A server's own matching may be looser, or it may ignore a filter.
-fn is_same(one: &str, other: &str) -> bool {
-    one.to_lowercase() == other.to_lowercase()
+fn eq_ignore_case(first: &str, other: &str) -> bool {
+    first.to_lowercase() == other.to_lowercase()
 }

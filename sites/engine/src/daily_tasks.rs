@@ -12,7 +12,7 @@ mod reminders;
 mod reports;
 mod statistics;
 
-pub use overview::{TaskOverview, ask};
+pub use overview::{TaskOverview, request_run};
 
 use crate::error::AppError;
 use crate::offline::management;
@@ -56,26 +56,32 @@ pub struct DailyTasks {
     pub leadership: watch::Receiver<Leadership>,
     pub reads: Arc<dyn LeaderReads>,
     /// How long a task writes to users before it reads everything again and lets other tasks run.
-    pub spell: Duration,
+    pub time_slice: Duration,
     email_backlog: Mutex<bulk_task::EmailBacklog>,
 }
 
 impl DailyTasks {
     pub fn new(ports: Ports, leadership: watch::Receiver<Leadership>, reads: Arc<dyn LeaderReads>) -> Self {
-        Self { ports, leadership, reads, spell: Duration::from_secs(60), email_backlog: Mutex::default() }
+        Self {
+            ports,
+            leadership,
+            reads,
+            time_slice: Duration::from_secs(60),
+            email_backlog: Mutex::default(),
+        }
     }
 
     /// Runs until it is dropped. Tasks that remind users have a loop of their own, so they never wait for a task that reads a whole domain.
     pub async fn run(self) {
-        let again = async |reminds| {
+        let task_loop = async |reminds| {
             loop {
-                self.go_on_with(|task| task.reminds() == reminds).await;
+                self.advance_due_tasks(|task| task.sends_reminders() == reminds).await;
                 sleep(TASK_INTERVAL).await;
             }
         };
         let missing_key = async {
             loop {
-                self.make_missing_key().await;
+                self.create_missing_key().await;
                 sleep(TASK_INTERVAL).await;
             }
         };
@@ -89,24 +95,24 @@ impl DailyTasks {
                 sleep(if self.record_id_owners().await { TASK_INTERVAL } else { OWNERS_RETRY_DELAY }).await;
             }
         };
-        join5(missing_key, bulk, id_owners, again(true), again(false)).await;
+        join5(missing_key, bulk, id_owners, task_loop(true), task_loop(false)).await;
     }
 
-    fn leads(&self, term: u64) -> bool {
-        self.leadership.borrow().term_of(self.ports.consensus.node()) == Some(term)
+    fn is_leader_in(&self, term: u64) -> bool {
+        self.leadership.borrow().term_of(self.ports.consensus.node_id()) == Some(term)
     }
 
     /// Continues each due task for the time of one spell.
-    pub async fn look(&self) {
-        self.make_missing_key().await;
-        self.go_on_with(|_| true).await;
+    pub async fn tick(&self) {
+        self.create_missing_key().await;
+        self.advance_due_tasks(|_| true).await;
     }
 
     /// Takes one step of a bulk task, and returns whether there was one.
     pub async fn advance_bulk_tasks(&self) -> bool {
         let now = self.ports.now();
         let mut backlog = self.email_backlog.lock().await;
-        let has_work = self.ports.consensus.local().bulk_tasks().any(|(id, task)| {
+        let has_work = self.ports.consensus.local_state().bulk_tasks().any(|(id, task)| {
             task.status(now) == BulkStatus::Running
                 || !task.unnotified.is_empty()
                 || backlog.contains_key(&id)
@@ -120,60 +126,60 @@ impl DailyTasks {
 
     /// Records which directory owns each id, if that is due. Returns false if it fails.
     pub async fn record_id_owners(&self) -> bool {
-        if !self.is_leader() || !owners::are_due(&self.ports.consensus.local()) {
+        if !self.is_leader() || !owners::needs_recording(&self.ports.consensus.local_state()) {
             return true;
         }
-        let Err(failure) = owners::record(&self.ports).await else { return true };
-        tracing::warn!(%failure, cause = failure.cause.as_deref(), "cannot record which directory owns each id; trying again");
+        let Err(error) = owners::record_owners(&self.ports).await else { return true };
+        tracing::warn!(failure = %error, cause = error.cause.as_deref(), "cannot record which directory owns each id; trying again");
         false
     }
 
     fn is_leader(&self) -> bool {
-        self.leadership.borrow().term_of(self.ports.consensus.node()).is_some()
+        self.leadership.borrow().term_of(self.ports.consensus.node_id()).is_some()
     }
 
-    async fn make_missing_key(&self) {
+    async fn create_missing_key(&self) {
         if self.is_leader() {
-            management::make_missing_key(&self.ports).await;
+            management::create_missing_key(&self.ports).await;
         }
     }
 
-    async fn go_on_with(&self, is_meant: impl Fn(&DailyTask) -> bool) {
-        if !self.is_leader() || self.ports.consensus.local().due_tasks(self.ports.now()).is_empty() {
+    async fn advance_due_tasks(&self, filter: impl Fn(&DailyTask) -> bool) {
+        if !self.is_leader() || self.ports.consensus.local_state().due_tasks(self.ports.now()).is_empty() {
             return;
         }
         let Ok(read) = self.reads.read_as_leader().await else { return };
-        let due = read.state.due_tasks(self.ports.now()).into_iter().filter(is_meant);
-        join_all(due.map(|task| self.go_on(task, &read))).await;
+        let due = read.state.due_tasks(self.ports.now()).into_iter().filter(filter);
+        join_all(due.map(|task| self.advance_task(task, &read))).await;
     }
 
-    async fn go_on(&self, task: DailyTask, read: &LeaderRead) {
-        let run = match self.run_of(task, read).await {
+    async fn advance_task(&self, task: DailyTask, read: &LeaderRead) {
+        let run = match self.resume_or_start_run(task, read).await {
             Ok(Some(run)) => run,
             Ok(None) => return,
-            Err(failure) => {
-                return tracing::warn!(task = task.name(), %failure, "could not start a daily task");
+            Err(error) => {
+                return tracing::warn!(task = task.name(), failure = %error, "could not start a daily task");
             }
         };
         let leader_run = LeaderRun { tasks: self, task, term: read.term, run: run.plan.number };
-        let done = match task {
-            DailyTask::Statistics => leader_run.count().await,
+        let result = match task {
+            DailyTask::Statistics => leader_run.count_users().await,
             DailyTask::Registration(connection) | DailyTask::PasswordExpiry(connection) => {
-                leader_run.write_to_people(connection, &run).await
+                leader_run.send_reminders(connection, &run).await
             }
-            DailyTask::Leavers(connection) => leader_run.forget_leavers(connection).await,
+            DailyTask::Leavers(connection) => leader_run.unregister_leavers(connection).await,
             DailyTask::PasswordAge(connection) => leader_run.expire_passwords(connection).await,
-            DailyTask::Reports => leader_run.mail_reports(&run).await,
+            DailyTask::Reports => leader_run.email_reports(&run).await,
         };
-        match done {
+        match result {
             Ok(()) => {}
-            Err(failure) if failure.code == ErrorCode::ConditionFailed => {
+            Err(error) if error.code == ErrorCode::ConditionFailed => {
                 tracing::info!(task = task.name(), "another node continues a daily task");
             }
-            Err(failure) => {
-                let code = failure.code.as_str().to_owned();
-                if run.trouble.as_ref() != Some(&code) {
-                    tracing::warn!(task = task.name(), %failure, "cannot continue a daily task now; trying again");
+            Err(error) => {
+                let code = error.code.as_str().to_owned();
+                if run.last_error.as_ref() != Some(&code) {
+                    tracing::warn!(task = task.name(), failure = %error, "cannot continue a daily task now; trying again");
                     // The task runs again soon, whether this is committed or not.
                     let _ = leader_run.commit(TaskStep::Hold { run: run.plan.number, code }).await;
                 }
@@ -182,21 +188,25 @@ impl DailyTasks {
     }
 
     /// Returns the current run, or starts the next one if it is due.
-    async fn run_of(&self, task: DailyTask, read: &LeaderRead) -> Result<Option<TaskRun>, AppError> {
+    async fn resume_or_start_run(
+        &self,
+        task: DailyTask,
+        read: &LeaderRead,
+    ) -> Result<Option<TaskRun>, AppError> {
         let record = read.state.task(task);
-        if let Some(run) = record.and_then(TaskRecord::under_way) {
+        if let Some(run) = record.and_then(TaskRecord::active_run) {
             return Ok(Some(run.clone()));
         }
         let Some(config) = read.state.config() else { return Ok(None) };
         let last = record.and_then(|record| record.run.as_ref()).map(|run| &run.plan);
         let now = self.ports.now();
         let Some(plan) = TaskPlan::next(task, last, now, config) else { return Ok(None) };
-        if !self.leads(read.term) {
+        if !self.is_leader_in(read.term) {
             return Ok(None);
         }
         self.commit(task, TaskStep::Begin(JsonDocument(plan.clone()))).await?;
         tracing::info!(task = task.name(), run = plan.number, "started a daily task");
-        Ok(Some(TaskRun::begun(plan, now)))
+        Ok(Some(TaskRun::new(plan, now)))
     }
 
     async fn commit(&self, task: DailyTask, step: TaskStep) -> Result<(), AppError> {
@@ -217,79 +227,80 @@ impl LeaderRun<'_> {
         self.tasks.commit(self.task, step).await
     }
 
-    async fn count(&self) -> Result<(), AppError> {
-        let statistics = statistics::count(&self.tasks.ports).await?;
-        let counted = TaskCount { people: statistics.users, ..TaskCount::default() };
+    async fn count_users(&self) -> Result<(), AppError> {
+        let statistics = statistics::count_users(&self.tasks.ports).await?;
+        let counts = TaskCount { people: statistics.users, ..TaskCount::default() };
         let statistics = Some(JsonDocument(statistics));
-        self.commit(TaskStep::End { run: self.run, counted, statistics }).await
+        self.commit(TaskStep::End { run: self.run, counted: counts, statistics }).await
     }
 
-    async fn mail_reports(&self, run: &TaskRun) -> Result<(), AppError> {
-        let counted = reports::mail(&self.tasks.ports, run).await?;
-        self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
+    async fn email_reports(&self, run: &TaskRun) -> Result<(), AppError> {
+        let counts = reports::queue_emails(&self.tasks.ports, run).await?;
+        self.commit(TaskStep::End { run: self.run, counted: counts, statistics: None }).await
     }
 
     /// Runs to its end, however long that takes. After an interruption the next run handles and counts only the users that are left.
-    async fn forget_leavers(&self, connection: ConnectionId) -> Result<(), AppError> {
-        let leads = || self.tasks.leads(self.term);
-        let counted = leavers::unregister(&self.tasks.ports, connection, leads).await?;
-        self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
+    async fn unregister_leavers(&self, connection: ConnectionId) -> Result<(), AppError> {
+        let is_leader = || self.tasks.is_leader_in(self.term);
+        let counts = leavers::unregister(&self.tasks.ports, connection, is_leader).await?;
+        self.commit(TaskStep::End { run: self.run, counted: counts, statistics: None }).await
     }
 
     async fn expire_passwords(&self, connection: ConnectionId) -> Result<(), AppError> {
-        let leads = || self.tasks.leads(self.term);
-        let counted = password_age::expire(&self.tasks.ports, connection, leads).await?;
-        self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
+        let is_leader = || self.tasks.is_leader_in(self.term);
+        let counts = password_age::expire_passwords(&self.tasks.ports, connection, is_leader).await?;
+        self.commit(TaskStep::End { run: self.run, counted: counts, statistics: None }).await
     }
 
     /// Continues from the place of the run until all due users are handled or the spell is over.
-    async fn write_to_people(&self, connection: ConnectionId, run: &TaskRun) -> Result<(), AppError> {
+    async fn send_reminders(&self, connection: ConnectionId, run: &TaskRun) -> Result<(), AppError> {
         let ports = &self.tasks.ports;
-        let people = reminders::due(ports, self.task, connection, run).await?;
-        let looked_at = people.into_iter().map(|person: ReminderCandidate| async move {
-            let seen = reminders::look_at(ports, self.task, connection, &run.plan, &person).await;
-            (person.subject, seen)
+        let candidates = reminders::list_candidates(ports, self.task, connection, run).await?;
+        let outcomes = candidates.into_iter().map(|candidate: ReminderCandidate| async move {
+            let outcome = reminders::check_user(ports, self.task, connection, &run.plan, &candidate).await;
+            (candidate.subject, outcome)
         });
-        let mut looked_at = stream::iter(looked_at).buffered(CONCURRENT_USERS);
-        let begun = Instant::now();
-        let mut step = UserBatch::after(self.run, run.place);
-        while let Some((subject, seen)) = looked_at.next().await {
-            step.pass(subject, seen?);
-            if step.is_full() {
-                let next = UserBatch::after(self.run, Some(subject));
-                let full = std::mem::replace(&mut step, next);
-                if !self.advance(full, begun).await? || self.is_over(begun) {
+        let mut outcomes = stream::iter(outcomes).buffered(CONCURRENT_USERS);
+        let started_at = Instant::now();
+        let mut batch = UserBatch::new(self.run, run.cursor);
+        while let Some((subject, outcome)) = outcomes.next().await {
+            batch.record(subject, outcome?);
+            if batch.is_full() {
+                let next = UserBatch::new(self.run, Some(subject));
+                let full_batch = std::mem::replace(&mut batch, next);
+                if !self.commit_batch(full_batch, started_at).await? || self.is_slice_over(started_at) {
                     return Ok(());
                 }
             }
         }
-        let counted = step.counted;
-        let mails = !step.mails.is_empty();
-        let counted = if mails { TaskCount::default() } else { counted };
-        if mails && !self.advance(step, begun).await? {
+        let counts = batch.counts;
+        let has_emails = !batch.emails.is_empty();
+        let counts = if has_emails { TaskCount::default() } else { counts };
+        if has_emails && !self.commit_batch(batch, started_at).await? {
             return Ok(());
         }
-        self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
+        self.commit(TaskStep::End { run: self.run, counted: counts, statistics: None }).await
     }
 
-    fn is_over(&self, begun: Instant) -> bool {
-        begun.elapsed() >= self.tasks.spell
+    fn is_slice_over(&self, started_at: Instant) -> bool {
+        started_at.elapsed() >= self.tasks.time_slice
     }
 
     /// Commits a step once the outbox has room for it. Returns false if the spell or the leadership ended first.
-    async fn advance(&self, step: UserBatch, begun: Instant) -> Result<bool, AppError> {
-        let UserBatch { run, from, to: Some(to), counted, mails, .. } = step else { return Ok(true) };
-        let has_room = || self.tasks.ports.consensus.local().has_room_for_task_emails(mails.len());
+    async fn commit_batch(&self, batch: UserBatch, started_at: Instant) -> Result<bool, AppError> {
+        let UserBatch { run, from, to: Some(to), counts, emails, .. } = batch else { return Ok(true) };
+        let has_room = || self.tasks.ports.consensus.local_state().has_room_for_task_emails(emails.len());
         while !has_room() {
-            if self.is_over(begun) || !self.tasks.leads(self.term) {
+            if self.is_slice_over(started_at) || !self.tasks.is_leader_in(self.term) {
                 return Ok(false);
             }
             sleep(OUTBOX_INTERVAL).await;
         }
-        if !self.tasks.leads(self.term) {
+        if !self.tasks.is_leader_in(self.term) {
             return Ok(false);
         }
-        self.commit(TaskStep::Advance(Box::new(TaskAdvance { run, from, to, counted, mails }))).await?;
+        self.commit(TaskStep::Advance(Box::new(TaskAdvance { run, from, to, counted: counts, emails })))
+            .await?;
         Ok(true)
     }
 }
@@ -299,31 +310,31 @@ struct UserBatch {
     run: u64,
     from: Option<KeyedHash>,
     to: Option<KeyedHash>,
-    passed: usize,
-    counted: TaskCount,
-    mails: Vec<passquorum_domain::state::daily_task::TaskEmail>,
+    processed: usize,
+    counts: TaskCount,
+    emails: Vec<passquorum_domain::state::daily_task::TaskEmail>,
 }
 
 impl UserBatch {
-    fn after(run: u64, from: Option<KeyedHash>) -> Self {
-        Self { run, from, to: None, passed: 0, counted: TaskCount::default(), mails: Vec::new() }
+    fn new(run: u64, from: Option<KeyedHash>) -> Self {
+        Self { run, from, to: None, processed: 0, counts: TaskCount::default(), emails: Vec::new() }
     }
 
-    fn pass(&mut self, subject: KeyedHash, seen: ReminderOutcome) {
+    fn record(&mut self, subject: KeyedHash, outcome: ReminderOutcome) {
         self.to = Some(subject);
-        self.passed += 1;
-        match seen {
+        self.processed += 1;
+        match outcome {
             ReminderOutcome::NotDue => {}
-            ReminderOutcome::NoAddress => self.counted.without_address += 1,
-            ReminderOutcome::Failed => self.counted.failed += 1,
-            ReminderOutcome::Due(mail) => {
-                self.counted.people += 1;
-                self.mails.push(mail);
+            ReminderOutcome::NoAddress => self.counts.without_address += 1,
+            ReminderOutcome::Failed => self.counts.failed += 1,
+            ReminderOutcome::Due(email) => {
+                self.counts.people += 1;
+                self.emails.push(email);
             }
         }
     }
 
     fn is_full(&self) -> bool {
-        self.mails.len() >= TaskAdvance::MAX_EMAILS || self.passed >= MAX_UNCOMMITTED_USERS
+        self.emails.len() >= TaskAdvance::MAX_EMAILS || self.processed >= MAX_UNCOMMITTED_USERS
     }
 }

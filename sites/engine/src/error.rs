@@ -32,7 +32,7 @@ pub struct AppError {
     pub until: Option<Timestamp>,
     /// The path of the *try again* link, if trying again makes sense.
     #[serde(skip)]
-    pub again: Option<&'static str>,
+    pub retry_path: Option<&'static str>,
     /// For the log only.
     #[serde(skip)]
     pub cause: Option<String>,
@@ -41,33 +41,33 @@ pub struct AppError {
 impl AppError {
     #[must_use]
     pub fn new(code: ErrorCode) -> Self {
-        Self { code, status: None, message: None, until: None, again: None, cause: None }
+        Self { code, status: None, message: None, until: None, retry_path: None, cause: None }
     }
 
     /// Shows the visitor this text instead of the usual one of the code.
     #[must_use]
-    pub fn saying(mut self, message: impl Into<Message>) -> Self {
+    pub fn with_message(mut self, message: impl Into<Message>) -> Self {
         self.message = Some(message.into());
         self
     }
 
     /// Uses this HTTP status instead of the usual one of the code.
     #[must_use]
-    pub fn status(mut self, status: u16) -> Self {
+    pub fn with_status(mut self, status: u16) -> Self {
         self.status = Some(status);
         self
     }
 
     /// Offers *try again* at this path.
     #[must_use]
-    pub fn again(mut self, path: &'static str) -> Self {
-        self.again = Some(path);
+    pub fn with_retry_path(mut self, path: &'static str) -> Self {
+        self.retry_path = Some(path);
         self
     }
 
     /// Adds the cause, for the log.
     #[must_use]
-    pub fn because(mut self, cause: impl std::fmt::Display) -> Self {
+    pub fn with_cause(mut self, cause: impl std::fmt::Display) -> Self {
         self.cause = Some(cause.to_string());
         self
     }
@@ -75,37 +75,37 @@ impl AppError {
     /// A failure that only a defect of the program or its environment can cause.
     #[must_use]
     pub fn internal(cause: impl std::fmt::Display) -> Self {
-        Self::new(ErrorCode::Internal).because(cause)
+        Self::new(ErrorCode::Internal).with_cause(cause)
     }
 
     /// A request that cannot be understood.
     #[must_use]
     pub fn bad_input(message: impl Into<Message>) -> Self {
-        Self::new(ErrorCode::BadInput).saying(message)
+        Self::new(ErrorCode::BadInput).with_message(message)
     }
 
     /// What happened, for the visitor.
     #[must_use]
-    pub fn what(&self) -> Message {
-        self.message.clone().unwrap_or_else(|| text::what_happened(self.code))
+    pub fn user_message(&self) -> Message {
+        self.message.clone().unwrap_or_else(|| text::error_message(self.code))
     }
 
     /// Translates the visitor's text.
-    pub fn said_in(mut self, texts: &Texts) -> Self {
-        self.message = self.message.map(|message| message.said_in(texts));
+    pub fn localize(mut self, texts: &Texts) -> Self {
+        self.message = self.message.map(|message| message.localize(texts));
         self
     }
 
     /// What the visitor of this site can do about it.
     #[must_use]
     pub fn remedy(&self, site: Site) -> Message {
-        text::what_to_do(self.code, site)
+        text::error_remedy(self.code, site)
     }
 }
 
 impl std::fmt::Display for AppError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}: {}", self.code, self.what())
+        write!(f, "{}: {}", self.code, self.user_message())
     }
 }
 
@@ -113,28 +113,30 @@ impl std::error::Error for AppError {}
 
 impl From<ProposeError> for AppError {
     fn from(error: ProposeError) -> Self {
-        let failure = Self::new(error.code()).because(&error);
+        let app_error = Self::new(error.code()).with_cause(&error);
         match error {
             ProposeError::Forbidden { voters } => {
-                failure.saying(text::NOT_THIS_NODE.with("nodes", voters.join(", ")))
+                app_error.with_message(text::NOT_THIS_NODE.with("nodes", voters.join(", ")))
             }
-            _ => failure,
+            _ => app_error,
         }
     }
 }
 
 impl From<ReadError> for AppError {
     fn from(error: ReadError) -> Self {
-        Self::new(error.code()).because(error)
+        Self::new(error.code()).with_cause(error)
     }
 }
 
 impl From<VaultError> for AppError {
     fn from(error: VaultError) -> Self {
-        let failure = Self::new(ErrorCode::Internal).because(error);
+        let app_error = Self::new(ErrorCode::Internal).with_cause(error);
         match error {
-            VaultError::NoKey => failure.status(SERVICE_UNAVAILABLE).saying(text::NODE_HOLDS_NO_KEY),
-            VaultError::DoesNotOpen => failure,
+            VaultError::NoKey => {
+                app_error.with_status(SERVICE_UNAVAILABLE).with_message(text::NODE_HOLDS_NO_KEY)
+            }
+            VaultError::DoesNotOpen => app_error,
         }
     }
 }
@@ -148,39 +150,39 @@ impl From<HashError> for AppError {
 impl From<DirectoryError> for AppError {
     fn from(error: DirectoryError) -> Self {
         let code = error.ad_code.map(|code| format!(" (code {code:#x})")).unwrap_or_default();
-        let shown = match error.reason {
+        let error_code = match error.reason {
             // It is a user that was not found, not a page.
             DirectoryErrorKind::NotFound => ErrorCode::DirectoryRefused,
             reason => reason.code(),
         };
-        Self::new(shown).because(format!("{error}{code}"))
+        Self::new(error_code).with_cause(format!("{error}{code}"))
     }
 }
 
 impl From<HistoryError> for AppError {
     fn from(error: HistoryError) -> Self {
-        Self::new(ErrorCode::HistoryUnavailable).because(error)
+        Self::new(ErrorCode::HistoryUnavailable).with_cause(error)
     }
 }
 
 impl From<ExtensionError> for AppError {
     fn from(error: ExtensionError) -> Self {
-        Self::new(error.code()).because(error)
+        Self::new(error.code()).with_cause(error)
     }
 }
 
 impl From<Rejection> for AppError {
     fn from(rejection: Rejection) -> Self {
-        let mut failure = Self::new(rejection.code()).because(&rejection);
+        let mut app_error = Self::new(rejection.code()).with_cause(&rejection);
         if let Rejection::Locked { until } = rejection {
-            failure.until = Some(until);
+            app_error.until = Some(until);
         }
         if rejection == Rejection::MethodOff {
-            failure = failure.saying(MessageKey("method-off"));
+            app_error = app_error.with_message(MessageKey("method-off"));
         }
         if rejection == Rejection::NoRealm {
-            failure = failure.status(SERVICE_UNAVAILABLE);
+            app_error = app_error.with_status(SERVICE_UNAVAILABLE);
         }
-        failure
+        app_error
     }
 }

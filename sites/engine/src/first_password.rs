@@ -45,12 +45,12 @@ impl LinkCode {
         Some(Self(ObjectGuid(*guid), Zeroizing::new(secret.try_into().ok()?)))
     }
 
-    fn text(&self) -> Zeroizing<String> {
+    fn encode(&self) -> Zeroizing<String> {
         Zeroizing::new(URL_SAFE_NO_PAD.encode(Zeroizing::new([self.0.0, *self.1].concat())))
     }
 
     fn hash(&self, ports: &Ports) -> Result<KeyedHash, VaultError> {
-        let data = Zeroizing::new([b"link for a first password ", self.text().as_bytes()].concat());
+        let data = Zeroizing::new([b"link for a first password ", self.encode().as_bytes()].concat());
         ports.vault.keyed_hash(KeyPurpose::Passcode, &data)
     }
 }
@@ -66,13 +66,13 @@ pub struct NewAccount<'s> {
 
 impl<'s> NewAccount<'s> {
     /// The account, or why it may not.
-    pub async fn of(
+    pub async fn check(
         ports: &Ports,
         state: &'s RealmState,
         user: &UserRef,
     ) -> Result<Result<Self, MessageKey>, AppError> {
         let config: &RealmConfig = state.config().ok_or(Rejection::NoRealm)?;
-        let Some(matches) = users::matches_of(ports, config, user).await? else {
+        let Some(matches) = users::find_by_ref(ports, config, user).await? else {
             return Ok(Err(MessageKey("not-there")));
         };
         let assessment = standing::assess(config, &matches).await?;
@@ -82,19 +82,19 @@ impl<'s> NewAccount<'s> {
         if assessment.standing.is_privileged() {
             return Ok(Err(MessageKey("link-not-for-privileged")));
         }
-        let serving = assessment.serving()?.map(|serving| (serving.policy, serving.matched));
+        let serving = assessment.serving_policy()?.map(|serving| (serving.policy, serving.matched));
         let Some((policy, matched)) = serving.filter(|(policy, _)| policy.first_password.enabled) else {
             return Ok(Err(MessageKey("link-not-in-policy")));
         };
         let directory = &matched.directory;
         let user = &matched.record.user;
-        let used = directory.account_use(user).await?;
-        if used.has_logged_on {
+        let usage = directory.account_use(user).await?;
+        if usage.has_logged_on {
             return Ok(Err(MessageKey("link-has-logged-on")));
         }
         let age = Span::days(policy.first_password.max_account_days.into());
         let Some(new_until) =
-            used.created.map(|created| created.plus(age)).filter(|until| ports.now() < *until)
+            usage.created.map(|created| created.plus(age)).filter(|until| ports.now() < *until)
         else {
             return Ok(Err(MessageKey("link-account-too-old")));
         };
@@ -111,13 +111,13 @@ impl<'s> NewAccount<'s> {
         Ok(Ok(Self { policy, record: (*matched.record).clone(), subject, new_until }))
     }
 
-    fn password(&self) -> PasswordDate {
+    fn password_date(&self) -> PasswordDate {
         PasswordDate { set: self.record.password_set }
     }
 }
 
 /// Checks the code of a link, and returns its account and its hash. This does not use it up.
-pub(crate) async fn open<'s>(
+pub(crate) async fn verify_link<'s>(
     ports: &Ports,
     state: &'s RealmState,
     origin: VisitorOrigin,
@@ -135,27 +135,27 @@ pub(crate) async fn open<'s>(
     for connection in state.config().ok_or(Rejection::NoRealm)?.user_connections() {
         let user = UserRef { connection: connection.id, guid: code.0, dc: String::new() };
         let subject = users::subject(ports, &user)?;
-        if let Some(held) = state.passcode(subject, now)
-            && let Some(terms) = held.link
-            && held.is(&secret, now.max(terms.from))
+        if let Some(passcode) = state.passcode(subject, now)
+            && let Some(terms) = passcode.link
+            && passcode.matches(&secret, now.max(terms.from))
         {
-            found = Some((subject, held, terms));
+            found = Some((subject, passcode, terms));
         }
     }
-    let Some((subject, held, terms)) = found else {
-        return Err(refuse(ports, None, &format!("{note}: unknown, used or expired")).await);
+    let Some((subject, passcode, terms)) = found else {
+        return Err(record_refusal(ports, None, &format!("{note}: unknown, used or expired")).await);
     };
-    source.take_back(ports).await;
+    source.refund(ports).await;
     if now < terms.from {
-        let when = MessageKey("link-not-yet").with("from", terms.from);
-        return Err(AppError::new(ErrorCode::Forbidden).saying(when));
+        let message = MessageKey("link-not-yet").with("from", terms.from);
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(message));
     }
     let user = UserRef { connection: terms.connection, guid: code.0, dc: String::new() };
-    Ok((still_new(ports, state, &user, subject, held, &note).await?, secret))
+    Ok((recheck_account(ports, state, &user, subject, passcode, &note).await?, secret))
 }
 
 /// Uses a link up, right before its password is set. `request` is the same throughout a run, so the user can try another password.
-pub(crate) async fn spend(
+pub(crate) async fn consume_link(
     ports: &Ports,
     user: &UserRef,
     subject: KeyedHash,
@@ -163,27 +163,31 @@ pub(crate) async fn spend(
     request: RequestId,
     note: &str,
 ) -> Result<(), AppError> {
-    let state = ports.current().await?;
-    if matches!(state.answered(request), Some(Ok(_))) {
+    let state = ports.current_state().await?;
+    if matches!(state.stored_outcome(request), Some(Ok(_))) {
         // The link is used up, so the run's basis watches the password.
-        return match NewAccount::of(ports, &state, user).await? {
+        return match NewAccount::check(ports, &state, user).await? {
             Ok(_) => Ok(()),
-            Err(why) => {
-                Err(refuse(ports, Some(subject), &format!("{note}: {}", Texts::english().text(why.0))).await)
-            }
+            Err(reason) => Err(record_refusal(
+                ports,
+                Some(subject),
+                &format!("{note}: {}", Texts::english().text(reason.0)),
+            )
+            .await),
         };
     }
-    let held = state.passcode(subject, ports.now()).filter(|held| held.is(&secret, ports.now()));
-    still_new(ports, &state, user, subject, held.ok_or_else(void)?, note).await?;
-    let spend = Action::SpendPasscode { subject, secret };
+    let passcode =
+        state.passcode(subject, ports.now()).filter(|passcode| passcode.matches(&secret, ports.now()));
+    recheck_account(ports, &state, user, subject, passcode.ok_or_else(invalid_link_error)?, note).await?;
+    let action = Action::SpendPasscode { subject, secret };
     let detail = Some(ports.seal_detail(note)?);
-    match ports.commit_as(request, Actor::User(subject), spend, detail).await {
-        Err(failure) if failure.code == ErrorCode::TokenInvalid => Err(void()),
+    match ports.commit_with_id(request, Actor::User(subject), action, detail).await {
+        Err(error) if error.code == ErrorCode::TokenInvalid => Err(invalid_link_error()),
         other => other.map(drop),
     }
 }
 
-async fn still_new<'s>(
+async fn recheck_account<'s>(
     ports: &Ports,
     state: &'s RealmState,
     user: &UserRef,
@@ -191,27 +195,27 @@ async fn still_new<'s>(
     link: &Passcode,
     note: &str,
 ) -> Result<NewAccount<'s>, AppError> {
-    let why = match NewAccount::of(ports, state, user).await? {
+    let reason = match NewAccount::check(ports, state, user).await? {
         Ok(account) if account.subject != subject => "The link is for another directory.".to_owned(),
-        Ok(account) if link.survives(account.password()) => return Ok(account),
+        Ok(account) if link.is_valid_for(account.password_date()) => return Ok(account),
         Ok(_) => "The password was set after the link was sent.".to_owned(),
         // The link works again once the group is back, so its holder must not read that it is void.
-        Err(why @ MessageKey("standing-unknown")) => {
-            let note = format!("{note}: {}", Texts::english().text(why.0));
-            return Err(refuse(ports, Some(subject), &note).await.saying(why));
+        Err(reason @ MessageKey("standing-unknown")) => {
+            let note = format!("{note}: {}", Texts::english().text(reason.0));
+            return Err(record_refusal(ports, Some(subject), &note).await.with_message(reason));
         }
-        Err(why) => Texts::english().text(why.0),
+        Err(reason) => Texts::english().text(reason.0),
     };
-    Err(refuse(ports, Some(subject), &format!("{note}: {why}")).await)
+    Err(record_refusal(ports, Some(subject), &format!("{note}: {reason}")).await)
 }
 
 /// Only the audit has the reason.
-async fn refuse(ports: &Ports, subject: Option<KeyedHash>, note: &str) -> AppError {
+async fn record_refusal(ports: &Ports, subject: Option<KeyedHash>, note: &str) -> AppError {
     let recorded =
-        ports.record(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), subject, note).await;
-    recorded.err().unwrap_or_else(void)
+        ports.record_audit(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), subject, note).await;
+    recorded.err().unwrap_or_else(invalid_link_error)
 }
 
-fn void() -> AppError {
-    AppError::new(ErrorCode::Forbidden).saying(MessageKey("link-void"))
+fn invalid_link_error() -> AppError {
+    AppError::new(ErrorCode::Forbidden).with_message(MessageKey("link-void"))
 }

@@ -25,8 +25,8 @@ impl HashingMode {
 pub struct HashingPool(Option<Arc<Semaphore>>);
 
 impl HashingPool {
-    pub fn new(hashing: HashingMode) -> Self {
-        match hashing {
+    pub fn new(mode: HashingMode) -> Self {
+        match mode {
             HashingMode::Threads(permits) => Self(Some(Arc::new(Semaphore::new(permits.max(1))))),
             HashingMode::Inline => Self(None),
         }

@@ -73,7 +73,7 @@ static DEFAULT_KEYS_BY_TEXT: LazyLock<BTreeMap<String, MessageKey>> = LazyLock::
 static BUILT_IN_LOCALES: LazyLock<Locales> = LazyLock::new(|| {
     let layer =
         |(tag, source): &(&str, &'static str)| Some(CatalogueLayer::new(tag.parse().ok()?, (*source).into()));
-    Locales::of(
+    Locales::new(
         BUILT_IN_SOURCES.iter().filter_map(layer).collect(),
         BTreeSet::new(),
         &LanguageSettings::default(),
@@ -98,7 +98,7 @@ struct LocaleSet {
     /// Of two in one language, the earlier takes precedence.
     layers: Vec<Arc<CatalogueLayer>>,
     /// The languages of an operator's files, which are always offered.
-    of_files: BTreeSet<Language>,
+    file_languages: BTreeSet<Language>,
     offered: BTreeMap<Language, Texts>,
     zone: ClockZone,
 }
@@ -108,16 +108,16 @@ struct LocaleSet {
 pub struct Locale {
     pub texts: Texts,
     /// The language that the visitor chose or that the browser likes best, whether there are pages in it or not.
-    pub wanted: Option<Language>,
+    pub preferred: Option<Language>,
 }
 
 /// The languages that a request and the realm ask for.
 pub struct LanguagePreferences<'r> {
-    pub chosen: Option<Language>,
+    pub selected: Option<Language>,
     /// The `Accept-Language` header.
-    pub accepted: Option<&'r str>,
+    pub accept_language: Option<&'r str>,
     /// The realm's own language.
-    pub usual: Option<&'r Language>,
+    pub realm_default: Option<&'r Language>,
 }
 
 impl Locales {
@@ -132,84 +132,92 @@ impl Locales {
         BUILT_IN_LOCALES.clone()
     }
 
-    fn of(
+    fn new(
         layers: Vec<Arc<CatalogueLayer>>,
-        of_files: BTreeSet<Language>,
+        file_languages: BTreeSet<Language>,
         settings: &LanguageSettings,
         zone: ClockZone,
     ) -> Self {
-        let known = layers.iter().map(|layer| &layer.language);
-        let offered = known.filter(|language| settings.offers(language) || of_files.contains(language));
+        let languages = layers.iter().map(|layer| &layer.language);
         let offered =
-            offered.map(|language| (language.clone(), Texts::of(language, &layers, zone))).collect();
-        Self(Arc::new(LocaleSet { layers, of_files, offered, zone }))
+            languages.filter(|language| settings.offers(language) || file_languages.contains(language));
+        let offered =
+            offered.map(|language| (language.clone(), Texts::new(language, &layers, zone))).collect();
+        Self(Arc::new(LocaleSet { layers, file_languages, offered, zone }))
     }
 
     /// With a realm's own texts before the present ones, its choice of languages, and its time zone.
     #[must_use]
-    pub fn in_realm(&self, general: &GeneralSettings) -> Self {
-        let own = general.languages.texts.iter();
-        let own = own.map(|(language, texts)| {
-            CatalogueLayer::new(language.clone(), realm_texts::catalogue(texts).into())
+    pub fn for_realm(&self, general: &GeneralSettings) -> Self {
+        let realm_layers = general.languages.texts.iter();
+        let realm_layers = realm_layers.map(|(language, texts)| {
+            CatalogueLayer::new(language.clone(), realm_texts::to_catalogue(texts).into())
         });
-        let layers = own.chain(self.0.layers.iter().cloned()).collect();
-        Self::of(layers, self.0.of_files.clone(), &general.languages, general.daily_tasks.zone())
+        let layers = realm_layers.chain(self.0.layers.iter().cloned()).collect();
+        Self::new(layers, self.0.file_languages.clone(), &general.languages, general.daily_tasks.zone())
     }
 
     /// The texts in the nearest language that is offered.
     pub fn nearest(&self, language: &Language) -> Option<Texts> {
-        language.nearest().find_map(|language| self.0.offered.get(&language)).cloned()
+        language.fallback_chain().find_map(|language| self.0.offered.get(&language)).cloned()
     }
 
-    pub fn has(&self, language: &Language) -> bool {
+    pub fn is_offered(&self, language: &Language) -> bool {
         self.0.offered.contains_key(language)
     }
 
     /// The languages that are offered.
-    pub fn all(&self) -> impl Iterator<Item = &Texts> {
+    pub fn offered(&self) -> impl Iterator<Item = &Texts> {
         self.0.offered.values()
     }
 
     /// Every language that has texts, offered or not.
-    pub fn known(&self) -> BTreeSet<Language> {
+    pub fn known_languages(&self) -> BTreeSet<Language> {
         self.0.layers.iter().map(|layer| layer.language.clone()).collect()
     }
 
     /// The texts in any language, offered or not.
     pub fn texts(&self, language: &Language) -> Texts {
-        Texts::of(language, &self.0.layers, self.0.zone)
+        Texts::new(language, &self.0.layers, self.0.zone)
     }
 
     /// The texts in the first available language, or else in English.
-    pub fn first_of<'l>(&self, languages: impl IntoIterator<Item = &'l Language>) -> Texts {
+    pub fn first_available<'l>(&self, languages: impl IntoIterator<Item = &'l Language>) -> Texts {
         let found = languages.into_iter().find_map(|language| self.nearest(language));
         found.or_else(|| self.nearest(&Language::english())).unwrap_or_else(Texts::english)
     }
 
     /// Chooses the language of a visitor: their own choice, or else the browser's favourite available language, or else the realm's,
     /// or else English.
-    pub fn choose(&self, wishes: LanguagePreferences<'_>) -> Locale {
-        let LanguagePreferences { chosen, accepted, usual } = wishes;
-        let chosen = chosen.filter(|chosen| self.has(chosen));
-        let wanted: Vec<Language> =
-            chosen.into_iter().chain(accepted.map(Language::accepted).unwrap_or_default()).collect();
-        Locale { texts: self.first_of(wanted.iter().chain(usual)), wanted: wanted.into_iter().next() }
+    pub fn negotiate(&self, preferences: LanguagePreferences<'_>) -> Locale {
+        let LanguagePreferences { selected, accept_language, realm_default } = preferences;
+        let chosen = selected.filter(|chosen| self.is_offered(chosen));
+        let preferred: Vec<Language> = chosen
+            .into_iter()
+            .chain(accept_language.map(Language::parse_accept_language).unwrap_or_default())
+            .collect();
+        Locale {
+            texts: self.first_available(preferred.iter().chain(realm_default)),
+            preferred: preferred.into_iter().next(),
+        }
     }
 }
 
 impl Locale {
     pub fn english() -> Self {
-        Self { texts: Texts::english(), wanted: None }
+        Self { texts: Texts::english(), preferred: None }
     }
 }
 
 impl Texts {
-    fn of(language: &Language, layers: &[Arc<CatalogueLayer>], zone: ClockZone) -> Self {
-        let last = Some(Language::english()).filter(|english| language.nearest().all(|one| one != *english));
-        let of = |language: Language| layers.iter().filter(move |layer| layer.language == language).cloned();
+    fn new(language: &Language, layers: &[Arc<CatalogueLayer>], zone: ClockZone) -> Self {
+        let fallback = Some(Language::english())
+            .filter(|english| language.fallback_chain().all(|candidate| candidate != *english));
+        let layers_for =
+            |language: Language| layers.iter().filter(move |layer| layer.language == language).cloned();
         Self {
             language: Arc::new(language.clone()),
-            layers: language.nearest().chain(last).flat_map(of).collect(),
+            layers: language.fallback_chain().chain(fallback).flat_map(layers_for).collect(),
             zone,
         }
     }
@@ -226,8 +234,8 @@ impl Texts {
 
     /// The language's own name, or else its tag. No catalogue is parsed for it.
     pub fn name(&self) -> &str {
-        let mut own = self.layers.iter().filter(|layer| layer.language == *self.language);
-        own.find_map(|layer| layer.name.as_deref()).unwrap_or(self.language.as_str())
+        let mut exact_layers = self.layers.iter().filter(|layer| layer.language == *self.language);
+        exact_layers.find_map(|layer| layer.name.as_deref()).unwrap_or(self.language.as_str())
     }
 
     /// The direction of its writing, as HTML names it.
@@ -241,8 +249,8 @@ impl Texts {
     }
 
     /// An instant on the realm's clock, with the name of that. The reader's own time zone is unknown.
-    pub fn time(&self, at: Timestamp) -> String {
-        let local = text::utc(self.zone.local(at));
+    pub fn format_time(&self, at: Timestamp) -> String {
+        let local = text::format_utc(self.zone.to_local(at));
         let [year, month, day, hour, minute, ..] = local.split(['-', ' ', ':']).collect::<Vec<_>>()[..]
         else {
             return local;
@@ -258,31 +266,31 @@ impl Texts {
             ("hh", hour),
             ("mm", minute),
         ];
-        let written = parts
-            .iter()
-            .fold(self.text(MessageKey("date-time").0), |form, (name, value)| form.replace(name, value));
-        format!("{written} {}", self.zone)
+        let formatted = parts.iter().fold(self.text(MessageKey("date-time").0), |pattern, (name, value)| {
+            pattern.replace(name, value)
+        });
+        format!("{formatted} {}", self.zone)
     }
 
     /// A text from the configuration. If it is one that a new realm begins with, it is translated.
-    pub fn written(&self, text: &str) -> String {
+    pub fn translate_default(&self, text: &str) -> String {
         DEFAULT_KEYS_BY_TEXT.get(text).map_or_else(|| text.to_owned(), |key| self.text(key.0))
     }
 
     /// The same for a text to which administrators may have added translations.
-    pub fn said(&self, text: &str, translations: &Translations) -> String {
-        self.written(translations.of(text, Some(self.language())))
+    pub fn translate_custom(&self, text: &str, translations: &Translations) -> String {
+        self.translate_default(translations.localize(text, Some(self.language())))
     }
 
-    pub fn say(&self, message: &Message) -> String {
+    pub fn format(&self, message: &Message) -> String {
         match &message.0 {
-            MessageBody::Literal(words) => words.clone().into_owned(),
-            MessageBody::Time(at) => self.time(*at),
+            MessageBody::Literal(literal) => literal.clone().into_owned(),
+            MessageBody::Time(at) => self.format_time(*at),
             MessageBody::Keyed(key, values) => {
-                let say = |layer: &Arc<CatalogueLayer>| {
-                    layer.catalogue().say(key.0, values, |message| self.say(message))
+                let format_in = |layer: &Arc<CatalogueLayer>| {
+                    layer.catalogue().format_message(key.0, values, |message| self.format(message))
                 };
-                self.layers.iter().find_map(say).unwrap_or_default()
+                self.layers.iter().find_map(format_in).unwrap_or_default()
             }
         }
     }

@@ -2,7 +2,7 @@
 //! who they are. That is a step of a run, a call to the helpdesk, or the sign-in of a member of staff.
 //!
 //! A [`IdentityClaim`] says who is to be proved. A [`FactorMethod`] is a short dialogue about it. A new factor is a variant of
-//! [`Factor`], a file here and a line in [`method`].
+//! [`Factor`], a file here and a line in [`method_for`].
 //!
 //! Invariants: an attempt is counted before anything is checked; what proves a claim is bound to its session, or used up
 //! by a replicated command; a repeated request gets the same answer at any node; until the first proof, pages and
@@ -54,13 +54,17 @@ pub(crate) const REGISTRATION_FORM_KIND: &str = "RegisterMethods";
 #[async_trait]
 pub trait MethodDialogue: Send + Sync {
     /// The page at the claim's position. This counts, sends and changes nothing.
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError>;
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError>;
 
     /// Handles the form. Callers use [`submit`].
-    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError>;
+    async fn handle_form(
+        &self,
+        claim: &IdentityClaim<'_>,
+        form: &FormData,
+    ) -> Result<MethodOutcome, AppError>;
 
     /// Whether it can prove a user who has no credential in the realm.
-    fn is_outside_factor(&self) -> bool {
+    fn is_external_factor(&self) -> bool {
         false
     }
 }
@@ -77,7 +81,7 @@ pub trait FactorMethod: MethodDialogue {
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError>;
 }
 
-/// The result of a form. After any result but `Done` the caller moves the claim on with [`DialogueState::after`].
+/// The result of a form. After any result but `Done` the caller moves the claim on with [`DialogueState::advance`].
 pub enum MethodOutcome {
     /// The claim is proved, or the credential is registered.
     Done,
@@ -88,7 +92,7 @@ pub enum MethodOutcome {
 }
 
 impl MethodOutcome {
-    pub(crate) fn wrong(field: &str, message: impl Into<Message>) -> Self {
+    pub(crate) fn rejected(field: &str, message: impl Into<Message>) -> Self {
         let mut problems = FieldErrors::default();
         problems.add(field, message);
         Self::Rejected(problems)
@@ -96,54 +100,56 @@ impl MethodOutcome {
 }
 
 /// The one place that names every factor. Fails if its settings were removed since the user began.
-pub fn method<'s>(
+pub fn method_for<'s>(
     factor: &Factor,
     settings: &'s FactorSettings,
 ) -> Result<Box<dyn FactorMethod + 's>, AppError> {
     let method: Option<Box<dyn FactorMethod>> = match factor {
         Factor::App => Some(Box::new(app::AppMethod)),
-        Factor::Passkey => passkey::PasskeyMethod::of(settings).map(|passkeys| Box::new(passkeys) as _),
+        Factor::Passkey => {
+            passkey::PasskeyMethod::from_settings(settings).map(|passkeys| Box::new(passkeys) as _)
+        }
         Factor::RecoveryCode => Some(Box::new(recovery_codes::RecoveryCodeMethod)),
-        Factor::Radius => settings.radius.as_ref().map(|one| Box::new(radius::RadiusMethod(one)) as _),
+        Factor::Radius => settings.radius.as_ref().map(|config| Box::new(radius::RadiusMethod(config)) as _),
 
         Factor::Provider(name) => {
-            settings.provider(name).map(|one| Box::new(provider::ProviderMethod(one)) as _)
+            settings.provider(name).map(|config| Box::new(provider::ProviderMethod(config)) as _)
         }
 
         Factor::Identity(name) => {
-            RealmIssuer::named(name, settings).map(|at| Box::new(identity::OpenIdMethod(at)) as _)
+            RealmIssuer::by_name(name, settings).map(|issuer| Box::new(identity::OpenIdMethod(issuer)) as _)
         }
     };
-    method.ok_or_else(gone)
+    method.ok_or_else(method_removed_error)
 }
 
 /// The dialogue in which a user registers a credential of this kind.
-pub(crate) fn enrolment(
+pub(crate) fn registration_dialogue(
     kind: CredentialKind,
     settings: &FactorSettings,
     permit: ChangePermit,
 ) -> Result<Box<dyn MethodDialogue + '_>, AppError> {
-    let enrolment: Option<Box<dyn MethodDialogue>> = match kind {
+    let dialogue: Option<Box<dyn MethodDialogue>> = match kind {
         CredentialKind::App => Some(Box::new(app::AppRegistration(permit))),
-        CredentialKind::Passkey => passkey::PasskeyMethod::of(settings)
+        CredentialKind::Passkey => passkey::PasskeyMethod::from_settings(settings)
             .map(|passkeys| Box::new(passkey::PasskeyRegistration(passkeys, permit)) as _),
         CredentialKind::RecoveryCodes => Some(Box::new(recovery_codes::RecoveryCodeRegistration(permit))),
         CredentialKind::Phone => {
-            phone::PhoneRegistration::of(settings, permit).map(|phone| Box::new(phone) as _)
+            phone::PhoneRegistration::from_settings(settings, permit).map(|phone| Box::new(phone) as _)
         }
     };
-    enrolment.ok_or_else(gone)
+    dialogue.ok_or_else(method_removed_error)
 }
 
 /// The kind of credential that a factor uses, if users register one for it.
-pub fn credential_of(factor: &Factor, settings: &FactorSettings) -> Option<CredentialKind> {
+pub fn credential_kind(factor: &Factor, settings: &FactorSettings) -> Option<CredentialKind> {
     match factor {
         Factor::App => Some(CredentialKind::App),
         Factor::Passkey => Some(CredentialKind::Passkey),
         Factor::RecoveryCode => Some(CredentialKind::RecoveryCodes),
         Factor::Provider(name) => settings
             .provider(name)
-            .filter(|one| one.takes_registered_numbers())
+            .filter(|config| config.uses_registered_numbers())
             .map(|_| CredentialKind::Phone),
         Factor::Radius | Factor::Identity(_) => None,
     }
@@ -156,14 +162,14 @@ pub async fn submit(
     claim: &IdentityClaim<'_>,
     form: &FormData,
 ) -> Result<MethodOutcome, AppError> {
-    match dialogue.take(claim, form).await {
-        Err(failure) if failure.code == ErrorCode::ServiceFailed => {
-            if failure.cause.is_some() {
-                failure.log(claim.request);
+    match dialogue.handle_form(claim, form).await {
+        Err(error) if error.code == ErrorCode::ServiceFailed => {
+            if error.cause.is_some() {
+                error.log(claim.request);
             }
-            Ok(MethodOutcome::wrong("", failure.what()))
+            Ok(MethodOutcome::rejected("", error.user_message()))
         }
-        Ok(MethodOutcome::Done) if dialogue.is_outside_factor() => {
+        Ok(MethodOutcome::Done) if dialogue.is_external_factor() => {
             claim.mark_had_factor().await;
             Ok(MethodOutcome::Done)
         }
@@ -171,6 +177,6 @@ pub async fn submit(
     }
 }
 
-fn gone() -> AppError {
-    AppError::new(ErrorCode::SessionExpired).saying(MessageKey("method-gone"))
+fn method_removed_error() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).with_message(MessageKey("method-gone"))
 }

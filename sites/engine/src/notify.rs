@@ -5,7 +5,7 @@
 
 use crate::error::AppError;
 use crate::locale::MessageKey;
-use crate::locale::email::words;
+use crate::locale::email::render_email;
 use crate::ports::Ports;
 use crate::users::{self, DirectoryMatch};
 use passquorum_domain::authentication::email_code::{EmailCodeText, SealedEmail};
@@ -18,7 +18,7 @@ use passquorum_domain::email::{
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{NotificationEvent, WorkflowKind};
 use passquorum_domain::ports::DirectoryError;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::Rejection;
@@ -47,16 +47,16 @@ pub struct TaskNotification {
     subject: KeyedHash,
     actor: Actor,
     task: String,
-    done: EmailTemplate,
+    success_template: EmailTemplate,
     /// The kind of notification, if the task succeeds.
     event: NotificationEvent,
     /// The kinds that users may turn off.
     optional: BTreeSet<NotificationEvent>,
     /// The mail to the user about a failure. None if an operator sees the failure instead.
-    failed: Option<EmailTemplate>,
+    failure_template: Option<EmailTemplate>,
     language: Option<Language>,
     /// The private address that the task removes.
-    former: Option<EmailAddress>,
+    former_address: Option<EmailAddress>,
     record: Option<UserRecord>,
 }
 
@@ -73,28 +73,28 @@ pub struct NotifiedTask<'a> {
 }
 
 /// Fails if the policy allows no reset without an email to the user, and they would get none.
-pub fn required(
+pub fn ensure_notifiable(
     config: &RealmConfig,
     policy: &ManagementPolicy,
     notices: NoticeRecipients,
     record: &UserRecord,
 ) -> Result<(), AppError> {
-    let is_notified = || config.general.mail.is_some() && notices.user && address(record).is_some();
+    let is_notified = || config.general.email.is_some() && notices.user && email_address(record).is_some();
     if !policy.safeguards.require_notification || is_notified() {
         return Ok(());
     }
-    Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("reset-needs-notification")))
+    Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("reset-needs-notification")))
 }
 
 impl TaskNotification {
     /// Prepares the notification about a user's own task. Returns none if nobody gets a mail about it.
-    pub fn of(
+    pub fn for_user_task(
         config: &Arc<RealmConfig>,
         user: &UserRef,
         subject: KeyedHash,
         task: &NotifiedTask<'_>,
     ) -> Option<Self> {
-        config.general.mail.as_ref()?;
+        config.general.email.as_ref()?;
         let notices = task.notices;
         (notices.user || notices.administrators).then(|| Self {
             config: Arc::clone(config),
@@ -115,7 +115,7 @@ impl TaskNotification {
             subject,
             actor: Actor::User(subject),
             task: task.name.to_owned(),
-            done: match task.action {
+            success_template: match task.action {
                 TicketKind::Reset => EmailTemplate::PasswordReset,
                 TicketKind::Change => EmailTemplate::PasswordChanged,
                 TicketKind::Unlock => EmailTemplate::AccountUnlocked,
@@ -129,24 +129,24 @@ impl TaskNotification {
                 | TicketKind::ConnectedPassword
                 | TicketKind::HelpdeskWorkflow => EmailTemplate::TaskDone,
             },
-            failed: Some(EmailTemplate::TaskFailed),
+            failure_template: Some(EmailTemplate::TaskFailed),
             language: task.language.cloned(),
-            former: None,
+            former_address: None,
             record: None,
         })
     }
 
     /// Prepares the notification about a task of the helpdesk. Returns none if nobody gets a mail about it.
-    pub fn by_helpdesk(
+    pub fn for_helpdesk_task(
         config: &Arc<RealmConfig>,
         policy: &ManagementPolicy,
         user: &UserRef,
         subject: KeyedHash,
         actor: Actor,
         task: &str,
-        done: EmailTemplate,
+        success_template: EmailTemplate,
     ) -> Option<Self> {
-        config.general.mail.as_ref()?;
+        config.general.email.as_ref()?;
         let notices = policy.notices;
         (notices.user || notices.administrators).then(|| Self {
             config: Arc::clone(config),
@@ -157,45 +157,45 @@ impl TaskNotification {
             subject,
             actor,
             task: task.to_owned(),
-            done,
-            failed: None,
+            success_template,
+            failure_template: None,
             language: None,
-            former: None,
+            former_address: None,
             record: None,
         })
     }
 
     /// Also notifies the private address that the task removes. An attacker who took the account over can read its mailbox at work and turn
     /// other notifications off.
-    pub fn also_to(self, former: Option<EmailAddress>) -> Self {
-        Self { former, ..self }
+    pub fn with_former_address(self, former_address: Option<EmailAddress>) -> Self {
+        Self { former_address, ..self }
     }
 
     /// Saves reading the account if this request has read it already.
-    pub(crate) fn about(self, record: Option<UserRecord>) -> Self {
+    pub(crate) fn with_record(self, record: Option<UserRecord>) -> Self {
         Self { record, ..self }
     }
 
     /// Says that connected systems, which `task` names, may not have the new password. The mail about the password itself goes as always.
-    pub(crate) async fn systems_failed(self, ports: &Ports, task: String) {
-        if let Some(letter) = (Self { task, ..self }).look_up(ports).await {
-            letter.queue(ports, Err(ErrorCode::ServiceFailed)).await;
+    pub(crate) async fn report_failed_systems(self, ports: &Ports, task: String) {
+        if let Some(prepared) = (Self { task, ..self }).prepare(ports).await {
+            prepared.queue(ports, Err(ErrorCode::ServiceFailed)).await;
         }
     }
 
     /// Reads the user's mail address. This happens before the task, so that after it only the log is needed.
-    pub async fn look_up(mut self, ports: &Ports) -> Option<PreparedNotification> {
+    pub async fn prepare(mut self, ports: &Ports) -> Option<PreparedNotification> {
         let record = match self.record.take() {
             Some(record) => record,
-            None => account(ports, &self.user).await?,
+            None => read_account(ports, &self.user).await?,
         };
         Some(PreparedNotification { record, notice: self })
     }
 }
 
 /// Reads the account that a mail is about. Errors are only logged.
-async fn account(ports: &Ports, user: &UserRef) -> Option<UserRecord> {
-    let read = async { ports.directories.open(user.connection).await?.read(user).await };
+async fn read_account(ports: &Ports, user: &UserRef) -> Option<UserRecord> {
+    let read = async { ports.directories.open(user.connection).await?.read_user(user).await };
     match timeout(LOOKUP_TIMEOUT, read).await {
         Ok(Ok(record)) => Some(record),
         Ok(Err(error)) => {
@@ -218,48 +218,49 @@ pub struct PreparedNotification {
 impl PreparedNotification {
     /// Queues the mails about the outcome of the task. Errors are only logged.
     pub async fn queue(self, ports: &Ports, result: Result<(), ErrorCode>) {
-        let Self { notice, record } = &self;
+        let Self { notice: notification, record } = &self;
         let (to_user, to_administrators, reason) = match result {
-            Ok(()) => (Some(notice.done), EmailTemplate::AdministratorDone, None),
+            Ok(()) => (Some(notification.success_template), EmailTemplate::AdministratorDone, None),
             // The page tells the user at once to choose another password.
             Err(ErrorCode::PasswordPolicy) => return,
-            Err(code) => (notice.failed, EmailTemplate::AdministratorFailed, Some(code)),
+            Err(code) => (notification.failure_template, EmailTemplate::AdministratorFailed, Some(code)),
         };
-        let values = about(ports, record, &notice.task)
+        let values = user_parameters(ports, record, &notification.task)
             .with(EmailParameter::Reason, reason.map_or("", ErrorCode::as_str));
-        let Some(settings) = &notice.config.general.mail else { return };
-        let actor = || notice.actor.clone();
-        let event = if result.is_ok() { notice.event } else { NotificationEvent::Failure };
-        if notice.notices.user
-            && wants(ports, notice.subject, event, &notice.optional)
+        let Some(settings) = &notification.config.general.email else { return };
+        let actor = || notification.actor.clone();
+        let event = if result.is_ok() { notification.event } else { NotificationEvent::Failure };
+        if notification.notices.user
+            && is_subscribed(ports, notification.subject, event, &notification.optional)
             && let Some(to_user) = to_user
-            && let Some(to) = address(record)
+            && let Some(to) = email_address(record)
         {
-            let draft = EmailDraft { template: to_user, language: notice.language.as_ref(), values: &values };
-            queue_or_log(ports, settings, actor(), to, Some(notice.subject), draft).await;
+            let draft =
+                EmailDraft { template: to_user, language: notification.language.as_ref(), values: &values };
+            queue_or_log(ports, settings, actor(), to, Some(notification.subject), draft).await;
         }
-        if notice.notices.user
+        if notification.notices.user
             && result.is_ok()
-            && let Some(former) = notice.former.clone()
+            && let Some(former) = notification.former_address.clone()
         {
             let draft = EmailDraft {
                 template: EmailTemplate::PrivateAddressChanged,
-                language: notice.language.as_ref(),
+                language: notification.language.as_ref(),
                 values: &values,
             };
-            queue_or_log(ports, settings, actor(), former, Some(notice.subject), draft).await;
+            queue_or_log(ports, settings, actor(), former, Some(notification.subject), draft).await;
         }
-        if notice.notices.administrators {
+        if notification.notices.administrators {
             for to in &settings.administrators {
                 let draft = EmailDraft { template: to_administrators, language: None, values: &values };
-                queue_or_log(ports, settings, actor(), to.clone(), Some(notice.subject), draft).await;
+                queue_or_log(ports, settings, actor(), to.clone(), Some(notification.subject), draft).await;
             }
         }
     }
 }
 
 /// Notifies about a task of the helpdesk that changed only the log, not the directory.
-pub async fn helped(
+pub async fn report_helpdesk_task(
     ports: &Ports,
     actor: Actor,
     policy: &ManagementPolicy,
@@ -269,10 +270,10 @@ pub async fn helped(
     done: EmailTemplate,
 ) {
     let Some(config) = ports.local_config() else { return };
-    if let Some(notice) =
-        TaskNotification::by_helpdesk(&config, policy, &record.user, subject, actor, task, done)
+    if let Some(notification) =
+        TaskNotification::for_helpdesk_task(&config, policy, &record.user, subject, actor, task, done)
     {
-        PreparedNotification { notice, record: record.clone() }.queue(ports, Ok(())).await;
+        PreparedNotification { notice: notification, record: record.clone() }.queue(ports, Ok(())).await;
     }
 }
 
@@ -280,27 +281,28 @@ pub async fn helped(
 /// that task is not the owner's.
 pub(crate) async fn report_connected_reset(ports: &Ports, actor: Actor, owner: &UserRecord, task: &str) {
     let Some(config) = ports.local_config() else { return };
-    let Some(settings) = &config.general.mail else { return };
-    let Some(to) = address(owner) else { return };
+    let Some(settings) = &config.general.email else { return };
+    let Some(to) = email_address(owner) else { return };
     let subject = users::subject(ports, &owner.user).ok();
-    let values = about(ports, owner, task);
+    let values = user_parameters(ports, owner, task);
     let draft = EmailDraft { template: EmailTemplate::PasswordReset, language: None, values: &values };
     queue_or_log(ports, settings, actor, to, subject, draft).await;
 }
 
 /// Whether a user gets this kind of notification: they have not turned it off, or cannot.
-fn wants(
+fn is_subscribed(
     ports: &Ports,
     subject: KeyedHash,
     event: NotificationEvent,
     optional: &BTreeSet<NotificationEvent>,
 ) -> bool {
-    !optional.contains(&event) || !ports.consensus.local().turned_off(subject).contains(&event)
+    !optional.contains(&event)
+        || !ports.consensus.local_state().disabled_notifications(subject).contains(&event)
 }
 
 /// Whether a user gets invitations and reminders.
-pub fn wants_reminders(ports: &Ports, policy: &ManagementPolicy, subject: KeyedHash) -> bool {
-    wants(ports, subject, NotificationEvent::Reminders, &policy.optional_notifications())
+pub fn receives_reminders(ports: &Ports, policy: &ManagementPolicy, subject: KeyedHash) -> bool {
+    is_subscribed(ports, subject, NotificationEvent::Reminders, &policy.optional_notifications())
 }
 
 pub struct EmailRecipient<'a> {
@@ -310,7 +312,7 @@ pub struct EmailRecipient<'a> {
 }
 
 /// Writes and seals an invitation or reminder with this id.
-pub fn reminder(
+pub fn compose_reminder(
     ports: &Ports,
     settings: &EmailSettings,
     recipient: EmailRecipient<'_>,
@@ -321,19 +323,20 @@ pub fn reminder(
     let EmailRecipient { record, address, language } = recipient;
     let values = expires
         .into_iter()
-        .fold(about(ports, record, ""), |values, at| values.with_time(EmailParameter::Expires, at));
-    written_as(id, ports, settings, address, EmailDraft { template, language, values: &values })
+        .fold(user_parameters(ports, record, ""), |values, at| values.with_time(EmailParameter::Expires, at));
+    seal_email_with_id(id, ports, settings, address, EmailDraft { template, language, values: &values })
 }
 
 /// The first language in a user's `preferredLanguage`, which is written like `Accept-Language` (RFC 2798, 2.7).
 pub async fn preferred_language(matched: &DirectoryMatch) -> Result<Option<Language>, DirectoryError> {
-    let wanted = "preferredLanguage".parse().into_iter().collect();
-    let found = matched.directory.attributes(&matched.record.user, &wanted).await?.into_values().next();
+    let attributes = "preferredLanguage".parse().into_iter().collect();
+    let found =
+        matched.directory.read_attributes(&matched.record.user, &attributes).await?.into_values().next();
     Ok(found.and_then(|list| list.split([',', ';']).next()?.replace('_', "-").parse().ok()))
 }
 
 /// Writes the mail that brings a user's code to an address.
-pub fn code(
+pub fn compose_code_email(
     ports: &Ports,
     settings: &EmailSettings,
     recipient: EmailRecipient<'_>,
@@ -342,44 +345,44 @@ pub fn code(
     code: &EmailCodeText,
 ) -> Result<SealedEmail, AppError> {
     let EmailRecipient { record, address, language } = recipient;
-    let values = about(ports, record, task).with(EmailParameter::Code, code.expose());
+    let values = user_parameters(ports, record, task).with(EmailParameter::Code, code.expose());
     let (id, content) =
-        written(ports, settings, address, EmailDraft { template, language, values: &values })?;
+        seal_email(ports, settings, address, EmailDraft { template, language, values: &values })?;
     Ok(SealedEmail { id, content })
 }
 
 /// Writes a mail that tests the mail servers.
-pub fn test(
+pub fn compose_test_email(
     ports: &Ports,
     settings: &EmailSettings,
     to: EmailAddress,
 ) -> Result<(EmailId, Action), AppError> {
-    let values = everywhere(ports);
+    let values = common_parameters(ports);
     let draft = EmailDraft { template: EmailTemplate::Test, language: None, values: &values };
     compose(ports, settings, to, None, draft, TEST_EMAIL_TTL)
 }
 
 /// The mail address of a user, if the directory has a valid one.
-pub fn address(record: &UserRecord) -> Option<EmailAddress> {
-    let mail = record.mail.as_deref()?;
-    let address = mail.parse().ok();
+pub fn email_address(record: &UserRecord) -> Option<EmailAddress> {
+    let email = record.email.as_deref()?;
+    let address = email.parse().ok();
     if address.is_none() {
         tracing::warn!(user = %record.user.guid, "the mail attribute of a user holds no valid mail address");
     }
     address
 }
 
-fn everywhere(ports: &Ports) -> EmailParameters {
-    let state = ports.consensus.local();
-    let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.as_str());
+fn common_parameters(ports: &Ports) -> EmailParameters {
+    let state = ports.consensus.local_state();
+    let site = state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.as_str());
     EmailParameters::default()
         .with_time(EmailParameter::Time, ports.now())
         .with(EmailParameter::Organisation, &ports.organisation())
         .with(EmailParameter::Site, site)
 }
 
-pub(crate) fn about(ports: &Ports, record: &UserRecord, task: &str) -> EmailParameters {
-    everywhere(ports)
+pub(crate) fn user_parameters(ports: &Ports, record: &UserRecord, task: &str) -> EmailParameters {
+    common_parameters(ports)
         .with(EmailParameter::UserName, &record.display_name)
         .with(EmailParameter::Account, &record.account)
         .with(EmailParameter::Task, task)
@@ -405,8 +408,8 @@ async fn queue_or_log(
         let (id, action) = compose(ports, settings, to, subject, draft, QueuedEmail::NOTICE_LIFETIME)?;
         ports.commit(actor, action).await.map(|_| id)
     };
-    if let Err(failure) = queued.await {
-        tracing::warn!(%failure, mail = draft.template.name(), "a mail could not be queued");
+    if let Err(error) = queued.await {
+        tracing::warn!(failure = %error, mail = draft.template.name(), "a mail could not be queued");
     }
 }
 
@@ -417,23 +420,23 @@ fn compose(
     to: EmailAddress,
     subject: Option<KeyedHash>,
     draft: EmailDraft<'_>,
-    life: Span,
+    lifetime: Span,
 ) -> Result<(EmailId, Action), AppError> {
-    let (id, content) = written(ports, settings, to, draft)?;
-    Ok((id, Action::QueueMail { id, subject, content, not_after: ports.now().plus(life) }))
+    let (id, content) = seal_email(ports, settings, to, draft)?;
+    Ok((id, Action::QueueMail { id, subject, content, not_after: ports.now().plus(lifetime) }))
 }
 
-fn written(
+fn seal_email(
     ports: &Ports,
     settings: &EmailSettings,
     to: EmailAddress,
     draft: EmailDraft<'_>,
 ) -> Result<(EmailId, Sealed), AppError> {
-    let id = EmailId(fresh_uuid(&*ports.entropy));
-    Ok((id, written_as(id, ports, settings, to, draft)?))
+    let id = EmailId(random_uuid(&*ports.entropy));
+    Ok((id, seal_email_with_id(id, ports, settings, to, draft)?))
 }
 
-pub(crate) fn written_as(
+pub(crate) fn seal_email_with_id(
     id: EmailId,
     ports: &Ports,
     settings: &EmailSettings,
@@ -442,16 +445,16 @@ pub(crate) fn written_as(
 ) -> Result<Sealed, AppError> {
     let written_at = ports.now();
     let config = ports.local_config().ok_or(Rejection::NoRealm)?;
-    let words = words(&config.general, settings, draft.template, draft.language, draft.values);
-    let mail = EmailMessage {
+    let rendered = render_email(&config.general, settings, draft.template, draft.language, draft.values);
+    let email = EmailMessage {
         to,
         message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
         written_at,
-        language: words.language,
-        subject: words.subject,
-        text: words.text,
-        html: words.html,
+        language: rendered.language,
+        subject: rendered.subject,
+        text: rendered.text,
+        html: rendered.html,
     };
-    let clear = Zeroizing::new(serde_json::to_vec(&mail).map_err(AppError::internal)?);
-    Ok(ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &clear)?)
+    let plaintext = Zeroizing::new(serde_json::to_vec(&email).map_err(AppError::internal)?);
+    Ok(ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &plaintext)?)
 }

@@ -39,17 +39,17 @@ pub struct OfflineChallenge(pub ComputerName, pub Challenge);
 
 impl OfflineChallenge {
     /// Returns none if the form has errors or no challenge.
-    pub fn read(form: &FormData, problems: &mut FieldErrors) -> Option<Self> {
-        let typed = form.text(CHALLENGE_FIELD).filter(|typed| !typed.trim().is_empty())?;
+    pub fn from_form(form: &FormData, problems: &mut FieldErrors) -> Option<Self> {
+        let input = form.text(CHALLENGE_FIELD).filter(|input| !input.trim().is_empty())?;
         let computer = ComputerName::parse(form.text(COMPUTER_FIELD).unwrap_or(""));
         let computer =
-            problems.take(COMPUTER_FIELD, computer.map_err(|_| MessageKey("offline-name-invalid")));
-        let challenge = typed.parse().map_err(|error| match error {
+            problems.check(COMPUTER_FIELD, computer.map_err(|_| MessageKey("offline-name-invalid")));
+        let challenge = input.parse().map_err(|error| match error {
             CodeError::Length { .. } => MessageKey("offline-challenge-length"),
             CodeError::InvalidChar(_) | CodeError::Mistyped => MessageKey("offline-challenge-mistyped"),
         });
         computer
-            .zip(problems.take(CHALLENGE_FIELD, challenge))
+            .zip(problems.check(CHALLENGE_FIELD, challenge))
             .map(|(computer, challenge)| Self(computer, challenge))
     }
 }
@@ -81,19 +81,20 @@ pub struct PendingResponse {
 }
 
 /// Commits a response, if one is pending. Call it once the directory has taken the password.
-pub async fn commit(
+pub async fn commit_response(
     pending: Option<Box<PendingResponse>>,
     ports: &Ports,
 ) -> Result<Option<ResponseCode>, AppError> {
     let Some(pending) = pending else { return Ok(None) };
     let PendingResponse { response, actor, change, note } = *pending;
-    let committed =
-        async { ports.commit_with(actor, Action::Offline(change), Some(ports.seal_detail(&note)?)).await };
+    let committed = async {
+        ports.commit_with_detail(actor, Action::Offline(change), Some(ports.seal_detail(&note)?)).await
+    };
     match committed.await {
         Ok(_) => Ok(Some(response)),
-        Err(failure) => Err(AppError::new(ErrorCode::UnknownOutcome)
-            .saying(MessageKey("offline-no-response"))
-            .because(failure)),
+        Err(error) => Err(AppError::new(ErrorCode::UnknownOutcome)
+            .with_message(MessageKey("offline-no-response"))
+            .with_cause(error)),
     }
 }
 
@@ -109,7 +110,7 @@ enum OfflineRefusal {
 }
 
 impl OfflineRefusal {
-    fn problem(self) -> (&'static str, Message) {
+    fn to_field_error(self) -> (&'static str, Message) {
         match self {
             Self::AccountClosed => (CHALLENGE_FIELD, MessageKey("offline-account-closed").into()),
             Self::OtherDomain => (CHALLENGE_FIELD, MessageKey("offline-not-for-you").into()),
@@ -131,71 +132,80 @@ impl OfflineRefusal {
 }
 
 /// Calculates the response for a new password. Returns none, with a problem, if the realm gives none.
-pub async fn prepare(
+pub async fn prepare_response(
     app: &App,
-    asker: OfflineRequester<'_>,
-    asked: &OfflineChallenge,
-    new: &Password,
+    requester: OfflineRequester<'_>,
+    challenge: &OfflineChallenge,
+    password: &Password,
     problems: &mut FieldErrors,
 ) -> Result<Option<PreparedResponse>, AppError> {
-    let note = format!("{}, for the computer {}", asker.note, asked.0);
-    match calculate(app, &asker, asked, new, &note).await? {
+    let note = format!("{}, for the computer {}", requester.note, challenge.0);
+    match compute_response(app, &requester, challenge, password, &note).await? {
         Ok(prepared) => Ok(Some(prepared)),
         Err(refusal) => {
-            let (field, message) = refusal.problem();
+            let (field, message) = refusal.to_field_error();
             let note = format!("{note}: {message}");
-            app.ports.record(asker.actor, AuditEvent::ChallengeRefused, Some(asker.subject), &note).await?;
+            app.ports
+                .record_audit(requester.actor, AuditEvent::ChallengeRefused, Some(requester.subject), &note)
+                .await?;
             problems.add(field, message);
             Ok(None)
         }
     }
 }
 
-async fn calculate(
+async fn compute_response(
     app: &App,
-    asker: &OfflineRequester<'_>,
+    requester: &OfflineRequester<'_>,
     &OfflineChallenge(ref name, challenge): &OfflineChallenge,
-    new: &Password,
+    password: &Password,
     note: &str,
 ) -> Result<Result<PreparedResponse, OfflineRefusal>, AppError> {
     let ports = &app.ports;
-    if asker.user.status.disabled || asker.user.status.expired {
+    if requester.user.status.disabled || requester.user.status.expired {
         return Ok(Err(OfflineRefusal::AccountClosed));
     }
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     // The administrators of another domain could give an account there the GUID of any user here.
-    let is_users = |domain: &ConnectionId| config.is_one_domain(*domain, asker.user.user.connection);
-    let Some(domain) = config.general.offline_domain().filter(is_users) else {
+    let is_user_domain =
+        |domain: &ConnectionId| config.is_same_domain(*domain, requester.user.user.connection);
+    let Some(domain) = config.general.offline_domain().filter(is_user_domain) else {
         return Ok(Err(OfflineRefusal::OtherDomain));
     };
     let computer =
-        ports.directories.open(domain).await?.computer(name, &config.general.offline.computers).await?;
+        ports.directories.open(domain).await?.find_computer(name, &config.general.offline.computers).await?;
     let Some(computer) = computer.filter(|computer| computer.is_member && !computer.is_disabled) else {
         return Ok(Err(OfflineRefusal::NotAllowed));
     };
-    let (key, pairing) = match pairing_of(ports, &state, &computer, challenge)? {
+    let (key, pairing) = match find_pairing(ports, &state, &computer, challenge)? {
         Ok(found) => found,
         Err(refusal) => return Ok(Err(refusal)),
     };
-    let user = Uuid::from_bytes_le(asker.user.user.guid.0);
-    let new = new.clone();
-    let response = app.hasher.run(move || pairing.response(challenge, user, new.expose())).await?;
+    let user = Uuid::from_bytes_le(requester.user.user.guid.0);
+    let password = password.clone();
+    let response =
+        app.hasher.run(move || pairing.derive_response(challenge, user, password.expose())).await?;
     let response = response.map_err(AppError::internal)?;
-    let named = [&computer.guid.0, challenge.letters().as_bytes()].concat();
-    let hash = ports.vault.keyed_hash(KeyPurpose::OfflineResponse, &named)?;
+    let hash_input = [&computer.guid.0, challenge.to_compact_string().as_bytes()].concat();
+    let hash = ports.vault.keyed_hash(KeyPurpose::OfflineResponse, &hash_input)?;
     let challenge = ChallengeRef { computer: computer.guid, key, hash };
-    Ok(match state.offline().obstacle(&challenge, ports.now()) {
-        Some(ChallengeRefusal::AlreadyUsed) if kept(ports, &state, asker.run)? == Some(response) => {
+    Ok(match state.offline().refusal_for(&challenge, ports.now()) {
+        Some(ChallengeRefusal::AlreadyUsed)
+            if stored_response(ports, &state, requester.run)? == Some(response) =>
+        {
             Ok(PreparedResponse::Repeated(response))
         }
-        Some(obstacle) => Err(OfflineRefusal::Realm(obstacle)),
+        Some(refusal) => Err(OfflineRefusal::Realm(refusal)),
         None => {
-            let OfflineRequester { subject, run, .. } = *asker;
-            let sealed =
-                ports.vault.seal(KeyPurpose::OfflineResponse, &run.0, response.letters().as_bytes())?;
+            let OfflineRequester { subject, run, .. } = *requester;
+            let sealed = ports.vault.seal(
+                KeyPurpose::OfflineResponse,
+                &run.0,
+                response.to_compact_string().as_bytes(),
+            )?;
             let change = OfflineChange::Answer { challenge, subject, run, response: sealed };
-            let actor = asker.actor.clone();
+            let actor = requester.actor.clone();
             let note = note.to_owned();
             Ok(PreparedResponse::New(Box::new(PendingResponse { response, actor, change, note })))
         }
@@ -203,7 +213,7 @@ async fn calculate(
 }
 
 /// The keys with which the computer made this challenge.
-fn pairing_of(
+fn find_pairing(
     ports: &Ports,
     state: &RealmState,
     computer: &ComputerAccount,
@@ -212,24 +222,31 @@ fn pairing_of(
     let Some(enrolment) = &computer.enrolment else { return Ok(Err(OfflineRefusal::NotEnrolled)) };
     let mut refusal = OfflineRefusal::OtherComputer;
     for keys in &enrolment.keys {
-        let Some(own) = state.offline().key(keys.realm) else {
+        let Some(realm_key) = state.offline().key(keys.realm) else {
             refusal = OfflineRefusal::Realm(ChallengeRefusal::UnknownKey);
             continue;
         };
-        let secret =
-            ports.vault.open(KeyPurpose::OfflineKey, &OfflineKey::context(own.public), &own.secret)?;
+        let secret = ports.vault.open(
+            KeyPurpose::OfflineKey,
+            &OfflineKey::context(realm_key.public),
+            &realm_key.secret,
+        )?;
         let secret = SecretKey::from_bytes(secret.as_slice().try_into().map_err(AppError::internal)?);
-        let pairing = PairingKey::at_realm(Uuid::from_bytes_le(computer.guid.0), &secret, &keys.computer);
-        if let Some(pairing) = pairing.ok().filter(|pairing| pairing.has_made(challenge)) {
-            return Ok(Ok((own.public, pairing)));
+        let pairing = PairingKey::for_realm(Uuid::from_bytes_le(computer.guid.0), &secret, &keys.computer);
+        if let Some(pairing) = pairing.ok().filter(|pairing| pairing.verify_challenge(challenge)) {
+            return Ok(Ok((realm_key.public, pairing)));
         }
     }
     Ok(Err(refusal))
 }
 
 /// The response that a run has got, as long as a computer may take it.
-pub fn kept(ports: &Ports, state: &RealmState, run: KeyedHash) -> Result<Option<ResponseCode>, AppError> {
-    let Some(kept) = state.offline().response_for(run, ports.now()) else { return Ok(None) };
-    let letters = ports.vault.open(KeyPurpose::OfflineResponse, &run.0, &kept.response)?;
-    String::from_utf8_lossy(&letters).parse().map(Some).map_err(AppError::internal)
+pub fn stored_response(
+    ports: &Ports,
+    state: &RealmState,
+    run: KeyedHash,
+) -> Result<Option<ResponseCode>, AppError> {
+    let Some(stored) = state.offline().response_for(run, ports.now()) else { return Ok(None) };
+    let plaintext = ports.vault.open(KeyPurpose::OfflineResponse, &run.0, &stored.response)?;
+    String::from_utf8_lossy(&plaintext).parse().map(Some).map_err(AppError::internal)
 }

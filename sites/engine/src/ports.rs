@@ -11,7 +11,7 @@ use passquorum_domain::ports::history_admin::HistoryAdmin;
 use passquorum_domain::ports::{
     BackupService, BreachList, BundleService, Clock, Consensus, Consistency, DirectoryProvider, Entropy,
     ExtensionRunner, ExternalServices, KeyAdmin, MembershipAdmin, NodeAdmission, UpgradeAdmin, Vault,
-    VaultError, fresh_uuid,
+    VaultError, random_uuid,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -78,7 +78,7 @@ pub struct SiteSettings {
     pub answer_cost: HashCost,
     /// Steps that look a user up or check a secret are answered only at multiples of this time, so that the duration does not reveal
     /// whether the user exists. Zero turns this off.
-    pub answer_grid: Duration,
+    pub response_time_step: Duration,
     /// The first page is for the parts of the Admin site that no other explains.
     pub manual: &'static [ManualPage],
 }
@@ -116,9 +116,9 @@ pub struct ManualPage {
     /// Its Markdown.
     pub text: &'static str,
     /// The paths of the parts of the site that it explains.
-    pub parts: &'static [&'static str],
+    pub site_paths: &'static [&'static str],
     /// Its pictures, by the names of their files.
-    pub pictures: &'static [(&'static str, &'static [u8])],
+    pub images: &'static [(&'static str, &'static [u8])],
 }
 
 impl SiteSettings {
@@ -132,7 +132,7 @@ impl SiteSettings {
             requests_per_source: 512,
             hashing: HashingMode::threads(),
             answer_cost: HashCost::STANDARD,
-            answer_grid: Duration::from_millis(250),
+            response_time_step: Duration::from_millis(250),
             manual: &[],
         }
     }
@@ -146,30 +146,30 @@ impl Ports {
 
     /// Whether the realm has reached this feature level, as far as this node knows.
     #[must_use]
-    pub fn is_at(&self, level: FeatureLevel) -> bool {
-        self.consensus.local().level() >= level
+    pub fn has_level(&self, level: FeatureLevel) -> bool {
+        self.consensus.local_state().level() >= level
     }
 
     /// Commits one action under a fresh request id.
     pub async fn commit(&self, actor: Actor, action: Action) -> Result<CommandEffect, AppError> {
-        self.commit_with(actor, action, None).await
+        self.commit_with_detail(actor, action, None).await
     }
 
     /// Commits one action with a sealed note for the audit record.
-    pub async fn commit_with(
+    pub async fn commit_with_detail(
         &self,
         actor: Actor,
         action: Action,
         detail: Option<Sealed>,
     ) -> Result<CommandEffect, AppError> {
         let at = self.now();
-        let request = RequestId::internal(at, fresh_uuid(&*self.entropy));
+        let request = RequestId::internal(at, random_uuid(&*self.entropy));
         let command = Command { request, at, actor, detail, action };
         Ok(self.consensus.propose(command).await??)
     }
 
     /// The same under a given request id: a repetition changes nothing and gets the same answer.
-    pub async fn commit_as(
+    pub async fn commit_with_id(
         &self,
         request: RequestId,
         actor: Actor,
@@ -184,14 +184,14 @@ impl Ports {
     /// of a lock, which may have ended since.
     pub async fn locked_until(&self, target: AttemptTarget) -> Result<Option<Timestamp>, AppError> {
         let now = self.now();
-        if self.consensus.local().locked_until(target, now).is_none() {
+        if self.consensus.local_state().locked_until(target, now).is_none() {
             return Ok(None);
         }
-        Ok(self.current().await?.locked_until(target, now))
+        Ok(self.current_state().await?.locked_until(target, now))
     }
 
     /// Writes an audit record. `note` (names, addresses) is sealed, so that only nodes with the realm key can read it.
-    pub async fn record(
+    pub async fn record_audit(
         &self,
         actor: Actor,
         event: AuditEvent,
@@ -199,7 +199,7 @@ impl Ports {
         note: &str,
     ) -> Result<(), AppError> {
         let detail = Some(self.seal_detail(note)?);
-        self.commit_with(actor, Action::Record { event, subject }, detail).await.map(drop)
+        self.commit_with_detail(actor, Action::Record { event, subject }, detail).await.map(drop)
     }
 
     /// Seals a note for an audit record. The context of [`KeyPurpose::AuditDetail`] is empty.
@@ -208,20 +208,20 @@ impl Ports {
     }
 
     /// The state, linearizable: for every decision about access.
-    pub async fn current(&self) -> Result<Arc<RealmState>, AppError> {
+    pub async fn current_state(&self) -> Result<Arc<RealmState>, AppError> {
         Ok(self.consensus.read(Consistency::Linearizable).await?)
     }
 
     /// The configuration, linearizable.
     pub async fn current_config(&self) -> Result<Arc<RealmConfig>, AppError> {
-        let state = self.current().await?;
+        let state = self.current_state().await?;
         Ok(state.config().cloned().ok_or(Rejection::NoRealm)?)
     }
 
     /// The configuration as this node knows it: for texts, never for decisions.
     #[must_use]
     pub fn local_config(&self) -> Option<Arc<RealmConfig>> {
-        self.consensus.local().config().cloned()
+        self.consensus.local_state().config().cloned()
     }
 
     /// The organisation's name, for the head of each page.

@@ -19,52 +19,66 @@ use std::time::Duration;
 const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Makes some rows of a report. The caller records who gets them.
-pub async fn table(
+pub async fn build_report(
     ports: &Ports,
     config: &RealmConfig,
     query: &ReportQuery,
     rows: RowRange,
 ) -> Result<ReportData, AppError> {
-    let with_questions = match query.kind {
+    let users_with_questions = match query.kind {
         ReportKind::UserMethods => {
-            tokio::time::timeout(LIST_TIMEOUT, with_questions(ports, config)).await.ok().and_then(Result::ok)
+            tokio::time::timeout(LIST_TIMEOUT, list_users_with_questions(ports, config))
+                .await
+                .ok()
+                .and_then(Result::ok)
         }
         _ => None,
     };
-    let state = ports.consensus.local();
-    let keys = |user| sign_in::counters(ports, user);
+    let state = ports.consensus.local_state();
+    let keys = |user| sign_in::counter_keys(ports, user);
     let sources =
-        ReportSources { history: &*ports.history, sign_in_keys: &keys, state: &state, with_questions };
-    Ok(passquorum_reports::report(sources, config, query, rows).await?)
+        ReportSources { history: &*ports.history, sign_in_keys: &keys, state: &state, users_with_questions };
+    Ok(passquorum_reports::build_report(sources, config, query, rows).await?)
 }
 
 /// Records in the audit that a report was read. `how` is its form and its reader, such as `as csv, by NAME`.
-pub async fn record(ports: &Ports, actor: Actor, query: &ReportQuery, how: &str) -> Result<(), AppError> {
-    let of = query.person.map(|person| format!(" of user {person}")).unwrap_or_default();
-    ports.record(actor, AuditEvent::ReportRead, None, &format!("{query}{of}, {how}")).await.map(drop)
+pub async fn audit_read(
+    ports: &Ports,
+    actor: Actor,
+    query: &ReportQuery,
+    detail: &str,
+) -> Result<(), AppError> {
+    let user_note = query.person.map(|person| format!(" of user {person}")).unwrap_or_default();
+    ports
+        .record_audit(actor, AuditEvent::ReportRead, None, &format!("{query}{user_note}, {detail}"))
+        .await
+        .map(drop)
 }
 
 /// The text for a report that does not fit into a file.
-pub fn too_long() -> String {
+pub fn too_many_rows_message() -> String {
     format!(
         "A file may have {} rows, and this report has more. Choose a shorter period, a policy or an OU.",
-        RowRange::FILE.most
+        RowRange::FILE.limit
     )
 }
 
-async fn with_questions(ports: &Ports, config: &RealmConfig) -> Result<HashSet<KeyedHash>, AppError> {
+async fn list_users_with_questions(
+    ports: &Ports,
+    config: &RealmConfig,
+) -> Result<HashSet<KeyedHash>, AppError> {
     let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
-    let mut found = HashSet::new();
+    let mut subjects = HashSet::new();
     for connection in scopes.map(|scope| scope.connection).collect::<BTreeSet<_>>() {
-        let having = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
-        let mut pages = ports.directories.open(connection).await?.list(&having).await?;
-        while let Some(page) = pages.next().await? {
-            for listed in page {
-                found.insert(users::subject(ports, &listed.user)?);
+        let filter = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
+        let mut pages = ports.directories.open(connection).await?.list_users(&filter).await?;
+        while let Some(page) = pages.next_page().await? {
+            for entry in page {
+                subjects.insert(users::subject(ports, &entry.user)?);
             }
         }
     }
-    Ok(found)
+    Ok(subjects)
 }
 
 #[derive(Clone, Copy, Deserialize)]
@@ -93,7 +107,7 @@ impl FileFormat {
         format!("{}-{}.{}", query.kind.name(), query.period.last, self.extension())
     }
 
-    pub async fn write(self, table: ReportData) -> Result<Vec<u8>, AppError> {
+    pub async fn encode(self, table: ReportData) -> Result<Vec<u8>, AppError> {
         let write = move || match self {
             Self::Csv => Ok(table.to_csv()),
             Self::Xlsx => table.to_xlsx().map_err(AppError::internal),

@@ -23,18 +23,19 @@ mod ticket;
 pub(crate) mod update;
 mod values;
 
-pub use attempt::count_typed;
+pub use attempt::count_attempt;
 use delivered_password::DeliveredPassword;
 pub(crate) use delivery::PasswordDelivery;
-pub use ending::{end, ended, replaced};
-pub(crate) use ending::{finish, finished_by};
-pub use plan::plan;
+pub use ending::{end, ended_error, replaced_error};
+pub(crate) use ending::{find_finished_run, finish};
+pub use plan::plan_steps;
 pub use progress::ProofBasis;
 pub use progress::RunOutcome;
 pub use progress::{ActivityState, NestedDialogue, RunProgress, RunSubject, WorkflowRevision};
 pub use step::{NextStep, StepCompletion, StepResult};
 pub use ticket::{
-    TicketFuture, TicketedChange, TicketedOutcome, aside, ask_first, carry_out, taking_away, under_ticket,
+    TicketFuture, TicketedChange, TicketedOutcome, execute_with_ticket, prepare_change,
+    prepare_email_removal, prepare_pre_execute, remove_email_separately,
 };
 pub use values::RunValues;
 
@@ -76,9 +77,9 @@ pub struct RunContext<'a> {
     pub progress: &'a RunProgress,
     pub origin: VisitorOrigin,
     /// The id of the request on error pages and in the log.
-    pub request: uuid::Uuid,
+    pub request_id: uuid::Uuid,
     browser: Option<BrowserId>,
-    stage: &'a RunConfig,
+    run_config: &'a RunConfig,
     password_owner: OnceCell<PasswordOwner>,
     standing: OnceCell<UserStanding>,
     connected_accounts: OnceCell<Vec<SystemAccount>>,
@@ -91,7 +92,7 @@ pub struct RunConfig {
     /// The workflow's name in other languages.
     pub(crate) names: Translations,
     /// Who gets a mail about the outcome, if the workflow does not leave that to the policy.
-    pub(crate) notices: Option<NoticeRecipients>,
+    pub(crate) recipients: Option<NoticeRecipients>,
     /// The language of the page, if it is known.
     pub(crate) language: Option<Language>,
     pub(crate) user: UserState,
@@ -104,61 +105,67 @@ pub struct RunConfig {
 #[derive(Default)]
 pub(crate) struct UserState {
     /// When their lock ends, if they are locked.
-    locked: Option<Timestamp>,
+    locked_until: Option<Timestamp>,
     /// The same, if an administrator has set the lock.
-    imposed_lock: Option<Timestamp>,
+    admin_locked_until: Option<Timestamp>,
     revocation: Revocation,
 }
 
 impl RunConfig {
     /// Reads it from the linearizable state, for a page in this language. Fails if the run was ended.
-    pub async fn of(app: &App, progress: &RunProgress, language: Option<Language>) -> Result<Self, AppError> {
-        Self::in_state(app, &*app.ports.current().await?, progress, language)
+    pub async fn load(
+        app: &App,
+        progress: &RunProgress,
+        language: Option<Language>,
+    ) -> Result<Self, AppError> {
+        Self::from_state(app, &*app.ports.current_state().await?, progress, language)
     }
 
-    pub(crate) fn in_state(
+    pub(crate) fn from_state(
         app: &App,
         state: &RealmState,
         progress: &RunProgress,
         language: Option<Language>,
     ) -> Result<Self, AppError> {
-        if state.has_ended(progress.session(&app.ports)?) {
-            return Err(ended());
+        if state.is_session_ended(progress.session_id(&app.ports)?) {
+            return Err(ended_error());
         }
         let config = state.config().cloned().ok_or(Rejection::NoRealm)?;
-        let (mut activities, names, notices) = match (began_with(app, state, progress), progress.ending) {
-            (Some(kept), _) => kept,
-            // The page about the outcome needs no activities.
-            (None, Some(_)) => Default::default(),
-            (None, None) => return Err(task_changed()),
-        };
-        if progress.update {
-            activities = update::inserted(activities);
+        let (mut activities, names, recipients) =
+            match (workflow_snapshot(app, state, progress), progress.outcome) {
+                (Some(snapshot), _) => snapshot,
+                // The page about the outcome needs no activities.
+                (None, Some(_)) => Default::default(),
+                (None, None) => return Err(task_changed_error()),
+            };
+        if progress.must_update_questions {
+            activities = update::insert_profile_step(activities);
         }
         let subject = progress.subject.hash();
         let now = app.ports.now();
         let counter = state.counter(AttemptTarget::User(subject));
         let user = UserState {
-            locked: counter.and_then(|counter| counter.locked_at(now)),
-            imposed_lock: counter.and_then(|counter| counter.imposed_lock(now)),
+            locked_until: counter.and_then(|counter| counter.lock_end(now)),
+            admin_locked_until: counter.and_then(|counter| counter.admin_lock_end(now)),
             revocation: state.revocation(subject),
         };
-        let has_set_password = (progress.ending.is_some() && progress.delivered.is_some())
+        let has_set_password = (progress.outcome.is_some() && progress.delivered.is_some())
             || (activities.get(progress.position).is_some_and(proof_basis::sets_password)
-                && state.ticket(progress.ticket(&app.ports, TicketPurpose::Change)?).is_some());
-        let is_earlier_copy = progress.ending.is_none() && state.has_ended(progress.finish_id(&app.ports)?);
+                && state.ticket(progress.ticket_id(&app.ports, TicketPurpose::Change)?).is_some());
+        let is_earlier_copy =
+            progress.outcome.is_none() && state.is_session_ended(progress.finish_id(&app.ports)?);
         if is_earlier_copy && !has_set_password {
-            return Err(ended());
+            return Err(ended_error());
         }
-        Ok(Self { config, activities, names, notices, language, user, has_set_password })
+        Ok(Self { config, activities, names, recipients, language, user, has_set_password })
     }
 
     /// Fails if the user is locked and the present step needs a proof: its page would refuse every answer.
-    pub fn admits(&self, progress: &RunProgress) -> Result<(), AppError> {
-        let proves =
-            !self.has_proved(progress) || self.present(progress).is_some_and(Activity::authenticates);
+    pub fn check_not_locked(&self, progress: &RunProgress) -> Result<(), AppError> {
+        let needs_proof = !self.is_authenticated(progress)
+            || self.current_activity(progress).is_some_and(Activity::authenticates);
         // A challenge or a push notification that was the last attempt may still succeed. Any further attempt is refused.
-        match self.user.locked.filter(|_| proves && progress.within.pending.is_none()) {
+        match self.user.locked_until.filter(|_| needs_proof && progress.activity_state.pending.is_none()) {
             Some(until) => Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) }),
             None => Ok(()),
         }
@@ -170,8 +177,8 @@ impl RunConfig {
     }
 
     /// The workflow's name in a language.
-    pub fn name<'a>(&'a self, progress: &'a RunProgress, language: Option<&Language>) -> &'a str {
-        self.names.of(&progress.name, language)
+    pub fn task_name<'a>(&'a self, progress: &'a RunProgress, language: Option<&Language>) -> &'a str {
+        self.names.localize(&progress.name, language)
     }
 
     /// The realm's present configuration.
@@ -184,61 +191,62 @@ impl RunConfig {
     }
 
     /// The present activity. None at the end of the run.
-    pub fn present(&self, progress: &RunProgress) -> Option<&Activity> {
-        self.activities.get(progress.position).filter(|_| progress.ending.is_none())
+    pub fn current_activity(&self, progress: &RunProgress) -> Option<&Activity> {
+        self.activities.get(progress.position).filter(|_| progress.outcome.is_none())
     }
 
     /// Whether the user has passed a step that proves who they are. The change of a password includes such a proof.
-    pub fn has_proved(&self, progress: &RunProgress) -> bool {
-        let proves =
+    pub fn is_authenticated(&self, progress: &RunProgress) -> bool {
+        let is_proof =
             |activity: &Activity| activity.authenticates() || matches!(activity, Activity::ChangePassword(_));
-        self.before(progress).iter().any(proves)
+        self.earlier_activities(progress).iter().any(is_proof)
     }
 
     /// Whether an earlier step may have changed something. A custom activity counts, since its command may have.
     fn has_acted(&self, progress: &RunProgress) -> bool {
-        let before = self.before(progress).iter().enumerate();
-        before
-            .filter(|(place, _)| !progress.left_out.contains(place))
+        let earlier = self.earlier_activities(progress).iter().enumerate();
+        earlier
+            .filter(|(index, _)| !progress.skipped.contains(index))
             .any(|(_, activity)| activity.needs_proof())
     }
 
-    fn before(&self, progress: &RunProgress) -> &[Activity] {
+    fn earlier_activities(&self, progress: &RunProgress) -> &[Activity] {
         self.activities.get(..progress.position).unwrap_or_default()
     }
 
     /// The progress at the next step with a page, or at the end of the run.
-    pub(crate) fn after(&self, mut progress: RunProgress) -> RunProgress {
-        progress.within = ActivityState::default();
-        progress.position = step_from(&self.activities, progress.position.saturating_add(1));
+    pub(crate) fn advance(&self, mut progress: RunProgress) -> RunProgress {
+        progress.activity_state = ActivityState::default();
+        progress.position = first_step_from(&self.activities, progress.position.saturating_add(1));
         if progress.position >= self.activities.len() {
-            progress.ending = Some(RunOutcome::Done);
+            progress.outcome = Some(RunOutcome::Done);
         }
         progress
     }
 
     /// The progress after a failure. It returns to the first step if the workflow says so and that can help. An accepted passcode is
     /// not requested again, since it can be used only once.
-    pub(crate) fn after_failure(&self, mut progress: RunProgress, failure: &AppError) -> RunProgress {
-        let before = self.before(&progress);
-        let restarts = before.iter().any(|activity| matches!(activity, Activity::RestartOnError(_)));
-        if restarts && !ends_all(failure.code) {
-            let passcode =
-                before.iter().rposition(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)));
-            progress.within = ActivityState::default();
-            progress.left_out.clear();
+    pub(crate) fn progress_after_error(&self, mut progress: RunProgress, error: &AppError) -> RunProgress {
+        let earlier = self.earlier_activities(&progress);
+        let restarts = earlier.iter().any(|activity| matches!(activity, Activity::RestartOnError(_)));
+        if restarts && !prevents_restart(error.code) {
+            let passcode_index = earlier
+                .iter()
+                .rposition(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)));
+            progress.activity_state = ActivityState::default();
+            progress.skipped.clear();
             progress.position =
-                step_from(&self.activities, passcode.map_or(0, |place| place.saturating_add(1)));
+                first_step_from(&self.activities, passcode_index.map_or(0, |index| index.saturating_add(1)));
             // After a new proof it is checked again whether the user must choose new questions.
-            progress.update &= passcode.is_some();
+            progress.must_update_questions &= passcode_index.is_some();
         }
         progress
     }
 
     /// Changes the text of a failure after a step that changed something: the usual text would say that nothing was changed.
-    pub(crate) fn told(&self, progress: &RunProgress, failure: AppError) -> AppError {
-        let says_nothing_was_changed = matches!(
-            failure.code,
+    pub(crate) fn reword_error(&self, progress: &RunProgress, error: AppError) -> AppError {
+        let implies_no_change = matches!(
+            error.code,
             ErrorCode::NoQuorum
                 | ErrorCode::NoVoter
                 | ErrorCode::Busy
@@ -247,22 +255,23 @@ impl RunConfig {
                 | ErrorCode::ForeignValue
                 | ErrorCode::NoBreachList
         );
-        if says_nothing_was_changed && self.has_acted(progress) {
-            failure.saying(text::STEP_NOT_DONE)
+        if implies_no_change && self.has_acted(progress) {
+            error.with_message(text::STEP_NOT_DONE)
         } else {
-            failure
+            error
         }
     }
 }
 
 /// The position of the first activity with a page, from this place on.
-pub fn step_from(activities: &[Activity], place: usize) -> usize {
-    let marks = activities.iter().skip(place).take_while(|a| matches!(a, Activity::RestartOnError(_)));
-    place.saturating_add(marks.count())
+pub fn first_step_from(activities: &[Activity], index: usize) -> usize {
+    let restart_markers =
+        activities.iter().skip(index).take_while(|a| matches!(a, Activity::RestartOnError(_)));
+    index.saturating_add(restart_markers.count())
 }
 
 /// Failures where a restart of the run cannot help: the user is locked, a system does not answer, or the change is in progress already.
-fn ends_all(code: ErrorCode) -> bool {
+fn prevents_restart(code: ErrorCode) -> bool {
     matches!(
         code,
         ErrorCode::Locked
@@ -276,31 +285,36 @@ fn ends_all(code: ErrorCode) -> bool {
     )
 }
 
-pub fn task_changed() -> AppError {
-    AppError::new(ErrorCode::SessionExpired).saying(text::TASK_CHANGED)
+pub fn task_changed_error() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).with_message(text::TASK_CHANGED)
 }
 
 /// The activities, names and notification settings of the workflow when the run started.
 type WorkflowSnapshot = (Vec<Activity>, Translations, Option<NoticeRecipients>);
 
 /// Finds the workflow as it was when the run started. Returns none if that revision is no longer stored.
-fn began_with(app: &App, state: &RealmState, progress: &RunProgress) -> Option<WorkflowSnapshot> {
+fn workflow_snapshot(app: &App, state: &RealmState, progress: &RunProgress) -> Option<WorkflowSnapshot> {
     let WorkflowRevision { revision, workflow } = progress.plan?;
-    let present = state.config().filter(|config| config.revision == revision);
-    let config = present.or_else(|| state.revision(revision).map(|kept| &kept.config))?;
+    let current = state.config().filter(|config| config.revision == revision);
+    let config = current.or_else(|| state.revision(revision).map(|stored| &stored.config))?;
     let policy = config.policy(progress.policy)?;
     if progress.link.is_some() {
-        return Some((after_link::steps(config, policy, app.ports.now()), Translations::default(), None));
+        return Some((
+            after_link::plan_steps(config, policy, app.ports.now()),
+            Translations::default(),
+            None,
+        ));
     }
-    let workflow = policy.workflows.iter().find(|kept| kept.id == workflow)?;
-    let activities = after_passcode::steps(config, policy, workflow, state.level(), app.ports.now());
+    let workflow = policy.workflows.iter().find(|stored| stored.id == workflow)?;
+    let activities =
+        after_passcode::plan_after_passcode(config, policy, workflow, state.level(), app.ports.now());
     Some((activities, workflow.names.clone(), workflow.notices))
 }
 
 impl<'a> RunContext<'a> {
     pub(crate) fn new(
         app: &'a App,
-        stage: &'a RunConfig,
+        run_config: &'a RunConfig,
         progress: &'a RunProgress,
         visitor: &Visitor,
     ) -> Self {
@@ -308,9 +322,9 @@ impl<'a> RunContext<'a> {
             app,
             progress,
             origin: visitor.origin(),
-            request: visitor.request(),
-            browser: visitor.own_browser(),
-            stage,
+            request_id: visitor.request_id(),
+            browser: visitor.unique_browser(),
+            run_config,
             password_owner: OnceCell::new(),
             standing: OnceCell::new(),
             connected_accounts: OnceCell::new(),
@@ -319,12 +333,12 @@ impl<'a> RunContext<'a> {
 
     /// The present activity. None at the end of the run.
     pub fn activity(&self) -> Option<&Activity> {
-        self.stage.present(self.progress)
+        self.run_config.current_activity(self.progress)
     }
 
     /// The present version of the policy that serves the user.
     pub fn policy(&self) -> Result<&ManagementPolicy, AppError> {
-        self.stage.config.policy(self.progress.policy).ok_or_else(task_changed)
+        self.run_config.config.policy(self.progress.policy).ok_or_else(task_changed_error)
     }
 
     /// The user, if the typed name belongs to one.
@@ -336,7 +350,7 @@ impl<'a> RunContext<'a> {
     }
 
     /// The user, for an action: only a known user can have passed the activities before it.
-    pub fn known_user(&self) -> Result<&UserRef, AppError> {
+    pub fn require_user(&self) -> Result<&UserRef, AppError> {
         self.user().ok_or_else(|| AppError::new(ErrorCode::SessionExpired))
     }
 
@@ -346,56 +360,57 @@ impl<'a> RunContext<'a> {
     }
 
     /// The number of earlier steps that ask security questions.
-    pub fn earlier_questions(&self) -> usize {
-        let before = self.stage.before(self.progress);
-        before.iter().filter(|activity| activity.asked_questions().is_some()).count()
+    pub fn earlier_question_steps(&self) -> usize {
+        let earlier = self.run_config.earlier_activities(self.progress);
+        earlier.iter().filter(|activity| activity.question_settings().is_some()).count()
     }
 
     /// The realm's present configuration.
     pub fn config(&self) -> &RealmConfig {
-        &self.stage.config
+        &self.run_config.config
     }
 
     /// The language of the page, if it is known.
     pub fn language(&self) -> Option<&Language> {
-        self.stage.language()
+        self.run_config.language()
     }
 
     /// The task's name in a language.
     pub fn task_name(&self, language: Option<&Language>) -> &str {
-        self.stage.name(self.progress, language)
+        self.run_config.task_name(self.progress, language)
     }
 
     /// Whether the user has passed a step that proves who they are.
-    pub fn has_proved(&self) -> bool {
-        self.stage.has_proved(self.progress)
+    pub fn is_authenticated(&self) -> bool {
+        self.run_config.is_authenticated(self.progress)
     }
 
     /// Whether an earlier step has accepted a passcode, or a link for a first password.
     pub(crate) fn has_passcode(&self) -> bool {
-        let before = self.stage.before(self.progress);
-        before.iter().any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)))
+        let earlier = self.run_config.earlier_activities(self.progress);
+        earlier.iter().any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)))
     }
 
     pub(crate) async fn factor_status(&self, state: &RealmState) -> Result<FactorStatus, AppError> {
-        let owner = self.claim(&"").owner();
+        let owner = self.identity_claim(&"").owner();
         FactorStatus::read(owner, state, &self.config().general.factors, self.policy()?, &[]).await
     }
 
     /// Whether the user may change their methods now, or what they have to show first.
-    pub(crate) async fn clearance(&self) -> Result<GuardDecision, AppError> {
-        self.ask_guard(self.has_passcode()).await
+    pub(crate) async fn authorize_method_change(&self) -> Result<GuardDecision, AppError> {
+        self.check_guard(self.has_passcode()).await
     }
 
     /// The same for the step that has just accepted a passcode.
-    pub(crate) async fn clearance_by_passcode(&self) -> Result<GuardDecision, AppError> {
-        self.ask_guard(matches!(self.activity(), Some(Activity::AuthenticateWithPasscode(_)))).await
+    pub(crate) async fn authorize_by_passcode(&self) -> Result<GuardDecision, AppError> {
+        self.check_guard(matches!(self.activity(), Some(Activity::AuthenticateWithPasscode(_)))).await
     }
 
-    async fn ask_guard(&self, has_passcode: bool) -> Result<GuardDecision, AppError> {
-        let run = self.progress.session(&self.app.ports)?;
+    async fn check_guard(&self, has_passcode: bool) -> Result<GuardDecision, AppError> {
+        let run = self.progress.session_id(&self.app.ports)?;
         let strength = self.progress.strength();
-        let claim = IdentityClaim { is_stranger: self.is_stranger() && !has_passcode, ..self.claim(&"") };
+        let claim =
+            IdentityClaim { is_unverified: self.is_anonymous() && !has_passcode, ..self.identity_claim(&"") };
         guard::check(
             &claim,
             self.policy()?,
@@ -406,8 +421,8 @@ impl<'a> RunContext<'a> {
     }
 
     /// Whether the visitor has passed no method so far, not even one of several that a step needs.
-    pub fn is_stranger(&self) -> bool {
-        !self.has_proved() && self.progress.within.passed == 0
+    pub fn is_anonymous(&self) -> bool {
+        !self.is_authenticated() && self.progress.activity_state.passed_methods == 0
     }
 
     /// The texts in the language of the page.
@@ -416,29 +431,29 @@ impl<'a> RunContext<'a> {
     }
 
     /// The user's claim at this step, for a dialogue about the method or credential that `about` names.
-    pub fn claim(&self, about: &dyn std::fmt::Display) -> IdentityClaim<'_> {
-        let RunProgress { run, position, tickets, within, .. } = self.progress;
+    pub fn identity_claim(&self, method: &dyn std::fmt::Display) -> IdentityClaim<'_> {
+        let RunProgress { run, position, tickets_used, activity_state, .. } = self.progress;
         IdentityClaim {
             app: self.app,
             config: self.config(),
             user: self.user(),
             subject: self.subject(),
-            is_stranger: self.is_stranger(),
-            session: format!("run {run} at {position} {tickets} {:?}", within.method),
+            is_unverified: self.is_anonymous(),
+            session: format!("run {run} at {position} {tickets_used} {:?}", activity_state.method),
             expires: self.progress.expires,
-            position: DialogueState { tries: within.tries, pending: within.pending },
+            position: DialogueState { tries: activity_state.tries, pending: activity_state.pending },
             claimant: self.claimant(),
             operator: None,
             origin: self.origin,
-            request: self.request,
-            note: format!("{}: {about}", self.note()),
+            request: self.request_id,
+            note: format!("{}: {method}", self.audit_note()),
             texts: self.texts(),
         }
     }
 
     /// The note for the audit: the typed name and the origin.
-    pub fn note(&self) -> String {
-        format!("{:?} from {}", self.progress.typed, self.origin)
+    pub fn audit_note(&self) -> String {
+        format!("{:?} from {}", self.progress.login_name, self.origin)
     }
 
     /// Fails if the policy allows no reset without an email to the user, and they would get none.
@@ -447,23 +462,29 @@ impl<'a> RunContext<'a> {
         if !policy.safeguards.require_notification {
             return Ok(());
         }
-        let record = self.account().await?;
-        notify::required(self.config(), policy, self.stage.notices.unwrap_or(policy.notices), &record)
+        let record = self.read_account().await?;
+        notify::ensure_notifiable(
+            self.config(),
+            policy,
+            self.run_config.recipients.unwrap_or(policy.notices),
+            &record,
+        )
     }
 
     /// Prepares the mails about the outcome of an action.
-    fn notice(&self, action: TicketKind) -> Option<TaskNotification> {
+    fn prepare_notification(&self, action: TicketKind) -> Option<TaskNotification> {
         let progress = self.progress;
-        let policy = self.stage.config.policy(progress.policy)?;
+        let policy = self.run_config.config.policy(progress.policy)?;
         let task = NotifiedTask {
             policy,
-            notices: self.stage.notices.unwrap_or(policy.notices),
+            notices: self.run_config.recipients.unwrap_or(policy.notices),
             action,
             kind: progress.kind,
             name: self.task_name(progress.language.as_ref()),
             language: progress.language.as_ref(),
         };
-        let notice = TaskNotification::of(&self.stage.config, self.user()?, self.subject(), &task)?;
-        Some(notice.about(self.password_owner.get().map(|owner| owner.record.clone())))
+        let notification =
+            TaskNotification::for_user_task(&self.run_config.config, self.user()?, self.subject(), &task)?;
+        Some(notification.with_record(self.password_owner.get().map(|owner| owner.record.clone())))
     }
 }

@@ -59,7 +59,7 @@ pub trait SelfService: Send + Sync {
     async fn submit_step(
         &self,
         visitor: &Visitor,
-        only: Option<WorkflowKind>,
+        only_task: Option<WorkflowKind>,
         run: SealedRun,
         form: FormData,
     ) -> Result<SubmitResponse, AppError>;
@@ -79,10 +79,10 @@ pub enum SubmitResponse {
         run: SealedRun,
         problems: FieldErrors,
         /// The same step again, or why it cannot be shown.
-        shown: Result<Box<CurrentStep>, AppError>,
+        step: Result<Box<CurrentStep>, AppError>,
     },
     /// The step failed. The browser must store the run, which has changed.
-    Failed { run: SealedRun, failure: AppError },
+    Failed { run: SealedRun, error: AppError },
 }
 
 /// A call of [`SelfService`] on the [`wire`]. The binary format counts the variants, so their order must not change.
@@ -123,7 +123,7 @@ pub enum SelfServiceRequest {
 impl SelfServiceRequest {
     /// Whether a repetition changes nothing more.
     #[must_use]
-    pub fn is_repeatable(&self) -> bool {
+    pub fn is_idempotent(&self) -> bool {
         matches!(self, Self::Enter | Self::ShowIn { .. } | Self::End { .. })
     }
 }
@@ -150,12 +150,14 @@ pub enum SelfServiceResponse {
         run: SealedRun,
         problems: FieldErrors,
         /// The same step again, or why it cannot be shown.
-        shown: Result<Box<CurrentStep>, AppError>,
+        #[serde(rename = "shown")]
+        step: Result<Box<CurrentStep>, AppError>,
     },
     /// The step failed. The browser must store the run, which has changed.
     Failed {
         run: SealedRun,
-        failure: AppError,
+        #[serde(rename = "failure")]
+        error: AppError,
     },
     Searched(SearchResponse),
     Ended,
@@ -205,44 +207,45 @@ pub struct RunSummary {
     pub activities: Vec<Activity>,
     pub position: usize,
     /// The typed user name, or the display name if pages may show it.
-    pub typed: String,
+    #[serde(rename = "typed")]
+    pub user_name: String,
     /// The id of the step in its form.
     pub marker: String,
 }
 
 impl RunSummary {
-    pub fn of(progress: &RunProgress, stage: &RunConfig, typed: String) -> Self {
+    pub fn new(progress: &RunProgress, run_config: &RunConfig, user_name: String) -> Self {
         Self {
-            name: stage.name(progress, stage.language()).to_owned(),
+            name: run_config.task_name(progress, run_config.language()).to_owned(),
             kind: progress.kind,
             activities: (0..)
-                .zip(stage.activities())
-                .map(|(place, activity)| {
-                    if progress.left_out.contains(&place) {
+                .zip(run_config.activities())
+                .map(|(index, activity)| {
+                    if progress.skipped.contains(&index) {
                         // Pages skip this activity, since it has no page.
                         Activity::RestartOnError(RestartOnError {})
                     } else {
-                        in_short(activity)
+                        strip_details(activity)
                     }
                 })
                 .collect(),
             position: progress.position,
-            typed,
-            marker: progress.marker(),
+            user_name,
+            marker: progress.step_marker(),
         }
     }
 }
 
 /// An activity without the details that only its own page needs.
-fn in_short(activity: &Activity) -> Activity {
+fn strip_details(activity: &Activity) -> Activity {
     match activity {
         Activity::AcceptAgreement(_) => Activity::AcceptAgreement(AcceptAgreement::new(String::new())),
         // Scripts and commands must not reach the perimeter.
         Activity::Custom(_) => Activity::Custom(Box::default()),
         other => {
             let mut other = other.clone();
-            if let Some(around) = other.place_around() {
-                *around = None;
+            if let Some(hooks) = other.hooks_mut() {
+                *hooks = None;
             }
             other
         }

@@ -11,7 +11,7 @@ pub mod standing;
 pub use identity::subject;
 
 pub(crate) use decoy_user::DecoyUser;
-pub use decoy_user::nobody;
+pub use decoy_user::decoy_subject;
 
 use crate::error::AppError;
 use crate::locale::text;
@@ -61,7 +61,7 @@ impl DirectoryMatches {
         let first = matches.next()?;
         // A node without the realm key fails at the next use of the subject, before any change.
         let claimed_groups = subject(ports, &first.record.user)
-            .map(|subject| ports.consensus.local().claimed_groups(subject, ports.now()).to_vec())
+            .map(|subject| ports.consensus.local_state().claimed_groups(subject, ports.now()).to_vec())
             .unwrap_or_default();
         Some(Self { first, others: matches.collect(), claimed_groups })
     }
@@ -72,10 +72,10 @@ impl DirectoryMatches {
 
     /// Whether it is the access account of one of the realm's connections.
     pub fn is_access_account(&self, config: &RealmConfig) -> bool {
-        let is_one = |matched: &DirectoryMatch| {
-            config.connections.iter().any(|connection| connection.signs_in_as(&matched.record))
+        let is_access_account = |matched: &DirectoryMatch| {
+            config.connections.iter().any(|connection| connection.is_access_account(&matched.record))
         };
-        self.iter().any(is_one)
+        self.iter().any(is_access_account)
     }
 
     pub fn user(&self) -> &UserRef {
@@ -89,7 +89,7 @@ pub async fn find(
     config: &RealmConfig,
     name: &LoginName,
 ) -> Result<UserMatch, DirectoryError> {
-    find_in(ports, config, name, None, &used_connections(config)).await
+    find_in_connections(ports, config, name, None, &used_connections(config)).await
 }
 
 /// The same for a name that a visitor typed, preferably at the domain controller that their computer uses.
@@ -97,9 +97,9 @@ pub async fn find_near(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
-    near: Option<&ClientController>,
+    client_dc: Option<&ClientController>,
 ) -> Result<UserMatch, DirectoryError> {
-    find_typed(ports, config, name, near, &used_connections(config)).await
+    find_ignoring_blanks(ports, config, name, client_dc, &used_connections(config)).await
 }
 
 /// The same for the sign-in of staff, which needs no domain without a role.
@@ -108,25 +108,25 @@ pub async fn find_staff(
     config: &RealmConfig,
     name: &LoginName,
 ) -> Result<UserMatch, AppError> {
-    let found = find_typed(ports, config, name, None, &staff_connections(config).collect()).await;
-    found.map_err(|error| cannot_ask(error, config, name))
+    let found = find_ignoring_blanks(ports, config, name, None, &staff_connections(config).collect()).await;
+    found.map_err(|error| lookup_error(error, config, name))
 }
 
 /// Ignores extra blanks whether the directory does or not, as [`DecoyUser`] does. An account that really has them is still found.
-async fn find_typed(
+async fn find_ignoring_blanks(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
-    near: Option<&ClientController>,
+    client_dc: Option<&ClientController>,
     used: &BTreeSet<ConnectionId>,
 ) -> Result<UserMatch, DirectoryError> {
-    let exact = find_in(ports, config, name, near, used).await?;
+    let exact = find_in_connections(ports, config, name, client_dc, used).await?;
     let normalized = name.normalize_blanks();
     if normalized == *name {
         return Ok(exact);
     }
     // Also after a match, so that the time does not show who exists.
-    let fallback = find_in(ports, config, &normalized, near, used).await?;
+    let fallback = find_in_connections(ports, config, &normalized, client_dc, used).await?;
     Ok(if matches!(exact, UserMatch::NotFound) { fallback } else { exact })
 }
 
@@ -143,15 +143,15 @@ fn staff_connections(config: &RealmConfig) -> impl Iterator<Item = ConnectionId>
 /// If the name contains one of several connections to the same domain, all of them are searched: a user must not choose their policy by
 /// what they type. A domain that fails is passed over if nothing that is `used` can depend on it, or if the name is a principal name of
 /// another domain. Neither depends on whether the name exists.
-async fn find_in(
+async fn find_in_connections(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
-    near: Option<&ClientController>,
+    client_dc: Option<&ClientController>,
     used: &BTreeSet<ConnectionId>,
 ) -> Result<UserMatch, DirectoryError> {
     let named: Vec<_> = match name.domain() {
-        Some(domain) => config.connections_called(domain),
+        Some(domain) => config.resolve_domain(domain),
         None => config.user_connections().collect(),
     };
     let is_named = |connection: &DomainConnection| named.iter().any(|one| one.id == connection.id);
@@ -163,33 +163,33 @@ async fn find_in(
     let is_home = |connection: &&DomainConnection| {
         suffix
             .zip(connection.dns_domain())
-            .is_some_and(|((_, suffix), own)| suffix.eq_ignore_ascii_case(&own))
+            .is_some_and(|((_, suffix), value)| suffix.eq_ignore_ascii_case(&value))
     };
     let home: Vec<_> = config.user_connections().filter(is_home).collect();
-    let meant = config.user_connections().filter(|connection| overlaps(connection, &named));
-    let asked = meant.map(|connection| {
+    let candidates = config.user_connections().filter(|connection| overlaps(connection, &named));
+    let lookups = candidates.map(|connection| {
         let is_unused = !in_use.is_empty() && !overlaps(connection, &in_use) && !overlaps(connection, &home);
         let is_foreign = !home.is_empty() && !overlaps(connection, &home);
-        let ask = async move {
+        let lookup = async move {
             let directory = ports.directories.open(connection.id).await?;
-            let answer = match near {
-                Some(near) => directory.find_near(name, near).await?,
-                None => directory.find(name).await?,
+            let response = match client_dc {
+                Some(client_dc) => directory.find_user_near(name, client_dc).await?,
+                None => directory.find_user(name).await?,
             };
-            Ok::<_, DirectoryError>((is_named(connection), answer, directory))
+            Ok::<_, DirectoryError>((is_named(connection), response, directory))
         };
         async move {
             if !is_unused && !is_foreign {
-                return ask.await.map(Ok);
+                return lookup.await.map(Ok);
             }
-            let answer = timeout(OPTIONAL_DOMAIN_TIMEOUT, ask).await.ok().and_then(Result::ok);
-            Ok(answer.ok_or(is_unused))
+            let response = timeout(OPTIONAL_DOMAIN_TIMEOUT, lookup).await.ok().and_then(Result::ok);
+            Ok(response.ok_or(is_unused))
         }
     });
     let mut found = Vec::new();
     let mut lacks_used_domain = false;
-    for answer in try_join_all(asked).await? {
-        match answer {
+    for response in try_join_all(lookups).await? {
+        match response {
             Ok((is_named, UserLookup::One(record), directory)) => {
                 found.push((is_named, DirectoryMatch { record, directory }))
             }
@@ -202,20 +202,29 @@ async fn find_in(
         |(_, matched): &(bool, DirectoryMatch)| implicit_upn(&matched.record.account, &matched.record.dn);
     if lacks_used_domain {
         // An email address gives way to the same principal name, which the missing domain may have.
-        let typed = name.to_string().to_lowercase();
+        let lowercase_name = name.to_string().to_lowercase();
         found.retain(|one| {
-            one.1.record.upn.iter().cloned().chain(implicit(one)).any(|own| own.to_lowercase() == typed)
+            one.1
+                .record
+                .upn
+                .iter()
+                .cloned()
+                .chain(implicit(one))
+                .any(|value| value.to_lowercase() == lowercase_name)
         });
     }
-    let found =
-        name.owners(found, |(_, matched): &(bool, DirectoryMatch)| matched.record.upn.as_deref(), implicit);
+    let found = name.best_matches(
+        found,
+        |(_, matched): &(bool, DirectoryMatch)| matched.record.upn.as_deref(),
+        implicit,
+    );
     let result = single_user(ports, config, found);
     if let UserMatch::One(matches) = &result {
-        if identity::has_twin(ports, config, &matches.first.record).await {
+        if identity::has_duplicate_id(ports, config, &matches.first.record).await {
             return Ok(UserMatch::Ambiguous);
         }
     } else if let Some(connection) = home.first().or(in_use.first()).or(named.first()) {
-        identity::search_decoy_twin(ports, config, connection).await;
+        identity::simulate_duplicate_search(ports, config, connection).await;
     }
     Ok(result)
 }
@@ -223,9 +232,9 @@ async fn find_in(
 /// Each match comes with whether the name means its connection.
 fn single_user(ports: &Ports, config: &RealmConfig, found: Vec<(bool, DirectoryMatch)>) -> UserMatch {
     let id_of = |matched: &DirectoryMatch| config.user_id(&matched.record.user);
-    let mut meant = found.iter().filter(|(is_named, _)| *is_named).map(|(_, matched)| id_of(matched));
-    let Some(id) = meant.next() else { return UserMatch::NotFound };
-    if meant.any(|other| other != id) {
+    let mut candidates = found.iter().filter(|(is_named, _)| *is_named).map(|(_, matched)| id_of(matched));
+    let Some(id) = candidates.next() else { return UserMatch::NotFound };
+    if candidates.any(|other| other != id) {
         return UserMatch::Ambiguous;
     }
     let matches = found.into_iter().map(|(_, matched)| matched).filter(|matched| id_of(matched) == id);
@@ -233,37 +242,39 @@ fn single_user(ports: &Ports, config: &RealmConfig, found: Vec<(bool, DirectoryM
 }
 
 /// Finds a known user of one connection through every connection that may show the same object.
-pub async fn matches_of(
+pub async fn find_by_ref(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
 ) -> Result<Option<DirectoryMatches>, DirectoryError> {
-    matches_with(ports, config, user, None).await
+    find_by_ref_cached(ports, config, user, None).await
 }
 
 /// The same. A `known` record, which this request has just read, is not read again.
-pub(crate) async fn matches_with(
+pub(crate) async fn find_by_ref_cached(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
-    known: Option<&UserRecord>,
+    cached: Option<&UserRecord>,
 ) -> Result<Option<DirectoryMatches>, DirectoryError> {
-    let own = config.connection(user.connection);
+    let user_connection = config.connection(user.connection);
     let may_show = |connection: &&DomainConnection| {
-        own.is_some_and(|own| own.id == connection.id || own.may_share_users(connection))
+        user_connection.is_some_and(|user_connection| {
+            user_connection.id == connection.id || user_connection.may_share_users(connection)
+        })
     };
-    let asked = config.user_connections().filter(may_show).map(|connection| async move {
+    let lookups = config.user_connections().filter(may_show).map(|connection| async move {
         let directory = match ports.directories.open(connection.id).await {
             // The connection is new, and this node does not know it yet.
             Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(None),
             opened => opened?,
         };
-        let record = match known.filter(|_| user.connection == connection.id) {
+        let record = match cached.filter(|_| user.connection == connection.id) {
             Some(record) => Ok(record.clone()),
-            None => directory.read(&UserRef { connection: connection.id, ..user.clone() }).await,
+            None => directory.read_user(&UserRef { connection: connection.id, ..user.clone() }).await,
         };
         match record {
-            Ok(record) if is_looked_for(&record, connection) => {
+            Ok(record) if is_in_search_base(&record, connection) => {
                 Ok(Some(DirectoryMatch { record: Box::new(record), directory }))
             }
             Ok(_) => Ok(None),
@@ -271,10 +282,10 @@ pub(crate) async fn matches_with(
             Err(error) => Err(error),
         }
     });
-    let found = try_join_all(asked).await?;
+    let found = try_join_all(lookups).await?;
     let Some(matches) = DirectoryMatches::new(ports, found.into_iter().flatten()) else { return Ok(None) };
     // Not `None`, which callers take for an account that is gone and needs no protection.
-    if identity::has_twin(ports, config, &matches.first.record).await {
+    if identity::has_duplicate_id(ports, config, &matches.first.record).await {
         return Err(DirectoryError {
             dc: matches.user().dc.clone(),
             operation: "compare ids across directories",
@@ -287,7 +298,7 @@ pub(crate) async fn matches_with(
 }
 
 /// Whether a search by name through this connection would find the user. Reading by identity also finds objects outside its base.
-fn is_looked_for(record: &UserRecord, connection: &DomainConnection) -> bool {
+fn is_in_search_base(record: &UserRecord, connection: &DomainConnection) -> bool {
     match &connection.endpoint {
         DirectoryEndpoint::Ldaps(ldaps) => record.dn.is_within(&ldaps.base),
         DirectoryEndpoint::Embedded => true,
@@ -295,37 +306,37 @@ fn is_looked_for(record: &UserRecord, connection: &DomainConnection) -> bool {
 }
 
 /// The failure for a visitor when a domain does not answer. If they typed no domain, the text asks for it: they may belong to another one.
-pub fn cannot_ask(error: DirectoryError, config: &RealmConfig, name: &LoginName) -> AppError {
-    let failure = AppError::from(error);
-    if failure.code == ErrorCode::DirectoryUnreachable
+pub fn lookup_error(error: DirectoryError, config: &RealmConfig, name: &LoginName) -> AppError {
+    let error = AppError::from(error);
+    if error.code == ErrorCode::DirectoryUnreachable
         && name.domain().is_none()
         && config.user_connections().count() > 1
     {
-        return failure.saying(text::DOMAIN_REQUIRED);
+        return error.with_message(text::DOMAIN_REQUIRED);
     }
-    failure
+    error
 }
 
 /// Returns the first policy that serves a user through any connection, and that connection's view of them.
-pub async fn serving<'c, 'w>(
+pub async fn find_serving_policy<'c, 'w>(
     config: &'c RealmConfig,
     matches: &'w DirectoryMatches,
 ) -> Result<Option<(&'c ManagementPolicy, &'w DirectoryMatch)>, DirectoryError> {
-    let serving = standing::assess(config, matches).await?.serving()?;
+    let serving = standing::assess(config, matches).await?.serving_policy()?;
     Ok(serving.map(|serving| (serving.policy, serving.matched)))
 }
 
 /// Returns the first policy that serves a user or may serve them. For decisions where a guess is better than none.
-pub async fn likely<'c>(
+pub async fn find_likely_policy<'c>(
     config: &'c RealmConfig,
     matches: &DirectoryMatches,
 ) -> Result<Option<&'c ManagementPolicy>, DirectoryError> {
     let mut decisions = standing::assess(config, matches).await?.decisions;
     decisions
         .retain(|decision| !matches!(decision.scope, ScopeDecision::Denied(_) | ScopeDecision::NotNamed));
-    Ok(decisions.iter().min_by_key(|decision| decision.skipped.is_some()).map(|decision| decision.policy))
+    Ok(decisions.iter().min_by_key(|decision| decision.skip_reason.is_some()).map(|decision| decision.policy))
 }
 
-pub(crate) fn once_each<'n>(names: impl Iterator<Item = &'n DistinguishedName>) -> Vec<DistinguishedName> {
+pub(crate) fn unique_names<'n>(names: impl Iterator<Item = &'n DistinguishedName>) -> Vec<DistinguishedName> {
     names.collect::<BTreeSet<_>>().into_iter().cloned().collect()
 }

@@ -11,7 +11,7 @@ pub use form::FormData;
 use crate::error::AppError;
 use crate::ports::Ports;
 use origin::{Intermediary, VisitorOrigin};
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;
 use serde::{Deserialize, Serialize};
@@ -27,7 +27,7 @@ pub struct Visitor {
     source: IpAddr,
     /// Who reported the address. This is never sent: the receiving node takes it from the sender's certificate or API token.
     #[serde(skip)]
-    by_way_of: Option<Intermediary>,
+    via: Option<Intermediary>,
     /// Whether the visitor talks to a program. This is never sent either.
     #[serde(skip)]
     is_program: bool,
@@ -36,27 +36,27 @@ pub struct Visitor {
 impl Visitor {
     /// A visitor with a browser.
     pub fn new(request: Uuid, browser: BrowserId, origin: VisitorOrigin) -> Self {
-        Self { request, browser, source: origin.address, by_way_of: origin.by_way_of, is_program: false }
+        Self { request, browser, source: origin.address, via: origin.via, is_program: false }
     }
 
     /// A visitor who talks to a program with an API token. Only the same program can continue a run that they start.
-    pub fn of_program(ports: &Ports, caller: &Actor, source: IpAddr) -> Result<Self, AppError> {
-        let (browser, by_way_of) = match caller {
-            Actor::ApiToken(id) => (BrowserId::of_program(ports, id.0)?, Some(Intermediary::Program(*id))),
-            _ => (BrowserId::of_program(ports, Uuid::nil())?, None),
+    pub fn for_program(ports: &Ports, caller: &Actor, source: IpAddr) -> Result<Self, AppError> {
+        let (browser, via) = match caller {
+            Actor::ApiToken(id) => (BrowserId::for_program(ports, id.0)?, Some(Intermediary::Program(*id))),
+            _ => (BrowserId::for_program(ports, Uuid::nil())?, None),
         };
-        Ok(Self { request: fresh_uuid(&*ports.entropy), browser, source, by_way_of, is_program: true })
+        Ok(Self { request: random_uuid(&*ports.entropy), browser, source, via, is_program: true })
     }
 
     /// The same visitor, reported by another node.
     #[must_use]
-    pub fn told_by(self, node: NodeId) -> Self {
-        Self { by_way_of: Some(Intermediary::Node(node)), ..self }
+    pub fn via_node(self, node: NodeId) -> Self {
+        Self { via: Some(Intermediary::Node(node)), ..self }
     }
 
     /// The id of the request.
     #[must_use]
-    pub fn request(&self) -> Uuid {
+    pub fn request_id(&self) -> Uuid {
         self.request
     }
 
@@ -76,11 +76,11 @@ impl Visitor {
     }
 
     /// The browser, unless it stands for all visitors of a program.
-    pub fn own_browser(&self) -> Option<BrowserId> {
+    pub fn unique_browser(&self) -> Option<BrowserId> {
         (!self.is_program).then_some(self.browser)
     }
 
     pub fn origin(&self) -> VisitorOrigin {
-        VisitorOrigin { address: self.source, by_way_of: self.by_way_of }
+        VisitorOrigin { address: self.source, via: self.via }
     }
 }

@@ -22,10 +22,10 @@ pub fn passkeys(data: &[u8]) {
     let client = json!({ "type": "webauthn.create", "challenge": "AA", "origin": origin }).to_string();
     let client = URL_SAFE_NO_PAD.encode(client);
     let object = URL_SAFE_NO_PAD.encode(data);
-    let around =
+    let credential =
         json!({ "id": "aWQ", "response": { "clientDataJSON": client, "attestationObject": object } });
     let text = String::from_utf8_lossy(data);
-    for response in [&around.to_string(), &*text] {
+    for response in [&credential.to_string(), &*text] {
         let Ok((passkey, _)) = party.register(&[0], response) else { continue };
         let stored = serde_json::to_vec(&passkey).expect("a passkey is JSON");
         assert_eq!(serde_json::from_slice(&stored).ok().as_ref(), Some(&passkey));
@@ -39,15 +39,16 @@ pub fn service_answers(data: &[u8]) {
     let secret = b"unknown to the fuzzer".to_vec().into();
     let password = "pin".to_owned().into();
     let address = "radius.example:1812".parse().expect("an address");
-    let server = RadiusEndpoint { address, secret, timeout: Span(0), accept_unsigned: true, pushes: false };
-    let question =
+    let server =
+        RadiusEndpoint { address, secret, timeout: Span(0), accept_unsigned: true, sends_push: false };
+    let radius_request =
         RadiusRequest { user: "alice".into(), password, nas_identifier: "nas".into(), state: None };
-    let request = AccessRequest::new(&question, &server.secret, [0; 17]).expect("the question fits");
-    assert!(request.read(data, &server).is_err());
+    let request = AccessRequest::new(&radius_request, &server.secret, [0; 17]).expect("the question fits");
+    assert!(request.parse_response(data, &server).is_err());
     if let Some((head, body)) = data.get(..4).zip(data.get(20..)) {
         let digest = Md5::digest([head, &[0; 16], body, &server.secret].concat());
-        if let Ok(answer) = request.read(&[head, &digest, body].concat(), &server) {
-            assert!(!answer.message.contains(char::is_control));
+        if let Ok(response) = request.parse_response(&[head, &digest, body].concat(), &server) {
+            assert!(!response.message.contains(char::is_control));
         }
     }
     kerberos::fuzzing::ticket(data);
@@ -64,11 +65,11 @@ pub fn service_answers(data: &[u8]) {
     if let Some((keys, token)) = text.split_once('\n')
         && let Ok(keys) = serde_json::from_str::<JwkSet>(keys)
     {
-        drop(keys.open(token));
+        drop(keys.verify_token(token));
     }
     if let Ok(number) = PhoneNumber::parse(&text, Some(49)) {
-        let again = PhoneNumber::parse(&number.canonical(), None).expect("a number reads back");
-        assert_eq!(again.canonical(), number.canonical());
+        let reparsed = PhoneNumber::parse(&number.canonical(), None).expect("a number reads back");
+        assert_eq!(reparsed.canonical(), number.canonical());
     }
 }
 
@@ -89,7 +90,7 @@ mod tests {
 
     #[test]
     fn every_input_of_service_answers_passes() {
-        let sent = "20260921141320Z";
+        let sent_at = "20260921141320Z";
         let service_realm = "CORP.EXAMPLE";
         let realm = "CORP.EXAMPLE";
         let user = "alice";
@@ -103,15 +104,15 @@ mod tests {
             user,
             rids: &[1104],
             is_pac_forged: false,
-            start: sent,
-            end: sent,
+            start: sent_at,
+            end: sent_at,
             sender: user,
-            sent,
+            sent_at,
         };
         let challenge = [&[11, 0, 0, 30][..], &[0; 16], &[18, 7], b"a\ncod", &[24, 3, 1]].concat();
         let seeds = vec![
             ("ticket-with-pac", request.ticket_content(&[7; 32], &[8; 32]).unwrap()),
-            ("claims", openid::fuzzing::right_claims()),
+            ("claims", openid::fuzzing::valid_claims()),
             (
                 "return",
                 format!("https://a.example/r?code=c&iss=i&state={}L3ggbQ#x", "s".repeat(43)).into_bytes(),

@@ -102,37 +102,36 @@ pub struct KerberosRequest<'a> {
 }
 
 struct EncryptedData<'a> {
-    kind: &'a [u8],
+    etype: &'a [u8],
     bytes: &'a [u8],
 }
 
 impl<'a> KerberosRequest<'a> {
     pub fn parse(token: &'a [u8]) -> Result<Self, KerberosError> {
         let is_ntlm = || token.windows(NTLM_MAGIC.len()).any(|window| window == NTLM_MAGIC);
-        Self::read(token)
+        Self::decode(token)
             .ok_or_else(|| if is_ntlm() { KerberosError::Ntlm } else { KerberosError::Malformed })
     }
 
-    fn read(token: &'a [u8]) -> Option<Self> {
-        let token = match of_mechanism(token, SPNEGO_OID) {
-            Some(negotiation) => {
-                DerFields::of(der::content(negotiation, CONTEXT_CLASS)?)?.content(2, OCTET_STRING)?
-            }
+    fn decode(token: &'a [u8]) -> Option<Self> {
+        let token = match strip_mechanism(token, SPNEGO_OID) {
+            Some(negotiation) => DerFields::from_sequence(der::content(negotiation, CONTEXT_CLASS)?)?
+                .content(2, OCTET_STRING)?,
             None => token,
         };
         let message =
-            of_mechanism(token, KERBEROS_OID).map_or(Some(token), |rest| rest.strip_prefix(&[1, 0]))?;
-        let request = DerFields::of_message(message, AP_REQUEST_TAG)?;
-        let ticket = DerFields::of_message(request.get(3)?, TICKET_TAG)?;
+            strip_mechanism(token, KERBEROS_OID).map_or(Some(token), |rest| rest.strip_prefix(&[1, 0]))?;
+        let request = DerFields::from_message(message, AP_REQUEST_TAG)?;
+        let ticket = DerFields::from_message(request.get(3)?, TICKET_TAG)?;
         Some(Self {
             realm: ticket.text(1)?,
-            ticket: EncryptedData::read(ticket.fields(3)?)?,
-            authenticator: EncryptedData::read(request.fields(4)?)?,
+            ticket: EncryptedData::parse(ticket.fields(3)?)?,
+            authenticator: EncryptedData::parse(request.fields(4)?)?,
         })
     }
 
     /// Whether the ticket says that it is for a service in this domain.
-    pub fn is_for(&self, realm: &str) -> bool {
+    pub fn is_for_realm(&self, realm: &str) -> bool {
         self.realm.eq_ignore_ascii_case(realm)
     }
 
@@ -141,7 +140,7 @@ impl<'a> KerberosRequest<'a> {
         service: &KerberosService<'_>,
         now: Timestamp,
     ) -> Result<KerberosPrincipal, KerberosError> {
-        let suite = suite(self.ticket.kind)?;
+        let suite = cipher_suite(self.ticket.etype)?;
         let open = |name: &String| {
             // The salt has the parts of a name such as `HTTP/host` without their separator.
             let salt = format!("{}{}", service.realm.to_uppercase(), name.replace('/', ""));
@@ -150,7 +149,7 @@ impl<'a> KerberosRequest<'a> {
             Some((self.ticket.open(&suite, &key, KEY_USAGE_TICKET)?, key))
         };
         let (ticket, key) = service.names.iter().find_map(open).ok_or(KerberosError::WrongKey)?;
-        let ticket = DecryptedTicket::read(&ticket).ok_or(KerberosError::Malformed)?;
+        let ticket = DecryptedTicket::parse(&ticket).ok_or(KerberosError::Malformed)?;
         if !ticket.realm.eq_ignore_ascii_case(service.realm) {
             return Err(KerberosError::ForeignUser);
         }
@@ -160,8 +159,8 @@ impl<'a> KerberosRequest<'a> {
         {
             return Err(KerberosError::OutOfDate);
         }
-        let made = self.made_at(&ticket)?;
-        if now.since(made).max(made.since(now)) > MAX_CLOCK_SKEW {
+        let created_at = self.authenticator_time(&ticket)?;
+        if now.since(created_at).max(created_at.since(now)) > MAX_CLOCK_SKEW {
             return Err(KerberosError::ClockSkew);
         }
         let pac = ticket.pac.ok_or(KerberosError::NoPac)?;
@@ -174,22 +173,23 @@ impl<'a> KerberosRequest<'a> {
     }
 
     /// When the ticket's user made the authenticator.
-    fn made_at(&self, ticket: &DecryptedTicket<'_>) -> Result<Timestamp, KerberosError> {
-        let clear = self.authenticator.open(&suite(ticket.key_kind)?, ticket.key, KEY_USAGE_AUTHENTICATOR);
-        let made = clear.and_then(|clear| {
-            let fields = DerFields::of_message(&clear, AUTHENTICATOR_TAG)?;
+    fn authenticator_time(&self, ticket: &DecryptedTicket<'_>) -> Result<Timestamp, KerberosError> {
+        let plaintext =
+            self.authenticator.open(&cipher_suite(ticket.key_type)?, ticket.key, KEY_USAGE_AUTHENTICATOR);
+        let created_at = plaintext.and_then(|plaintext| {
+            let fields = DerFields::from_message(&plaintext, AUTHENTICATOR_TAG)?;
             let is_same =
                 fields.text(1)? == ticket.realm && fields.fields(2)?.content(1, SEQUENCE)? == ticket.name;
             fields.time(5).filter(|_| is_same)
         });
-        made.ok_or(KerberosError::WrongAuthenticator)
+        created_at.ok_or(KerberosError::WrongAuthenticator)
     }
 }
 
 /// The decrypted part of a ticket.
 struct DecryptedTicket<'a> {
     is_invalid: bool,
-    key_kind: &'a [u8],
+    key_type: &'a [u8],
     key: &'a [u8],
     realm: &'a str,
     /// The parts of the user's name, still encoded.
@@ -200,25 +200,25 @@ struct DecryptedTicket<'a> {
 }
 
 impl<'a> DecryptedTicket<'a> {
-    fn read(clear: &'a [u8]) -> Option<Self> {
-        let fields = DerFields::of_message(clear, ENC_TICKET_PART_TAG)?;
+    fn parse(plaintext: &'a [u8]) -> Option<Self> {
+        let fields = DerFields::from_message(plaintext, ENC_TICKET_PART_TAG)?;
         let key = fields.fields(1)?;
         Some(Self {
             is_invalid: fields.content(0, BIT_STRING)?.get(1)? & INVALID_FLAG != 0,
-            key_kind: key.content(0, INTEGER)?,
+            key_type: key.content(0, INTEGER)?,
             key: key.content(1, OCTET_STRING)?,
             realm: fields.text(2)?,
             name: fields.fields(3)?.content(1, SEQUENCE)?,
             start: fields.time(if fields.get(6).is_some() { 6 } else { 5 })?,
             end: fields.time(7)?,
-            pac: fields.get(10).and_then(Pac::among),
+            pac: fields.get(10).and_then(Pac::from_authorization_data),
         })
     }
 }
 
 impl<'a> EncryptedData<'a> {
-    fn read(fields: DerFields<'a>) -> Option<Self> {
-        Some(Self { kind: fields.content(0, INTEGER)?, bytes: fields.content(2, OCTET_STRING)? })
+    fn parse(fields: DerFields<'a>) -> Option<Self> {
+        Some(Self { etype: fields.content(0, INTEGER)?, bytes: fields.content(2, OCTET_STRING)? })
     }
 
     fn open(&self, suite: &CipherSuite, key: &[u8], usage: i32) -> Option<Zeroizing<Vec<u8>>> {
@@ -228,24 +228,24 @@ impl<'a> EncryptedData<'a> {
         }
         // The library's own check of the checksum does not take constant time.
         let opened = cipher.decrypt_no_checksum(key, usage, self.bytes).ok()?;
-        let clear = Zeroizing::new(opened.plaintext);
+        let plaintext = Zeroizing::new(opened.plaintext);
         let integrity_key = Zeroizing::new(opened.ki);
-        let mut sum =
+        let mut mac =
             hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, &integrity_key));
-        sum.update(&opened.confounder);
-        sum.update(&clear);
-        bool::from(sum.sign().as_ref().get(..CHECKSUM_LEN)?.ct_eq(&opened.checksum)).then_some(clear)
+        mac.update(&opened.confounder);
+        mac.update(&plaintext);
+        bool::from(mac.sign().as_ref().get(..CHECKSUM_LEN)?.ct_eq(&opened.checksum)).then_some(plaintext)
     }
 }
 
 /// What follows the mechanism's id in a GSS-API token of this mechanism.
-fn of_mechanism<'a>(token: &'a [u8], mechanism: &[u8]) -> Option<&'a [u8]> {
-    let (tag, id, rest) = der::split(der::content(token, APPLICATION_CLASS)?)?;
+fn strip_mechanism<'a>(token: &'a [u8], mechanism: &[u8]) -> Option<&'a [u8]> {
+    let (tag, id, rest) = der::split_value(der::content(token, APPLICATION_CLASS)?)?;
     (tag == OID && id == mechanism).then_some(rest)
 }
 
-fn suite(kind: &[u8]) -> Result<CipherSuite, KerberosError> {
-    match kind {
+fn cipher_suite(etype: &[u8]) -> Result<CipherSuite, KerberosError> {
+    match etype {
         [17] => Ok(CipherSuite::Aes128CtsHmacSha196),
         [18] => Ok(CipherSuite::Aes256CtsHmacSha196),
         _ => Err(KerberosError::NotAes),

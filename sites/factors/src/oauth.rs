@@ -26,14 +26,14 @@ const MAX_CLIENTS: usize = 64;
 
 pub struct ClientCredentials<'a> {
     pub token_url: &'a WebhookUrl,
-    pub client: &'a str,
+    pub client_id: &'a str,
     pub secret: &'a str,
     /// Not sent if it is empty.
     pub scope: &'a str,
     /// Whether client and secret go by basic authentication instead of in the form.
-    pub is_basic: bool,
+    pub uses_basic_auth: bool,
     /// PEM certificates of the CAs that may sign the server's certificate; when empty those of the host.
-    pub authorities: &'a str,
+    pub ca_pem: &'a str,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -69,35 +69,36 @@ impl AccessTokenCache {
         now: Timestamp,
     ) -> Result<Zeroizing<String>, AccessTokenError> {
         let slot = self.slot(credentials);
-        let mut held = slot.lock().await;
-        if let Some((token, _)) = held.as_ref().filter(|(_, until)| now < *until) {
+        let mut cached = slot.lock().await;
+        if let Some((token, _)) = cached.as_ref().filter(|(_, until)| now < *until) {
             return Ok(token.clone());
         }
-        let answer = services.http(credentials.request()).await?;
-        if !(200..300).contains(&answer.status) {
-            return Err(AccessTokenError::Refused(answer.status));
+        let response = services.send_http(credentials.token_request()).await?;
+        if !(200..300).contains(&response.status) {
+            return Err(AccessTokenError::Refused(response.status));
         }
         let TokenResponse { access_token, expires_in } =
-            serde_json::from_slice(&answer.body).map_err(|_| AccessTokenError::Malformed)?;
+            serde_json::from_slice(&response.body).map_err(|_| AccessTokenError::Malformed)?;
         let token = Zeroizing::new(access_token);
         if token.is_empty() || !token.bytes().all(|byte| byte.is_ascii_graphic()) {
             return Err(AccessTokenError::Malformed);
         }
-        let life =
+        let ttl_secs =
             expires_in.as_u64().or_else(|| expires_in.as_str()?.parse().ok()).unwrap_or(DEFAULT_TTL_SECS);
-        *held = Some((token.clone(), now.plus(Span::seconds(life.min(MAX_TTL_SECS))).minus(EXPIRY_MARGIN)));
+        *cached =
+            Some((token.clone(), now.plus(Span::seconds(ttl_secs.min(MAX_TTL_SECS))).minus(EXPIRY_MARGIN)));
         Ok(token)
     }
 
     /// Makes the next [`Self::get`] request a new token.
-    pub async fn forget(&self, credentials: &ClientCredentials<'_>) {
+    pub async fn invalidate(&self, credentials: &ClientCredentials<'_>) {
         *self.slot(credentials).lock().await = None;
     }
 
     /// The secret is part of the key, so that only who knows it gets the token.
     fn slot(&self, credentials: &ClientCredentials<'_>) -> TokenSlot {
-        let ClientCredentials { token_url, client, secret, scope, .. } = credentials;
-        let key = Zeroizing::new(format!("{:?}", (token_url.as_str(), client, secret, scope)));
+        let ClientCredentials { token_url, client_id, secret, scope, .. } = credentials;
+        let key = Zeroizing::new(format!("{:?}", (token_url.as_str(), client_id, secret, scope)));
         let mut slots = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if slots.len() > MAX_CLIENTS {
             slots.clear();
@@ -107,15 +108,15 @@ impl AccessTokenCache {
 }
 
 impl ClientCredentials<'_> {
-    fn request(&self) -> HttpRequest {
+    fn token_request(&self) -> HttpRequest {
         let mut form = form_urlencoded::Serializer::new(String::new());
         form.append_pair("grant_type", "client_credentials");
-        let kind = "application/x-www-form-urlencoded".to_owned();
-        let mut headers = vec![("Content-Type".to_owned(), kind.into())];
-        if self.is_basic {
-            headers.push(("Authorization".to_owned(), basic_authorization(self.client, self.secret)));
+        let content_type = "application/x-www-form-urlencoded".to_owned();
+        let mut headers = vec![("Content-Type".to_owned(), content_type.into())];
+        if self.uses_basic_auth {
+            headers.push(("Authorization".to_owned(), basic_authorization(self.client_id, self.secret)));
         } else {
-            form.append_pair("client_id", self.client).append_pair("client_secret", self.secret);
+            form.append_pair("client_id", self.client_id).append_pair("client_secret", self.secret);
         }
         if !self.scope.is_empty() {
             form.append_pair("scope", self.scope);
@@ -125,7 +126,7 @@ impl ClientCredentials<'_> {
             url: self.token_url.clone(),
             headers,
             body: form.finish().into_bytes().into(),
-            authorities: self.authorities.to_owned(),
+            ca_pem: self.ca_pem.to_owned(),
             timeout: REQUEST_TIMEOUT,
         }
     }
@@ -133,8 +134,8 @@ impl ClientCredentials<'_> {
 
 /// The value of `Authorization` for a client, whose id and secret are encoded as in a form (RFC 6749, 2.3.1).
 pub(crate) fn basic_authorization(client: &str, secret: &str) -> Zeroizing<String> {
-    let escaped = |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
-    let pair = Zeroizing::new(format!("{}:{}", escaped(client), escaped(secret)));
+    let escape = |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
+    let pair = Zeroizing::new(format!("{}:{}", escape(client), escape(secret)));
     format!("Basic {}", STANDARD.encode(&*pair)).into()
 }
 
@@ -151,7 +152,7 @@ mod tests {
 
     #[async_trait]
     impl ExternalServices for TokenServer {
-        async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+        async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
             let mut forms = self.0.lock().unwrap();
             let form = String::from_utf8(request.body.to_vec()).unwrap();
             let status = if form.contains("s%26cret") { 200 } else { 401 };
@@ -160,7 +161,7 @@ mod tests {
             Ok(HttpResponse { status, body: body.into_bytes().into() })
         }
 
-        async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        async fn connect_udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
             Err(ServiceError::Timeout)
         }
     }
@@ -172,17 +173,17 @@ mod tests {
         let token_url = &"https://id.example/token".parse().unwrap();
         let own = ClientCredentials {
             token_url,
-            client: "a b",
+            client_id: "a b",
             secret: "s&cret",
             scope: "mail/.default",
-            is_basic: false,
-            authorities: "",
+            uses_basic_auth: false,
+            ca_pem: "",
         };
         let at = async |seconds: u64| {
             tokens.get(&server, &own, Timestamp(seconds * 1000)).await.unwrap().to_string()
         };
         assert_eq!([at(0).await, at(539).await, at(540).await], ["t1", "t1", "t2"]);
-        tokens.forget(&own).await;
+        tokens.invalidate(&own).await;
         assert_eq!(at(541).await, "t3");
         let form = "grant_type=client_credentials&client_id=a+b&client_secret=s%26cret&scope=mail%2F.default";
         assert_eq!(*server.0.lock().unwrap(), [form; 3]);

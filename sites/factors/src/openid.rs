@@ -13,7 +13,7 @@ mod tests;
 mod token;
 
 pub use error::{IssuerEndpoint, OpenIdError};
-pub use request::{AuthorizationFlow, AuthorizationGrant, AuthorizationResponse, returning_to};
+pub use request::{AuthorizationFlow, AuthorizationGrant, AuthorizationResponse, with_redirect_uri};
 pub use token::{IdToken, OpenIdIdentity};
 
 use crate::oauth::basic_authorization;
@@ -61,21 +61,22 @@ pub struct IssuerMetadata {
 impl IssuerMetadata {
     /// The address at which a user ends their session at the issuer, if it has one.
     #[must_use]
-    pub fn sign_out_address(&self, issuer: &OidcIssuer, token: Option<&IdToken>) -> Option<String> {
+    pub fn sign_out_url(&self, issuer: &OidcIssuer, token: Option<&IdToken>) -> Option<String> {
         let mut fields = vec![("client_id", issuer.client.as_str())];
         fields.extend(token.map(|IdToken(token)| ("id_token_hint", token.as_str())));
         Some(with_query(self.end_session_endpoint.as_ref()?.as_str(), &fields))
     }
 
-    fn takes_secret_in_form_only(&self) -> bool {
-        let takes = |method| self.token_endpoint_auth_methods_supported.iter().any(|one| one == method);
-        takes("client_secret_post") && !takes("client_secret_basic")
+    fn requires_secret_in_form(&self) -> bool {
+        let supports =
+            |method| self.token_endpoint_auth_methods_supported.iter().any(|supported| supported == method);
+        supports("client_secret_post") && !supports("client_secret_basic")
     }
 
     /// Whether an issuer on the network names an endpoint without TLS, which would be on the node's own host.
-    fn leaves_tls(&self, issuer: &OidcIssuer) -> bool {
-        let always = [&self.authorization_endpoint, &self.token_endpoint, &self.jwks_uri];
-        let mut all = always.into_iter().chain(&self.userinfo_endpoint).chain(&self.end_session_endpoint);
+    fn has_insecure_endpoint(&self, issuer: &OidcIssuer) -> bool {
+        let required = [&self.authorization_endpoint, &self.token_endpoint, &self.jwks_uri];
+        let mut all = required.into_iter().chain(&self.userinfo_endpoint).chain(&self.end_session_endpoint);
         issuer.url.is_secure() && !all.all(WebhookUrl::is_secure)
     }
 }
@@ -100,19 +101,20 @@ struct TokenErrorResponse {
 
 impl OpenIdClient<'_> {
     pub async fn discover(&self) -> Result<IssuerMetadata, OpenIdError> {
-        let own = self.issuer.url.as_str();
-        let mut url = format!("{}/.well-known/openid-configuration", own.trim_end_matches('/'));
+        let issuer_url = self.issuer.url.as_str();
+        let mut url = format!("{}/.well-known/openid-configuration", issuer_url.trim_end_matches('/'));
         // Only then does Entra ID publish an application's own signing key, which mapped claims need.
         if ENTRA_HOST_SUFFIXES.iter().any(|domain| format!(".{}", self.issuer.url.host()).ends_with(domain)) {
             url = with_query(&url, &[("appid", &self.issuer.client)]);
         }
         let url = url.parse();
         let url = url.map_err(|cause| OpenIdError::unreadable(IssuerEndpoint::Discovery, cause))?;
-        let metadata: IssuerMetadata = self.ask(IssuerEndpoint::Discovery, self.request(&url)).await?;
-        if metadata.issuer != own {
-            return Err(OpenIdError::IssuerMismatch(error::quoted(&metadata.issuer)));
+        let metadata: IssuerMetadata =
+            self.fetch_json(IssuerEndpoint::Discovery, self.get_request(&url)).await?;
+        if metadata.issuer != issuer_url {
+            return Err(OpenIdError::IssuerMismatch(error::quote_for_log(&metadata.issuer)));
         }
-        if metadata.leaves_tls(self.issuer) {
+        if metadata.has_insecure_endpoint(self.issuer) {
             return Err(OpenIdError::NoTls);
         }
         Ok(metadata)
@@ -128,8 +130,8 @@ impl OpenIdClient<'_> {
     ) -> Result<OpenIdIdentity, OpenIdError> {
         // RFC 9207: otherwise one issuer could get the code of another.
         match &grant.issuer {
-            Some(named) if *named != metadata.issuer => {
-                return Err(OpenIdError::IssuerMismatch(error::quoted(named)));
+            Some(issuer) if *issuer != metadata.issuer => {
+                return Err(OpenIdError::IssuerMismatch(error::quote_for_log(issuer)));
             }
             None if metadata.authorization_response_iss_parameter_supported => {
                 return Err(OpenIdError::MissingIssuer);
@@ -137,20 +139,21 @@ impl OpenIdClient<'_> {
             _ => {}
         }
         let tokens: IdTokenResponse =
-            self.ask(IssuerEndpoint::Token, self.token_request(metadata, secret, grant)).await?;
-        let keys: keys::JwkSet = self.ask(IssuerEndpoint::Keys, self.request(&metadata.jwks_uri)).await?;
-        let mut claims = IdTokenClaims::parse(&keys.open(&tokens.id_token)?)?;
+            self.fetch_json(IssuerEndpoint::Token, self.token_request(metadata, secret, grant)).await?;
+        let keys: keys::JwkSet =
+            self.fetch_json(IssuerEndpoint::Keys, self.get_request(&metadata.jwks_uri)).await?;
+        let mut claims = IdTokenClaims::parse(&keys.verify_token(&tokens.id_token)?)?;
         let age = claims.check(self.issuer, &grant.flow, now)?;
         claims.check_groups(self.issuer)?;
-        if claims.lacks_any_of(self.issuer)
+        if claims.lacks_configured_claim(self.issuer)
             && let Some((url, token)) = metadata.userinfo_endpoint.as_ref().zip(tokens.access_token)
         {
-            let mut request = self.request(url);
+            let mut request = self.get_request(url);
             request.headers.push(header("Authorization", format!("Bearer {token}")));
-            match self.ask(IssuerEndpoint::UserInfo, request).await {
+            match self.fetch_json(IssuerEndpoint::UserInfo, request).await {
                 // AD FS leaves the groups claim out for a user without groups, and may refuse its own token here.
                 Err(OpenIdError::Status(_, 401 | 403)) if claims.has(&self.issuer.claim) => {}
-                more => claims.add(more?)?,
+                user_info => claims.merge_user_info(user_info?)?,
             }
         }
         claims.identity(self.issuer, age, IdToken(tokens.id_token))
@@ -164,16 +167,16 @@ impl OpenIdClient<'_> {
     ) -> HttpRequest {
         let client = self.issuer.client.as_str();
         let verifier = grant.flow.verifier();
-        let mut request = self.request(&metadata.token_endpoint);
+        let mut request = self.get_request(&metadata.token_endpoint);
         let mut fields = vec![
             ("grant_type", "authorization_code"),
             ("code", grant.code()),
-            ("redirect_uri", grant.address()),
+            ("redirect_uri", grant.redirect_uri()),
             ("code_verifier", &verifier),
         ];
         match secret {
             None => fields.push(("client_id", client)),
-            Some(secret) if metadata.takes_secret_in_form_only() => {
+            Some(secret) if metadata.requires_secret_in_form() => {
                 fields.extend([("client_id", client), ("client_secret", secret)]);
             }
             Some(secret) => {
@@ -181,44 +184,56 @@ impl OpenIdClient<'_> {
             }
         }
         request.headers.push(header("Content-Type", "application/x-www-form-urlencoded".to_owned()));
-        HttpRequest { method: HttpMethod::Post, body: encoded(&fields).into_bytes().into(), ..request }
+        HttpRequest { method: HttpMethod::Post, body: form_encode(&fields).into_bytes().into(), ..request }
     }
 
-    fn request(&self, url: &WebhookUrl) -> HttpRequest {
+    fn get_request(&self, url: &WebhookUrl) -> HttpRequest {
         HttpRequest {
             method: HttpMethod::Get,
             url: url.clone(),
             headers: vec![header("Accept", "application/json".to_owned())],
             body: Zeroizing::default(),
-            authorities: self.issuer.authorities.clone(),
+            ca_pem: self.issuer.authorities.clone(),
             timeout: REQUEST_TIMEOUT,
         }
     }
 
-    async fn ask<T: DeserializeOwned>(
+    async fn fetch_json<T: DeserializeOwned>(
         &self,
-        at: IssuerEndpoint,
+        endpoint: IssuerEndpoint,
         request: HttpRequest,
     ) -> Result<T, OpenIdError> {
-        let answer =
-            self.services.http(request).await.map_err(|cause| OpenIdError::Unreachable(at, cause))?;
-        if answer.status == 200 {
+        let response = self
+            .services
+            .send_http(request)
+            .await
+            .map_err(|cause| OpenIdError::Unreachable(endpoint, cause))?;
+        if response.status == 200 {
             // The parser's own message may quote a token.
-            return serde_json::from_slice(&answer.body).map_err(|cause| {
+            return serde_json::from_slice(&response.body).map_err(|cause| {
                 let cause = cause.to_string();
-                let is_harmless = cause.starts_with("missing field") || at == IssuerEndpoint::Discovery;
-                OpenIdError::unreadable(at, if is_harmless { &cause } else { "it is not the expected JSON" })
+                let is_harmless = cause.starts_with("missing field") || endpoint == IssuerEndpoint::Discovery;
+                OpenIdError::unreadable(
+                    endpoint,
+                    if is_harmless { &cause } else { "it is not the expected JSON" },
+                )
             });
         }
-        let refusal = serde_json::from_slice(&answer.body).ok();
-        Err(match refusal.filter(|_| at == IssuerEndpoint::Token && (400..500).contains(&answer.status)) {
-            // Some issuers have a word of their own for a wrong code.
-            Some(TokenErrorResponse { error }) if error == "invalid_grant" || error == "invalid_code" => {
-                OpenIdError::CodeRefused
-            }
-            Some(TokenErrorResponse { error }) => OpenIdError::ClientRefused(error::quoted(&error)),
-            None => OpenIdError::Status(at, answer.status),
-        })
+        let refusal = serde_json::from_slice(&response.body).ok();
+        Err(
+            match refusal
+                .filter(|_| endpoint == IssuerEndpoint::Token && (400..500).contains(&response.status))
+            {
+                // Some issuers have a word of their own for a wrong code.
+                Some(TokenErrorResponse { error }) if error == "invalid_grant" || error == "invalid_code" => {
+                    OpenIdError::CodeRefused
+                }
+                Some(TokenErrorResponse { error }) => {
+                    OpenIdError::ClientRefused(error::quote_for_log(&error))
+                }
+                None => OpenIdError::Status(endpoint, response.status),
+            },
+        )
     }
 }
 
@@ -226,10 +241,10 @@ fn header(name: &str, value: String) -> (String, Zeroizing<String>) {
     (name.to_owned(), Zeroizing::new(value))
 }
 
-fn encoded(fields: &[(&str, &str)]) -> String {
+fn form_encode(fields: &[(&str, &str)]) -> String {
     form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
 }
 
-fn with_query(address: &str, fields: &[(&str, &str)]) -> String {
-    format!("{address}{}{}", if address.contains('?') { '&' } else { '?' }, encoded(fields))
+fn with_query(url: &str, fields: &[(&str, &str)]) -> String {
+    format!("{url}{}{}", if url.contains('?') { '&' } else { '?' }, form_encode(fields))
 }

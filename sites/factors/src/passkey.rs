@@ -118,7 +118,7 @@ struct ClientData {
     challenge: Base64UrlBytes,
     origin: String,
     #[serde(default, rename = "crossOrigin")]
-    is_framed: bool,
+    is_cross_origin: bool,
 }
 
 struct AuthenticatorData<'a> {
@@ -174,7 +174,7 @@ impl RelyingParty {
 
     /// The options for `PublicKeyCredential.signalAllAcceptedCredentials`, by which an authenticator hides the account's other passkeys.
     #[must_use]
-    pub fn accepted_options(&self, handle: &[u8], accepted: &[Passkey]) -> String {
+    pub fn signal_accepted_options(&self, handle: &[u8], accepted: &[Passkey]) -> String {
         let ids: Vec<_> = accepted.iter().map(|passkey| &passkey.id).collect();
         json!({ "rpId": self.id, "userId": URL_SAFE_NO_PAD.encode(handle), "allAcceptedCredentialIds": ids })
             .to_string()
@@ -182,20 +182,21 @@ impl RelyingParty {
 
     /// Checks the response to [`Self::creation_options`]. Returns the passkey and its signature counter.
     pub fn register(&self, challenge: &[u8], response: &str) -> Result<(Passkey, u32), PasskeyError> {
-        let PublicKeyCredential::<AttestationResponse> { id, response } = parsed(response)?;
-        self.check_client("webauthn.create", challenge, &response.client_data)?;
-        let object = cbor(&response.object.0)?;
-        let data =
-            entry(&object, &"authData".into()).and_then(Value::as_bytes).ok_or(PasskeyError::Malformed)?;
-        let AuthenticatorData { flags, counter, rest } = self.authenticator_data(data)?;
-        let (own_id, key) = attested(rest).ok_or(PasskeyError::Malformed)?;
+        let PublicKeyCredential::<AttestationResponse> { id, response } = parse_credential(response)?;
+        self.check_client_data("webauthn.create", challenge, &response.client_data)?;
+        let object = parse_cbor(&response.object.0)?;
+        let data = map_entry(&object, &"authData".into())
+            .and_then(Value::as_bytes)
+            .ok_or(PasskeyError::Malformed)?;
+        let AuthenticatorData { flags, counter, rest } = self.check_authenticator_data(data)?;
+        let (attested_id, key) = split_attested_data(rest).ok_or(PasskeyError::Malformed)?;
         if flags & HAS_CREDENTIAL == 0
-            || own_id != id.0
-            || !(1..=MAX_CREDENTIAL_ID_LEN).contains(&own_id.len())
+            || attested_id != id.0
+            || !(1..=MAX_CREDENTIAL_ID_LEN).contains(&attested_id.len())
         {
             return Err(PasskeyError::Malformed);
         }
-        let key = PublicKey::from_cose(&cbor(key)?).ok_or(PasskeyError::UnsupportedKey)?;
+        let key = PublicKey::from_cose(&parse_cbor(key)?).ok_or(PasskeyError::UnsupportedKey)?;
         Ok((Passkey { id, key }, counter))
     }
 
@@ -207,21 +208,21 @@ impl RelyingParty {
         response: &str,
         passkeys: impl IntoIterator<Item = (T, &'p Passkey)>,
     ) -> Result<(T, u32), PasskeyError> {
-        let PublicKeyCredential::<AssertionResponse> { id, response } = parsed(response)?;
+        let PublicKeyCredential::<AssertionResponse> { id, response } = parse_credential(response)?;
         let AssertionResponse { client_data, authenticator_data, signature } = response;
-        self.check_client("webauthn.get", challenge, &client_data)?;
-        let counter = self.authenticator_data(&authenticator_data.0)?.counter;
+        self.check_client_data("webauthn.get", challenge, &client_data)?;
+        let counter = self.check_authenticator_data(&authenticator_data.0)?.counter;
         let found = passkeys.into_iter().find(|(_, passkey)| passkey.id == id);
-        let (which, passkey) = found.ok_or(PasskeyError::Unknown)?;
+        let (tag, passkey) = found.ok_or(PasskeyError::Unknown)?;
         let signed = [&authenticator_data.0, digest(&SHA256, &client_data.0).as_ref()].concat();
-        if passkey.key.verifies(&signed, &signature.0) {
-            Ok((which, counter))
+        if passkey.key.is_valid_signature(&signed, &signature.0) {
+            Ok((tag, counter))
         } else {
             Err(PasskeyError::WrongSignature)
         }
     }
 
-    fn check_client(
+    fn check_client_data(
         &self,
         ceremony: &str,
         challenge: &[u8],
@@ -231,13 +232,13 @@ impl RelyingParty {
         if client.ceremony != ceremony || !bool::from(client.challenge.0.ct_eq(challenge)) {
             return Err(PasskeyError::ChallengeMismatch);
         }
-        if client.is_framed || !self.origins.contains(&client.origin) {
+        if client.is_cross_origin || !self.origins.contains(&client.origin) {
             return Err(PasskeyError::OriginMismatch);
         }
         Ok(())
     }
 
-    fn authenticator_data<'a>(&self, data: &'a [u8]) -> Result<AuthenticatorData<'a>, PasskeyError> {
+    fn check_authenticator_data<'a>(&self, data: &'a [u8]) -> Result<AuthenticatorData<'a>, PasskeyError> {
         let (party, rest) = data.split_first_chunk::<32>().ok_or(PasskeyError::Malformed)?;
         let (&[flags, counter @ ..], rest) = rest.split_first_chunk::<5>().ok_or(PasskeyError::Malformed)?;
         if party != digest(&SHA256, self.id.as_bytes()).as_ref() {
@@ -253,28 +254,30 @@ impl RelyingParty {
 impl Passkey {
     /// Whether both have the same credential id.
     #[must_use]
-    pub fn is(&self, other: &Self) -> bool {
+    pub fn has_same_id(&self, other: &Self) -> bool {
         self.id == other.id
     }
 }
 
-fn parsed<R: serde::de::DeserializeOwned>(response: &str) -> Result<PublicKeyCredential<R>, PasskeyError> {
+fn parse_credential<R: serde::de::DeserializeOwned>(
+    response: &str,
+) -> Result<PublicKeyCredential<R>, PasskeyError> {
     let short = Some(response).filter(|response| response.len() <= MAX_RESPONSE_BYTES);
     short.and_then(|response| serde_json::from_str(response).ok()).ok_or(PasskeyError::Malformed)
 }
 
 /// Splits attested credential data into the credential's id and what follows it.
-fn attested(data: &[u8]) -> Option<(&[u8], &[u8])> {
+fn split_attested_data(data: &[u8]) -> Option<(&[u8], &[u8])> {
     let (_model, rest) = data.split_first_chunk::<16>()?;
     let (length, rest) = rest.split_first_chunk()?;
     rest.split_at_checked(u16::from_be_bytes(*length).into())
 }
 
 /// The first CBOR value in these bytes. Extensions may follow it.
-fn cbor(bytes: &[u8]) -> Result<Value, PasskeyError> {
+fn parse_cbor(bytes: &[u8]) -> Result<Value, PasskeyError> {
     ciborium::de::from_reader_with_recursion_limit(bytes, 8).map_err(|_| PasskeyError::Malformed)
 }
 
-fn entry<'v>(map: &'v Value, key: &Value) -> Option<&'v Value> {
-    map.as_map()?.iter().find(|(own, _)| own == key).map(|(_, value)| value)
+fn map_entry<'v>(map: &'v Value, key: &Value) -> Option<&'v Value> {
+    map.as_map()?.iter().find(|(entry_key, _)| entry_key == key).map(|(_, value)| value)
 }

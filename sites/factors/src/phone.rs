@@ -14,7 +14,7 @@ pub struct PhoneNumber {
     /// With the country code.
     digits: String,
     extension: String,
-    written: String,
+    raw: String,
 }
 
 /// Why a provider cannot contact a number. It does not contain the number.
@@ -37,45 +37,46 @@ pub enum PhoneNumberError {
 impl PhoneNumber {
     /// Reads a number that this provider may contact.
     pub fn for_provider(text: &str, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
-        Self::parse(text, provider.country_code)?.allowed_by(provider)
+        Self::parse(text, provider.country_code)?.check_allowed(provider)
     }
 
     /// Reads [`Self::canonical`] back. A code has reached a registered number, so no numbering plan overrules it.
-    pub fn registered(canonical: &str, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
+    pub fn from_canonical(canonical: &str, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
         let number = canonical.strip_prefix('+').ok_or(PhoneNumberError::Malformed)?;
         let (digits, extension) = number.split_once('x').unwrap_or((number, ""));
-        Self { digits: digits.to_owned(), extension: extension.to_owned(), written: canonical.to_owned() }
-            .allowed_by(provider)
+        Self { digits: digits.to_owned(), extension: extension.to_owned(), raw: canonical.to_owned() }
+            .check_allowed(provider)
     }
 
-    fn allowed_by(self, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
+    fn check_allowed(self, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
         let prefixes = &provider.allowed_prefixes;
-        let full = self.formatted(NumberFormat::Plus);
+        let full = self.format(NumberFormat::Plus);
         if !prefixes.is_empty() && !prefixes.iter().any(|prefix| full.starts_with(prefix)) {
             return Err(PhoneNumberError::NotAllowed);
         }
         // Without its extension the code would go to a switchboard.
-        let dials =
+        let dials_extension =
             provider.number_format == NumberFormat::Raw || provider.uses(ProviderParameter::Extension);
-        if self.extension.is_empty() || dials { Ok(self) } else { Err(PhoneNumberError::Extension) }
+        if self.extension.is_empty() || dials_extension { Ok(self) } else { Err(PhoneNumberError::Extension) }
     }
 
     pub(crate) fn parse(text: &str, country: Option<u16>) -> Result<Self, PhoneNumberError> {
-        let folded = passquorum_text::folded(text);
-        let lower = without_labels(&folded);
-        let marked = [";ext=", "ext.", "ext", "x", "#"].into_iter().find_map(|mark| lower.split_once(mark));
-        let (main, extension) = marked.map_or((lower, ""), |(main, after)| (main, after.trim()));
+        let folded = passquorum_text::fold_case(text);
+        let lower = strip_labels(&folded);
+        let extension_split =
+            [";ext=", "ext.", "ext", "x", "#"].into_iter().find_map(|mark| lower.split_once(mark));
+        let (main, extension) = extension_split.map_or((lower, ""), |(main, after)| (main, after.trim()));
         let is_extension =
             (1..=8).contains(&extension.len()) && extension.bytes().all(|byte| byte.is_ascii_digit());
         let brackets: String = main.matches(['(', ')']).collect();
-        let bare = |text: &str| text.replace([' ', '-', '.', '/', '(', ')'], "");
+        let strip_separators = |text: &str| text.replace([' ', '-', '.', '/', '(', ')'], "");
         // A slash follows an area code, or else it separates two numbers.
-        let is_list = main.split_once('/').is_some_and(|(first, _)| bare(first).len() > 9);
-        let dialled = bare(main);
+        let is_list = main.split_once('/').is_some_and(|(first, _)| strip_separators(first).len() > 9);
+        let dialled = strip_separators(main);
         let digits = dialled.strip_prefix('+').unwrap_or(&dialled);
         if lower.len() > MAX_INPUT_LEN
             || is_list
-            || (marked.is_some() && !is_extension)
+            || (extension_split.is_some() && !is_extension)
             || !["", "()"].contains(&brackets.as_str())
             || digits.is_empty()
             || !digits.bytes().all(|byte| byte.is_ascii_digit())
@@ -83,25 +84,27 @@ impl PhoneNumber {
             return Err(PhoneNumberError::Malformed);
         }
         let read = |dialled: &str| match dialled.strip_prefix('+') {
-            Some(digits) => numbering_plan::international(digits).ok_or(PhoneNumberError::InvalidLength),
-            None => numbering_plan::dialled(dialled, country),
+            Some(digits) => {
+                numbering_plan::parse_international(digits).ok_or(PhoneNumberError::InvalidLength)
+            }
+            None => numbering_plan::parse_dialled(dialled, country),
         };
         // People write `+34 (0)` out of habit, although Spain has no trunk prefix.
-        let digits = read(&dialled).or_else(|_| read(&bare(&main.replacen("(0)", "", 1))))?;
+        let digits = read(&dialled).or_else(|_| read(&strip_separators(&main.replacen("(0)", "", 1))))?;
         if !(7..=15).contains(&digits.len()) {
             return Err(PhoneNumberError::InvalidLength);
         }
-        let written = if text.trim().eq_ignore_ascii_case(lower) { text.trim() } else { lower };
-        Ok(Self { digits, extension: extension.to_owned(), written: written.to_owned() })
+        let raw = if text.trim().eq_ignore_ascii_case(lower) { text.trim() } else { lower };
+        Ok(Self { digits, extension: extension.to_owned(), raw: raw.to_owned() })
     }
 
     #[must_use]
-    pub fn formatted(&self, format: NumberFormat) -> String {
+    pub fn format(&self, format: NumberFormat) -> String {
         match format {
             NumberFormat::Plus => format!("+{}", self.digits),
             NumberFormat::Plain => self.digits.clone(),
             NumberFormat::Zeros => format!("00{}", self.digits),
-            NumberFormat::Raw => self.written.clone(),
+            NumberFormat::Raw => self.raw.clone(),
         }
     }
 
@@ -124,7 +127,7 @@ impl PhoneNumber {
     }
 }
 
-fn without_labels(text: &str) -> &str {
+fn strip_labels(text: &str) -> &str {
     let before = NUMBER_LABELS.iter().find_map(|label| text.strip_prefix(label));
     let text = before.map_or(text, |rest| rest.trim_start_matches([':', '.', ' ']));
     let after = NUMBER_LABELS.iter().find_map(|label| text.trim_end_matches(')').strip_suffix(label));
@@ -173,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn what_could_reach_another_person_is_refused_with_the_cause() {
+    fn ambiguous_or_invalid_phone_numbers_are_rejected() {
         use PhoneNumberError::{Ambiguous, InvalidLength, Malformed};
         for (text, country, cause) in [
             ("", 49, Malformed),
@@ -197,15 +200,15 @@ mod tests {
 
     #[test]
     fn a_registered_number_stays_as_it_was_confirmed() {
-        let provider = ProviderTemplate::TwilioSms.provider("sms".parse().unwrap());
+        let provider = ProviderTemplate::TwilioSms.to_provider("sms".parse().unwrap());
         for stored in ["+5215512345678", "+4901715550108"] {
-            assert_eq!(PhoneNumber::registered(stored, &provider).unwrap().canonical(), stored);
+            assert_eq!(PhoneNumber::from_canonical(stored, &provider).unwrap().canonical(), stored);
         }
     }
 
     #[test]
     fn a_provider_contacts_only_its_countries_and_no_switchboard() {
-        let mut provider = ProviderTemplate::TwilioCall.provider("call".parse().unwrap());
+        let mut provider = ProviderTemplate::TwilioCall.to_provider("call".parse().unwrap());
         provider.allowed_prefixes = vec!["+49".into()];
         assert_eq!(PhoneNumber::for_provider("004930123456", &provider).unwrap().masked(), "•••456");
         assert_eq!(PhoneNumber::for_provider("+447700900123", &provider), Err(PhoneNumberError::NotAllowed));

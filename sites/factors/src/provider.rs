@@ -82,82 +82,87 @@ impl ProviderClient {
         &self,
         values: &ProviderVariables,
         code: &str,
-        usual: &str,
+        default_message: &str,
     ) -> Result<String, ProviderError> {
         let request = &self.provider.start;
-        let message = self.message(values, code, usual);
-        let answer = self.ask(request, values, code, &message).await?;
-        match answer.is_accepted {
+        let message = self.render_message(values, code, default_message);
+        let response = self.call(request, values, code, &message).await?;
+        match response.is_accepted {
             Some(true) if request.reference.is_empty() => Ok(String::new()),
             Some(true) => {
-                let pattern =
-                    ProviderRequest::pattern(&request.reference).map_err(|_| ProviderError::Settings)?;
-                let found = pattern.captures(&answer.body).and_then(|groups| groups.get(1));
+                let pattern = ProviderRequest::compile_pattern(&request.reference)
+                    .map_err(|_| ProviderError::Settings)?;
+                let found = pattern.captures(&response.body).and_then(|groups| groups.get(1));
                 let found = found.filter(|id| (1..=MAX_REFERENCE_LEN).contains(&id.len()));
                 found.map(|id| id.as_str().to_owned()).ok_or(ProviderError::NoReference)
             }
-            Some(false) => Err(ProviderError::Refused(answer.status)),
-            None => Err(ProviderError::Unmatched(answer.status)),
+            Some(false) => Err(ProviderError::Refused(response.status)),
+            None => Err(ProviderError::Unmatched(response.status)),
         }
     }
 
     /// Whether the user has approved. None while they have not decided.
     pub async fn poll(&self, values: &ProviderVariables) -> Result<Option<bool>, ProviderError> {
         let request = self.provider.poll.as_ref().ok_or(ProviderError::Settings)?;
-        Ok(self.ask(request, values, "", "").await?.is_accepted)
+        Ok(self.call(request, values, "", "").await?.is_accepted)
     }
 
     /// Whether the provider accepts a typed code.
-    pub async fn check(&self, values: &ProviderVariables, code: &str) -> Result<bool, ProviderError> {
+    pub async fn check_code(&self, values: &ProviderVariables, code: &str) -> Result<bool, ProviderError> {
         let request = self.provider.check.as_ref().ok_or(ProviderError::Settings)?;
-        let answer = self.ask(request, values, code, "").await?;
-        let otherwise = request.refused.is_empty().then_some(false);
-        answer.is_accepted.or(otherwise).ok_or(ProviderError::Unmatched(answer.status))
+        let response = self.call(request, values, code, "").await?;
+        let fallback = request.refused.is_empty().then_some(false);
+        response.is_accepted.or(fallback).ok_or(ProviderError::Unmatched(response.status))
     }
 
-    fn message(&self, values: &ProviderVariables, code: &str, usual: &str) -> Zeroizing<String> {
+    fn render_message(
+        &self,
+        values: &ProviderVariables,
+        code: &str,
+        default_message: &str,
+    ) -> Zeroizing<String> {
         let MessageProvider { message, channel, sender_id, .. } = &self.provider;
         // A voice would read the digits as one large number.
         let pause = if *channel == MessageChannel::Call { ", " } else { "" };
         let code = Zeroizing::new(code.matches(|_: char| true).collect::<Vec<_>>().join(pause));
-        let template = if message.is_empty() { usual } else { message };
-        filled(template, EscapeContext::Plain, |parameter| match parameter {
+        let template = if message.is_empty() { default_message } else { message };
+        fill_template(template, EscapeContext::Plain, |parameter| match parameter {
             ProviderParameter::Code => &code,
             ProviderParameter::Number => &values.number,
             ProviderParameter::Account => &values.account,
             ProviderParameter::SenderId => sender_id,
-            other => other.written(),
+            other => other.as_str(),
         })
     }
 
-    async fn ask(
+    async fn call(
         &self,
         request: &ProviderRequest,
         values: &ProviderVariables,
         code: &str,
         message: &str,
     ) -> Result<ProviderResponse, ProviderError> {
-        let response = self.send(request, || self.request(request, values, code, message)).await?;
+        let response = self.send(request, || self.build_request(request, values, code, message)).await?;
         let status = response.status;
-        let is_good = (200..300).contains(&response.status);
+        let is_success = (200..300).contains(&response.status);
         let is_listed = request.statuses.contains(&status.to_string());
         if (300..400).contains(&status) {
             return Err(ProviderError::Redirect(status));
         }
-        if !(is_listed || (is_good && request.statuses.is_empty())) {
+        if !(is_listed || (is_success && request.statuses.is_empty())) {
             return Err(ProviderError::Status(status));
         }
         let body = Zeroizing::new(String::from_utf8_lossy(&response.body).into_owned());
         let matches = |text: &str, if_empty| match text {
             "" => Ok(if_empty),
-            _ => ProviderRequest::pattern(text)
-                .map(|it| it.is_match(&body))
+            _ => ProviderRequest::compile_pattern(text)
+                .map(|pattern| pattern.is_match(&body))
                 .map_err(|_| ProviderError::Settings),
         };
-        let is_accepted = if matches(&request.refused, !is_good)? {
+        let is_accepted = if matches(&request.refused, !is_success)? {
             Some(false)
         } else {
-            (is_good && matches(&request.accepted, true)?).then_some(true)
+            (is_success && matches(&request.accepted, true)?).then_some(true)
         };
         Ok(ProviderResponse { status, body, is_accepted })
     }
@@ -169,33 +174,33 @@ impl ProviderClient {
         template: &ProviderRequest,
         request: impl Fn() -> Result<HttpRequest, ProviderError>,
     ) -> Result<HttpResponse, ProviderError> {
-        let MessageProvider { token_url: Some(token_url), user, token_scope, authorities, .. } =
+        let MessageProvider { token_url: Some(token_url), user, token_scope, authorities: ca_pem, .. } =
             &self.provider
         else {
-            return Ok(self.services.http(request()?).await?);
+            return Ok(self.services.send_http(request()?).await?);
         };
-        let client = user;
+        let client_id = user;
         let secret = &self.password;
-        let is_basic = self.provider.basic_authentication;
+        let uses_basic_auth = self.provider.basic_authentication;
         let credentials =
-            ClientCredentials { token_url, client, secret, scope: token_scope, is_basic, authorities };
-        let mut is_new = template.statuses.iter().any(|status| status == "401");
+            ClientCredentials { token_url, client_id, secret, scope: token_scope, uses_basic_auth, ca_pem };
+        let mut renews_token = template.statuses.iter().any(|status| status == "401");
         loop {
             let mut request = request()?;
-            if is_new {
-                self.tokens.forget(&credentials).await;
+            if renews_token {
+                self.tokens.invalidate(&credentials).await;
             }
             let token = self.tokens.get(&*self.services, &credentials, self.now).await?;
             request.headers.push(("Authorization".to_owned(), format!("Bearer {}", *token).into()));
-            let response = self.services.http(request).await?;
-            if response.status != 401 || is_new {
+            let response = self.services.send_http(request).await?;
+            if response.status != 401 || renews_token {
                 return Ok(response);
             }
-            is_new = true;
+            renews_token = true;
         }
     }
 
-    fn request(
+    fn build_request(
         &self,
         request: &ProviderRequest,
         values: &ProviderVariables,
@@ -217,7 +222,7 @@ impl ProviderClient {
             ProviderParameter::Number => &values.number,
             ProviderParameter::Language => &values.language,
         };
-        let url = filled(&request.url, EscapeContext::Url, value);
+        let url = fill_template(&request.url, EscapeContext::Url, value);
         // A server resolves these segments, whatever their encoding.
         if url
             .split('?')
@@ -227,7 +232,7 @@ impl ProviderClient {
         {
             return Err(ProviderError::Address);
         }
-        let (place, content_type) = match request.encoding {
+        let (context, content_type) = match request.encoding {
             BodyEncoding::Form => (EscapeContext::Url, "application/x-www-form-urlencoded"),
             BodyEncoding::Json => (EscapeContext::Json, "application/json"),
             BodyEncoding::Xml => (EscapeContext::Xml, "application/xml; charset=utf-8"),
@@ -244,15 +249,15 @@ impl ProviderClient {
             headers.push(("Authorization".to_owned(), field));
         }
         for (name, template) in request.headers.iter().filter_map(|line| line.split_once(':')) {
-            headers.retain(|(present, _)| !present.eq_ignore_ascii_case(name));
-            headers.push((name.to_owned(), filled(template.trim(), EscapeContext::Header, value)));
+            headers.retain(|(existing, _)| !existing.eq_ignore_ascii_case(name));
+            headers.push((name.to_owned(), fill_template(template.trim(), EscapeContext::Header, value)));
         }
         Ok(HttpRequest {
             method: request.method,
             url: url.parse().map_err(|_| ProviderError::Address)?,
             headers,
-            body: Zeroizing::new(filled(&request.body, place, value).as_bytes().to_vec()),
-            authorities: provider.authorities.clone(),
+            body: Zeroizing::new(fill_template(&request.body, context, value).as_bytes().to_vec()),
+            ca_pem: provider.authorities.clone(),
             timeout: provider.timeout,
         })
     }
@@ -270,17 +275,17 @@ pub fn voice_language(language: &Language) -> String {
 }
 
 /// Fills a template in one pass, so a value that looks like a parameter stays text.
-fn filled<'v>(
+fn fill_template<'v>(
     template: &str,
-    place: EscapeContext,
+    context: EscapeContext,
     value: impl Fn(ProviderParameter) -> &'v str,
 ) -> Zeroizing<String> {
     let mut text = Zeroizing::new(String::new());
-    for piece in ProviderParameter::pieces(template) {
-        match piece {
+    for segment in ProviderParameter::split_template(template) {
+        match segment {
             TemplateSegment::Text(fixed) => text.push_str(fixed),
             TemplateSegment::Parameter(parameter) => {
-                value(parameter).chars().for_each(|one| place.write(one, &mut text))
+                value(parameter).chars().for_each(|character| context.push_escaped(character, &mut text))
             }
         }
     }

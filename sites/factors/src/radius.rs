@@ -24,7 +24,7 @@ pub struct RadiusEndpoint {
     pub timeout: Span,
     pub accept_unsigned: bool,
     /// It gets one copy of a request, since it might take another for a new one.
-    pub pushes: bool,
+    pub sends_push: bool,
 }
 
 pub struct RadiusRequest {
@@ -70,29 +70,30 @@ pub enum RadiusError {
 
 /// Asks one server. Every copy of the request is the same packet, so the server checks it once. `random` must be unpredictable
 /// and new.
-pub async fn ask(
+pub async fn authenticate(
     services: &dyn ExternalServices,
     server: &RadiusEndpoint,
-    question: &RadiusRequest,
+    request: &RadiusRequest,
     random: [u8; 17],
 ) -> Result<RadiusResponse, RadiusError> {
-    let request = AccessRequest::new(question, &server.secret, random)?;
-    let mut socket = services.udp(&server.address).await?;
-    let copies = if server.pushes { 1 } else { server.timeout.0.div_ceil(MAX_RETRANSMIT_INTERVAL.0).max(2) };
-    let mut cause = RadiusError::Timeout;
-    for _ in 0..copies {
-        socket.send(request.bytes()).await?;
+    let packet = AccessRequest::new(request, &server.secret, random)?;
+    let mut socket = services.connect_udp(&server.address).await?;
+    let attempts =
+        if server.sends_push { 1 } else { server.timeout.0.div_ceil(MAX_RETRANSMIT_INTERVAL.0).max(2) };
+    let mut last_error = RadiusError::Timeout;
+    for _ in 0..attempts {
+        socket.send(packet.as_bytes()).await?;
         for _ in 0..MAX_INVALID_DATAGRAMS {
-            let datagram = match socket.receive(Span(server.timeout.0 / copies)).await {
+            let datagram = match socket.receive(Span(server.timeout.0 / attempts)).await {
                 Err(ServiceError::Timeout) => break,
                 other => other?,
             };
-            match request.read(&datagram, server) {
+            match packet.parse_response(&datagram, server) {
                 // Anybody can send these, so the real answer may still follow.
-                Err(stray @ (RadiusError::Malformed | RadiusError::WrongSecret)) => cause = stray,
+                Err(error @ (RadiusError::Malformed | RadiusError::WrongSecret)) => last_error = error,
                 other => return other,
             }
         }
     }
-    Err(cause)
+    Err(last_error)
 }

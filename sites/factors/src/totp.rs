@@ -34,11 +34,11 @@ impl TotpKey {
     #[must_use]
     pub fn new(random: &[u8; 32]) -> Self {
         let mut key = Self([0; 20]);
-        key.0.iter_mut().zip(random).for_each(|(byte, from)| *byte = *from);
+        key.0.iter_mut().zip(random).for_each(|(byte, random_byte)| *byte = *random_byte);
         key
     }
 
-    /// Reads [`Self::text`].
+    /// Reads [`Self::to_base32`].
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         BASE32_NOPAD.decode(text.replace(' ', "").as_bytes()).ok()?.try_into().ok().map(Self)
@@ -46,22 +46,22 @@ impl TotpKey {
 
     /// The key as a user types it into an app, in groups of four.
     #[must_use]
-    pub fn text(&self) -> Zeroizing<String> {
-        let letters = Zeroizing::new(BASE32_NOPAD.encode(&self.0));
-        let groups: Vec<_> = letters.as_bytes().chunks(4).map(String::from_utf8_lossy).collect();
+    pub fn to_base32(&self) -> Zeroizing<String> {
+        let encoded = Zeroizing::new(BASE32_NOPAD.encode(&self.0));
+        let groups: Vec<_> = encoded.as_bytes().chunks(4).map(String::from_utf8_lossy).collect();
         Zeroizing::new(groups.join(" "))
     }
 
     /// The `otpauth` address for a QR code.
     #[must_use]
-    pub fn address(&self, issuer: &str, account: &str) -> Zeroizing<String> {
+    pub fn otpauth_url(&self, issuer: &str, account: &str) -> Zeroizing<String> {
         // Apps split the label at a colon, even at an escaped one, and do not read `+` as a space.
-        let escaped = |text: &str| -> String {
+        let escape = |text: &str| -> String {
             let text = text.replace(':', " ");
             form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>().replace('+', "%20")
         };
-        let issuer = escaped(issuer);
-        let account = escaped(account);
+        let issuer = escape(issuer);
+        let account = escape(account);
         let secret = Zeroizing::new(BASE32_NOPAD.encode(&self.0));
         Zeroizing::new(format!("otpauth://totp/{issuer}:{account}?secret={}&issuer={issuer}", *secret))
     }
@@ -78,21 +78,26 @@ impl TotpKey {
 
     /// Finds the code of an app that is being registered, whose clock may be off by [`MAX_DRIFT_STEPS`].
     #[must_use]
-    pub fn find_first(&self, typed: &str, now: Timestamp) -> Option<TotpMatch> {
-        self.find_among(typed, now, -MAX_DRIFT_STEPS..=MAX_DRIFT_STEPS)
+    pub fn verify_first_code(&self, input: &str, now: Timestamp) -> Option<TotpMatch> {
+        self.verify_with_drifts(input, now, -MAX_DRIFT_STEPS..=MAX_DRIFT_STEPS)
     }
 
     /// Finds a code within one step of the app's last drift, or of the right time: its user may have set the clock.
     #[must_use]
-    pub fn find(&self, typed: &str, now: Timestamp, drift: i8) -> Option<TotpMatch> {
-        let is_near = |tried: &i8| tried.abs_diff(drift) <= 1 || tried.abs() <= 1;
-        self.find_among(typed, now, (-MAX_DRIFT_STEPS..=MAX_DRIFT_STEPS).filter(is_near))
+    pub fn verify_code(&self, input: &str, now: Timestamp, drift: i8) -> Option<TotpMatch> {
+        let is_near = |candidate: &i8| candidate.abs_diff(drift) <= 1 || candidate.abs() <= 1;
+        self.verify_with_drifts(input, now, (-MAX_DRIFT_STEPS..=MAX_DRIFT_STEPS).filter(is_near))
     }
 
-    fn find_among(&self, typed: &str, now: Timestamp, drifts: impl Iterator<Item = i8>) -> Option<TotpMatch> {
+    fn verify_with_drifts(
+        &self,
+        input: &str,
+        now: Timestamp,
+        drifts: impl Iterator<Item = i8>,
+    ) -> Option<TotpMatch> {
         let matched = |drift: i8| {
             let step = step_at(now).checked_add_signed(drift.into())?;
-            bool::from(self.code(step).as_bytes().ct_eq(typed.as_bytes()))
+            bool::from(self.code(step).as_bytes().ct_eq(input.as_bytes()))
                 .then_some(TotpMatch { step, drift })
         };
         drifts.filter_map(matched).last()
@@ -127,22 +132,25 @@ mod tests {
         let now = Timestamp(1_234_567_890_000);
         let code = |drift: i8| key().code(step_at(now).checked_add_signed(drift.into()).unwrap());
         let found = |last| -> Vec<i8> {
-            (-12..=12).filter_map(|drift| key().find(&code(drift), now, last)).map(|one| one.drift).collect()
+            (-12..=12)
+                .filter_map(|drift| key().verify_code(&code(drift), now, last))
+                .map(|one| one.drift)
+                .collect()
         };
         assert_eq!(found(0), [-1, 0, 1]);
         assert_eq!(found(-6), [-7, -6, -5, -1, 0, 1]);
         assert_eq!(found(10), [-1, 0, 1, 9, 10]);
-        assert_eq!(key().find_first(&code(-10), now).map(|one| one.drift), Some(-10));
-        assert_eq!(key().find_first(&code(11), now), None);
+        assert_eq!(key().verify_first_code(&code(-10), now).map(|one| one.drift), Some(-10));
+        assert_eq!(key().verify_first_code(&code(11), now), None);
     }
 
     #[test]
     fn names_stay_names_in_the_address_and_the_typed_key_is_the_same() {
         assert_eq!(
-            *key().address("A&B: Süd", "j doe?x=1"),
+            *key().otpauth_url("A&B: Süd", "j doe?x=1"),
             "otpauth://totp/A%26B%20%20S%C3%BCd:j%20doe%3Fx%3D1?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=A%26B%20%20S%C3%BCd"
         );
-        assert_eq!(*key().text(), "GEZD GNBV GY3T QOJQ GEZD GNBV GY3T QOJQ");
-        assert_eq!(TotpKey::parse(&key().text()).unwrap().0, key().0);
+        assert_eq!(*key().to_base32(), "GEZD GNBV GY3T QOJQ GEZD GNBV GY3T QOJQ");
+        assert_eq!(TotpKey::parse(&key().to_base32()).unwrap().0, key().0);
     }
 }

@@ -1,7 +1,7 @@
 //! Reports with one row for each thing that happened, latest first.
 
 use crate::action_filter::ActionFilter;
-use crate::scan::{scan, scan_all};
+use crate::scan::{scan_all, scan_completed};
 use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
 use data_encoding::HEXLOWER;
@@ -11,108 +11,111 @@ use std::ops::ControlFlow;
 
 type ActionReportResult = Result<(), HistoryError>;
 
-pub(crate) async fn registrations(
+pub(crate) async fn list_registrations(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
 ) -> ActionReportResult {
-    list(history, roster, table, ActionFilter::REGISTRATION.events, |entry| {
+    list_actions(history, users, table, ActionFilter::REGISTRATION.events, |entry| {
         entry.outcome == EventOutcome::Success
     })
     .await
 }
 
-pub(crate) async fn of_users(
+pub(crate) async fn list_user_actions(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
 ) -> ActionReportResult {
-    list(history, roster, table, selected(roster), |_| true).await
+    list_actions(history, users, table, selected_events(users), |_| true).await
 }
 
-pub(crate) async fn of_operators(
+pub(crate) async fn list_helpdesk_actions(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
 ) -> ActionReportResult {
-    list(history, roster, table, selected(roster), |entry| matches!(entry.actor, Actor::Helpdesk(_))).await
+    list_actions(history, users, table, selected_events(users), |entry| {
+        matches!(entry.actor, Actor::Helpdesk(_))
+    })
+    .await
 }
 
-pub(crate) async fn resets(
+pub(crate) async fn list_resets(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
 ) -> ActionReportResult {
-    list(history, roster, table, ActionFilter::RESET.events, |_| true).await
+    list_actions(history, users, table, ActionFilter::RESET.events, |_| true).await
 }
 
 /// Every record, also those about no user. The hashes let a reader check a file against the chain.
-pub(crate) async fn audit(
+pub(crate) async fn list_audit_records(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
 ) -> ActionReportResult {
-    table.name_columns(&["Number"]);
-    table.name_time_column("Time");
-    table.name_columns(&["Event", "Result", "Action", "By", "User", "Detail", "Hash"]);
+    table.add_columns(&["Number"]);
+    table.add_time_column("Time");
+    table.add_columns(&["Event", "Result", "Action", "By", "User", "Detail", "Hash"]);
     let visit = |entry: &HistoryEntry| {
-        if roster.query.selects_users() && roster.subject_of(entry).is_none() {
+        if users.query.has_user_filter() && users.selected_subject(entry).is_none() {
             return ControlFlow::Continue(());
         }
-        table.offer(|| {
+        table.push_row(|| {
             vec![
                 ReportCell::Number(entry.seq),
                 ReportCell::Time(entry.at),
                 ReportCell::text(&entry.event),
                 ReportCell::text(entry.outcome.name()),
                 ReportCell::text(&entry.text),
-                by(roster, entry),
-                entry.subject.map_or_else(|| ReportCell::text(""), |subject| roster.name(subject)),
-                roster.note(entry),
+                actor_cell(users, entry),
+                entry.subject.map_or_else(|| ReportCell::text(""), |subject| users.name_cell(subject)),
+                users.note_cell(entry),
                 ReportCell::Text(HEXLOWER.encode(&entry.hash)),
             ]
         })
     };
-    scan_all(history, &roster.selection(selected(roster)), visit).await
+    scan_all(history, &users.history_filter(selected_events(users)), visit).await
 }
 
 /// The events of the selected action; none for all of them.
-fn selected(roster: &UserList<'_>) -> &'static [&'static str] {
-    roster.query.action.map(|action| action.events).unwrap_or_default()
+fn selected_events(users: &UserList<'_>) -> &'static [&'static str] {
+    users.query.action.map(|action| action.events).unwrap_or_default()
 }
 
-async fn list(
+async fn list_actions(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
     events: &[&'static str],
-    is_meant: fn(&HistoryEntry) -> bool,
+    filter: fn(&HistoryEntry) -> bool,
 ) -> ActionReportResult {
-    table.name_time_column("Time");
-    table.name_columns(&["User", "Action", "Result", "By", "Detail"]);
-    let visit = |entry: &HistoryEntry| match roster.subject_of(entry) {
-        Some(subject) if is_meant(entry) => table.offer(|| {
+    table.add_time_column("Time");
+    table.add_columns(&["User", "Action", "Result", "By", "Detail"]);
+    let visit = |entry: &HistoryEntry| match users.selected_subject(entry) {
+        Some(subject) if filter(entry) => table.push_row(|| {
             let action = ReportCell::text(&entry.text);
             let result = ReportCell::text(entry.outcome.name());
             vec![
                 ReportCell::Time(entry.at),
-                roster.name(subject),
+                users.name_cell(subject),
                 action,
                 result,
-                by(roster, entry),
-                roster.note(entry),
+                actor_cell(users, entry),
+                users.note_cell(entry),
             ]
         }),
         _ => ControlFlow::Continue(()),
     };
-    scan(history, &roster.selection(events), visit).await
+    scan_completed(history, &users.history_filter(events), visit).await
 }
 
-fn by(roster: &UserList<'_>, entry: &HistoryEntry) -> ReportCell {
+fn actor_cell(users: &UserList<'_>, entry: &HistoryEntry) -> ReportCell {
     match &entry.actor {
         Actor::User(_) => ReportCell::text("The user"),
         Actor::Anonymous => ReportCell::text("A visitor"),
-        Actor::Helpdesk(staff) | Actor::Administrator(staff) => roster.name(*staff),
+        Actor::Helpdesk(staff) | Actor::Administrator(staff) => users.name_cell(*staff),
         Actor::Realm => ReportCell::text("The service"),
         Actor::LocalOperator(node) => ReportCell::Text(format!("Command line on node {node}")),
         Actor::ApiToken(id) => ReportCell::Text(format!("API token {id}")),

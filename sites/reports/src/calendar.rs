@@ -49,12 +49,12 @@ pub struct DateRange {
 
 impl DateRange {
     #[must_use]
-    pub fn ending(last: Day, days: u16) -> Self {
+    pub fn ending_on(last: Day, days: u16) -> Self {
         Self { first: last.plus(1 - i64::from(days)), last }
     }
 
     #[must_use]
-    pub fn beginning(first: Day, days: u16) -> Self {
+    pub fn starting_on(first: Day, days: u16) -> Self {
         Self { first, last: first.plus(i64::from(days) - 1) }
     }
 
@@ -70,30 +70,30 @@ pub struct Calendar {
 
 impl Calendar {
     #[must_use]
-    pub fn of(config: &RealmConfig) -> Self {
+    pub fn from_config(config: &RealmConfig) -> Self {
         Self { zone: config.general.daily_tasks.zone() }
     }
 
     /// The instant at which a clock on UTC shows what the realm's clock shows at `at`.
-    pub(crate) fn local(self, at: Timestamp) -> Timestamp {
-        self.zone.local(at)
+    pub(crate) fn to_local(self, at: Timestamp) -> Timestamp {
+        self.zone.to_local(at)
     }
 
     #[must_use]
     pub fn day(self, at: Timestamp) -> Day {
-        Day(self.local(at).0 / MILLIS_PER_DAY)
+        Day(self.to_local(at).0 / MILLIS_PER_DAY)
     }
 
     /// The first instant of a period, and the first after it.
     pub(crate) fn bounds(self, period: DateRange) -> std::ops::Range<Timestamp> {
-        let start = |day: Day| self.zone.instant(Timestamp(day.0.saturating_mul(MILLIS_PER_DAY)));
+        let start = |day: Day| self.zone.to_utc(Timestamp(day.0.saturating_mul(MILLIS_PER_DAY)));
         start(period.first)..start(period.last.plus(1))
     }
 
     /// Such as `2026-03-31 14:05:09`.
     #[must_use]
-    pub fn time(self, at: Timestamp) -> String {
-        utc::format(self.local(at)).replace('T', " ").replace('Z', "")
+    pub fn format_time(self, at: Timestamp) -> String {
+        utc::format(self.to_local(at)).replace('T', " ").replace('Z', "")
     }
 }
 

@@ -1,7 +1,7 @@
 //! The numbers of the dashboard. They name no user.
 
 use crate::calendar::{Calendar, DateRange, Day};
-use crate::scan::scan;
+use crate::scan::scan_completed;
 use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError, HistoryFilter};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::audit::EventOutcome::{Failure, Success, Unknown};
@@ -16,7 +16,7 @@ pub struct DayCount {
     pub unlocks: u64,
     /// Wrong attempts, and changes that the directory refused or did not confirm.
     pub failures: u64,
-    pub failed_mails: u64,
+    pub failed_emails: u64,
 }
 
 impl DayCount {
@@ -26,7 +26,7 @@ impl DayCount {
             // A bulk task would dwarf what users and operators do.
             _ if matches!(entry.actor, Actor::Administrator(_)) => {}
             ("account.unlock" | "attempt.unlock", Success) => self.unlocks += 1,
-            ("mail.send", Failure) => self.failed_mails += 1,
+            ("mail.send", Failure) => self.failed_emails += 1,
             (_, Failure | Unknown) => self.failures += 1,
             _ => {}
         }
@@ -34,7 +34,7 @@ impl DayCount {
 }
 
 /// The numbers of each day of a period, also of days without any.
-pub async fn by_day(
+pub async fn count_by_day(
     history: &dyn History,
     calendar: Calendar,
     period: DateRange,
@@ -49,13 +49,13 @@ pub async fn by_day(
         "mail.send",
     ];
     let bounds = calendar.bounds(period);
-    let selection = HistoryFilter { from: bounds.start, until: bounds.end, events, person: None };
+    let filter = HistoryFilter { from: bounds.start, until: bounds.end, events, person: None };
     let mut days: BTreeMap<_, _> = period.days().map(|day| (day, DayCount::default())).collect();
     let visit = |entry: &HistoryEntry| {
         days.entry(calendar.day(entry.at)).or_default().add(entry);
         ControlFlow::Continue(())
     };
-    scan(history, &selection, visit).await?;
+    scan_completed(history, &filter, visit).await?;
     Ok(days)
 }
 
@@ -66,7 +66,7 @@ pub async fn last_backup(
     period: DateRange,
 ) -> Result<Option<Timestamp>, HistoryError> {
     let bounds = calendar.bounds(period);
-    let selection =
+    let filter =
         HistoryFilter { from: bounds.start, until: bounds.end, events: vec!["realm.backup"], person: None };
-    Ok(history.read(&selection, None, 1).await?.first().map(|(_, entry)| entry.at))
+    Ok(history.read_entries(&filter, None, 1).await?.first().map(|(_, entry)| entry.at))
 }

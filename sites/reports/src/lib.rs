@@ -18,7 +18,7 @@ mod xlsx;
 
 pub use action_filter::ActionFilter;
 pub use calendar::{Calendar, DateRange, Day, ParseDayError};
-pub use daily::{DayCount, by_day, last_backup};
+pub use daily::{DayCount, count_by_day, last_backup};
 pub use query::ReportQuery;
 pub use table::{ReportCell, ReportData, RowRange};
 pub use xlsx::XlsxError;
@@ -40,33 +40,38 @@ pub struct ReportSources<'a> {
     /// It has the users' credentials.
     pub state: &'a RealmState,
     /// The users who have security questions, if that is known. Only [`ReportKind::UserMethods`] needs them.
-    pub with_questions: Option<HashSet<KeyedHash>>,
+    pub users_with_questions: Option<HashSet<KeyedHash>>,
 }
 
 /// Makes some rows of a report.
-pub async fn report(
-    ReportSources { history, sign_in_keys, state, with_questions }: ReportSources<'_>,
+pub async fn build_report(
+    ReportSources { history, sign_in_keys, state, users_with_questions }: ReportSources<'_>,
     config: &RealmConfig,
     query: &ReportQuery,
     rows: RowRange,
 ) -> Result<ReportData, HistoryError> {
-    let roster = UserList::new(config, query, history.users().await?, sign_in_keys);
-    let mut table = ReportData::new(query.kind, rows, Calendar::of(config), roster.counted());
-    table.missed = roster.missed();
+    let user_list = UserList::new(config, query, history.users().await?, sign_in_keys);
+    let mut table =
+        ReportData::new(query.kind, rows, Calendar::from_config(config), user_list.census_times());
+    table.missed_domains = user_list.missed_domains();
     match query.kind {
-        ReportKind::Policies => users::policies(&roster, &mut table),
-        ReportKind::ServedUsers => users::served(&roster, &mut table),
-        ReportKind::MustRegister => users::must_register(&roster, &mut table),
-        ReportKind::ExpiringPasswords => users::expiring(&roster, &mut table),
-        ReportKind::UserMethods => users::methods(&roster, state, with_questions.as_ref(), &mut table),
-        ReportKind::Resets => actions::resets(history, &roster, &mut table).await?,
-        ReportKind::Audit => actions::audit(history, &roster, &mut table).await?,
-        ReportKind::Registrations => actions::registrations(history, &roster, &mut table).await?,
-        ReportKind::UserActions => actions::of_users(history, &roster, &mut table).await?,
-        ReportKind::HelpdeskActions => actions::of_operators(history, &roster, &mut table).await?,
-        ReportKind::Operators => rankings::operators(history, &roster, &mut table).await?,
-        ReportKind::TopLocked => rankings::most_locked(history, &roster, &mut table).await?,
-        ReportKind::TopHelped => rankings::most_helped(history, &roster, &mut table).await?,
+        ReportKind::Policies => users::count_by_policy(&user_list, &mut table),
+        ReportKind::ServedUsers => users::list_served(&user_list, &mut table),
+        ReportKind::MustRegister => users::list_must_register(&user_list, &mut table),
+        ReportKind::ExpiringPasswords => users::list_expiring_passwords(&user_list, &mut table),
+        ReportKind::UserMethods => {
+            users::list_methods(&user_list, state, users_with_questions.as_ref(), &mut table)
+        }
+        ReportKind::Resets => actions::list_resets(history, &user_list, &mut table).await?,
+        ReportKind::Audit => actions::list_audit_records(history, &user_list, &mut table).await?,
+        ReportKind::Registrations => actions::list_registrations(history, &user_list, &mut table).await?,
+        ReportKind::UserActions => actions::list_user_actions(history, &user_list, &mut table).await?,
+        ReportKind::HelpdeskActions => {
+            actions::list_helpdesk_actions(history, &user_list, &mut table).await?
+        }
+        ReportKind::Operators => rankings::rank_operators(history, &user_list, &mut table).await?,
+        ReportKind::TopLocked => rankings::rank_locked_users(history, &user_list, &mut table).await?,
+        ReportKind::TopHelped => rankings::rank_helped_users(history, &user_list, &mut table).await?,
     }
     Ok(table)
 }

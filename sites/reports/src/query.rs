@@ -15,7 +15,7 @@ pub struct ReportQuery {
     pub policy: Option<PolicyId>,
     pub connection: Option<ConnectionId>,
     /// Only users in this OU or below it.
-    pub unit: Option<DistinguishedName>,
+    pub ou: Option<DistinguishedName>,
     /// Only this user, as the one whom an action concerns or as its operator.
     pub person: Option<KeyedHash>,
     pub action: Option<ActionFilter>,
@@ -33,15 +33,15 @@ impl fmt::Display for ReportQuery {
 impl ReportQuery {
     /// A report about all users, over some days that end or begin with `day`.
     #[must_use]
-    pub fn around(kind: ReportKind, day: Day, days: u16) -> Self {
+    pub fn for_days(kind: ReportKind, day: Day, days: u16) -> Self {
         let period = match kind.direction() {
-            Some(PeriodDirection::Future) => DateRange::beginning(day, days),
-            Some(PeriodDirection::Past) | None => DateRange::ending(day, days),
+            Some(PeriodDirection::Future) => DateRange::starting_on(day, days),
+            Some(PeriodDirection::Past) | None => DateRange::ending_on(day, days),
         };
-        Self { kind, period, policy: None, connection: None, unit: None, person: None, action: None }
+        Self { kind, period, policy: None, connection: None, ou: None, person: None, action: None }
     }
 
-    pub(crate) fn selects_users(&self) -> bool {
-        self.policy.is_some() || self.connection.is_some() || self.unit.is_some()
+    pub(crate) fn has_user_filter(&self) -> bool {
+        self.policy.is_some() || self.connection.is_some() || self.ou.is_some()
     }
 }

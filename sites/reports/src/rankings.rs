@@ -1,6 +1,6 @@
 //! Reports that count actions for each user or operator, highest first.
 
-use crate::scan::scan;
+use crate::scan::scan_completed;
 use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
 use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError};
@@ -38,53 +38,54 @@ const LOCKOUT_COLUMNS: [CountColumn; 2] =
     [("Locks", &["attempt.last"]), ("Wrong attempts", &["attempt.last", "attempt.check"])];
 
 /// The operator, if the entry is a task of the helpdesk that succeeded.
-fn helper(entry: &HistoryEntry) -> Option<KeyedHash> {
+fn helpdesk_operator(entry: &HistoryEntry) -> Option<KeyedHash> {
     match (&entry.actor, entry.outcome) {
         (Actor::Helpdesk(operator), EventOutcome::Success) => Some(*operator),
         _ => None,
     }
 }
 
-pub(crate) async fn operators(
+pub(crate) async fn rank_operators(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
 ) -> RankingResult {
-    rank(history, roster, table, "Operator", HELPDESK_COLUMNS, helper).await
+    rank(history, users, table, "Operator", HELPDESK_COLUMNS, helpdesk_operator).await
 }
 
-pub(crate) async fn most_helped(
+pub(crate) async fn rank_helped_users(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
 ) -> RankingResult {
-    rank(history, roster, table, "User", HELPDESK_COLUMNS, |entry| helper(entry).and(entry.subject)).await
+    rank(history, users, table, "User", HELPDESK_COLUMNS, |entry| helpdesk_operator(entry).and(entry.subject))
+        .await
 }
 
-pub(crate) async fn most_locked(
+pub(crate) async fn rank_locked_users(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
 ) -> RankingResult {
     let failed = |entry: &HistoryEntry| entry.subject.filter(|_| entry.outcome == EventOutcome::Failure);
-    rank(history, roster, table, "User", LOCKOUT_COLUMNS, failed).await
+    rank(history, users, table, "User", LOCKOUT_COLUMNS, failed).await
 }
 
 /// Counts each entry for the person whom `whose` returns.
 async fn rank<const N: usize>(
     history: &dyn History,
-    roster: &UserList<'_>,
+    users: &UserList<'_>,
     table: &mut ReportData,
-    who: &str,
+    heading: &str,
     counters: [CountColumn; N],
-    whose: fn(&HistoryEntry) -> Option<KeyedHash>,
+    person_of: fn(&HistoryEntry) -> Option<KeyedHash>,
 ) -> RankingResult {
     let mut events: Vec<_> = counters.iter().flat_map(|(_, events)| events.iter().copied()).collect();
     events.sort_unstable();
     events.dedup();
     let mut counts: HashMap<KeyedHash, ([u64; N], Timestamp)> = HashMap::new();
     let visit = |entry: &HistoryEntry| {
-        if let Some(person) = roster.subject_of(entry).and(whose(entry)) {
+        if let Some(person) = users.selected_subject(entry).and(person_of(entry)) {
             let (numbers, latest) = counts.entry(person).or_insert(([0; N], entry.at));
             *latest = entry.at.max(*latest);
             for (number, (_, events)) in numbers.iter_mut().zip(counters) {
@@ -93,16 +94,16 @@ async fn rank<const N: usize>(
         }
         ControlFlow::Continue(())
     };
-    scan(history, &roster.selection(&events), visit).await?;
+    scan_completed(history, &users.history_filter(&events), visit).await?;
     let mut ranked: Vec<_> = counts.into_iter().collect();
-    ranked.sort_unstable_by_key(|(person, counted)| (Reverse(*counted), *person));
-    table.name_columns(&[who]);
-    table.name_columns(&counters.map(|(name, _)| name));
-    table.name_time_column("Latest");
-    table.name_columns(&["OU"]);
-    table.fill(ranked, |(person, (numbers, latest))| {
-        let cells = std::iter::once(roster.name(person)).chain(numbers.map(ReportCell::Number));
-        cells.chain([ReportCell::Time(latest), roster.unit(person)]).collect()
+    ranked.sort_unstable_by_key(|(person, totals)| (Reverse(*totals), *person));
+    table.add_columns(&[heading]);
+    table.add_columns(&counters.map(|(name, _)| name));
+    table.add_time_column("Latest");
+    table.add_columns(&["OU"]);
+    table.extend_rows(ranked, |(person, (numbers, latest))| {
+        let cells = std::iter::once(users.name_cell(person)).chain(numbers.map(ReportCell::Number));
+        cells.chain([ReportCell::Time(latest), users.ou_cell(person)]).collect()
     });
     Ok(())
 }

@@ -23,12 +23,12 @@ impl ReportCell {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RowRange {
     pub skip: usize,
-    pub most: usize,
+    pub limit: usize,
 }
 
 impl RowRange {
     /// As many as a file may have. A node builds a file in memory.
-    pub const FILE: Self = Self { skip: 0, most: 200_000 };
+    pub const FILE: Self = Self { skip: 0, limit: 200_000 };
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,19 +40,19 @@ pub struct ReportData {
     pub has_more: bool,
     pub calendar: Calendar,
     /// Each domain with the time of its latest census.
-    pub counted: Vec<(String, Timestamp)>,
+    pub census_times: Vec<(String, Timestamp)>,
     /// The domains of which the latest census has no user.
-    pub(crate) missed: Vec<String>,
+    pub(crate) missed_domains: Vec<String>,
     /// The rows that are still to be skipped, and the most that are kept.
-    wanted: RowRange,
+    range: RowRange,
 }
 
 impl ReportData {
     pub(crate) fn new(
         kind: ReportKind,
-        wanted: RowRange,
+        range: RowRange,
         calendar: Calendar,
-        counted: Vec<(String, Timestamp)>,
+        census_times: Vec<(String, Timestamp)>,
     ) -> Self {
         Self {
             kind,
@@ -60,26 +60,26 @@ impl ReportData {
             rows: Vec::new(),
             has_more: false,
             calendar,
-            counted,
-            missed: Vec::new(),
-            wanted,
+            census_times,
+            missed_domains: Vec::new(),
+            range,
         }
     }
 
-    pub(crate) fn name_columns(&mut self, names: &[&str]) {
+    pub(crate) fn add_columns(&mut self, names: &[&str]) {
         self.columns.extend(names.iter().map(|name| (*name).to_owned()));
     }
 
     /// Adds a column of times, whose name says which clock they are on.
-    pub(crate) fn name_time_column(&mut self, name: &str) {
+    pub(crate) fn add_time_column(&mut self, name: &str) {
         self.columns.push(format!("{name} ({})", self.calendar));
     }
 
     /// Offers the report's next row. Breaks once the table is full.
-    pub(crate) fn offer(&mut self, row: impl FnOnce() -> Vec<ReportCell>) -> ControlFlow<()> {
-        if let Some(left) = self.wanted.skip.checked_sub(1) {
-            self.wanted.skip = left;
-        } else if self.rows.len() < self.wanted.most {
+    pub(crate) fn push_row(&mut self, row: impl FnOnce() -> Vec<ReportCell>) -> ControlFlow<()> {
+        if let Some(remaining) = self.range.skip.checked_sub(1) {
+            self.range.skip = remaining;
+        } else if self.rows.len() < self.range.limit {
             self.rows.push(row());
         } else {
             self.has_more = true;
@@ -88,15 +88,19 @@ impl ReportData {
         ControlFlow::Continue(())
     }
 
-    pub(crate) fn fill<T>(&mut self, items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Vec<ReportCell>) {
+    pub(crate) fn extend_rows<T>(
+        &mut self,
+        items: impl IntoIterator<Item = T>,
+        row: impl Fn(T) -> Vec<ReportCell>,
+    ) {
         // A break only says that the table is full.
-        let _ = items.into_iter().try_for_each(|item| self.offer(|| row(item)));
+        let _ = items.into_iter().try_for_each(|item| self.push_row(|| row(item)));
     }
 
     /// A sentence for the reader if users may be missing.
     #[must_use]
     pub fn warning(&self) -> Option<String> {
-        let domains = Some(self.missed.join(", ")).filter(|domains| !domains.is_empty())?;
+        let domains = Some(self.missed_domains.join(", ")).filter(|domains| !domains.is_empty())?;
         Some(format!(
             "The last directory scan found no users in {domains}. Users there may be missing or outdated."
         ))
@@ -104,11 +108,11 @@ impl ReportData {
 
     /// A cell as a reader sees it.
     #[must_use]
-    pub fn shown<'c>(&self, cell: &'c ReportCell) -> Cow<'c, str> {
+    pub fn format_cell<'c>(&self, cell: &'c ReportCell) -> Cow<'c, str> {
         match cell {
             ReportCell::Text(text) => text.into(),
             ReportCell::Number(number) => number.to_string().into(),
-            ReportCell::Time(at) => self.calendar.time(*at).into(),
+            ReportCell::Time(at) => self.calendar.format_time(*at).into(),
         }
     }
 }

@@ -17,10 +17,10 @@ pub(crate) struct UserList<'a> {
     /// Each user, and whether the query selects them.
     users: HashMap<KeyedHash, (CensusUser, bool)>,
     /// The latest census of each domain. A user whom it did not find has left.
-    counted: BTreeMap<ConnectionId, Timestamp>,
+    census_times: BTreeMap<ConnectionId, Timestamp>,
     sign_in_keys: SignInKeys<'a>,
     /// The user of each such key. Only a report that meets an unknown key pays for this.
-    signing_in: OnceLock<HashMap<KeyedHash, KeyedHash>>,
+    users_by_sign_in_key: OnceLock<HashMap<KeyedHash, KeyedHash>>,
 }
 
 /// A census visits only the domains that a policy names.
@@ -35,58 +35,58 @@ impl<'a> UserList<'a> {
         users: Vec<CensusUser>,
         sign_in_keys: SignInKeys<'a>,
     ) -> Self {
-        let mut counted = BTreeMap::new();
+        let mut census_times = BTreeMap::new();
         for user in users.iter().filter(|user| is_served(config, user.connection)) {
-            let latest = counted.entry(user.connection).or_insert(user.seen);
+            let latest = census_times.entry(user.connection).or_insert(user.seen);
             *latest = user.seen.max(*latest);
         }
         let selected = |user: CensusUser| {
-            let is_in = |unit| user.unit.as_ref().is_some_and(|own| own.is_within(unit));
+            let is_in = |ou| user.unit.as_ref().is_some_and(|user_ou| user_ou.is_within(ou));
             let is_selected = query.policy.is_none_or(|policy| user.policy == Some(policy))
                 && query.connection.is_none_or(|connection| user.connection == connection)
-                && query.unit.as_ref().is_none_or(is_in);
+                && query.ou.as_ref().is_none_or(is_in);
             (user.subject, (user, is_selected))
         };
         Self {
             config,
             query,
             users: users.into_iter().map(selected).collect(),
-            counted,
+            census_times,
             sign_in_keys,
-            signing_in: OnceLock::new(),
+            users_by_sign_in_key: OnceLock::new(),
         }
     }
 
-    pub(crate) fn counted(&self) -> Vec<(String, Timestamp)> {
-        let named =
+    pub(crate) fn census_times(&self) -> Vec<(String, Timestamp)> {
+        let with_alias =
             |(id, at): (&ConnectionId, &Timestamp)| Some((self.config.connection(*id)?.alias.clone(), *at));
-        self.counted.iter().filter_map(named).collect()
+        self.census_times.iter().filter_map(with_alias).collect()
     }
 
     /// The domains of which the latest census has no user.
-    pub(crate) fn missed(&self) -> Vec<String> {
-        let latest = self.counted.values().max();
+    pub(crate) fn missed_domains(&self) -> Vec<String> {
+        let latest = self.census_times.values().max();
         let served =
             self.config.connections.iter().filter(|connection| is_served(self.config, connection.id));
         let missed =
-            served.filter(|connection| latest.is_some() && self.counted.get(&connection.id) != latest);
+            served.filter(|connection| latest.is_some() && self.census_times.get(&connection.id) != latest);
         missed.map(|connection| connection.alias.clone()).collect()
     }
 
     /// The selected users who are still in the directory, by name.
-    pub(crate) fn present(&self) -> Vec<&CensusUser> {
-        let is_meant = |user: &&CensusUser| {
-            self.counted.get(&user.connection) == Some(&user.seen)
+    pub(crate) fn current_users(&self) -> Vec<&CensusUser> {
+        let is_included = |user: &&CensusUser| {
+            self.census_times.get(&user.connection) == Some(&user.seen)
                 && self.query.person.is_none_or(|person| user.subject == person)
         };
         let selected = self.users.values().filter_map(|(user, is_selected)| is_selected.then_some(user));
-        let mut users: Vec<_> = selected.filter(is_meant).collect();
+        let mut users: Vec<_> = selected.filter(is_included).collect();
         users.sort_by_cached_key(|user| (user.name.to_lowercase(), user.subject));
         users
     }
 
-    pub(crate) fn selection(&self, events: &[&'static str]) -> HistoryFilter {
-        let bounds = Calendar::of(self.config).bounds(self.query.period);
+    pub(crate) fn history_filter(&self, events: &[&'static str]) -> HistoryFilter {
+        let bounds = Calendar::from_config(self.config).bounds(self.query.period);
         HistoryFilter {
             from: bounds.start,
             until: bounds.end,
@@ -96,37 +96,37 @@ impl<'a> UserList<'a> {
     }
 
     /// The user whom an entry concerns, if the query selects them. A user without a census has no policy, domain or OU.
-    pub(crate) fn subject_of(&self, entry: &HistoryEntry) -> Option<KeyedHash> {
+    pub(crate) fn selected_subject(&self, entry: &HistoryEntry) -> Option<KeyedHash> {
         let is_selected =
             |subject: &KeyedHash| self.users.get(subject).is_some_and(|(_, selected)| *selected);
-        entry.subject.filter(|subject| !self.query.selects_users() || is_selected(subject))
+        entry.subject.filter(|subject| !self.query.has_user_filter() || is_selected(subject))
     }
 
-    pub(crate) fn name(&self, subject: KeyedHash) -> ReportCell {
+    pub(crate) fn name_cell(&self, subject: KeyedHash) -> ReportCell {
         let name =
-            |subject| Some(self.config.general.personal_data.account(&self.users.get(subject)?.0.name));
-        let of_staff = || {
+            |subject| Some(self.config.general.personal_data.account_name(&self.users.get(subject)?.0.name));
+        let staff_name = || {
             let keys =
                 |user: &KeyedHash| (self.sign_in_keys)(*user).into_iter().zip(std::iter::repeat(*user));
-            let users = self.signing_in.get_or_init(|| self.users.keys().flat_map(keys).collect());
+            let users = self.users_by_sign_in_key.get_or_init(|| self.users.keys().flat_map(keys).collect());
             Some(ReportCell::Text(format!("{} (staff sign-in)", name(users.get(&subject)?)?)))
         };
-        let known = name(&subject).map(ReportCell::text).or_else(of_staff);
-        known.unwrap_or_else(|| ReportCell::Text(format!("Unknown user {subject}")))
+        let cell = name(&subject).map(ReportCell::text).or_else(staff_name);
+        cell.unwrap_or_else(|| ReportCell::Text(format!("Unknown user {subject}")))
     }
 
-    pub(crate) fn policy(&self, subject: KeyedHash) -> ReportCell {
+    pub(crate) fn policy_cell(&self, subject: KeyedHash) -> ReportCell {
         let policy = self.users.get(&subject).and_then(|(user, _)| self.config.policy(user.policy?));
         ReportCell::text(policy.map_or("", |policy| &policy.name))
     }
 
-    pub(crate) fn unit(&self, subject: KeyedHash) -> ReportCell {
-        let unit = self.users.get(&subject).and_then(|(user, _)| user.unit.as_ref());
-        ReportCell::text(unit.map_or("", |unit| unit.as_str()))
+    pub(crate) fn ou_cell(&self, subject: KeyedHash) -> ReportCell {
+        let ou = self.users.get(&subject).and_then(|(user, _)| user.unit.as_ref());
+        ReportCell::text(ou.map_or("", |ou| ou.as_str()))
     }
 
     /// An entry's note. It is free text with names, so it cannot be masked.
-    pub(crate) fn note(&self, entry: &HistoryEntry) -> ReportCell {
+    pub(crate) fn note_cell(&self, entry: &HistoryEntry) -> ReportCell {
         let is_shown = self.config.general.personal_data == PersonalData::Shown;
         ReportCell::text(entry.note.as_deref().filter(|_| is_shown).unwrap_or_default())
     }

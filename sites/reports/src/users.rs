@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, HashSet};
 
 const USER_COLUMNS: [&str; 4] = ["User", "Policy", "Registration", "OU"];
 
-fn row(roster: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
+fn user_row(user_list: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
     let registration = match (user.policy, user.registration) {
         (None, _) => "No policy serves the user",
         (_, CensusRegistration::Missing) => "Must register",
@@ -20,21 +20,23 @@ fn row(roster: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
         (_, CensusRegistration::Current) => "Registered",
     };
     vec![
-        roster.name(user.subject),
-        roster.policy(user.subject),
+        user_list.name_cell(user.subject),
+        user_list.policy_cell(user.subject),
         ReportCell::text(registration),
-        roster.unit(user.subject),
+        user_list.ou_cell(user.subject),
     ]
 }
 
-pub(crate) fn policies(roster: &UserList<'_>, table: &mut ReportData) {
-    table.name_columns(&["Policy", "Users", "Registered", "Must update", "Must register"]);
+pub(crate) fn count_by_policy(user_list: &UserList<'_>, table: &mut ReportData) {
+    table.add_columns(&["Policy", "Users", "Registered", "Must update", "Must register"]);
     let mut counts: BTreeMap<(PolicyId, CensusRegistration), u64> = BTreeMap::new();
-    for key in roster.present().into_iter().filter_map(|user| Some((user.policy?, user.registration))) {
+    for key in
+        user_list.current_users().into_iter().filter_map(|user| Some((user.policy?, user.registration)))
+    {
         *counts.entry(key).or_default() += 1;
     }
-    let is_meant = |policy: &&ManagementPolicy| roster.query.policy.is_none_or(|meant| meant == policy.id);
-    table.fill(roster.config.policies.iter().filter(is_meant), |policy| {
+    let is_selected = |policy: &&ManagementPolicy| user_list.query.policy.is_none_or(|id| id == policy.id);
+    table.extend_rows(user_list.config.policies.iter().filter(is_selected), |policy| {
         let numbers =
             [CensusRegistration::Current, CensusRegistration::Outdated, CensusRegistration::Missing]
                 .map(|registration| counts.get(&(policy.id, registration)).copied().unwrap_or_default());
@@ -43,37 +45,40 @@ pub(crate) fn policies(roster: &UserList<'_>, table: &mut ReportData) {
     });
 }
 
-pub(crate) fn served(roster: &UserList<'_>, table: &mut ReportData) {
-    table.name_columns(&USER_COLUMNS);
-    table.fill(roster.present(), |user| row(roster, user));
+pub(crate) fn list_served(user_list: &UserList<'_>, table: &mut ReportData) {
+    table.add_columns(&USER_COLUMNS);
+    table.extend_rows(user_list.current_users(), |user| user_row(user_list, user));
 }
 
-pub(crate) fn must_register(roster: &UserList<'_>, table: &mut ReportData) {
-    table.name_columns(&USER_COLUMNS);
-    let must = |user: &&CensusUser| user.policy.is_some() && user.registration != CensusRegistration::Current;
-    table.fill(roster.present().into_iter().filter(must), |user| row(roster, user));
-}
-
-pub(crate) fn expiring(roster: &UserList<'_>, table: &mut ReportData) {
-    table.name_time_column("Expires");
-    table.name_columns(&USER_COLUMNS);
-    let period = table.calendar.bounds(roster.query.period);
-    let served = roster.present().into_iter().filter(|user| user.policy.is_some());
-    let dated = served.filter_map(|user| Some((user.password_expires?, user)));
-    let mut due: Vec<_> = dated.filter(|(expires, _)| period.contains(expires)).collect();
-    due.sort_by_key(|(expires, _)| *expires);
-    table.fill(due, |(expires, user)| {
-        std::iter::once(ReportCell::Time(expires)).chain(row(roster, user)).collect()
+pub(crate) fn list_must_register(user_list: &UserList<'_>, table: &mut ReportData) {
+    table.add_columns(&USER_COLUMNS);
+    let must_register =
+        |user: &&CensusUser| user.policy.is_some() && user.registration != CensusRegistration::Current;
+    table.extend_rows(user_list.current_users().into_iter().filter(must_register), |user| {
+        user_row(user_list, user)
     });
 }
 
-pub(crate) fn methods(
-    roster: &UserList<'_>,
+pub(crate) fn list_expiring_passwords(user_list: &UserList<'_>, table: &mut ReportData) {
+    table.add_time_column("Expires");
+    table.add_columns(&USER_COLUMNS);
+    let period = table.calendar.bounds(user_list.query.period);
+    let served = user_list.current_users().into_iter().filter(|user| user.policy.is_some());
+    let dated = served.filter_map(|user| Some((user.password_expires?, user)));
+    let mut due: Vec<_> = dated.filter(|(expires, _)| period.contains(expires)).collect();
+    due.sort_by_key(|(expires, _)| *expires);
+    table.extend_rows(due, |(expires, user)| {
+        std::iter::once(ReportCell::Time(expires)).chain(user_row(user_list, user)).collect()
+    });
+}
+
+pub(crate) fn list_methods(
+    user_list: &UserList<'_>,
     state: &RealmState,
-    with_questions: Option<&HashSet<KeyedHash>>,
+    users_with_questions: Option<&HashSet<KeyedHash>>,
     table: &mut ReportData,
 ) {
-    table.name_columns(&[
+    table.add_columns(&[
         "User",
         "Policy",
         "Passkeys",
@@ -82,26 +87,28 @@ pub(crate) fn methods(
         "Recovery codes left",
         "Security questions",
     ]);
-    table.name_time_column("Last used");
-    table.name_columns(&["OU"]);
-    table.fill(roster.present(), |user| {
+    table.add_time_column("Last used");
+    table.add_columns(&["OU"]);
+    table.extend_rows(user_list.current_users(), |user| {
         let credentials = || state.credentials(user.subject);
-        let count = |kind| ReportCell::Number(credentials().filter(|one| one.kind == kind).count() as u64);
-        let questions = with_questions
+        let count = |kind| {
+            ReportCell::Number(credentials().filter(|credential| credential.kind == kind).count() as u64)
+        };
+        let questions = users_with_questions
             .map_or("Unknown", |users| if users.contains(&user.subject) { "Yes" } else { "No" });
         vec![
-            roster.name(user.subject),
-            roster.policy(user.subject),
+            user_list.name_cell(user.subject),
+            user_list.policy_cell(user.subject),
             count(CredentialKind::Passkey),
             count(CredentialKind::App),
             count(CredentialKind::Phone),
-            ReportCell::Number(credentials().map(|one| one.codes.len() as u64).sum()),
+            ReportCell::Number(credentials().map(|credential| credential.codes.len() as u64).sum()),
             ReportCell::text(questions),
             credentials()
-                .filter_map(|one| one.last_used)
+                .filter_map(|credential| credential.last_used)
                 .max()
                 .map_or_else(|| ReportCell::text(""), ReportCell::Time),
-            roster.unit(user.subject),
+            user_list.ou_cell(user.subject),
         ]
     });
 }

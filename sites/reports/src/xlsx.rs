@@ -16,8 +16,8 @@ impl ReportData {
     pub fn to_xlsx(&self) -> Result<Vec<u8>, XlsxError> {
         let bold = Format::new().set_bold();
         let time = Format::new().set_num_format("yyyy-mm-dd hh:mm:ss");
-        let mut book = Workbook::new();
-        let sheet = book.add_worksheet().set_name(self.kind.name())?.set_freeze_panes(1, 0)?;
+        let mut workbook = Workbook::new();
+        let sheet = workbook.add_worksheet().set_name(self.kind.name())?.set_freeze_panes(1, 0)?;
         let mut last = (0, 0);
         for (column, name) in (0..).zip(&self.columns) {
             sheet.set_column_width(column, 24)?.write_string_with_format(0, column, name, &bold)?;
@@ -31,7 +31,7 @@ impl ReportData {
                     }
                     ReportCell::Number(number) => sheet.write_number(row, column, *number as f64),
                     ReportCell::Time(at) => {
-                        let days = (self.calendar.local(*at).0 / 1000) as f64 / 86_400.0;
+                        let days = (self.calendar.to_local(*at).0 / 1000) as f64 / 86_400.0;
                         sheet.write_number_with_format(row, column, UNIX_EPOCH_SERIAL + days, &time)
                     }
                 }?;
@@ -39,6 +39,6 @@ impl ReportData {
             }
         }
         sheet.autofilter(0, 0, last.0, last.1)?;
-        Ok(book.save_to_buffer()?)
+        Ok(workbook.save_to_buffer()?)
     }
 }

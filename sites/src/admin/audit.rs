@@ -7,7 +7,7 @@
 use super::context::AdminContext;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -24,7 +24,7 @@ use passquorum_domain::webhook::EventGroup;
 use passquorum_sites_engine::audit::audit_text;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::helpdesk::history::{
-    EventDescription, OperatorNames, RecordDeduplicator, sentence,
+    EventDescription, OperatorNames, RecordDeduplicator, describe_entry,
 };
 use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::users;
@@ -47,60 +47,63 @@ const EVENT_GROUPS: [(EventGroup, &str); 6] = [
 #[template(path = "admin/audit.html")]
 struct AuditPage {
     page: PageLayout,
-    part: &'static str,
-    wanted: AuditFilter,
+    menu_path: &'static str,
+    filter: AuditFilter,
     /// The name of the user whose records are shown, if it is known.
-    whose: Option<String>,
+    user_name: Option<String>,
     /// The first record at which the hash chain is broken.
     broken_at: Option<u64>,
     rows: Vec<AuditRow>,
     /// The URL of the page with earlier records.
-    earlier: Option<String>,
+    earlier_url: Option<String>,
     /// A name that the administrator searched for, and why it did not lead to a user.
-    nobody: Option<(String, Message)>,
+    failed_search: Option<(String, Message)>,
 }
 
 struct AuditRow {
     seq: u64,
     at: String,
-    sentence: EventDescription,
+    description: EventDescription,
     actor: String,
     /// The actor, if it was a person.
-    by: Option<KeyedHash>,
+    actor_key: Option<KeyedHash>,
     /// The users whom it concerns, with their names where these are known.
     subjects: Vec<(KeyedHash, Option<String>)>,
     detail: String,
 }
 
-fn row(flat: &FlatRecord<'_>, entry: &HistoryEntry, names: &OperatorNames) -> AuditRow {
-    let by = OperatorNames::person(&entry.actor);
+fn build_row(flat: &FlatRecord<'_>, entry: &HistoryEntry, names: &OperatorNames) -> AuditRow {
+    let actor_key = OperatorNames::actor_subject(&entry.actor);
     let sealed = flat.record.detail.as_ref().map(|_| "(sealed)".to_owned());
     AuditRow {
         seq: entry.seq,
-        at: text::utc(entry.at),
-        sentence: sentence(entry, Some(flat), names, None),
-        actor: by.and_then(|by| names.get(by)).cloned().unwrap_or_else(|| audit_text::actor(&entry.actor)),
-        by,
+        at: text::format_utc(entry.at),
+        description: describe_entry(entry, Some(flat), names, None),
+        actor: actor_key
+            .and_then(|actor_key| names.get(actor_key))
+            .cloned()
+            .unwrap_or_else(|| audit_text::describe_actor(&entry.actor)),
+        actor_key,
         subjects: flat.record.subjects().map(|person| (person, names.get(person).cloned())).collect(),
         detail: entry.note.clone().or(sealed).unwrap_or_default(),
     }
 }
 
 /// The person in a record whose keyed hash has the prefix that pages show.
-fn person_in(record: &AuditRecord, prefix: u64) -> Option<KeyedHash> {
-    let mut people = record.subjects().chain(OperatorNames::person(&record.actor));
+fn find_person(record: &AuditRecord, prefix: u64) -> Option<KeyedHash> {
+    let mut people = record.subjects().chain(OperatorNames::actor_subject(&record.actor));
     people.find(|person| person.0.starts_with(&prefix.to_be_bytes()))
 }
 
 /// Reads a day such as `2026-03-04`.
-fn day(text: &str) -> Option<Date> {
+fn parse_date(text: &str) -> Option<Date> {
     let (year, rest) = text.split_once('-')?;
     let (month, day) = rest.split_once('-')?;
     Date::new(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?).ok()
 }
 
 /// The first instant of a day in UTC.
-fn start_of(day: Date) -> Timestamp {
+fn start_of_day(day: Date) -> Timestamp {
     utc::from_civil(day.into()).unwrap_or(Timestamp(0))
 }
 
@@ -108,7 +111,7 @@ fn start_of(day: Date) -> Timestamp {
 #[derive(Default)]
 struct AuditFilter {
     /// Only records with this user as subject or actor.
-    of: Option<u64>,
+    person_prefix: Option<u64>,
     /// Only records before this sequence number.
     before: Option<u64>,
     /// The first and the last day.
@@ -116,125 +119,130 @@ struct AuditFilter {
     to: Option<Date>,
     group: Option<EventGroup>,
     /// Whether a record that only began something gets a row too.
-    each: bool,
+    includes_started: bool,
 }
 
 impl AuditFilter {
-    fn read(query: &str) -> Result<Self, AppError> {
-        let asked = FormData::parse(query.as_bytes())?;
-        let given = |field: &str| asked.text(field).filter(|text| !text.is_empty());
+    fn parse(query: &str) -> Result<Self, AppError> {
+        let params = FormData::parse(query.as_bytes())?;
+        let param = |field: &str| params.text(field).filter(|text| !text.is_empty());
         let number = |field: &str, radix: u32| {
-            let number = given(field).map(|text| u64::from_str_radix(text, radix)).transpose();
+            let number = param(field).map(|text| u64::from_str_radix(text, radix)).transpose();
             number.map_err(|_| AppError::bad_input("This URL does not refer to a user or a record."))
         };
-        let date = |field: &str| match given(field).map(day) {
+        let date = |field: &str| match param(field).map(parse_date) {
             Some(None) => Err(AppError::bad_input("Enter the date as YYYY-MM-DD, such as 2026-03-04.")),
             date => Ok(date.flatten()),
         };
-        let group = match given("group")
-            .map(|name| EventGroup::ALL.into_iter().find(|one| one.name() == name))
+        let group = match param("group")
+            .map(|name| EventGroup::ALL.into_iter().find(|group| group.name() == name))
         {
             Some(None) => return Err(AppError::bad_input("This URL does not refer to a group of events.")),
             group => group.flatten().filter(|group| *group != EventGroup::Everything),
         };
-        let of = number("of", 16)?;
+        let person_prefix = number("of", 16)?;
         let before = number("before", 10)?;
-        let each = given("each").is_some();
-        Ok(Self { of, before, from: date("from")?, to: date("to")?, group, each })
+        let includes_started = param("each").is_some();
+        Ok(Self { person_prefix, before, from: date("from")?, to: date("to")?, group, includes_started })
     }
 
-    fn include(&self, record: &AuditRecord) -> bool {
+    fn matches(&self, record: &AuditRecord) -> bool {
         self.before.is_none_or(|before| record.seq < before)
-            && self.of.is_none_or(|of| person_in(record, of).is_some())
-            && self.from.is_none_or(|from| start_of(from) <= record.at)
-            && self.to.and_then(|to| to.tomorrow().ok()).is_none_or(|next| record.at < start_of(next))
+            && self.person_prefix.is_none_or(|person_prefix| find_person(record, person_prefix).is_some())
+            && self.from.is_none_or(|from| start_of_day(from) <= record.at)
+            && self.to.and_then(|to| to.tomorrow().ok()).is_none_or(|next| record.at < start_of_day(next))
             && self.group.is_none_or(|group| record.event.group() == group)
     }
 
-    fn person(&self) -> Option<String> {
-        self.of.map(|of| format!("{of:016x}"))
+    fn person_hex(&self) -> Option<String> {
+        self.person_prefix.map(|person_prefix| format!("{person_prefix:016x}"))
     }
 
     /// The groups to choose from: name, label, and whether it is the chosen one.
-    fn groups(&self) -> Vec<(&'static str, &'static str, bool)> {
+    fn group_options(&self) -> Vec<(&'static str, &'static str, bool)> {
         EVENT_GROUPS.iter().map(|(group, label)| (group.name(), *label, self.group == Some(*group))).collect()
     }
 
     /// The URL of the page with the records before `seq`.
-    fn earlier(&self, seq: u64) -> String {
+    fn earlier_url(&self, seq: u64) -> String {
         let filters = [
-            self.person().map(|of| format!("of={of}&")),
+            self.person_hex().map(|person_prefix| format!("of={person_prefix}&")),
             self.from.map(|from| format!("from={from}&")),
             self.to.map(|to| format!("to={to}&")),
             self.group.map(|group| format!("group={}&", group.name())),
-            self.each.then(|| "each=on&".to_owned()),
+            self.includes_started.then(|| "each=on&".to_owned()),
         ];
         format!("{PAGE_PATH}?{}before={seq}", filters.into_iter().flatten().collect::<String>())
     }
 }
 
-async fn show(
+async fn render_page(
     context: &AdminContext,
-    wanted: AuditFilter,
-    nobody: Option<(String, Message)>,
+    filter: AuditFilter,
+    failed_search: Option<(String, Message)>,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let state = ports.consensus.local();
-    let mut joiner = RecordDeduplicator::default();
+    let state = ports.consensus.local_state();
+    let mut deduplicator = RecordDeduplicator::default();
     // Records are joined before they are filtered, since a result may be on another page than its beginning.
-    let mut found: Vec<FlatRecord<'_>> = state
+    let mut records: Vec<FlatRecord<'_>> = state
         .audit()
         .rev()
-        .map(|record| state.flat(record))
-        .filter(|flat| wanted.each || joiner.keeps(flat.event, flat.outcome, flat.record.subject))
-        .filter(|flat| wanted.include(flat.record))
+        .map(|record| state.flatten_record(record))
+        .filter(|flat| {
+            filter.includes_started || deduplicator.should_keep(flat.event, flat.outcome, flat.record.subject)
+        })
+        .filter(|flat| filter.matches(flat.record))
         .take(MAX_ROWS + 1)
         .collect();
     // The check covers all records that the page spans, also those without a row, and overlaps with its neighbours.
-    let beyond = found.get(MAX_ROWS).map(|flat| flat.record.seq);
-    let spanned = state.audit_after(beyond.unwrap_or(0).saturating_sub(1));
+    let next_seq = records.get(MAX_ROWS).map(|flat| flat.record.seq);
+    let spanned = state.audit_after(next_seq.unwrap_or(0).saturating_sub(1));
     let broken_at =
-        verify_chain(spanned.take_while(|one| wanted.before.is_none_or(|last| one.seq <= last))).err();
-    found.truncate(MAX_ROWS);
+        verify_chain(spanned.take_while(|record| filter.before.is_none_or(|last| record.seq <= last))).err();
+    records.truncate(MAX_ROWS);
     let entries: Vec<HistoryEntry> =
-        found.iter().map(|flat| audit_text::entry(&*ports.vault, flat)).collect();
+        records.iter().map(|flat| audit_text::history_entry(&*ports.vault, flat)).collect();
     // The details beside them show names whatever the realm's setting is.
-    let names = OperatorNames::of(ports, &state, &Vec::from_iter(&entries), PersonalData::Shown).await;
-    let person = found.first().zip(wanted.of).and_then(|(flat, of)| person_in(flat.record, of));
+    let names = OperatorNames::resolve(ports, &state, &Vec::from_iter(&entries), PersonalData::Shown).await;
+    let person = records
+        .first()
+        .zip(filter.person_prefix)
+        .and_then(|(flat, person_prefix)| find_person(flat.record, person_prefix));
     let page = AuditPage {
-        page: context.page("Audit")?,
-        part: PAGE_PATH,
-        whose: person.and_then(|person| names.get(person)).cloned(),
+        page: context.page_layout("Audit")?,
+        menu_path: PAGE_PATH,
+        user_name: person.and_then(|person| names.get(person)).cloned(),
         broken_at,
-        rows: found.iter().zip(&entries).map(|(flat, entry)| row(flat, entry, &names)).collect(),
-        earlier: beyond.and(entries.last()).map(|last| wanted.earlier(last.seq)),
-        wanted,
-        nobody,
+        rows: records.iter().zip(&entries).map(|(flat, entry)| build_row(flat, entry, &names)).collect(),
+        earlier_url: next_seq.and(entries.last()).map(|last| filter.earlier_url(last.seq)),
+        filter,
+        failed_search,
     };
-    let status = if page.nobody.is_none() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    render_as(status, &page)
+    let status = if page.failed_search.is_none() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    render_with_status(status, &page)
 }
 
-pub(super) async fn page(
+pub(super) async fn show_audit(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    show(&context, AuditFilter::read(uri.query().unwrap_or(""))?, None).await
+    render_page(&context, AuditFilter::parse(uri.query().unwrap_or(""))?, None).await
 }
 
 /// Looks up a user by name and redirects to their records.
-pub(super) async fn find(
+pub(super) async fn find_user(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim();
     let ports = &context.app.ports;
     let config = context.config().await?;
-    let why = match LoginName::parse(name) {
+    let message = match LoginName::parse(name) {
         Err(_) => text::NAME_INVALID.into(),
         Ok(parsed) => match users::find(ports, &config, &parsed).await? {
-            UserMatch::One(ways) => {
-                let person = users::subject(ports, ways.user())?;
+            UserMatch::One(matches) => {
+                let person = users::subject(ports, matches.user())?;
                 return Ok(Redirect::to(&format!("{PAGE_PATH}?of={person}")).into_response());
             }
             UserMatch::NotFound => Message::from(
@@ -246,5 +254,5 @@ pub(super) async fn find(
         },
     };
     let name = name.chars().take(LoginName::MAX_LEN).collect();
-    show(&context, AuditFilter::default(), Some((name, why))).await
+    render_page(&context, AuditFilter::default(), Some((name, message))).await
 }

@@ -5,16 +5,16 @@ pub(super) mod task;
 
 use super::context::AdminContext;
 use super::form::fields::{FormReader, refill};
-use super::form::inputs::{FormSection, element_id, mark};
+use super::form::inputs::{FormSection, attach_problems, element_id};
 use super::form::lookup;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render, render_as};
+use crate::view::{PageLayout, render, render_with_status};
 use askama::Template;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use passquorum_domain::config::ConfigProblem;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -34,7 +34,7 @@ const DIGEST_FIELD: &str = "seen";
 #[template(path = "admin/breach.html")]
 struct BreachPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     /// Empty while the realm's feature level has no bulk tasks.
     sections: Vec<FormSection>,
     /// The markup id of each wrong field, with what is wrong.
@@ -46,10 +46,10 @@ struct BreachPage {
 #[template(path = "admin/breach_dry_run.html")]
 struct BulkDryRunPage {
     page: PageLayout,
-    part: &'static str,
-    found: BulkDryRun,
+    menu_path: &'static str,
+    dry_run: BulkDryRun,
     /// The fields of the form, which the buttons send again.
-    carried: Vec<(String, String)>,
+    hidden_fields: Vec<(String, String)>,
     needs_approval: bool,
     /// Whether the users differ from those of the dry run before.
     has_changed: bool,
@@ -57,56 +57,62 @@ struct BulkDryRunPage {
 
 impl BulkDryRunPage {
     fn measures(&self) -> Vec<String> {
-        bulk_task::in_words(self.found.measures)
+        bulk_task::describe_measures(self.dry_run.measures)
     }
 
     fn users(&self) -> Vec<&SelectedUser> {
-        self.found.users.iter().take(MAX_LISTED_USERS).collect()
+        self.dry_run.users.iter().take(MAX_LISTED_USERS).collect()
     }
 
-    fn left_out(&self) -> impl Iterator<Item = &(String, &'static str)> {
-        self.found.left_out.iter().take(MAX_LISTED_USERS)
+    fn excluded(&self) -> impl Iterator<Item = &(String, &'static str)> {
+        self.dry_run.skipped.iter().take(MAX_LISTED_USERS)
     }
 
-    fn with_methods(&self) -> usize {
-        self.found.users.iter().filter(|user| user.methods > 0).count()
+    fn count_with_methods(&self) -> usize {
+        self.dry_run.users.iter().filter(|user| user.methods > 0).count()
     }
 }
 
-async fn form_page(
+async fn render_form(
     context: &AdminContext,
     mut sections: Vec<FormSection>,
     problems: &[ConfigProblem],
 ) -> Result<Response, PageError> {
-    let state = context.app.ports.current().await?;
-    mark(&mut sections, problems);
+    let state = context.app.ports.current_state().await?;
+    attach_problems(&mut sections, problems);
     if state.level() < FeatureLevel::SEVENTH {
         sections.clear();
     }
-    let linked = |problem: &ConfigProblem| {
+    let with_input_id = |problem: &ConfigProblem| {
         let inputs = sections.iter().flat_map(|section| &section.inputs);
         match inputs.into_iter().find(|input| input.name == problem.field) {
             Some(input) => (element_id(&input.name), format!("{}: {}", input.label, problem.message)),
             None => (String::new(), problem.message.clone()),
         }
     };
-    let problems: Vec<_> = problems.iter().map(linked).collect();
+    let problems: Vec<_> = problems.iter().map(with_input_id).collect();
     let mut tasks: Vec<_> =
-        state.bulk_tasks().map(|(id, task)| BulkTaskSummary::of(&context.app.ports, id, task)).collect();
+        state.bulk_tasks().map(|(id, task)| BulkTaskSummary::new(&context.app.ports, id, task)).collect();
     tasks.sort_by_key(|summary| std::cmp::Reverse(summary.task.requested.at));
     let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    render_as(
+    render_with_status(
         status,
-        &BreachPage { page: context.page("After a breach")?, part: PAGE_PATH, sections, problems, tasks },
+        &BreachPage {
+            page: context.page_layout("After a breach")?,
+            menu_path: PAGE_PATH,
+            sections,
+            problems,
+            tasks,
+        },
     )
 }
 
-pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
-    form_page(&context, form::sections(&*context.config().await?), &[]).await
+pub(super) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
+    render_form(&context, form::sections(&*context.config().await?), &[]).await
 }
 
 /// Shows the dry run. If the administrator has seen the same one and confirms it, requests the task.
-pub(super) async fn submit(
+pub(super) async fn submit_form(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
@@ -114,44 +120,46 @@ pub(super) async fn submit(
     let ports = &context.app.ports;
     let mut sections = form::sections(&config);
     let mut fields = FormReader::new(form);
-    lookup::resolve(&context.app.ports, &config, &sections, &mut fields).await;
+    lookup::resolve_short_names(&context.app.ports, &config, &sections, &mut fields).await;
     refill(&mut sections, &fields);
     if fields.raw(STAGE_FIELD) == "back" {
-        return form_page(&context, sections, &[]).await;
+        return render_form(&context, sections, &[]).await;
     }
-    let Some(asked) = form::read(&mut fields, &config) else {
-        return form_page(&context, sections, &fields.take_problems()).await;
+    let Some(request) = form::read(&mut fields, &config) else {
+        return render_form(&context, sections, &fields.take_problems()).await;
     };
-    let found = bulk_task::dry_run(ports, &context.staff, asked.connection, &asked.selection, asked.measures);
-    let found = match found.await {
-        Err(failure) if failure.code == ErrorCode::BadInput => {
-            let problem = ConfigProblem { field: String::new(), message: failure.what().to_string() };
-            return form_page(&context, sections, &[problem]).await;
+    let dry_run =
+        bulk_task::dry_run(ports, &context.staff, request.connection, &request.selection, request.measures);
+    let dry_run = match dry_run.await {
+        Err(error) if error.code == ErrorCode::BadInput => {
+            let problem = ConfigProblem { field: String::new(), message: error.user_message().to_string() };
+            return render_form(&context, sections, &[problem]).await;
         }
-        found => found?,
+        dry_run => dry_run?,
     };
-    let digest = found.digest(ports)?.to_string();
+    let digest = dry_run.digest(ports)?.to_string();
     let confirmed =
         fields.raw(TASK_ID_FIELD).parse::<Uuid>().ok().filter(|_| fields.raw(STAGE_FIELD) == "start");
-    if let Some(form) = confirmed.filter(|_| fields.raw(DIGEST_FIELD) == digest && !found.users.is_empty()) {
-        let id =
-            bulk_task::request(ports, &context.staff, &context.rights, form, &found, &asked.reason).await?;
-        return Ok(Redirect::to(&task::address(id)).into_response());
+    if let Some(form) = confirmed.filter(|_| fields.raw(DIGEST_FIELD) == digest && !dry_run.users.is_empty())
+    {
+        let id = bulk_task::create(ports, &context.staff, &context.rights, form, &dry_run, &request.reason)
+            .await?;
+        return Ok(Redirect::to(&task::task_url(id)).into_response());
     }
-    let note = format!("dry run of a bulk task by {}: {}", context.staff.display_name, found.selected);
-    ports.record(context.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
-    let mut carried = fields.sent();
-    carried.retain(|(name, _)| ![STAGE_FIELD, TASK_ID_FIELD, DIGEST_FIELD].contains(&name.as_str()));
-    carried.extend([
-        (TASK_ID_FIELD.to_owned(), fresh_uuid(&*ports.entropy).to_string()),
+    let note = format!("dry run of a bulk task by {}: {}", context.staff.display_name, dry_run.description);
+    ports.record_audit(context.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
+    let mut hidden_fields = fields.to_pairs();
+    hidden_fields.retain(|(name, _)| ![STAGE_FIELD, TASK_ID_FIELD, DIGEST_FIELD].contains(&name.as_str()));
+    hidden_fields.extend([
+        (TASK_ID_FIELD.to_owned(), random_uuid(&*ports.entropy).to_string()),
         (DIGEST_FIELD.to_owned(), digest),
     ]);
     render(&BulkDryRunPage {
-        page: context.page("Dry run")?,
-        part: PAGE_PATH,
-        found,
-        carried,
-        needs_approval: config.general.factors.staff.bulk_approval || !context.rights.are_full(),
+        page: context.page_layout("Dry run")?,
+        menu_path: PAGE_PATH,
+        dry_run,
+        hidden_fields,
+        needs_approval: config.general.factors.staff.bulk_approval || !context.rights.is_full(),
         has_changed: confirmed.is_some(),
     })
 }

@@ -6,7 +6,7 @@ use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use super::form::fields::FormReader;
 use super::form::inputs::{EditInput, FormSection};
 use super::form::upload::MultipartForm;
-use super::policy::{PAGE_PATH, parse};
+use super::policy::{PAGE_PATH, parse_policy_id};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::extract::Path;
@@ -29,21 +29,21 @@ const TRUST_FIELD: &str = "trust";
 /// The name prefix of the checkboxes that select workflows.
 const WORKFLOW_FIELD_PREFIX: &str = "workflow.";
 
-fn find(config: &RealmConfig, id: &str) -> Result<ManagementPolicy, AppError> {
-    config.policy(parse(id)?).cloned().ok_or_else(|| AppError::new(ErrorCode::NotFound))
+fn find_policy(config: &RealmConfig, id: &str) -> Result<ManagementPolicy, AppError> {
+    config.policy(parse_policy_id(id)?).cloned().ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 /// Returns the file with the selected workflows.
-pub(super) async fn export(
+pub(super) async fn export_workflows(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let policy = find(&*context.config().await?, &id)?;
-    let chosen = FormReader::new(form).ticked(WORKFLOW_FIELD_PREFIX);
-    let chosen = chosen.iter().map(|id| id.parse()).collect::<Result<BTreeSet<WorkflowId>, _>>();
-    let chosen = chosen.map_err(|_| AppError::new(ErrorCode::NotFound))?;
-    let text = bundles::export(&context.app.ports, context.staff.actor(), &policy, &chosen).await?;
+    let policy = find_policy(&*context.config().await?, &id)?;
+    let selected = FormReader::new(form).checked_with_prefix(WORKFLOW_FIELD_PREFIX);
+    let selected = selected.iter().map(|id| id.parse()).collect::<Result<BTreeSet<WorkflowId>, _>>();
+    let selected = selected.map_err(|_| AppError::new(ErrorCode::NotFound))?;
+    let text = bundles::export(&context.app.ports, context.staff.actor(), &policy, &selected).await?;
     let headers = [
         (CONTENT_TYPE, "application/toml"),
         (CONTENT_DISPOSITION, "attachment; filename=\"workflows.toml\""),
@@ -52,8 +52,8 @@ pub(super) async fn export(
     Ok((headers, text).into_response())
 }
 
-fn editor(policy: &ManagementPolicy, title: String) -> EditForm {
-    let list = format!("{PAGE_PATH}/{}/workflows", policy.id);
+fn import_form(policy: &ManagementPolicy, title: String) -> EditForm {
+    let list_url = format!("{PAGE_PATH}/{}/workflows", policy.id);
     let inputs = vec![
         EditInput::file(
             FILE_FIELD,
@@ -71,60 +71,67 @@ fn editor(policy: &ManagementPolicy, title: String) -> EditForm {
     let note = "A workflow that already exists in the policy is replaced. Others are added. If a workflow asks particular questions, they must be in this policy's list in the same words. You see the changes before they are saved.";
     EditForm {
         title,
-        part: PAGE_PATH,
-        action: format!("{list}/import"),
+        menu_path: PAGE_PATH,
+        action: format!("{list_url}/import"),
         sections: vec![FormSection::new("Workflows from a file", note, inputs)],
-        related: vec![(list, format!("Workflows of {}", policy.name))],
+        related_links: vec![(list_url, format!("Workflows of {}", policy.name))],
         buttons: Vec::new(),
     }
 }
 
 /// Shows the import form.
-pub(super) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
+pub(super) async fn show_import(
+    context: AdminContext,
+    Path(id): Path<String>,
+) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = find(&config, &id)?;
+    let policy = find_policy(&config, &id)?;
     let title = format!("Import workflows into {}", policy.name);
-    editor(&policy, title).show(&context, config.revision, PageNotice::after(context.saved))
+    import_form(&policy, title).show(
+        &context,
+        config.revision,
+        PageNotice::after_save(context.saved_revision),
+    )
 }
 
 /// Reads the uploaded file. A problem is reported at the field where the administrator can correct it.
-fn read(context: &AdminContext, fields: &mut FormReader) -> Option<SignedBundle> {
+fn read_bundle(context: &AdminContext, fields: &mut FormReader) -> Option<SignedBundle> {
     let trust = fields.text(TRUST_FIELD);
     let trusted = if trust.is_empty() { Ok(None) } else { trust.parse().map(Some) };
-    let trusted = trusted.map_err(|error| fields.refuse(TRUST_FIELD, &format!("{error}"))).ok()?;
-    let sent = STANDARD
+    let trusted = trusted.map_err(|error| fields.add_problem(TRUST_FIELD, &format!("{error}"))).ok()?;
+    let upload = STANDARD
         .decode(fields.text(FILE_FIELD))
         .ok()
-        .and_then(|sent| decode(&sent).ok())
-        .map(|sent| sent.text);
-    let Some(text) = sent.filter(|text| !text.is_empty()) else {
-        fields.refuse(FILE_FIELD, "choose a workflow file");
+        .and_then(|upload| decode(&upload).ok())
+        .map(|upload| upload.text);
+    let Some(text) = upload.filter(|text| !text.is_empty()) else {
+        fields.add_problem(FILE_FIELD, "choose a workflow file");
         return None;
     };
     let refuse = |error: BundleError| {
         let field = if matches!(error, BundleError::UntrustedSigner(_)) { TRUST_FIELD } else { FILE_FIELD };
-        fields.refuse(field, &error.to_string());
+        fields.add_problem(field, &error.to_string());
     };
-    context.app.ports.bundles.read(&text, trusted).map_err(refuse).ok()
+    context.app.ports.bundles.verify(&text, trusted).map_err(refuse).ok()
 }
 
 /// Shows what the file would change, and saves the change once the administrator confirms it.
-pub(super) async fn import(
+pub(super) async fn import_workflows(
     context: AdminContext,
     Path(id): Path<String>,
     MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
-    let policy = find(&*context.config().await?, &id)?;
+    let policy = find_policy(&*context.config().await?, &id)?;
     let mut fields = FormReader::new(form);
-    let (title, next) = match read(&context, &mut fields) {
+    let (title, next) = match read_bundle(&context, &mut fields) {
         Some(SignedBundle { signer, contents }) => {
             let next = policy.with_workflows(contents);
-            let next = next.map_err(|missing| fields.refuse(FILE_FIELD, &missing.to_string())).ok();
+            let next = next.map_err(|missing| fields.add_problem(FILE_FIELD, &missing.to_string())).ok();
             (format!("Workflows for {}, signed by {signer}", policy.name), next)
         }
         None => (format!("Import workflows into {}", policy.name), None),
     };
     let next = next.unwrap_or_else(|| policy.clone());
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(next)))?;
-    editor(&policy, title).save(&context, &fields, edit, |problems| problems).await
+    import_form(&policy, title).save(&context, &fields, edit, |problems| problems).await
 }

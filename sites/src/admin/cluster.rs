@@ -27,7 +27,7 @@ pub(super) const PAGE_PATH: &str = "/admin/nodes";
 #[template(path = "admin/cluster.html")]
 struct ClusterPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     view: ClusterOverview,
 }
@@ -50,8 +50,8 @@ pub(super) struct ClusterOverview {
     term: u64,
     revision: u64,
     level: FeatureLevel,
-    answering: String,
-    picture: ClusterDiagram,
+    local_node: String,
+    diagram: ClusterDiagram,
     /// Each finding with the CSS class and the label of its severity.
     pub(super) findings: Vec<(&'static str, &'static str, Finding)>,
     pub(super) rows: Vec<NodeRow>,
@@ -63,20 +63,20 @@ pub(super) struct NodeRow {
     name: String,
     role: &'static str,
     leader: bool,
-    answering: bool,
+    is_local: bool,
     applied: String,
     lag: String,
-    behind: bool,
-    answers: &'static str,
+    is_lagging: bool,
+    responds: &'static str,
     engine: String,
     site_url: String,
     may_change_url: bool,
 }
 
 /// The label of a member's role, from its present Raft role and its intended role.
-fn role_in_words(state: &RealmState, id: NodeId, now: MemberRole) -> &'static str {
+fn role_label(state: &RealmState, id: NodeId, raft_role: MemberRole) -> &'static str {
     let instance = state.instance(id);
-    match (now, instance.map(|instance| instance.role)) {
+    match (raft_role, instance.map(|instance| instance.role)) {
         _ if instance.is_some_and(|instance| instance.is_leaving()) => "Leaving",
         (MemberRole::Voter, _) => "Voter",
         (MemberRole::Learner, Some(NodeRole::Voter)) => "Learner, to become a voter",
@@ -86,74 +86,79 @@ fn role_in_words(state: &RealmState, id: NodeId, now: MemberRole) -> &'static st
     }
 }
 
-pub(super) fn present(context: &AdminContext) -> ClusterOverview {
+pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
     let consensus = &context.app.ports.consensus;
     let status = &consensus.status();
-    let state = &*consensus.local();
+    let state = &*consensus.local_state();
     let number = |number: Option<u64>| number.map_or("unknown".to_owned(), |number| number.to_string());
-    let named =
+    let node_label =
         |id| state.instance(id).map_or(format!("node {id}"), |node| format!("{} (node {id})", node.name));
     let rows = status.members.iter().map(|member| NodeRow {
         id: member.id.0,
-        role: role_in_words(state, member.id, member.role),
+        role: role_label(state, member.id, member.role),
         name: member.name.clone(),
         leader: member.leader,
-        answering: member.id == status.node,
+        is_local: member.id == status.node,
         applied: number(member.applied),
         lag: number(member.lag),
         engine: member.engine.map_or_else(|| "unknown".to_owned(), |engine| engine.to_string()),
-        behind: member.lag.is_some_and(|lag| lag >= LAG_THRESHOLD),
-        answers: match member.answers {
+        is_lagging: member.lag.is_some_and(|lag| lag >= LAG_THRESHOLD),
+        responds: match member.is_responsive {
             Some(true) => "Yes",
             Some(false) => "No",
             None => "Not checked",
         },
         site_url: member.site_url.clone(),
-        may_change_url: context.rights.are_full()
+        may_change_url: context.rights.is_full()
             && state.instance(member.id).is_some_and(|node| node.is_active()),
     });
     let role_of = |id| {
         let member = status.members.iter().find(|member| member.id == id);
-        role_in_words(state, id, member.map_or(MemberRole::Learner, |member| member.role))
+        role_label(state, id, member.map_or(MemberRole::Learner, |member| member.role))
     };
-    let controllers = DomainControllers::of(state);
+    let controllers = DomainControllers::from_state(state);
     let mut found = findings(status);
     found.extend(controllers.iter().flat_map(DomainControllers::findings));
     found.sort_by_key(|finding| finding.severity);
     ClusterOverview {
         quorum: status.quorum,
-        leader: status.leader.map_or("none known".to_owned(), named),
+        leader: status.leader.map_or("none known".to_owned(), node_label),
         term: status.term,
         revision: status.revision,
         level: status.level,
-        answering: named(status.node),
-        picture: ClusterDiagram::of(status, role_of),
-        findings: found.into_iter().map(in_words).collect(),
+        local_node: node_label(status.node),
+        diagram: ClusterDiagram::layout(status, role_of),
+        findings: found.into_iter().map(with_badge).collect(),
         rows: rows.collect(),
         controllers,
     }
 }
 
-fn in_words(finding: Finding) -> (&'static str, &'static str, Finding) {
-    let (look, word) = match finding.severity {
+fn with_badge(finding: Finding) -> (&'static str, &'static str, Finding) {
+    let (css_class, label) = match finding.severity {
         Severity::Bad => ("bad", "Error"),
         Severity::Warning => ("warn", "Warning"),
         Severity::Note => ("", "Note"),
     };
-    (look, word, finding)
+    (css_class, label, finding)
 }
 
-pub(super) async fn page(
+pub(super) async fn show_cluster(
     context: AdminContext,
     Query(query): Query<ChangedNodeQuery>,
 ) -> Result<Response, PageError> {
     let notice = query.changed.map_or(PageNotice::None, |node| {
         PageNotice::Success(format!("The URL of node {node} has been changed."))
     });
-    render(&ClusterPage { page: context.page("Cluster")?, part: PAGE_PATH, notice, view: present(&context) })
+    render(&ClusterPage {
+        page: context.page_layout("Cluster")?,
+        menu_path: PAGE_PATH,
+        notice,
+        view: build_overview(&context),
+    })
 }
 
 /// The part of the page that changes, for the script that refreshes it.
-pub(super) async fn fragment(context: AdminContext) -> Result<Response, PageError> {
-    render(&ClusterFragment { view: present(&context) })
+pub(super) async fn show_fragment(context: AdminContext) -> Result<Response, PageError> {
+    render(&ClusterFragment { view: build_overview(&context) })
 }

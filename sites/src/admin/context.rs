@@ -21,40 +21,41 @@ use std::sync::Arc;
 /// The administrator and their request. Every handler behind the guard takes one.
 pub(super) struct AdminContext {
     pub(super) app: App,
-    pub(super) visit: RequestContext,
+    pub(super) request: RequestContext,
     pub(super) staff: StaffSession,
     /// What they may do.
     pub(super) rights: AdminRights,
     /// The new revision, if this page follows a successful save.
-    pub(super) saved: Option<Revision>,
+    pub(super) saved_revision: Option<Revision>,
     /// The id of the box that the link to this page ticks.
-    pub(super) ticked: Option<&'static str>,
+    pub(super) preselected_checkbox: Option<&'static str>,
 }
 
 impl FromRequestParts<App> for AdminContext {
     type Rejection = PageError;
 
     async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, PageError> {
-        let visit = RequestContext::from_request_parts(parts, app).await?;
-        let staff = staff::signed_in(parts)?;
-        let rights = staff::rights(parts)?;
+        let request = RequestContext::from_request_parts(parts, app).await?;
+        let staff = staff::extract_session(parts)?;
+        let rights = staff::extract_rights(parts)?;
         let query = parts.uri.query().unwrap_or("");
-        let saved = query.strip_prefix("saved=").and_then(|number| number.parse().ok()).map(Revision);
-        let ticked = [HELPDESK_RESET_CHECKBOX, TEST_EMAIL_CHECKBOX]
+        let saved_revision =
+            query.strip_prefix("saved=").and_then(|number| number.parse().ok()).map(Revision);
+        let preselected_checkbox = [HELPDESK_RESET_CHECKBOX, TEST_EMAIL_CHECKBOX]
             .into_iter()
             .find(|id| query.strip_prefix("tick=") == Some(id));
-        Ok(Self { app: app.clone(), visit, staff, rights, saved, ticked })
+        Ok(Self { app: app.clone(), request, staff, rights, saved_revision, preselected_checkbox })
     }
 }
 
 impl AdminContext {
     /// The shell of a page.
-    pub(super) fn page(&self, title: impl Into<String>) -> Result<PageLayout, AppError> {
+    pub(super) fn page_layout(&self, title: impl Into<String>) -> Result<PageLayout, AppError> {
         let title: String = title.into();
-        let shortcuts = self.app.ports.local_config().map(|config| shortcuts::of(&config, &self.rights));
-        let page = PageLayout::new(&self.app, &self.visit, Site::Admin, title)?;
+        let shortcuts = self.app.ports.local_config().map(|config| shortcuts::links(&config, &self.rights));
+        let page = PageLayout::new(&self.app, &self.request, Site::Admin, title)?;
         Ok(page
-            .for_rights(self.rights.clone(), &super::SITE_MAP)
+            .with_rights(self.rights.clone(), &super::SITE_MAP)
             .with_shortcuts(shortcuts.unwrap_or_default()))
     }
 
@@ -65,11 +66,11 @@ impl AdminContext {
 
     /// The configuration that a form was built from, or the present one if that is no longer kept. Inputs are named by
     /// their places in its lists.
-    pub(super) async fn seen(&self, form: &FormData) -> Result<Arc<RealmConfig>, AppError> {
-        let state = self.app.ports.current().await?;
+    pub(super) async fn base_config(&self, form: &FormData) -> Result<Arc<RealmConfig>, AppError> {
+        let state = self.app.ports.current_state().await?;
         let base = form.text("revision").and_then(|number| number.parse().ok()).map(Revision);
-        let kept = base.filter(|base| state.config().is_some_and(|present| present.revision != *base));
-        let kept = kept.and_then(|base| state.revision(base)).map(|kept| &kept.config);
-        Ok(Arc::clone(kept.or(state.config()).ok_or(Rejection::NoRealm)?))
+        let stored = base.filter(|base| state.config().is_some_and(|current| current.revision != *base));
+        let stored = stored.and_then(|base| state.revision(base)).map(|stored| &stored.config);
+        Ok(Arc::clone(stored.or(state.config()).ok_or(Rejection::NoRealm)?))
     }
 }

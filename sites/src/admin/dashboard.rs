@@ -33,19 +33,19 @@ const HISTORY_TIMEOUT: Duration = Duration::from_secs(3);
 #[template(path = "admin/dashboard.html")]
 struct DashboardPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     /// The served users and the allowance, if there are more users than it covers.
-    beyond: Option<(u64, u64)>,
+    over_allowance: Option<(u64, u64)>,
     advice: Vec<DashboardAdvice>,
     notices: Vec<Finding>,
     view: cluster::ClusterOverview,
     /// None for an administrator who may see only some policies.
-    numbers: Option<DashboardStats>,
+    stats: Option<DashboardStats>,
 }
 
 struct DashboardStats {
     users: Option<UserStats>,
-    activity: Result<UsageStats, HistoryError>,
+    usage: Result<UsageStats, HistoryError>,
 }
 
 struct UserStats {
@@ -64,54 +64,54 @@ struct UsageStats {
 }
 
 impl UsageStats {
-    fn passwords(&self) -> u64 {
+    fn password_count(&self) -> u64 {
         self.days.values().map(|day| day.passwords).sum()
     }
 }
 
-pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
+pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let page = context.page("Dashboard")?;
-    let state = ports.consensus.local();
+    let page = context.page_layout("Dashboard")?;
+    let state = ports.consensus.local_state();
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let mut numbers = None;
+    let mut stats = None;
     let mut advice = Vec::new();
     if [Permission::ViewSettings, Permission::ViewAudit]
         .into_iter()
-        .any(|one| context.rights.permit(one, None))
+        .any(|permission| context.rights.allows(permission, None))
     {
-        let late = || HistoryError("the history did not respond in time".to_owned());
-        let activity = tokio::time::timeout(HISTORY_TIMEOUT, activity(&context, config))
+        let timeout_error = || HistoryError("the history did not respond in time".to_owned());
+        let usage = tokio::time::timeout(HISTORY_TIMEOUT, load_usage_stats(&context, config))
             .await
-            .unwrap_or_else(|_| Err(late()));
-        let last_backup = activity.as_ref().ok().map(|activity| activity.last_backup);
-        advice = advice::of(&state, config, ports.now(), last_backup);
-        advice.retain(|advice| page.opens(advice.link));
-        numbers = Some(DashboardStats {
-            users: state.statistics().map(|counted| users(config, counted)),
-            activity,
+            .unwrap_or_else(|_| Err(timeout_error()));
+        let last_backup = usage.as_ref().ok().map(|usage| usage.last_backup);
+        advice = advice::collect(&state, config, ports.now(), last_backup);
+        advice.retain(|advice| page.can_open(advice.link));
+        stats = Some(DashboardStats {
+            users: state.statistics().map(|statistics| user_stats(config, statistics)),
+            usage,
         });
     }
-    let served = state.statistics().map(UserStatistics::served);
-    let beyond =
+    let served = state.statistics().map(UserStatistics::served_users);
+    let over_allowance =
         served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
-    let notices = if numbers.is_some() { notices::list(ports).await } else { Vec::new() };
+    let notices = if stats.is_some() { notices::list(ports).await } else { Vec::new() };
     render(&DashboardPage {
         page,
-        part: "/admin/",
-        beyond,
+        menu_path: "/admin/",
+        over_allowance,
         advice,
         notices,
-        view: cluster::present(&context),
-        numbers,
+        view: cluster::build_overview(&context),
+        stats,
     })
 }
 
-async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<UsageStats, HistoryError> {
+async fn load_usage_stats(context: &AdminContext, config: &RealmConfig) -> Result<UsageStats, HistoryError> {
     let history = &*context.app.ports.history;
-    let calendar = Calendar::of(config);
-    let period = DateRange::ending(calendar.day(context.app.ports.now()), CHART_DAYS);
-    let days = passquorum_reports::by_day(history, calendar, period).await?;
+    let calendar = Calendar::from_config(config);
+    let period = DateRange::ending_on(calendar.day(context.app.ports.now()), CHART_DAYS);
+    let days = passquorum_reports::count_by_day(history, calendar, period).await?;
     let chart = |title, number: fn(&DayCount) -> u64| {
         ColumnChart::new(title, days.iter().map(|(day, count)| (*day, number(count))).collect(), None)
     };
@@ -119,7 +119,7 @@ async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<UsageS
         chart("Resets and changes", |count| count.passwords),
         chart("Unlocks", |count| count.unlocks),
         chart("Failed attempts", |count| count.failures),
-        chart("Failed emails", |count| count.failed_mails),
+        chart("Failed emails", |count| count.failed_emails),
     ];
     Ok(UsageStats {
         days,
@@ -128,25 +128,25 @@ async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<UsageS
     })
 }
 
-fn users(config: &RealmConfig, counted: &UserStatistics) -> UserStats {
-    let calendar = Calendar::of(config);
-    let served = counted.served();
+fn user_stats(config: &RealmConfig, statistics: &UserStatistics) -> UserStats {
+    let calendar = Calendar::from_config(config);
+    let served = statistics.served_users();
     let uses_questions = config.policies.iter().any(|policy| policy.uses_questions());
-    let questions = counted
+    let questions = statistics
         .with_questions
         .filter(|_| uses_questions)
         .map(|users| UserShare::new("Security questions", users, served));
-    let credentials = counted.with_credentials.iter().map(|(kind, users)| {
+    let credentials = statistics.with_credentials.iter().map(|(kind, users)| {
         UserShare::new(Texts::english().text(credentials::title(*kind).0), *users, served)
     });
     let allowance = config.general.reports.allowance;
-    let trend: Vec<_> = counted.trend.iter().map(|(at, served)| (calendar.day(*at), *served)).collect();
+    let trend: Vec<_> = statistics.trend.iter().map(|(at, served)| (calendar.day(*at), *served)).collect();
     UserStats {
-        counted_at: format!("{} {calendar}", calendar.time(counted.counted_at)),
+        counted_at: format!("{} {calendar}", calendar.format_time(statistics.counted_at)),
         served,
         registered: UserShare::new(
             "Registered",
-            counted.policies.iter().map(|policy| policy.ready()).sum(),
+            statistics.policies.iter().map(|policy| policy.ready_users()).sum(),
             served,
         ),
         methods: questions.into_iter().chain(credentials).collect(),

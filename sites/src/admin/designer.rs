@@ -14,16 +14,16 @@ mod shared_activities;
 
 use super::context::AdminContext;
 use super::form::confirm;
-use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, compare, saved};
+use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved, review_change};
 use super::form::fields::{FormReader, refill};
-use super::form::inputs::{EditInput, FormSection, element_id, mark};
+use super::form::inputs::{EditInput, FormSection, attach_problems, element_id};
 use super::form::translations::TranslationLanguages;
 use super::policy::workflows::kind_label;
-use super::policy::{PAGE_PATH, parse};
+use super::policy::{PAGE_PATH, parse_policy_id};
 use crate::admin::form::review::ChangeReview;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
@@ -33,7 +33,7 @@ use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{Revision, WorkflowId};
 use passquorum_domain::types::translations::Translations;
@@ -48,51 +48,51 @@ use uuid::Uuid;
 #[template(path = "admin/designer.html")]
 struct DesignerPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     /// Problems with the ids of their inputs, where there is one.
     problems: Vec<(String, String)>,
-    stale: Option<ChangeReview>,
+    conflict: Option<ChangeReview>,
     revision: Revision,
     policy: String,
-    list: String,
+    list_url: String,
     path: String,
     kind: &'static str,
     /// The URL at which users start the workflow, if it is a custom one.
-    address: Option<String>,
+    start_url: Option<String>,
     /// The settings of the workflow as a whole.
     section: FormSection,
     /// Whether the draft differs from the saved workflow.
     is_unsaved: bool,
-    tester: Vec<EditInput>,
-    offers: Vec<(&'static str, Vec<ActivityDescriptor>)>,
+    dry_run_inputs: Vec<EditInput>,
+    palette: Vec<(&'static str, Vec<ActivityDescriptor>)>,
     /// Custom activities of other workflows.
-    copies: Vec<SharedActivity>,
+    shared_activities: Vec<SharedActivity>,
     items: Vec<ActivityRow>,
     /// The problems that would prevent saving the draft, shown before the administrator tries.
-    missing: Vec<String>,
+    draft_problems: Vec<String>,
     /// Whether the administrator may edit the workflow.
     may_edit: bool,
 }
 
 /// One activity of the workflow.
 struct ActivityRow {
-    place: usize,
+    index: usize,
     number: usize,
     id: String,
     kind: ActivityDescriptor,
     /// For a custom activity, its digest before the edit.
-    was: Option<Uuid>,
+    original_digest: Option<Uuid>,
     inputs: Vec<EditInput>,
     problem: Option<String>,
     /// Whether the last button press affected this activity.
-    touched: bool,
+    is_affected: bool,
     is_last: bool,
 }
 
 impl ActivityRow {
     fn is_open(&self) -> bool {
-        self.touched || self.inputs.iter().any(|input| input.problem.is_some())
+        self.is_affected || self.inputs.iter().any(|input| input.problem.is_some())
     }
 }
 
@@ -108,11 +108,14 @@ struct DesignerContext {
 
 impl DesignerContext {
     /// Finds the workflow with this id, or starts an empty custom workflow with it.
-    async fn of(context: &AdminContext, policy: &str, id: WorkflowId) -> Result<Self, AppError> {
+    async fn load(context: &AdminContext, policy: &str, id: WorkflowId) -> Result<Self, AppError> {
         let config = context.config().await?;
-        let policy = config.policy(parse(policy)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?.clone();
-        let present = policy.workflows.iter().find(|workflow| workflow.id == id).cloned();
-        let workflow = present.unwrap_or_else(|| Workflow {
+        let policy = config
+            .policy(parse_policy_id(policy)?)
+            .ok_or_else(|| AppError::new(ErrorCode::NotFound))?
+            .clone();
+        let current = policy.workflows.iter().find(|workflow| workflow.id == id).cloned();
+        let workflow = current.unwrap_or_else(|| Workflow {
             id,
             kind: WorkflowKind::Custom,
             name: String::new(),
@@ -124,29 +127,29 @@ impl DesignerContext {
             notices: None,
             activities: Vec::new(),
         });
-        Ok(Self { languages: TranslationLanguages::of(&context.app), config, policy, workflow })
+        Ok(Self { languages: TranslationLanguages::from_app(&context.app), config, policy, workflow })
     }
 
-    fn list(&self) -> String {
+    fn list_url(&self) -> String {
         format!("{PAGE_PATH}/{}/workflows", self.policy.id)
     }
 
     fn path(&self) -> String {
-        format!("{}/{}", self.list(), self.workflow.id)
+        format!("{}/{}", self.list_url(), self.workflow.id)
     }
 
     /// Returns the policy with the draft in it, and the draft's index among its workflows.
-    fn with(&self, draft: &Workflow) -> (ManagementPolicy, usize) {
+    fn policy_with_draft(&self, draft: &Workflow) -> (ManagementPolicy, usize) {
         let mut policy = self.policy.clone();
-        let place = policy.workflows.iter().position(|workflow| workflow.id == draft.id);
-        let place = place.unwrap_or_else(|| {
+        let index = policy.workflows.iter().position(|workflow| workflow.id == draft.id);
+        let index = index.unwrap_or_else(|| {
             policy.workflows.push(draft.clone());
             policy.workflows.len() - 1
         });
-        if let Some(workflow) = policy.workflows.get_mut(place) {
+        if let Some(workflow) = policy.workflows.get_mut(index) {
             workflow.clone_from(draft);
         }
-        (policy, place)
+        (policy, index)
     }
 }
 
@@ -157,341 +160,357 @@ struct DesignerPageState<'a> {
     revision: Revision,
     notice: PageNotice,
     problems: &'a [ConfigProblem],
-    stale: Option<ChangeReview>,
+    conflict: Option<ChangeReview>,
     /// The posted fields, if the page must show them exactly as typed.
-    typed: Option<&'a FormReader>,
-    touched: Option<usize>,
+    submitted: Option<&'a FormReader>,
+    affected_index: Option<usize>,
 }
 
-fn page(
+fn render_page(
     context: &AdminContext,
-    subject: &DesignerContext,
+    designer: &DesignerContext,
     draft: &WorkflowDraft,
-    shown: DesignerPageState<'_>,
+    state: DesignerPageState<'_>,
 ) -> Result<Response, PageError> {
-    let elsewhere = SharedActivityIndex::of(subject, &context.rights);
+    let shared = SharedActivityIndex::new(designer, &context.rights);
     let WorkflowDraft { workflow: draft, origins } = draft;
-    let mut sections = editor(&subject.policy, draft, &subject.config, &subject.languages).sections;
+    let mut sections = edit_form(&designer.policy, draft, &designer.config, &designer.languages).sections;
     // The first section is about the workflow as a whole.
-    for (place, (section, origin)) in sections.iter_mut().skip(1).zip(origins).enumerate() {
-        if let Some(input) = elsewhere.input(&draft::prefix(place), origin) {
+    for (index, (section, origin)) in sections.iter_mut().skip(1).zip(origins).enumerate() {
+        if let Some(input) = shared.edit_scope_input(&draft::input_prefix(index), origin) {
             section.inputs.insert(0, input);
         }
     }
-    sections.push(FormSection::new("", "", dry_run::inputs(&subject.languages)));
-    if let Some(fields) = shown.typed {
+    sections.push(FormSection::new("", "", dry_run::inputs(&designer.languages)));
+    if let Some(fields) = state.submitted {
         refill(&mut sections, fields);
     }
-    mark(&mut sections, shown.problems);
-    let problems = summary(&sections, draft, shown.problems);
+    attach_problems(&mut sections, state.problems);
+    let problems = summarize_problems(&sections, draft, state.problems);
     let mut sections = sections.into_iter().map(|section| section.inputs);
-    let about = sections.next().unwrap_or_default();
-    let tester = sections.next_back().unwrap_or_default();
-    let last = draft.activities.len();
-    let item = |(place, (activity, inputs)): (usize, (&Activity, Vec<EditInput>))| {
-        let field = draft::prefix(place);
-        let problem = shown.problems.iter().find(|problem| problem.field == field);
+    let general = sections.next().unwrap_or_default();
+    let dry_run_inputs = sections.next_back().unwrap_or_default();
+    let count = draft.activities.len();
+    let item = |(index, (activity, inputs)): (usize, (&Activity, Vec<EditInput>))| {
+        let field = draft::input_prefix(index);
+        let problem = state.problems.iter().find(|problem| problem.field == field);
         ActivityRow {
-            place,
-            number: place + 1,
+            index,
+            number: index + 1,
             id: element_id(&field),
-            kind: activity::kind(activity),
-            was: origins.get(place).and_then(|origin| origin.was),
+            kind: activity::descriptor(activity),
+            original_digest: origins.get(index).and_then(|origin| origin.digest),
             inputs,
             problem: problem.map(|problem| problem.message.clone()),
-            touched: shown.touched == Some(place),
-            is_last: place + 1 == last,
+            is_affected: state.affected_index == Some(index),
+            is_last: index + 1 == count,
         }
     };
     let items = draft.activities.iter().zip(sections).enumerate().map(item).collect();
-    let missing = if problems.is_empty() {
-        draft::problems(draft).into_iter().map(|problem| problem.message).collect()
+    let draft_problems = if problems.is_empty() {
+        draft::validate(draft).into_iter().map(|problem| problem.message).collect()
     } else {
         Vec::new()
     };
     let name =
         if draft.name.is_empty() { "New workflow".to_owned() } else { format!("Workflow {}", draft.name) };
-    let page = context.page(name)?;
+    let page = context.page_layout(name)?;
     let template = DesignerPage {
-        may_edit: page.sends(subject.path()),
+        may_edit: page.can_post(designer.path()),
         page,
-        part: PAGE_PATH,
-        notice: shown.notice,
+        menu_path: PAGE_PATH,
+        notice: state.notice,
         problems,
-        stale: shown.stale,
-        revision: shown.revision,
-        policy: subject.policy.name.clone(),
-        list: subject.list(),
-        path: subject.path(),
+        conflict: state.conflict,
+        revision: state.revision,
+        policy: designer.policy.name.clone(),
+        list_url: designer.list_url(),
+        path: designer.path(),
         kind: kind_label(draft.kind),
-        address: (draft.kind == WorkflowKind::Custom).then(|| format!("/self-service/start/{}", draft.id)),
-        section: FormSection::new("", "", about)
-            .with_rare(|input| !["name", "description", "enabled"].contains(&input.name.as_str())),
-        is_unsaved: *draft != subject.workflow,
-        tester,
-        offers: offers(),
-        copies: elsewhere.offers(origins),
+        start_url: (draft.kind == WorkflowKind::Custom).then(|| format!("/self-service/start/{}", draft.id)),
+        section: FormSection::new("", "", general)
+            .with_advanced(|input| !["name", "description", "enabled"].contains(&input.name.as_str())),
+        is_unsaved: *draft != designer.workflow,
+        dry_run_inputs,
+        palette: activity_palette(),
+        shared_activities: shared.list_copyable(origins),
         items,
-        missing,
+        draft_problems,
     };
-    render_as(shown.status, &template)
+    render_with_status(state.status, &template)
 }
 
 /// The activities that can be added, grouped by purpose.
-fn offers() -> Vec<(&'static str, Vec<ActivityDescriptor>)> {
-    let which = |title, is_it: fn(&Activity) -> bool| {
-        (title, activity::kinds().iter().filter(|activity| is_it(activity)).map(activity::kind).collect())
+fn activity_palette() -> Vec<(&'static str, Vec<ActivityDescriptor>)> {
+    let group = |title, filter: fn(&Activity) -> bool| {
+        (
+            title,
+            activity::kinds().iter().filter(|activity| filter(activity)).map(activity::descriptor).collect(),
+        )
     };
     vec![
-        which("Verify the user", Activity::authenticates),
-        which("Perform an action", Activity::acts),
-        which("Other activities", |activity| !activity.authenticates() && !activity.acts()),
+        group("Verify the user", Activity::authenticates),
+        group("Perform an action", Activity::makes_change),
+        group("Other activities", |activity| !activity.authenticates() && !activity.makes_change()),
     ]
 }
 
-fn summary(sections: &[FormSection], draft: &Workflow, problems: &[ConfigProblem]) -> Vec<(String, String)> {
+fn summarize_problems(
+    sections: &[FormSection],
+    draft: &Workflow,
+    problems: &[ConfigProblem],
+) -> Vec<(String, String)> {
     let input =
         |name: &str| sections.iter().flat_map(|section| &section.inputs).find(|input| input.name == name);
-    let named = |name: &str| {
-        let place: usize = name.strip_prefix("a.")?.split('.').next()?.parse().ok()?;
-        draft.activities.get(place).map(|activity| (place, activity::label(activity)))
+    let find_activity = |name: &str| {
+        let index: usize = name.strip_prefix("a.")?.split('.').next()?.parse().ok()?;
+        draft.activities.get(index).map(|activity| (index, activity::label(activity)))
     };
     let entry = |problem: &ConfigProblem| {
         let label = input(&problem.field).map(|input| format!("{}: ", input.label)).unwrap_or_default();
-        let (id, of) = match named(&problem.field) {
+        let (id, activity_label) = match find_activity(&problem.field) {
             // If the problem concerns a whole activity, its message already names the activity.
-            Some((place, of)) if !label.is_empty() => {
-                (element_id(&problem.field), format!("{}. {of}, ", place + 1))
+            Some((index, activity_label)) if !label.is_empty() => {
+                (element_id(&problem.field), format!("{}. {activity_label}, ", index + 1))
             }
             _ if problem.field.is_empty() => (String::new(), String::new()),
             _ => (element_id(&problem.field), String::new()),
         };
-        (id, format!("{of}{label}{}", problem.message))
+        (id, format!("{activity_label}{label}{}", problem.message))
     };
     problems.iter().map(entry).collect()
 }
 
 /// Shows a new custom workflow: empty, or a copy of another workflow of the policy (`?from=ID`). Nothing is stored yet.
-pub(super) async fn new(
+pub(super) async fn show_new_workflow(
     context: AdminContext,
     Path(policy): Path<String>,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let id = WorkflowId(fresh_uuid(&*context.app.ports.entropy));
-    let subject = DesignerContext::of(&context, &policy, id).await?;
+    let id = WorkflowId(random_uuid(&*context.app.ports.entropy));
+    let designer = DesignerContext::load(&context, &policy, id).await?;
     let from = uri.query().and_then(|query| query.strip_prefix("from="));
     let draft = match from {
-        None => subject.workflow.clone(),
+        None => designer.workflow.clone(),
         Some(from) => {
-            let original = subject.policy.workflows.iter().find(|workflow| workflow.id.to_string() == from);
+            let original = designer.policy.workflows.iter().find(|workflow| workflow.id.to_string() == from);
             let original = original.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
             let name = format!("Copy of {}", original.name).chars().take(100).collect();
             let names = Translations::default();
             Workflow { id, kind: WorkflowKind::Custom, name, names, ..original.clone() }
         }
     };
-    let shown = DesignerPageState { revision: subject.config.revision, ..DesignerPageState::default() };
-    page(&context, &subject, &WorkflowDraft::unsaved(draft), shown)
+    let state = DesignerPageState { revision: designer.config.revision, ..DesignerPageState::default() };
+    render_page(&context, &designer, &WorkflowDraft::from_unsaved(draft), state)
 }
 
 /// The settings of a workflow as a form, for the search.
-pub(super) fn editor(
+pub(super) fn edit_form(
     policy: &ManagementPolicy,
     workflow: &Workflow,
     config: &RealmConfig,
     languages: &TranslationLanguages,
 ) -> EditForm {
-    let activities = workflow.activities.iter().enumerate().map(|(place, activity)| {
-        let at = draft::prefix(place);
-        let mut inputs = activity_inputs::inputs(&at, activity, &policy.qa, config, languages);
-        inputs.extend(hooks::inputs(&at, activity));
+    let activities = workflow.activities.iter().enumerate().map(|(index, activity)| {
+        let prefix = draft::input_prefix(index);
+        let mut inputs = activity_inputs::inputs(&prefix, activity, &policy.qa, config, languages);
+        inputs.extend(hooks::inputs(&prefix, activity));
         FormSection::new(activity::label(activity), "", inputs)
     });
-    let about = FormSection::new("What users see first", "", draft::about(workflow, languages));
+    let general = FormSection::new("What users see first", "", draft::general_inputs(workflow, languages));
     EditForm {
         title: format!("Workflow {} of the policy {}", workflow.name, policy.name),
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         action: format!("{PAGE_PATH}/{}/workflows/{}", policy.id, workflow.id),
-        sections: std::iter::once(about).chain(activities).collect(),
-        related: Vec::new(),
+        sections: std::iter::once(general).chain(activities).collect(),
+        related_links: Vec::new(),
         buttons: Vec::new(),
     }
 }
 
-fn workflow_id(id: &str) -> Result<WorkflowId, AppError> {
+fn parse_workflow_id(id: &str) -> Result<WorkflowId, AppError> {
     id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
-pub(super) async fn show(
+pub(super) async fn show_workflow(
     context: AdminContext,
     Path((policy, id)): Path<(String, String)>,
 ) -> Result<Response, PageError> {
-    let subject = DesignerContext::of(&context, &policy, workflow_id(&id)?).await?;
-    if subject.policy.workflows.iter().all(|workflow| workflow.id != subject.workflow.id) {
+    let designer = DesignerContext::load(&context, &policy, parse_workflow_id(&id)?).await?;
+    if designer.policy.workflows.iter().all(|workflow| workflow.id != designer.workflow.id) {
         return Err(AppError::new(ErrorCode::NotFound).into());
     }
-    let notice = PageNotice::after(context.saved);
-    let shown =
-        DesignerPageState { revision: subject.config.revision, notice, ..DesignerPageState::default() };
-    page(&context, &subject, &WorkflowDraft::of(subject.workflow.clone()), shown)
+    let notice = PageNotice::after_save(context.saved_revision);
+    let state =
+        DesignerPageState { revision: designer.config.revision, notice, ..DesignerPageState::default() };
+    render_page(&context, &designer, &WorkflowDraft::from_stored(designer.workflow.clone()), state)
 }
 
 /// Handles a button press in the designer.
-pub(super) async fn press(
+pub(super) async fn submit_action(
     context: AdminContext,
     Path((policy, id)): Path<(String, String)>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let subject = DesignerContext::of(&context, &policy, workflow_id(&id)?).await?;
-    let press = DesignerAction::parse(form.text("do").unwrap_or(""))
+    let designer = DesignerContext::load(&context, &policy, parse_workflow_id(&id)?).await?;
+    let action = DesignerAction::parse(form.text("do").unwrap_or(""))
         .ok_or_else(|| AppError::bad_input("The form did not specify an action."))?;
     let mut fields = FormReader::new(form);
-    let mut draft = draft::read(&mut fields, &subject.workflow);
-    let (after, place) = subject.with(&draft.workflow);
-    let mut edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(after)))?.merging();
+    let mut draft = draft::read(&mut fields, &designer.workflow);
+    let (after, index) = designer.policy_with_draft(&draft.workflow);
+    let mut edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(after)))?.allow_merge();
     let revision = edit.base;
-    if !edit.problems.is_empty() && press != DesignerAction::Save {
+    if !edit.problems.is_empty() && action != DesignerAction::Save {
         let status = StatusCode::UNPROCESSABLE_ENTITY;
         let problems = edit.problems.as_slice();
-        let typed = Some(&fields);
-        return page(
+        let submitted = Some(&fields);
+        return render_page(
             &context,
-            &subject,
+            &designer,
             &draft,
-            DesignerPageState { status, revision, problems, typed, ..DesignerPageState::default() },
+            DesignerPageState { status, revision, problems, submitted, ..DesignerPageState::default() },
         );
     }
-    match press {
+    match action {
         DesignerAction::Preview(number) => {
-            preview::page(&context, &subject, &draft.workflow, &fields, number)
+            preview::render_page(&context, &designer, &draft.workflow, &fields, number)
         }
-        DesignerAction::DryRun => rehearse(&context, &subject, &draft, place, edit, fields).await,
+        DesignerAction::DryRun => start_dry_run(&context, &designer, &draft, index, edit, fields).await,
         DesignerAction::Save => {
-            edit.problems.extend(draft::problems(&draft.workflow));
-            save(&context, &subject, &draft, place, edit, fields).await
+            edit.problems.extend(draft::validate(&draft.workflow));
+            save_workflow(&context, &designer, &draft, index, edit, fields).await
         }
-        DesignerAction::Copy(digest, place) => {
-            let copied = SharedActivityIndex::of(&subject, &context.rights).copy_of(digest);
-            let done = copied.map(|activity| draft.add(activity, place));
-            let (touched, notice) = match done {
-                Some(ButtonEffect { at, told }) => (at, PageNotice::Success(told)),
+        DesignerAction::Copy(digest, index) => {
+            let copied = SharedActivityIndex::new(&designer, &context.rights).copy_of(digest);
+            let effect = copied.map(|activity| draft.add(activity, index));
+            let (affected_index, notice) = match effect {
+                Some(ButtonEffect { index, message }) => (index, PageNotice::Success(message)),
                 None => (None, PageNotice::Error(ACTIVITY_CHANGED_MESSAGE.to_owned())),
             };
-            page(
+            render_page(
                 &context,
-                &subject,
+                &designer,
                 &draft,
-                DesignerPageState { revision, notice, touched, ..DesignerPageState::default() },
+                DesignerPageState { revision, notice, affected_index, ..DesignerPageState::default() },
             )
         }
         DesignerAction::Show
         | DesignerAction::Add(..)
         | DesignerAction::Move { .. }
         | DesignerAction::Remove(_) => {
-            let (touched, notice) = match draft::carry_out(&mut draft, press) {
-                Some(ButtonEffect { at, told }) => (at, PageNotice::Success(told)),
+            let (affected_index, notice) = match draft::apply_action(&mut draft, action) {
+                Some(ButtonEffect { index, message }) => (index, PageNotice::Success(message)),
                 None => (None, PageNotice::None),
             };
-            page(
+            render_page(
                 &context,
-                &subject,
+                &designer,
                 &draft,
-                DesignerPageState { revision, notice, touched, ..DesignerPageState::default() },
+                DesignerPageState { revision, notice, affected_index, ..DesignerPageState::default() },
             )
         }
     }
 }
 
 /// The draft's fields, for another page to carry and send back to the designer.
-fn carried(fields: &FormReader) -> Vec<(String, String)> {
-    let mut sent = fields.sent();
-    sent.retain(|(name, _)| name != "do");
-    sent
+fn hidden_fields(fields: &FormReader) -> Vec<(String, String)> {
+    let mut pairs = fields.to_pairs();
+    pairs.retain(|(name, _)| name != "do");
+    pairs
 }
 
 /// Starts a dry run of the draft, if it is valid.
-async fn rehearse(
+async fn start_dry_run(
     context: &AdminContext,
-    subject: &DesignerContext,
+    designer: &DesignerContext,
     draft: &WorkflowDraft,
-    place: usize,
+    index: usize,
     edit: SubmittedEdit,
     fields: FormReader,
 ) -> Result<Response, PageError> {
-    let with_draft = subject.config.with(edit.change);
-    let mut problems = draft::problems(&draft.workflow);
-    let tester = LoginName::parse(&fields.text(dry_run::TEST_USER_FIELD));
-    if tester.is_err() {
+    let with_draft = designer.config.with_change(edit.change);
+    let mut problems = draft::validate(&draft.workflow);
+    let test_user = LoginName::parse(&fields.text(dry_run::TEST_USER_FIELD));
+    if test_user.is_err() {
         let message = Message::from(text::NAME_INVALID).to_string();
         problems.push(ConfigProblem { field: dry_run::TEST_USER_FIELD.to_owned(), message });
     }
-    match (with_draft, tester) {
+    match (with_draft, test_user) {
         (Ok(config), Ok(name)) if problems.is_empty() => {
-            context.permit(&subject.config, &config).await?;
-            dry_run::page(context, subject, &draft.workflow, &fields, config, name).await
+            context.authorize_edit(&designer.config, &config).await?;
+            dry_run::render_page(context, designer, &draft.workflow, &fields, config, name).await
         }
         (with_draft, _) => {
-            problems.extend(draft::located(with_draft.err().unwrap_or_default(), place));
-            let shown = DesignerPageState {
+            problems.extend(draft::locate_problems(with_draft.err().unwrap_or_default(), index));
+            let state = DesignerPageState {
                 status: StatusCode::UNPROCESSABLE_ENTITY,
                 revision: edit.base,
                 problems: &problems,
-                typed: Some(&fields),
+                submitted: Some(&fields),
                 ..DesignerPageState::default()
             };
-            page(context, subject, draft, shown)
+            render_page(context, designer, draft, state)
         }
     }
 }
 
-async fn save(
+async fn save_workflow(
     context: &AdminContext,
-    subject: &DesignerContext,
+    designer: &DesignerContext,
     draft: &WorkflowDraft,
-    place: usize,
+    index: usize,
     mut edit: SubmittedEdit,
     fields: FormReader,
 ) -> Result<Response, PageError> {
-    let note = format!("Workflow {} of {}", draft.workflow.name, subject.policy.name);
-    let spread = SharedActivityIndex::of(subject, &context.rights).spread(draft, &mut edit);
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(&subject.path(), revision)),
-        EditOutcome::Back => page(
+    let note = format!("Workflow {} of {}", draft.workflow.name, designer.policy.name);
+    let propagation = SharedActivityIndex::new(designer, &context.rights).propagate(draft, &mut edit);
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(&designer.path(), revision)),
+        EditOutcome::Back => render_page(
             context,
-            subject,
+            designer,
             draft,
             DesignerPageState { revision: edit.base, ..DesignerPageState::default() },
         ),
-        EditOutcome::Unconfirmed(mut outlook) => {
-            outlook.warnings.extend(spread.warnings);
-            confirm::page(context, PAGE_PATH, &subject.path(), &note, edit.base, outlook, fields.sent())
+        EditOutcome::Unconfirmed(mut preview) => {
+            preview.warnings.extend(propagation.warnings);
+            confirm::render_page(
+                context,
+                PAGE_PATH,
+                &designer.path(),
+                &note,
+                edit.base,
+                preview,
+                fields.to_pairs(),
+            )
         }
         EditOutcome::Invalid(mut problems) => {
-            problems.retain(|problem| !spread.repeats(problem));
-            let problems = draft::located(problems, place);
-            let shown = DesignerPageState {
+            problems.retain(|problem| !propagation.is_duplicate(problem));
+            let problems = draft::locate_problems(problems, index);
+            let state = DesignerPageState {
                 status: StatusCode::UNPROCESSABLE_ENTITY,
                 revision: edit.base,
                 problems: &problems,
-                typed: Some(&fields),
+                submitted: Some(&fields),
                 ..DesignerPageState::default()
             };
-            page(context, subject, draft, shown)
+            render_page(context, designer, draft, state)
         }
-        EditOutcome::Stale(present) => {
-            let (here, _) = subject.with(&draft.workflow);
-            let (differences, mut problems) = compare(&present, ConfigChange::PutPolicy(Box::new(here)));
+        EditOutcome::Stale(current) => {
+            let (policy, _) = designer.policy_with_draft(&draft.workflow);
+            let (differences, mut problems) =
+                review_change(&current, ConfigChange::PutPolicy(Box::new(policy)));
             problems.extend(edit.problems);
-            let problems = draft::located(problems, place);
-            let shown = DesignerPageState {
+            let problems = draft::locate_problems(problems, index);
+            let state = DesignerPageState {
                 status: StatusCode::CONFLICT,
-                revision: present.revision,
+                revision: current.revision,
                 problems: &problems,
-                stale: Some(differences),
-                typed: Some(&fields),
+                conflict: Some(differences),
+                submitted: Some(&fields),
                 ..DesignerPageState::default()
             };
-            page(context, subject, draft, shown)
+            render_page(context, designer, draft, state)
         }
     }
 }

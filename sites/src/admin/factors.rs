@@ -9,7 +9,7 @@ mod staff;
 pub(super) mod test_page;
 
 use super::context::AdminContext;
-use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, saved};
+use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
 use super::form::fields::FormReader;
 use super::form::inputs::{EditInput, FormSection, InputControl};
 use super::form::{confirm, lookup, setting_inputs};
@@ -37,7 +37,7 @@ trait FactorSettingsForm: Send + Sync {
     fn editor(&self, config: &RealmConfig) -> EditForm;
 
     /// Writes what was entered into `next`, which starts as the present settings.
-    fn read(&self, reading: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings);
+    fn read(&self, reader: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings);
 }
 
 /// A form while it is read.
@@ -45,39 +45,41 @@ struct FactorFormReader {
     fields: FormReader,
     level: FeatureLevel,
     /// The secrets that were typed or removed, by their paths below the settings.
-    entered: BTreeMap<String, SecretEdit>,
+    secret_edits: BTreeMap<String, SecretEdit>,
     /// Paths below the settings, each with the prefix of its inputs. The first one that fits applies.
-    places: Vec<(String, String)>,
+    input_prefixes: Vec<(String, String)>,
 }
 
 impl FactorFormReader {
     /// Reads the secret of the server, provider or issuer at `path`, whose inputs begin with `at`.
-    fn secret(&mut self, path: String, at: &str, setting: &Setting) {
-        let input = format!("{at}.{}", setting.field);
+    fn read_secret(&mut self, path: String, prefix: &str, setting: &Setting) {
+        let input = format!("{prefix}.{}", setting.field);
         let field = format!("{path}.{}", setting.field);
-        let typed = self.fields.raw(&input);
-        if !typed.is_empty() {
-            match PlaintextSecret::parse(typed.to_owned()) {
-                Ok(clear) => drop(self.entered.insert(field, SecretEdit::Set(clear))),
-                Err(error) => self.fields.refuse(&input, &error.to_string()),
+        let value = self.fields.raw(&input);
+        if !value.is_empty() {
+            match PlaintextSecret::parse(value.to_owned()) {
+                Ok(plaintext) => drop(self.secret_edits.insert(field, SecretEdit::Set(plaintext))),
+                Err(error) => self.fields.add_problem(&input, &error.to_string()),
             }
-        } else if self.fields.is_checked(&format!("{at}.{REMOVE_SECRET_FIELD}")) {
-            self.entered.insert(field, SecretEdit::Remove);
+        } else if self.fields.is_checked(&format!("{prefix}.{REMOVE_SECRET_FIELD}")) {
+            self.secret_edits.insert(field, SecretEdit::Remove);
         }
-        self.places.push((path, at.to_owned()));
+        self.input_prefixes.push((path, prefix.to_owned()));
     }
 
     /// Maps a problem of the configuration to one of these inputs.
-    fn located(&self, problem: ConfigProblem, inputs: &[String]) -> ConfigProblem {
+    fn locate_problem(&self, problem: ConfigProblem, inputs: &[String]) -> ConfigProblem {
         let Some(path) = problem.field.strip_prefix("general.factors.") else { return problem };
-        let moved =
-            self.places.iter().find_map(|(from, at)| Some(format!("{at}{}", path.strip_prefix(from)?)));
-        let moved = moved.unwrap_or_else(|| path.to_owned());
-        let list = moved.rsplit_once('[').map_or(moved.as_str(), |(list, _)| list);
+        let input_name = self
+            .input_prefixes
+            .iter()
+            .find_map(|(from, prefix)| Some(format!("{prefix}{}", path.strip_prefix(from)?)));
+        let input_name = input_name.unwrap_or_else(|| path.to_owned());
+        let list = input_name.rsplit_once('[').map_or(input_name.as_str(), |(list, _)| list);
         let is_within = |input: &&String| {
             input.strip_prefix(list).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
-        match inputs.iter().find(|input| **input == moved).or_else(|| inputs.iter().find(is_within)) {
+        match inputs.iter().find(|input| **input == input_name).or_else(|| inputs.iter().find(is_within)) {
             Some(input) => ConfigProblem { field: input.clone(), ..problem },
             None => problem,
         }
@@ -88,69 +90,77 @@ impl FactorFormReader {
 const REMOVE_SECRET_FIELD: &str = "without_secret";
 
 /// The inputs of settings, with the input of their secret in its place.
-fn with_secret(at: &str, settings: &[Setting], secret: &Setting, object: &impl Serialize) -> Vec<EditInput> {
+fn inputs_with_secret(
+    prefix: &str,
+    settings: &[Setting],
+    secret: &Setting,
+    object: &impl Serialize,
+) -> Vec<EditInput> {
     let inputs = |setting: &Setting| match setting.field == secret.field {
-        true => vec![setting_inputs::own(at, setting, InputControl::Secret(None))],
-        false => setting_inputs::inputs(at, &[*setting], object),
+        true => vec![setting_inputs::custom_input(prefix, setting, InputControl::Secret(None))],
+        false => setting_inputs::inputs(prefix, &[*setting], object),
     };
     settings.iter().flat_map(inputs).collect()
 }
 
-fn without_secret(at: &str) -> EditInput {
-    EditInput::check(format!("{at}.{REMOVE_SECRET_FIELD}"), "Remove the stored secret", "", false)
+fn remove_secret_checkbox(prefix: &str) -> EditInput {
+    EditInput::checkbox(format!("{prefix}.{REMOVE_SECRET_FIELD}"), "Remove the stored secret", "", false)
 }
 
-fn editor(title: impl Into<String>, action: String, sections: Vec<FormSection>) -> EditForm {
+fn edit_form(title: impl Into<String>, action: String, sections: Vec<FormSection>) -> EditForm {
     EditForm {
         title: title.into(),
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         action,
         sections,
-        related: Vec::new(),
+        related_links: Vec::new(),
         buttons: Vec::new(),
     }
 }
 
 /// The form that a path below [`PAGE_PATH`] stands for. A new provider starts from the template in the query.
-fn form_at(
+fn find_form(
     settings: &FactorSettings,
-    part: &str,
+    form_id: &str,
     query: Option<&str>,
 ) -> Result<Box<dyn FactorSettingsForm>, AppError> {
-    let form: Option<Box<dyn FactorSettingsForm>> = match part.split_once('-') {
-        None if part == "sites" => Some(Box::new(sites::SitesForm)),
-        None if part == "radius" => Some(Box::new(radius::RadiusForm)),
-        None if part == "staff" => Some(Box::new(staff::StaffSignInForm)),
+    let form: Option<Box<dyn FactorSettingsForm>> = match form_id.split_once('-') {
+        None if form_id == "sites" => Some(Box::new(sites::SitesForm)),
+        None if form_id == "radius" => Some(Box::new(radius::RadiusForm)),
+        None if form_id == "staff" => Some(Box::new(staff::StaffSignInForm)),
         Some(("new", "provider")) => {
             let key = query.and_then(|query| query.strip_prefix("template="));
             provider::ProviderForm::new(key).map(|form| Box::new(form) as _)
         }
         Some(("new", "issuer")) => issuer::IssuerForm::new().map(|form| Box::new(form) as _),
         Some(("provider", name)) => {
-            provider::ProviderForm::of(settings, name).map(|form| Box::new(form) as _)
+            provider::ProviderForm::find(settings, name).map(|form| Box::new(form) as _)
         }
-        Some(("issuer", name)) => issuer::IssuerForm::of(settings, name).map(|form| Box::new(form) as _),
+        Some(("issuer", name)) => issuer::IssuerForm::find(settings, name).map(|form| Box::new(form) as _),
         _ => None,
     };
     form.ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 /// Every form, for the search. The forms for a new provider and a new issuer stand in while there is none.
-pub(super) fn editors(config: &RealmConfig) -> Vec<EditForm> {
+pub(super) fn edit_forms(config: &RealmConfig) -> Vec<EditForm> {
     let settings = &config.general.factors;
-    let mut parts = ["sites", "radius", "staff"].map(str::to_owned).to_vec();
-    parts.extend(settings.providers.iter().map(|provider| format!("provider-{}", provider.name)));
-    parts.extend(settings.issuers.iter().map(|issuer| format!("issuer-{}", issuer.name)));
-    parts.extend(settings.providers.is_empty().then(|| "new-provider".to_owned()));
-    parts.extend(settings.issuers.is_empty().then(|| "new-issuer".to_owned()));
-    parts.iter().filter_map(|part| Some(form_at(settings, part, None).ok()?.editor(config))).collect()
+    let mut form_ids = ["sites", "radius", "staff"].map(str::to_owned).to_vec();
+    form_ids.extend(settings.providers.iter().map(|provider| format!("provider-{}", provider.name)));
+    form_ids.extend(settings.issuers.iter().map(|issuer| format!("issuer-{}", issuer.name)));
+    form_ids.extend(settings.providers.is_empty().then(|| "new-provider".to_owned()));
+    form_ids.extend(settings.issuers.is_empty().then(|| "new-issuer".to_owned()));
+    form_ids
+        .iter()
+        .filter_map(|form_id| Some(find_form(settings, form_id, None).ok()?.editor(config)))
+        .collect()
 }
 
 #[derive(Template)]
 #[template(path = "admin/factors.html")]
 struct FactorsPage<'s> {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     settings: &'s FactorSettings,
     /// The factors that policies can use.
@@ -160,108 +170,109 @@ struct FactorsPage<'s> {
     templates: [ProviderTemplate; ProviderTemplate::ALL.len()],
 }
 
-pub(super) async fn overview(context: AdminContext) -> Result<Response, PageError> {
+pub(super) async fn show_overview(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
     let settings = &*config.general.factors;
     render(&FactorsPage {
-        page: context.page("Factors")?,
-        part: PAGE_PATH,
-        notice: PageNotice::after(context.saved),
+        page: context.page_layout("Factors")?,
+        menu_path: PAGE_PATH,
+        notice: PageNotice::after_save(context.saved_revision),
         settings,
-        available: settings.available().iter().map(|factor| settings.label(factor)).collect(),
-        staff: staff::in_words(&config),
-        findings: projections::factors::findings(&context.app.ports.consensus.local()),
+        available: settings.available_factors().iter().map(|factor| settings.label(factor)).collect(),
+        staff: staff::describe_sign_in(&config),
+        findings: projections::factors::findings(&context.app.ports.consensus.local_state()),
         templates: ProviderTemplate::ALL,
     })
 }
 
-pub(super) async fn show(
+pub(super) async fn show_form(
     context: AdminContext,
-    Path(part): Path<String>,
+    Path(form_id): Path<String>,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let form = form_at(&config.general.factors, &part, uri.query())?;
+    let form = find_form(&config.general.factors, &form_id, uri.query())?;
     form.editor(&config).show(&context, config.revision, PageNotice::None)
 }
 
-fn change(config: &RealmConfig, factors: Box<FactorSettings>) -> ConfigChange {
+fn build_change(config: &RealmConfig, factors: Box<FactorSettings>) -> ConfigChange {
     ConfigChange::SetGeneral(GeneralSettings { factors, ..config.general.clone() })
 }
 
-pub(super) async fn save(
+pub(super) async fn save_form(
     context: AdminContext,
-    Path(part): Path<String>,
-    CsrfCheckedForm(posted): CsrfCheckedForm,
+    Path(form_id): Path<String>,
+    CsrfCheckedForm(form_data): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let config = context.seen(&posted).await?;
+    let config = context.base_config(&form_data).await?;
     let stored = &config.general.factors;
-    let form = form_at(stored, &part, None)?;
-    let level = context.app.ports.consensus.local().level();
-    let mut reading = FactorFormReader {
-        fields: confirm::opened(&context.app.ports, context.visit.browser, posted),
+    let form = find_form(stored, &form_id, None)?;
+    let level = context.app.ports.consensus.local_state().level();
+    let mut reader = FactorFormReader {
+        fields: confirm::restore_secrets(&context.app.ports, context.request.browser, form_data),
         level,
-        entered: BTreeMap::new(),
-        places: Vec::new(),
+        secret_edits: BTreeMap::new(),
+        input_prefixes: Vec::new(),
     };
     let editor = form.editor(&config);
-    lookup::resolve(&context.app.ports, &config, &editor.sections, &mut reading.fields).await;
+    lookup::resolve_short_names(&context.app.ports, &config, &editor.sections, &mut reader.fields).await;
     let mut next = stored.clone();
-    form.read(&mut reading, &config, &mut next);
-    let missing = service_secrets::fill(&context.app.ports, &mut next, stored, &reading.entered);
+    form.read(&mut reader, &config, &mut next);
+    let missing = service_secrets::fill_secrets(&context.app.ports, &mut next, stored, &reader.secret_edits);
     for ConfigProblem { field, message } in missing.map_err(AppError::from)? {
-        reading.fields.refuse(&format!("general.factors.{field}"), &message);
+        reader.fields.add_problem(&format!("general.factors.{field}"), &message);
     }
-    let edit = SubmittedEdit::new(&mut reading.fields, change(&config, next))?.merging();
+    let edit = SubmittedEdit::new(&mut reader.fields, build_change(&config, next))?.allow_merge();
     let inputs = editor.sections.iter().flat_map(|section| &section.inputs);
     let inputs: Vec<_> = inputs.map(|input| input.name.clone()).collect();
     let locate = |problems: Vec<ConfigProblem>| {
-        problems.into_iter().map(|one| reading.located(one, &inputs)).collect()
+        problems.into_iter().map(|problem| reader.locate_problem(problem, &inputs)).collect()
     };
-    editor.save_and_go(PAGE_PATH, &context, &reading.fields, edit, locate).await
+    editor.save_and_redirect(PAGE_PATH, &context, &reader.fields, edit, locate).await
 }
 
 /// Removes a provider or an issuer.
-pub(super) async fn remove(
+pub(super) async fn remove_entry(
     context: AdminContext,
-    Path(part): Path<String>,
-    CsrfCheckedForm(posted): CsrfCheckedForm,
+    Path(form_id): Path<String>,
+    CsrfCheckedForm(form_data): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let editor = form_at(&config.general.factors, &part, None)?.editor(&config);
+    let editor = find_form(&config.general.factors, &form_id, None)?.editor(&config);
     let mut next = config.general.factors.clone();
-    match part.split_once('-') {
+    match form_id.split_once('-') {
         Some(("provider", name)) => next.providers.retain(|provider| provider.name.as_str() != name),
         Some(("issuer", name)) => next.issuers.retain(|issuer| issuer.name.as_str() != name),
         _ => return Err(AppError::new(ErrorCode::NotFound).into()),
     }
-    let mut fields = FormReader::new(posted);
-    let edit = SubmittedEdit::new(&mut fields, change(&config, next))?;
+    let mut fields = FormReader::new(form_data);
+    let edit = SubmittedEdit::new(&mut fields, build_change(&config, next))?;
     let note = format!("Removed: {}", editor.title);
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
         EditOutcome::Back => editor.show(&context, config.revision, PageNotice::None),
-        EditOutcome::Unconfirmed(outlook) => {
+        EditOutcome::Unconfirmed(preview) => {
             let action = format!("{}/remove", editor.action);
-            confirm::page(&context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+            confirm::render_page(&context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
         }
         EditOutcome::Invalid(problems) => {
-            let places: Vec<_> = problems.into_iter().map(|problem| problem.field).collect();
-            let why = format!("It was not removed, because these settings need it: {}.", places.join(", "));
-            editor.refuse(&context, config.revision, why)
+            let paths: Vec<_> = problems.into_iter().map(|problem| problem.field).collect();
+            let message =
+                format!("It was not removed, because these settings need it: {}.", paths.join(", "));
+            editor.render_refusal(&context, config.revision, message)
         }
-        EditOutcome::Stale(now) => {
-            let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor.refuse(&context, now.revision, why)
+        EditOutcome::Stale(latest) => {
+            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
+            editor.render_refusal(&context, latest.revision, message)
         }
     }
 }
 
 /// Puts an item in the place of the stored one, or at the end. Returns its index.
-fn put<T>(items: &mut Vec<T>, place: Option<usize>, item: T) -> usize {
-    match place.and_then(|place| items.get_mut(place)) {
+fn replace_or_push<T>(items: &mut Vec<T>, index: Option<usize>, item: T) -> usize {
+    match index.and_then(|index| items.get_mut(index)) {
         Some(stored) => *stored = item,
         None => items.push(item),
     }
-    place.unwrap_or(items.len().saturating_sub(1))
+    index.unwrap_or(items.len().saturating_sub(1))
 }

@@ -15,8 +15,8 @@ use uuid::Uuid;
 /// Parses a text as the name of an access account, as a length of time, and as a page of the manual.
 pub(crate) fn text(text: &str) {
     drop(text.parse::<AccountName>());
-    if let Some(seconds) = duration::seconds(text) {
-        assert_eq!(duration::seconds(&duration::shown(seconds)), Some(seconds));
+    if let Some(seconds) = duration::parse_seconds(text) {
+        assert_eq!(duration::parse_seconds(&duration::format_seconds(seconds)), Some(seconds));
     }
     markdown::to_html(text, &|target| Some(target.to_owned()));
 }
@@ -31,12 +31,12 @@ pub(crate) fn fields(form: FormData) {
         profile_attribute: "comment".into(),
         former_profile_attribute: None,
     });
-    let present = policy_form::blank(PolicyId(Uuid::from_u128(2)), || Uuid::from_u128(3));
+    let current = policy_form::new_policy(PolicyId(Uuid::from_u128(2)), || Uuid::from_u128(3));
     let mut fields = FormReader::new(form);
-    let policy = policy_form::read(&mut fields, &present, &config, || Uuid::from_u128(4));
+    let policy = policy_form::read_policy(&mut fields, &current, &config, || Uuid::from_u128(4));
     fields.take_problems();
     policy_form::sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default());
-    if let Err(problems) = config.with(ConfigChange::PutPolicy(Box::new(policy.clone()))) {
-        policy_form::located(problems, &policy);
+    if let Err(problems) = config.with_change(ConfigChange::PutPolicy(Box::new(policy.clone()))) {
+        policy_form::locate_problems(problems, &policy);
     }
 }

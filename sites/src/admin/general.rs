@@ -47,14 +47,14 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
         )
         .in_tab("Organisation"),
         identity.in_tab("Identification"),
-        search.folded().in_tab("Identification"),
+        search.collapsible().in_tab("Identification"),
     ]);
     let groups =
         LookupKind::Objects(ObjectKind::Group, general.mirror.as_ref().map(|mirror| mirror.connection));
     let offline =
         setting_inputs::inputs(OFFLINE_PREFIX, settings::OFFLINE_SETTINGS, &general.offline).into_iter();
-    let offline =
-        offline.map(|input| if input.name.ends_with("computers") { input.looking_up(groups) } else { input });
+    let offline = offline
+        .map(|input| if input.name.ends_with("computers") { input.with_lookup(groups) } else { input });
     sections.extend([
         FormSection::new(
             "Limit for each network address",
@@ -62,10 +62,10 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
             setting_inputs::inputs(SOURCE_LIMIT_PREFIX, settings::LOCKOUT_SETTINGS, &general.source_limit),
         ).in_tab("Limits"),
         FormSection::new("Attempt counting", "", setting_inputs::inputs(ATTEMPTS_PREFIX, settings::ATTEMPT_SETTINGS, &general.attempts)).in_tab("Limits"),
-        daily_tasks(general).in_tab("Daily tasks"),
+        daily_tasks_section(general).in_tab("Daily tasks"),
         section("Nodes", "", settings::NODE_SETTINGS).in_tab("Nodes and logs"),
         section("Monitoring and logs", "Changes apply to every node at once.", settings::MONITORING_SETTINGS).in_tab("Nodes and logs"),
-        mirror(config).in_tab("Computers"),
+        mirror_section(config).in_tab("Computers"),
         FormSection::new(
             "Offline reset",
             "A computer of an Active Directory domain that is away from the network accepts a new password through a challenge and response. Also allow it in the Reset password activity, or for the helpdesk of a policy.",
@@ -76,7 +76,7 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
     sections
 }
 
-fn mirror(config: &RealmConfig) -> FormSection {
+fn mirror_section(config: &RealmConfig) -> FormSection {
     let mirror = config.general.mirror.as_ref();
     let container = mirror.map_or("", |mirror| mirror.container.as_str()).to_owned();
     let connection = mirror.and_then(|mirror| config.connection(mirror.connection));
@@ -85,9 +85,17 @@ fn mirror(config: &RealmConfig) -> FormSection {
         "Legacy clients",
         "Legacy clients find the nodes through objects in Active Directory: a storage container and a service connection point for each node. The leader maintains these objects. Everyone in the domain can read them. Leave the container empty to publish nothing.",
         vec![
-            setting_inputs::own(MIRROR_PREFIX, &settings::MIRROR_CONTAINER, InputControl::Line(container)),
-            setting_inputs::own(MIRROR_PREFIX, &settings::MIRROR_CONNECTION, InputControl::Line(alias))
-                .saying("Its alias. Leave empty for the first Active Directory domain."),
+            setting_inputs::custom_input(
+                MIRROR_PREFIX,
+                &settings::MIRROR_CONTAINER,
+                InputControl::Line(container),
+            ),
+            setting_inputs::custom_input(
+                MIRROR_PREFIX,
+                &settings::MIRROR_CONNECTION,
+                InputControl::Line(alias),
+            )
+            .append_hint("Its alias. Leave empty for the first Active Directory domain."),
         ],
     )
 }
@@ -96,9 +104,9 @@ fn schedule_field(kind: TaskKind) -> String {
     format!("general.schedules.{}", kind.name())
 }
 
-fn daily_tasks(general: &GeneralSettings) -> FormSection {
+fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
     let time = InputControl::Line(general.daily_tasks.to_string());
-    let mut inputs = vec![setting_inputs::own(FIELD_PREFIX, &settings::DAILY_TASKS, time)];
+    let mut inputs = vec![setting_inputs::custom_input(FIELD_PREFIX, &settings::DAILY_TASKS, time)];
     inputs.extend(TaskKind::ALL.map(|kind| {
         let hint = match kind {
             TaskKind::Registration => {
@@ -113,7 +121,7 @@ fn daily_tasks(general: &GeneralSettings) -> FormSection {
             TaskKind::Reports => "Such as mon 06:00. Choose the reports under Reports.",
         };
         let schedule = general.schedules.get(&kind).map(ToString::to_string).unwrap_or_default();
-        EditInput::line(schedule_field(kind), tasks::called(kind), hint, &schedule)
+        EditInput::line(schedule_field(kind), tasks::task_label(kind), hint, &schedule)
     }));
     let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or in the night after an evening time. Otherwise it waits for its next day. A task that has started runs until it is done. Enter never to run a task only when an administrator presses Run now under Tasks.";
     FormSection::new("Daily tasks", note, inputs)
@@ -123,57 +131,57 @@ fn read_schedules(fields: &mut FormReader) -> BTreeMap<TaskKind, Schedule> {
     let mut schedules = BTreeMap::new();
     for kind in TaskKind::ALL {
         let field = schedule_field(kind);
-        let typed = fields.text(&field);
-        match typed.parse::<Schedule>() {
-            _ if typed.is_empty() => {}
+        let input = fields.text(&field);
+        match input.parse::<Schedule>() {
+            _ if input.is_empty() => {}
             Ok(schedule) => {
                 schedules.insert(kind, schedule);
             }
-            Err(error) => fields.refuse(&field, &error.to_string()),
+            Err(error) => fields.add_problem(&field, &error.to_string()),
         }
     }
     schedules
 }
 
-fn read_mirror(fields: &mut FormReader, present: &RealmConfig) -> Option<MirrorSettings> {
+fn read_mirror(fields: &mut FormReader, current: &RealmConfig) -> Option<MirrorSettings> {
     const CONTAINER_FIELD: &str = "general.mirror.container";
     const CONNECTION_FIELD: &str = "general.mirror.connection";
-    let typed = fields.text(CONTAINER_FIELD);
-    if typed.is_empty() {
+    let input = fields.text(CONTAINER_FIELD);
+    if input.is_empty() {
         return None;
     }
     let alias = fields.text(CONNECTION_FIELD);
-    let mut domains = present.windows_domains();
+    let mut domains = current.windows_domains();
     let connection = if alias.is_empty() {
         domains.next()
     } else {
-        passquorum_text::named(domains, |connection| &connection.alias, &alias)
+        passquorum_text::find_by_name(domains, |connection| &connection.alias, &alias)
     };
     let connection = connection.map(|connection| connection.id);
     if connection.is_none() {
-        fields.refuse(
+        fields.add_problem(
             CONNECTION_FIELD,
             "no Active Directory domain has this alias, and legacy clients need one",
         );
     }
-    let container = DistinguishedName::parse(&typed);
+    let container = DistinguishedName::parse(&input);
     if let Err(error) = &container {
-        fields.refuse(CONTAINER_FIELD, &format!("is not a distinguished name: {error}"));
+        fields.add_problem(CONTAINER_FIELD, &format!("is not a distinguished name: {error}"));
     }
     Some(MirrorSettings { connection: connection?, container: container.ok()? })
 }
 
-fn read_time(fields: &mut FormReader, present: DailyTime) -> DailyTime {
+fn read_daily_time(fields: &mut FormReader, current: DailyTime) -> DailyTime {
     const DAILY_TASKS_FIELD: &str = "general.daily_tasks";
     fields.text(DAILY_TASKS_FIELD).parse().unwrap_or_else(|error: ParseDailyTimeError| {
-        fields.refuse(DAILY_TASKS_FIELD, &error.to_string());
-        present
+        fields.add_problem(DAILY_TASKS_FIELD, &error.to_string());
+        current
     })
 }
 
-fn read(fields: &mut FormReader, present: &RealmConfig) -> GeneralSettings {
-    let general = &present.general;
-    let plain = [
+fn read_settings(fields: &mut FormReader, current: &RealmConfig) -> GeneralSettings {
+    let general = &current.general;
+    let simple_settings = [
         settings::ORGANISATION_SETTINGS,
         settings::PERSONAL_DATA,
         settings::NODE_SETTINGS,
@@ -193,24 +201,24 @@ fn read(fields: &mut FormReader, present: &RealmConfig) -> GeneralSettings {
             settings::ATTEMPT_SETTINGS,
             &general.attempts,
         ),
-        mirror: read_mirror(fields, present),
+        mirror: read_mirror(fields, current),
         offline: setting_inputs::read(fields, OFFLINE_PREFIX, settings::OFFLINE_SETTINGS, &general.offline),
         history: setting_inputs::read(fields, HISTORY_PREFIX, settings::HISTORY_SETTINGS, &general.history),
-        daily_tasks: read_time(fields, general.daily_tasks),
+        daily_tasks: read_daily_time(fields, general.daily_tasks),
         logon: user_settings::read_logon(fields, &general.logon),
-        leavers: leavers_form::read(fields, present),
+        leavers: leavers_form::read_scopes(fields, current),
         schedules: read_schedules(fields),
-        ..setting_inputs::read(fields, FIELD_PREFIX, &plain, general)
+        ..setting_inputs::read(fields, FIELD_PREFIX, &simple_settings, general)
     }
 }
 
-pub(super) fn editor(config: &RealmConfig) -> EditForm {
+pub(super) fn edit_form(config: &RealmConfig) -> EditForm {
     EditForm {
         title: "General settings".to_owned(),
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         action: PAGE_PATH.to_owned(),
         sections: sections(config),
-        related: vec![(
+        related_links: vec![(
             super::BRANDING_PATH.to_owned(),
             "Appearance: logo, colours, help link and names".to_owned(),
         )],
@@ -218,23 +226,23 @@ pub(super) fn editor(config: &RealmConfig) -> EditForm {
     }
 }
 
-pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
+pub(super) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, PageNotice::after(context.saved))
+    edit_form(&config).show(&context, config.revision, PageNotice::after_save(context.saved_revision))
 }
 
-pub(super) async fn save(
+pub(super) async fn submit_form(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let config = context.seen(&form).await?;
+    let config = context.base_config(&form).await?;
     let mut fields = FormReader::new(form);
-    lookup::resolve(&context.app.ports, &config, &sections(&config), &mut fields).await;
-    let general = read(&mut fields, &config);
+    lookup::resolve_short_names(&context.app.ports, &config, &sections(&config), &mut fields).await;
+    let general = read_settings(&mut fields, &config);
     let leavers = general.leavers.clone();
-    let edit = SubmittedEdit::new(&mut fields, ConfigChange::SetGeneral(general))?.merging();
-    let located = |problems: Vec<ConfigProblem>| {
-        problems.into_iter().map(|problem| leavers_form::located(problem, &leavers)).collect()
+    let edit = SubmittedEdit::new(&mut fields, ConfigChange::SetGeneral(general))?.allow_merge();
+    let locate_problems = |problems: Vec<ConfigProblem>| {
+        problems.into_iter().map(|problem| leavers_form::locate_problem(problem, &leavers)).collect()
     };
-    editor(&config).save(&context, &fields, edit, located).await
+    edit_form(&config).save(&context, &fields, edit, locate_problems).await
 }

@@ -30,15 +30,15 @@ const FIELD_PREFIX: &str = "general.mail";
 const SEND_TEST_FIELD: &str = "test";
 
 /// The path of a server in the configuration.
-fn place(index: usize) -> String {
+fn server_path(index: usize) -> String {
     format!("general.mail.servers[{index}]")
 }
 
 /// The form's defaults for a new server.
-fn no_server() -> SmtpServer {
+fn empty_server() -> SmtpServer {
     SmtpServer {
         host: String::new(),
-        port: SmtpServer::usual_port(),
+        port: SmtpServer::default_port(),
         security: SmtpSecurity::default(),
         authorities: String::new(),
         login: None,
@@ -49,15 +49,22 @@ fn server_inputs(index: usize, server: Option<&SmtpServer>) -> Vec<EditInput> {
     let login = server.and_then(|server| server.login.as_ref());
     let client = login.and_then(|login| login.oauth.as_ref());
     let line = |setting: &Setting, value: Option<&str>| {
-        let at = format!("{}.login", place(index));
-        setting_inputs::own(&at, setting, InputControl::Line(value.unwrap_or_default().to_owned()))
+        let prefix = format!("{}.login", server_path(index));
+        setting_inputs::custom_input(
+            &prefix,
+            setting,
+            InputControl::Line(value.unwrap_or_default().to_owned()),
+        )
     };
-    let mut inputs =
-        setting_inputs::inputs(&place(index), settings::SERVER_SETTINGS, server.unwrap_or(&no_server()));
+    let mut inputs = setting_inputs::inputs(
+        &server_path(index),
+        settings::SERVER_SETTINGS,
+        server.unwrap_or(&empty_server()),
+    );
     inputs.extend([
         line(&settings::SMTP_USER, login.map(|login| login.user.as_str())),
-        setting_inputs::own(
-            &format!("{}.login", place(index)),
+        setting_inputs::custom_input(
+            &format!("{}.login", server_path(index)),
             &settings::SMTP_PASSWORD,
             InputControl::Secret(None),
         ),
@@ -70,39 +77,39 @@ fn server_inputs(index: usize, server: Option<&SmtpServer>) -> Vec<EditInput> {
 
 /// The form with the present settings, or with the defaults.
 fn sections(config: &RealmConfig) -> Vec<FormSection> {
-    let mail = config.general.mail.as_deref();
-    let servers = mail.map(|mail| mail.servers.as_slice()).unwrap_or_default();
-    let usual =
+    let email = config.general.email.as_deref();
+    let servers = email.map(|email| email.servers.as_slice()).unwrap_or_default();
+    let defaults =
         EmailFormDefaults { sender_name: &config.general.organisation, language: Language::default() };
-    let mut inputs = match mail {
-        Some(mail) => setting_inputs::inputs(FIELD_PREFIX, settings::EMAIL_SETTINGS, mail),
-        None => setting_inputs::inputs(FIELD_PREFIX, settings::EMAIL_SETTINGS, &usual),
+    let mut inputs = match email {
+        Some(email) => setting_inputs::inputs(FIELD_PREFIX, settings::EMAIL_SETTINGS, email),
+        None => setting_inputs::inputs(FIELD_PREFIX, settings::EMAIL_SETTINGS, &defaults),
     };
-    inputs.push(EditInput::check(
+    inputs.push(EditInput::checkbox(
         SEND_TEST_FIELD,
         "Send a test email to the administrators after saving",
         "",
         false,
     ));
     let note = "Without a server the service sends no email. Each policy decides who gets an email when a task ends.";
-    let mut sections = vec![
-        FormSection::new("Email", note, inputs)
-            .with_rare(|input| input.name.ends_with(".language") || input.name.ends_with(".sender_name")),
-    ];
+    let mut sections =
+        vec![FormSection::new("Email", note, inputs).with_advanced(|input| {
+            input.name.ends_with(".language") || input.name.ends_with(".sender_name")
+        })];
     sections.extend((0..servers.len() + EMPTY_SECTIONS).map(|index| {
         let title = format!("Server {}", index + 1);
-        let is_usual = |input: &EditInput| {
+        let is_common = |input: &EditInput| {
             [".host", ".port", ".security", ".user", ".password"].iter().any(|end| input.name.ends_with(end))
-                || input.untouched().is_some_and(|value| !value.is_empty())
+                || input.initial_value().is_some_and(|value| !value.is_empty())
         };
         let section = FormSection::new(
             title,
             "The service tries the servers in this order. Leave the host empty for no server.",
             server_inputs(index, servers.get(index)),
         )
-        .only_with(format!("{}.host", place(index)))
-        .with_rare(|input| !is_usual(input));
-        if index == 0 { section } else { section.folded() }
+        .with_key_input(format!("{}.host", server_path(index)))
+        .with_advanced(|input| !is_common(input));
+        if index == 0 { section } else { section.collapsible() }
     }));
     sections
 }
@@ -114,14 +121,14 @@ struct EmailFormDefaults<'a> {
     language: Language,
 }
 
-pub(super) fn editor(config: &RealmConfig) -> EditForm {
-    let can_test = config.general.mail.is_some();
+pub(super) fn edit_form(config: &RealmConfig) -> EditForm {
+    let can_test = config.general.email.is_some();
     EditForm {
         title: "Email".to_owned(),
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         action: PAGE_PATH.to_owned(),
         sections: sections(config),
-        related: vec![
+        related_links: vec![
             ("/admin/mail/texts".to_owned(), "Edit the email texts".to_owned()),
             (queue::QUEUE_PATH.to_owned(), "Show waiting emails".to_owned()),
         ],
@@ -133,47 +140,50 @@ pub(super) fn editor(config: &RealmConfig) -> EditForm {
     }
 }
 
-fn parsed<T: std::str::FromStr<Err: std::fmt::Display>>(fields: &mut FormReader, name: &str) -> Option<T> {
-    let read = fields.text(name).parse().map_err(|error: T::Err| error.to_string());
-    read.map_err(|message| fields.refuse(name, &message)).ok()
+fn parse_field<T: std::str::FromStr<Err: std::fmt::Display>>(
+    fields: &mut FormReader,
+    name: &str,
+) -> Option<T> {
+    let result = fields.text(name).parse().map_err(|error: T::Err| error.to_string());
+    result.map_err(|message| fields.add_problem(name, &message)).ok()
 }
 
-fn read_oauth(fields: &mut FormReader, at: &str) -> Option<OauthClient> {
-    let field = |setting: &Setting| format!("{at}.{}", setting.field);
+fn read_oauth(fields: &mut FormReader, prefix: &str) -> Option<OauthClient> {
+    let field = |setting: &Setting| format!("{prefix}.{}", setting.field);
     let url = field(&settings::TOKEN_URL);
     if fields.text(&url).is_empty() {
         return None;
     }
     let scope = fields.text(&field(&settings::OAUTH_SCOPE));
     Some(OauthClient {
-        token_url: parsed(fields, &url)?,
+        token_url: parse_field(fields, &url)?,
         client: fields.text(&field(&settings::OAUTH_CLIENT_ID)),
-        scope: if scope.is_empty() { OauthClient::exchange_online() } else { scope },
+        scope: if scope.is_empty() { OauthClient::exchange_online_scope() } else { scope },
     })
 }
 
 fn read_login(
     context: &AdminContext,
     fields: &mut FormReader,
-    at: &str,
+    prefix: &str,
     host: &str,
-    kept: &[SmtpServer],
+    stored: &[SmtpServer],
 ) -> Result<Option<SmtpLogin>, AppError> {
-    let oauth = read_oauth(fields, at);
-    let user = fields.text(&format!("{at}.user"));
-    let typed = format!("{at}.password");
+    let oauth = read_oauth(fields, prefix);
+    let user = fields.text(&format!("{prefix}.user"));
+    let password_field = format!("{prefix}.password");
     if user.is_empty() {
         return Ok(None);
     }
-    if !fields.raw(&typed).is_empty() {
-        let bound_to = SmtpServer::context(host, &user, oauth.as_ref());
-        let clear = fields.raw(&typed).as_bytes();
-        let password = context.app.ports.vault.seal(KeyPurpose::MailAccount, &bound_to, clear)?;
+    if !fields.raw(&password_field).is_empty() {
+        let seal_context = SmtpServer::context(host, &user, oauth.as_ref());
+        let plaintext = fields.raw(&password_field).as_bytes();
+        let password = context.app.ports.vault.seal(KeyPurpose::MailAccount, &seal_context, plaintext)?;
         return Ok(Some(SmtpLogin { user, password, oauth }));
     }
-    let password = SmtpServer::kept_password(kept, host, &user, oauth.as_ref()).cloned();
+    let password = SmtpServer::stored_password(stored, host, &user, oauth.as_ref()).cloned();
     if password.is_none() {
-        fields.refuse(&typed, "no password is stored for this account at this host; enter it");
+        fields.add_problem(&password_field, "no password is stored for this account at this host; enter it");
     }
     Ok(password.map(|password| SmtpLogin { user, password, oauth }))
 }
@@ -182,35 +192,41 @@ fn read_server(
     context: &AdminContext,
     fields: &mut FormReader,
     index: usize,
-    kept: &[SmtpServer],
+    stored: &[SmtpServer],
 ) -> Result<Option<SmtpServer>, AppError> {
-    let at = place(index);
-    if fields.text(&format!("{at}.host")).is_empty() {
+    let prefix = server_path(index);
+    if fields.text(&format!("{prefix}.host")).is_empty() {
         return Ok(None);
     }
-    let server =
-        setting_inputs::read(fields, &at, settings::SERVER_SETTINGS, kept.get(index).unwrap_or(&no_server()));
-    let login = read_login(context, fields, &format!("{at}.login"), &server.host, kept)?;
+    let server = setting_inputs::read(
+        fields,
+        &prefix,
+        settings::SERVER_SETTINGS,
+        stored.get(index).unwrap_or(&empty_server()),
+    );
+    let login = read_login(context, fields, &format!("{prefix}.login"), &server.host, stored)?;
     Ok(Some(SmtpServer { login, ..server }))
 }
 
 /// Reads the settings from the form. Without a server it returns `None`, which turns mail off.
-fn read(
+fn read_settings(
     context: &AdminContext,
     fields: &mut FormReader,
-    present: &RealmConfig,
+    current: &RealmConfig,
 ) -> Result<Option<Box<EmailSettings>>, AppError> {
-    let kept = present.general.mail.as_ref();
-    let kept_servers = kept.map(|kept| kept.servers.as_slice()).unwrap_or_default();
+    let stored = current.general.email.as_ref();
+    let stored_servers = stored.map(|stored| stored.servers.as_slice()).unwrap_or_default();
     let mut servers = Vec::new();
-    for index in 0..kept_servers.len() + EMPTY_SECTIONS {
-        servers.extend(read_server(context, fields, index, kept_servers)?);
+    for index in 0..stored_servers.len() + EMPTY_SECTIONS {
+        servers.extend(read_server(context, fields, index, stored_servers)?);
     }
     if servers.is_empty() {
         return Ok(None);
     }
-    let Some(sender) = parsed(fields, &format!("{FIELD_PREFIX}.sender")) else { return Ok(kept.cloned()) };
-    let before = kept.map(|kept| EmailSettings::clone(kept)).unwrap_or_else(|| EmailSettings {
+    let Some(sender) = parse_field(fields, &format!("{FIELD_PREFIX}.sender")) else {
+        return Ok(stored.cloned());
+    };
+    let before = stored.map(|stored| EmailSettings::clone(stored)).unwrap_or_else(|| EmailSettings {
         servers: Vec::new(),
         sender,
         sender_name: String::new(),
@@ -218,28 +234,28 @@ fn read(
         language: Language::default(),
         texts: Vec::new(),
     });
-    let mail = setting_inputs::read(fields, FIELD_PREFIX, settings::EMAIL_SETTINGS, &before);
-    Ok(Some(Box::new(EmailSettings { servers, ..mail })))
+    let email = setting_inputs::read(fields, FIELD_PREFIX, settings::EMAIL_SETTINGS, &before);
+    Ok(Some(Box::new(EmailSettings { servers, ..email })))
 }
 
-pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
+pub(super) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, PageNotice::after(context.saved))
+    edit_form(&config).show(&context, config.revision, PageNotice::after_save(context.saved_revision))
 }
 
-pub(super) async fn save(
+pub(super) async fn submit_form(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let config = context.seen(&form).await?;
-    let mut fields = confirm::opened(&context.app.ports, context.visit.browser, form);
-    let mail = read(&context, &mut fields, &config)?;
-    if fields.is_checked(SEND_TEST_FIELD) && fields.is_readable() && mail == config.general.mail {
+    let config = context.base_config(&form).await?;
+    let mut fields = confirm::restore_secrets(&context.app.ports, context.request.browser, form);
+    let email = read_settings(&context, &mut fields, &config)?;
+    if fields.is_checked(SEND_TEST_FIELD) && fields.is_valid() && email == config.general.email {
         return send_test(&context, "").await;
     }
-    let change = ConfigChange::SetGeneral(GeneralSettings { mail, ..config.general.clone() });
-    let edit = SubmittedEdit::new(&mut fields, change)?.merging();
-    let response = editor(&config).save(&context, &fields, edit, located).await?;
+    let change = ConfigChange::SetGeneral(GeneralSettings { email, ..config.general.clone() });
+    let edit = SubmittedEdit::new(&mut fields, change)?.allow_merge();
+    let response = edit_form(&config).save(&context, &fields, edit, locate_problems).await?;
     let is_saved = response.status().is_redirection();
     if is_saved && fields.is_checked(SEND_TEST_FIELD) {
         send_test(&context, "Saved. ").await
@@ -249,27 +265,27 @@ pub(super) async fn save(
 }
 
 /// Maps a problem with a whole login to the input for its user name.
-fn located(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
-    let of_account = |problem: ConfigProblem| match problem.field.strip_suffix(".login") {
+fn locate_problems(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
+    let locate = |problem: ConfigProblem| match problem.field.strip_suffix(".login") {
         Some(server) => ConfigProblem { field: format!("{server}.login.user"), ..problem },
         None => problem,
     };
-    problems.into_iter().map(of_account).collect()
+    problems.into_iter().map(locate).collect()
 }
 
-pub(super) async fn test(context: AdminContext, _: CsrfCheckedForm) -> Result<Response, PageError> {
+pub(super) async fn submit_test(context: AdminContext, _: CsrfCheckedForm) -> Result<Response, PageError> {
     send_test(&context, "").await
 }
 
 /// Sends a test mail to each administrator, and shows what became of them after the words `first`.
-async fn send_test(context: &AdminContext, first: &str) -> Result<Response, PageError> {
+async fn send_test(context: &AdminContext, notice_prefix: &str) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let settings = config.general.mail.as_ref();
+    let settings = config.general.email.as_ref();
     let notice = match settings.filter(|settings| !settings.administrators.is_empty()) {
-        None => {
-            PageNotice::Error(format!("{first}Enter and save a server and an administrator's address first."))
-        }
-        Some(settings) => test_email::send(context, settings, first).await?,
+        None => PageNotice::Error(format!(
+            "{notice_prefix}Enter and save a server and an administrator's address first."
+        )),
+        Some(settings) => test_email::send_and_wait(context, settings, notice_prefix).await?,
     };
-    editor(&config).show(context, config.revision, notice)
+    edit_form(&config).show(context, config.revision, notice)
 }

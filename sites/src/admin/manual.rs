@@ -20,7 +20,7 @@ use passquorum_sites_engine::visitor::FormData;
 #[template(path = "admin/manual.html")]
 struct ManualView {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     html: String,
     /// The name and title of each page.
     topics: Vec<(&'static str, &'static str)>,
@@ -30,13 +30,13 @@ fn title(page: &ManualPage) -> &'static str {
     page.text.lines().next().unwrap_or_default().trim_start_matches("# ")
 }
 
-fn picture_of(manual: &[ManualPage], file: &str) -> Option<&'static [u8]> {
-    manual.iter().flat_map(|page| page.pictures).find(|(name, _)| *name == file).map(|(_, bytes)| *bytes)
+fn find_image(manual: &[ManualPage], file: &str) -> Option<&'static [u8]> {
+    manual.iter().flat_map(|page| page.images).find(|(name, _)| *name == file).map(|(_, bytes)| *bytes)
 }
 
 /// The URL for a link in the manual, if its target is built in.
-fn address(manual: &[ManualPage], link: &str) -> Option<String> {
-    if picture_of(manual, link).is_some() {
+fn resolve_link(manual: &[ManualPage], link: &str) -> Option<String> {
+    if find_image(manual, link).is_some() {
         return Some(format!("/admin/manual/{link}"));
     }
     let (file, heading) = link.split_once('#').unwrap_or((link, ""));
@@ -48,23 +48,29 @@ fn address(manual: &[ManualPage], link: &str) -> Option<String> {
 }
 
 /// Shows the page with the name in `on`, or the page about that part of the site.
-pub(super) async fn page(
+pub(super) async fn show_page(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let asked = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
-    let on = asked.text("on").unwrap_or("");
+    let query = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
+    let topic_name = query.text("on").unwrap_or("");
     let manual = context.app.settings.manual;
-    let topic = manual.iter().find(|topic| topic.name == on || topic.parts.contains(&on)).or(manual.first());
+    let topic = manual
+        .iter()
+        .find(|topic| topic.name == topic_name || topic.site_paths.contains(&topic_name))
+        .or(manual.first());
     let topic = topic.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let html = markdown::to_html(topic.text, &|link| address(manual, link));
+    let html = markdown::to_html(topic.text, &|link| resolve_link(manual, link));
     let topics = manual.iter().map(|topic| (topic.name, title(topic))).collect();
-    render(&ManualView { page: context.page(title(topic))?, part: "/admin/manual", html, topics })
+    render(&ManualView { page: context.page_layout(title(topic))?, menu_path: "/admin/manual", html, topics })
 }
 
-pub(super) async fn picture(context: AdminContext, Path(name): Path<String>) -> Result<Response, PageError> {
+pub(super) async fn serve_image(
+    context: AdminContext,
+    Path(name): Path<String>,
+) -> Result<Response, PageError> {
     let bytes =
-        picture_of(context.app.settings.manual, &name).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let kind = if name.ends_with(".svg") { "image/svg+xml" } else { "image/png" };
-    Ok(([(CONTENT_TYPE, kind), (CACHE_CONTROL, "private, max-age=3600")], bytes).into_response())
+        find_image(context.app.settings.manual, &name).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let media_type = if name.ends_with(".svg") { "image/svg+xml" } else { "image/png" };
+    Ok(([(CONTENT_TYPE, media_type), (CACHE_CONTROL, "private, max-age=3600")], bytes).into_response())
 }

@@ -9,13 +9,13 @@ pub(super) mod word_lists;
 
 use super::context::AdminContext;
 use super::form::confirm;
-use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, saved};
+use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
 use super::form::fields::FormReader;
 use super::form::inputs::FormSection;
 use super::form::translations::TranslationLanguages;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
@@ -28,10 +28,12 @@ use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::controllers::EnforcementStatus;
-use passquorum_sites_engine::configuration::connected_systems::{check_for, policies_using, target_name};
+use passquorum_sites_engine::configuration::connected_systems::{
+    check_connected_system, policies_using, target_name,
+};
 use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::passwords::explanation::{RulesExplanation, explain};
-use passquorum_sites_engine::passwords::rule_texts::for_administrators;
+use passquorum_sites_engine::passwords::rule_texts::describe_policy;
 use passquorum_sites_engine::visitor::FormData;
 
 pub(super) const PAGE_PATH: &str = "/admin/passwords";
@@ -40,16 +42,16 @@ pub(super) const PAGE_PATH: &str = "/admin/passwords";
 #[template(path = "admin/passwords.html")]
 struct PasswordsPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     rows: Vec<PasswordPolicyRow>,
     /// The name of each list and the number of its words.
     lists: Vec<(String, usize)>,
     has_windows_domain: bool,
     controllers: Vec<DomainControllers>,
-    asked: Option<RulesLookup>,
+    rules_lookup: Option<RulesLookup>,
     systems: Vec<SystemRow>,
-    checked: Option<SystemLookup>,
+    system_lookup: Option<SystemLookup>,
 }
 
 struct SystemRow {
@@ -82,48 +84,48 @@ struct PasswordPolicyRow {
 /// The name whose rules were asked for, with the answer.
 struct RulesLookup {
     name: String,
-    answer: Result<RulesExplanation, Message>,
+    result: Result<RulesExplanation, Message>,
 }
 
-fn scope_in_words(config: &RealmConfig, scope: &PasswordScope) -> String {
+fn describe_scope(config: &RealmConfig, scope: &PasswordScope) -> String {
     let alias = config.connection(scope.connection).map_or("", |connection| &connection.alias);
-    let any = |names: &[DistinguishedName]| {
+    let join_names = |names: &[DistinguishedName]| {
         names.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join(" or ")
     };
     match (scope.ous.as_slice(), scope.groups.as_slice()) {
         ([], []) => format!("All users of {alias}"),
-        (ous, []) => format!("Below {}", any(ous)),
-        ([], groups) => format!("Members of {}", any(groups)),
-        (ous, groups) => format!("Members of {} below {}", any(groups), any(ous)),
+        (ous, []) => format!("Below {}", join_names(ous)),
+        ([], groups) => format!("Members of {}", join_names(groups)),
+        (ous, groups) => format!("Members of {} below {}", join_names(groups), join_names(ous)),
     }
 }
 
-fn rows(config: &RealmConfig, state: &RealmState) -> Vec<PasswordPolicyRow> {
+fn policy_rows(config: &RealmConfig, state: &RealmState) -> Vec<PasswordPolicyRow> {
     let row = |policy: &PasswordPolicy, link, scope| PasswordPolicyRow {
         link,
         name: policy.name.clone(),
         mode: policy.mode,
         is_overridden: config.is_overridden(policy),
         scope,
-        rules: for_administrators(policy),
+        rules: describe_policy(policy),
         would_refuse: state
             .audit()
             .filter(|record| record.event == AuditEvent::PasswordWouldBeRefused(policy.id))
             .count(),
     };
-    let own = config.general.passwords.policies.iter().map(|policy| {
-        let scope = policy.scope.iter().map(|scope| scope_in_words(config, scope)).collect();
-        row(policy, policy::path(policy.id), scope)
+    let standalone = config.general.passwords.policies.iter().map(|policy| {
+        let scope = policy.scope.iter().map(|scope| describe_scope(config, scope)).collect();
+        row(policy, policy::policy_path(policy.id), scope)
     });
-    let carried = config.policies.iter().map(|policy| {
+    let embedded = config.policies.iter().map(|policy| {
         let scope = vec![format!("Users whom the management policy {} serves", policy.name)];
         row(&policy.password_policy(), format!("/admin/policies/{}#f-length", policy.id), scope)
     });
-    own.chain(carried).collect()
+    standalone.chain(embedded).collect()
 }
 
 /// The CSS class of a controller's badge.
-pub(super) fn look_of(enforcement: &EnforcementStatus) -> &'static str {
+pub(super) fn badge_class(enforcement: &EnforcementStatus) -> &'static str {
     match enforcement {
         EnforcementStatus::Enforces => "good",
         EnforcementStatus::NotProved => "",
@@ -132,13 +134,13 @@ pub(super) fn look_of(enforcement: &EnforcementStatus) -> &'static str {
     }
 }
 
-async fn page(
+async fn render_page(
     context: &AdminContext,
     status: StatusCode,
-    asked: Option<RulesLookup>,
-    checked: Option<SystemLookup>,
+    rules_lookup: Option<RulesLookup>,
+    system_lookup: Option<SystemLookup>,
 ) -> Result<Response, PageError> {
-    let state = context.app.ports.current().await?;
+    let state = context.app.ports.current_state().await?;
     let config = context.config().await?;
     let lists =
         config.general.passwords.word_lists.iter().map(|(name, words)| (name.clone(), words.iter().count()));
@@ -147,41 +149,41 @@ async fn page(
         label: system.label.clone(),
         target: target_name(&config, system).to_owned(),
         policies: policies_using(&config, &system.name).join(", "),
-        is_checked: checked.as_ref().is_some_and(|checked| checked.system == system.name),
+        is_checked: system_lookup.as_ref().is_some_and(|system_lookup| system_lookup.system == system.name),
     });
     let overview = PasswordsPage {
-        page: context.page("Passwords")?,
-        part: PAGE_PATH,
-        notice: PageNotice::after(context.saved),
-        rows: rows(&config, &state),
+        page: context.page_layout("Passwords")?,
+        menu_path: PAGE_PATH,
+        notice: PageNotice::after_save(context.saved_revision),
+        rows: policy_rows(&config, &state),
         has_windows_domain: config.windows_domains().next().is_some(),
         lists: lists.collect(),
-        controllers: DomainControllers::of(&state),
-        asked,
+        controllers: DomainControllers::from_state(&state),
+        rules_lookup,
         systems: systems.collect(),
-        checked,
+        system_lookup,
     };
-    render_as(status, &overview)
+    render_with_status(status, &overview)
 }
 
-pub(super) async fn overview(context: AdminContext) -> Result<Response, PageError> {
-    page(&context, StatusCode::OK, None, None).await
+pub(super) async fn show_overview(context: AdminContext) -> Result<Response, PageError> {
+    render_page(&context, StatusCode::OK, None, None).await
 }
 
 /// Shows the rules of one user.
-pub(super) async fn of_user(
+pub(super) async fn show_user_rules(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim();
-    let (status, answer) = match LoginName::parse(name) {
+    let (status, result) = match LoginName::parse(name) {
         Ok(parsed) => (StatusCode::OK, Ok(explain(&context.app.ports, &parsed).await?)),
         Err(_) => (StatusCode::UNPROCESSABLE_ENTITY, Err(text::NAME_INVALID.into())),
     };
-    page(
+    render_page(
         &context,
         status,
-        Some(RulesLookup { name: name.chars().take(LoginName::MAX_LEN).collect(), answer }),
+        Some(RulesLookup { name: name.chars().take(LoginName::MAX_LEN).collect(), result }),
         None,
     )
     .await
@@ -193,73 +195,76 @@ pub(super) async fn check_system(
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let system = systems::stored(&config, form.text("system").unwrap_or(""))?;
+    let system = systems::find_system(&config, form.text("system").unwrap_or(""))?;
     let user = form.text("user").unwrap_or("").trim();
     let (status, result) = match (!user.is_empty()).then(|| LoginName::parse(user)).transpose() {
-        Ok(name) => (StatusCode::OK, check_for(&context.app, &config, system, name.as_ref()).await?),
+        Ok(name) => {
+            (StatusCode::OK, check_connected_system(&context.app, &config, system, name.as_ref()).await?)
+        }
         Err(error) => (StatusCode::UNPROCESSABLE_ENTITY, Err(format!("User name: {error}."))),
     };
     let user = user.chars().take(LoginName::MAX_LEN).collect();
-    page(&context, status, None, Some(SystemLookup { system: system.name.clone(), user, result })).await
+    render_page(&context, status, None, Some(SystemLookup { system: system.name.clone(), user, result }))
+        .await
 }
 
 /// Proposes to remove what `editor` edits.
 async fn propose_removal(
     context: &AdminContext,
     editor: EditForm,
-    posted: FormData,
+    form: FormData,
     change: ConfigChange,
 ) -> Result<Response, PageError> {
-    let mut fields = FormReader::new(posted);
+    let mut fields = FormReader::new(form);
     let edit = SubmittedEdit::new(&mut fields, change)?;
     let note = format!("Removed: {}", editor.title);
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
         EditOutcome::Back => editor.show(context, context.config().await?.revision, PageNotice::None),
-        EditOutcome::Unconfirmed(outlook) => {
+        EditOutcome::Unconfirmed(preview) => {
             let action = format!("{}/remove", editor.action);
-            confirm::page(context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+            confirm::render_page(context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
         }
         EditOutcome::Invalid(_) | EditOutcome::Stale(_) => {
-            let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor.refuse(context, context.config().await?.revision, why)
+            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
+            editor.render_refusal(context, context.config().await?.revision, message)
         }
     }
 }
 
 /// Every form, for the search. The form for a new policy stands in while there is none.
-pub(super) fn editors(config: &RealmConfig, languages: &TranslationLanguages) -> Vec<EditForm> {
+pub(super) fn edit_forms(config: &RealmConfig, languages: &TranslationLanguages) -> Vec<EditForm> {
     let policies =
-        config.general.passwords.policies.iter().map(|policy| policy::editor(policy, config, languages));
+        config.general.passwords.policies.iter().map(|policy| policy::edit_form(policy, config, languages));
     let mut editors: Vec<_> = policies.collect();
     if editors.is_empty() {
         editors.push(EditForm {
             action: policy::NEW_POLICY_PATH.to_owned(),
-            ..policy::editor(&PasswordPolicy::none(), config, languages)
+            ..policy::edit_form(&PasswordPolicy::empty(), config, languages)
         });
     }
-    editors.extend([word_lists::editor(config), controllers::editor(config)]);
-    editors.extend(systems::editors(config));
+    editors.extend([word_lists::edit_form(config), controllers::edit_form(config)]);
+    editors.extend(systems::edit_forms(config));
     editors
 }
 
-fn editor(title: impl Into<String>, action: impl Into<String>, sections: Vec<FormSection>) -> EditForm {
+fn edit_form(title: impl Into<String>, action: impl Into<String>, sections: Vec<FormSection>) -> EditForm {
     EditForm {
         title: title.into(),
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         action: action.into(),
         sections,
-        related: Vec::new(),
+        related_links: Vec::new(),
         buttons: Vec::new(),
     }
 }
 
-fn change(config: &RealmConfig, passwords: PasswordSettings) -> ConfigChange {
+fn config_change(config: &RealmConfig, passwords: PasswordSettings) -> ConfigChange {
     ConfigChange::SetGeneral(GeneralSettings { passwords: Box::new(passwords), ..config.general.clone() })
 }
 
 /// The index at the start of a path such as `[2].name`, and the rest behind its dot.
-fn indexed(path: &str) -> Option<(usize, &str)> {
+fn split_index(path: &str) -> Option<(usize, &str)> {
     let (index, rest) = path.strip_prefix('[')?.split_once(']')?;
     Some((index.parse().ok()?, rest.trim_start_matches('.')))
 }

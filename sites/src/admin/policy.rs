@@ -11,7 +11,7 @@ pub(super) mod questions;
 pub(super) mod workflows;
 
 use super::context::AdminContext;
-use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, saved};
+use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
 use super::form::fields::FormReader;
 use super::form::inputs::{EditInput, FormSection};
 use super::form::translations::TranslationLanguages;
@@ -24,15 +24,15 @@ use methods_form::MethodsContext;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::preset::PolicyPreset;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::default_policy;
-use passquorum_sites_engine::configuration::save_warnings::is_everybody;
+use passquorum_sites_engine::configuration::save_warnings::covers_all_users;
 use passquorum_sites_engine::error::AppError;
-use policy_form::{blank, located, people, read, read_people, sections};
+use policy_form::{locate_problems, new_policy, read_name_and_scope, read_policy, scope_sections, sections};
 use std::collections::BTreeSet;
 
 pub(super) const PAGE_PATH: &str = "/admin/policies";
@@ -42,18 +42,20 @@ const INSERT_FIRST_FIELD: &str = "first";
 /// A field that the form for a new policy lacks. The form of the previous release has it.
 const FULL_FORM_FIELD: &str = "lockout.threshold";
 
-pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
+pub(super) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
     let path = format!("{PAGE_PATH}/{}", policy.id);
     EditForm {
-        title: config.policy(policy.id).map_or("New policy".to_owned(), |one| format!("Policy {}", one.name)),
-        part: PAGE_PATH,
+        title: config
+            .policy(policy.id)
+            .map_or("New policy".to_owned(), |stored| format!("Policy {}", stored.name)),
+        menu_path: PAGE_PATH,
         sections: sections(
             policy,
             config,
-            &TranslationLanguages::of(app),
-            &MethodsContext::of(&app.ports, config),
+            &TranslationLanguages::from_app(app),
+            &MethodsContext::new(&app.ports, config),
         ),
-        related: vec![
+        related_links: vec![
             (format!("{path}/questions"), "Edit the question list".to_owned()),
             (format!("{path}/workflows"), "Design the workflows".to_owned()),
         ],
@@ -63,24 +65,30 @@ pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App)
 }
 
 /// The form for a new policy. It asks only for the name, the users, a preset and the place in the order.
-fn short_editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
-    let mut sections = people(policy, config);
-    if app.ports.is_at(FeatureLevel::EIGHTH) {
+fn creation_form(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
+    let mut sections = scope_sections(policy, config);
+    if app.ports.has_level(FeatureLevel::EIGHTH) {
         sections.push(FormSection::new("Preset", "", vec![preset::input(PolicyPreset::Standard)]));
     }
-    let for_all =
-        config.policies.iter().find(|one| one.scope.iter().any(|scope| is_everybody(config, scope)));
-    let hint = match for_all {
-        Some(wide) => format!(
+    let catch_all = config
+        .policies
+        .iter()
+        .find(|stored| stored.scope.iter().any(|scope| covers_all_users(config, scope)));
+    let hint = match catch_all {
+        Some(catch_all) => format!(
             "The policy {} serves everybody in its domain. After it, the new policy would serve nobody there.",
-            wide.name
+            catch_all.name
         ),
         None => "The first matching policy applies.".to_owned(),
     };
-    let first =
-        EditInput::check(INSERT_FIRST_FIELD, "Put it before the other policies", &hint, for_all.is_some());
+    let insert_first = EditInput::checkbox(
+        INSERT_FIRST_FIELD,
+        "Put it before the other policies",
+        &hint,
+        catch_all.is_some(),
+    );
     if !config.policies.is_empty() {
-        sections.push(FormSection::new("Order", "", vec![first]));
+        sections.push(FormSection::new("Order", "", vec![insert_first]));
     }
     if let Some(section) = sections.first_mut() {
         "You can change its methods, password rules and workflows once it is saved."
@@ -88,17 +96,18 @@ fn short_editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> E
     }
     let title = "New policy".to_owned();
     let action = format!("{PAGE_PATH}/{}", policy.id);
-    EditForm { title, part: PAGE_PATH, action, sections, related: Vec::new(), buttons: Vec::new() }
+    EditForm { title, menu_path: PAGE_PATH, action, sections, related_links: Vec::new(), buttons: Vec::new() }
 }
 
 /// The policy with this id, or a new policy with this id and default settings.
-fn present_or_blank(context: &AdminContext, config: &RealmConfig, id: PolicyId) -> ManagementPolicy {
+fn stored_or_new(context: &AdminContext, config: &RealmConfig, id: PolicyId) -> ManagementPolicy {
     config.policy(id).cloned().unwrap_or_else(|| {
-        let mut policy = blank(id, || fresh_uuid(&*context.app.ports.entropy));
+        let mut policy = new_policy(id, || random_uuid(&*context.app.ports.entropy));
         // A question that another policy has keeps its id, so that users who move to this policy keep their answers.
         for question in &mut policy.qa.questions {
-            let mut known = config.policies.iter().flat_map(|other| &other.qa.questions);
-            if let Some(same) = known.find(|known| known.text == question.text && known.kind == question.kind)
+            let mut existing = config.policies.iter().flat_map(|other| &other.qa.questions);
+            if let Some(same) =
+                existing.find(|existing| existing.text == question.text && existing.kind == question.kind)
             {
                 question.clone_from(same);
             }
@@ -107,100 +116,104 @@ fn present_or_blank(context: &AdminContext, config: &RealmConfig, id: PolicyId) 
     })
 }
 
-pub(super) fn parse(id: &str) -> Result<PolicyId, AppError> {
+pub(super) fn parse_policy_id(id: &str) -> Result<PolicyId, AppError> {
     id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
 /// Shows the form for a new policy.
-pub(super) async fn new(context: AdminContext) -> Result<Response, PageError> {
+pub(super) async fn show_new_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let id = PolicyId(fresh_uuid(&*context.app.ports.entropy));
-    short_editor(&present_or_blank(&context, &config, id), &config, &context.app).show(
+    let id = PolicyId(random_uuid(&*context.app.ports.entropy));
+    creation_form(&stored_or_new(&context, &config, id), &config, &context.app).show(
         &context,
         config.revision,
         PageNotice::None,
     )
 }
 
-pub(super) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
+pub(super) async fn show_form(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    editor(policy, &config, &context.app).show(&context, config.revision, PageNotice::after(context.saved))
+    let policy = config.policy(parse_policy_id(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    edit_form(policy, &config, &context.app).show(
+        &context,
+        config.revision,
+        PageNotice::after_save(context.saved_revision),
+    )
 }
 
 /// Saves a new or an existing policy.
-pub(super) async fn save(
+pub(super) async fn submit_form(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let id = parse(&id)?;
-    let config = context.seen(&form).await?;
-    let present = present_or_blank(&context, &config, id);
+    let id = parse_policy_id(&id)?;
+    let config = context.base_config(&form).await?;
+    let current = stored_or_new(&context, &config, id);
     let mut fields = FormReader::new(form);
-    let is_short = config.policy(id).is_none() && fields.raw(FULL_FORM_FIELD).is_empty();
-    let editor = if is_short {
-        short_editor(&present, &config, &context.app)
+    let is_creation_form = config.policy(id).is_none() && fields.raw(FULL_FORM_FIELD).is_empty();
+    let editor = if is_creation_form {
+        creation_form(&current, &config, &context.app)
     } else {
-        editor(&present, &config, &context.app)
+        edit_form(&current, &config, &context.app)
     };
-    if !context.rights.are_full() {
-        fields.add_reserved(&editor.sections);
+    if !context.rights.is_full() {
+        fields.add_read_only_values(&editor.sections);
     }
-    lookup::resolve(&context.app.ports, &config, &editor.sections, &mut fields).await;
-    let factors = default_policy::factors(&context.app.ports, &config);
-    let policy = if is_short {
-        let mut policy = read_people(&mut fields, &present, &config);
+    lookup::resolve_short_names(&context.app.ports, &config, &editor.sections, &mut fields).await;
+    let factors = default_policy::factors_for_first_node(&context.app.ports, &config);
+    let policy = if is_creation_form {
+        let mut policy = read_name_and_scope(&mut fields, &current, &config);
         if let Some(preset) = preset::read(&fields) {
             preset.apply(&mut policy, default_policy::has_passkeys(&factors));
         }
         policy
     } else {
-        read(&mut fields, &present, &config, || fresh_uuid(&*context.app.ports.entropy))
+        read_policy(&mut fields, &current, &config, || random_uuid(&*context.app.ports.entropy))
     };
-    let change = default_policy::change(
+    let change = default_policy::change_to_save(
         &config,
         policy.clone(),
         factors,
-        is_short && fields.is_checked(INSERT_FIRST_FIELD),
+        is_creation_form && fields.is_checked(INSERT_FIRST_FIELD),
     );
-    let edit = SubmittedEdit::new(&mut fields, change)?.merging();
-    editor.save(&context, &fields, edit, |problems| located(problems, &policy)).await
+    let edit = SubmittedEdit::new(&mut fields, change)?.allow_merge();
+    editor.save(&context, &fields, edit, |problems| locate_problems(problems, &policy)).await
 }
 
-pub(super) async fn remove(
+pub(super) async fn delete_policy(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let policy = config.policy(parse_policy_id(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let mut fields = FormReader::new(form);
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::RemovePolicy(policy.id))?;
     let note = format!("Removed policy {}", policy.name);
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
         EditOutcome::Back => {
-            editor(policy, &config, &context.app).show(&context, config.revision, PageNotice::None)
+            edit_form(policy, &config, &context.app).show(&context, config.revision, PageNotice::None)
         }
-        EditOutcome::Unconfirmed(outlook) => {
+        EditOutcome::Unconfirmed(preview) => {
             let action = format!("{PAGE_PATH}/{}/remove", policy.id);
-            confirm::page(&context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+            confirm::render_page(&context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
         }
         EditOutcome::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
-            let why = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
-            editor(policy, &config, &context.app).refuse(&context, config.revision, why)
+            let message = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
+            edit_form(policy, &config, &context.app).render_refusal(&context, config.revision, message)
         }
         EditOutcome::Stale(_) => {
-            let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor(policy, &config, &context.app).refuse(&context, config.revision, why)
+            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
+            edit_form(policy, &config, &context.app).render_refusal(&context, config.revision, message)
         }
     }
 }
 
 /// The items after the first of each kind. An import may add them. The form has no inputs for them and must keep them.
-pub(super) fn beyond_the_first<T: Clone, K: Ord>(items: &[T], sort: impl Fn(&T) -> K) -> Vec<T> {
+pub(super) fn duplicates_by_key<T: Clone, K: Ord>(items: &[T], key: impl Fn(&T) -> K) -> Vec<T> {
     let mut seen = BTreeSet::new();
-    items.iter().filter(|item| !seen.insert(sort(item))).cloned().collect()
+    items.iter().filter(|item| !seen.insert(key(item))).cloned().collect()
 }

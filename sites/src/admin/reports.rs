@@ -7,7 +7,7 @@ use super::context::AdminContext;
 use super::form::edit::PageNotice;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render, render_as};
+use crate::view::{PageLayout, render, render_with_status};
 use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -32,7 +32,7 @@ const MAX_ROWS: usize = 200;
 #[template(path = "admin/reports.html")]
 struct ReportListPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     groups: Vec<(&'static str, Vec<ReportKind>)>,
 }
 
@@ -40,25 +40,25 @@ struct ReportListPage {
 #[template(path = "admin/report.html")]
 struct ReportPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
-    asked: ReportForm,
+    form: ReportForm,
     config: Arc<RealmConfig>,
     /// None if the form has a mistake.
     result: Option<(ReportQuery, ReportData)>,
-    mistake: Option<FilterError>,
+    error: Option<FilterError>,
 }
 
 impl ReportPage {
     fn has_period(&self) -> bool {
-        self.asked.kind.direction().is_some()
+        self.form.kind.direction().is_some()
     }
 
-    fn is_wrong(&self, field: &str) -> bool {
-        self.mistake.as_ref().is_some_and(|mistake| mistake.field == field)
+    fn has_error(&self, field: &str) -> bool {
+        self.error.as_ref().is_some_and(|error| error.field == field)
     }
 
-    fn class(cell: &ReportCell) -> &'static str {
+    fn cell_class(cell: &ReportCell) -> &'static str {
         match cell {
             ReportCell::Text(_) => "text",
             ReportCell::Number(_) => "count",
@@ -67,125 +67,126 @@ impl ReportPage {
     }
 
     /// The numbers of the first and the last row of this page.
-    fn rows(&self, table: &ReportData) -> String {
-        let before = self.asked.page * MAX_ROWS;
+    fn row_range_label(&self, table: &ReportData) -> String {
+        let before = self.form.page * MAX_ROWS;
         format!("Rows {} to {}", before + 1, before + table.rows.len())
     }
 }
 
-pub(super) async fn list(context: AdminContext) -> Result<Response, PageError> {
-    let group =
-        |title, is_in: fn(&ReportKind) -> bool| (title, ReportKind::ALL.into_iter().filter(is_in).collect());
+pub(super) async fn list_reports(context: AdminContext) -> Result<Response, PageError> {
+    let group = |title, filter: fn(&ReportKind) -> bool| {
+        (title, ReportKind::ALL.into_iter().filter(filter).collect())
+    };
     let groups = vec![
         group("What happened", |kind| kind.direction() == Some(PeriodDirection::Past)),
         group("Users today", |kind| kind.direction() != Some(PeriodDirection::Past)),
     ];
-    render(&ReportListPage { page: context.page("Reports")?, part: PAGE_PATH, groups })
+    render(&ReportListPage { page: context.page_layout("Reports")?, menu_path: PAGE_PATH, groups })
 }
 
-pub(super) async fn show(
+pub(super) async fn show_report(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let asked = ReportForm::read(&FormData::parse(uri.query().unwrap_or("").as_bytes())?)?;
-    let query = match asked.query(&context, &config) {
+    let form = ReportForm::parse(&FormData::parse(uri.query().unwrap_or("").as_bytes())?)?;
+    let query = match form.to_query(&context, &config) {
         Ok(query) => query,
-        Err(mistake) => return refuse(&context, config, asked, mistake),
+        Err(error) => return render_filter_error(&context, config, form, error),
     };
-    let notice = match census::soon(&context.app, census::MAX_CENSUS_AGE).await {
+    let notice = match census::refresh_with_timeout(&context.app, census::MAX_CENSUS_AGE).await {
         CensusStatus::Fresh => PageNotice::None,
         CensusStatus::InProgress => PageNotice::Success(
             "The directory is being read, so users may be missing. Reload this page in a minute.".to_owned(),
         ),
-        CensusStatus::Failed(why) => PageNotice::Error(format!(
-            "The directory could not be read, so users may be missing or outdated. {why}"
+        CensusStatus::Failed(reason) => PageNotice::Error(format!(
+            "The directory could not be read, so users may be missing or outdated. {reason}"
         )),
     };
-    let rows = RowRange { skip: asked.page * MAX_ROWS, most: MAX_ROWS };
-    let table = read(&context, &config, &query, rows, "page").await?;
-    let page = context.page(query.kind.title())?;
-    let asked = asked.showing(&query);
+    let rows = RowRange { skip: form.page * MAX_ROWS, limit: MAX_ROWS };
+    let table = run_report(&context, &config, &query, rows, "page").await?;
+    let page = context.page_layout(query.kind.title())?;
+    let form = form.with_period(&query);
     render(&ReportPage {
         page,
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         notice,
-        asked,
+        form,
         config,
         result: Some((query, table)),
-        mistake: None,
+        error: None,
     })
 }
 
 /// Takes the form of a report. It is a POST, so that no user's name appears in a URL.
-pub(super) async fn send(
+pub(super) async fn submit_report(
     context: AdminContext,
-    CsrfCheckedForm(form): CsrfCheckedForm,
+    CsrfCheckedForm(form_data): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let mut asked = ReportForm::read(&form)?;
-    let found = asked.look_up_name(&context, &config).await?.and(asked.look_up_unit(&context, &config).await);
-    let query = match found.and_then(|()| asked.query(&context, &config)) {
+    let mut form = ReportForm::parse(&form_data)?;
+    let resolved = form.resolve_user(&context, &config).await?.and(form.resolve_ou(&context, &config).await);
+    let query = match resolved.and_then(|()| form.to_query(&context, &config)) {
         Ok(query) => query,
-        Err(mistake) => return refuse(&context, config, asked, mistake),
+        Err(error) => return render_filter_error(&context, config, form, error),
     };
-    let form = match form.text("as") {
+    let format = match form_data.text("as") {
         Some("csv") => FileFormat::Csv,
         Some("xlsx") => FileFormat::Xlsx,
         button => {
             if button == Some("fresh") {
-                census::soon(&context.app, Span(0)).await;
+                census::refresh_with_timeout(&context.app, Span(0)).await;
             }
-            return Ok(Redirect::to(&asked.address(0)).into_response());
+            return Ok(Redirect::to(&form.page_url(0)).into_response());
         }
     };
-    let unfit = |message: String| FilterError { field: "report", message };
-    match census::soon(&context.app, census::MAX_CENSUS_AGE).await {
+    let report_error = |message: String| FilterError { field: "report", message };
+    match census::refresh_with_timeout(&context.app, census::MAX_CENSUS_AGE).await {
         CensusStatus::Fresh => {}
         CensusStatus::InProgress => {
-            return refuse(
+            return render_filter_error(
                 &context,
                 config,
-                asked,
-                unfit("The directory is being read. Download the file in a minute.".to_owned()),
+                form,
+                report_error("The directory is being read. Download the file in a minute.".to_owned()),
             );
         }
         // The history is worth most when the directory is down, and the page has said that names may be outdated.
         CensusStatus::Failed(_) => {}
     }
-    let table = read(&context, &config, &query, RowRange::FILE, form.extension()).await?;
+    let table = run_report(&context, &config, &query, RowRange::FILE, format.extension()).await?;
     if table.has_more {
-        return refuse(&context, config, asked, unfit(reports::too_long()));
+        return render_filter_error(&context, config, form, report_error(reports::too_many_rows_message()));
     }
-    let name = format!("attachment; filename=\"{}\"", form.file_name(&query));
-    let file = form.write(table).await?;
-    Ok(([(header::CONTENT_TYPE, form.media_type()), (header::CONTENT_DISPOSITION, &name)], file)
+    let name = format!("attachment; filename=\"{}\"", format.file_name(&query));
+    let file = format.encode(table).await?;
+    Ok(([(header::CONTENT_TYPE, format.media_type()), (header::CONTENT_DISPOSITION, &name)], file)
         .into_response())
 }
 
-async fn read(
+async fn run_report(
     context: &AdminContext,
     config: &RealmConfig,
     query: &ReportQuery,
     rows: RowRange,
-    form: &str,
+    format: &str,
 ) -> Result<ReportData, AppError> {
     let ports = &context.app.ports;
-    let table = reports::table(ports, config, query, rows).await?;
-    let how = format!("as {form}, by {}", context.staff.display_name);
-    reports::record(ports, context.staff.actor(), query, &how).await?;
+    let table = reports::build_report(ports, config, query, rows).await?;
+    let note = format!("as {format}, by {}", context.staff.display_name);
+    reports::audit_read(ports, context.staff.actor(), query, &note).await?;
     Ok(table)
 }
 
-fn refuse(
+fn render_filter_error(
     context: &AdminContext,
     config: Arc<RealmConfig>,
-    asked: ReportForm,
-    mistake: FilterError,
+    form: ReportForm,
+    error: FilterError,
 ) -> Result<Response, PageError> {
-    let page = context.page(asked.kind.title())?;
-    let notice = PageNotice::Error(mistake.message.clone());
+    let page = context.page_layout(form.kind.title())?;
+    let notice = PageNotice::Error(error.message.clone());
     let page =
-        ReportPage { page, part: PAGE_PATH, notice, asked, config, result: None, mistake: Some(mistake) };
-    render_as(StatusCode::UNPROCESSABLE_ENTITY, &page)
+        ReportPage { page, menu_path: PAGE_PATH, notice, form, config, result: None, error: Some(error) };
+    render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }

@@ -22,73 +22,74 @@ const HELPDESK_FIELD: &str = "helpdesk";
 
 /// A role with its place in the form. The policy administrator's role appears once for each policy.
 struct RoleSection {
-    at: String,
+    prefix: String,
     role: AdminRole,
     title: String,
     note: &'static str,
 }
 
 /// The roles that a realm may give.
-fn kinds(config: &RealmConfig) -> Vec<RoleSection> {
-    let kind = |at: &str, role, title: &str, note| RoleSection {
-        at: at.to_owned(),
+fn role_sections(config: &RealmConfig) -> Vec<RoleSection> {
+    let section = |prefix: &str, role, title: &str, note| RoleSection {
+        prefix: prefix.to_owned(),
         role,
         title: title.to_owned(),
         note,
     };
-    let mut kinds = vec![kind(
+    let mut roles = vec![section(
         ADMINISTRATORS_FIELD,
         AdminRole::Full,
         "Administrators",
         "Members of these groups may do everything on this site. Nested members are included. At least one group must remain.",
     )];
-    kinds.extend([
-        kind(
+    roles.extend([
+        section(
             "read-only",
             AdminRole::ReadOnly,
             "Read-only",
             "They can view the configuration and the cluster, but change nothing. A member of several groups has the rights of all of them.",
         ),
-        kind(
+        section(
             "auditor",
             AdminRole::Auditor,
             "Auditors",
             "They can view the audit, the history of the configuration and the cluster, but change nothing.",
         ),
-        kind(
+        section(
             "responder",
             AdminRole::Responder,
             "Responders",
             "After a breach they can request actions for many users. An administrator with the full role approves each request.",
         ),
     ]);
-    kinds.extend(config.policies.iter().map(|policy: &ManagementPolicy| RoleSection {
-        at: format!("policy.{}", policy.id),
+    roles.extend(config.policies.iter().map(|policy: &ManagementPolicy| RoleSection {
+        prefix: format!("policy.{}", policy.id),
         role: AdminRole::PolicyAdministrator([policy.id].into()),
         title: format!("Administrators of the policy {}", policy.name),
         note: "They can edit the policy's questions, workflows, lockout and password rules, and what its helpdesk may do. This lets them take over any account that the policy serves, so keep accounts with more rights out of its scope.",
     }));
-    kinds
+    roles
 }
 
 pub fn sections(config: &RealmConfig) -> Vec<FormSection> {
-    let of_kind = |kind: RoleSection| {
-        let has_role = |group: &&AdministratorGroup| match (&group.role, &kind.role) {
-            (AdminRole::PolicyAdministrator(all), AdminRole::PolicyAdministrator(one)) => {
-                all.is_superset(one)
+    let to_form_section = |section: RoleSection| {
+        let has_role = |group: &&AdministratorGroup| match (&group.role, &section.role) {
+            (AdminRole::PolicyAdministrator(policies), AdminRole::PolicyAdministrator(required)) => {
+                policies.is_superset(required)
             }
-            (role, wanted) => role == wanted,
+            (role, expected) => role == expected,
         };
         let groups: Vec<_> =
             config.administrators.iter().filter(has_role).map(AdministratorGroup::members).collect();
-        let tab = match kind.role {
+        let tab = match section.role {
             AdminRole::Full | AdminRole::Responder => "Administrators",
             AdminRole::ReadOnly | AdminRole::Auditor => "Readers and auditors",
             AdminRole::PolicyAdministrator(_) => "Policy administrators",
         };
-        FormSection::new(kind.title, kind.note, group_inputs(&kind.at, config, &groups)).in_tab(tab)
+        FormSection::new(section.title, section.note, group_inputs(&section.prefix, config, &groups))
+            .in_tab(tab)
     };
-    let mut sections: Vec<_> = kinds(config).into_iter().map(of_kind).collect();
+    let mut sections: Vec<_> = role_sections(config).into_iter().map(to_form_section).collect();
     let note = "They may help every user whom a policy serves. To let operators help the users of one policy only, name them in that policy.";
     sections.push(
         FormSection::new("Helpdesk operators", note, group_inputs(HELPDESK_FIELD, config, &config.helpdesk))
@@ -97,25 +98,25 @@ pub fn sections(config: &RealmConfig) -> Vec<FormSection> {
     sections
 }
 
-pub fn read(fields: &mut FormReader, present: &RealmConfig) -> Vec<AdministratorGroup> {
+pub fn read_administrators(fields: &mut FormReader, current: &RealmConfig) -> Vec<AdministratorGroup> {
     let mut groups: Vec<AdministratorGroup> = Vec::new();
-    for RoleSection { at, role, .. } in kinds(present) {
-        for scope in read_groups(fields, &at, present) {
+    for RoleSection { prefix, role, .. } in role_sections(current) {
+        for scope in read_groups(fields, &prefix, current) {
             let group = AdministratorGroup { role: role.clone(), ..scope.into() };
-            join(&mut groups, group);
+            merge_group(&mut groups, group);
         }
     }
     // If the grants are the same, keep the stored list: an import may order the groups differently or repeat one.
-    if grants(&groups) == grants(&present.administrators) { present.administrators.clone() } else { groups }
+    if grants(&groups) == grants(&current.administrators) { current.administrators.clone() } else { groups }
 }
 
 /// Adds a group. If it already administers policies, further policies are merged into that entry.
-fn join(groups: &mut Vec<AdministratorGroup>, group: AdministratorGroup) {
-    for present in groups.iter_mut().filter(|present| present.members() == group.members()) {
-        if let (AdminRole::PolicyAdministrator(all), AdminRole::PolicyAdministrator(more)) =
-            (&mut present.role, &group.role)
+fn merge_group(groups: &mut Vec<AdministratorGroup>, group: AdministratorGroup) {
+    for current in groups.iter_mut().filter(|current| current.members() == group.members()) {
+        if let (AdminRole::PolicyAdministrator(policies), AdminRole::PolicyAdministrator(added)) =
+            (&mut current.role, &group.role)
         {
-            all.extend(more);
+            policies.extend(added);
             return;
         }
     }
@@ -124,41 +125,41 @@ fn join(groups: &mut Vec<AdministratorGroup>, group: AdministratorGroup) {
 
 /// The roles of each group, with a separate entry for each policy.
 fn grants(groups: &[AdministratorGroup]) -> BTreeSet<(ConnectionId, &DistinguishedName, AdminRole)> {
-    let one = |id: &PolicyId| AdminRole::PolicyAdministrator([*id].into());
-    let of_group = |group: &AdministratorGroup| match &group.role {
-        AdminRole::PolicyAdministrator(policies) => policies.iter().map(one).collect(),
+    let policy_role = |id: &PolicyId| AdminRole::PolicyAdministrator([*id].into());
+    let group_roles = |group: &AdministratorGroup| match &group.role {
+        AdminRole::PolicyAdministrator(policies) => policies.iter().map(policy_role).collect(),
         role => vec![role.clone()],
     };
-    let of_all = groups.iter().flat_map(|group| {
-        of_group(group).into_iter().map(|role| (group.connection, &group.group, role)).collect::<Vec<_>>()
+    let grants = groups.iter().flat_map(|group| {
+        group_roles(group).into_iter().map(|role| (group.connection, &group.group, role)).collect::<Vec<_>>()
     });
-    of_all.collect()
+    grants.collect()
 }
 
-pub(super) fn editor(config: &RealmConfig) -> EditForm {
+pub(super) fn edit_form(config: &RealmConfig) -> EditForm {
     EditForm {
         title: "Roles".to_owned(),
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         action: PAGE_PATH.to_owned(),
         sections: sections(config),
-        related: Vec::new(),
+        related_links: Vec::new(),
         buttons: Vec::new(),
     }
 }
 
-pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
+pub(super) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, PageNotice::after(context.saved))
+    edit_form(&config).show(&context, config.revision, PageNotice::after_save(context.saved_revision))
 }
 
-pub(super) async fn save(
+pub(super) async fn submit_form(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let config = context.seen(&form).await?;
+    let config = context.base_config(&form).await?;
     let mut fields = FormReader::new(form);
-    lookup::resolve(&context.app.ports, &config, &sections(&config), &mut fields).await;
-    let administrators = read(&mut fields, &config);
+    lookup::resolve_short_names(&context.app.ports, &config, &sections(&config), &mut fields).await;
+    let administrators = read_administrators(&mut fields, &config);
     let helpdesk = read_groups(&mut fields, HELPDESK_FIELD, &config);
     // Change only one part if possible: the whole configuration of a large realm exceeds the size limit of a change.
     let change = if helpdesk == config.helpdesk {
@@ -168,16 +169,19 @@ pub(super) async fn save(
     } else {
         ConfigChange::Replace(Box::new(RealmConfig { administrators, helpdesk, ..(*config).clone() }))
     };
-    let first = config
+    let first_input = config
         .user_connections()
         .next()
         .map(|connection| format!("{ADMINISTRATORS_FIELD}.{}", connection.id));
-    let edit = SubmittedEdit::new(&mut fields, change)?.merging();
-    let located = |problem: ConfigProblem| {
-        let is_of_all = problem.field == ADMINISTRATORS_FIELD;
-        ConfigProblem { field: first.clone().filter(|_| is_of_all).unwrap_or(problem.field), ..problem }
+    let edit = SubmittedEdit::new(&mut fields, change)?.allow_merge();
+    let locate_problem = |problem: ConfigProblem| {
+        let is_list_problem = problem.field == ADMINISTRATORS_FIELD;
+        ConfigProblem {
+            field: first_input.clone().filter(|_| is_list_problem).unwrap_or(problem.field),
+            ..problem
+        }
     };
-    editor(&config)
-        .save(&context, &fields, edit, |problems| problems.into_iter().map(located).collect())
+    edit_form(&config)
+        .save(&context, &fields, edit, |problems| problems.into_iter().map(locate_problem).collect())
         .await
 }

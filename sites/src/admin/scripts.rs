@@ -20,10 +20,10 @@ const PAGE_PATH: &str = "/admin/scripts";
 #[template(path = "admin/scripts.html")]
 struct ScriptsPage {
     page: PageLayout,
-    part: &'static str,
-    wanted: RunFilter,
+    menu_path: &'static str,
+    filter: RunFilter,
     /// The other nodes that run scripts, each with its URL for this page.
-    others: Vec<(String, String)>,
+    other_nodes: Vec<(String, String)>,
     rows: Vec<ScriptRunRow>,
 }
 
@@ -34,7 +34,7 @@ struct ScriptRunRow {
     workflow: Option<(String, String)>,
     run: ScriptRun,
     /// Whether more than the outcome is shown.
-    is_open: bool,
+    shows_details: bool,
 }
 
 /// The filter in the page's query string.
@@ -47,43 +47,52 @@ pub(super) struct RunFilter {
 }
 
 /// Uses the present configuration, in which the workflow may have been renamed or removed since the run.
-fn row(run: ScriptRun, config: Option<&RealmConfig>, rights: &AdminRights) -> ScriptRunRow {
-    let policy = config.and_then(|config| config.policy(run.place.policy));
-    let workflow = policy.zip(run.place.workflow).and_then(|(policy, id)| {
-        let at = format!("/admin/policies/{}", policy.id);
-        let own = policy.workflows.iter().find(|workflow| workflow.id == id);
-        let own = own.map(|workflow| (workflow.name.clone(), format!("{at}/workflows/{id}")));
-        let mut of_helpdesk = policy.helpdesk.workflows.iter();
-        own.or_else(|| Some((of_helpdesk.find(|workflow| workflow.id == id)?.name.clone(), at)))
+fn run_row(run: ScriptRun, config: Option<&RealmConfig>, rights: &AdminRights) -> ScriptRunRow {
+    let policy = config.and_then(|config| config.policy(run.location.policy));
+    let workflow = policy.zip(run.location.workflow).and_then(|(policy, id)| {
+        let policy_path = format!("/admin/policies/{}", policy.id);
+        let self_service = policy.workflows.iter().find(|workflow| workflow.id == id);
+        let self_service =
+            self_service.map(|workflow| (workflow.name.clone(), format!("{policy_path}/workflows/{id}")));
+        let mut helpdesk_workflows = policy.helpdesk.workflows.iter();
+        self_service.or_else(|| {
+            Some((helpdesk_workflows.find(|workflow| workflow.id == id)?.name.clone(), policy_path))
+        })
     });
     let policy = policy.map_or("A removed policy", |policy| &policy.name).to_owned();
-    let is_open = rights.are_full() || !run.place.is_private;
-    ScriptRunRow { at: text::utc(run.at), policy, workflow, run, is_open }
+    let shows_details = rights.is_full() || !run.location.is_private;
+    ScriptRunRow { at: text::format_utc(run.at), policy, workflow, run, shows_details }
 }
 
 /// The page, latest first.
-pub(super) async fn page(
+pub(super) async fn list_runs(
     context: AdminContext,
-    Query(mut wanted): Query<RunFilter>,
+    Query(mut filter): Query<RunFilter>,
 ) -> Result<Response, PageError> {
-    let is_of_an_id = |c: &char| c.is_ascii_hexdigit() || *c == '-';
-    wanted.request = wanted.request.to_ascii_lowercase().chars().filter(is_of_an_id).collect();
+    let is_id_char = |c: &char| c.is_ascii_hexdigit() || *c == '-';
+    filter.request = filter.request.to_ascii_lowercase().chars().filter(is_id_char).collect();
     let runs = context.app.script_runs.latest(|run| {
-        context.rights.permit(Permission::ViewPolicy, Some(run.place.policy))
-            && (wanted.failed.is_none() || run.has_failed())
-            && run.place.request.to_string().starts_with(&wanted.request)
+        context.rights.allows(Permission::ViewPolicy, Some(run.location.policy))
+            && (filter.failed.is_none() || run.has_failed())
+            && run.location.request.to_string().starts_with(&filter.request)
     });
-    let state = context.app.ports.consensus.local();
-    let here = context.app.ports.consensus.node();
-    let others = state
+    let state = context.app.ports.consensus.local_state();
+    let local_node = context.app.ports.consensus.node_id();
+    let other_nodes = state
         .instances()
-        .filter(|node| node.is_active() && node.role.holds_keys() && node.id != here)
+        .filter(|node| node.is_active() && node.role.holds_keys() && node.id != local_node)
         .map(|node| {
             let site = node.site_url.trim_end_matches('/');
-            (node.name.clone(), format!("{site}{PAGE_PATH}?request={}", wanted.request))
+            (node.name.clone(), format!("{site}{PAGE_PATH}?request={}", filter.request))
         })
         .collect();
     let config = state.config().map(|config| &**config);
-    let rows = runs.into_iter().map(|run| row(run, config, &context.rights)).collect();
-    render(&ScriptsPage { page: context.page("Scripts")?, part: PAGE_PATH, wanted, others, rows })
+    let rows = runs.into_iter().map(|run| run_row(run, config, &context.rights)).collect();
+    render(&ScriptsPage {
+        page: context.page_layout("Scripts")?,
+        menu_path: PAGE_PATH,
+        filter,
+        other_nodes,
+        rows,
+    })
 }

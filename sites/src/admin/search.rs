@@ -20,7 +20,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_sites_engine::activity;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::visitor::FormData;
-use passquorum_text::unaccented;
+use passquorum_text::fold_accents;
 
 /// The most results that the page shows.
 const MAX_RESULTS: usize = 50;
@@ -31,11 +31,11 @@ const MAX_QUERY_LEN: usize = 100;
 #[template(path = "admin/search.html")]
 struct SettingSearchPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     query: String,
-    found: Vec<SettingRow>,
+    results: Vec<SettingRow>,
     /// The number of results that are not shown.
-    more: usize,
+    omitted_count: usize,
 }
 
 /// One setting of one form.
@@ -69,75 +69,77 @@ const SYNONYMS: [(&[&str], &[&str]); 15] = [
 ];
 
 /// A text in small letters, with one space before, between and after its words.
-fn spaced(text: &str) -> String {
-    let text = unaccented(text);
+fn normalize(text: &str) -> String {
+    let text = fold_accents(text);
     let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     format!(" {} ", words.collect::<Vec<_>>().join(" "))
 }
 
-/// A typed word and its synonyms, each [`spaced`].
-fn meanings(word: &str) -> Vec<String> {
-    let word = unaccented(word);
-    let known = SYNONYMS.iter().filter(|(typed, _)| typed.contains(&word.as_str()));
-    let meant = known.flat_map(|(_, meant)| meant.iter().copied());
-    std::iter::once(word.as_str()).chain(meant).map(spaced).collect()
+/// A typed word and its synonyms, each [`normalize`].
+fn expand_synonyms(word: &str) -> Vec<String> {
+    let word = fold_accents(word);
+    let entries = SYNONYMS.iter().filter(|(terms, _)| terms.contains(&word.as_str()));
+    let synonyms = entries.flat_map(|(_, synonyms)| synonyms.iter().copied());
+    std::iter::once(word.as_str()).chain(synonyms).map(normalize).collect()
 }
 
 impl SettingRow {
     /// How badly it fits, or `None` if a word is missing. Whole words come before parts of words. Among either, the
     /// label comes first, then the place of the setting, then its description.
     fn rank(&self, words: &[Vec<String>]) -> Option<usize> {
-        let texts = [&self.label, &self.name, &self.section, &self.form, &self.hint].map(|text| spaced(text));
-        let of_word = |meanings: &Vec<String>| {
-            let whole = texts.iter().position(|text| meanings.iter().any(|word| text.contains(word)));
-            let typed = meanings.first().map(|word| word.trim()).filter(|word| !word.is_empty())?;
-            whole.or_else(|| Some(texts.len() + texts.iter().position(|text| text.contains(typed))?))
+        let texts =
+            [&self.label, &self.name, &self.section, &self.form, &self.hint].map(|text| normalize(text));
+        let rank_word = |variants: &Vec<String>| {
+            let whole_word_rank =
+                texts.iter().position(|text| variants.iter().any(|word| text.contains(word)));
+            let term = variants.first().map(|word| word.trim()).filter(|word| !word.is_empty())?;
+            whole_word_rank.or_else(|| Some(texts.len() + texts.iter().position(|text| text.contains(term))?))
         };
-        words.iter().map(of_word).sum()
+        words.iter().map(rank_word).sum()
     }
 }
 
 /// The activities that a policy's workflows could have. Settings of an unused activity are on no form.
-fn activities(policy: &ManagementPolicy) -> impl Iterator<Item = SettingRow> {
+fn activity_rows(policy: &ManagementPolicy) -> impl Iterator<Item = SettingRow> {
     let link = format!("{}/{}/workflows", policy::PAGE_PATH, policy.id);
     let form = format!("Workflows of {}", policy.name);
-    let kinds: Vec<_> = activity::kinds().iter().map(activity::kind).collect();
+    let kinds: Vec<_> = activity::kinds().iter().map(activity::descriptor).collect();
     kinds.into_iter().map(move |kind| SettingRow {
         link: link.clone(),
         form: form.clone(),
         section: "Activities to add".to_owned(),
         label: kind.label.to_owned(),
-        hint: kind.about.to_owned(),
+        hint: kind.description.to_owned(),
         name: kind.key.to_owned(),
     })
 }
 
 /// Every form that edits the configuration. The search shows those that its reader may see.
-fn editors(config: &RealmConfig, app: &App) -> Vec<EditForm> {
-    let languages = &TranslationLanguages::of(app);
+fn edit_forms(config: &RealmConfig, app: &App) -> Vec<EditForm> {
+    let languages = &TranslationLanguages::from_app(app);
     let mut editors = vec![
-        general::editor(config),
-        branding::editor(config),
-        super::languages::editor(config, app),
-        mail::editor(config),
-        email_texts::editor(),
-        webhooks::editor(config),
-        roles::editor(config),
-        super::reports::settings::editor(config),
+        general::edit_form(config),
+        branding::edit_form(config),
+        super::languages::edit_form(config, app),
+        mail::edit_form(config),
+        email_texts::edit_form(),
+        webhooks::edit_form(config),
+        roles::edit_form(config),
+        super::reports::settings::edit_form(config),
     ];
-    editors.extend(factors::editors(config));
+    editors.extend(factors::edit_forms(config));
     for policy in &config.policies {
-        editors.push(policy::editor(policy, config, app));
-        editors.push(questions::editor(policy, languages));
+        editors.push(policy::edit_form(policy, config, app));
+        editors.push(questions::edit_form(policy, languages));
         let workflows = policy.workflows.iter();
-        editors.extend(workflows.map(|workflow| designer::editor(policy, workflow, config, languages)));
+        editors.extend(workflows.map(|workflow| designer::edit_form(policy, workflow, config, languages)));
     }
-    editors.extend(super::passwords::editors(config, languages));
-    editors.extend(config.connections.iter().map(|connection| connections::editor(config, connection.id)));
+    editors.extend(super::passwords::edit_forms(config, languages));
+    editors.extend(config.connections.iter().map(|connection| connections::edit_form(config, connection.id)));
     editors
 }
 
-fn settings(editor: EditForm) -> Vec<SettingRow> {
+fn setting_rows(editor: EditForm) -> Vec<SettingRow> {
     let EditForm { title, action, sections, .. } = editor;
     let mut settings = Vec::new();
     for section in sections {
@@ -154,24 +156,24 @@ fn settings(editor: EditForm) -> Vec<SettingRow> {
 }
 
 /// Shows the matching settings, the best first.
-pub(super) async fn page(
+pub(super) async fn search_settings(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let asked = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
-    let query: String = asked.text("q").unwrap_or("").trim().chars().take(MAX_QUERY_LEN).collect();
-    let words: Vec<_> = query.split_whitespace().map(meanings).collect();
-    let page = context.page("Find a setting")?;
-    let mut found = Vec::new();
+    let params = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
+    let query: String = params.text("q").unwrap_or("").trim().chars().take(MAX_QUERY_LEN).collect();
+    let words: Vec<_> = query.split_whitespace().map(expand_synonyms).collect();
+    let page = context.page_layout("Find a setting")?;
+    let mut results = Vec::new();
     if !words.is_empty() {
         let config = context.config().await?;
-        let editors = editors(&config, &context.app);
-        let all = editors.into_iter().filter(|editor| page.opens(&editor.action)).flat_map(settings);
-        let unused = config.policies.iter().flat_map(activities).filter(|one| page.opens(&one.link));
-        found = all.chain(unused).filter_map(|setting| Some((setting.rank(&words)?, setting))).collect();
-        found.sort_by_key(|(rank, _)| *rank);
+        let editors = edit_forms(&config, &context.app);
+        let all = editors.into_iter().filter(|editor| page.can_open(&editor.action)).flat_map(setting_rows);
+        let unused = config.policies.iter().flat_map(activity_rows).filter(|row| page.can_open(&row.link));
+        results = all.chain(unused).filter_map(|setting| Some((setting.rank(&words)?, setting))).collect();
+        results.sort_by_key(|(rank, _)| *rank);
     }
-    let more = found.len().saturating_sub(MAX_RESULTS);
-    let found = found.into_iter().take(MAX_RESULTS).map(|(_, setting)| setting).collect();
-    render(&SettingSearchPage { page, part: "/admin/search", query, found, more })
+    let omitted_count = results.len().saturating_sub(MAX_RESULTS);
+    let results = results.into_iter().take(MAX_RESULTS).map(|(_, setting)| setting).collect();
+    render(&SettingSearchPage { page, menu_path: "/admin/search", query, results, omitted_count })
 }

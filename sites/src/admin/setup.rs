@@ -9,13 +9,13 @@ mod forms;
 
 use super::form::confirm;
 use super::form::fields::{FormReader, refill};
-use super::form::inputs::{FormSection, element_id, mark};
+use super::form::inputs::{FormSection, attach_problems, element_id};
 use super::form::lookup;
 use super::form::lookup::LookupSuggestion;
 use super::form::upload::MultipartForm;
 use crate::extract::{CsrfCheckedForm, RequestContext, cookies};
 use crate::page_error::PageError;
-use crate::view::{PageLayout, go_to, render_as};
+use crate::view::{PageLayout, render_with_status, see_other};
 use askama::Template;
 use axum::Json;
 use axum::extract::{OriginalUri, State};
@@ -63,28 +63,28 @@ impl SetupStep {
         }
     }
 
-    fn address(self) -> String {
+    fn url(self) -> String {
         format!("{SETUP_PATH}?step={}", self.name())
     }
 
-    fn before(self) -> Option<Self> {
+    fn previous(self) -> Option<Self> {
         Self::ALL.into_iter().rfind(|step| *step < self)
     }
 
-    fn after(self) -> Self {
+    fn next(self) -> Self {
         Self::ALL.into_iter().find(|step| *step > self).unwrap_or(self)
     }
 
     /// The step that a form or an address names, if the steps before it are done. Otherwise the first that is not.
-    fn wanted(form: &FormData, config: &RealmConfig) -> Self {
+    fn from_form(form: &FormData, config: &RealmConfig) -> Self {
         let (next, furthest) = match (config.user_connections().next().is_none(), config.policies.is_empty())
         {
             (true, _) => (Self::Domain, Self::Domain),
             (_, true) => (Self::Users, Self::Users),
             _ => (Self::Rights, Self::Administrators),
         };
-        let named = Self::ALL.into_iter().find(|step| Some(step.name()) == form.text("step"));
-        named.filter(|step| *step <= furthest).unwrap_or(next)
+        let requested = Self::ALL.into_iter().find(|step| Some(step.name()) == form.text("step"));
+        requested.filter(|step| *step <= furthest).unwrap_or(next)
     }
 }
 
@@ -95,74 +95,79 @@ struct SetupPage {
     step: SetupStep,
     /// The key of the link, until its form is sent.
     key: Option<String>,
-    found: Vec<SetupFinding>,
+    findings: Vec<SetupFinding>,
     sections: Vec<FormSection>,
     /// Problems with the ids of their inputs.
     problems: Vec<(String, String)>,
     /// Whether it asks only for the name of the domain.
-    discovers: bool,
+    is_discovery: bool,
     /// The value of [`discovery::CA_SOURCE_FIELD`].
-    presented: String,
+    ca_source: String,
     kind: DirectoryKind,
 }
 
 /// A request that may set the realm up.
 struct SetupContext {
     app: App,
-    visit: RequestContext,
+    request: RequestContext,
     state: Arc<passquorum_domain::state::RealmState>,
     config: Arc<RealmConfig>,
     step: SetupStep,
     key: Option<String>,
     /// Whether the step *Domain* is in its first half.
-    discovers: bool,
+    is_discovery: bool,
 }
 
 impl SetupContext {
-    async fn of(app: App, visit: RequestContext, form: &FormData) -> Result<Self, AppError> {
-        let state = app.ports.current().await?;
+    async fn authorize(app: App, request: RequestContext, form: &FormData) -> Result<Self, AppError> {
+        let state = app.ports.current_state().await?;
         let config = state.config().cloned().ok_or(Rejection::NoRealm)?;
-        let held = cookies::value(&visit.cookies, SealedCookie::Setup.name());
-        if held.is_some_and(|held| setup::continues(&app.ports, &state, visit.browser, held)) {
-            let step = SetupStep::wanted(form, &config);
-            let discovers = step == SetupStep::Domain
+        let cookie = cookies::get(&request.cookies, SealedCookie::Setup.name());
+        if cookie.is_some_and(|cookie| setup::is_valid_session(&app.ports, &state, request.browser, cookie)) {
+            let step = SetupStep::from_form(form, &config);
+            let is_discovery = step == SetupStep::Domain
                 && config.user_connections().next().is_none()
                 && form.text("servers").is_none();
-            return Ok(Self { step, key: None, discovers, app, visit, state, config });
+            return Ok(Self { step, key: None, is_discovery, app, request, state, config });
         }
-        let Some(key) = form.text("key").filter(|key| setup::admits(&app.ports, &state, key)) else {
-            let why = if setup::is_open(&config) {
+        let Some(key) = form.text("key").filter(|key| setup::is_valid_key(&app.ports, &state, key)) else {
+            let message = if setup::is_open(&config) {
                 "Set-up needs the latest link, which must be unused and less than a day old. On a node's host, passquorum access link prints one."
             } else {
                 "The set-up is over. Administrators sign in on the Admin site."
             };
-            return Err(AppError::new(ErrorCode::NotFound).saying(why));
+            return Err(AppError::new(ErrorCode::NotFound).with_message(message));
         };
         Ok(Self {
             step: SetupStep::Organisation,
             key: Some(key.to_owned()),
-            discovers: false,
+            is_discovery: false,
             app,
-            visit,
+            request,
             state,
             config,
         })
     }
 
-    async fn page(self, sent: Option<(&FormReader, Vec<ConfigProblem>)>) -> Result<Response, PageError> {
-        let Self { app, visit, config, step, key, discovers, .. } = self;
-        let kind = forms::kind(&config, sent.as_ref().map(|(fields, _)| *fields));
+    async fn render_page(
+        self,
+        submission: Option<(&FormReader, Vec<ConfigProblem>)>,
+    ) -> Result<Response, PageError> {
+        let Self { app, request, config, step, key, is_discovery, .. } = self;
+        let kind = forms::directory_kind(&config, submission.as_ref().map(|(fields, _)| *fields));
         let mut sections =
-            if discovers { discovery::sections() } else { forms::sections(step, &config, kind) };
-        let presented =
-            sent.as_ref().map(|(fields, _)| fields.text(discovery::CA_SOURCE_FIELD)).unwrap_or_default();
-        let (status, problems) = match sent {
+            if is_discovery { discovery::sections() } else { forms::sections(step, &config, kind) };
+        let ca_source = submission
+            .as_ref()
+            .map(|(fields, _)| fields.text(discovery::CA_SOURCE_FIELD))
+            .unwrap_or_default();
+        let (status, problems) = match submission {
             None => (StatusCode::OK, Vec::new()),
             Some((fields, problems)) => {
-                discovery::ask_for_confirmation(&mut sections, fields);
+                discovery::add_confirmation_inputs(&mut sections, fields);
                 refill(&mut sections, fields);
-                confirm::seal(&app.ports, visit.browser, &mut sections, fields)?;
-                mark(&mut sections, &problems);
+                confirm::seal_secrets(&app.ports, request.browser, &mut sections, fields)?;
+                attach_problems(&mut sections, &problems);
                 (
                     if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY },
                     problems,
@@ -170,45 +175,49 @@ impl SetupContext {
             }
         };
         let inputs = || sections.iter().flat_map(|section| &section.inputs);
-        let listed = |problem: ConfigProblem| match inputs().find(|input| input.name == problem.field) {
+        let summarize = |problem: ConfigProblem| match inputs().find(|input| input.name == problem.field) {
             Some(input) => (element_id(&input.name), format!("{}: {}", input.label, problem.message)),
             None => (String::new(), problem.message),
         };
-        let problems = problems.into_iter().map(listed).collect();
-        let page = PageLayout::new(&app, &visit, Site::Admin, "Set up")?;
-        let found = findings::before(step, &app.ports, &config).await;
-        render_as(
+        let problems = problems.into_iter().map(summarize).collect();
+        let page = PageLayout::new(&app, &request, Site::Admin, "Set up")?;
+        let findings = findings::check_previous_step(step, &app.ports, &config).await;
+        render_with_status(
             status,
-            &SetupPage { page, step, key, found, sections, problems, discovers, presented, kind },
+            &SetupPage { page, step, key, findings, sections, problems, is_discovery, ca_source, kind },
         )
     }
 }
 
 /// Opening the link uses nothing up, since mail scanners and chat programs open links too.
-pub(super) async fn show(
+pub(super) async fn show_step(
     State(app): State<App>,
-    visit: RequestContext,
+    request: RequestContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let asked = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
-    SetupContext::of(app, visit, &asked).await?.page(None).await
+    let query = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
+    SetupContext::authorize(app, request, &query).await?.render_page(None).await
 }
 
-pub(super) async fn submit(
+pub(super) async fn submit_step(
     State(app): State<App>,
-    visit: RequestContext,
+    request: RequestContext,
     MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
-    let admitted = SetupContext::of(app, visit, &form).await?;
-    let SetupContext { app, visit, state, config, step, key, discovers } = &admitted;
-    let mut fields = confirm::opened(&app.ports, visit.browser, form);
-    if *discovers {
-        discovery::fill(&app.ports, &mut fields).await;
-        return form_again(SetupContext { discovers: !fields.is_readable(), ..admitted }, fields, Vec::new())
-            .await;
+    let context = SetupContext::authorize(app, request, &form).await?;
+    let SetupContext { app, request, state, config, step, key, is_discovery } = &context;
+    let mut fields = confirm::restore_secrets(&app.ports, request.browser, form);
+    if *is_discovery {
+        discovery::discover_domain(&app.ports, &mut fields).await;
+        return rerender_form(
+            SetupContext { is_discovery: !fields.is_valid(), ..context },
+            fields,
+            Vec::new(),
+        )
+        .await;
     }
     if *step == SetupStep::Rights {
-        return match changes::script(config, &mut fields) {
+        return match changes::delegation_script(config, &mut fields) {
             Some((name, script)) => {
                 let name = format!("attachment; filename=\"{name}\"");
                 Ok((
@@ -220,73 +229,77 @@ pub(super) async fn submit(
                 )
                     .into_response())
             }
-            None => form_again(admitted, fields, Vec::new()).await,
+            None => rerender_form(context, fields, Vec::new()).await,
         };
     }
-    let sections = forms::sections(*step, config, forms::kind(config, Some(&fields)));
-    lookup::resolve(&app.ports, config, &sections, &mut fields).await;
-    let change = changes::of(*step, &app.ports, config, &mut fields).await?;
-    let Some(change) = change.filter(|_| fields.is_readable()) else {
-        return form_again(admitted, fields, Vec::new()).await;
+    let sections = forms::sections(*step, config, forms::directory_kind(config, Some(&fields)));
+    lookup::resolve_short_names(&app.ports, config, &sections, &mut fields).await;
+    let change = changes::read_step(*step, &app.ports, config, &mut fields).await?;
+    let Some(change) = change.filter(|_| fields.is_valid()) else {
+        return rerender_form(context, fields, Vec::new()).await;
     };
-    let first = changes::first_administrator(&app.ports, config, &fields).await?;
-    let note = format!("Set-up, {}, from {}", step.name(), visit.source);
-    match commit(&app.ports, ConfigEdit::new(config.revision, change, PasswordOrigin::SealedHere), &note)
+    let first_admin = changes::find_first_administrator(&app.ports, config, &fields).await?;
+    let note = format!("Set-up, {}, from {}", step.name(), request.source);
+    match commit_edit(&app.ports, ConfigEdit::new(config.revision, change, PasswordOrigin::SealedHere), &note)
         .await
     {
         Ok(()) if *step == SetupStep::Administrators => {
-            let mut response = go_to("/admin/sign-in", cookies::set_return(finish::PAGE_PATH));
-            let cookie = match first {
+            let mut response = see_other("/admin/sign-in", cookies::set_return_path(finish::PAGE_PATH));
+            let cookie = match first_admin {
                 Some(subject) => cookies::set_sealed(
                     SealedCookie::Setup,
-                    sign_in::first_administrator(&app.ports, visit.browser, subject)?,
+                    sign_in::seal_first_admin_cookie(&app.ports, request.browser, subject)?,
                 ),
-                None => cookies::cleared(SealedCookie::Setup.name()),
+                None => cookies::clear(SealedCookie::Setup.name()),
             };
             response.headers_mut().append(header::SET_COOKIE, cookie);
             Ok(response)
         }
         Ok(()) => {
             let session =
-                key.as_ref().map(|_| setup::session(&app.ports, state, visit.browser)).transpose()?;
-            Ok(go_to(
-                &step.after().address(),
+                key.as_ref().map(|_| setup::seal_session(&app.ports, state, request.browser)).transpose()?;
+            Ok(see_other(
+                &step.next().url(),
                 session.map(|sealed| cookies::set_sealed(SealedCookie::Setup, sealed)),
             ))
         }
-        Err(EditError::Invalid(problems)) => form_again(admitted, fields, forms::located(problems)).await,
-        Err(EditError::Stale(_)) => Err(AppError::new(ErrorCode::StaleRevision).again(SETUP_PATH).into()),
+        Err(EditError::Invalid(problems)) => {
+            rerender_form(context, fields, forms::locate_problems(problems)).await
+        }
+        Err(EditError::Stale(_)) => {
+            Err(AppError::new(ErrorCode::StaleRevision).with_retry_path(SETUP_PATH).into())
+        }
         Err(EditError::LevelTooLow { .. }) => Err(AppError::new(ErrorCode::UpgradeUnfinished).into()),
         Err(EditError::NoRealm) => Err(AppError::internal("a realm with a configuration is gone").into()),
-        Err(EditError::Failed(failure)) => Err(failure.into()),
+        Err(EditError::Failed(error)) => Err(error.into()),
     }
 }
 
 /// Suggests groups and OUs to the browser that has used the link.
-pub(super) async fn suggest(
+pub(super) async fn suggest_objects(
     State(app): State<App>,
-    visit: RequestContext,
+    request: RequestContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Json<Vec<LookupSuggestion>>, PageError> {
-    let admitted = SetupContext::of(app, visit, &FormData::default()).await?;
-    lookup::suggest_among(&admitted.app.ports, &["group", "OU"], &form).await
+    let context = SetupContext::authorize(app, request, &FormData::default()).await?;
+    lookup::suggest_for_kinds(&context.app.ports, &["group", "OU"], &form).await
 }
 
 /// The form with what was entered, and with its problems if it has any.
-async fn form_again(
-    admitted: SetupContext,
+async fn rerender_form(
+    context: SetupContext,
     mut fields: FormReader,
-    more: Vec<ConfigProblem>,
+    extra_problems: Vec<ConfigProblem>,
 ) -> Result<Response, PageError> {
-    let problems = [fields.take_problems(), more].concat();
-    admitted.page(Some((&fields, problems))).await
+    let problems = [fields.take_problems(), extra_problems].concat();
+    context.render_page(Some((&fields, problems))).await
 }
 
 /// The edit names the revision that admitted the visitor, so it fails if the set-up has ended meanwhile.
-async fn commit(ports: &Ports, edit: ConfigEdit, note: &str) -> Result<(), EditError> {
-    DraftEdit::of(ports, edit)
+async fn commit_edit(ports: &Ports, edit: ConfigEdit, note: &str) -> Result<(), EditError> {
+    DraftEdit::prepare(ports, edit)
         .await?
-        .judge(ports)
+        .validate(ports)
         .await?
         .commit(ports, Actor::Anonymous, note)
         .await

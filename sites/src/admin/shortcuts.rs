@@ -8,13 +8,13 @@ use passquorum_sites_engine::staff::permission::AdminRights;
 pub(super) const HELPDESK_RESET_CHECKBOX: &str = "f-helpdesk-tasks-reset-password";
 pub(super) const TEST_EMAIL_CHECKBOX: &str = "f-test";
 
-pub(super) fn of(config: &RealmConfig, rights: &AdminRights) -> Vec<ShortcutLink> {
+pub(super) fn links(config: &RealmConfig, rights: &AdminRights) -> Vec<ShortcutLink> {
     // With several policies the administrator has to choose one first.
-    let in_policy = |rest: &str| match config.policies.as_slice() {
-        [only] => format!("/admin/policies/{}{rest}", only.id),
+    let policy_url = |rest: &str| match config.policies.as_slice() {
+        [policy] => format!("/admin/policies/{}{rest}", policy.id),
         _ => "/admin/policies".to_owned(),
     };
-    let link = |group, address, label| ShortcutLink { group, address, label };
+    let link = |group, url, label| ShortcutLink { group, url, label };
     let report = |name: &str, label| link("Find out", format!("/admin/reports/show?report={name}"), label);
     let mut links = vec![
         link("Find out", "/admin/users".to_owned(), "Why a user cannot reset"),
@@ -22,10 +22,10 @@ pub(super) fn of(config: &RealmConfig, rights: &AdminRights) -> Vec<ShortcutLink
         report("resets", "Who reset a password"),
         report("user-actions#name", "What a user did"),
     ];
-    if !rights.are_full() {
+    if !rights.is_full() {
         return links;
     }
-    let policy = |rest: &str, label| link("Policies", in_policy(rest), label);
+    let policy = |rest: &str, label| link("Policies", policy_url(rest), label);
     links.extend([
         policy("#f-length-min", "Set the minimum password length"),
         policy("#f-methods-offered-app", "Choose how users prove who they are"),

@@ -21,14 +21,14 @@ const PAGE_PATH: &str = "/admin/tasks";
 #[template(path = "admin/tasks.html")]
 struct TasksPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     overview: TaskOverview,
-    sends_mail: bool,
+    sends_email: bool,
 }
 
 /// The label of a kind of task.
-pub(super) fn called(kind: TaskKind) -> &'static str {
+pub(super) fn task_label(kind: TaskKind) -> &'static str {
     match kind {
         TaskKind::Registration => "Invitations and reminders to register",
         TaskKind::PasswordExpiry => "Reminders to change the password",
@@ -40,56 +40,63 @@ pub(super) fn called(kind: TaskKind) -> &'static str {
 }
 
 impl TasksPage {
-    fn called(&self, task: &TaskKind) -> &'static str {
-        called(*task)
+    fn task_label(&self, task: &TaskKind) -> &'static str {
+        task_label(*task)
     }
 
-    fn writes_to_people(&self) -> bool {
-        self.overview.tasks.iter().any(|task| task.sends_mail)
+    fn has_email_tasks(&self) -> bool {
+        self.overview.tasks.iter().any(|task| task.sends_email)
     }
 
     /// The usual start time of the tasks. Appends "UTC" unless the time has its own zone.
-    fn daily_at(&self) -> String {
+    fn default_start_time(&self) -> String {
         let at = self.overview.daily_at.to_string();
         if at.contains(['+', '-', ' ']) { at } else { format!("{at} UTC") }
     }
 
-    fn at(&self, at: &Timestamp) -> String {
-        text::utc(*at)
+    fn format_time(&self, at: &Timestamp) -> String {
+        text::format_utc(*at)
     }
 }
 
 /// The query parameter that reports a requested run after a redirect.
 #[derive(Deserialize)]
 pub(super) struct RunQuery {
-    asked: Option<String>,
+    #[serde(rename = "asked")]
+    requested: Option<String>,
 }
 
-pub(super) async fn page(
+pub(super) async fn list_tasks(
     context: AdminContext,
     Query(query): Query<RunQuery>,
 ) -> Result<Response, PageError> {
-    let state = context.app.ports.current().await?;
+    let state = context.app.ports.current_state().await?;
     let config = context.config().await?;
-    let notice = match query.asked {
+    let notice = match query.requested {
         Some(_) => PageNotice::Success(
             "The task starts within a minute or two. If it is already running, it starts after that run."
                 .to_owned(),
         ),
         None => PageNotice::None,
     };
-    let overview = TaskOverview::of(&state, &config, context.app.ports.now());
-    let sends_mail = config.general.mail.is_some();
-    render(&TasksPage { page: context.page("Tasks")?, part: PAGE_PATH, notice, overview, sends_mail })
+    let overview = TaskOverview::new(&state, &config, context.app.ports.now());
+    let sends_email = config.general.email.is_some();
+    render(&TasksPage {
+        page: context.page_layout("Tasks")?,
+        menu_path: PAGE_PATH,
+        notice,
+        overview,
+        sends_email,
+    })
 }
 
 /// Requests that a task runs at once.
-pub(super) async fn run(
+pub(super) async fn submit_run(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let domain = form.text("domain").filter(|domain| !domain.is_empty());
     let task = form.text("task").unwrap_or("");
-    daily_tasks::ask(&context.app.ports, &context.staff.actor(), task, domain).await?;
+    daily_tasks::request_run(&context.app.ports, &context.staff.actor(), task, domain).await?;
     Ok(Redirect::to(&format!("{PAGE_PATH}?asked=yes")).into_response())
 }

@@ -11,7 +11,7 @@ use super::form::edit::PageNotice;
 use super::form::fields::FormReader;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::{Path, Query};
 use axum::response::{IntoResponse, Redirect, Response};
@@ -56,31 +56,31 @@ const SCOPE_OPTIONS: [(ApiScope, &str); 8] = [
 #[template(path = "admin/tokens.html")]
 struct TokensPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     problems: FieldErrors,
     /// The text of a token that was just made.
-    made: Option<String>,
-    wanted: TokenForm,
-    api: Vec<ApiTokenView>,
-    join: Vec<JoinTokenView>,
+    new_token: Option<String>,
+    form: TokenForm,
+    api_tokens: Vec<ApiTokenView>,
+    join_tokens: Vec<JoinTokenView>,
     now: Timestamp,
 }
 
 impl TokensPage {
-    fn at(&self, at: &Timestamp) -> String {
-        text::utc(*at)
+    fn format_time(&self, at: &Timestamp) -> String {
+        text::format_utc(*at)
     }
 
-    fn is_over(&self, end: &Timestamp) -> bool {
-        *end <= self.now
+    fn is_expired(&self, expires_at: &Timestamp) -> bool {
+        *expires_at <= self.now
     }
 
     fn scopes(&self) -> [(ApiScope, &'static str); SCOPE_OPTIONS.len()] {
         SCOPE_OPTIONS
     }
 
-    fn names(&self, scopes: &BTreeSet<ApiScope>) -> String {
+    fn scope_names(&self, scopes: &BTreeSet<ApiScope>) -> String {
         scopes.iter().map(|scope| scope.name()).collect::<Vec<_>>().join(", ")
     }
 }
@@ -99,20 +99,20 @@ impl Default for TokenForm {
 }
 
 impl TokenForm {
-    fn read(form: FormData) -> Self {
+    fn from_form(form: FormData) -> Self {
         let fields = FormReader::new(form);
-        let is_ticked = |scope: &ApiScope| fields.is_checked(&format!("scope.{}", scope.name()));
-        let scopes = SCOPE_OPTIONS.into_iter().map(|(scope, _)| scope).filter(is_ticked).collect();
+        let is_checked = |scope: &ApiScope| fields.is_checked(&format!("scope.{}", scope.name()));
+        let scopes = SCOPE_OPTIONS.into_iter().map(|(scope, _)| scope).filter(is_checked).collect();
         Self { name: fields.text("token-name"), scopes, days: fields.text("days") }
     }
 
     /// Returns the token's lifetime, or all problems of the form. The name must be unique, so that a form that is sent
     /// twice creates only one token.
-    fn check(&self, present: &[ApiTokenView]) -> Result<Option<Span>, FieldErrors> {
+    fn validate(&self, existing: &[ApiTokenView]) -> Result<Option<Span>, FieldErrors> {
         let mut problems = FieldErrors::default();
-        if !ApiToken::takes_name(&self.name) {
+        if !ApiToken::is_valid_name(&self.name) {
             problems.add("token-name", "Name: use 1 to 100 characters.");
-        } else if present.iter().any(|token| token.name == self.name) {
+        } else if existing.iter().any(|token| token.name == self.name) {
             problems.add(
                 "token-name",
                 "Name: a token with this name exists. Choose another name, or revoke that token first.",
@@ -138,14 +138,14 @@ pub(super) struct RevokedQuery {
     revoked: Option<String>,
 }
 
-pub(super) async fn list(
+pub(super) async fn list_tokens(
     context: AdminContext,
-    Query(done): Query<RevokedQuery>,
+    Query(query): Query<RevokedQuery>,
 ) -> Result<Response, PageError> {
-    let told = |_| PageNotice::Success("The token is revoked.".to_owned());
-    show(
+    let revoked_notice = |_| PageNotice::Success("The token is revoked.".to_owned());
+    render_page(
         &context,
-        done.revoked.map_or(PageNotice::None, told),
+        query.revoked.map_or(PageNotice::None, revoked_notice),
         None,
         TokenForm::default(),
         FieldErrors::default(),
@@ -153,54 +153,68 @@ pub(super) async fn list(
     .await
 }
 
-async fn show(
+async fn render_page(
     context: &AdminContext,
     notice: PageNotice,
-    made: Option<String>,
-    wanted: TokenForm,
+    new_token: Option<String>,
+    form: TokenForm,
     problems: FieldErrors,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let state = ports.current().await?;
-    let api = token_list::api_tokens(ports, &state);
-    let join = token_list::join_tokens(ports, &state);
+    let state = ports.current_state().await?;
+    let api_tokens = token_list::api_tokens(ports, &state);
+    let join_tokens = token_list::join_tokens(ports, &state);
     let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let page = context.page("Tokens")?;
+    let page = context.page_layout("Tokens")?;
     let now = ports.now();
-    render_as(status, &TokensPage { page, part: PAGE_PATH, notice, problems, made, wanted, api, join, now })
+    render_with_status(
+        status,
+        &TokensPage {
+            page,
+            menu_path: PAGE_PATH,
+            notice,
+            problems,
+            new_token,
+            form,
+            api_tokens,
+            join_tokens,
+            now,
+        },
+    )
 }
 
 /// Makes a token and shows it.
-pub(super) async fn create(
+pub(super) async fn create_token(
     context: AdminContext,
-    CsrfCheckedForm(form): CsrfCheckedForm,
+    CsrfCheckedForm(form_data): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let wanted = TokenForm::read(form);
-    let present = token_list::api_tokens(ports, &*ports.current().await?);
-    let life = match wanted.check(&present) {
-        Ok(life) => life,
-        Err(problems) => return show(&context, PageNotice::None, None, wanted, problems).await,
+    let form = TokenForm::from_form(form_data);
+    let existing = token_list::api_tokens(ports, &*ports.current_state().await?);
+    let ttl = match form.validate(&existing) {
+        Ok(ttl) => ttl,
+        Err(problems) => return render_page(&context, PageNotice::None, None, form, problems).await,
     };
-    let made =
-        ports.admission.create_api_token(context.staff.actor(), &wanted.name, wanted.scopes, life).await;
-    let made = made.map_err(|error| AppError::new(error.code()).because(error))?;
-    show(&context, PageNotice::None, Some(made), TokenForm::default(), FieldErrors::default()).await
+    let new_token =
+        ports.admission.create_api_token(context.staff.actor(), &form.name, form.scopes, ttl).await;
+    let new_token = new_token.map_err(|error| AppError::new(error.code()).with_cause(error))?;
+    render_page(&context, PageNotice::None, Some(new_token), TokenForm::default(), FieldErrors::default())
+        .await
 }
 
 /// Revokes a token of either kind.
-pub(super) async fn revoke(
+pub(super) async fn revoke_token(
     context: AdminContext,
     Path(id): Path<String>,
     _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let id: Uuid = id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))?;
     let ports = &context.app.ports;
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let (action, note) = match state.api_token(ApiTokenId(id)) {
-        Some(token) => (Action::RevokeApiToken(token.id), token_list::note_of(ports, token.id)?),
+        Some(token) => (Action::RevokeApiToken(token.id), token_list::seal_revocation_note(ports, token.id)?),
         None => (Action::RevokeJoinToken(JoinTokenId(id)), None),
     };
-    ports.commit_with(context.staff.actor(), action, note).await?;
+    ports.commit_with_detail(context.staff.actor(), action, note).await?;
     Ok(Redirect::to(&format!("{PAGE_PATH}?revoked=yes")).into_response())
 }

@@ -4,7 +4,7 @@
 use crate::admin::context::AdminContext;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
@@ -24,24 +24,25 @@ pub(super) const PAGE_PATH: &str = "/admin/users";
 #[template(path = "admin/user.html")]
 struct AdminUserPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     name: String,
-    answer: Option<Result<PolicyExplanation, Message>>,
+    result: Option<Result<PolicyExplanation, Message>>,
     records: Option<(Vec<CredentialSummary>, UserHistory)>,
 }
 
 /// The address and the label of the page that removes an obstacle.
-fn remedy(
+fn remedy_link(
     obstacle: Option<&ResetObstacle>,
     policies: &[ExplainedDecision],
 ) -> Option<(String, &'static str)> {
-    let in_policy =
-        |rest| Some(format!("/admin/policies/{}{rest}", policies.iter().find(|one| one.serves)?.id));
+    let policy_url = |rest| {
+        Some(format!("/admin/policies/{}{rest}", policies.iter().find(|decision| decision.serves)?.id))
+    };
     Some(match obstacle? {
         ResetObstacle::NoPolicy | ResetObstacle::Staff => {
             ("/admin/policies".to_owned(), "Change which users a policy serves")
         }
-        ResetObstacle::NotOffered => (in_policy("/workflows")?, "Turn on Forgot My Password"),
+        ResetObstacle::NotOffered => (policy_url("/workflows")?, "Turn on Forgot My Password"),
         ResetObstacle::NoNotification => ("/admin/mail".to_owned(), "Check the email settings"),
         ResetObstacle::NotRegistered | ResetObstacle::TooFewMethods => {
             ("/admin/factors/passcode".to_owned(), "Create a passcode")
@@ -51,60 +52,60 @@ fn remedy(
 }
 
 impl AdminUserPage {
-    fn blank(context: &AdminContext) -> Result<Self, PageError> {
+    fn empty(context: &AdminContext) -> Result<Self, PageError> {
         Ok(Self {
-            page: context.page("Users")?,
-            part: PAGE_PATH,
+            page: context.page_layout("Users")?,
+            menu_path: PAGE_PATH,
             name: String::new(),
-            answer: None,
+            result: None,
             records: None,
         })
     }
 }
 
-pub(super) async fn start(context: AdminContext) -> Result<Response, PageError> {
-    render_as(StatusCode::OK, &AdminUserPage::blank(&context)?)
+pub(super) async fn show_search(context: AdminContext) -> Result<Response, PageError> {
+    render_with_status(StatusCode::OK, &AdminUserPage::empty(&context)?)
 }
 
-pub(super) async fn forget_claim(
+pub(super) async fn delete_claim(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     if let Ok(name) = LoginName::parse(form.text("name").unwrap_or("").trim()) {
         claims::forget(&context.app.ports, context.staff.actor(), &name).await?;
     }
-    find(context, CsrfCheckedForm(form)).await
+    find_user(context, CsrfCheckedForm(form)).await
 }
 
 /// A POST, so that no user name appears in a URL.
-pub(super) async fn find(
+pub(super) async fn find_user(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let typed = form.text("name").unwrap_or("").trim();
+    let input = form.text("name").unwrap_or("").trim();
     let mut page = AdminUserPage {
-        name: typed.chars().take(LoginName::MAX_LEN).collect(),
-        ..AdminUserPage::blank(&context)?
+        name: input.chars().take(LoginName::MAX_LEN).collect(),
+        ..AdminUserPage::empty(&context)?
     };
-    let Ok(name) = LoginName::parse(typed) else {
-        page.answer = Some(Err(text::NAME_INVALID.into()));
-        return render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
+    let Ok(name) = LoginName::parse(input) else {
+        page.result = Some(Err(text::NAME_INVALID.into()));
+        return render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
     };
     let explanation = explanation::explain(ports, &name).await?;
     if let PolicyExplanation::One { account, .. } = &explanation
-        && context.rights.permit(Permission::ViewAudit, None)
+        && context.rights.allows(Permission::ViewAudit, None)
     {
         let subject = account.subject;
         let display_name = account.record.display_name.as_str();
-        let events = history::of_user(
+        let events = history::load_for_user(
             ports,
             HistorySubject { subject, display_name, threshold: None },
             DEFAULT_HISTORY_ROWS,
         )
         .await;
-        page.records = Some((credentials::list(ports, &ports.consensus.local(), subject), events));
+        page.records = Some((credentials::list(ports, &ports.consensus.local_state(), subject), events));
     }
-    page.answer = Some(Ok(explanation));
-    render_as(StatusCode::OK, &page)
+    page.result = Some(Ok(explanation));
+    render_with_status(StatusCode::OK, &page)
 }

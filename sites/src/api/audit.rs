@@ -50,11 +50,11 @@ pub(super) struct AuditResponse {
 }
 
 /// `GET /api/v1/audit?after=N&limit=M&form=F`: oldest first.
-pub(super) async fn list(
+pub(super) async fn list_records(
     State(ports): State<ApiState>,
-    window: Result<Query<AuditListQuery>, QueryRejection>,
+    query: Result<Query<AuditListQuery>, QueryRejection>,
 ) -> Result<Json<AuditResponse>, ApiError> {
-    let Query(AuditListQuery { after, limit, form }) = window.map_err(|_| {
+    let Query(AuditListQuery { after, limit, form }) = query.map_err(|_| {
         ApiError::bad_input("query", "use after=NUMBER, limit=NUMBER, and form=native or form=flat")
     })?;
     if !(1..=MAX_RECORDS).contains(&limit) {
@@ -62,7 +62,8 @@ pub(super) async fn list(
     }
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let records = state.audit().filter(|record| record.seq > after).take(limit);
-    let flat = |record| SiemRecord::of(&state, ports.vault.as_ref(), record, &DisclosedData::default());
+    let flat =
+        |record| SiemRecord::from_audit(&state, ports.vault.as_ref(), record, &DisclosedData::default());
     let records = match form {
         AuditRecordFormat::Native => AuditRecordList::Native(records.cloned().collect()),
         AuditRecordFormat::Flat => AuditRecordList::Flat(records.map(flat).collect()),

@@ -8,10 +8,10 @@
 //! sends a right one that this node knows. Now and then the realm records when a token was last used.
 
 use super::lease::StateLease;
-use super::monitors::may_watch;
+use super::monitors::can_monitor;
 use super::problem::ApiError;
 use super::{ApiAccess, ApiState};
-use crate::extract::source::{LocalOperator, PeerAddress, counted, marked, source_of};
+use crate::extract::source::{LocalOperator, PeerAddress, client_ip, rate_limit_key, with_limit_kind};
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
@@ -41,7 +41,7 @@ const TOO_MANY_FAILURES_MESSAGE: &str = "this network address sent too many wron
 pub(super) struct ApiGuard {
     pub(super) ports: ApiState,
     pub(super) sources: SourceLimits,
-    pub(super) uses: TokenUseCache,
+    pub(super) token_uses: TokenUseCache,
     pub(super) access: ApiAccess,
     /// None for a route that works without a quorum.
     pub(super) lease: Option<StateLease>,
@@ -54,26 +54,26 @@ pub(super) struct TokenUseCache(Arc<Mutex<BTreeMap<ApiTokenId, Timestamp>>>);
 impl TokenUseCache {
     /// Records in the realm that a token was used, unless that was done recently. The request does not wait for it, and a lost record
     /// does no harm.
-    fn note(&self, ports: &ApiState, state: &Realm, token: ApiTokenId) {
+    fn record_use(&self, ports: &ApiState, state: &Realm, token: ApiTokenId) {
         let now = ports.now();
-        let is_noted = state.api_token_record(token).is_some_and(|record| !record.is_stale(now));
-        if is_noted || state.level() < FeatureLevel::SEVENTH || !self.is_due(token, now) {
+        let is_recorded = state.api_token_record(token).is_some_and(|record| !record.is_stale(now));
+        if is_recorded || state.level() < FeatureLevel::SEVENTH || !self.mark_if_due(token, now) {
             return;
         }
         let ports = Arc::clone(ports);
         tokio::spawn(async move {
-            if let Err(failure) = ports.commit(Actor::ApiToken(token), Action::NoteTokenUse(token)).await {
-                tracing::debug!(%token, %failure, "could not record the use of an API token");
+            if let Err(error) = ports.commit(Actor::ApiToken(token), Action::NoteTokenUse(token)).await {
+                tracing::debug!(%token, failure = %error, "could not record the use of an API token");
             }
         });
     }
 
     /// Whether the use is due to be recorded. Marks it as recorded.
-    fn is_due(&self, token: ApiTokenId, now: Timestamp) -> bool {
-        let mut tried = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        tried.retain(|_, at| now.since(*at) < TokenRecord::USE_RECORD_INTERVAL);
-        let is_due = !tried.contains_key(&token);
-        tried.entry(token).or_insert(now);
+    fn mark_if_due(&self, token: ApiTokenId, now: Timestamp) -> bool {
+        let mut recent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        recent.retain(|_, at| now.since(*at) < TokenRecord::USE_RECORD_INTERVAL);
+        let is_due = !recent.contains_key(&token);
+        recent.entry(token).or_insert(now);
         is_due
     }
 }
@@ -87,116 +87,118 @@ pub(super) struct ApiCaller {
     pub(super) scopes: BTreeSet<ApiScope>,
 }
 
-fn too_many(detail: &str, limit: LimitKind) -> Response {
-    let wait = Some(if limit == LimitKind::WrongTokens { 60 } else { 1 });
-    let problem = ApiError { wait, ..ApiError::new(ErrorCode::TooManyRequests, detail) };
-    marked(problem.into_response(), limit)
+fn rate_limit_response(detail: &str, limit: LimitKind) -> Response {
+    let retry_after = Some(if limit == LimitKind::WrongTokens { 60 } else { 1 });
+    let problem = ApiError { retry_after, ..ApiError::new(ErrorCode::TooManyRequests, detail) };
+    with_limit_kind(problem.into_response(), limit)
 }
 
 impl ApiGuard {
     /// Passes a request on to its route, or refuses it.
-    pub(super) async fn pass(&self, mut request: Request, next: Next) -> Response {
-        let Ok(entered) = self.sources.enter(counted(&request, self.sources.settings())) else {
-            return too_many(TOO_MANY_REQUESTS_MESSAGE, LimitKind::SourceRequests);
+    pub(super) async fn handle(&self, mut request: Request, next: Next) -> Response {
+        let Ok(permit) = self.sources.admit_request(rate_limit_key(&request, self.sources.settings())) else {
+            return rate_limit_response(TOO_MANY_REQUESTS_MESSAGE, LimitKind::SourceRequests);
         };
-        let sent_too_many = self.sources.sent_too_many(&entered, self.ports.clock.now());
-        let local = request.extensions().get::<LocalOperator>().is_some();
+        let is_throttled = self.sources.has_too_many_wrong_tokens(&permit, self.ports.clock.now());
+        let is_local = request.extensions().get::<LocalOperator>().is_some();
         // An address that a proxy reports is good enough for limits, but proves nothing.
-        let source = source_of(&request, self.sources.settings());
+        let source = client_ip(&request, self.sources.settings());
         let is_direct =
             request.extensions().get::<PeerAddress>().is_some_and(|peer| peer.0.to_canonical() == source);
-        if self.access == ApiAccess::Monitor && is_direct && may_watch(&self.ports.consensus.local(), source)
+        if self.access == ApiAccess::Monitor
+            && is_direct
+            && can_monitor(&self.ports.consensus.local_state(), source)
         {
             return next.run(request).await;
         }
-        let (response, wrong) =
-            match self.admit(request.method(), request.headers(), local, sent_too_many).await {
+        let (response, is_wrong_token) =
+            match self.authorize(request.method(), request.headers(), is_local, is_throttled).await {
                 // The route would check the token in the body, which costs a request to the leader.
-                Ok(_) if self.access == ApiAccess::Public && sent_too_many => {
-                    return too_many(TOO_MANY_FAILURES_MESSAGE, LimitKind::WrongTokens);
+                Ok(_) if self.access == ApiAccess::Public && is_throttled => {
+                    return rate_limit_response(TOO_MANY_FAILURES_MESSAGE, LimitKind::WrongTokens);
                 }
                 Ok(caller) => {
                     request.extensions_mut().insert(caller);
                     let response = next.run(request).await;
-                    let wrong = response.extensions().get() == Some(&ErrorCode::TokenInvalid);
-                    (response, wrong)
+                    let is_wrong_token = response.extensions().get() == Some(&ErrorCode::TokenInvalid);
+                    (response, is_wrong_token)
                 }
                 Err(problem) if problem.code == ErrorCode::Unauthenticated => {
-                    if sent_too_many {
-                        return too_many(TOO_MANY_FAILURES_MESSAGE, LimitKind::WrongTokens);
+                    if is_throttled {
+                        return rate_limit_response(TOO_MANY_FAILURES_MESSAGE, LimitKind::WrongTokens);
                     }
                     (problem.into_response(), true)
                 }
                 Err(problem) => (problem.into_response(), false),
             };
-        if wrong {
-            self.sources.count_wrong_token(&entered, self.ports.clock.now());
+        if is_wrong_token {
+            self.sources.count_wrong_token(&permit, self.ports.clock.now());
         }
         response
     }
 
-    async fn admit(
+    async fn authorize(
         &self,
         method: &Method,
         headers: &HeaderMap,
-        local: bool,
-        sent_too_many: bool,
+        is_local: bool,
+        is_throttled: bool,
     ) -> Result<ApiCaller, ApiError> {
-        let needed = match self.access {
+        let required_scope = match self.access {
             ApiAccess::Public => return Ok(ApiCaller { actor: Actor::Anonymous, scopes: BTreeSet::new() }),
             ApiAccess::Scope(scope) => scope,
             ApiAccess::Monitor => ApiScope::Read,
         };
-        if local {
-            let actor = Actor::LocalOperator(self.ports.consensus.node());
+        if is_local {
+            let actor = Actor::LocalOperator(self.ports.consensus.node_id());
             return Ok(ApiCaller { actor, scopes: ApiScope::ALL.into() });
         }
-        let is_change =
-            !method.is_safe() && !matches!(needed, ApiScope::Read | ApiScope::Reports | ApiScope::Labels);
-        let caller = self.holder(headers, sent_too_many).await?;
-        let may_be_stale = self.lease.as_ref().is_some_and(|lease| !lease.holds(&self.ports.consensus));
+        let is_change = !method.is_safe()
+            && !matches!(required_scope, ApiScope::Read | ApiScope::Reports | ApiScope::Labels);
+        let caller = self.authenticate(headers, is_throttled).await?;
+        let may_be_stale = self.lease.as_ref().is_some_and(|lease| !lease.is_valid(&self.ports.consensus));
         if (is_change || may_be_stale)
             && let Actor::ApiToken(id) = caller.actor
             && self.ports.consensus.read(Consistency::Linearizable).await?.api_token(id).is_none()
         {
             return Err(ApiError::new(ErrorCode::Unauthenticated, INVALID_TOKEN_MESSAGE));
         }
-        if caller.scopes.contains(&needed) {
+        if caller.scopes.contains(&required_scope) {
             Ok(caller)
         } else {
-            let detail = format!("the token lacks the scope {}", needed.name());
+            let detail = format!("the token lacks the scope {}", required_scope.name());
             Err(ApiError::new(ErrorCode::Forbidden, detail))
         }
     }
 
-    async fn holder(&self, headers: &HeaderMap, sent_too_many: bool) -> Result<ApiCaller, ApiError> {
-        let refused = |detail: &str| ApiError::new(ErrorCode::Unauthenticated, detail);
+    async fn authenticate(&self, headers: &HeaderMap, is_throttled: bool) -> Result<ApiCaller, ApiError> {
+        let unauthenticated = |detail: &str| ApiError::new(ErrorCode::Unauthenticated, detail);
         let Some(header) = headers.get(AUTHORIZATION) else {
-            return Err(refused("send the header Authorization: Bearer with an API token"));
+            return Err(unauthenticated("send the header Authorization: Bearer with an API token"));
         };
         let (id, secret) = header
             .to_str()
             .ok()
-            .and_then(bearer)
-            .ok_or_else(|| refused("the Authorization header contains no API token (pqa1.…)"))?;
-        let unknown = || refused(INVALID_TOKEN_MESSAGE);
+            .and_then(parse_bearer)
+            .ok_or_else(|| unauthenticated("the Authorization header contains no API token (pqa1.…)"))?;
+        let unknown = || unauthenticated(INVALID_TOKEN_MESSAGE);
         let hash = self.ports.vault.keyed_hash(KeyPurpose::Token, secret.as_bytes())?;
-        let mut state = self.ports.consensus.local();
+        let mut state = self.ports.consensus.local_state();
         // This costs a request to the leader, so a source with too many wrong tokens does not get it.
-        if state.api_token(id).is_none() && !sent_too_many {
+        if state.api_token(id).is_none() && !is_throttled {
             state = self.ports.consensus.read(Consistency::Linearizable).await?;
         }
         let token = state.api_token(id).filter(|token| token.secret.matches(&hash)).ok_or_else(unknown)?;
         if token.expires_at.is_some_and(|expires_at| expires_at <= self.ports.clock.now()) {
             return Err(unknown());
         }
-        self.uses.note(&self.ports, &state, id);
+        self.token_uses.record_use(&self.ports, &state, id);
         Ok(ApiCaller { actor: Actor::ApiToken(id), scopes: token.scopes.clone() })
     }
 }
 
 /// Parses `Bearer pqa1.<id>.<secret>`.
-pub fn bearer(header: &str) -> Option<(ApiTokenId, &str)> {
+pub fn parse_bearer(header: &str) -> Option<(ApiTokenId, &str)> {
     let (scheme, token) = header.split_once(' ')?;
     if !scheme.eq_ignore_ascii_case("bearer") {
         return None;

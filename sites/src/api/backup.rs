@@ -21,29 +21,30 @@ struct BackupRequest {
 }
 
 /// `POST /api/v1/backups`. If the backup fails midway, the connection ends before the end of the body.
-pub(super) async fn make(
+pub(super) async fn create_backup(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let BackupRequest { recipient } = body.json()?;
-    let file = ports.backups.begin(caller.actor, &recipient).await?;
-    let pieces = stream::unfold(file, |mut file| async move { file.next().await.map(|piece| (piece, file)) });
-    Ok(sealed(axum::body::Body::from_stream(pieces)))
+    let file = ports.backups.start_backup(caller.actor, &recipient).await?;
+    let chunks =
+        stream::unfold(file, |mut file| async move { file.next_chunk().await.map(|chunk| (chunk, file)) });
+    Ok(binary_response(axum::body::Body::from_stream(chunks)))
 }
 
 /// `POST /api/v1/config/portable`.
-pub(super) async fn configuration(
+pub(super) async fn export_config(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let BackupRequest { recipient } = body.json()?;
-    let file = ports.backups.configuration(caller.actor, &recipient).await?;
-    Ok(sealed(axum::body::Body::from(file)))
+    let file = ports.backups.export_config(caller.actor, &recipient).await?;
+    Ok(binary_response(axum::body::Body::from(file)))
 }
 
-fn sealed(body: axum::body::Body) -> Response {
+fn binary_response(body: axum::body::Body) -> Response {
     let mut response = Response::new(body);
     let headers = response.headers_mut();
     headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/octet-stream"));

@@ -27,19 +27,19 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// `GET /api/v1/config`.
-pub(super) async fn show(
+pub(super) async fn get_config(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Response, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let config = state.config().ok_or_else(no_realm)?;
-    Ok(tagged(config.revision, Json(shown_to(&caller, &state, config))))
+    Ok(with_etag(config.revision, Json(redact_for(&caller, &state, config))))
 }
 
 /// Hides the paths of webhooks' URLs, which may contain tokens, from callers who may not change them. Before feature level 7 every
 /// caller sees them, since older nodes would take a hidden URL for a real one.
-pub(super) fn shown_to(caller: &ApiCaller, state: &Realm, config: &Arc<RealmConfig>) -> Arc<RealmConfig> {
+pub(super) fn redact_for(caller: &ApiCaller, state: &Realm, config: &Arc<RealmConfig>) -> Arc<RealmConfig> {
     if state.level() < FeatureLevel::SEVENTH || caller.scopes.contains(&ApiScope::Config) {
         return Arc::clone(config);
     }
@@ -47,19 +47,21 @@ pub(super) fn shown_to(caller: &ApiCaller, state: &Realm, config: &Arc<RealmConf
 }
 
 /// `PUT /api/v1/config`: replaces the whole configuration. The `revision` in the body is ignored.
-pub(super) async fn replace(
+pub(super) async fn replace_config(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
-    AbandonProfilesHeader(abandon): AbandonProfilesHeader,
+    AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
     let config = body.parse_with(RealmConfig::from_json)?;
     let change = ConfigChange::Replace(Box::new(config));
-    let edit =
-        ConfigEdit { abandon, ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())) };
-    change_config(&ports, caller.actor, edit).await
+    let edit = ConfigEdit {
+        abandon_profiles,
+        ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
+    };
+    commit_edit(&ports, caller.actor, edit).await
 }
 
 #[derive(Deserialize)]
@@ -73,16 +75,18 @@ struct ConfigChangeRequest {
 }
 
 /// `POST /api/v1/config/changes`: one change on top of a revision.
-pub(super) async fn change(
+pub(super) async fn submit_change(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
-    AbandonProfilesHeader(abandon): AbandonProfilesHeader,
+    AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let ConfigChangeRequest { base, change, comment } = body.json()?;
-    let edit =
-        ConfigEdit { abandon, ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())) };
-    change_saying(&ports, caller.actor, edit, ChangeComment::text(&comment)).await
+    let edit = ConfigEdit {
+        abandon_profiles,
+        ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
+    };
+    commit_edit_with_note(&ports, caller.actor, edit, ChangeComment::text(&comment)).await
 }
 
 /// The reason for a change: one line of at most [`ChangeComment::MAX_LEN`] characters.
@@ -117,35 +121,33 @@ struct ConfigChangeResponse {
     warnings: Vec<String>,
 }
 
-pub(super) async fn change_config(
-    ports: &Ports,
-    actor: Actor,
-    edit: ConfigEdit,
-) -> Result<Response, ApiError> {
-    change_saying(ports, actor, edit, "").await
+pub(super) async fn commit_edit(ports: &Ports, actor: Actor, edit: ConfigEdit) -> Result<Response, ApiError> {
+    commit_edit_with_note(ports, actor, edit, "").await
 }
 
 /// Validates and commits an edit, with a note for the history and the audit.
-pub(super) async fn change_saying(
+pub(super) async fn commit_edit_with_note(
     ports: &Ports,
     actor: Actor,
     edit: ConfigEdit,
     note: &str,
 ) -> Result<Response, ApiError> {
-    let judged = DraftEdit::of(ports, edit).await?.judge(ports).await?;
-    let warnings = judged.warnings(ports).await;
-    let revision = judged.commit(ports, actor, note).await?;
-    Ok(tagged(revision, Json(ConfigChangeResponse { revision, warnings })))
+    let validated = DraftEdit::prepare(ports, edit).await?.validate(ports).await?;
+    let warnings = validated.warnings(ports).await;
+    let revision = validated.commit(ports, actor, note).await?;
+    Ok(with_etag(revision, Json(ConfigChangeResponse { revision, warnings })))
 }
 
 impl From<EditError> for ApiError {
-    fn from(refusal: EditError) -> Self {
-        match refusal {
-            EditError::Stale(present) => Rejection::StaleRevision { current: present.revision }.into(),
+    fn from(error: EditError) -> Self {
+        match error {
+            EditError::Stale(current) => Rejection::StaleRevision { current: current.revision }.into(),
             EditError::Invalid(problems) => Self::invalid_config(problems),
-            EditError::LevelTooLow { needs, level } => ProposeError::LevelTooLow { needs, level }.into(),
+            EditError::LevelTooLow { required, level } => {
+                ProposeError::LevelTooLow { needs: required, level }.into()
+            }
             EditError::NoRealm => no_realm(),
-            EditError::Failed(failure) => failure.into(),
+            EditError::Failed(error) => error.into(),
         }
     }
 }
@@ -154,7 +156,7 @@ pub(super) fn no_realm() -> ApiError {
     ApiError::new(ErrorCode::NotFound, "there is no realm yet")
 }
 
-pub(super) fn tagged(revision: Revision, body: impl IntoResponse) -> Response {
+pub(super) fn with_etag(revision: Revision, body: impl IntoResponse) -> Response {
     let mut response = body.into_response();
     let headers = response.headers_mut();
     headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));

@@ -4,7 +4,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
-use super::config::{change_config, no_realm};
+use super::config::{commit_edit, no_realm};
 use super::problem::ApiError;
 use super::request::{AbandonProfilesHeader, PathParam, RawBody, base_revision};
 use axum::Extension;
@@ -73,40 +73,45 @@ struct NewLdaps {
 }
 
 /// `PUT /api/v1/connections/{id}`: adds the connection, or replaces the one with this id.
-pub(super) async fn put(
+pub(super) async fn put_connection(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<ConnectionId>,
-    AbandonProfilesHeader(abandon): AbandonProfilesHeader,
+    AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
-    let new: NewConnection = body.secret_json()?;
+    let request: NewConnection = body.secret_json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let present = state.config().ok_or_else(no_realm)?;
-    let entered = match &new.endpoint {
+    let current = state.config().ok_or_else(no_realm)?;
+    let new_password_ids = match &request.endpoint {
         NewEndpoint::Ldaps(NewLdaps { bind_password: Some(_), .. }) => BTreeSet::from([id]),
         NewEndpoint::Ldaps(_) | NewEndpoint::Embedded => BTreeSet::new(),
     };
     let mut connection = DomainConnection {
         id,
-        alias: new.alias,
+        alias: request.alias,
         profile_attribute: String::new(),
-        former_profile_attribute: match new.former_profile_attribute {
+        former_profile_attribute: match request.former_profile_attribute {
             Some(former) => Some(former).filter(|former| !former.is_empty()),
-            None => present.connection(id).and_then(|connection| connection.former_profile_attribute.clone()),
+            None => current.connection(id).and_then(|connection| connection.former_profile_attribute.clone()),
         },
-        endpoint: match new.endpoint {
-            NewEndpoint::Ldaps(ldaps) => DirectoryEndpoint::Ldaps(seal(&ports, present, id, ldaps)?),
+        endpoint: match request.endpoint {
+            NewEndpoint::Ldaps(ldaps) => {
+                DirectoryEndpoint::Ldaps(build_ldaps_settings(&ports, current, id, ldaps)?)
+            }
             NewEndpoint::Embedded => DirectoryEndpoint::Embedded,
         },
     };
     connection.profile_attribute =
-        new.profile_attribute.unwrap_or_else(|| connection.kind().profile_attribute().to_owned());
+        request.profile_attribute.unwrap_or_else(|| connection.kind().default_profile_attribute().to_owned());
     let change = ConfigChange::PutConnection(Box::new(connection));
-    let edit = ConfigEdit { abandon, ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(entered)) };
-    change_config(&ports, caller.actor, edit).await
+    let edit = ConfigEdit {
+        abandon_profiles,
+        ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(new_password_ids))
+    };
+    commit_edit(&ports, caller.actor, edit).await
 }
 
 /// An access account, in clear.
@@ -128,9 +133,9 @@ pub(super) async fn put_account(
     let base = base_revision(&headers)?;
     let NewAccount { bind_name, bind_password } = body.secret_json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let present = state.config().ok_or_else(no_realm)?;
-    let absent = || ApiError::new(ErrorCode::NotFound, "there is no such connection");
-    let mut connection = present.connection(id).ok_or_else(absent)?.clone();
+    let current = state.config().ok_or_else(no_realm)?;
+    let not_found = || ApiError::new(ErrorCode::NotFound, "there is no such connection");
+    let mut connection = current.connection(id).ok_or_else(not_found)?.clone();
     let DirectoryEndpoint::Ldaps(ldaps) = &mut connection.endpoint else {
         return Err(ApiError::bad_input("path", "this connection has no access account"));
     };
@@ -138,11 +143,15 @@ pub(super) async fn put_account(
     ldaps.bind_password = seal_password(&ports, id, &bind_password)?;
     let change = ConfigChange::PutConnection(Box::new(connection.clone()));
     // Validate first, so that an invalid name is not tried at the domain controller.
-    present.with(change.clone()).map_err(ApiError::invalid_config)?;
-    ports.directories.try_out(&connection).await?;
-    let entered = BTreeSet::from([id]);
-    change_config(&ports, caller.actor, ConfigEdit::new(base, change, PasswordOrigin::Submitted(entered)))
-        .await
+    current.with_change(change.clone()).map_err(ApiError::invalid_config)?;
+    ports.directories.test_connection(&connection).await?;
+    let new_password_ids = BTreeSet::from([id]);
+    commit_edit(
+        &ports,
+        caller.actor,
+        ConfigEdit::new(base, change, PasswordOrigin::Submitted(new_password_ids)),
+    )
+    .await
 }
 
 /// A configuration of another realm, with its access accounts' passwords.
@@ -154,7 +163,7 @@ struct PortableConfig {
 }
 
 /// `PUT /api/v1/config/portable`: replaces the configuration of this realm. The passwords are sealed for this realm first.
-pub(super) async fn put_portable(
+pub(super) async fn import_portable_config(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     headers: HeaderMap,
@@ -171,45 +180,49 @@ pub(super) async fn put_portable(
     }
     // The file lacks the secrets of mail servers, webhooks and factors. Those that this realm does not have must be entered again.
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let present = state.config().map(|present| &present.general);
+    let current = state.config().map(|current| &current.general);
     config.general.webhooks.retain_mut(|webhook| {
-        let kept = present.map(|present| present.webhooks.as_slice()).unwrap_or_default();
-        webhook.adopt_secrets(kept)
+        let stored = current.map(|current| current.webhooks.as_slice()).unwrap_or_default();
+        webhook.adopt_secrets(stored)
     });
-    let stored = present.map(|present| present.factors.clone()).unwrap_or_default();
-    service_secrets::adopt(&ports, &mut config.general.factors, &stored)?;
-    service_secrets::adopt_tokens(&ports, &mut config.general.passwords.connected_systems, present)?;
+    let stored_factors = current.map(|current| current.factors.clone()).unwrap_or_default();
+    service_secrets::adopt_secrets(&ports, &mut config.general.factors, &stored_factors)?;
+    service_secrets::adopt_tokens(&ports, &mut config.general.passwords.connected_systems, current)?;
     // A database holds the history of one realm, so this realm keeps its own.
-    config.general.history.database = present.and_then(|present| present.history.database.clone());
-    let kept = present.and_then(|present| present.mail.as_ref());
-    for server in config.general.mail.iter_mut().flat_map(|mail| &mut mail.servers) {
+    config.general.history.database = current.and_then(|current| current.history.database.clone());
+    let stored = current.and_then(|current| current.email.as_ref());
+    for server in config.general.email.iter_mut().flat_map(|email| &mut email.servers) {
         let host = &server.host;
         server.login = server.login.take().and_then(|SmtpLogin { user, oauth, .. }| {
-            let kept = SmtpServer::kept_password(&kept?.servers, host, &user, oauth.as_ref())?;
-            Some(SmtpLogin { user, password: kept.clone(), oauth })
+            let stored = SmtpServer::stored_password(&stored?.servers, host, &user, oauth.as_ref())?;
+            Some(SmtpLogin { user, password: stored.clone(), oauth })
         });
     }
     let change = ConfigChange::Replace(Box::new(config));
-    let entered = passwords.into_keys().collect();
-    change_config(&ports, caller.actor, ConfigEdit::new(base, change, PasswordOrigin::Submitted(entered)))
-        .await
+    let new_password_ids = passwords.into_keys().collect();
+    commit_edit(
+        &ports,
+        caller.actor,
+        ConfigEdit::new(base, change, PasswordOrigin::Submitted(new_password_ids)),
+    )
+    .await
 }
 
-fn seal_password(ports: &Ports, id: ConnectionId, clear: &ClearPassword) -> Result<Sealed, ApiError> {
-    let ClearPassword(password) = clear;
+fn seal_password(ports: &Ports, id: ConnectionId, plaintext: &ClearPassword) -> Result<Sealed, ApiError> {
+    let ClearPassword(password) = plaintext;
     Ok(ports.vault.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), password.expose().as_bytes())?)
 }
 
-fn seal(
+fn build_ldaps_settings(
     ports: &Ports,
-    present: &RealmConfig,
+    current: &RealmConfig,
     id: ConnectionId,
-    new: NewLdaps,
+    request: NewLdaps,
 ) -> Result<LdapsSettings, ApiError> {
-    let kept = present.connection(id).and_then(DomainConnection::ldaps);
-    let bind_password = match new.bind_password {
+    let stored = current.connection(id).and_then(DomainConnection::ldaps);
+    let bind_password = match request.bind_password {
         Some(password) => seal_password(ports, id, &password)?,
-        None => kept.map(|kept| kept.bind_password.clone()).ok_or_else(|| {
+        None => stored.map(|stored| stored.bind_password.clone()).ok_or_else(|| {
             ApiError::invalid_config(vec![ConfigProblem {
                 field: "endpoint.ldaps.bind_password".to_owned(),
                 message: "the connection has no password yet; send it unencrypted".to_owned(),
@@ -226,7 +239,7 @@ fn seal(
         passwords_only,
         protected_groups,
         ..
-    } = new;
+    } = request;
     // The body contains a secret, so error messages must not quote it.
     let base = DistinguishedName::parse(&base)
         .map_err(|_| ApiError::bad_input("endpoint.ldaps.base", INVALID_BASE_MESSAGE))?;
@@ -238,17 +251,17 @@ fn seal(
     };
     let push_sites = match push_sites {
         Some(sites) => sites.iter().map(site).collect::<Result<_, _>>()?,
-        None => kept.map(|kept| kept.push_sites.clone()).unwrap_or_default(),
+        None => stored.map(|stored| stored.push_sites.clone()).unwrap_or_default(),
     };
-    let kind = kind.or(kept.map(|kept| kept.kind)).unwrap_or_default();
-    let passwords_only = passwords_only.or(kept.map(|kept| kept.passwords_only)).unwrap_or_default();
+    let kind = kind.or(stored.map(|stored| stored.kind)).unwrap_or_default();
+    let passwords_only = passwords_only.or(stored.map(|stored| stored.passwords_only)).unwrap_or_default();
     let parse_group = |name: &String| {
         DistinguishedName::parse(name)
             .map_err(|_| ApiError::bad_input("endpoint.ldaps.protected_groups", "use the DN of each group"))
     };
     let protected_groups = match protected_groups {
         Some(groups) => groups.iter().map(parse_group).collect::<Result<_, _>>()?,
-        None => kept.map(|kept| kept.protected_groups.clone()).unwrap_or_default(),
+        None => stored.map(|stored| stored.protected_groups.clone()).unwrap_or_default(),
     };
     Ok(LdapsSettings {
         servers,

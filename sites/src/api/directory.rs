@@ -3,7 +3,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{RawBody, commit_noted};
+use super::request::{RawBody, commit_with_detail};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
@@ -17,9 +17,9 @@ use passquorum_sites_engine::configuration::legacy::{
 use serde::Deserialize;
 
 /// `GET /api/v1/directory/points`.
-pub(super) async fn points(State(ports): State<ApiState>) -> Result<Json<PointListing>, ApiError> {
+pub(super) async fn list_points(State(ports): State<ApiState>) -> Result<Json<PointListing>, ApiError> {
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    Ok(Json(legacy::points(&ports, &state).await))
+    Ok(Json(legacy::list_points(&ports, &state).await))
 }
 
 #[derive(Deserialize)]
@@ -37,28 +37,28 @@ pub(super) async fn remove_point(
     let DnParam { dn } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let removal = PointRemoval::find(&ports, &state, &dn).await?;
-    let detail = ports.seal_detail(&removal.note())?;
+    let detail = ports.seal_detail(&removal.audit_note())?;
     let action = Action::Record { event: AuditEvent::PointRemoved, subject: None };
-    commit_noted(&ports, caller.actor, action, Some(detail)).await?;
-    removal.carry_out().await?;
+    commit_with_detail(&ports, caller.actor, action, Some(detail)).await?;
+    removal.execute().await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// `GET /api/v1/directory/mirror`.
-pub(super) async fn mirror(State(ports): State<ApiState>) -> Result<Json<MirrorReport>, ApiError> {
+pub(super) async fn get_mirror(State(ports): State<ApiState>) -> Result<Json<MirrorReport>, ApiError> {
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    Ok(Json(legacy::mirror(&ports, &state).await))
+    Ok(Json(legacy::check_mirror(&ports, &state).await))
 }
 
 /// `POST /api/v1/directory/mirror/rebuild`.
-pub(super) async fn rebuild(
+pub(super) async fn rebuild_mirror(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
 ) -> Result<StatusCode, ApiError> {
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let rebuild = MirrorRebuild::find(&ports, &state).await?;
     let action = Action::Record { event: AuditEvent::MirrorRebuilt, subject: None };
-    commit_noted(&ports, caller.actor, action, None).await?;
-    rebuild.carry_out().await?;
+    commit_with_detail(&ports, caller.actor, action, None).await?;
+    rebuild.execute().await?;
     Ok(StatusCode::NO_CONTENT)
 }

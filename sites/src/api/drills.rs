@@ -3,7 +3,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{RawBody, commit_noted};
+use super::request::{RawBody, commit_with_detail};
 use axum::Extension;
 use axum::extract::State;
 use http::StatusCode;
@@ -27,7 +27,7 @@ enum DrillRequest {
 
 /// `POST /api/v1/drills`, with `{"event": "begun", "drill": "kill-leader"}` or
 /// `{"event": "ended", "drill": "kill-leader", "ok": true}`.
-pub(super) async fn record(
+pub(super) async fn record_drill(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
@@ -37,6 +37,6 @@ pub(super) async fn record(
         DrillRequest::Ended { drill, ok } => AuditEvent::DrillEnded { drill, ok },
     };
     tracing::info!(actor = ?caller.actor, ?event, "record a drill");
-    commit_noted(&ports, caller.actor, Action::Record { event, subject: None }, None).await?;
+    commit_with_detail(&ports, caller.actor, Action::Record { event, subject: None }, None).await?;
     Ok(StatusCode::NO_CONTENT)
 }

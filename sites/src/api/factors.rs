@@ -3,7 +3,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
-use super::config::{change_config, no_realm, tagged};
+use super::config::{commit_edit, no_realm, with_etag};
 use super::problem::ApiError;
 use super::request::{RawBody, ReadConsistency, base_revision};
 use axum::extract::State;
@@ -19,35 +19,35 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// `GET /api/v1/factors`.
-pub(super) async fn show(
+pub(super) async fn get_factors(
     State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Response, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let config = state.config().ok_or_else(no_realm)?;
-    Ok(tagged(config.revision, Json(service_secrets::without_secrets(&config.general.factors))))
+    Ok(with_etag(config.revision, Json(service_secrets::without_secrets(&config.general.factors))))
 }
 
 /// `PUT /api/v1/factors`.
-pub(super) async fn put(
+pub(super) async fn put_factors(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
-    let mut written: Value = body.secret_json()?;
-    let entered = service_secrets::take_entered(&mut written).map_err(ApiError::invalid_config)?;
+    let mut json: Value = body.secret_json()?;
+    let secrets = service_secrets::take_secret_edits(&mut json).map_err(ApiError::invalid_config)?;
     let mut factors: Box<FactorSettings> =
-        serde_json::from_value(written).map_err(|error| unreadable(&error))?;
+        serde_json::from_value(json).map_err(|error| redact_parse_error(&error))?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let present = &state.config().ok_or_else(no_realm)?.general;
-    let problems = service_secrets::fill(&ports, &mut factors, &present.factors, &entered)?;
+    let current = &state.config().ok_or_else(no_realm)?.general;
+    let problems = service_secrets::fill_secrets(&ports, &mut factors, &current.factors, &secrets)?;
     if !problems.is_empty() {
         return Err(ApiError::invalid_config(problems));
     }
-    let change = ConfigChange::SetGeneral(GeneralSettings { factors, ..present.clone() });
-    change_config(
+    let change = ConfigChange::SetGeneral(GeneralSettings { factors, ..current.clone() });
+    commit_edit(
         &ports,
         caller.actor,
         ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())),
@@ -56,14 +56,14 @@ pub(super) async fn put(
 }
 
 /// Says what was expected. It leaves out what serde quotes of the body, which may be a secret in the wrong place.
-fn unreadable(error: &serde_json::Error) -> ApiError {
-    let said = error.to_string();
-    let message = match said.rsplit_once(", expected ") {
-        Some((_, expected)) if said.starts_with("unknown field") => {
+fn redact_parse_error(error: &serde_json::Error) -> ApiError {
+    let text = error.to_string();
+    let message = match text.rsplit_once(", expected ") {
+        Some((_, expected)) if text.starts_with("unknown field") => {
             format!("a field is unknown, expected {expected}")
         }
         Some((_, expected)) => format!("a value is wrong, expected {expected}"),
-        None => said,
+        None => text,
     };
     ApiError::bad_input("body", message)
 }

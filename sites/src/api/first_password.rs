@@ -25,7 +25,7 @@ struct LinkRequest {
     language: Option<Language>,
 }
 
-pub(super) async fn send(
+pub(super) async fn send_link(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,
     headers: HeaderMap,
@@ -34,15 +34,16 @@ pub(super) async fn send(
     let LinkRequest { name, to, valid_from, language } = body.json()?;
     let name =
         LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))?;
-    let (user, settings) = sending::find(&app.ports, &name).await?;
+    let (user, settings) = sending::find_user(&app.ports, &name).await?;
     let config = app.ports.current_config().await?;
     let mut problems = FieldErrors::default();
-    let Some(order) =
-        LinkOptions::read(&config, &settings, &to, valid_from.as_deref(), language, &mut problems)
+    let Some(options) =
+        LinkOptions::parse(&config, &settings, &to, valid_from.as_deref(), language, &mut problems)
     else {
-        let first = problems.all().first().map(|(field, why)| (field.as_str(), Texts::english().say(why)));
-        let (field, why) = first.unwrap_or_default();
-        return Err(ApiError::bad_input(field, why));
+        let first =
+            problems.all().first().map(|(field, message)| (field.as_str(), Texts::english().format(message)));
+        let (field, message) = first.unwrap_or_default();
+        return Err(ApiError::bad_input(field, message));
     };
     let id = if identity::owns_id(&app.ports, &user)? {
         user.guid.to_string()
@@ -51,5 +52,5 @@ pub(super) async fn send(
     };
     let request = request_id(&app.ports, &caller, "POST", &format!("first password of {id}"), &headers)?;
     let sender = LinkSender { actor: caller.actor, request, note: name.to_string() };
-    Ok(Json(sending::send(&app, sender, &user, order).await?))
+    Ok(Json(sending::send_link(&app, sender, &user, options).await?))
 }

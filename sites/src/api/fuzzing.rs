@@ -1,16 +1,16 @@
 //! The part of the fuzz targets that calls this module's private parsers.
 
-use super::auth::bearer;
-use super::request::{base_revision, if_absent, if_match};
+use super::auth::parse_bearer;
+use super::request::{base_revision, parse_if_match, parse_if_none_match};
 use http::header::{AUTHORIZATION, IF_MATCH, IF_NONE_MATCH};
 use http::{HeaderMap, HeaderName};
 
 /// Parses each header that `with` creates.
-pub(crate) fn headers(with: &dyn Fn(HeaderName) -> HeaderMap) {
-    let conditions = with(IF_MATCH);
-    drop(if_match(&conditions));
+pub(crate) fn headers(make_headers: &dyn Fn(HeaderName) -> HeaderMap) {
+    let conditions = make_headers(IF_MATCH);
+    drop(parse_if_match(&conditions));
     drop(base_revision(&conditions));
-    drop(if_absent(&with(IF_NONE_MATCH)));
-    let authorization = with(AUTHORIZATION);
-    authorization.get(AUTHORIZATION).and_then(|value| value.to_str().ok()).and_then(bearer);
+    drop(parse_if_none_match(&make_headers(IF_NONE_MATCH)));
+    let authorization = make_headers(AUTHORIZATION);
+    authorization.get(AUTHORIZATION).and_then(|value| value.to_str().ok()).and_then(parse_bearer);
 }

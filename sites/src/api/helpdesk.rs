@@ -3,7 +3,7 @@
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::request_id;
-use super::runs::visitor_and_body;
+use super::runs::extract_visitor_and_body;
 use axum::extract::Request;
 use axum::{Extension, Json};
 use http::HeaderMap;
@@ -19,26 +19,26 @@ pub(super) async fn sign_in(
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<Json<SessionResponse>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     Ok(Json(api::sign_in(&app, &visitor, body.secret_json()?).await?))
 }
 
-pub(super) async fn pass_factor(
+pub(super) async fn submit_factor(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<Json<SignInResponse>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::pass_factor(&app, &visitor, body.secret_json()?).await?))
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
+    Ok(Json(api::submit_factor(&app, &visitor, body.secret_json()?).await?))
 }
 
-pub(super) async fn find(
+pub(super) async fn find_user(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<Json<PersonJson>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::find(&app, &visitor, body.secret_json()?).await?))
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
+    Ok(Json(api::find_user(&app, &visitor, body.secret_json()?).await?))
 }
 
 pub(super) async fn show_answers(
@@ -46,7 +46,7 @@ pub(super) async fn show_answers(
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     Ok(Json(api::show_answers(&app, &visitor, body.secret_json()?).await?))
 }
 
@@ -55,46 +55,51 @@ pub(super) async fn withdraw_passcode(
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     Ok(Json(api::withdraw_passcode(&app, &visitor, body.secret_json()?).await?))
 }
 
-pub(super) async fn verify(
+pub(super) async fn verify_caller(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::verify(&app, &visitor, body.secret_json()?).await?))
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
+    Ok(Json(api::verify_caller(&app, &visitor, body.secret_json()?).await?))
 }
 
-pub(super) async fn act(
+pub(super) async fn run_task(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,
     headers: HeaderMap,
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     let task: TaskRequest = body.secret_json()?;
-    let once = once(&app, &caller, &format!("helpdesk {:?}", task.task), &headers)?;
-    Ok(Json(api::act(&app, &visitor, task, once).await?))
+    let key = idempotency_key(&app, &caller, &format!("helpdesk {:?}", task.task), &headers)?;
+    Ok(Json(api::run_task(&app, &visitor, task, key).await?))
 }
 
-pub(super) async fn run(
+pub(super) async fn run_workflow(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,
     headers: HeaderMap,
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     let workflow: WorkflowRequest = body.secret_json()?;
-    let once = once(&app, &caller, &format!("helpdesk {}", workflow.workflow), &headers)?;
-    Ok(Json(api::run(&app, &visitor, workflow, once).await?))
+    let key = idempotency_key(&app, &caller, &format!("helpdesk {}", workflow.workflow), &headers)?;
+    Ok(Json(api::run_workflow(&app, &visitor, workflow, key).await?))
 }
 
 /// The id of a request, which prevents repetitions. It derives from the `Idempotency-Key`, or is random without one.
-fn once(app: &App, caller: &ApiCaller, what: &str, headers: &HeaderMap) -> Result<String, ApiError> {
+fn idempotency_key(
+    app: &App,
+    caller: &ApiCaller,
+    target: &str,
+    headers: &HeaderMap,
+) -> Result<String, ApiError> {
     let (RequestId::Client(id) | RequestId::Internal(id)) =
-        request_id(&app.ports, caller, "POST", what, headers)?;
+        request_id(&app.ports, caller, "POST", target, headers)?;
     Ok(id.to_string())
 }

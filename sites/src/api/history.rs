@@ -3,7 +3,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
-use super::config::{ChangeComment, change_saying, no_realm, shown_to, tagged};
+use super::config::{ChangeComment, commit_edit_with_note, no_realm, redact_for, with_etag};
 use super::problem::ApiError;
 use super::request::{AbandonProfilesHeader, PathParam, RawBody};
 use axum::extract::rejection::QueryRejection;
@@ -33,20 +33,20 @@ pub(super) struct RevisionsResponse {
 }
 
 /// `GET /api/v1/config/revisions?after=N`: the latest first.
-pub(super) async fn list(
+pub(super) async fn list_revisions(
     State(ports): State<ApiState>,
-    window: Result<Query<RevisionListQuery>, QueryRejection>,
+    query: Result<Query<RevisionListQuery>, QueryRejection>,
 ) -> Result<Json<RevisionsResponse>, ApiError> {
     let Query(RevisionListQuery { after }) =
-        window.map_err(|_| ApiError::bad_input("query", "use after=REVISION or nothing"))?;
+        query.map_err(|_| ApiError::bad_input("query", "use after=REVISION or nothing"))?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let current = state.config().ok_or_else(no_realm)?.revision;
-    let revisions = history::entries(&ports, &state, after, MAX_REVISIONS);
+    let revisions = history::list_revisions(&ports, &state, after, MAX_REVISIONS);
     Ok(Json(RevisionsResponse { revisions, current }))
 }
 
 /// `GET /api/v1/config/revisions/{id}`: the configuration at that revision.
-pub(super) async fn show(
+pub(super) async fn get_revision(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(revision): PathParam<u64>,
@@ -55,9 +55,9 @@ pub(super) async fn show(
     let revision = Revision(revision);
     let config = match state.config() {
         Some(config) if config.revision == revision => config,
-        _ => &history::kept(&state, revision)?.config,
+        _ => &history::find_revision(&state, revision)?.config,
     };
-    Ok(tagged(revision, Json(shown_to(&caller, &state, config))))
+    Ok(with_etag(revision, Json(redact_for(&caller, &state, config))))
 }
 
 #[derive(Deserialize)]
@@ -73,21 +73,21 @@ struct RollbackRequest {
 pub(super) async fn roll_back(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
-    AbandonProfilesHeader(abandon): AbandonProfilesHeader,
+    AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let RollbackRequest { base, revision, comment } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let change = history::way_back(&ports, &state, revision)?;
+    let change = history::change_to_restore(&ports, &state, revision)?;
     let edit = ConfigEdit {
-        abandon,
+        abandon_profiles,
         source: EditSource::Revision,
         ..ConfigEdit::new(base, change, PasswordOrigin::SealedHere)
     };
     let comment = ChangeComment::text(&comment);
     let separator = if comment.is_empty() { "" } else { "; " };
     let note = format!("{comment}{separator}rolled back to revision {revision}");
-    change_saying(&ports, caller.actor, edit, &note).await
+    commit_edit_with_note(&ports, caller.actor, edit, &note).await
 }
 
 impl From<RestoreRevisionError> for ApiError {

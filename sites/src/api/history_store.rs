@@ -18,7 +18,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, PasswordOrigin, ValidatedEdit};
-use passquorum_sites_engine::configuration::service_secrets::pending;
+use passquorum_sites_engine::configuration::service_secrets::placeholder;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::users;
@@ -65,31 +65,36 @@ struct NewDatabase {
 }
 
 impl NewDatabase {
-    fn sealed(self, ports: &Ports) -> Result<HistoryDatabase, VaultError> {
-        let Self { address, name, user, password: ClearPassword(clear), authorities, clear_text } = self;
+    fn seal(self, ports: &Ports) -> Result<HistoryDatabase, VaultError> {
+        let Self { address, name, user, password: ClearPassword(plaintext), authorities, clear_text } = self;
         let mut database =
-            HistoryDatabase { address, name, user, password: pending(), authorities, clear_text };
-        database.password =
-            ports.vault.seal(KeyPurpose::ServiceSecret, &database.context(), clear.expose().as_bytes())?;
+            HistoryDatabase { address, name, user, password: placeholder(), authorities, clear_text };
+        database.password = ports.vault.seal(
+            KeyPurpose::ServiceSecret,
+            &database.context(),
+            plaintext.expose().as_bytes(),
+        )?;
         Ok(database)
     }
 }
 
-pub(super) async fn status(State(ports): State<ApiState>) -> Result<Json<HistoryStatus>, ApiError> {
+pub(super) async fn get_status(State(ports): State<ApiState>) -> Result<Json<HistoryStatus>, ApiError> {
     Ok(Json(ports.history_admin.status().await.map_err(AppError::from)?))
 }
 
-pub(super) async fn verify(State(ports): State<ApiState>) -> Result<Json<VerifyHistoryResponse>, ApiError> {
+pub(super) async fn verify_stores(
+    State(ports): State<ApiState>,
+) -> Result<Json<VerifyHistoryResponse>, ApiError> {
     Ok(Json(VerifyHistoryResponse { stores: ports.history_admin.verify().await.map_err(AppError::from)? }))
 }
 
-pub(super) async fn erase(
+pub(super) async fn erase_user(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Json<EraseHistoryResponse>, ApiError> {
     let EraseHistoryRequest { name } = body.json()?;
-    let subject = subject_of(&ports, name.trim()).await?;
+    let subject = resolve_subject(&ports, name.trim()).await?;
     // The record has no note: it would keep the name.
     ports
         .commit(caller.actor, Action::Record { event: AuditEvent::PersonErased, subject: Some(subject) })
@@ -98,58 +103,61 @@ pub(super) async fn erase(
 }
 
 /// The user with this name in the directory, or else in a census. 64 hexadecimal digits are the subject itself.
-async fn subject_of(ports: &Ports, name: &str) -> Result<KeyedHash, ApiError> {
+async fn resolve_subject(ports: &Ports, name: &str) -> Result<KeyedHash, ApiError> {
     if let Some(subject) = KeyedHash::from_hex(name) {
         return Ok(subject);
     }
     let login = LoginName::parse(name).map_err(|error| ApiError::bad_input("name", error.to_string()))?;
-    let missing = |why: &str| Err(ApiError::new(ErrorCode::NotFound, why));
-    let several = "Several users have this name. Use DOMAIN\\name, or the user's subject.";
+    let not_found = |message: &str| Err(ApiError::new(ErrorCode::NotFound, message));
+    let ambiguous_message = "Several users have this name. Use DOMAIN\\name, or the user's subject.";
     let config = ports.current_config().await?;
     match users::find(ports, &config, &login).await? {
         UserMatch::One(matches) => Ok(users::subject(ports, matches.user())?),
-        UserMatch::Ambiguous => missing(several),
+        UserMatch::Ambiguous => not_found(ambiguous_message),
         UserMatch::NotFound => {
-            match ports.history_admin.subjects_named(name).await.map_err(AppError::from)?[..] {
+            match ports.history_admin.find_subjects(name).await.map_err(AppError::from)?[..] {
                 [subject] => Ok(subject),
-                [] => missing("Neither the directory nor this node's history has a user with this name."),
-                _ => missing(several),
+                [] => not_found("Neither the directory nor this node's history has a user with this name."),
+                _ => not_found(ambiguous_message),
             }
         }
     }
 }
 
 /// One step of a move. The last step changes the configuration.
-pub(super) async fn move_to(
+pub(super) async fn move_history(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Json<MoveStep>, ApiError> {
     let MoveHistoryRequest { database, abandon } = body.secret_json()?;
-    let database = database.map(|entered| entered.sealed(&ports)).transpose()?;
-    let judged = with_database(&ports, database).await?;
-    let database = judged.next.general.history.database;
-    if database.is_none() && judged.present.general.history.database.is_none() {
+    let database = database.map(|database| database.seal(&ports)).transpose()?;
+    let validated = prepare_database_edit(&ports, database).await?;
+    let database = validated.next.general.history.database;
+    if database.is_none() && validated.current.general.history.database.is_none() {
         return Ok(Json(MoveStep { copied: 0, done: true }));
     }
     let target = database.as_ref().map_or_else(|| "the embedded stores".to_owned(), HistoryDatabase::label);
     // The record comes first, since entries leave the realm even if the move is never finished.
-    ports.record(caller.actor.clone(), AuditEvent::HistoryMoved, None, &target).await?;
-    let present = if abandon { CurrentDatabase::Abandoned } else { CurrentDatabase::Needed };
-    let step = ports.history_admin.copy_to(database.as_ref(), present).await.map_err(AppError::from)?;
+    ports.record_audit(caller.actor.clone(), AuditEvent::HistoryMoved, None, &target).await?;
+    let current = if abandon { CurrentDatabase::Abandoned } else { CurrentDatabase::Needed };
+    let step = ports.history_admin.copy_to(database.as_ref(), current).await.map_err(AppError::from)?;
     if step.done {
         let note = format!("history moved to {target}");
-        with_database(&ports, database).await?.commit(&ports, caller.actor, &note).await?;
+        prepare_database_edit(&ports, database).await?.commit(&ports, caller.actor, &note).await?;
     }
     Ok(Json(step))
 }
 
 /// The present configuration with this database.
-async fn with_database(ports: &Ports, database: Option<HistoryDatabase>) -> Result<ValidatedEdit, ApiError> {
-    let present = ports.current_config().await?;
-    let mut general = present.general.clone();
+async fn prepare_database_edit(
+    ports: &Ports,
+    database: Option<HistoryDatabase>,
+) -> Result<ValidatedEdit, ApiError> {
+    let current = ports.current_config().await?;
+    let mut general = current.general.clone();
     general.history.database = database;
     let edit =
-        ConfigEdit::new(present.revision, ConfigChange::SetGeneral(general), PasswordOrigin::SealedHere);
-    Ok(DraftEdit::of(ports, edit).await?.judge(ports).await?)
+        ConfigEdit::new(current.revision, ConfigChange::SetGeneral(general), PasswordOrigin::SealedHere);
+    Ok(DraftEdit::prepare(ports, edit).await?.validate(ports).await?)
 }

@@ -11,23 +11,23 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::storage_engine::StorageEngine;
 
 /// `POST /api/v1/join`.
-pub(super) async fn join(
+pub(super) async fn admit_node(
     State(ports): State<ApiState>,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Json<JoinGrant>, ApiError> {
     let request: JoinRequest = body.secret_json()?;
     if let Some(name) = headers.get(STORAGE_ENGINE_HEADER) {
-        let refused = |why: String| ApiError::bad_input(STORAGE_ENGINE_HEADER, why);
+        let bad_header = |message: String| ApiError::bad_input(STORAGE_ENGINE_HEADER, message);
         let engine = name.to_str().unwrap_or_default().parse::<StorageEngine>();
-        let engine = engine.map_err(|error| refused(error.to_string()))?;
-        engine.check(ports.consensus.status().level).map_err(|error| refused(error.to_string()))?;
+        let engine = engine.map_err(|error| bad_header(error.to_string()))?;
+        engine.check(ports.consensus.status().level).map_err(|error| bad_header(error.to_string()))?;
     }
-    Ok(Json(ports.admission.admit(request, supported(&headers)?).await?))
+    Ok(Json(ports.admission.admit(request, supported_level(&headers)?).await?))
 }
 
 /// The highest feature level that the new node supports. A node without this header is too old for any realm.
-fn supported(headers: &HeaderMap) -> Result<FeatureLevel, ApiError> {
+fn supported_level(headers: &HeaderMap) -> Result<FeatureLevel, ApiError> {
     let Some(value) = headers.get(SUPPORTED_LEVEL_HEADER) else { return Ok(FeatureLevel::START) };
     let level = value.to_str().ok().and_then(|text| text.parse().ok());
     level.ok_or_else(|| ApiError::bad_input(SUPPORTED_LEVEL_HEADER, "use one number"))

@@ -22,13 +22,13 @@ pub(super) struct KeysResponse {
 }
 
 /// `GET /api/v1/keys`.
-pub(super) async fn show(
+pub(super) async fn list_keys(
     State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Json<KeysResponse>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let keys = state.keys().cloned().ok_or(Rejection::NoRealm)?;
-    Ok(Json(KeysResponse { keys, uses: state.uses_of_keys() }))
+    Ok(Json(KeysResponse { keys, uses: state.key_use_counts() }))
 }
 
 #[derive(Serialize)]
@@ -37,7 +37,7 @@ pub(super) struct RotateKeyResponse {
 }
 
 /// `POST /api/v1/keys/rotate`.
-pub(super) async fn rotate(
+pub(super) async fn rotate_key(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
 ) -> Result<(StatusCode, Json<RotateKeyResponse>), ApiError> {
@@ -47,7 +47,7 @@ pub(super) async fn rotate(
 }
 
 /// `DELETE /api/v1/keys/{generation}`.
-pub(super) async fn retire(
+pub(super) async fn retire_key(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(generation): PathParam<u32>,

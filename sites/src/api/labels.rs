@@ -5,7 +5,8 @@ use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{
-    PathParam, RawBody, ReadConsistency, commit_as, if_absent, if_match, request_id, unexpected,
+    PathParam, RawBody, ReadConsistency, commit_with_id, parse_if_match, parse_if_none_match, request_id,
+    unexpected_effect,
 };
 use axum::Extension;
 use axum::extract::State;
@@ -20,7 +21,7 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::error_code::ErrorCode;
 
 /// `GET`: returns the value unchanged.
-pub(super) async fn get(
+pub(super) async fn get_label(
     State(ports): State<ApiState>,
     PathParam(key): PathParam<LabelKey>,
     ReadConsistency(consistency): ReadConsistency,
@@ -30,19 +31,19 @@ pub(super) async fn get(
         .label(&key)
         .ok_or_else(|| ApiError::new(ErrorCode::NotFound, "there is no label with this key"))?;
     let mut response = Bytes::copy_from_slice(label.value.as_bytes()).into_response();
-    describe(response.headers_mut(), label.revision, "application/octet-stream");
+    set_headers(response.headers_mut(), label.revision, "application/octet-stream");
     Ok(response)
 }
 
 /// `PUT`: writes the value if the condition holds.
-pub(super) async fn put(
+pub(super) async fn put_label(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(key): PathParam<LabelKey>,
     headers: HeaderMap,
     RawBody(value): RawBody,
 ) -> Result<Response, ApiError> {
-    let condition = match (if_match(&headers)?, if_absent(&headers)?) {
+    let condition = match (parse_if_match(&headers)?, parse_if_none_match(&headers)?) {
         (None, false) => LabelCondition::Always,
         (Some(revision), false) => LabelCondition::Revision(revision),
         (None, true) => LabelCondition::Absent,
@@ -52,32 +53,34 @@ pub(super) async fn put(
     };
     let request = request_id(&ports, &caller, "PUT", key.as_str(), &headers)?;
     let action = Action::PutLabel { key, value: Blob::from(value.as_ref()), condition };
-    written(commit_as(&ports, request, caller.actor, action).await?)
+    revision_response(commit_with_id(&ports, request, caller.actor, action).await?)
 }
 
 /// `DELETE`: removes the label if the condition holds.
-pub(super) async fn remove(
+pub(super) async fn delete_label(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(key): PathParam<LabelKey>,
     headers: HeaderMap,
 ) -> Result<Response, ApiError> {
-    if if_absent(&headers)? {
+    if parse_if_none_match(&headers)? {
         return Err(ApiError::bad_input("If-None-Match", "an absent label cannot be removed"));
     }
-    let condition = if_match(&headers)?.map_or(LabelCondition::Always, LabelCondition::Revision);
+    let condition = parse_if_match(&headers)?.map_or(LabelCondition::Always, LabelCondition::Revision);
     let request = request_id(&ports, &caller, "DELETE", key.as_str(), &headers)?;
-    written(commit_as(&ports, request, caller.actor, Action::RemoveLabel { key, condition }).await?)
+    revision_response(
+        commit_with_id(&ports, request, caller.actor, Action::RemoveLabel { key, condition }).await?,
+    )
 }
 
-fn written(effect: CommandEffect) -> Result<Response, ApiError> {
-    let CommandEffect::Label(revision) = effect else { return Err(unexpected(&effect)) };
+fn revision_response(effect: CommandEffect) -> Result<Response, ApiError> {
+    let CommandEffect::Label(revision) = effect else { return Err(unexpected_effect(&effect)) };
     let mut response = format!("{{\"revision\":{revision}}}").into_response();
-    describe(response.headers_mut(), revision, "application/json");
+    set_headers(response.headers_mut(), revision, "application/json");
     Ok(response)
 }
 
-fn describe(headers: &mut HeaderMap, revision: u64, content_type: &'static str) {
+fn set_headers(headers: &mut HeaderMap, revision: u64, content_type: &'static str) {
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(content_type));
     headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
     headers.insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));

@@ -17,17 +17,17 @@ pub(super) struct StateLease(Arc<OnceLock<watch::Receiver<Instant>>>);
 
 impl StateLease {
     /// The first call starts the renewals, so they cost nothing at a node that gets no tokens.
-    pub(super) fn holds(&self, consensus: &Arc<dyn Consensus>) -> bool {
+    pub(super) fn is_valid(&self, consensus: &Arc<dyn Consensus>) -> bool {
         let expiry = self.0.get_or_init(|| {
             let (sender, receiver) = watch::channel(Instant::now());
-            tokio::spawn(renew(Arc::downgrade(consensus), sender));
+            tokio::spawn(run_renewals(Arc::downgrade(consensus), sender));
             receiver
         });
         Instant::now() < *expiry.borrow()
     }
 }
 
-async fn renew(consensus: Weak<dyn Consensus>, expiry: watch::Sender<Instant>) {
+async fn run_renewals(consensus: Weak<dyn Consensus>, expiry: watch::Sender<Instant>) {
     while !expiry.is_closed() {
         let Some(cluster) = consensus.upgrade() else { return };
         let start = Instant::now();

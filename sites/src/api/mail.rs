@@ -4,7 +4,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
-use super::config::{change_config, no_realm};
+use super::config::{commit_edit, no_realm};
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency, base_revision, commit};
 use axum::extract::State;
@@ -45,7 +45,7 @@ struct NewEmailSettings {
 #[serde(deny_unknown_fields)]
 struct NewEmailServer {
     host: String,
-    #[serde(default = "SmtpServer::usual_port")]
+    #[serde(default = "SmtpServer::default_port")]
     port: u16,
     #[serde(default)]
     security: SmtpSecurity,
@@ -67,49 +67,49 @@ struct NewEmailLogin {
 }
 
 /// `PUT /api/v1/mail`.
-pub(super) async fn put(
+pub(super) async fn put_settings(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
-    let new: NewEmailSettings = body.secret_json()?;
+    let request: NewEmailSettings = body.secret_json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let present = state.config().ok_or_else(no_realm)?;
-    let kept = present.general.mail.as_ref();
-    let mut servers = Vec::with_capacity(new.servers.len());
-    for (index, server) in new.servers.into_iter().enumerate() {
+    let current = state.config().ok_or_else(no_realm)?;
+    let stored = current.general.email.as_ref();
+    let mut servers = Vec::with_capacity(request.servers.len());
+    for (index, server) in request.servers.into_iter().enumerate() {
         let login = match server.login {
             None => None,
             Some(NewEmailLogin { user, password: Some(ClearPassword(password)), oauth }) => {
                 let context = SmtpServer::context(&server.host, &user, oauth.as_ref());
-                let clear = password.expose().as_bytes();
-                let password = ports.vault.seal(KeyPurpose::MailAccount, &context, clear)?;
+                let plaintext = password.expose().as_bytes();
+                let password = ports.vault.seal(KeyPurpose::MailAccount, &context, plaintext)?;
                 Some(SmtpLogin { user, password, oauth })
             }
             Some(NewEmailLogin { user, password: None, oauth }) => {
-                let kept = kept.and_then(|kept| {
-                    SmtpServer::kept_password(&kept.servers, &server.host, &user, oauth.as_ref())
+                let stored = stored.and_then(|stored| {
+                    SmtpServer::stored_password(&stored.servers, &server.host, &user, oauth.as_ref())
                 });
-                let password = kept.cloned().ok_or_else(|| no_password(index))?;
+                let password = stored.cloned().ok_or_else(|| missing_password_error(index))?;
                 Some(SmtpLogin { user, password, oauth })
             }
         };
         let NewEmailServer { host, port, security, authorities, .. } = server;
         servers.push(SmtpServer { host, port, security, authorities, login });
     }
-    let mail = EmailSettings {
+    let email = EmailSettings {
         servers,
-        sender: new.sender,
-        sender_name: new.sender_name,
-        administrators: new.administrators,
-        language: new.language,
-        texts: kept.map(|kept| kept.texts.clone()).unwrap_or_default(),
+        sender: request.sender,
+        sender_name: request.sender_name,
+        administrators: request.administrators,
+        language: request.language,
+        texts: stored.map(|stored| stored.texts.clone()).unwrap_or_default(),
     };
     let change =
-        ConfigChange::SetGeneral(GeneralSettings { mail: Some(Box::new(mail)), ..present.general.clone() });
-    change_config(
+        ConfigChange::SetGeneral(GeneralSettings { email: Some(Box::new(email)), ..current.general.clone() });
+    commit_edit(
         &ports,
         caller.actor,
         ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())),
@@ -117,7 +117,7 @@ pub(super) async fn put(
     .await
 }
 
-fn no_password(index: usize) -> ApiError {
+fn missing_password_error(index: usize) -> ApiError {
     ApiError::invalid_config(vec![ConfigProblem {
         field: format!("servers[{index}].login.password"),
         message: "no password is stored for this account at this host yet; send it unencrypted".to_owned(),
@@ -136,7 +136,7 @@ pub(super) struct EmailQueuedResponse {
 }
 
 /// `POST /api/v1/mail/test`: queues a test mail. The queue shows whether it was sent.
-pub(super) async fn test(
+pub(super) async fn send_test(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
@@ -144,11 +144,11 @@ pub(super) async fn test(
     let TestEmailRequest { to } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let config = state.config().ok_or_else(no_realm)?;
-    let absent = || ApiError::new(ErrorCode::NotFound, "no mail server is configured; set one first");
-    let settings = config.general.mail.as_ref().ok_or_else(absent)?;
-    let (mail, action) = notify::test(&ports, settings, to)?;
+    let not_found = || ApiError::new(ErrorCode::NotFound, "no mail server is configured; set one first");
+    let settings = config.general.email.as_ref().ok_or_else(not_found)?;
+    let (email, action) = notify::compose_test_email(&ports, settings, to)?;
     commit(&ports, caller.actor, action).await?;
-    Ok((StatusCode::ACCEPTED, Json(EmailQueuedResponse { mail })))
+    Ok((StatusCode::ACCEPTED, Json(EmailQueuedResponse { mail: email })))
 }
 
 #[derive(Serialize)]
@@ -174,9 +174,11 @@ enum EmailStatusView {
     Waiting {
         next_attempt: Option<Timestamp>,
         /// Why the last attempt failed.
-        trouble: Option<EmailDeliveryError>,
+        #[serde(rename = "trouble")]
+        last_error: Option<EmailDeliveryError>,
         /// Whether the mail waits for an administrator to release it.
-        set_aside: bool,
+        #[serde(rename = "set_aside")]
+        is_quarantined: bool,
     },
     Closed {
         result: EmailResult,
@@ -185,45 +187,49 @@ enum EmailStatusView {
 }
 
 /// `GET /api/v1/mail/queue`: oldest first.
-pub(super) async fn queue(
+pub(super) async fn list_queue(
     State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Json<OutboxResponse>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let now = ports.now();
-    let mut mails: Vec<OutboxEntryView> = state
+    let mut emails: Vec<OutboxEntryView> = state
         .outbox()
-        .map(|mail| OutboxEntryView {
-            id: mail.id,
-            queued_at: mail.queued_at,
-            not_after: mail.not_after,
-            attempts: mail.attempts,
-            status: match &mail.state {
+        .map(|email| OutboxEntryView {
+            id: email.id,
+            queued_at: email.queued_at,
+            not_after: email.not_after,
+            attempts: email.attempts,
+            status: match &email.state {
                 EmailState::Waiting { claim, .. } => {
-                    let set_aside = mail.is_set_aside(now);
-                    let next_attempt = claim.map(|claim| claim.until).filter(|_| !set_aside);
-                    EmailStatusView::Waiting { next_attempt, trouble: mail.tries.trouble, set_aside }
+                    let is_quarantined = email.is_quarantined(now);
+                    let next_attempt = claim.map(|claim| claim.until).filter(|_| !is_quarantined);
+                    EmailStatusView::Waiting {
+                        next_attempt,
+                        last_error: email.tries.last_error,
+                        is_quarantined,
+                    }
                 }
                 EmailState::Closed { result, at } => EmailStatusView::Closed { result: *result, at: *at },
             },
         })
         .collect();
-    mails.sort_by_key(|mail| (mail.queued_at, mail.id));
-    Ok(Json(OutboxResponse { count: state.outbox_count(), mails }))
+    emails.sort_by_key(|email| (email.queued_at, email.id));
+    Ok(Json(OutboxResponse { count: state.outbox_count(), mails: emails }))
 }
 
 /// `POST /api/v1/mail/queue/{id}/retry`: tries a waiting mail at once.
-pub(super) async fn retry(
+pub(super) async fn retry_email(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<EmailId>,
 ) -> Result<StatusCode, ApiError> {
-    let refused = |problem: ApiError| match problem.code {
+    let explain_error = |problem: ApiError| match problem.code {
         ErrorCode::ConditionFailed => {
             ApiError::new(problem.code, "the email is being sent, or is no longer waiting")
         }
         _ => problem,
     };
-    commit(&ports, caller.actor, Action::ReleaseMail(id)).await.map_err(refused)?;
+    commit(&ports, caller.actor, Action::ReleaseMail(id)).await.map_err(explain_error)?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -3,7 +3,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
-use super::ndjson::lines;
+use super::ndjson::stream_ndjson;
 use super::problem::ApiError;
 use super::request::RawBody;
 use axum::extract::State;
@@ -34,26 +34,26 @@ struct RemoveMethodsRequest {
     all: bool,
 }
 
-pub(super) async fn list(
+pub(super) async fn list_methods(
     State(ports): State<ApiState>,
     body: RawBody,
 ) -> Result<Json<UserMethods>, ApiError> {
     let ListMethodsRequest { name } = body.json()?;
-    Ok(Json(user_methods::list(&ports, &login_name(&name)?).await?))
+    Ok(Json(user_methods::list(&ports, &parse_login_name(&name)?).await?))
 }
 
-pub(super) async fn remove(
+pub(super) async fn remove_methods(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Json<UserMethods>, ApiError> {
     let RemoveMethodsRequest { name, id, all } = body.json()?;
-    let which = match (id, all) {
+    let selection = match (id, all) {
         (Some(id), false) => CredentialSelection::One(id),
         (None, true) => CredentialSelection::All,
         _ => return Err(ApiError::bad_input("id", "give either the id of a method or \"all\": true")),
     };
-    Ok(Json(user_methods::remove(&ports, &caller.actor, &login_name(&name)?, which).await?))
+    Ok(Json(user_methods::remove(&ports, &caller.actor, &parse_login_name(&name)?, selection).await?))
 }
 
 #[derive(Deserialize)]
@@ -64,17 +64,17 @@ struct PasscodeRequest {
     hours: Option<u64>,
 }
 
-pub(super) async fn passcode(
+pub(super) async fn assign_passcode(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Json<UserPasscode>, ApiError> {
     let PasscodeRequest { name, hours } = body.json()?;
-    let life = Span::hours(hours.unwrap_or(1));
-    if !(Span::hours(1)..=Passcode::MAX_LIFETIME).contains(&life) {
+    let ttl = Span::hours(hours.unwrap_or(1));
+    if !(Span::hours(1)..=Passcode::MAX_LIFETIME).contains(&ttl) {
         return Err(ApiError::bad_input("hours", "give 1 to 168 hours"));
     }
-    Ok(Json(user_methods::assign_passcode(&ports, &caller.actor, &login_name(&name)?, life).await?))
+    Ok(Json(user_methods::assign_passcode(&ports, &caller.actor, &parse_login_name(&name)?, ttl).await?))
 }
 
 pub(super) async fn withdraw_passcode(
@@ -83,21 +83,21 @@ pub(super) async fn withdraw_passcode(
     body: RawBody,
 ) -> Result<Json<UserMethods>, ApiError> {
     let ListMethodsRequest { name } = body.json()?;
-    Ok(Json(user_methods::withdraw_passcode(&ports, &caller.actor, &login_name(&name)?).await?))
+    Ok(Json(user_methods::withdraw_passcode(&ports, &caller.actor, &parse_login_name(&name)?).await?))
 }
 
-pub(super) async fn report(
+pub(super) async fn report_questions_only(
     State(ports): State<ApiState>,
     Extension(app): Extension<App>,
 ) -> Result<Response, ApiError> {
     let config = ports.current_config().await?;
-    let place = app.sources.count_users()?;
-    Ok(lines(|line| async move {
-        let _place = place;
-        profile_tasks::questions_only(&ports, &config, &line).await
+    let permit = app.sources.reserve_user_count()?;
+    Ok(stream_ndjson(|sender| async move {
+        let _permit = permit;
+        profile_tasks::report_questions_only(&ports, &config, &sender).await
     }))
 }
 
-fn login_name(name: &str) -> Result<LoginName, ApiError> {
+fn parse_login_name(name: &str) -> Result<LoginName, ApiError> {
     LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))
 }

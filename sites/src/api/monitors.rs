@@ -7,17 +7,17 @@ use passquorum_domain::types::address::HostPort;
 use std::net::IpAddr;
 
 /// Whether a source may read the status and the metrics.
-pub(super) fn may_watch(state: &RealmState, source: IpAddr) -> bool {
+pub(super) fn can_monitor(state: &RealmState, source: IpAddr) -> bool {
     let source = source.to_canonical();
-    let is_node = |instance: &Instance| !instance.is_removed() && address_of(instance) == Some(source);
-    let is_named = || {
+    let is_node = |instance: &Instance| !instance.is_removed() && cluster_ip(instance) == Some(source);
+    let is_configured = || {
         let config = state.config();
         config.is_some_and(|config| config.general.monitors.iter().any(|network| network.contains(source)))
     };
-    source.is_loopback() || state.instances().any(is_node) || is_named()
+    source.is_loopback() || state.instances().any(is_node) || is_configured()
 }
 
-fn address_of(instance: &Instance) -> Option<IpAddr> {
+fn cluster_ip(instance: &Instance) -> Option<IpAddr> {
     let address: HostPort = instance.cluster_address.parse().ok()?;
     address.ip()
 }

@@ -17,28 +17,29 @@ use tokio::sync::{mpsc, oneshot};
 const BUFFERED_LINES: usize = 4;
 
 /// Runs a task and returns its reports as the lines of the answer.
-pub(super) fn lines<T, F, Fut>(task: F) -> Response
+pub(super) fn stream_ndjson<T, F, Fut>(task: F) -> Response
 where
     T: Serialize + Send + 'static,
     F: FnOnce(mpsc::Sender<T>) -> Fut,
     Fut: Future<Output = Result<(), ProfileTaskError>> + Send + 'static,
 {
-    let (line, reports) = mpsc::channel(BUFFERED_LINES);
-    let work = task(line);
-    let (failed, failure) = oneshot::channel();
+    let (sender, reports) = mpsc::channel(BUFFERED_LINES);
+    let work = task(sender);
+    let (error_sender, error_receiver) = oneshot::channel();
     tokio::spawn(async move {
-        if let Err(ProfileTaskError::Failed(why)) = work.await {
+        if let Err(ProfileTaskError::Failed(error)) = work.await {
             // If the receiver is gone, so is the client.
-            let _ = failed.send(ApiError::from(why));
+            let _ = error_sender.send(ApiError::from(error));
         }
     });
-    let body = stream::unfold((reports, Some(failure)), |(mut reports, mut failure)| async move {
-        let line = match reports.recv().await {
-            Some(line) => json!(line),
-            None => problem(&failure.take()?.await.ok()?),
-        };
-        Some((Ok::<_, Infallible>(Bytes::from(format!("{line}\n"))), (reports, failure)))
-    });
+    let body =
+        stream::unfold((reports, Some(error_receiver)), |(mut reports, mut error_receiver)| async move {
+            let line = match reports.recv().await {
+                Some(line) => json!(line),
+                None => problem_json(&error_receiver.take()?.await.ok()?),
+            };
+            Some((Ok::<_, Infallible>(Bytes::from(format!("{line}\n"))), (reports, error_receiver)))
+        });
     let mut response = Response::new(axum::body::Body::from_stream(body));
     let headers = response.headers_mut();
     headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/x-ndjson"));
@@ -46,6 +47,6 @@ where
     response
 }
 
-fn problem(problem: &ApiError) -> Value {
+fn problem_json(problem: &ApiError) -> Value {
     json!({ "problem": { "code": problem.code.as_str(), "detail": problem.detail, "remedy": problem.remedy() } })
 }

@@ -3,7 +3,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit_noted};
+use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit_with_detail};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
@@ -40,7 +40,7 @@ impl From<&Instance> for NodeResponse {
             cluster_address: instance.cluster_address.clone(),
             site_url: instance.site_url.clone(),
             joined_at: instance.joined_at,
-            leaving_since: match instance.standing {
+            leaving_since: match instance.status {
                 InstanceStatus::Leaving(since) => Some(since),
                 InstanceStatus::Active | InstanceStatus::Removed(_) => None,
             },
@@ -50,7 +50,7 @@ impl From<&Instance> for NodeResponse {
 }
 
 /// `GET /api/v1/nodes`: all nodes by id, including removed ones.
-pub(super) async fn list(
+pub(super) async fn list_nodes(
     State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Json<Vec<NodeResponse>>, ApiError> {
@@ -69,7 +69,7 @@ impl FromStr for NodeIdParam {
 }
 
 /// `POST /api/v1/nodes/{id}/promote`.
-pub(super) async fn promote(
+pub(super) async fn promote_node(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
@@ -80,7 +80,7 @@ pub(super) async fn promote(
 }
 
 /// `DELETE /api/v1/nodes/{id}`. With `?force=true` it also removes the last spare voter.
-pub(super) async fn remove(
+pub(super) async fn remove_node(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
@@ -98,7 +98,7 @@ struct NewClusterAddress {
 }
 
 /// `PUT /api/v1/nodes/{id}/address`, with `{"cluster_address": "host:port"}`.
-pub(super) async fn move_to(
+pub(super) async fn set_cluster_address(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
@@ -126,10 +126,16 @@ pub(super) async fn set_site_url(
     let NewSiteUrl { url } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let instance = state.instance(node).filter(|instance| instance.is_active());
-    let none = || ApiError::new(ErrorCode::NotFound, format!("there is no active node {node}"));
-    let seen = instance.ok_or_else(none)?.site_url.clone();
-    let detail = ports.seal_detail(&format!("node {node}: {seen} -> {url}"))?;
-    commit_noted(&ports, caller.actor, Action::SetSiteUrl { node, seen, url }, Some(detail)).await?;
+    let not_found = || ApiError::new(ErrorCode::NotFound, format!("there is no active node {node}"));
+    let current_url = instance.ok_or_else(not_found)?.site_url.clone();
+    let detail = ports.seal_detail(&format!("node {node}: {current_url} -> {url}"))?;
+    commit_with_detail(
+        &ports,
+        caller.actor,
+        Action::SetSiteUrl { node, seen: current_url, url },
+        Some(detail),
+    )
+    .await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

@@ -29,21 +29,21 @@ struct RevokeComputerRequest {
     revoked: bool,
 }
 
-pub(super) async fn show(State(ports): State<ApiState>) -> Result<Json<OfflineStatus>, ApiError> {
-    Ok(Json(management::status(&ports).await?))
+pub(super) async fn get_status(State(ports): State<ApiState>) -> Result<Json<OfflineStatus>, ApiError> {
+    Ok(Json(management::read_status(&ports).await?))
 }
 
-pub(super) async fn rotate(
+pub(super) async fn rotate_key(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
 ) -> Result<(StatusCode, Json<OfflineKeyResponse>), ApiError> {
     Ok((
         StatusCode::CREATED,
-        Json(OfflineKeyResponse { fingerprint: management::rotate(&ports, caller.actor).await? }),
+        Json(OfflineKeyResponse { fingerprint: management::rotate_key(&ports, caller.actor).await? }),
     ))
 }
 
-pub(super) async fn retire(
+pub(super) async fn retire_key(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(fingerprint): PathParam<String>,
@@ -51,12 +51,14 @@ pub(super) async fn retire(
     if fingerprint.len() != 8 || !fingerprint.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         return Err(ApiError::bad_input("id", "a key's fingerprint has eight hexadecimal digits"));
     }
-    management::retire(&ports, caller.actor, &fingerprint).await?;
+    management::retire_key(&ports, caller.actor, &fingerprint).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
-pub(super) async fn computers(State(ports): State<ApiState>) -> Result<Json<ComputersResponse>, ApiError> {
-    Ok(Json(ComputersResponse { computers: management::computers(&ports).await? }))
+pub(super) async fn list_computers(
+    State(ports): State<ApiState>,
+) -> Result<Json<ComputersResponse>, ApiError> {
+    Ok(Json(ComputersResponse { computers: management::list_computers(&ports).await? }))
 }
 
 pub(super) async fn set_revoked(

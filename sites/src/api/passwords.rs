@@ -5,7 +5,7 @@ use super::ApiState;
 use super::config::no_realm;
 use super::problem::ApiError;
 use super::request::{RawBody, ReadConsistency};
-use super::users::name_in;
+use super::users::parse_user_name;
 use axum::extract::State;
 use axum::{Extension, Json};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
@@ -19,11 +19,11 @@ use passquorum_sites_engine::passwords::{explanation, what_if};
 use serde::{Deserialize, Serialize};
 
 /// `POST /api/v1/passwords/explain`.
-pub(super) async fn explain(
+pub(super) async fn explain_rules(
     State(ports): State<ApiState>,
     body: RawBody,
 ) -> Result<Json<RulesExplanation>, ApiError> {
-    Ok(Json(explanation::explain(&ports, &name_in(&body)?).await?))
+    Ok(Json(explanation::explain(&ports, &parse_user_name(&body)?).await?))
 }
 
 #[derive(Deserialize)]
@@ -40,14 +40,14 @@ pub(super) struct WhatIfResponse {
 }
 
 /// `POST /api/v1/passwords/what-if`.
-pub(super) async fn what_if(
+pub(super) async fn preview_change(
     Extension(app): Extension<App>,
     body: RawBody,
 ) -> Result<Json<WhatIfResponse>, ApiError> {
     let WhatIfRequest { group, config } = body.json()?;
-    let present = app.ports.current_config().await?;
-    let next = present.with(ConfigChange::Replace(config)).map_err(ApiError::invalid_config)?;
-    let effects = what_if::what_if(&app, &present, &next, &group).await?;
+    let current = app.ports.current_config().await?;
+    let next = current.with_change(ConfigChange::Replace(config)).map_err(ApiError::invalid_config)?;
+    let effects = what_if::preview_change(&app, &current, &next, &group).await?;
     Ok(Json(WhatIfResponse {
         effects: effects
             .ok_or_else(|| ApiError::bad_input("group", "no domain has this group".to_owned()))?,
@@ -63,7 +63,7 @@ pub(super) struct ControllersResponse {
 }
 
 /// `GET /api/v1/passwords/controllers`.
-pub(super) async fn controllers(
+pub(super) async fn list_controllers(
     State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Json<ControllersResponse>, ApiError> {
@@ -72,6 +72,6 @@ pub(super) async fn controllers(
     Ok(Json(ControllersResponse {
         realm: realm.id,
         authority: realm.authority.clone(),
-        domains: DomainControllers::of(&state),
+        domains: DomainControllers::from_state(&state),
     }))
 }

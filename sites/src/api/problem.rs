@@ -24,7 +24,7 @@ pub struct ApiError {
     /// What was wrong with this request. Never contains a secret, nor text from a field for one.
     pub detail: String,
     /// Why the directory failed, if its remedy is more precise than that of the code.
-    pub directory: Option<DirectoryErrorKind>,
+    pub directory_error: Option<DirectoryErrorKind>,
     /// The errors in single fields.
     pub fields: Vec<FieldProblem>,
     /// The present revision of the object, if a condition failed.
@@ -32,7 +32,7 @@ pub struct ApiError {
     /// The run of a workflow after a failed step.
     pub run: Option<SealedRun>,
     /// The seconds to wait before the next try, if they are known.
-    pub wait: Option<u64>,
+    pub retry_after: Option<u64>,
 }
 
 #[derive(Serialize)]
@@ -54,21 +54,30 @@ struct ProblemBody<'a> {
 impl ApiError {
     /// A refusal with the usual status of its code.
     pub fn new(code: ErrorCode, detail: impl Into<String>) -> Self {
-        let status = status_of(code);
+        let status = default_status(code);
         let detail = detail.into();
         let fields = Vec::new();
-        Self { status, code, detail, directory: None, fields, current: None, run: None, wait: None }
+        Self {
+            status,
+            code,
+            detail,
+            directory_error: None,
+            fields,
+            current: None,
+            run: None,
+            retry_after: None,
+        }
     }
 
     /// A refusal of one invalid part of the request. The detail names the part.
     pub(super) fn bad_input(field: &str, message: impl Into<String>) -> Self {
-        let problem = Self::about(field, message.into());
+        let problem = Self::for_field(field, message.into());
         Self { detail: format!("{field}: {}", problem.detail), ..problem }
     }
 
     /// Like [`Self::bad_input`], but the detail does not name the field. For texts shown to users, who do not know
     /// field names.
-    pub(super) fn about(field: &str, message: String) -> Self {
+    pub(super) fn for_field(field: &str, message: String) -> Self {
         let fields = vec![FieldProblem { field: field.to_owned(), message: message.clone() }];
         Self { fields, ..Self::new(ErrorCode::BadInput, message) }
     }
@@ -80,7 +89,7 @@ impl ApiError {
     }
 
     pub(super) fn remedy(&self) -> &'static str {
-        self.directory.map_or_else(|| self.code.remedy(), DirectoryErrorKind::remedy)
+        self.directory_error.map_or_else(|| self.code.remedy(), DirectoryErrorKind::remedy)
     }
 
     pub(super) fn with_status(self, status: StatusCode) -> Self {
@@ -88,7 +97,7 @@ impl ApiError {
     }
 }
 
-fn status_of(code: ErrorCode) -> StatusCode {
+fn default_status(code: ErrorCode) -> StatusCode {
     match code {
         ErrorCode::BadInput | ErrorCode::WrongCredentials | ErrorCode::NoProfile => StatusCode::BAD_REQUEST,
         ErrorCode::Unauthenticated => StatusCode::UNAUTHORIZED,
@@ -162,9 +171,9 @@ impl IntoResponse for ApiError {
         if self.status == StatusCode::UNAUTHORIZED {
             headers.insert(WWW_AUTHENTICATE, HeaderValue::from_static("Bearer realm=\"passquorum\""));
         }
-        let asks_to_wait =
+        let is_retryable =
             matches!(self.status, StatusCode::SERVICE_UNAVAILABLE | StatusCode::TOO_MANY_REQUESTS);
-        if let Some(seconds) = self.wait.or(asks_to_wait.then_some(1)) {
+        if let Some(seconds) = self.retry_after.or(is_retryable.then_some(1)) {
             headers.insert(RETRY_AFTER, HeaderValue::from(seconds));
         }
         response.extensions_mut().insert(self.code);
@@ -173,16 +182,16 @@ impl IntoResponse for ApiError {
 }
 
 impl From<AppError> for ApiError {
-    fn from(failure: AppError) -> Self {
-        let detail = failure.cause.clone().unwrap_or_else(|| failure.what().to_string());
-        Self::new(failure.code, detail)
+    fn from(error: AppError) -> Self {
+        let detail = error.cause.clone().unwrap_or_else(|| error.user_message().to_string());
+        Self::new(error.code, detail)
     }
 }
 
 impl From<ApiRefusal> for ApiError {
     fn from(refusal: ApiRefusal) -> Self {
-        let ApiRefusal { code, what, fields, wait, run } = refusal;
-        Self { fields, run, wait, ..Self::new(code, what) }
+        let ApiRefusal { code, message, fields, retry_after_secs: retry_after, run } = refusal;
+        Self { fields, run, retry_after, ..Self::new(code, message) }
     }
 }
 
@@ -232,7 +241,7 @@ impl From<AdmissionError> for ApiError {
 impl From<DirectoryError> for ApiError {
     fn from(error: DirectoryError) -> Self {
         let problem = Self::new(error.reason.code(), format!("{error}; nothing was changed"));
-        Self { directory: Some(error.reason), ..problem }
+        Self { directory_error: Some(error.reason), ..problem }
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
-use super::ndjson::lines;
+use super::ndjson::stream_ndjson;
 use super::problem::ApiError;
 use super::request::RawBody;
 use axum::Extension;
@@ -59,7 +59,7 @@ struct ImportProfilesRequest {
     dry_run: bool,
 }
 
-pub(super) async fn migrate(
+pub(super) async fn migrate_profiles(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     Extension(limits): Extension<TaskLimits>,
@@ -67,70 +67,77 @@ pub(super) async fn migrate(
 ) -> Result<Response, ApiError> {
     let MigrateProfilesRequest { domain, accept_rewritten, dry_run } = body.json()?;
     let rewritten = if accept_rewritten { RewriteHandling::Accept } else { RewriteHandling::Skip };
-    let connection = connection(&*config(&ports).await?, &domain)?;
-    let (context, place) = limits.context(ports, caller, dry_run)?;
-    Ok(lines(|line| async move {
-        let _place = place;
-        profile_tasks::migrate(&context, &connection, rewritten, ProgressListener::new(line)).await
+    let connection = find_connection(&*current_config(&ports).await?, &domain)?;
+    let (context, permit) = limits.try_start_task(ports, caller, dry_run)?;
+    Ok(stream_ndjson(|sender| async move {
+        let _permit = permit;
+        profile_tasks::migrate(&context, &connection, rewritten, ProgressListener::new(sender)).await
     }))
 }
 
-pub(super) async fn unregister(
+pub(super) async fn unregister_users(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     Extension(limits): Extension<TaskLimits>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let UnregisterRequest { domain, who, unreadable, dry_run } = body.json()?;
-    let connection = connection(&*config(&ports).await?, &domain)?;
-    let (context, place) = limits.context(ports, caller, dry_run)?;
-    Ok(lines(|line| async move {
-        let _place = place;
-        profile_tasks::unregister(&context, &connection, &who, unreadable, ProgressListener::new(line)).await
+    let UnregisterRequest { domain, who: selection, unreadable, dry_run } = body.json()?;
+    let connection = find_connection(&*current_config(&ports).await?, &domain)?;
+    let (context, permit) = limits.try_start_task(ports, caller, dry_run)?;
+    Ok(stream_ndjson(|sender| async move {
+        let _permit = permit;
+        profile_tasks::unregister(
+            &context,
+            &connection,
+            &selection,
+            unreadable,
+            ProgressListener::new(sender),
+        )
+        .await
     }))
 }
 
-pub(super) async fn import(
+pub(super) async fn import_profiles(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     Extension(limits): Extension<TaskLimits>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let ImportProfilesRequest { people, replace, dry_run } = body.secret_json()?;
-    let config = config(&ports).await?;
-    let (context, place) = limits.context(ports, caller, dry_run)?;
-    Ok(lines(|line| async move {
-        let _place = place;
+    let config = current_config(&ports).await?;
+    let (context, permit) = limits.try_start_task(ports, caller, dry_run)?;
+    Ok(stream_ndjson(|sender| async move {
+        let _permit = permit;
         profile_tasks::import(
             &context,
             &limits.hashing,
             &config,
             people,
             replace,
-            ProgressListener::new(line),
+            ProgressListener::new(sender),
         )
         .await
     }))
 }
 
-async fn config(ports: &ApiState) -> Result<Arc<RealmConfig>, ApiError> {
+async fn current_config(ports: &ApiState) -> Result<Arc<RealmConfig>, ApiError> {
     Ok(ports.current_config().await?)
 }
 
-fn connection(config: &RealmConfig, alias: &str) -> Result<DomainConnection, ApiError> {
-    let missing = || {
+fn find_connection(config: &RealmConfig, alias: &str) -> Result<DomainConnection, ApiError> {
+    let not_found = || {
         ApiError::new(ErrorCode::NotFound, format!("no domain connection with users has the alias {alias}"))
     };
-    passquorum_text::named(config.user_connections(), |connection| &connection.alias, alias)
+    passquorum_text::find_by_name(config.user_connections(), |connection| &connection.alias, alias)
         .cloned()
-        .ok_or_else(missing)
+        .ok_or_else(not_found)
 }
 
 /// The shared limits of these tasks on a node.
 #[derive(Clone)]
 pub(super) struct TaskLimits {
     hashing: AnswerHashing,
-    places: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
     sources: SourceLimits,
 }
 
@@ -142,23 +149,23 @@ impl TaskLimits {
         let settings = sources.settings();
         Self {
             hashing: AnswerHashing { hasher: HashingPool::new(settings.hashing), cost: settings.answer_cost },
-            places: Arc::new(Semaphore::new(Self::MAX_CONCURRENT_TASKS)),
+            permits: Arc::new(Semaphore::new(Self::MAX_CONCURRENT_TASKS)),
             sources: sources.clone(),
         }
     }
 
     /// Reserves a place for a task. Fails if all are taken.
-    fn context(
+    fn try_start_task(
         &self,
         ports: ApiState,
         caller: ApiCaller,
         dry_run: bool,
     ) -> Result<(TaskContext, OwnedSemaphorePermit), ApiError> {
-        let place = Arc::clone(&self.places).try_acquire_owned().map_err(|_| {
+        let permit = Arc::clone(&self.permits).try_acquire_owned().map_err(|_| {
             let detail = format!("{} such tasks run on this node already", Self::MAX_CONCURRENT_TASKS);
             ApiError::new(ErrorCode::Busy, detail)
         })?;
-        Ok((TaskContext { ports, actor: caller.actor, dry_run }, place))
+        Ok((TaskContext { ports, actor: caller.actor, dry_run }, permit))
     }
 }
 
@@ -174,15 +181,16 @@ pub(super) struct UserCountParams {
 pub(super) async fn count_users(
     State(ports): State<ApiState>,
     Extension(limits): Extension<TaskLimits>,
-    asked: Result<Query<UserCountParams>, QueryRejection>,
+    query: Result<Query<UserCountParams>, QueryRejection>,
 ) -> Result<Response, ApiError> {
     let Query(UserCountParams { names }) =
-        asked.map_err(|_| ApiError::bad_input("query", "use names=true or nothing"))?;
-    let config = config(&ports).await?;
-    let place = limits.sources.count_users()?;
-    Ok(lines(|line| async move {
-        let _place = place;
-        let naming = if names { user_count::UserListMode::Pending } else { user_count::UserListMode::None };
-        user_count::count(&ports, &config, None, naming, &line).await
+        query.map_err(|_| ApiError::bad_input("query", "use names=true or nothing"))?;
+    let config = current_config(&ports).await?;
+    let permit = limits.sources.reserve_user_count()?;
+    Ok(stream_ndjson(|sender| async move {
+        let _permit = permit;
+        let list_mode =
+            if names { user_count::UserListMode::Pending } else { user_count::UserListMode::None };
+        user_count::count_users(&ports, &config, None, list_mode, &sender).await
     }))
 }

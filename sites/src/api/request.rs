@@ -8,7 +8,7 @@ use bytes::Bytes;
 use http::header::{IF_MATCH, IF_NONE_MATCH};
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-use passquorum_domain::ports::{Consistency, RemovalMode, fresh_uuid};
+use passquorum_domain::ports::{Consistency, RemovalMode, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::CommandEffect;
@@ -47,13 +47,13 @@ impl RawBody {
 
     /// The same with the type's own parser.
     pub(super) fn parse_with<T>(&self, parse: fn(&[u8]) -> serde_json::Result<T>) -> Result<T, ApiError> {
-        self.is_an_object()?;
+        self.require_object()?;
         parse(&self.0).map_err(|error| ApiError::bad_input("body", error.to_string()))
     }
 
     /// The same for a body with a secret. An error names only its place.
     pub fn secret_json<T: DeserializeOwned>(&self) -> Result<T, ApiError> {
-        self.is_an_object()?;
+        self.require_object()?;
         serde_json::from_slice(&self.0).map_err(|error| {
             let message = format!(
                 "not the expected JSON: a field is missing, unknown or of another type, or the syntax is \
@@ -66,7 +66,7 @@ impl RawBody {
     }
 
     /// Refuses lists. Serde would also read a struct from a list, by the order of its fields, and so misread a list as a request.
-    fn is_an_object(&self) -> Result<(), ApiError> {
+    fn require_object(&self) -> Result<(), ApiError> {
         match self.0.trim_ascii_start() {
             [b'{', ..] => Ok(()),
             _ => Err(ApiError::bad_input("body", "send one JSON object, which starts with {")),
@@ -99,10 +99,10 @@ impl<T: FromStr, S: Send + Sync> FromRequestParts<S> for PathParam<T> {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
-        let refused = || ApiError::bad_input("path", "the path contains an invalid id or number");
+        let bad_path = || ApiError::bad_input("path", "the path contains an invalid id or number");
         let Path(text): Path<String> =
-            Path::from_request_parts(parts, state).await.map_err(|_: PathRejection| refused())?;
-        text.parse().map(Self).map_err(|_| refused())
+            Path::from_request_parts(parts, state).await.map_err(|_: PathRejection| bad_path())?;
+        text.parse().map(Self).map_err(|_| bad_path())
     }
 }
 
@@ -139,7 +139,7 @@ impl<S: Send + Sync> FromRequestParts<S> for ForceParam {
 }
 
 /// The revision in `If-Match: "7"`. None without this header.
-pub fn if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiError> {
+pub fn parse_if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiError> {
     let Some(value) = headers.get(IF_MATCH) else { return Ok(None) };
     let digits = value.to_str().ok().and_then(|text| text.trim().strip_prefix('"')?.strip_suffix('"'));
     match digits.map(str::parse) {
@@ -149,7 +149,7 @@ pub fn if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiError> {
 }
 
 /// Whether the request has `If-None-Match: *`.
-pub fn if_absent(headers: &HeaderMap) -> Result<bool, ApiError> {
+pub fn parse_if_none_match(headers: &HeaderMap) -> Result<bool, ApiError> {
     match headers.get(IF_NONE_MATCH).map(|value| value.as_bytes()) {
         None => Ok(false),
         Some(b"*") => Ok(true),
@@ -159,7 +159,7 @@ pub fn if_absent(headers: &HeaderMap) -> Result<bool, ApiError> {
 
 /// The revision on which an edit is based. Fails if it is missing.
 pub fn base_revision(headers: &HeaderMap) -> Result<Revision, ApiError> {
-    if_match(headers)?.map(Revision).ok_or_else(|| {
+    parse_if_match(headers)?.map(Revision).ok_or_else(|| {
         ApiError::bad_input(
             "If-Match",
             "name the revision that the change is based on, as the ETag returned it",
@@ -176,44 +176,44 @@ pub(super) fn request_id(
     target: &str,
     headers: &HeaderMap,
 ) -> Result<RequestId, ApiError> {
-    let Some(key) = headers.get(IDEMPOTENCY_KEY) else { return Ok(fresh_request(ports)) };
+    let Some(key) = headers.get(IDEMPOTENCY_KEY) else { return Ok(new_request_id(ports)) };
     let key = key.as_bytes();
     if !(1..=200).contains(&key.len()) || !key.iter().all(u8::is_ascii_graphic) {
         return Err(ApiError::bad_input("Idempotency-Key", "use 1 to 200 visible ASCII characters"));
     }
-    let holder = match &caller.actor {
+    let token_id = match &caller.actor {
         Actor::ApiToken(id) => id.0,
         _ => uuid::Uuid::nil(),
     };
     // Method and target contain no NUL, so two different requests never give the same bytes.
-    let named =
-        [holder.as_bytes().as_slice(), method.as_bytes(), b"\0", target.as_bytes(), b"\0", key].concat();
-    let hash = ports.vault.keyed_hash(KeyPurpose::Idempotency, &named)?.0;
+    let hash_input =
+        [token_id.as_bytes().as_slice(), method.as_bytes(), b"\0", target.as_bytes(), b"\0", key].concat();
+    let hash = ports.vault.keyed_hash(KeyPurpose::Idempotency, &hash_input)?.0;
     let mut bytes = [0; 16];
-    bytes.iter_mut().zip(hash).for_each(|(byte, from)| *byte = from);
+    bytes.iter_mut().zip(hash).for_each(|(byte, source)| *byte = source);
     Ok(RequestId::Client(uuid::Builder::from_random_bytes(bytes).into_uuid()))
 }
 
-fn fresh_request(ports: &Ports) -> RequestId {
-    RequestId::internal(ports.now(), fresh_uuid(ports.entropy.as_ref()))
+fn new_request_id(ports: &Ports) -> RequestId {
+    RequestId::internal(ports.now(), random_uuid(ports.entropy.as_ref()))
 }
 
 pub(super) async fn commit(ports: &Ports, actor: Actor, action: Action) -> Result<CommandEffect, ApiError> {
-    commit_as(ports, fresh_request(ports), actor, action).await
+    commit_with_id(ports, new_request_id(ports), actor, action).await
 }
 
 /// Commits an action with a sealed note for the audit.
-pub(super) async fn commit_noted(
+pub(super) async fn commit_with_detail(
     ports: &Ports,
     actor: Actor,
     action: Action,
     detail: Option<Sealed>,
 ) -> Result<CommandEffect, ApiError> {
-    propose(ports, fresh_request(ports), actor, action, detail).await
+    propose(ports, new_request_id(ports), actor, action, detail).await
 }
 
 /// Commits an action under a given request id.
-pub(super) async fn commit_as(
+pub(super) async fn commit_with_id(
     ports: &Ports,
     request: RequestId,
     actor: Actor,
@@ -234,7 +234,7 @@ async fn propose(
 }
 
 /// The cluster returned the result of another kind of command. The cause is a defect or a node of another version.
-pub(super) fn unexpected(effect: &CommandEffect) -> ApiError {
+pub(super) fn unexpected_effect(effect: &CommandEffect) -> ApiError {
     tracing::error!(?effect, "the cluster answered a command with the effect of another kind of command");
     ApiError::new(ErrorCode::Internal, "the cluster gave an answer that does not belong to the request")
 }

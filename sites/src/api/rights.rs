@@ -27,25 +27,25 @@ struct CheckRightsRequest {
 }
 
 /// `POST /api/v1/connections/{id}/rights`.
-pub(super) async fn check(
+pub(super) async fn check_rights(
     State(ports): State<ApiState>,
     PathParam(id): PathParam<ConnectionId>,
     body: RawBody,
 ) -> Result<Json<RightsReport>, ApiError> {
-    let places: CheckRightsRequest = body.json()?;
+    let request: CheckRightsRequest = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let config = state.config().ok_or_else(no_realm)?;
     let realm = state.realm().map(|realm| realm.id);
-    let asked = RightsQuery { realm, ..asked(config, id, places)? };
+    let query = RightsQuery { realm, ..build_query(config, id, request)? };
     let directory = ports.directories.open(id).await?;
-    let mut report = directory.rights(&asked).await?;
+    let mut report = directory.check_rights(&query).await?;
     if let Some((report, connection)) = report.as_mut().zip(config.connection(id)) {
         if !connection.has_users() {
             report.checks.retain(|check| !is_for_profiles(&check.right, connection));
         }
-        report.warnings.extend(directory_names::missing(&ports, config, connection, None).await);
+        report.warnings.extend(directory_names::describe_missing(&ports, config, connection, None).await);
         let groups = unproven_roles::groups_to_check(config, connection);
-        for notice in unproven_roles::notices(&*directory, &groups).await {
+        for notice in unproven_roles::list_notices(&*directory, &groups).await {
             report.warnings.push(format!("{notice} {}", unproven_roles::REMEDY_TEXT));
         }
     }
@@ -61,36 +61,43 @@ fn is_for_profiles(right: &AccessRight, connection: &DomainConnection) -> bool {
     *attribute == connection.profile_attribute
 }
 
-fn asked(
+fn build_query(
     config: &RealmConfig,
     id: ConnectionId,
-    places: CheckRightsRequest,
+    request: CheckRightsRequest,
 ) -> Result<RightsQuery, ApiError> {
-    let absent = || ApiError::new(ErrorCode::NotFound, "there is no such connection");
-    let connection = config.connection(id).ok_or_else(absent)?;
-    let CheckRightsRequest { mut below, users, containers } = places;
+    let not_found = || ApiError::new(ErrorCode::NotFound, "there is no such connection");
+    let connection = config.connection(id).ok_or_else(not_found)?;
+    let CheckRightsRequest { below: mut user_containers, users, containers } = request;
     let users = users.iter().map(|name| LoginName::parse(name)).collect::<Result<Vec<_>, _>>();
     let users = users.map_err(|problem| ApiError::bad_input("users", problem.to_string()))?;
-    if below.is_empty() && users.is_empty() {
-        below = scopes(config, id);
-        if let (true, DirectoryEndpoint::Ldaps(ldaps)) = (below.is_empty(), &connection.endpoint) {
-            below.push(ldaps.base.clone());
+    if user_containers.is_empty() && users.is_empty() {
+        user_containers = served_ous(config, id);
+        if let (true, DirectoryEndpoint::Ldaps(ldaps)) = (user_containers.is_empty(), &connection.endpoint) {
+            user_containers.push(ldaps.base.clone());
         }
     }
     let mirror = config.general.mirror.as_ref().filter(|mirror| mirror.connection == id);
     let mirror = mirror.map(|mirror| mirror.container.clone());
-    Ok(RightsQuery { below, users, containers, mirror, profile_size: config.profile_size(id), realm: None })
+    Ok(RightsQuery {
+        user_containers,
+        users,
+        containers,
+        mirror,
+        profile_size: config.profile_size(id),
+        realm: None,
+    })
 }
 
 /// The OUs that policies serve on this connection, without duplicates.
-fn scopes(config: &RealmConfig, id: ConnectionId) -> Vec<DistinguishedName> {
-    let mut found: Vec<DistinguishedName> = Vec::new();
+fn served_ous(config: &RealmConfig, id: ConnectionId) -> Vec<DistinguishedName> {
+    let mut ous: Vec<DistinguishedName> = Vec::new();
     let scopes =
         config.policies.iter().flat_map(|policy| &policy.scope).filter(|scope| scope.connection == id);
     for ou in scopes.flat_map(|scope| &scope.allowed_ous) {
-        if !found.contains(ou) {
-            found.push(ou.clone());
+        if !ous.contains(ou) {
+            ous.push(ou.clone());
         }
     }
-    found
+    ous
 }

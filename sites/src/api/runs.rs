@@ -3,7 +3,7 @@
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::RawBody;
-use crate::extract::source::source_of;
+use crate::extract::source::client_ip;
 use axum::extract::{FromRequest as _, Request};
 use axum::{Extension, Json};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -12,36 +12,36 @@ use passquorum_sites_engine::self_service::api::{ApiUser, RunPosition, StartRunR
 use passquorum_sites_engine::visitor::Visitor;
 
 /// The visitor who talks to the program, and the body of the request.
-pub(super) async fn visitor_and_body(
+pub(super) async fn extract_visitor_and_body(
     app: &App,
     caller: &ApiCaller,
     request: Request,
 ) -> Result<(Visitor, RawBody), ApiError> {
-    let source = source_of(&request, &app.settings);
-    let visitor = Visitor::of_program(&app.ports, &caller.actor, source)?;
+    let source = client_ip(&request, &app.settings);
+    let visitor = Visitor::for_program(&app.ports, &caller.actor, source)?;
     Ok((visitor, RawBody::from_request(request, &()).await?))
 }
 
-pub(super) async fn begin(
+pub(super) async fn start_run(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<Json<RunPosition>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    let beginning: StartRunRequest = body.json()?;
-    ApiUser::begin(&app, visitor, beginning).await.map(Json).map_err(|refusal| match refusal.code {
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
+    let start_request: StartRunRequest = body.json()?;
+    ApiUser::start_run(&app, visitor, start_request).await.map(Json).map_err(|refusal| match refusal.code {
         // The types of the other fields are checked already, so the error is about the name.
-        ErrorCode::BadInput => ApiError::about("name", refusal.what),
+        ErrorCode::BadInput => ApiError::for_field("name", refusal.message),
         _ => refusal.into(),
     })
 }
 
-pub(super) async fn step(
+pub(super) async fn submit_step(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<Json<RunPosition>, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    let taken = body.secret_json()?;
-    Ok(Json(ApiUser::go_on(&app, visitor, taken).await?))
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
+    let step_request = body.secret_json()?;
+    Ok(Json(ApiUser::continue_run(&app, visitor, step_request).await?))
 }

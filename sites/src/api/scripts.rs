@@ -4,6 +4,6 @@ use axum::{Extension, Json};
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::app::script_runs::ScriptRun;
 
-pub(super) async fn runs(Extension(app): Extension<App>) -> Json<Vec<ScriptRun>> {
+pub(super) async fn list_runs(Extension(app): Extension<App>) -> Json<Vec<ScriptRun>> {
     Json(app.script_runs.latest(|_| true))
 }

@@ -3,7 +3,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::config::no_realm;
-use super::ndjson::lines;
+use super::ndjson::stream_ndjson;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody};
 use async_trait::async_trait;
@@ -38,23 +38,23 @@ struct SelfTestLine {
 }
 
 struct StreamingListener {
-    lines: mpsc::Sender<SelfTestLine>,
+    sender: mpsc::Sender<SelfTestLine>,
     is_ok: bool,
 }
 
 #[async_trait]
 impl SelfTestListener for StreamingListener {
-    async fn take(&mut self, result: SelfTestResult) -> bool {
+    async fn on_result(&mut self, result: SelfTestResult) -> bool {
         let has_failed = result.outcome == SelfTestOutcome::Failed;
         // A client that does not read must not keep the test's users alive.
         let line = SelfTestLine { result: Some(result), done: false };
-        let is_sent = self.lines.send_timeout(line, std::time::Duration::from_mins(1)).await.is_ok();
+        let is_sent = self.sender.send_timeout(line, std::time::Duration::from_mins(1)).await.is_ok();
         self.is_ok &= is_sent && !has_failed;
         is_sent
     }
 }
 
-pub(super) async fn run(
+pub(super) async fn run_self_test(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<ConnectionId>,
@@ -62,7 +62,7 @@ pub(super) async fn run(
 ) -> Result<Response, ApiError> {
     let RunSelfTestRequest { ou, account, password, controllers } = body.secret_json()?;
     let password = password.into();
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let config = state.config().ok_or_else(no_realm)?;
     let connection = config
         .connection(id)
@@ -71,36 +71,38 @@ pub(super) async fn run(
         return Err(ApiError::bad_input("path", "this connection has no domain controllers"));
     };
     if !ou.is_within(&settings.base) {
-        let why =
+        let message =
             format!("the connection finds users below {} only; name an OU there", settings.base.as_str());
-        return Err(ApiError::bad_input("ou", why));
+        return Err(ApiError::bad_input("ou", message));
     }
     let note = format!("{} in {}, as {account}", connection.alias, ou.as_str());
-    ports.record(caller.actor.clone(), AuditEvent::SelfTestBegun, None, &note).await?;
+    ports.record_audit(caller.actor.clone(), AuditEvent::SelfTestBegun, None, &note).await?;
     let profile_size = config.profile_size(id);
     let has_filters = config.windows_domains().any(|domain| domain.id == id);
-    Ok(lines(|lines| async move {
+    Ok(stream_ndjson(|sender| async move {
         let entropy = &*ports.entropy;
         let request = SelfTestRequest { ou, creator: account, password, controllers, profile_size, entropy };
-        let mut listener = StreamingListener { lines, is_ok: true };
-        let tested = ports.directories.selftest(id, &request, &mut listener).await;
-        if tested.is_ok() && has_filters {
-            let state = ports.consensus.local();
-            for result in filters(state.controllers().find(|(of, _)| *of == id).map(|(_, status)| status)) {
-                listener.take(result).await;
+        let mut listener = StreamingListener { sender, is_ok: true };
+        let outcome = ports.directories.selftest(id, &request, &mut listener).await;
+        if outcome.is_ok() && has_filters {
+            let state = ports.consensus.local_state();
+            for result in password_filter_results(
+                state.controllers().find(|(connection_id, _)| *connection_id == id).map(|(_, status)| status),
+            ) {
+                listener.on_result(result).await;
             }
         }
-        let ended = AuditEvent::SelfTestEnded { ok: tested.is_ok() && listener.is_ok };
-        ports.record(caller.actor, ended, None, &note).await?;
-        tested?;
+        let end_event = AuditEvent::SelfTestEnded { ok: outcome.is_ok() && listener.is_ok };
+        ports.record_audit(caller.actor, end_event, None, &note).await?;
+        outcome?;
         // If this fails, the client is gone.
-        let _ = listener.lines.send(SelfTestLine { result: None, done: true }).await;
+        let _ = listener.sender.send(SelfTestLine { result: None, done: true }).await;
         Ok(())
     }))
 }
 
 /// The leader asks each controller's filter every 15 seconds. These are its last answers.
-pub fn filters(status: Option<&DomainStatus>) -> Vec<SelfTestResult> {
+pub fn password_filter_results(status: Option<&DomainStatus>) -> Vec<SelfTestResult> {
     let result = |controller: &str, outcome, observed: &str| SelfTestResult {
         controller: controller.to_owned(),
         check: "password filter".to_owned(),
@@ -119,7 +121,7 @@ pub fn filters(status: Option<&DomainStatus>) -> Vec<SelfTestResult> {
         }
         Some(status) => &status.controllers,
     };
-    let one = |name, enforcement: EnforcementStatus| match enforcement {
+    let controller_result = |name, enforcement: EnforcementStatus| match enforcement {
         EnforcementStatus::Enforces => {
             result(name, SelfTestOutcome::Passed, "it refused one password and accepted another")
         }
@@ -132,5 +134,5 @@ pub fn filters(status: Option<&DomainStatus>) -> Vec<SelfTestResult> {
             &format!("{}; see `passquorum passwords controllers`", other.name()),
         ),
     };
-    controllers.iter().map(|controller| one(&controller.name, controller.enforcement)).collect()
+    controllers.iter().map(|controller| controller_result(&controller.name, controller.enforcement)).collect()
 }

@@ -14,9 +14,9 @@ pub(super) struct SetupLinkResponse {
 }
 
 /// `POST /api/v1/setup-link`.
-pub(super) async fn link(
+pub(super) async fn create_link(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
 ) -> Result<Json<SetupLinkResponse>, ApiError> {
-    Ok(Json(SetupLinkResponse { link: setup::another_link(&ports, caller.actor).await? }))
+    Ok(Json(SetupLinkResponse { link: setup::issue_link(&ports, caller.actor).await? }))
 }

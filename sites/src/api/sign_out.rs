@@ -2,7 +2,7 @@
 
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::runs::visitor_and_body;
+use super::runs::extract_visitor_and_body;
 use axum::Extension;
 use axum::extract::Request;
 use http::StatusCode;
@@ -14,7 +14,7 @@ pub(super) async fn sign_out(
     Extension(caller): Extension<ApiCaller>,
     request: Request,
 ) -> Result<StatusCode, ApiError> {
-    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     api::sign_out(&app, &visitor, body.secret_json()?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -8,7 +8,7 @@ use passquorum_domain::projections::findings::Finding;
 use passquorum_sites_engine::configuration::notices;
 
 /// `GET /api/v1/status`.
-pub(super) async fn show(State(ports): State<ApiState>) -> Json<ClusterStatus> {
+pub(super) async fn get_status(State(ports): State<ApiState>) -> Json<ClusterStatus> {
     Json(ports.consensus.status())
 }
 

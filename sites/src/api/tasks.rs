@@ -12,13 +12,13 @@ use passquorum_sites_engine::daily_tasks::{self, TaskOverview};
 use serde::{Deserialize, Serialize};
 
 /// `GET /api/v1/tasks`.
-pub(super) async fn show(
+pub(super) async fn list_tasks(
     State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Json<TaskOverview>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let config = state.config().ok_or_else(no_realm)?;
-    Ok(Json(TaskOverview::of(&state, config, ports.now())))
+    Ok(Json(TaskOverview::new(&state, config, ports.now())))
 }
 
 #[derive(Deserialize)]
@@ -32,16 +32,17 @@ struct RunTaskRequest {
 /// The number of tasks that will run.
 #[derive(Serialize)]
 pub(super) struct RunTaskResponse {
-    asked: usize,
+    #[serde(rename = "asked")]
+    requested: usize,
 }
 
 /// `POST /api/v1/tasks/run`.
-pub(super) async fn run(
+pub(super) async fn run_task(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<(StatusCode, Json<RunTaskResponse>), ApiError> {
     let RunTaskRequest { task, domain } = body.json()?;
-    let asked = daily_tasks::ask(&ports, &caller.actor, &task, domain.as_deref()).await?;
-    Ok((StatusCode::ACCEPTED, Json(RunTaskResponse { asked })))
+    let requested = daily_tasks::request_run(&ports, &caller.actor, &task, domain.as_deref()).await?;
+    Ok((StatusCode::ACCEPTED, Json(RunTaskResponse { requested })))
 }

@@ -3,7 +3,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{PathParam, RawBody, ReadConsistency, commit_noted};
+use super::request::{PathParam, RawBody, ReadConsistency, commit_with_detail};
 use crate::admin::tokens::token_list;
 use crate::admin::tokens::token_list::{ApiTokenView, JoinTokenView};
 use axum::extract::State;
@@ -68,14 +68,14 @@ pub(super) async fn create_join_token(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let new: NewJoinToken = body.json()?;
-    let life = life(new.life_seconds, &JOIN_TOKEN_TTL_RANGE)?;
-    let token = match (new.role, new.replaces) {
-        (Some(role), None) => ports.admission.create_join_token(caller.actor, role, life).await?,
-        (None, Some(node)) => ports.admission.create_replacement_token(caller.actor, node, life).await?,
+    let request: NewJoinToken = body.json()?;
+    let ttl = validate_ttl(request.life_seconds, &JOIN_TOKEN_TTL_RANGE)?;
+    let token = match (request.role, request.replaces) {
+        (Some(role), None) => ports.admission.create_join_token(caller.actor, role, ttl).await?,
+        (None, Some(node)) => ports.admission.create_replacement_token(caller.actor, node, ttl).await?,
         _ => return Err(ApiError::bad_input("role", "give either role or replaces")),
     };
-    Ok(created(token))
+    Ok(created_response(token))
 }
 
 #[derive(Deserialize)]
@@ -93,23 +93,23 @@ pub(super) async fn create_api_token(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let new: NewApiToken = body.json()?;
-    if new.scopes.is_empty() {
+    let request: NewApiToken = body.json()?;
+    if request.scopes.is_empty() {
         return Err(ApiError::bad_input("scopes", "give at least one scope"));
     }
-    if !new.scopes.is_subset(&caller.scopes) {
+    if !request.scopes.is_subset(&caller.scopes) {
         return Err(ApiError::new(
             ErrorCode::Forbidden,
             "a token cannot grant a scope that it does not have",
         ));
     }
-    let name = new.name.trim();
-    if !ApiToken::takes_name(name) {
+    let name = request.name.trim();
+    if !ApiToken::is_valid_name(name) {
         return Err(ApiError::bad_input("name", "use 1 to 100 characters, none of them control characters"));
     }
-    let life = new.life_seconds.map(|seconds| life(seconds, &API_TOKEN_TTL_RANGE)).transpose()?;
-    let token = ports.admission.create_api_token(caller.actor, name, new.scopes, life).await?;
-    Ok(created(token))
+    let ttl = request.life_seconds.map(|seconds| validate_ttl(seconds, &API_TOKEN_TTL_RANGE)).transpose()?;
+    let token = ports.admission.create_api_token(caller.actor, name, request.scopes, ttl).await?;
+    Ok(created_response(token))
 }
 
 /// `DELETE /api/v1/api-tokens/{id}`.
@@ -118,8 +118,8 @@ pub(super) async fn revoke_api_token(
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<ApiTokenId>,
 ) -> Result<StatusCode, ApiError> {
-    let note = token_list::note_of(&ports, id)?;
-    commit_noted(&ports, caller.actor, Action::RevokeApiToken(id), note).await?;
+    let note = token_list::seal_revocation_note(&ports, id)?;
+    commit_with_detail(&ports, caller.actor, Action::RevokeApiToken(id), note).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -134,11 +134,11 @@ pub(super) async fn revoke_join_token(
         let detail = format!("node {node} has already joined with this token, so no other node can use it");
         return Err(ApiError::new(ErrorCode::ConditionFailed, detail));
     }
-    commit_noted(&ports, caller.actor, Action::RevokeJoinToken(id), None).await?;
+    commit_with_detail(&ports, caller.actor, Action::RevokeJoinToken(id), None).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
-fn life(seconds: u64, allowed: &RangeInclusive<u64>) -> Result<Span, ApiError> {
+fn validate_ttl(seconds: u64, allowed: &RangeInclusive<u64>) -> Result<Span, ApiError> {
     if allowed.contains(&seconds) {
         Ok(Span::seconds(seconds))
     } else {
@@ -147,7 +147,7 @@ fn life(seconds: u64, allowed: &RangeInclusive<u64>) -> Result<Span, ApiError> {
     }
 }
 
-fn created(token: String) -> Response {
+fn created_response(token: String) -> Response {
     let mut response = (StatusCode::CREATED, Json(CreateTokenResponse { token })).into_response();
     response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
     response

@@ -10,7 +10,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use serde::Serialize;
 
 /// `GET /api/v1/upgrade`. It asks every node.
-pub(super) async fn show(State(ports): State<ApiState>) -> Result<Json<UpgradeStatus>, ApiError> {
+pub(super) async fn get_status(State(ports): State<ApiState>) -> Result<Json<UpgradeStatus>, ApiError> {
     Ok(Json(ports.upgrades.upgrade_status().await?))
 }
 
@@ -20,7 +20,7 @@ pub(super) struct FinaliseResponse {
 }
 
 /// `POST /api/v1/upgrade/finalise`.
-pub(super) async fn finalise(
+pub(super) async fn finalise_upgrade(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
 ) -> Result<Json<FinaliseResponse>, ApiError> {

@@ -20,16 +20,16 @@ struct UserQuery {
 }
 
 /// The user whom a request asks about.
-pub(super) fn name_in(body: &RawBody) -> Result<LoginName, ApiError> {
+pub(super) fn parse_user_name(body: &RawBody) -> Result<LoginName, ApiError> {
     let UserQuery { name } = body.json()?;
     LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))
 }
 
-pub(super) async fn why(
+pub(super) async fn explain_user(
     State(ports): State<ApiState>,
     body: RawBody,
 ) -> Result<Json<PolicyExplanation>, ApiError> {
-    Ok(Json(explain(&ports, &name_in(&body)?).await?))
+    Ok(Json(explain(&ports, &parse_user_name(&body)?).await?))
 }
 
 pub(super) async fn forget_claim(
@@ -37,6 +37,6 @@ pub(super) async fn forget_claim(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<StatusCode, ApiError> {
-    claims::forget(&ports, caller.actor, &name_in(&body)?).await?;
+    claims::forget(&ports, caller.actor, &parse_user_name(&body)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -4,7 +4,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
-use super::config::{change_config, no_realm, tagged};
+use super::config::{commit_edit, no_realm, with_etag};
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency, base_revision};
 use axum::extract::State;
@@ -51,13 +51,13 @@ impl From<WebhookStatus<'_>> for WebhookStatusView {
 }
 
 /// `GET /api/v1/webhooks`.
-pub(super) async fn list(
+pub(super) async fn list_webhooks(
     State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Response, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let revision = state.config().map(|config| config.revision).unwrap_or_default();
-    Ok(tagged(revision, Json(state.webhooks().map(WebhookStatusView::from).collect::<Vec<_>>())))
+    Ok(with_etag(revision, Json(state.webhooks().map(WebhookStatusView::from).collect::<Vec<_>>())))
 }
 
 #[derive(Deserialize)]
@@ -89,7 +89,7 @@ struct NewWebhook {
 }
 
 /// `PUT /api/v1/webhooks/{id}`: adds the webhook, or replaces the one with this id.
-pub(super) async fn put(
+pub(super) async fn put_webhook(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<WebhookId>,
@@ -111,23 +111,28 @@ pub(super) async fn put(
         token_scope,
         line_feed,
     } = body.secret_json()?;
-    let entered = match credential.map(PlaintextSecret::parse) {
+    let credential_edit = match credential.map(PlaintextSecret::parse) {
         None => None,
         Some(Err(SecretError::Empty)) => Some(SecretEdit::Remove),
-        Some(clear) => Some(SecretEdit::Set(clear.map_err(|error| bad("credential", error))?)),
+        Some(plaintext) => {
+            Some(SecretEdit::Set(plaintext.map_err(|error| invalid_field("credential", error))?))
+        }
     };
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let present = state.config().ok_or_else(no_realm)?;
-    let mut webhooks = present.general.webhooks.clone();
-    let url =
-        Webhook::meant_url(&webhooks, id, &url).ok_or_else(|| bad("url", Webhook::NO_STORED_URL_MESSAGE))?;
+    let current = state.config().ok_or_else(no_realm)?;
+    let mut webhooks = current.general.webhooks.clone();
+    let url = Webhook::resolve_redacted_url(&webhooks, id, &url)
+        .ok_or_else(|| invalid_field("url", Webhook::NO_STORED_URL_MESSAGE))?;
     let secret = match secret {
         Some(_) if url.is_syslog() => {
-            return Err(bad("secret", "syslog messages are not signed; leave it out"));
+            return Err(invalid_field("secret", "syslog messages are not signed; leave it out"));
         }
-        Some(clear) => seal(&ports, id, &url, &clear)?,
-        None => Webhook::kept_secret(&webhooks, id, &url).cloned().ok_or_else(|| {
-            bad("secret", "no secret is stored for this webhook at this host yet; send it unencrypted")
+        Some(plaintext) => seal_secret(&ports, id, &url, &plaintext)?,
+        None => Webhook::stored_secret(&webhooks, id, &url).cloned().ok_or_else(|| {
+            invalid_field(
+                "secret",
+                "no secret is stored for this webhook at this host yet; send it unencrypted",
+            )
         })?,
     };
     let mut webhook = Webhook {
@@ -142,18 +147,18 @@ pub(super) async fn put(
         line_feed,
         ..Webhook::new(id, name, url)
     };
-    if let Some(why) = fill_credential(&ports, &mut webhook, &webhooks, entered)? {
-        return Err(bad("credential", why));
+    if let Some(message) = fill_credential(&ports, &mut webhook, &webhooks, credential_edit)? {
+        return Err(invalid_field("credential", message));
     }
-    match webhooks.iter_mut().find(|present| present.id == id) {
-        Some(present) => *present = webhook,
+    match webhooks.iter_mut().find(|current| current.id == id) {
+        Some(current) => *current = webhook,
         None => webhooks.push(webhook),
     }
-    change(&ports, caller, base, present, webhooks).await
+    commit_webhooks(&ports, caller, base, current, webhooks).await
 }
 
 /// `DELETE /api/v1/webhooks/{id}`.
-pub(super) async fn remove(
+pub(super) async fn delete_webhook(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<WebhookId>,
@@ -161,24 +166,24 @@ pub(super) async fn remove(
 ) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let present = state.config().ok_or_else(no_realm)?;
-    let mut webhooks = present.general.webhooks.clone();
+    let current = state.config().ok_or_else(no_realm)?;
+    let mut webhooks = current.general.webhooks.clone();
     webhooks.retain(|webhook| webhook.id != id);
-    if webhooks.len() == present.general.webhooks.len() {
+    if webhooks.len() == current.general.webhooks.len() {
         return Err(ApiError::new(ErrorCode::NotFound, "there is no such webhook"));
     }
-    change(&ports, caller, base, present, webhooks).await
+    commit_webhooks(&ports, caller, base, current, webhooks).await
 }
 
-async fn change(
+async fn commit_webhooks(
     ports: &Ports,
     caller: ApiCaller,
     base: Revision,
-    present: &RealmConfig,
+    current: &RealmConfig,
     webhooks: Vec<Webhook>,
 ) -> Result<Response, ApiError> {
-    let change = ConfigChange::SetGeneral(GeneralSettings { webhooks, ..present.general.clone() });
-    change_config(
+    let change = ConfigChange::SetGeneral(GeneralSettings { webhooks, ..current.general.clone() });
+    commit_edit(
         ports,
         caller.actor,
         ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())),
@@ -186,16 +191,16 @@ async fn change(
     .await
 }
 
-fn seal(
+fn seal_secret(
     ports: &Ports,
     id: WebhookId,
     url: &ReceiverUrl,
-    ClearPassword(clear): &ClearPassword,
+    ClearPassword(plaintext): &ClearPassword,
 ) -> Result<Sealed, ApiError> {
-    let key = SigningKey::parse(clear.expose()).map_err(|error| bad("secret", error))?;
+    let key = SigningKey::parse(plaintext.expose()).map_err(|error| invalid_field("secret", error))?;
     Ok(ports.vault.seal(KeyPurpose::Webhook, &Webhook::context(id, url), key.as_bytes())?)
 }
 
-fn bad(field: &str, message: impl ToString) -> ApiError {
+fn invalid_field(field: &str, message: impl ToString) -> ApiError {
     ApiError::invalid_config(vec![ConfigProblem { field: field.to_owned(), message: message.to_string() }])
 }

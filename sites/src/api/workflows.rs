@@ -10,7 +10,7 @@ use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use passquorum_domain::config::{
-    ConfigChange, ConfigProblem, MissingQuestionsError, ObjectDifference, RealmConfig, differences,
+    ConfigChange, ConfigProblem, MissingQuestionsError, ObjectDifference, RealmConfig, diff_configs,
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{BundleError, BundleSigner, CaFingerprint, Consistency};
@@ -21,7 +21,7 @@ use passquorum_sites_engine::configuration::{bundles, save_warnings, scripts};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-fn find(config: &RealmConfig, id: PolicyId) -> Result<&ManagementPolicy, ApiError> {
+fn find_policy(config: &RealmConfig, id: PolicyId) -> Result<&ManagementPolicy, ApiError> {
     config.policy(id).ok_or_else(|| ApiError::new(ErrorCode::NotFound, "there is no such policy"))
 }
 
@@ -33,14 +33,14 @@ struct ExportWorkflowsRequest {
 }
 
 /// `POST /api/v1/workflows/export`.
-pub(super) async fn export(
+pub(super) async fn export_workflows(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let ExportWorkflowsRequest { policy, workflows } = body.json()?;
     let config = ports.current_config().await?;
-    let text = bundles::export(&ports, caller.actor, find(&config, policy)?, &workflows).await?;
+    let text = bundles::export(&ports, caller.actor, find_policy(&config, policy)?, &workflows).await?;
     Ok(([(CONTENT_TYPE, "application/toml"), (CACHE_CONTROL, "no-store")], text).into_response())
 }
 
@@ -65,34 +65,35 @@ pub(super) struct ImportPlanResponse {
 }
 
 /// `POST /api/v1/workflows/plan`. It changes nothing.
-pub(super) async fn plan(
+pub(super) async fn plan_import(
     State(ports): State<ApiState>,
     body: RawBody,
 ) -> Result<Json<ImportPlanResponse>, ApiError> {
     let ImportWorkflowsRequest { policy, bundle, trust } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let present = state.config().ok_or_else(super::config::no_realm)?;
-    let policy = find(present, policy)?;
-    let bundle = ports.bundles.read(&bundle, trust)?;
-    let base = present.revision;
+    let current = state.config().ok_or_else(super::config::no_realm)?;
+    let policy = find_policy(current, policy)?;
+    let bundle = ports.bundles.verify(&bundle, trust)?;
+    let base = current.revision;
     let policy = policy.with_workflows(bundle.contents)?;
     let change = ConfigChange::PutPolicy(Box::new(policy));
     let edit = ConfigEdit::new(base, change, PasswordOrigin::SealedHere);
-    let judged = DraftEdit::of(&ports, edit).await?.judge(&ports).await?;
-    let mut warnings = Vec::from_iter(scripts::not_allowed(&ports, &judged.present, &judged.next));
-    warnings.extend(save_warnings::weaker_ways(&ports, &judged.present, &judged.next));
+    let validated = DraftEdit::prepare(&ports, edit).await?.validate(&ports).await?;
+    let mut warnings =
+        Vec::from_iter(scripts::disallowed_commands_warning(&ports, &validated.current, &validated.next));
+    warnings.extend(save_warnings::attack_path_warnings(&ports, &validated.current, &validated.next));
     Ok(Json(ImportPlanResponse {
         signer: bundle.signer,
         base,
-        differences: differences(&judged.present, &judged.next),
+        differences: diff_configs(&validated.current, &validated.next),
         warnings,
-        change: judged.change,
+        change: validated.change,
     }))
 }
 
 impl From<MissingQuestionsError> for ApiError {
-    fn from(missing: MissingQuestionsError) -> Self {
-        Self::invalid_config(vec![ConfigProblem { field: "bundle".to_owned(), message: missing.to_string() }])
+    fn from(error: MissingQuestionsError) -> Self {
+        Self::invalid_config(vec![ConfigProblem { field: "bundle".to_owned(), message: error.to_string() }])
     }
 }
 

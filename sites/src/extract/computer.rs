@@ -28,34 +28,35 @@ pub(crate) struct OfflineFields {
 }
 
 impl ComputerParams {
-    pub fn of(uri: &Uri) -> Self {
+    pub fn from_uri(uri: &Uri) -> Self {
         let pairs = form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
-        Self::in_form(&pairs.into_owned().collect::<Vec<_>>().into())
+        Self::from_form(&pairs.into_owned().collect::<Vec<_>>().into())
     }
 
-    pub(crate) fn in_form(form: &FormData) -> Self {
-        let short = |text: &str| text.chars().filter(|letter| !letter.is_control()).take(64).collect();
+    pub(crate) fn from_form(form: &FormData) -> Self {
+        let sanitize =
+            |text: &str| text.chars().filter(|character| !character.is_control()).take(64).collect();
         let offline = form.text(CHALLENGE_FIELD).map(|challenge| OfflineFields {
-            computer: short(form.text(COMPUTER_FIELD).unwrap_or("")),
-            challenge: short(challenge),
+            computer: sanitize(form.text(COMPUTER_FIELD).unwrap_or("")),
+            challenge: sanitize(challenge),
         });
         Self { controller: form.text(CONTROLLER_FIELD).and_then(ClientController::parse), offline }
     }
 
     /// The same as the beginning of an offline reset.
-    pub(crate) fn away(self) -> Self {
+    pub(crate) fn with_offline(self) -> Self {
         Self { offline: Some(self.offline.unwrap_or_default()), ..self }
     }
 
     /// The same for any other task.
-    pub(crate) fn at_home(self) -> Self {
+    pub(crate) fn without_offline(self) -> Self {
         Self { offline: None, ..self }
     }
 
     /// The query string for a URL, with its `?`, or empty.
-    pub fn query(&self) -> String {
+    pub fn query_string(&self) -> String {
         let mut query = form_urlencoded::Serializer::new(String::new());
-        query.extend_pairs(self.controller.iter().map(|named| (CONTROLLER_FIELD, named.as_str())));
+        query.extend_pairs(self.controller.iter().map(|controller| (CONTROLLER_FIELD, controller.as_str())));
         if let Some(OfflineFields { computer, challenge }) = &self.offline {
             query.append_pair(COMPUTER_FIELD, computer).append_pair(CHALLENGE_FIELD, challenge);
         }
@@ -64,7 +65,7 @@ impl ComputerParams {
     }
 
     /// The value for the form: the controller's name, or empty.
-    pub(crate) fn name(&self) -> &str {
+    pub(crate) fn controller_name(&self) -> &str {
         self.controller.as_ref().map_or("", ClientController::as_str)
     }
 }
@@ -73,6 +74,6 @@ impl<S: Send + Sync> FromRequestParts<S> for ComputerParams {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
-        Ok(Self::of(&parts.uri))
+        Ok(Self::from_uri(&parts.uri))
     }
 }

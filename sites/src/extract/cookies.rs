@@ -25,7 +25,7 @@ const MAX_RETURN_PATH_LEN: usize = 160;
 const RUN_ENDED_VALUE: &str = "ended";
 
 /// The value of the request's cookie with this name.
-pub(crate) fn value<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
+pub(crate) fn get<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
     headers
         .get_all(header::COOKIE)
         .iter()
@@ -36,14 +36,14 @@ pub(crate) fn value<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
 }
 
 /// The browser's id.
-pub(crate) fn browser(headers: &HeaderMap) -> Option<BrowserId> {
-    BrowserId::parse(value(headers, BROWSER_COOKIE)?)
+pub(crate) fn browser_id(headers: &HeaderMap) -> Option<BrowserId> {
+    BrowserId::parse(get(headers, BROWSER_COOKIE)?)
 }
 
 /// Sets the browser's id. `SameSite=Lax`, so that a link from a mail arrives with the same id. It outlives the browser's session only if
 /// the realm remembers browsers.
 pub(crate) fn set_browser(ports: &Ports, browser: BrowserId) -> HeaderValue {
-    let mut cookie = build(BROWSER_COOKIE, browser.text(), SameSite::Lax);
+    let mut cookie = build(BROWSER_COOKIE, browser.encode(), SameSite::Lax);
     if ports.local_config().is_some_and(|config| config.remembers_browsers()) {
         cookie.set_max_age(BROWSER_COOKIE_TTL);
     }
@@ -52,18 +52,18 @@ pub(crate) fn set_browser(ports: &Ports, browser: BrowserId) -> HeaderValue {
 
 /// Sets a cookie to a sealed value.
 pub(crate) fn set_sealed(cookie: SealedCookie, sealed: String) -> HeaderValue {
-    strict(cookie.name(), sealed)
+    set_strict(cookie.name(), sealed)
 }
 
 /// The run in the progress cookie, still sealed.
-pub(crate) fn run(headers: &HeaderMap) -> Option<SealedRun> {
-    let held = value(headers, SealedCookie::Progress.name())?;
-    Some(SealedRun(held.to_owned())).filter(SealedRun::is_whole)
+pub(crate) fn sealed_run(headers: &HeaderMap) -> Option<SealedRun> {
+    let sealed = get(headers, SealedCookie::Progress.name())?;
+    Some(SealedRun(sealed.to_owned())).filter(SealedRun::is_well_formed)
 }
 
 /// Stores a run in the progress cookie.
 pub(crate) fn set_run(run: SealedRun) -> Result<HeaderValue, AppError> {
-    if !run.is_whole() {
+    if !run.is_well_formed() {
         return Err(AppError::internal("a run that is to be kept is no sealed value"));
     }
     Ok(set_sealed(SealedCookie::Progress, run.0))
@@ -76,37 +76,37 @@ pub(crate) fn end_run() -> HeaderValue {
 
 /// Whether a run of this browser was ended, and none has begun since.
 pub(crate) fn has_ended_run(headers: &HeaderMap) -> bool {
-    value(headers, SealedCookie::Progress.name()) == Some(RUN_ENDED_VALUE)
+    get(headers, SealedCookie::Progress.name()) == Some(RUN_ENDED_VALUE)
 }
 
 /// Who is signed in with this browser on a site, as far as this node knows.
-pub(crate) fn staff(
+pub(crate) fn staff_session(
     ports: &Ports,
     browser: BrowserId,
     headers: &HeaderMap,
     site: Site,
 ) -> Option<StaffSession> {
-    StaffSession::open(ports, browser, value(headers, StaffSession::cookie(site).name())?, site)
+    StaffSession::open(ports, browser, get(headers, StaffSession::cookie(site).name())?, site)
 }
 
 /// Whether this state knows that the browser's session has ended.
-pub(crate) fn has_ended(
+pub(crate) fn has_session_ended(
     ports: &Ports,
     state: &RealmState,
     headers: &HeaderMap,
     staff: &StaffSession,
 ) -> bool {
-    value(headers, StaffSession::cookie(staff.site).name())
-        .is_none_or(|held| staff.has_ended(ports, state, held))
+    get(headers, StaffSession::cookie(staff.site).name())
+        .is_none_or(|sealed| staff.has_ended(ports, state, sealed))
 }
 
 /// The sign-in of this browser that waits for a factor, still sealed.
-pub(crate) fn pending(headers: &HeaderMap) -> Option<&str> {
-    value(headers, SealedCookie::SignIn.name())
+pub(crate) fn pending_sign_in(headers: &HeaderMap) -> Option<&str> {
+    get(headers, SealedCookie::SignIn.name())
 }
 
 /// Remembers the page of the Admin site to return to after a sign-in. `SameSite=Lax`, since an issuer may send the browser back.
-pub(crate) fn set_return(path: &str) -> Option<HeaderValue> {
+pub(crate) fn set_return_path(path: &str) -> Option<HeaderValue> {
     is_admin_path(path).then(|| {
         let mut cookie = build(RETURN_COOKIE, path.to_owned(), SameSite::Lax);
         cookie.set_max_age(RETURN_COOKIE_TTL);
@@ -116,11 +116,11 @@ pub(crate) fn set_return(path: &str) -> Option<HeaderValue> {
 
 /// The page of the Admin site to return to after a sign-in.
 pub(crate) fn return_path(headers: &HeaderMap) -> Option<&str> {
-    value(headers, RETURN_COOKIE).filter(|path| is_admin_path(path))
+    get(headers, RETURN_COOKIE).filter(|path| is_admin_path(path))
 }
 
-pub(crate) fn clear_return() -> HeaderValue {
-    cleared(RETURN_COOKIE)
+pub(crate) fn clear_return_path() -> HeaderValue {
+    clear(RETURN_COOKIE)
 }
 
 fn is_admin_path(path: &str) -> bool {
@@ -130,8 +130,8 @@ fn is_admin_path(path: &str) -> bool {
 }
 
 /// Clears the session cookie.
-pub(crate) fn sign_out(site: Site) -> HeaderValue {
-    cleared(StaffSession::cookie(site).name())
+pub(crate) fn clear_session(site: Site) -> HeaderValue {
+    clear(StaffSession::cookie(site).name())
 }
 
 /// Ends the session that a browser carries, on every node.
@@ -139,10 +139,10 @@ pub(crate) async fn end_session(
     ports: &Ports,
     headers: &HeaderMap,
     staff: &StaffSession,
-    why: &str,
+    reason: &str,
 ) -> Result<(), AppError> {
-    match value(headers, StaffSession::cookie(staff.site).name()) {
-        Some(held) => staff.end(ports, held, why).await,
+    match get(headers, StaffSession::cookie(staff.site).name()) {
+        Some(sealed) => staff.end(ports, sealed, reason).await,
         None => Ok(()),
     }
 }
@@ -156,16 +156,16 @@ pub(crate) fn set_language(language: &Language) -> HeaderValue {
 
 /// The language that a visitor chose before.
 pub(crate) fn language(headers: &HeaderMap) -> Option<Language> {
-    value(headers, LANGUAGE_COOKIE)?.parse().ok()
+    get(headers, LANGUAGE_COOKIE)?.parse().ok()
 }
 
 /// Sets a cookie that the browser does not send with requests from other sites.
-pub(crate) fn strict(name: &'static str, value: String) -> HeaderValue {
+pub(crate) fn set_strict(name: &'static str, value: String) -> HeaderValue {
     set(name, value, SameSite::Strict)
 }
 
 /// Removes a cookie.
-pub(crate) fn cleared(name: &'static str) -> HeaderValue {
+pub(crate) fn clear(name: &'static str) -> HeaderValue {
     let mut cookie = build(name, String::new(), SameSite::Strict);
     cookie.set_max_age(time::Duration::ZERO);
     header_value(&cookie)

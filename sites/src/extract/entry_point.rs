@@ -18,12 +18,15 @@ impl EntryPoint {
     pub(crate) const ALL: [Self; 3] = [Self::Browser, Self::Logon, Self::LegacyLogon];
 
     /// The door that a path belongs to.
-    pub(crate) fn of(path: &str) -> Self {
-        Self::ALL.into_iter().find(|door| path.starts_with(door.home())).unwrap_or(Self::Browser)
+    pub(crate) fn from_path(path: &str) -> Self {
+        Self::ALL
+            .into_iter()
+            .find(|entry_point| path.starts_with(entry_point.home_path()))
+            .unwrap_or(Self::Browser)
     }
 
     /// The front page.
-    pub(crate) const fn home(self) -> &'static str {
+    pub(crate) const fn home_path(self) -> &'static str {
         match self {
             Self::Browser => "/self-service/",
             Self::Logon => "/logon/",
@@ -32,7 +35,7 @@ impl EntryPoint {
     }
 
     /// The front page without its last slash, as people type it.
-    pub(crate) const fn typed(self) -> &'static str {
+    pub(crate) const fn base_path(self) -> &'static str {
         match self {
             Self::Browser => "/self-service",
             Self::Logon => "/logon",
@@ -41,7 +44,7 @@ impl EntryPoint {
     }
 
     /// The path of the present step.
-    pub(crate) const fn step(self) -> &'static str {
+    pub(crate) const fn step_path(self) -> &'static str {
         match self {
             Self::Browser => "/self-service/step",
             Self::Logon => "/logon/step",
@@ -50,17 +53,17 @@ impl EntryPoint {
     }
 
     /// Whether its pages are for a small window.
-    pub(crate) fn is_small(self) -> bool {
+    pub(crate) fn is_logon_screen(self) -> bool {
         self != Self::Browser
     }
 
     /// The only task of this door, if it is limited to one.
-    pub(crate) fn only(self) -> Option<WorkflowKind> {
+    pub(crate) fn only_task(self) -> Option<WorkflowKind> {
         (self == Self::LegacyLogon).then_some(WorkflowKind::ForgotPassword)
     }
 
     /// Whether this door offers a task.
     pub(crate) fn offers(self, task: WorkflowKind) -> bool {
-        self.only().is_none_or(|only| only == task)
+        self.only_task().is_none_or(|only_task| only_task == task)
     }
 }

@@ -15,8 +15,8 @@ const MAX_ADMIN_FORM_BYTES: usize = 1024 * 1024;
 pub(crate) const MAX_DRAIN_BYTES: usize = 8 * 1024 * 1024;
 
 /// The maximum size of a form that is sent to this URL, in bytes.
-pub(crate) fn form_limit(address: &Uri) -> usize {
-    let path = address.path();
+pub(crate) fn form_limit(uri: &Uri) -> usize {
+    let path = uri.path();
     let is_signed_in = path.starts_with("/admin/") && !["/admin/sign-in", "/admin/setup"].contains(&path);
     if is_signed_in { MAX_ADMIN_FORM_BYTES } else { MAX_FORM_BYTES }
 }
@@ -31,15 +31,15 @@ pub struct LocalOperator;
 
 /// The source address of a request: the peer, or the client that a trusted proxy reports. `X-Forwarded-For` is read
 /// from the right, so that entries which a client prepends do not count.
-pub fn source_of<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
+pub fn client_ip<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
     let peer =
         request.extensions().get::<PeerAddress>().map_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED), |peer| peer.0);
     let mut source = peer.to_canonical();
-    for hop in forwarded(request.headers()) {
+    for hop in forwarded_hops(request.headers()) {
         if !settings.trusted_proxies.iter().any(|proxies| proxies.contains(source)) {
             break;
         }
-        let Some(address) = address_of(hop) else {
+        let Some(address) = parse_hop(hop) else {
             warn_once(source, hop);
             break;
         };
@@ -49,13 +49,13 @@ pub fn source_of<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
 }
 
 /// The entries of `X-Forwarded-For`, nearest hop first.
-fn forwarded(headers: &HeaderMap) -> impl Iterator<Item = &str> {
+fn forwarded_hops(headers: &HeaderMap) -> impl Iterator<Item = &str> {
     let lines = headers.get_all("x-forwarded-for").iter().rev();
     lines.flat_map(|value| value.to_str().unwrap_or("?").rsplit(',')).map(str::trim)
 }
 
 /// Parses an address that a proxy reports. Some proxies append the client's port and put IPv6 addresses in brackets.
-fn address_of(hop: &str) -> Option<IpAddr> {
+fn parse_hop(hop: &str) -> Option<IpAddr> {
     let hop = hop.trim_matches('"');
     let bare = hop.strip_prefix('[').and_then(|hop| hop.strip_suffix(']')).unwrap_or(hop);
     let address = bare.parse::<IpAddr>().or_else(|_| hop.parse::<SocketAddr>().map(|socket| socket.ip()));
@@ -76,13 +76,13 @@ fn warn_once(proxy: IpAddr, hop: &str) {
 }
 
 /// The address against whose limits a request counts. `None` for the operator at the local socket, who is exempt.
-pub(crate) fn counted<B>(request: &Request<B>, settings: &SiteSettings) -> Option<IpAddr> {
+pub(crate) fn rate_limit_key<B>(request: &Request<B>, settings: &SiteSettings) -> Option<IpAddr> {
     let is_local = request.extensions().get::<LocalOperator>().is_some();
-    (!is_local).then(|| source_of(request, settings))
+    (!is_local).then(|| client_ip(request, settings))
 }
 
 /// Marks a response with the limit that refused the request, for the metrics.
-pub(crate) fn marked<B>(mut response: Response<B>, limit: LimitKind) -> Response<B> {
+pub(crate) fn with_limit_kind<B>(mut response: Response<B>, limit: LimitKind) -> Response<B> {
     response.extensions_mut().insert(limit);
     response
 }

@@ -16,46 +16,46 @@ const STAFF_COOKIES: [SealedCookie; 5] = [
 ];
 
 /// Whether pages at this path read or set such cookies.
-pub(crate) fn apply_to(path: &str) -> bool {
+pub(crate) fn is_staff_path(path: &str) -> bool {
     path.starts_with("/admin") || path.starts_with("/helpdesk")
 }
 
 /// The cookies of a request with the stored values in front, where they are found first.
-pub(crate) async fn fetched(ports: &Ports, request: &HeaderMap) -> HeaderMap {
-    let mut all = HeaderMap::new();
+pub(crate) async fn resolve_references(ports: &Ports, request: &HeaderMap) -> HeaderMap {
+    let mut headers = HeaderMap::new();
     for name in STAFF_COOKIES.map(SealedCookie::name) {
-        let Some(held) = cookies::value(request, name) else { continue };
-        match store::fetch(ports, held).await {
-            Ok(whole) => {
+        let Some(reference) = cookies::get(request, name) else { continue };
+        match store::fetch(ports, reference).await {
+            Ok(value) => {
                 if let Some(pair) =
-                    whole.and_then(|whole| HeaderValue::try_from(format!("{name}={whole}")).ok())
+                    value.and_then(|value| HeaderValue::try_from(format!("{name}={value}")).ok())
                 {
-                    all.append(header::COOKIE, pair);
+                    headers.append(header::COOKIE, pair);
                 }
             }
-            Err(failure) => tracing::warn!(%failure, cookie = name, "could not read a stored cookie"),
+            Err(error) => tracing::warn!(failure = %error, cookie = name, "could not read a stored cookie"),
         }
     }
     for line in request.get_all(header::COOKIE) {
-        all.append(header::COOKIE, line.clone());
+        headers.append(header::COOKIE, line.clone());
     }
-    all
+    headers
 }
 
 /// Stores the values that a response sets, and leaves references.
-pub(crate) async fn store(ports: &Ports, response: &mut HeaderMap) {
+pub(crate) async fn store_values(ports: &Ports, response: &mut HeaderMap) {
     let header::Entry::Occupied(lines) = response.entry(header::SET_COOKIE) else { return };
     let lines: Vec<_> = lines.remove_entry_mult().1.collect();
     for mut line in lines {
-        if let Some((kind, whole)) = sealed_in(&line) {
-            let until = ports.now().plus(STAFF_SESSION_TTL);
-            line = cookies::set_sealed(kind, store::shorten(ports, kind, whole, until).await);
+        if let Some((kind, value)) = parse_staff_cookie(&line) {
+            let expires_at = ports.now().plus(STAFF_SESSION_TTL);
+            line = cookies::set_sealed(kind, store::store_if_long(ports, kind, value, expires_at).await);
         }
         response.append(header::SET_COOKIE, line);
     }
 }
 
-fn sealed_in(line: &HeaderValue) -> Option<(SealedCookie, String)> {
+fn parse_staff_cookie(line: &HeaderValue) -> Option<(SealedCookie, String)> {
     let cookie = Cookie::parse(line.to_str().ok()?).ok().filter(|cookie| !cookie.value().is_empty())?;
     Some((STAFF_COOKIES.into_iter().find(|kind| kind.name() == cookie.name())?, cookie.value().to_owned()))
 }

@@ -18,7 +18,7 @@ const TASK_ID_LEN: usize = 8;
 pub struct BrowserTab(Option<String>);
 
 impl BrowserTab {
-    pub fn of(uri: &Uri) -> Self {
+    pub fn from_uri(uri: &Uri) -> Self {
         let pairs = uri.query().unwrap_or_default().split('&').filter_map(|pair| pair.split_once('='));
         let is_name = |value: &str| {
             value.len() == TASK_ID_LEN && value.bytes().all(|byte| byte.is_ascii_alphanumeric())
@@ -32,25 +32,25 @@ impl BrowserTab {
     }
 
     /// The name of a task that begins with this request.
-    pub(crate) fn new(request: Uuid) -> Self {
-        Self(Some(request.simple().to_string().chars().take(TASK_ID_LEN).collect()))
+    pub(crate) fn new(request_id: Uuid) -> Self {
+        Self(Some(request_id.simple().to_string().chars().take(TASK_ID_LEN).collect()))
     }
 
     /// The `Set-Cookie` that makes it the browser's task.
     pub(crate) fn cookie(&self) -> HeaderValue {
-        cookies::strict(COOKIE_NAME, self.0.clone().unwrap_or_default())
+        cookies::set_strict(COOKIE_NAME, self.0.clone().unwrap_or_default())
     }
 
     /// Whether the browser has begun another task since.
     pub(crate) fn is_replaced(&self, headers: &HeaderMap) -> bool {
-        let present = cookies::value(headers, COOKIE_NAME);
-        self.0.as_deref().zip(present).is_some_and(|(own, present)| own != present)
+        let current = cookies::get(headers, COOKIE_NAME);
+        self.0.as_deref().zip(current).is_some_and(|(task, current)| task != current)
     }
 
     /// Appends the task's name to a URL.
-    pub fn onto(&self, address: String) -> String {
-        let Some(name) = &self.0 else { return address };
-        let mark = if address.contains('?') { '&' } else { '?' };
-        format!("{address}{mark}{TASK_PARAM}={name}")
+    pub fn append_to(&self, url: String) -> String {
+        let Some(name) = &self.0 else { return url };
+        let separator = if url.contains('?') { '&' } else { '?' };
+        format!("{url}{separator}{TASK_PARAM}={name}")
     }
 }

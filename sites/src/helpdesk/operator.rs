@@ -12,7 +12,7 @@ use std::ops::Deref;
 
 /// An operator and their present request. Every handler behind the sign-in takes one.
 pub(super) struct OperatorRequest {
-    pub(super) visit: RequestContext,
+    pub(super) request: RequestContext,
     context: operator::OperatorContext,
 }
 
@@ -28,17 +28,17 @@ impl FromRequestParts<App> for OperatorRequest {
     type Rejection = PageError;
 
     async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, PageError> {
-        let visit = RequestContext::from_request_parts(parts, app).await?;
-        let held = [SealedCookie::VerifiedCaller, SealedCookie::RevealedAnswers]
+        let request = RequestContext::from_request_parts(parts, app).await?;
+        let proofs = [SealedCookie::VerifiedCaller, SealedCookie::RevealedAnswers]
             .into_iter()
-            .filter_map(|cookie| cookies::value(&visit.cookies, cookie.name()));
+            .filter_map(|cookie| cookies::get(&request.cookies, cookie.name()));
         let context = operator::OperatorContext {
             app: app.clone(),
-            visitor: visit.visitor(),
-            texts: visit.spoken.texts.clone(),
-            staff: staff::signed_in(parts)?,
-            proofs: held.map(str::to_owned).collect(),
+            visitor: request.visitor(),
+            texts: request.locale.texts.clone(),
+            staff: staff::extract_session(parts)?,
+            proofs: proofs.map(str::to_owned).collect(),
         };
-        Ok(Self { visit, context })
+        Ok(Self { request, context })
     }
 }

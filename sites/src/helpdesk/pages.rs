@@ -4,7 +4,7 @@ use super::operator::OperatorRequest;
 use crate::extract::computer::{ComputerParams, OfflineFields};
 use crate::extract::{CsrfCheckedForm, cookies};
 use crate::page_error::{self, PageError};
-use crate::view::{PageLayout, render_as, status_with};
+use crate::view::{PageLayout, form_status, render_with_status};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use axum::response::Response;
@@ -12,7 +12,7 @@ use http::header;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChangeMode};
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
@@ -38,15 +38,15 @@ pub(super) const HOME_PATH: &str = "/helpdesk/";
 #[template(path = "helpdesk/user.html")]
 struct HelpdeskUserPage {
     page: PageLayout,
-    said: TaskReport,
+    report: TaskReport,
     problems: FieldErrors,
     user: PersonStatus,
-    address: Option<String>,
+    url: Option<String>,
     history: UserHistory,
     /// The workflows that the operator may run for the user.
     workflows: Vec<WorkflowOffer>,
     /// The id of this page's forms. A repeated form does not make its change again.
-    once: String,
+    form_id: String,
     offline: OfflineFields,
 }
 
@@ -55,7 +55,7 @@ struct HelpdeskUserPage {
 struct FormStartHtml<'a> {
     page: &'a PageLayout,
     user: &'a PersonStatus,
-    once: &'a str,
+    form_id: &'a str,
     action: &'a str,
 }
 
@@ -63,30 +63,32 @@ impl HtmlSafe for FormStartHtml<'_> {}
 
 impl HelpdeskUserPage {
     fn form_start<'a>(&'a self, action: &'a str) -> FormStartHtml<'a> {
-        FormStartHtml { page: &self.page, user: &self.user, once: &self.once, action }
+        FormStartHtml { page: &self.page, user: &self.user, form_id: &self.form_id, action }
     }
 
-    fn entered(&self, field: &str) -> &str {
-        self.said.entered.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value)
+    fn entered_value(&self, field: &str) -> &str {
+        self.report.entered.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value)
     }
 
     /// Whether a card below the verdict has the task's form.
-    fn lists(&self, task: HelpdeskTask) -> bool {
-        self.user.offers(task) && !self.leads_with(task)
+    fn is_secondary_task(&self, task: HelpdeskTask) -> bool {
+        self.user.offers(task) && !self.is_primary_task(task)
     }
 
     /// Whether the task's form stands beside the verdict.
-    fn leads_with(&self, task: HelpdeskTask) -> bool {
-        self.user.offers(task) && self.user.fitting_task() == Some(task)
+    fn is_primary_task(&self, task: HelpdeskTask) -> bool {
+        self.user.offers(task) && self.user.suggested_task() == Some(task)
     }
 
-    fn fitting_refusal(&self) -> Option<(MessageKey, Message)> {
-        self.user.refusal(self.user.fitting_task()?)
+    fn primary_task_refusal(&self) -> Option<(MessageKey, Message)> {
+        self.user.refusal(self.user.suggested_task()?)
     }
 
     fn link_validity(&self, from: &Timestamp, until: &Timestamp) -> String {
-        self.page.say(
-            &MessageKey("link-valid").with("from", self.page.time(from)).with("until", self.page.time(until)),
+        self.page.format_message(
+            &MessageKey("link-valid")
+                .with("from", self.page.format_time(from))
+                .with("until", self.page.format_time(until)),
         )
     }
 
@@ -97,7 +99,7 @@ impl HelpdeskUserPage {
     const MAX_REASON_LEN: usize = manual_verification::MAX_REASON_LEN;
 
     /// The name of a numbered field.
-    fn numbered(&self, name: &str, index: usize) -> String {
+    fn indexed_field(&self, name: &str, index: usize) -> String {
         format!("{name}-{index}")
     }
 }
@@ -112,7 +114,7 @@ struct MethodPage {
     form: StepForm,
     run: String,
     /// The address of the user's page.
-    back: String,
+    back_url: String,
 }
 
 #[derive(Template)]
@@ -123,14 +125,14 @@ struct WorkflowPage {
     user: PersonStatus,
     offer: WorkflowOffer,
     /// The form that the workflow begins with.
-    first: Option<StepForm>,
-    resets: bool,
+    initial_form: Option<StepForm>,
+    resets_password: bool,
     /// Whether the operator types the new password.
-    types: bool,
-    assigns: bool,
-    removes: bool,
+    is_manual_password: bool,
+    assigns_passcode: bool,
+    removes_method: bool,
     /// The id of this form. A repeated form is not carried out again.
-    once: String,
+    form_id: String,
     offline: OfflineFields,
 }
 
@@ -139,54 +141,61 @@ impl WorkflowPage {
     const DEFAULT_PASSCODE_LEN: usize = PasscodeText::DEFAULT_LENGTH;
 }
 
-pub(super) async fn verify(
+pub(super) async fn verify_caller(
     context: OperatorRequest,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let (user, mut said) = question_verification::verify(&context, &form).await?;
-    let Some(CallerPrompt { form, run }) = said.asking.take() else {
-        return person(&context, user, said).await;
+    let (user, mut report) = question_verification::verify(&context, &form).await?;
+    let Some(CallerPrompt { form, run }) = report.prompt.take() else {
+        return render_user_page(&context, user, report).await;
     };
-    let back = reload_address(&context, &user);
-    let problems = said.problems;
-    let page = PageLayout::new(&context.app, &context.visit, Site::Helpdesk, MessageKey("verify-title"))?
-        .reloaded_from(back.clone());
-    render_as(status_with(&problems), &MethodPage { page, problems, user, form, run, back })
+    let back_url = reload_url(&context, &user);
+    let problems = report.problems;
+    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("verify-title"))?
+        .with_reload_url(back_url.clone());
+    render_with_status(form_status(&problems), &MethodPage { page, problems, user, form, run, back_url })
 }
 
 pub(super) async fn show_answers(
     context: OperatorRequest,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let (user, said) = question_verification::show_answers(&context, &form).await?;
-    person(&context, user, said).await
+    let (user, report) = question_verification::show_answers(&context, &form).await?;
+    render_user_page(&context, user, report).await
 }
 
 pub(super) async fn withdraw_passcode(
     context: OperatorRequest,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let (user, said) = passcode::withdraw(&context, &form).await?;
-    person(&context, user, said).await
+    let (user, report) = passcode::withdraw(&context, &form).await?;
+    render_user_page(&context, user, report).await
 }
 
-pub(super) async fn act(
+pub(super) async fn submit_task(
     context: OperatorRequest,
     form: FormData,
     task: HelpdeskTask,
 ) -> Result<Response, PageError> {
-    let (user, said) = prepared_task::act(&context, &form, task).await?;
+    let (user, report) = prepared_task::run_task(&context, &form, task).await?;
     // After an error the operator need not ask the caller for the challenge again.
-    let offline = ComputerParams::in_form(&form).offline.filter(|_| !said.problems.is_empty());
-    person_with(&context, user, said, offline.unwrap_or_default(), person_status::DEFAULT_HISTORY_ROWS).await
+    let offline = ComputerParams::from_form(&form).offline.filter(|_| !report.problems.is_empty());
+    render_user_page_with(
+        &context,
+        user,
+        report,
+        offline.unwrap_or_default(),
+        person_status::DEFAULT_HISTORY_ROWS,
+    )
+    .await
 }
 
 pub(super) async fn show_workflow(
     context: OperatorRequest,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let (user, workflow) = workflow::chosen(&context, &form).await?;
-    form_for(&context, user, &workflow, None, FieldErrors::default()).await
+    let (user, workflow) = workflow::authorize(&context, &form).await?;
+    render_workflow_form(&context, user, &workflow, None, FieldErrors::default()).await
 }
 
 pub(super) async fn run_workflow(
@@ -194,64 +203,72 @@ pub(super) async fn run_workflow(
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let form = Arc::new(form);
-    let (user, said) = workflow::run(&context, &form).await?;
-    let workflow = workflow::named(&form).and_then(|id| user.policy.helpdesk.workflow(id)).cloned();
+    let (user, report) = workflow::run(&context, &form).await?;
+    let workflow = workflow::parse_id(&form).and_then(|id| user.policy.helpdesk.workflow(id)).cloned();
     match workflow {
         // The operator corrects the errors in the same form.
-        Some(workflow) if !said.problems.is_empty() => {
-            form_for(&context, user, &workflow, Some(&form), said.problems).await
+        Some(workflow) if !report.problems.is_empty() => {
+            render_workflow_form(&context, user, &workflow, Some(&form), report.problems).await
         }
-        _ => person(&context, user, said).await,
+        _ => render_user_page(&context, user, report).await,
     }
 }
 
 /// The address of a user's page. Nodes of the release before have no such page, so there is none until the upgrade is finished.
-pub(super) fn own_address(context: &OperatorRequest, user: &UserRef) -> Option<String> {
-    let is_known = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
-    is_known.then(|| format!("{HOME_PATH}user/{}", user_path::of(user)))
+pub(super) fn user_url(context: &OperatorRequest, user: &UserRef) -> Option<String> {
+    let is_supported = context.app.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
+    is_supported.then(|| format!("{HOME_PATH}user/{}", user_path::encode(user)))
 }
 
 /// The address that the browser loads when the operator reloads a page about this user, or goes back to it.
-fn reload_address(context: &OperatorRequest, user: &PersonStatus) -> String {
-    own_address(context, &user.record.user).unwrap_or_else(|| HOME_PATH.to_owned())
+fn reload_url(context: &OperatorRequest, user: &PersonStatus) -> String {
+    user_url(context, &user.record.user).unwrap_or_else(|| HOME_PATH.to_owned())
 }
 
 /// Draws the page of a user with the result of the request.
-async fn person(
+async fn render_user_page(
     context: &OperatorRequest,
     user: PersonStatus,
-    said: TaskReport,
+    report: TaskReport,
 ) -> Result<Response, PageError> {
-    person_with(context, user, said, OfflineFields::default(), person_status::DEFAULT_HISTORY_ROWS).await
+    render_user_page_with(
+        context,
+        user,
+        report,
+        OfflineFields::default(),
+        person_status::DEFAULT_HISTORY_ROWS,
+    )
+    .await
 }
 
 /// The same with what the operator typed about a computer, and with this many events.
-pub(super) async fn person_with(
+pub(super) async fn render_user_page_with(
     context: &OperatorRequest,
     user: PersonStatus,
-    mut said: TaskReport,
+    mut report: TaskReport,
     offline: OfflineFields,
-    events: usize,
+    max_events: usize,
 ) -> Result<Response, PageError> {
     let display_name = user.record.display_name.as_str();
     let threshold = Some(user.policy.lockout.threshold);
-    let whose = HistorySubject { subject: user.subject, display_name, threshold };
-    let history = history::of_user(&context.app.ports, whose, events).await;
+    let subject = HistorySubject { subject: user.subject, display_name, threshold };
+    let history = history::load_for_user(&context.app.ports, subject, max_events).await;
     // The browser's history keeps the title, so it contains no name.
-    let page = PageLayout::new(&context.app, &context.visit, Site::Helpdesk, MessageKey("account"))?;
-    let problems = std::mem::take(&mut said.problems);
-    let proof = said.proof.take();
-    let status = match said.run.as_ref().and_then(|run| run.stopped.as_ref()) {
-        Some(failure) => page_error::status(failure),
-        None => status_with(&problems),
+    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("account"))?;
+    let problems = std::mem::take(&mut report.problems);
+    let proof = report.proof.take();
+    let status = match report.run.as_ref().and_then(|run| run.error.as_ref()) {
+        Some(error) => page_error::status_code(error),
+        None => form_status(&problems),
     };
-    let workflows = user.workflows().map(|workflow| WorkflowOffer::new(workflow, &context.texts)).collect();
-    let once = fresh_uuid(&*context.app.ports.entropy).to_string();
-    let page = page.reloaded_from(reload_address(context, &user));
-    let address = own_address(context, &user.record.user);
+    let workflows =
+        user.offered_workflows().map(|workflow| WorkflowOffer::new(workflow, &context.texts)).collect();
+    let form_id = random_uuid(&*context.app.ports.entropy).to_string();
+    let page = page.with_reload_url(reload_url(context, &user));
+    let url = user_url(context, &user.record.user);
     let template =
-        HelpdeskUserPage { page, said, problems, user, address, history, workflows, once, offline };
-    let mut response = render_as(status, &template)?;
+        HelpdeskUserPage { page, report, problems, user, url, history, workflows, form_id, offline };
+    let mut response = render_with_status(status, &template)?;
     if let Some((cookie, sealed)) = proof {
         response.headers_mut().append(header::SET_COOKIE, cookies::set_sealed(cookie, sealed));
     }
@@ -259,29 +276,29 @@ pub(super) async fn person_with(
 }
 
 /// Draws the form of a workflow with the values that the operator entered before.
-async fn form_for(
+async fn render_workflow_form(
     context: &OperatorRequest,
     user: PersonStatus,
     workflow: &HelpdeskWorkflow,
     form: Option<&FormData>,
     problems: FieldErrors,
 ) -> Result<Response, PageError> {
-    let first = intake_form::page(context, &user, workflow, form).await?;
+    let initial_form = intake_form::build_form(context, &user, workflow, form).await?;
     let offer = WorkflowOffer::new(workflow, &context.texts);
-    let page = PageLayout::new(&context.app, &context.visit, Site::Helpdesk, offer.name.clone())?;
-    let status = status_with(&problems);
+    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, offer.name.clone())?;
+    let status = form_status(&problems);
     let template = WorkflowPage {
-        page: page.reloaded_from(reload_address(context, &user)),
+        page: page.with_reload_url(reload_url(context, &user)),
         problems,
         user,
         offer,
-        first,
-        resets: workflow.tasks.contains(HelpdeskTask::ResetPassword),
-        types: form.is_some_and(|form| !reset::is_made(form)),
-        assigns: workflow.tasks.contains(HelpdeskTask::AssignPasscode),
-        removes: workflow.tasks.contains(HelpdeskTask::RemoveMethod),
-        once: fresh_uuid(&*context.app.ports.entropy).to_string(),
-        offline: form.and_then(|form| ComputerParams::in_form(form).offline).unwrap_or_default(),
+        initial_form,
+        resets_password: workflow.tasks.contains(HelpdeskTask::ResetPassword),
+        is_manual_password: form.is_some_and(|form| !reset::requests_generated(form)),
+        assigns_passcode: workflow.tasks.contains(HelpdeskTask::AssignPasscode),
+        removes_method: workflow.tasks.contains(HelpdeskTask::RemoveMethod),
+        form_id: random_uuid(&*context.app.ports.entropy).to_string(),
+        offline: form.and_then(|form| ComputerParams::from_form(form).offline).unwrap_or_default(),
     };
-    render_as(status, &template)
+    render_with_status(status, &template)
 }

@@ -1,11 +1,11 @@
 //! The ways to a user's page on the Helpdesk site: the search with its list of results, and the page's own address.
 
 use super::operator::OperatorRequest;
-use super::pages::{HOME_PATH, own_address, person_with};
+use super::pages::{HOME_PATH, render_user_page_with, user_url};
 use crate::extract::CsrfCheckedForm;
 use crate::extract::computer::OfflineFields;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -26,29 +26,40 @@ struct HelpdeskSearchPage {
     page: PageLayout,
     name: String,
     /// Why the page shows no user.
-    nobody: Option<MessageKey>,
+    empty_reason: Option<MessageKey>,
     /// The users, each with the address of their page if there is one.
     users: Vec<(SearchResult, Option<String>)>,
     /// Why a matching user may be missing.
-    gap: Option<MessageKey>,
+    incomplete_reason: Option<MessageKey>,
     /// The words that offer the full search.
-    further: Option<MessageKey>,
+    full_search_label: Option<MessageKey>,
 }
 
 impl HelpdeskSearchPage {
-    fn new(context: &OperatorRequest, name: &str, nobody: Option<MessageKey>) -> Result<Self, AppError> {
-        let page = PageLayout::new(&context.app, &context.visit, Site::Helpdesk, MessageKey("find-user"))?
-            .reloaded_from(HOME_PATH.to_owned());
-        Ok(Self { page, name: name.to_owned(), nobody, users: Vec::new(), gap: None, further: None })
+    fn new(
+        context: &OperatorRequest,
+        name: &str,
+        empty_reason: Option<MessageKey>,
+    ) -> Result<Self, AppError> {
+        let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("find-user"))?
+            .with_reload_url(HOME_PATH.to_owned());
+        Ok(Self {
+            page,
+            name: name.to_owned(),
+            empty_reason,
+            users: Vec::new(),
+            incomplete_reason: None,
+            full_search_label: None,
+        })
     }
 }
 
-pub(super) async fn start(context: OperatorRequest) -> Result<Response, PageError> {
-    render_as(StatusCode::OK, &HelpdeskSearchPage::new(&context, "", None)?)
+pub(super) async fn show_search(context: OperatorRequest) -> Result<Response, PageError> {
+    render_with_status(StatusCode::OK, &HelpdeskSearchPage::new(&context, "", None)?)
 }
 
 /// A whole logon name or mail address leads to the user. Anything else gives a list, also of one user: the operator chooses.
-pub(super) async fn find(
+pub(super) async fn submit_search(
     context: OperatorRequest,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
@@ -57,50 +68,58 @@ pub(super) async fn find(
         SearchDepth::Full => None,
         SearchDepth::QuickFirst => match context.search(&form).await {
             // The list has the users of the domains that answer.
-            Err(failure) if failure.code == ErrorCode::DirectoryUnreachable => None,
-            searched => searched?.ok(),
+            Err(error) if error.code == ErrorCode::DirectoryUnreachable => None,
+            result => result?.ok(),
         },
     };
     if let Some(user) = exact {
-        let events = if form.text("events") == Some("all") {
+        let max_events = if form.text("events") == Some("all") {
             history::MAX_HISTORY_ROWS
         } else {
             person_status::DEFAULT_HISTORY_ROWS
         };
-        return show(&context, user, events).await;
+        return render_user(&context, user, max_events).await;
     }
-    let typed = form.text("name").unwrap_or("");
-    let Some(found) = search::list(&context, typed, depth).await? else {
-        let page = HelpdeskSearchPage::new(&context, typed, Some(MessageKey("find-invalid")))?;
-        return render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
+    let input = form.text("name").unwrap_or("");
+    let Some(results) = search::list_users(&context, input, depth).await? else {
+        let page = HelpdeskSearchPage::new(&context, input, Some(MessageKey("find-invalid")))?;
+        return render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
     };
-    let (status, nobody) = if found.users.is_empty() {
+    let (status, empty_reason) = if results.users.is_empty() {
         (StatusCode::UNPROCESSABLE_ENTITY, Some(MessageKey("find-nobody")))
     } else {
         (StatusCode::OK, None)
     };
-    let with_address = |listed: SearchResult| {
-        let address = own_address(&context, &listed.record.user);
-        (listed, address)
+    let with_url = |result: SearchResult| {
+        let url = user_url(&context, &result.record.user);
+        (result, url)
     };
     let page = HelpdeskSearchPage {
-        users: found.users.into_iter().map(with_address).collect(),
-        gap: found.gap.map(search::IncompleteReason::words),
-        further: found.further,
-        ..HelpdeskSearchPage::new(&context, typed, nobody)?
+        users: results.users.into_iter().map(with_url).collect(),
+        incomplete_reason: results.incomplete.map(search::IncompleteReason::message_key),
+        full_search_label: results.full_search_label,
+        ..HelpdeskSearchPage::new(&context, input, empty_reason)?
     };
-    render_as(status, &page)
+    render_with_status(status, &page)
 }
 
-pub(super) async fn open(context: OperatorRequest, Path(user): Path<String>) -> Result<Response, PageError> {
-    match user_path::open(&context, &user).await? {
-        Some(user) => show(&context, user, person_status::DEFAULT_HISTORY_ROWS).await,
-        None => {
-            render_as(StatusCode::NOT_FOUND, &HelpdeskSearchPage::new(&context, "", Some(USER_NOT_FOUND))?)
-        }
+pub(super) async fn show_user(
+    context: OperatorRequest,
+    Path(user): Path<String>,
+) -> Result<Response, PageError> {
+    match user_path::resolve(&context, &user).await? {
+        Some(user) => render_user(&context, user, person_status::DEFAULT_HISTORY_ROWS).await,
+        None => render_with_status(
+            StatusCode::NOT_FOUND,
+            &HelpdeskSearchPage::new(&context, "", Some(USER_NOT_FOUND))?,
+        ),
     }
 }
 
-async fn show(context: &OperatorRequest, user: PersonStatus, events: usize) -> Result<Response, PageError> {
-    person_with(context, user, TaskReport::default(), OfflineFields::default(), events).await
+async fn render_user(
+    context: &OperatorRequest,
+    user: PersonStatus,
+    max_events: usize,
+) -> Result<Response, PageError> {
+    render_user_page_with(context, user, TaskReport::default(), OfflineFields::default(), max_events).await
 }

@@ -24,28 +24,32 @@ struct FirstPasswordPage {
     code: String,
 }
 
-pub(super) async fn show(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn show_page(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     uri: Uri,
 ) -> Result<Response, PageError> {
     let query = FormData::parse(uri.query().unwrap_or_default().as_bytes())?;
     let code =
         query.text(CODE_FIELD).ok_or_else(|| AppError::bad_input(MessageKey("link-not-whole")))?.to_owned();
-    let title = visit.spoken.texts.text("link-title");
-    let csrf = front.enter(&visit).await?;
-    let page = PageLayout::with_token(&front.app, &visit, Site::SelfService, title, csrf);
+    let title = request.locale.texts.text("link-title");
+    let csrf = context.fetch_csrf_token(&request).await?;
+    let page = PageLayout::with_token(&context.app, &request, Site::SelfService, title, csrf);
     view::render(&FirstPasswordPage { page, action: LINK_PATH, code })
 }
 
-pub(super) async fn submit(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn submit_code(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
     let code = form.text(CODE_FIELD).unwrap_or_default().to_owned();
-    let run = front
-        .begin(&visit, RequestedTask::Kind(WorkflowKind::UsePasscode), form.with(CODE_FIELD, Some(code)))
+    let run = context
+        .start_run(
+            &request,
+            RequestedTask::Kind(WorkflowKind::UsePasscode),
+            form.with_field(CODE_FIELD, Some(code)),
+        )
         .await?;
-    front.to_first_step(&visit, run)
+    context.redirect_to_first_step(&request, run)
 }

@@ -24,7 +24,7 @@ const TILES: [(Icon, &[WorkflowKind]); 3] = [
 ];
 
 struct TaskLink {
-    address: String,
+    url: String,
     name: String,
     description: String,
 }
@@ -34,14 +34,14 @@ struct TaskLink {
 struct HomePage {
     page: PageLayout,
     tiles: Vec<(Icon, TaskLink)>,
-    others: Vec<TaskLink>,
+    other_tasks: Vec<TaskLink>,
 }
 
 /// The title of a workflow's tile, unless an administrator has named the workflow.
 fn tile_title(workflow: &Workflow) -> Option<MessageKey> {
     let defaults = Workflow::defaults(|| WorkflowId(uuid::Uuid::nil()));
-    defaults.iter().find(|usual| {
-        (usual.kind, &usual.name, &usual.names) == (workflow.kind, &workflow.name, &workflow.names)
+    defaults.iter().find(|built_in| {
+        (built_in.kind, &built_in.name, &built_in.names) == (workflow.kind, &workflow.name, &workflow.names)
     })?;
     let unlocks = |step: &Activity| matches!(step, Activity::ResetPassword(reset) if reset.unlock);
     match workflow.kind {
@@ -54,34 +54,34 @@ fn tile_title(workflow: &Workflow) -> Option<MessageKey> {
     }
 }
 
-pub(super) async fn show(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn show_home(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     computer: ComputerParams,
 ) -> Result<Response, PageError> {
-    let config = front.app.ports.local_config();
+    let config = context.app.ports.local_config();
     let policies = || config.iter().flat_map(|config| &config.policies);
-    let page = PageLayout::without_forms(&front.app, &visit, Site::SelfService, MessageKey("home-title"));
-    let query = computer.at_home().query();
+    let page = PageLayout::without_forms(&context.app, &request, Site::SelfService, MessageKey("home-title"));
+    let query = computer.without_offline().query_string();
     let link = |workflow: &Workflow, slug: &str| TaskLink {
-        address: format!("{}start/{slug}{query}", page.home()),
-        name: visit.said(&workflow.name, &workflow.names),
-        description: visit.said(&workflow.description, &workflow.descriptions),
+        url: format!("{}start/{slug}{query}", page.home_path()),
+        name: request.localize(&workflow.name, &workflow.names),
+        description: request.localize(&workflow.description, &workflow.descriptions),
     };
-    let offered = TASK_SLUGS.iter().filter(|(kind, _)| front.door.offers(*kind));
+    let offered = TASK_SLUGS.iter().filter(|(kind, _)| context.entry_point.offers(*kind));
     let offered = offered
         .filter_map(|(kind, slug)| Some((policies().find_map(|policy| policy.workflow(*kind))?, *slug)));
     let mut built_in: Vec<_> = offered.filter(|(workflow, _)| !workflow.hidden).collect();
 
     let mut tiles = Vec::new();
     for (icon, kinds) in TILES {
-        let Some(place) = built_in.iter().position(|(workflow, _)| kinds.contains(&workflow.kind)) else {
+        let Some(index) = built_in.iter().position(|(workflow, _)| kinds.contains(&workflow.kind)) else {
             continue;
         };
-        let (workflow, slug) = built_in.remove(place);
+        let (workflow, slug) = built_in.remove(index);
         let mut task = link(workflow, slug);
         // A logon screen keeps the words of the link that the user has just followed.
-        if let Some(title) = tile_title(workflow).filter(|_| !page.is_small()) {
+        if let Some(title) = tile_title(workflow).filter(|_| !page.is_logon_screen()) {
             task.name = page.t(title.0);
         }
         tiles.push((icon, task));
@@ -89,27 +89,29 @@ pub(super) async fn show(
     let steps = |policy: &'_ ManagementPolicy, kind| {
         policy.workflow(kind).map(|workflow| workflow.activities.clone())
     };
-    let is_repeated = |workflow: &Workflow| {
+    let is_duplicate = |workflow: &Workflow| {
         workflow.kind == WorkflowKind::ManageProfile
             && tile_title(workflow).is_some()
             && policies().all(|policy| steps(policy, workflow.kind) == steps(policy, WorkflowKind::Register))
     };
-    let others = built_in.into_iter().filter(|(workflow, _)| !is_repeated(workflow));
-    let mut others: Vec<_> = others.map(|(workflow, slug)| link(workflow, slug)).collect();
+    let other_tasks = built_in.into_iter().filter(|(workflow, _)| !is_duplicate(workflow));
+    let mut other_tasks: Vec<_> = other_tasks.map(|(workflow, slug)| link(workflow, slug)).collect();
 
-    let own = policies().flat_map(|policy| &policy.workflows).filter(|_| front.offers_own());
-    let own =
-        own.filter(|workflow| workflow.enabled && !workflow.hidden && workflow.kind == WorkflowKind::Custom);
-    tiles.extend(own.map(|workflow| (Icon::STEPS, link(workflow, &workflow.id.to_string()))));
+    let custom =
+        policies().flat_map(|policy| &policy.workflows).filter(|_| context.offers_custom_workflows());
+    let custom = custom
+        .filter(|workflow| workflow.enabled && !workflow.hidden && workflow.kind == WorkflowKind::Custom);
+    tiles.extend(custom.map(|workflow| (Icon::STEPS, link(workflow, &workflow.id.to_string()))));
 
-    let is_on = config.as_ref().is_some_and(|config| config.general.offline_domain().is_some());
-    if is_on && !page.is_small() && policies().any(ManagementPolicy::resets_offline) {
-        let address = passquorum_offline::record::PAGE_PATH.to_owned();
-        others.push(TaskLink {
-            address,
+    let is_offline_enabled = config.as_ref().is_some_and(|config| config.general.offline_domain().is_some());
+    if is_offline_enabled && !page.is_logon_screen() && policies().any(ManagementPolicy::allows_offline_reset)
+    {
+        let url = passquorum_offline::record::PAGE_PATH.to_owned();
+        other_tasks.push(TaskLink {
+            url,
             name: page.t(MessageKey("offline-task").0),
             description: page.t(MessageKey("offline-task-about").0),
         });
     }
-    view::render(&HomePage { page, tiles, others })
+    view::render(&HomePage { page, tiles, other_tasks })
 }

@@ -19,21 +19,23 @@ use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::{FieldErrors, RejectedForm};
 use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::offline::{CHALLENGE_FIELD, OfflineChallenge};
-use passquorum_sites_engine::run::plan;
-use passquorum_sites_engine::self_service::run_page::{ProgressSegment, bar};
-use passquorum_sites_engine::self_service::tasks::{DOMAIN_FIELD, PERSON_FIELD, RequestedTask, offered};
+use passquorum_sites_engine::run::plan_steps;
+use passquorum_sites_engine::self_service::run_page::{ProgressSegment, progress_bar};
+use passquorum_sites_engine::self_service::tasks::{
+    DOMAIN_FIELD, PERSON_FIELD, RequestedTask, find_offering_policy,
+};
 use passquorum_sites_engine::visitor::FormData;
 
 #[derive(Template)]
 #[template(path = "self_service/identify.html")]
 pub(super) struct IdentifyPage {
     pub(super) page: PageLayout,
-    pub(super) parts: Vec<ProgressSegment>,
+    pub(super) progress: Vec<ProgressSegment>,
     pub(super) description: String,
     pub(super) slug: String,
     pub(super) problems: FieldErrors,
     pub(super) name: String,
-    pub(super) asked: IdentifyFields,
+    pub(super) fields: IdentifyFields,
     pub(super) computer: ComputerParams,
 }
 
@@ -45,29 +47,32 @@ pub(super) struct IdentifyFields {
     /// The domains to choose from, each with whether it is selected. Empty if there is no choice.
     domains: Vec<(String, bool)>,
     /// Whether visitors may search for their own account.
-    searches: bool,
+    can_search: bool,
 }
 
 impl IdentifyFields {
-    pub(super) fn by(config: &RealmConfig, chosen: &str) -> Self {
+    pub(super) fn from_config(config: &RealmConfig, selected_domain: &str) -> Self {
         let logon = &config.general.logon;
         let aliases = config.user_connections().map(|connection| connection.alias.clone());
         let is_listed = logon.list_domains && config.user_connections().count() > 1;
         Self {
             label: logon.identifier.as_ref().map(|identifier| identifier.label.clone()),
-            domains: aliases.filter(|_| is_listed).map(|alias| (alias.clone(), alias == chosen)).collect(),
-            searches: logon.search.is_some(),
+            domains: aliases
+                .filter(|_| is_listed)
+                .map(|alias| (alias.clone(), alias == selected_domain))
+                .collect(),
+            can_search: logon.search.is_some(),
         }
     }
 }
 
 /// The task that a URL names.
-pub(super) fn task(front: &SiteContext, slug: &str) -> Result<RequestedTask, AppError> {
+pub(super) fn resolve_task(context: &SiteContext, slug: &str) -> Result<RequestedTask, AppError> {
     let is_offered = |task: &RequestedTask| match task {
-        RequestedTask::Kind(kind) => front.door.offers(*kind),
-        RequestedTask::Custom(_) => front.offers_own(),
+        RequestedTask::Kind(kind) => context.entry_point.offers(*kind),
+        RequestedTask::Custom(_) => context.offers_custom_workflows(),
     };
-    RequestedTask::named(slug).filter(is_offered).ok_or_else(|| AppError::new(ErrorCode::NotFound))
+    RequestedTask::from_slug(slug).filter(is_offered).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 /// What the visitor has entered.
@@ -76,89 +81,109 @@ struct NameInput<'a> {
     domain: &'a str,
 }
 
-async fn page(
-    front: &SiteContext,
-    visit: &RequestContext,
+async fn build_page(
+    context: &SiteContext,
+    request: &RequestContext,
     task: RequestedTask,
     slug: String,
     input: NameInput<'_>,
     problems: FieldErrors,
     computer: ComputerParams,
 ) -> Result<IdentifyPage, AppError> {
-    let config = front.app.ports.local_config().ok_or(Rejection::NoRealm)?;
-    let (policy, workflow) = offered(&config, task)?;
-    let asked = IdentifyFields::by(&config, input.domain);
-    let csrf = front.enter(visit).await?;
-    let title = visit.said(&workflow.name, &workflow.names);
+    let config = context.app.ports.local_config().ok_or(Rejection::NoRealm)?;
+    let (policy, workflow) = find_offering_policy(&config, task)?;
+    let fields = IdentifyFields::from_config(&config, input.domain);
+    let csrf = context.fetch_csrf_token(request).await?;
+    let title = request.localize(&workflow.name, &workflow.names);
     Ok(IdentifyPage {
-        page: PageLayout::with_token(&front.app, visit, Site::SelfService, title, csrf),
-        parts: bar(
-            &plan(&config.activities(policy, workflow, front.app.ports.now())),
+        page: PageLayout::with_token(&context.app, request, Site::SelfService, title, csrf),
+        progress: progress_bar(
+            &plan_steps(&config.expand_activities(policy, workflow, context.app.ports.now())),
             0,
-            &visit.spoken.texts,
+            &request.locale.texts,
         ),
-        description: visit.said(&workflow.description, &workflow.descriptions),
+        description: request.localize(&workflow.description, &workflow.descriptions),
         slug,
         problems,
         name: input.name.to_owned(),
-        asked,
+        fields,
         computer,
     })
 }
 
-pub(super) async fn show(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn show_form(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     Path(slug): Path<String>,
     computer: ComputerParams,
 ) -> Result<Response, PageError> {
-    let task = task(&front, &slug)?;
-    let RejectedForm { problems, entered } = visit.wrong.clone().unwrap_or_default();
-    let entered = FormData::from(entered);
-    let [name, domain] = ["name", DOMAIN_FIELD].map(|field| entered.text(field).unwrap_or(""));
-    let status = view::status_with(&problems);
-    let page = page(&front, &visit, task, slug, NameInput { name, domain }, problems, computer).await;
-    view::render_as(status, &page.map_err(|failure| failure.again(front.door.home()))?)
+    let task = resolve_task(&context, &slug)?;
+    let RejectedForm { problems, entered: values } = request.rejected_form.clone().unwrap_or_default();
+    let values = FormData::from(values);
+    let [name, domain] = ["name", DOMAIN_FIELD].map(|field| values.text(field).unwrap_or(""));
+    let status = view::form_status(&problems);
+    let page =
+        build_page(&context, &request, task, slug, NameInput { name, domain }, problems, computer).await;
+    view::render_with_status(
+        status,
+        &page.map_err(|error| error.with_retry_path(context.entry_point.home_path()))?,
+    )
 }
 
 /// Where a computer's QR code leads, and the address that the computer shows.
-pub(super) async fn offline(State(front): State<SiteContext>, computer: ComputerParams) -> Response {
-    view::go_to(&format!("{}start/forgot-password{}", front.door.home(), computer.away().query()), None)
+pub(super) async fn redirect_to_offline_reset(
+    State(context): State<SiteContext>,
+    computer: ComputerParams,
+) -> Response {
+    view::see_other(
+        &format!(
+            "{}start/forgot-password{}",
+            context.entry_point.home_path(),
+            computer.with_offline().query_string()
+        ),
+        None,
+    )
 }
 
-pub(super) async fn submit(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn submit_form(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     Path(slug): Path<String>,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
-    let task = task(&front, &slug)?;
-    let typed = form.text("name").unwrap_or("");
+    let task = resolve_task(&context, &slug)?;
+    let input = form.text("name").unwrap_or("");
     let mut problems = FieldErrors::default();
-    if OfflineChallenge::read(&form, &mut problems).is_none()
+    if OfflineChallenge::from_form(&form, &mut problems).is_none()
         && problems.is_empty()
         && form.text(CHALLENGE_FIELD).is_some()
     {
         problems.add(CHALLENGE_FIELD, MessageKey("offline-challenge-length"));
     }
-    if form.text(PERSON_FIELD).is_none() && LoginName::parse(typed).is_err() {
+    if form.text(PERSON_FIELD).is_none() && LoginName::parse(input).is_err() {
         problems.add("name", text::NAME_INVALID);
     }
     if !problems.is_empty() {
-        let shown: String = typed.chars().take(LoginName::MAX_LEN).collect();
+        let name: String = input.chars().take(LoginName::MAX_LEN).collect();
         let domain = form.text(DOMAIN_FIELD).unwrap_or("");
-        let computer = ComputerParams::in_form(&form);
-        let entered = vec![("name".to_owned(), shown.clone()), (DOMAIN_FIELD.to_owned(), domain.to_owned())];
-        let visit = RequestContext { computer: computer.clone(), ..visit };
-        if let Some(told) =
-            flash::wrong(&front.app, &visit, &RejectedForm { problems: problems.clone(), entered })
-        {
-            return Ok(told);
+        let computer = ComputerParams::from_form(&form);
+        let values = vec![("name".to_owned(), name.clone()), (DOMAIN_FIELD.to_owned(), domain.to_owned())];
+        let request = RequestContext { computer: computer.clone(), ..request };
+        if let Some(redirect) = flash::redirect_with_problems(
+            &context.app,
+            &request,
+            &RejectedForm { problems: problems.clone(), entered: values },
+        ) {
+            return Ok(redirect);
         }
         let page =
-            page(&front, &visit, task, slug, NameInput { name: &shown, domain }, problems, computer).await?;
-        return view::render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
+            build_page(&context, &request, task, slug, NameInput { name: &name, domain }, problems, computer)
+                .await?;
+        return view::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
     }
-    let run = front.begin(&visit, task, form).await.map_err(|failure| failure.again(front.door.home()))?;
-    front.to_first_step(&visit, run)
+    let run = context
+        .start_run(&request, task, form)
+        .await
+        .map_err(|error| error.with_retry_path(context.entry_point.home_path()))?;
+    context.redirect_to_first_step(&request, run)
 }

@@ -20,18 +20,18 @@ use tokio::time::timeout;
 /// it goes on.
 const END_TIMEOUT: Duration = Duration::from_secs(5);
 
-pub(super) async fn leave(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn end_run_middleware(
+    State(context): State<SiteContext>,
+    request_context: RequestContext,
     request: Request,
     next: Next,
 ) -> Response {
-    let Some(run) = cookies::run(&visit.cookies) else { return next.run(request).await };
+    let Some(run) = cookies::sealed_run(&request_context.cookies) else { return next.run(request).await };
     if is_prefetch(request.headers()) {
         // The browser repeats the request when the visitor really opens the page.
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
     }
-    front.end(&visit, run).await;
+    context.end_run(&request_context, run).await;
     let mut response = next.run(request).await;
     // If a new run has started, the response already sets its cookie.
     response.headers_mut().entry(header::SET_COOKIE).or_insert_with(cookies::end_run);
@@ -45,21 +45,21 @@ fn is_prefetch(headers: &HeaderMap) -> bool {
 }
 
 impl SiteContext {
-    async fn end(&self, visit: &RequestContext, run: SealedRun) {
+    async fn end_run(&self, request_context: &RequestContext, run: SealedRun) {
         // Before feature level 7 the realm cannot remember it, and a voter of the previous release does not know this request.
-        if self.app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
+        if self.app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
             return;
         }
         let port = Arc::clone(&self.port);
-        let visitor = visit.visitor();
-        let ending = tokio::spawn(async move {
-            if let Err(failure) = port.end_run(&visitor, run).await {
-                let request = visitor.request();
-                tracing::warn!(%request, %failure, "could not end the task that a visitor left; a copy of its cookie stays valid for some minutes");
+        let visitor = request_context.visitor();
+        let task = tokio::spawn(async move {
+            if let Err(error) = port.end_run(&visitor, run).await {
+                let request = visitor.request_id();
+                tracing::warn!(%request, failure = %error, "could not end the task that a visitor left; a copy of its cookie stays valid for some minutes");
             }
         });
-        if timeout(END_TIMEOUT, ending).await.is_err() {
-            tracing::warn!(request = %visit.request, "the task that a visitor left has not ended yet");
+        if timeout(END_TIMEOUT, task).await.is_err() {
+            tracing::warn!(request = %request_context.request_id, "the task that a visitor left has not ended yet");
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::extract::RequestContext;
 use crate::extract::entry_point::EntryPoint;
 use crate::extract::tab::BrowserTab;
 use crate::page_error::PageError;
-use crate::view::issuer_link::{CallbackTarget, site_of};
+use crate::view::issuer_link::{CallbackTarget, request_site_url};
 use crate::view::{self, PageLayout};
 use askama::Template;
 use axum::extract::State;
@@ -17,7 +17,7 @@ use http::Uri;
 use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::MessageKey;
-use passquorum_sites_engine::methods::openid::{AuthorizationResponse, return_address};
+use passquorum_sites_engine::methods::openid::{AuthorizationResponse, redirect_uri};
 
 /// The forms of staff that take a return.
 const STAFF_CALLBACK_TARGETS: [(&str, Site); 4] = [
@@ -33,36 +33,38 @@ struct OpenIdCallbackPage {
     page: PageLayout,
     action: String,
     marker: String,
-    returned: String,
+    callback_url: String,
 }
 
-pub(super) async fn show(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn show_callback(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     uri: Uri,
 ) -> Result<Response, PageError> {
-    let app = &front.app;
-    let returned = format!("{}?{}", return_address(&site_of(app, &visit)?), uri.query().unwrap_or_default());
-    let stale = || AppError::bad_input(MessageKey("identity-stale"));
+    let app = &context.app;
+    let callback_url =
+        format!("{}?{}", redirect_uri(&request_site_url(app, &request)?), uri.query().unwrap_or_default());
+    let stale_error = || AppError::bad_input(MessageKey("identity-stale"));
     let CallbackTarget { action, marker } =
-        CallbackTarget::of(&AuthorizationResponse::parse(&returned)).ok_or_else(stale)?;
-    let action: Uri = action.parse().map_err(|_| stale())?;
-    let steps = EntryPoint::ALL.map(|door| (door.step(), Site::SelfService));
+        CallbackTarget::from_response(&AuthorizationResponse::parse(&callback_url))
+            .ok_or_else(stale_error)?;
+    let action: Uri = action.parse().map_err(|_| stale_error())?;
+    let steps = EntryPoint::ALL.map(|entry_point| (entry_point.step_path(), Site::SelfService));
     let (path, site) = steps
         .into_iter()
         .chain(STAFF_CALLBACK_TARGETS)
         .find(|(path, _)| *path == action.path())
-        .ok_or_else(stale)?;
-    let csrf = front.enter(&visit).await?;
+        .ok_or_else(stale_error)?;
+    let csrf = context.fetch_csrf_token(&request).await?;
     // The page looks like the one that the user left.
-    let visit = RequestContext { path: path.to_owned(), ..visit };
-    let mut page = PageLayout::with_token(app, &visit, site, MessageKey("identity-back"), csrf);
+    let request = RequestContext { path: path.to_owned(), ..request };
+    let mut page = PageLayout::with_token(app, &request, site, MessageKey("identity-back"), csrf);
     // A link to another language would lose the return.
     page.languages.clear();
     view::render(&OpenIdCallbackPage {
         page,
-        action: BrowserTab::of(&action).onto(path.to_owned()),
+        action: BrowserTab::from_uri(&action).append_to(path.to_owned()),
         marker,
-        returned,
+        callback_url,
     })
 }

@@ -16,89 +16,91 @@ use passquorum_sites_engine::activity::{self, PreviewContext};
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::locale::Message;
-use passquorum_sites_engine::run::{RunOutcome, plan};
+use passquorum_sites_engine::run::{RunOutcome, plan_steps};
 use passquorum_sites_engine::self_service::RunSummary;
 use passquorum_sites_engine::self_service::outcome::EndPage;
-use passquorum_sites_engine::self_service::run_page::{ProofKind, bar};
+use passquorum_sites_engine::self_service::run_page::{ProofKind, progress_bar};
 
 const EXAMPLE_NAME: &str = "jdoe";
 
 /// The number of pages: the one for the name, those of the steps, and the last one.
-pub(crate) fn pages(workflow: &Workflow) -> usize {
-    let plan = plan(&workflow.activities);
-    plan.iter().filter(|activity| activity::part(activity).is_some()).count().saturating_add(2)
+pub(crate) fn page_count(workflow: &Workflow) -> usize {
+    let plan = plan_steps(&workflow.activities);
+    plan.iter().filter(|activity| activity::progress_label(activity).is_some()).count().saturating_add(2)
 }
 
 /// Draws one page, counted from 0.
-pub(crate) fn page(
+pub(crate) fn render_page(
     app: &App,
-    visit: &RequestContext,
+    request: &RequestContext,
     policy: &ManagementPolicy,
     workflow: &Workflow,
-    number: usize,
-    above: PreviewBar,
+    page_index: usize,
+    preview_bar: PreviewBar,
 ) -> Result<Response, PageError> {
-    let plan = plan(&workflow.activities);
-    let name = visit.said(&workflow.name, &workflow.names);
-    let texts = &visit.spoken.texts;
-    let shell = |title: Message| PageLayout::without_forms(app, visit, Site::SelfService, title).under(above);
-    if number == 0 {
+    let plan = plan_steps(&workflow.activities);
+    let name = request.localize(&workflow.name, &workflow.names);
+    let texts = &request.locale.texts;
+    let layout = |title: Message| {
+        PageLayout::without_forms(app, request, Site::SelfService, title).with_preview(preview_bar)
+    };
+    if page_index == 0 {
         let config = app.ports.local_config();
-        let asked = config.map(|config| IdentifyFields::by(&config, "")).unwrap_or_default();
+        let fields = config.map(|config| IdentifyFields::from_config(&config, "")).unwrap_or_default();
         return view::render(&IdentifyPage {
-            page: shell(name.into()),
-            parts: bar(&plan, 0, texts),
-            description: visit.said(&workflow.description, &workflow.descriptions),
+            page: layout(name.into()),
+            progress: progress_bar(&plan, 0, texts),
+            description: request.localize(&workflow.description, &workflow.descriptions),
             slug: String::new(),
             problems: FieldErrors::default(),
             name: String::new(),
-            asked,
+            fields,
             computer: ComputerParams::default(),
         });
     }
     let organisation = app.ports.organisation();
     let factors = app.ports.local_config().map(|config| config.general.factors.clone()).unwrap_or_default();
-    let sample = PreviewContext {
+    let preview_context = PreviewContext {
         texts,
         factors: &factors,
         policy,
         workflow: &name,
         organisation: &organisation,
-        language: Some(visit.spoken.texts.language()),
+        language: Some(request.locale.texts.language()),
     };
-    let shown = |(place, activity)| Some((place, activity::example(activity, &sample)?));
-    let step = plan.iter().enumerate().filter_map(shown).nth(number.saturating_sub(1));
-    let position = step.as_ref().map_or(plan.len(), |(place, _)| *place);
-    let parts = bar(&plan, position.saturating_add(1), texts);
-    let proof = plan.get(position).and_then(ProofKind::of);
+    let example_step = |(index, activity)| Some((index, activity::preview(activity, &preview_context)?));
+    let step = plan.iter().enumerate().filter_map(example_step).nth(page_index.saturating_sub(1));
+    let position = step.as_ref().map_or(plan.len(), |(index, _)| *index);
+    let progress = progress_bar(&plan, position.saturating_add(1), texts);
+    let proof = plan.get(position).and_then(ProofKind::for_activity);
     let run = RunSummary {
         name: name.clone(),
         kind: workflow.kind,
         activities: plan,
         position,
-        typed: EXAMPLE_NAME.to_owned(),
+        user_name: EXAMPLE_NAME.to_owned(),
         marker: String::new(),
     };
     match step {
         Some((_, form)) => view::render(&StepPage {
-            page: shell(name.into()),
-            parts,
+            page: layout(name.into()),
+            progress,
             action: String::new(),
-            typed: run.typed,
+            user_name: run.user_name,
             marker: run.marker,
             form,
-            ways_out: proof
-                .map(|proof| FallbackOptions::of(app, visit, EntryPoint::Browser, workflow.kind, proof)),
+            fallbacks: proof
+                .map(|proof| FallbackOptions::new(app, request, EntryPoint::Browser, workflow.kind, proof)),
             problems: FieldErrors::default(),
         }),
         None => {
-            let end = EndPage::of(&run, RunOutcome::Done, texts);
-            let page = shell(end.title.clone().into());
+            let end = EndPage::new(&run, RunOutcome::Done, texts);
+            let page = layout(end.title.clone().into());
             view::render(&FinishedPage {
                 page,
-                parts,
+                progress,
                 end,
-                request: String::new(),
+                request_id: String::new(),
                 action: String::new(),
                 marker: String::new(),
                 problems: FieldErrors::default(),

@@ -1,7 +1,7 @@
 //! The pages on which a visitor searches for their own account: the name, the check, and the results.
 
 use super::SiteContext;
-use super::identify::task;
+use super::identify::resolve_task;
 use crate::extract::computer::ComputerParams;
 use crate::extract::{CsrfUnchecked, RequestContext};
 use crate::page_error::PageError;
@@ -42,63 +42,72 @@ enum SearchStage {
 
 impl AccountSearchPage {
     fn render(&self) -> Result<Response, PageError> {
-        view::render_as(view::status_with(&self.problems), self)
+        view::render_with_status(view::form_status(&self.problems), self)
     }
 }
 
-async fn page(
-    front: &SiteContext,
-    visit: &RequestContext,
+async fn render_page(
+    context: &SiteContext,
+    request: &RequestContext,
     slug: String,
     name: &str,
     computer: ComputerParams,
     problems: FieldErrors,
     stage: SearchStage,
 ) -> Result<Response, PageError> {
-    let csrf = front.enter(visit).await?;
-    let page = PageLayout::with_token(&front.app, visit, Site::SelfService, MessageKey("search-title"), csrf);
-    let page = page.reloaded_from(format!("{}search/{slug}{}", front.door.home(), computer.query()));
+    let csrf = context.fetch_csrf_token(request).await?;
+    let page =
+        PageLayout::with_token(&context.app, request, Site::SelfService, MessageKey("search-title"), csrf);
+    let page = page.with_reload_url(format!(
+        "{}search/{slug}{}",
+        context.entry_point.home_path(),
+        computer.query_string()
+    ));
     AccountSearchPage { page, slug, name: name.to_owned(), computer, problems, stage }.render()
 }
 
 /// Fails if an administrator has not turned the search on.
-fn must_be_on(front: &SiteContext) -> Result<(), AppError> {
-    let config = front.app.ports.local_config();
-    let is_on = config.is_some_and(|config| config.general.logon.search.is_some());
-    if is_on { Ok(()) } else { Err(AppError::new(ErrorCode::NotFound)) }
+fn require_enabled(context: &SiteContext) -> Result<(), AppError> {
+    let config = context.app.ports.local_config();
+    let is_enabled = config.is_some_and(|config| config.general.logon.search.is_some());
+    if is_enabled { Ok(()) } else { Err(AppError::new(ErrorCode::NotFound)) }
 }
 
-pub(super) async fn show(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn show_search(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     Path(slug): Path<String>,
     computer: ComputerParams,
 ) -> Result<Response, PageError> {
-    task(&front, &slug)?;
-    must_be_on(&front)?;
-    page(&front, &visit, slug, "", computer, FieldErrors::default(), SearchStage::NameInput).await
+    resolve_task(&context, &slug)?;
+    require_enabled(&context)?;
+    render_page(&context, &request, slug, "", computer, FieldErrors::default(), SearchStage::NameInput).await
 }
 
-pub(super) async fn submit(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn submit_search(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     Path(slug): Path<String>,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
-    task(&front, &slug)?;
-    must_be_on(&front)?;
-    let typed: String = form.text("name").unwrap_or("").chars().take(PersonQuery::MAX_LEN).collect();
-    let computer = ComputerParams::in_form(&form);
+    resolve_task(&context, &slug)?;
+    require_enabled(&context)?;
+    let input: String = form.text("name").unwrap_or("").chars().take(PersonQuery::MAX_LEN).collect();
+    let computer = ComputerParams::from_form(&form);
     let mut problems = FieldErrors::default();
     if PersonQuery::parse(form.text("name").unwrap_or("")).is_err() {
         problems.add("name", text::SEARCH_INVALID);
-        return page(&front, &visit, slug, &typed, computer, problems, SearchStage::NameInput).await;
+        return render_page(&context, &request, slug, &input, computer, problems, SearchStage::NameInput)
+            .await;
     }
-    let searched = front.search(&visit, form).await.map_err(|failure| failure.again(front.door.home()))?;
-    let stage = match searched {
-        SearchOutcome::Check { view, problems: found } => {
-            problems = found;
-            SearchStage::Check(activity::form(view, &visit.spoken.texts))
+    let outcome = context
+        .search_users(&request, form)
+        .await
+        .map_err(|error| error.with_retry_path(context.entry_point.home_path()))?;
+    let stage = match outcome {
+        SearchOutcome::Check { view, problems: check_problems } => {
+            problems = check_problems;
+            SearchStage::Check(activity::build_form(view, &request.locale.texts))
         }
         SearchOutcome::People(people) => SearchStage::Results(people),
         SearchOutcome::TooMany => {
@@ -106,5 +115,5 @@ pub(super) async fn submit(
             SearchStage::NameInput
         }
     };
-    page(&front, &visit, slug, &typed, computer, problems, stage).await
+    render_page(&context, &request, slug, &input, computer, problems, stage).await
 }

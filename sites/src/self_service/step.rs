@@ -28,16 +28,16 @@ use passquorum_sites_engine::visitor::step_form::{InputKind, StepField, StepForm
 #[template(path = "self_service/step.html")]
 pub(super) struct StepPage {
     pub(super) page: PageLayout,
-    pub(super) parts: Vec<ProgressSegment>,
+    pub(super) progress: Vec<ProgressSegment>,
     /// The URL to which the form is sent.
     pub(super) action: String,
     /// The name of the user on the page.
-    pub(super) typed: String,
+    pub(super) user_name: String,
     /// The id of the step in its form.
     pub(super) marker: String,
     pub(super) form: StepForm,
     pub(super) problems: FieldErrors,
-    pub(super) ways_out: Option<FallbackOptions>,
+    pub(super) fallbacks: Option<FallbackOptions>,
 }
 
 /// What a proof page offers to a user who cannot pass it. It is the same for every name.
@@ -47,26 +47,26 @@ pub(super) struct FallbackOptions {
 }
 
 impl FallbackOptions {
-    pub(super) fn of(
+    pub(super) fn new(
         app: &App,
-        visit: &RequestContext,
-        door: EntryPoint,
-        present: WorkflowKind,
+        request: &RequestContext,
+        entry_point: EntryPoint,
+        current_kind: WorkflowKind,
         proof: ProofKind,
     ) -> Self {
-        let is_way_out = |kind: WorkflowKind| match kind {
-            WorkflowKind::ForgotPassword => ![kind, WorkflowKind::UnlockAccount].contains(&present),
+        let is_fallback = |kind: WorkflowKind| match kind {
+            WorkflowKind::ForgotPassword => ![kind, WorkflowKind::UnlockAccount].contains(&current_kind),
             WorkflowKind::UsePasscode => proof != ProofKind::Passcode,
             _ => false,
         };
-        Self { tasks: list_tasks(app, visit, door, is_way_out) }
+        Self { tasks: list_tasks(app, request, entry_point, is_fallback) }
     }
 }
 
 /// The visible tasks of some kinds, each with its name in URLs and its title.
 fn list_tasks(
     app: &App,
-    visit: &RequestContext,
+    request: &RequestContext,
     entry_point: EntryPoint,
     filter: impl Fn(WorkflowKind) -> bool,
 ) -> Vec<(&'static str, String)> {
@@ -74,17 +74,19 @@ fn list_tasks(
     let tasks = TASK_SLUGS.iter().filter(|(kind, _)| filter(*kind) && entry_point.offers(*kind)).filter_map(
         |(kind, slug)| {
             let workflow = config.as_ref()?.policies.iter().find_map(|policy| policy.workflow(*kind))?;
-            (!workflow.hidden).then(|| (*slug, visit.said(&workflow.name, &workflow.names)))
+            (!workflow.hidden).then(|| (*slug, request.localize(&workflow.name, &workflow.names)))
         },
     );
     tasks.collect()
 }
 
-fn add_passcode_link(front: &SiteContext, visit: &RequestContext, form: &mut StepForm) {
+fn add_passcode_link(context: &SiteContext, request: &RequestContext, form: &mut StepForm) {
     let is_note = |field: &StepField| field.name == StepForm::NEEDS_PASSCODE;
     let Some(group) = form.groups.iter_mut().find(|group| group.fields.iter().any(is_note)) else { return };
-    for (slug, title) in list_tasks(&front.app, visit, front.door, |kind| kind == WorkflowKind::UsePasscode) {
-        let value = format!("{}start/{slug}", front.door.home());
+    for (slug, title) in
+        list_tasks(&context.app, request, context.entry_point, |kind| kind == WorkflowKind::UsePasscode)
+    {
+        let value = format!("{}start/{slug}", context.entry_point.home_path());
         group.fields.push(StepField {
             value,
             is_required: false,
@@ -97,75 +99,81 @@ fn add_passcode_link(front: &SiteContext, visit: &RequestContext, form: &mut Ste
 #[template(path = "self_service/finished.html")]
 pub(super) struct FinishedPage {
     pub(super) page: PageLayout,
-    pub(super) parts: Vec<ProgressSegment>,
+    pub(super) progress: Vec<ProgressSegment>,
     pub(super) end: EndPage,
-    pub(super) request: String,
+    pub(super) request_id: String,
     /// The URL and the id of the form that tries connected systems again.
     pub(super) action: String,
     pub(super) marker: String,
     pub(super) problems: FieldErrors,
 }
 
-fn run_of(visit: &RequestContext) -> Result<SealedRun, AppError> {
-    if visit.tab.is_replaced(&visit.cookies) {
-        return Err(run::replaced());
+fn current_run(request: &RequestContext) -> Result<SealedRun, AppError> {
+    if request.tab.is_replaced(&request.cookies) {
+        return Err(run::replaced_error());
     }
-    cookies::run(&visit.cookies).ok_or_else(|| {
-        let was_ended = cookies::has_ended_run(&visit.cookies);
-        if was_ended { run::ended() } else { AppError::new(ErrorCode::SessionExpired) }
+    cookies::sealed_run(&request.cookies).ok_or_else(|| {
+        let was_ended = cookies::has_ended_run(&request.cookies);
+        if was_ended { run::ended_error() } else { AppError::new(ErrorCode::SessionExpired) }
     })
 }
 
-pub(super) async fn show(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn show_step(
+    State(context): State<SiteContext>,
+    request: RequestContext,
 ) -> Result<Response, PageError> {
-    let shown =
-        front.show(&visit, run_of(&visit)?).await.map_err(|failure| may_try_again(front.door, failure))?;
-    page(&front, &visit, *shown, FieldErrors::default())
+    let step = context
+        .fetch_step(&request, current_run(&request)?)
+        .await
+        .map_err(|error| with_retry_link(context.entry_point, error))?;
+    render_step(&context, &request, *step, FieldErrors::default())
 }
 
 /// Redirects to the present step in the same window.
-fn go_on(front: &SiteContext, visit: &RequestContext, run: Option<SealedRun>) -> Result<Response, PageError> {
+fn redirect_to_step(
+    context: &SiteContext,
+    request: &RequestContext,
+    run: Option<SealedRun>,
+) -> Result<Response, PageError> {
     let cookie = run.map(cookies::set_run).transpose()?;
-    Ok(view::go_to(&visit.tab.onto(front.door.step().to_owned()), cookie))
+    Ok(view::see_other(&request.tab.append_to(context.entry_point.step_path().to_owned()), cookie))
 }
 
-pub(super) async fn submit(
-    State(front): State<SiteContext>,
-    visit: RequestContext,
+pub(super) async fn submit_step(
+    State(context): State<SiteContext>,
+    request: RequestContext,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
-    match front
-        .submit(&visit, run_of(&visit)?, form)
+    match context
+        .submit_step(&request, current_run(&request)?, form)
         .await
-        .map_err(|failure| may_try_again(front.door, failure))?
+        .map_err(|error| with_retry_link(context.entry_point, error))?
     {
-        SubmitResponse::Stale => go_on(&front, &visit, None),
-        SubmitResponse::Continue(run) => go_on(&front, &visit, Some(run)),
-        SubmitResponse::Retry { run, problems, shown } => {
-            let shown = match shown {
-                Ok(shown) => shown,
-                Err(failure) => {
+        SubmitResponse::Stale => redirect_to_step(&context, &request, None),
+        SubmitResponse::Continue(run) => redirect_to_step(&context, &request, Some(run)),
+        SubmitResponse::Retry { run, problems, step } => {
+            let step = match step {
+                Ok(step) => step,
+                Err(error) => {
                     return Ok(with_cookie(
-                        PageError(may_try_again(front.door, failure)).into_response(),
+                        PageError(with_retry_link(context.entry_point, error)).into_response(),
                         cookies::set_run(run)?,
                     ));
                 }
             };
-            Ok(with_cookie(page(&front, &visit, *shown, problems)?, cookies::set_run(run)?))
+            Ok(with_cookie(render_step(&context, &request, *step, problems)?, cookies::set_run(run)?))
         }
-        SubmitResponse::Failed { run, failure } => Ok(with_cookie(
-            PageError(failure.again(front.door.step())).into_response(),
+        SubmitResponse::Failed { run, error } => Ok(with_cookie(
+            PageError(error.with_retry_path(context.entry_point.step_path())).into_response(),
             cookies::set_run(run)?,
         )),
     }
 }
 
 /// Adds a *try again* link to this step if waiting can help.
-fn may_try_again(door: EntryPoint, failure: AppError) -> AppError {
-    let waiting_helps = matches!(
-        failure.code,
+fn with_retry_link(entry_point: EntryPoint, error: AppError) -> AppError {
+    let is_transient = matches!(
+        error.code,
         ErrorCode::NoQuorum
             | ErrorCode::NoVoter
             | ErrorCode::Busy
@@ -175,7 +183,7 @@ fn may_try_again(door: EntryPoint, failure: AppError) -> AppError {
             | ErrorCode::TooManyRequests
             | ErrorCode::Internal
     );
-    if waiting_helps { failure.again(door.step()) } else { failure }
+    if is_transient { error.with_retry_path(entry_point.step_path()) } else { error }
 }
 
 fn with_cookie(mut response: Response, cookie: HeaderValue) -> Response {
@@ -183,56 +191,61 @@ fn with_cookie(mut response: Response, cookie: HeaderValue) -> Response {
     response
 }
 
-fn page(
-    front: &SiteContext,
-    visit: &RequestContext,
-    shown: CurrentStep,
+fn render_step(
+    context: &SiteContext,
+    request: &RequestContext,
+    step: CurrentStep,
     problems: FieldErrors,
 ) -> Result<Response, PageError> {
     // A task that the visitor started through another door continues there.
-    if !front.door.offers(shown.run.kind) {
+    if !context.entry_point.offers(step.run.kind) {
         return Err(AppError::new(ErrorCode::SessionExpired).into());
     }
-    let name = visit.written(&shown.run.name);
-    let typed = shown.run.typed.clone();
-    let marker = shown.run.marker.clone();
-    let kind = shown.run.kind;
-    let RunPage { bar: parts, at } = shown.in_words(&visit.spoken.texts)?;
-    match at {
-        PageContent::Step { mut form, problems: earlier, csrf, proof } => {
-            add_passcode_link(front, visit, &mut form);
-            let ways_out = proof.map(|proof| FallbackOptions::of(&front.app, visit, front.door, kind, proof));
-            let problems = if problems.is_empty() { earlier } else { problems };
-            let page = PageLayout::with_token(&front.app, visit, Site::SelfService, name, csrf);
-            let waiting = CallbackTarget { action: visit.tab.onto(front.door.step().to_owned()), marker };
-            waiting.lead_back(&front.app, visit, &mut form);
-            let CallbackTarget { action, marker } = waiting;
-            let status = view::status_with(&problems);
-            view::render_as(
+    let name = request.translate(&step.run.name);
+    let user_name = step.run.user_name.clone();
+    let marker = step.run.marker.clone();
+    let kind = step.run.kind;
+    let RunPage { bar: progress, content } = step.into_page(&request.locale.texts)?;
+    match content {
+        PageContent::Step { mut form, problems: stored_problems, csrf, proof } => {
+            add_passcode_link(context, request, &mut form);
+            let fallbacks = proof
+                .map(|proof| FallbackOptions::new(&context.app, request, context.entry_point, kind, proof));
+            let problems = if problems.is_empty() { stored_problems } else { problems };
+            let page = PageLayout::with_token(&context.app, request, Site::SelfService, name, csrf);
+            let callback = CallbackTarget {
+                action: request.tab.append_to(context.entry_point.step_path().to_owned()),
+                marker,
+            };
+            callback.rewrite_issuer_link(&context.app, request, &mut form);
+            let CallbackTarget { action, marker } = callback;
+            let status = view::form_status(&problems);
+            view::render_with_status(
                 status,
-                &StepPage { page, parts, action, typed, marker, form, problems, ways_out },
+                &StepPage { page, progress, action, user_name, marker, form, problems, fallbacks },
             )
         }
         PageContent::End(end) => {
-            let app = &front.app;
+            let app = &context.app;
             let title = end.title.clone();
             let (page, problems) = match &end.retry {
                 Some(retry) => {
                     let problems = if problems.is_empty() { retry.problems.clone() } else { problems };
                     (
-                        PageLayout::with_token(app, visit, Site::SelfService, title, retry.csrf.clone()),
+                        PageLayout::with_token(app, request, Site::SelfService, title, retry.csrf.clone()),
                         problems,
                     )
                 }
-                None => {
-                    (PageLayout::without_forms(app, visit, Site::SelfService, title), FieldErrors::default())
-                }
+                None => (
+                    PageLayout::without_forms(app, request, Site::SelfService, title),
+                    FieldErrors::default(),
+                ),
             };
-            let request = visit.request.to_string();
-            let action = visit.tab.onto(front.door.step().to_owned());
-            view::render_as(
-                view::status_with(&problems),
-                &FinishedPage { page, parts, end, request, action, marker, problems },
+            let request_id = request.request_id.to_string();
+            let action = request.tab.append_to(context.entry_point.step_path().to_owned());
+            view::render_with_status(
+                view::form_status(&problems),
+                &FinishedPage { page, progress, end, request_id, action, marker, problems },
             )
         }
     }

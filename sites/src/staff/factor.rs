@@ -1,11 +1,11 @@
 //! The page on which a member of staff passes a second factor, or a passkey alone.
 
-use super::session_start::enter;
-use super::{sign_in_path, site_of, with_cookie};
+use super::session_start::start_session;
+use super::{request_site, sign_in_path, with_cookie};
 use crate::extract::{CsrfCheckedForm, RequestContext, cookies};
 use crate::page_error::PageError;
 use crate::view::issuer_link::CallbackTarget;
-use crate::view::{PageLayout, go, render_as, status_with};
+use crate::view::{PageLayout, form_status, render_with_status, see_other_static};
 use askama::Template;
 use axum::extract::State;
 use axum::response::Response;
@@ -29,84 +29,112 @@ struct SignInFactorPage {
     user_name: String,
     is_second: bool,
     form: StepForm,
-    others: Vec<(Factor, String)>,
+    other_factors: Vec<(Factor, String)>,
     problems: FieldErrors,
 }
 
-pub(super) fn signing_in<'a>(app: &'a App, visit: &RequestContext) -> SignInContext<'a> {
-    SignInContext { app, visitor: visit.visitor(), texts: visit.spoken.texts.clone() }
+pub(super) fn sign_in_context<'a>(app: &'a App, request: &RequestContext) -> SignInContext<'a> {
+    SignInContext { app, visitor: request.visitor(), texts: request.locale.texts.clone() }
 }
 
 /// Redirects to the first factor that the user has, or to their enrolment.
-pub(super) async fn begin(
+pub(super) async fn redirect_to_factor(
     app: &App,
-    visit: &RequestContext,
+    request: &RequestContext,
     pending: PendingSignIn,
 ) -> Result<Response, PageError> {
     let site = pending.site();
-    let setup = cookies::value(&visit.cookies, SealedCookie::Setup.name());
-    let pending =
-        signing_in(app, visit).begin(pending, setup).await.map_err(|failure| again(site, failure))?;
-    Ok(go(path(site), Some(cookie(app, visit, &pending)?)))
+    let setup = cookies::get(&request.cookies, SealedCookie::Setup.name());
+    let pending = sign_in_context(app, request)
+        .begin(pending, setup)
+        .await
+        .map_err(|error| with_retry_link(site, error))?;
+    Ok(see_other_static(factor_path(site), Some(pending_cookie(app, request, &pending)?)))
 }
 
-pub(crate) async fn show(State(app): State<App>, visit: RequestContext) -> Result<Response, PageError> {
-    draw(&app, &visit, &pending(&app, &visit)?, FieldErrors::default()).await
-}
-
-pub(crate) async fn submit(
+pub(crate) async fn show_form(
     State(app): State<App>,
-    visit: RequestContext,
+    request: RequestContext,
+) -> Result<Response, PageError> {
+    render_form(&app, &request, &open_pending(&app, &request)?, FieldErrors::default()).await
+}
+
+pub(crate) async fn submit_form(
+    State(app): State<App>,
+    request: RequestContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let site = site_of(&visit);
-    let pending = pending(&app, &visit)?;
-    let answer = app.with_fixed_timing(signing_in(&app, &visit).submit(pending, &form)).await;
-    match answer.map_err(|failure| again(site, failure))? {
-        FactorOutcome::Session(session) => Ok(enter(&app, &visit, site, session).await),
-        FactorOutcome::Next(pending) => Ok(go(path(site), Some(cookie(&app, &visit, &pending)?))),
-        FactorOutcome::Rejected(pending, problems) => {
-            Ok(with_cookie(draw(&app, &visit, &pending, problems).await?, cookie(&app, &visit, &pending)?))
+    let site = request_site(&request);
+    let pending = open_pending(&app, &request)?;
+    let result = app.with_fixed_timing(sign_in_context(&app, &request).submit(pending, &form)).await;
+    match result.map_err(|error| with_retry_link(site, error))? {
+        FactorOutcome::Session(session) => Ok(start_session(&app, &request, site, session).await),
+        FactorOutcome::Next(pending) => {
+            Ok(see_other_static(factor_path(site), Some(pending_cookie(&app, &request, &pending)?)))
         }
+        FactorOutcome::Rejected(pending, problems) => Ok(with_cookie(
+            render_form(&app, &request, &pending, problems).await?,
+            pending_cookie(&app, &request, &pending)?,
+        )),
     }
 }
 
-async fn draw(
+async fn render_form(
     app: &App,
-    visit: &RequestContext,
+    request: &RequestContext,
     pending: &PendingSignIn,
     problems: FieldErrors,
 ) -> Result<Response, PageError> {
     let site = pending.site();
-    let FactorPage { name, is_second, mut form, others } =
-        signing_in(app, visit).page(pending).await.map_err(|failure| again(site, failure))?;
-    CallbackTarget { action: path(site).to_owned(), marker: String::new() }.lead_back(app, visit, &mut form);
-    let page = PageLayout::new(app, visit, site, MessageKey("sign-in"))?;
-    let status = status_with(&problems);
-    render_as(
+    let FactorPage { name, is_second_factor, mut form, other_factors } = sign_in_context(app, request)
+        .build_page(pending)
+        .await
+        .map_err(|error| with_retry_link(site, error))?;
+    CallbackTarget { action: factor_path(site).to_owned(), marker: String::new() }
+        .rewrite_issuer_link(app, request, &mut form);
+    let page = PageLayout::new(app, request, site, MessageKey("sign-in"))?;
+    let status = form_status(&problems);
+    render_with_status(
         status,
-        &SignInFactorPage { page, action: path(site), user_name: name, is_second, form, others, problems },
+        &SignInFactorPage {
+            page,
+            action: factor_path(site),
+            user_name: name,
+            is_second: is_second_factor,
+            form,
+            other_factors,
+            problems,
+        },
     )
 }
 
-fn pending(app: &App, visit: &RequestContext) -> Result<PendingSignIn, AppError> {
-    let site = site_of(visit);
-    PendingSignIn::open(&app.ports, visit.browser, cookies::pending(&visit.cookies).unwrap_or(""), site)
-        .map_err(|failure| failure.again(sign_in_path(site)))
+fn open_pending(app: &App, request: &RequestContext) -> Result<PendingSignIn, AppError> {
+    let site = request_site(request);
+    PendingSignIn::open(
+        &app.ports,
+        request.browser,
+        cookies::pending_sign_in(&request.cookies).unwrap_or(""),
+        site,
+    )
+    .map_err(|error| error.with_retry_path(sign_in_path(site)))
 }
 
-fn cookie(app: &App, visit: &RequestContext, pending: &PendingSignIn) -> Result<HeaderValue, AppError> {
-    Ok(cookies::set_sealed(SealedCookie::SignIn, pending.seal(&app.ports, visit.browser)?))
+fn pending_cookie(
+    app: &App,
+    request: &RequestContext,
+    pending: &PendingSignIn,
+) -> Result<HeaderValue, AppError> {
+    Ok(cookies::set_sealed(SealedCookie::SignIn, pending.seal(&app.ports, request.browser)?))
 }
 
 /// Offers this page again, unless the failure has ended the sign-in.
-fn again(site: Site, failure: AppError) -> AppError {
-    let is_over =
-        matches!(failure.code, ErrorCode::SessionExpired | ErrorCode::Forbidden | ErrorCode::Locked);
-    failure.again(if is_over { sign_in_path(site) } else { path(site) })
+fn with_retry_link(site: Site, error: AppError) -> AppError {
+    let has_ended =
+        matches!(error.code, ErrorCode::SessionExpired | ErrorCode::Forbidden | ErrorCode::Locked);
+    error.with_retry_path(if has_ended { sign_in_path(site) } else { factor_path(site) })
 }
 
-fn path(site: Site) -> &'static str {
+fn factor_path(site: Site) -> &'static str {
     match site {
         Site::Helpdesk => "/helpdesk/sign-in/factor",
         Site::Admin | Site::SelfService => "/admin/sign-in/factor",

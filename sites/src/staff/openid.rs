@@ -1,11 +1,11 @@
 //! Sends a member of staff to an OpenID Connect issuer, takes their return, and offers the sign-out at the issuer.
 
-use super::session_start::enter;
-use super::{factor, sign_in_path, site_of, with_cookie};
+use super::session_start::start_session;
+use super::{factor, request_site, sign_in_path, with_cookie};
 use crate::extract::{CsrfCheckedForm, RequestContext, cookies};
 use crate::page_error::PageError;
 use crate::view::issuer_link::CallbackTarget;
-use crate::view::{PageLayout, go_to, render};
+use crate::view::{PageLayout, render, see_other};
 use askama::Template;
 use axum::extract::{Path, State};
 use axum::response::Response;
@@ -22,62 +22,69 @@ use passquorum_sites_engine::visitor::session::StaffSession;
 struct SignedOutPage {
     page: PageLayout,
     issuer: String,
-    address: String,
-    sign_in: &'static str,
+    sign_out_url: String,
+    sign_in_url: &'static str,
 }
 
 /// Redirects to the issuer. A link leads here, since a browser would not follow a form to another site.
-pub(crate) async fn leave(
+pub(crate) async fn redirect_to_issuer(
     State(app): State<App>,
-    visit: RequestContext,
+    request: RequestContext,
     Path(name): Path<String>,
 ) -> Result<Response, PageError> {
-    let site = site_of(&visit);
-    let again = |failure: AppError| failure.again(sign_in_path(site));
+    let site = request_site(&request);
+    let with_retry_link = |error: AppError| error.with_retry_path(sign_in_path(site));
     let name = name.parse().map_err(|_| AppError::new(ErrorCode::NotFound))?;
     // The Admin site has asked for a fresh proof. A session from any other trip is as old as the one at the issuer.
-    let is_fresh = site == Site::Admin && cookies::return_path(&visit.cookies).is_some();
-    let (trip, link) =
-        AuthorizationRequest::begin(&app, visit.browser, site, name, is_fresh).await.map_err(again)?;
-    let waiting = CallbackTarget { action: format!("{}/openid", sign_in_path(site)), marker: String::new() };
-    let link = waiting.link(&app, &visit, &link).map_err(again)?;
-    Ok(go_to(&link, Some(cookies::strict(cookie(site), trip.text()?))))
+    let is_fresh = site == Site::Admin && cookies::return_path(&request.cookies).is_some();
+    let (authorization, link) = AuthorizationRequest::begin(&app, request.browser, site, name, is_fresh)
+        .await
+        .map_err(with_retry_link)?;
+    let callback = CallbackTarget { action: format!("{}/openid", sign_in_path(site)), marker: String::new() };
+    let link = callback.link_with_callback(&app, &request, &link).map_err(with_retry_link)?;
+    Ok(see_other(&link, Some(cookies::set_strict(cookie_name(site), authorization.encode()?))))
 }
 
 /// Takes the form of the page to which the issuer has sent the browser back.
-pub(crate) async fn arrive(
+pub(crate) async fn submit_callback(
     State(app): State<App>,
-    visit: RequestContext,
+    request: RequestContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let site = site_of(&visit);
-    let finished = async { trip(&visit, site)?.finish(&app, &visit.visitor(), &form).await };
-    match app.with_fixed_timing(finished).await.map_err(|failure| failure.again(sign_in_path(site)))? {
-        SignInOutcome::Session(session) => Ok(enter(&app, &visit, site, session).await),
-        SignInOutcome::Pending(pending) => factor::begin(&app, &visit, *pending).await,
+    let site = request_site(&request);
+    let attempt =
+        async { stored_authorization(&request, site)?.finish(&app, &request.visitor(), &form).await };
+    match app.with_fixed_timing(attempt).await.map_err(|error| error.with_retry_path(sign_in_path(site)))? {
+        SignInOutcome::Session(session) => Ok(start_session(&app, &request, site, session).await),
+        SignInOutcome::Pending(pending) => factor::redirect_to_factor(&app, &request, *pending).await,
     }
 }
 
 /// The page after a sign-out, if the user can sign out at their issuer too.
-pub(super) async fn signed_out(app: &App, visit: &RequestContext, staff: &StaffSession) -> Option<Response> {
+pub(super) async fn render_signed_out_page(
+    app: &App,
+    request: &RequestContext,
+    staff: &StaffSession,
+) -> Option<Response> {
     let site = staff.site;
-    let sign_in = sign_in_path(staff.site);
-    let (issuer, address) =
-        sign_out_link(app, visit.browser, staff.issuer()?, trip(visit, site).ok()).await?;
-    let mut page = PageLayout::without_forms(app, visit, site, MessageKey("signed-out"))
-        .reloaded_from(sign_in.to_owned());
+    let sign_in_url = sign_in_path(staff.site);
+    let (issuer, sign_out_url) =
+        sign_out_link(app, request.browser, staff.issuer()?, stored_authorization(request, site).ok())
+            .await?;
+    let mut page = PageLayout::without_forms(app, request, site, MessageKey("signed-out"))
+        .with_reload_url(sign_in_url.to_owned());
     page.signed_in = None;
-    let issuer = page.written(&issuer);
-    let response = render(&SignedOutPage { page, issuer, address, sign_in }).ok()?;
-    Some(with_cookie(response, cookies::cleared(cookie(site))))
+    let issuer = page.translate(&issuer);
+    let response = render(&SignedOutPage { page, issuer, sign_out_url, sign_in_url }).ok()?;
+    Some(with_cookie(response, cookies::clear(cookie_name(site))))
 }
 
-fn trip(visit: &RequestContext, site: Site) -> Result<AuthorizationRequest, AppError> {
-    AuthorizationRequest::parse(cookies::value(&visit.cookies, cookie(site)).unwrap_or(""), site)
+fn stored_authorization(request: &RequestContext, site: Site) -> Result<AuthorizationRequest, AppError> {
+    AuthorizationRequest::parse(cookies::get(&request.cookies, cookie_name(site)).unwrap_or(""), site)
 }
 
 /// The cookie with the browser's last trip to an issuer.
-fn cookie(site: Site) -> &'static str {
+fn cookie_name(site: Site) -> &'static str {
     match site {
         Site::Helpdesk => "__Host-pq-helpdesk-trip",
         Site::Admin | Site::SelfService => "__Host-pq-admin-trip",

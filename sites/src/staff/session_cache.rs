@@ -31,16 +31,16 @@ const MAX_USERS: usize = 1_000;
 
 /// The cached answer about one user.
 struct CachedSessionCheck {
-    at: Timestamp,
+    checked_at: Timestamp,
     /// The revision of the configuration at the time of the query.
     revision: Revision,
     check: SessionCheck,
 }
 
 impl CachedSessionCheck {
-    fn holds(&self, revision: Revision, now: Timestamp) -> bool {
-        let long = if self.check == SessionCheck::Unknown { RETRY_DELAY } else { CACHE_TTL };
-        self.revision == revision && now.since(self.at) < long
+    fn is_valid(&self, revision: Revision, now: Timestamp) -> bool {
+        let ttl = if self.check == SessionCheck::Unknown { RETRY_DELAY } else { CACHE_TTL };
+        self.revision == revision && now.since(self.checked_at) < ttl
     }
 }
 
@@ -61,25 +61,26 @@ impl SessionCheckCache {
         config: &RealmConfig,
         staff: &StaffSession,
     ) -> SessionCheck {
-        let person = self.person(staff);
-        let mut heard = person.lock().await;
+        let slot = self.slot(staff);
+        let mut cached = slot.lock().await;
         let now = ports.now();
-        if let Some(heard) = heard.as_ref().filter(|heard| heard.holds(config.revision, now)) {
-            return heard.check.clone();
+        if let Some(cached) = cached.as_ref().filter(|cached| cached.is_valid(config.revision, now)) {
+            return cached.check.clone();
         }
         let check = timeout(DIRECTORY_TIMEOUT, check_session(ports, config, staff))
             .await
             .unwrap_or(SessionCheck::Unknown);
-        *heard = Some(CachedSessionCheck { at: now, revision: config.revision, check: check.clone() });
+        *cached =
+            Some(CachedSessionCheck { checked_at: now, revision: config.revision, check: check.clone() });
         check
     }
 
-    fn person(&self, staff: &StaffSession) -> SessionCacheSlot {
-        let mut people = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if people.len() >= MAX_USERS {
+    fn slot(&self, staff: &StaffSession) -> SessionCacheSlot {
+        let mut slots = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if slots.len() >= MAX_USERS {
             // Keep the entries that a request is using right now.
-            people.retain(|_, person| Arc::strong_count(person) > 1);
+            slots.retain(|_, slot| Arc::strong_count(slot) > 1);
         }
-        Arc::clone(people.entry((staff.site, staff.subject, staff.proof.clone())).or_default())
+        Arc::clone(slots.entry((staff.site, staff.subject, staff.proof.clone())).or_default())
     }
 }

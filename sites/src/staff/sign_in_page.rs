@@ -1,10 +1,10 @@
 //! The sign-in page with its ways, the sign-in with a password, and the response to an admission by any way.
 
-use super::session_start::{enter, return_path};
+use super::session_start::{return_path, start_session};
 use super::{factor, sign_in_path};
 use crate::extract::RequestContext;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, flash, render_as, status_with};
+use crate::view::{PageLayout, flash, form_status, render_with_status};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
@@ -29,13 +29,13 @@ pub(super) struct SignInPage {
     name: String,
     problems: FieldErrors,
     /// The address and the label of each way of single sign-on.
-    ways: Vec<(String, String)>,
+    sso_links: Vec<(String, String)>,
     has_passkeys: bool,
     is_single_sign_on_only: bool,
     /// Whether strangers can turn methods off, so that staff may need a passcode.
-    takes_passcode: bool,
+    accepts_passcode: bool,
     /// Whether a signed-in user was sent here for a fresh proof.
-    is_again: bool,
+    is_reauthentication: bool,
     /// Whether the realm has no administrators yet.
     needs_setup: bool,
 }
@@ -43,33 +43,35 @@ pub(super) struct SignInPage {
 impl SignInPage {
     pub(super) fn new(
         app: &App,
-        visit: &RequestContext,
+        request: &RequestContext,
         site: Site,
         name: &str,
         problems: FieldErrors,
     ) -> Result<Self, AppError> {
-        let page = PageLayout::new(app, visit, site, MessageKey("sign-in"))?;
+        let page = PageLayout::new(app, request, site, MessageKey("sign-in"))?;
         let config = app.ports.local_config();
-        let usual = FactorSettings::default();
-        let settings = config.as_ref().map_or(&usual, |config| &config.general.factors);
+        let defaults = FactorSettings::default();
+        let settings = config.as_ref().map_or(&defaults, |config| &config.general.factors);
         let action = sign_in_path(site);
         let issuers = settings.staff.issuers.iter().filter_map(|name| settings.issuer(name)).map(|issuer| {
-            let label = page.say(&MessageKey("sign-in-with").with("issuer", page.written(&issuer.label)));
+            let label = page
+                .format_message(&MessageKey("sign-in-with").with("issuer", page.translate(&issuer.label)));
             (format!("{action}/openid/{}", issuer.name.as_str()), label)
         });
-        let kerberos = (!settings.staff.kerberos.is_empty())
-            .then(|| (format!("{action}/kerberos"), page.say(&MessageKey("sign-in-kerberos").into())));
+        let kerberos = (!settings.staff.kerberos.is_empty()).then(|| {
+            (format!("{action}/kerberos"), page.format_message(&MessageKey("sign-in-kerberos").into()))
+        });
         Ok(Self {
             action,
             name: name.to_owned(),
             problems,
-            ways: issuers.chain(kerberos).collect(),
+            sso_links: issuers.chain(kerberos).collect(),
             has_passkeys: settings.staff.passkeys,
             is_single_sign_on_only: settings.staff.single_sign_on_only,
-            takes_passcode: config
+            accepts_passcode: config
                 .as_ref()
                 .is_some_and(|config| config.general.attempts.staff_max_failures.is_some()),
-            is_again: page.signed_in.is_some() && return_path(visit, site).is_some(),
+            is_reauthentication: page.signed_in.is_some() && return_path(request, site).is_some(),
             needs_setup: site == Site::Admin && config.as_deref().is_some_and(setup::is_open),
             page,
         })
@@ -77,75 +79,79 @@ impl SignInPage {
 }
 
 /// The sign-in page.
-pub(crate) async fn show_sign_in(app: App, visit: RequestContext, site: Site) -> Result<Response, PageError> {
-    let RejectedForm { problems, entered } = visit.wrong.clone().unwrap_or_default();
-    let status = status_with(&problems);
-    let name = FormData::from(entered).text("name").unwrap_or("").to_owned();
-    render_as(status, &SignInPage::new(&app, &visit, site, &name, problems)?)
+pub(crate) async fn show_sign_in(
+    app: App,
+    request: RequestContext,
+    site: Site,
+) -> Result<Response, PageError> {
+    let RejectedForm { problems, entered: values } = request.rejected_form.clone().unwrap_or_default();
+    let status = form_status(&problems);
+    let name = FormData::from(values).text("name").unwrap_or("").to_owned();
+    render_with_status(status, &SignInPage::new(&app, &request, site, &name, problems)?)
 }
 
 /// Signs in with a password, or begins the sign-in with a passkey.
-pub(crate) async fn sign_in(
+pub(crate) async fn submit_sign_in(
     app: App,
-    visit: RequestContext,
+    request: RequestContext,
     form: FormData,
     site: Site,
 ) -> Result<Response, PageError> {
-    let typed = form.text("name").unwrap_or("").trim();
+    let input = form.text("name").unwrap_or("").trim();
     let mut problems = FieldErrors::default();
     let attempt = if form.text("with-passkey").is_some() {
-        let Some(name) = problems.take("name", LoginName::parse(typed).map_err(|_| text::NAME_INVALID))
+        let Some(name) = problems.check("name", LoginName::parse(input).map_err(|_| text::NAME_INVALID))
         else {
-            return sign_in_again(&app, &visit, site, typed, problems);
+            return reject_sign_in(&app, &request, site, input, problems);
         };
-        app.with_fixed_timing(factor::signing_in(&app, &visit).by_passkey(site, &name)).await
+        app.with_fixed_timing(factor::sign_in_context(&app, &request).begin_with_passkey(site, &name)).await
     } else {
-        let Some(credentials) = sign_in::credentials(&form, &mut problems) else {
-            return sign_in_again(&app, &visit, site, typed, problems);
+        let Some(credentials) = sign_in::parse_credentials(&form, &mut problems) else {
+            return reject_sign_in(&app, &request, site, input, problems);
         };
-        app.with_fixed_timing(sign_in::sign_in(&app, &visit.visitor(), site, &credentials)).await
+        app.with_fixed_timing(sign_in::sign_in(&app, &request.visitor(), site, &credentials)).await
     };
     match attempt {
-        Ok(admission) => admitted(&app, &visit, admission).await,
-        Err(failure) if failure.code == ErrorCode::WrongCredentials => {
-            problems.add("", failure.message.unwrap_or_else(|| text::WRONG_PASSWORD.into()));
-            sign_in_again(&app, &visit, site, typed, problems)
+        Ok(decision) => continue_sign_in(&app, &request, decision).await,
+        Err(error) if error.code == ErrorCode::WrongCredentials => {
+            problems.add("", error.message.unwrap_or_else(|| text::WRONG_PASSWORD.into()));
+            reject_sign_in(&app, &request, site, input, problems)
         }
-        Err(failure) if failure.code == ErrorCode::Locked && failure.until.is_none() => {
-            problems.add("", failure.what());
-            sign_in_again(&app, &visit, site, typed, problems)
+        Err(error) if error.code == ErrorCode::Locked && error.until.is_none() => {
+            problems.add("", error.user_message());
+            reject_sign_in(&app, &request, site, input, problems)
         }
-        Err(failure) => Err(failure.again(sign_in_path(site)).into()),
+        Err(error) => Err(error.with_retry_path(sign_in_path(site)).into()),
     }
 }
 
 /// Sets the session's cookie and redirects into the site, or redirects to the page that asks for a factor.
-pub(crate) async fn admitted(
+pub(crate) async fn continue_sign_in(
     app: &App,
-    visit: &RequestContext,
-    admission: SignInDecision,
+    request: &RequestContext,
+    decision: SignInDecision,
 ) -> Result<Response, PageError> {
-    match admission {
+    match decision {
         SignInDecision::Session(staff) => {
-            Ok(enter(app, visit, staff.site, staff.seal(&app.ports, visit.browser)?).await)
+            Ok(start_session(app, request, staff.site, staff.seal(&app.ports, request.browser)?).await)
         }
-        SignInDecision::Pending(pending) => factor::begin(app, visit, *pending).await,
+        SignInDecision::Pending(pending) => factor::redirect_to_factor(app, request, *pending).await,
     }
 }
 
 /// Shows the form again, with what is wrong.
-fn sign_in_again(
+fn reject_sign_in(
     app: &App,
-    visit: &RequestContext,
+    request: &RequestContext,
     site: Site,
-    typed: &str,
+    input: &str,
     problems: FieldErrors,
 ) -> Result<Response, PageError> {
-    let typed: String = typed.chars().take(LoginName::MAX_LEN).collect();
-    let wrong = RejectedForm { problems, entered: vec![("name".to_owned(), typed.clone())] };
-    if let Some(told) = flash::wrong(app, visit, &wrong) {
-        return Ok(told);
+    let input: String = input.chars().take(LoginName::MAX_LEN).collect();
+    let rejected = RejectedForm { problems, entered: vec![("name".to_owned(), input.clone())] };
+    if let Some(redirect) = flash::redirect_with_problems(app, request, &rejected) {
+        return Ok(redirect);
     }
-    let page = SignInPage::new(app, visit, site, &typed, wrong.problems)?;
-    render_as(StatusCode::UNPROCESSABLE_ENTITY, &page)
+    let page = SignInPage::new(app, request, site, &input, rejected.problems)?;
+    render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }

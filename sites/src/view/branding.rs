@@ -27,7 +27,7 @@ pub(crate) struct BrandingView {
     pub(crate) logo: String,
     pub(crate) dark_logo: Option<String>,
     /// Whether the logo is the organisation's own.
-    pub(crate) own_logo: bool,
+    pub(crate) has_custom_logo: bool,
     /// The style sheet with the colours.
     pub(crate) colours: Option<String>,
     pub(crate) product: String,
@@ -37,21 +37,22 @@ pub(crate) struct BrandingView {
 }
 
 impl BrandingView {
-    pub(crate) fn of(config: Option<&RealmConfig>) -> Self {
-        let looks = config.map(|config| &config.general.looks);
-        let set = |text: fn(&Branding) -> &String| looks.map(text).filter(|text| !text.is_empty()).cloned();
-        let logo = looks.and_then(|looks| looks.logo.as_ref());
-        let dark_logo = looks.and_then(|looks| looks.dark_logo.as_ref());
-        let served_at = |logo: &Logo| format!("/static/logo/{}", logo.hash());
+    pub(crate) fn from_config(config: Option<&RealmConfig>) -> Self {
+        let branding = config.map(|config| &config.general.branding);
+        let non_empty =
+            |text: fn(&Branding) -> &String| branding.map(text).filter(|text| !text.is_empty()).cloned();
+        let logo = branding.and_then(|branding| branding.logo.as_ref());
+        let dark_logo = branding.and_then(|branding| branding.dark_logo.as_ref());
+        let logo_url = |logo: &Logo| format!("/static/logo/{}", logo.hash());
         Self {
-            logo: logo.map_or_else(|| static_files::url("logo.svg"), served_at),
-            dark_logo: dark_logo.map(served_at),
-            own_logo: logo.or(dark_logo).is_some(),
-            colours: looks.and_then(|looks| address(looks.accent)),
-            product: set(|looks| &looks.product).unwrap_or_else(|| "passquorum".to_owned()),
-            help: set(|looks| &looks.help),
-            phone: set(|looks| &looks.phone),
-            footer: set(|looks| &looks.footer),
+            logo: logo.map_or_else(|| static_files::url("logo.svg"), logo_url),
+            dark_logo: dark_logo.map(logo_url),
+            has_custom_logo: logo.or(dark_logo).is_some(),
+            colours: branding.and_then(|branding| stylesheet_url(branding.accent)),
+            product: non_empty(|branding| &branding.product).unwrap_or_else(|| "passquorum".to_owned()),
+            help: non_empty(|branding| &branding.help),
+            phone: non_empty(|branding| &branding.phone),
+            footer: non_empty(|branding| &branding.footer),
         }
     }
 }
@@ -60,18 +61,18 @@ impl BrandingView {
 pub(crate) struct LogoPreview {
     pub(crate) scheme: ColourScheme,
     /// A `data:` URL.
-    pub(crate) address: String,
+    pub(crate) data_url: String,
 }
 
 impl LogoPreview {
-    pub(crate) fn of(looks: &Branding) -> Vec<Self> {
+    pub(crate) fn for_branding(branding: &Branding) -> Vec<Self> {
         let preview = |(scheme, logo): (ColourScheme, Option<&Logo>)| {
-            let kind = logo?.kind().ok()?.media_type();
+            let kind = logo?.detect_format().ok()?.media_type();
             let bytes = logo?.as_bytes();
-            Some(Self { scheme, address: format!("data:{kind};base64,{}", STANDARD.encode(bytes)) })
+            Some(Self { scheme, data_url: format!("data:{kind};base64,{}", STANDARD.encode(bytes)) })
         };
-        let light = looks.logo.as_ref();
-        let dark = looks.dark_logo.as_ref();
+        let light = branding.logo.as_ref();
+        let dark = branding.dark_logo.as_ref();
         [(ColourScheme::Light, light), (ColourScheme::Dark, dark.or(light))]
             .into_iter()
             .filter_map(preview)
@@ -81,61 +82,63 @@ impl LogoPreview {
 
 /// The URL of the colours' style sheet. It contains the colours, so that any node can serve it whatever revision it
 /// has.
-pub fn address(accent: AccentColours) -> Option<String> {
+pub fn stylesheet_url(accent: AccentColours) -> Option<String> {
     let digits = |colour: Option<Colour>| {
         colour.map(|colour| colour.to_string().trim_start_matches('#').to_owned()).unwrap_or_default()
     };
-    let named = format!("/static/colours/{}-{}", digits(accent.light), digits(accent.dark));
-    (!accent.is_usual()).then_some(named)
+    let url = format!("/static/colours/{}-{}", digits(accent.light), digits(accent.dark));
+    (!accent.is_default()).then_some(url)
 }
 
 pub(crate) fn routes() -> Router<App> {
-    Router::new().route("/static/logo/{hash}", get(logo)).route("/static/colours/{colours}", get(colours))
+    Router::new()
+        .route("/static/logo/{hash}", get(serve_logo))
+        .route("/static/colours/{colours}", get(serve_colours))
 }
 
 /// Serves this node's logo. If the URL names another hash, the response must not be cached.
-async fn logo(State(app): State<App>, Path(hash): Path<String>) -> Result<Response, PageError> {
-    let not_there = || AppError::new(ErrorCode::NotFound);
-    let config = app.ports.local_config().ok_or_else(not_there)?;
-    let Branding { logo, dark_logo, .. } = &config.general.looks;
+async fn serve_logo(State(app): State<App>, Path(hash): Path<String>) -> Result<Response, PageError> {
+    let not_found = || AppError::new(ErrorCode::NotFound);
+    let config = app.ports.local_config().ok_or_else(not_found)?;
+    let Branding { logo, dark_logo, .. } = &config.general.branding;
     let logo =
-        dark_logo.as_ref().filter(|dark| dark.hash() == hash).or(logo.as_ref()).ok_or_else(not_there)?;
-    let kind = logo.kind().map_err(|_| not_there())?;
-    Ok(picture(logo, kind, if logo.hash() == hash { CACHE_CONTROL_IMMUTABLE } else { "no-store" }))
+        dark_logo.as_ref().filter(|dark| dark.hash() == hash).or(logo.as_ref()).ok_or_else(not_found)?;
+    let kind = logo.detect_format().map_err(|_| not_found())?;
+    Ok(logo_response(logo, kind, if logo.hash() == hash { CACHE_CONTROL_IMMUTABLE } else { "no-store" }))
 }
 
-fn picture(logo: &Logo, kind: ImageFormat, kept: &'static str) -> Response {
+fn logo_response(logo: &Logo, kind: ImageFormat, cache_control: &'static str) -> Response {
     let headers = [
         (header::CONTENT_TYPE, kind.media_type()),
         (header::CONTENT_SECURITY_POLICY, LOGO_CSP),
-        (header::CACHE_CONTROL, kept),
+        (header::CACHE_CONTROL, cache_control),
     ];
     (headers, logo.as_bytes().to_vec()).into_response()
 }
 
-async fn colours(Path(named): Path<String>) -> Result<Response, PageError> {
-    let not_there = || AppError::new(ErrorCode::NotFound);
-    let (light, dark) = named.split_once('-').ok_or_else(not_there)?;
+async fn serve_colours(Path(segment): Path<String>) -> Result<Response, PageError> {
+    let not_found = || AppError::new(ErrorCode::NotFound);
+    let (light, dark) = segment.split_once('-').ok_or_else(not_found)?;
     let colour = |digits: &str| match digits {
         "" => Ok(None),
-        digits => format!("#{digits}").parse().map(Some).map_err(|_| not_there()),
+        digits => format!("#{digits}").parse().map(Some).map_err(|_| not_found()),
     };
     let accent = AccentColours { light: colour(light)?, dark: colour(dark)? };
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static("text/css; charset=utf-8")),
         (header::CACHE_CONTROL, HeaderValue::from_static(CACHE_CONTROL_IMMUTABLE)),
     ];
-    Ok((headers, sheet(accent)).into_response())
+    Ok((headers, render_stylesheet(accent)).into_response())
 }
 
 /// The CSS variables that are derived from the accent colours.
-pub fn sheet(accent: AccentColours) -> String {
+pub fn render_stylesheet(accent: AccentColours) -> String {
     let tokens = |(mode, accent): (ColourScheme, Colour)| {
         format!(
             "@media (prefers-color-scheme: {}) {{ :root {{ --brand: {accent}; --brand-strong: {}; --on-brand: {}; --tint: {}; }} }}\n",
             mode.name(),
-            mode.strong(accent),
-            mode.on_accent(),
+            mode.hover_colour(accent),
+            mode.button_text_colour(),
             mode.tint(accent),
         )
     };

@@ -42,20 +42,20 @@ enum FlashContent {
 }
 
 /// The target of *try again* for a form that uses this redirect. `None` for any other path.
-fn again(path: &str) -> Option<&'static str> {
-    let door = EntryPoint::of(path);
-    if path == door.step() {
-        Some(door.step())
-    } else if path.strip_prefix(door.home()).is_some_and(|rest| rest.starts_with("start/")) {
-        Some(door.home())
+fn retry_path(path: &str) -> Option<&'static str> {
+    let entry_point = EntryPoint::from_path(path);
+    if path == entry_point.step_path() {
+        Some(entry_point.step_path())
+    } else if path.strip_prefix(entry_point.home_path()).is_some_and(|rest| rest.starts_with("start/")) {
+        Some(entry_point.home_path())
     } else {
-        ["/admin/sign-in", "/helpdesk/sign-in"].into_iter().find(|known| *known == path)
+        ["/admin/sign-in", "/helpdesk/sign-in"].into_iter().find(|candidate| *candidate == path)
     }
 }
 
 /// Whether a failure concerns the values that were sent. A malformed or stale form needs no redirect, since sending it
 /// again shows the same error page.
-fn is_about_the_form(code: ErrorCode) -> bool {
+fn needs_redirect(code: ErrorCode) -> bool {
     !matches!(
         code,
         ErrorCode::Csrf
@@ -69,70 +69,87 @@ fn is_about_the_form(code: ErrorCode) -> bool {
 
 impl FlashMessage {
     /// The result that the browser's cookie holds for the requested page.
-    pub(crate) fn brought(method: &Method, visit: &RequestContext) -> Option<Self> {
-        let held = cookies::value(&visit.cookies, COOKIE_NAME).filter(|_| method == Method::GET)?;
-        let said: Self = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(held).ok()?).ok()?;
-        (said.path == visit.path).then_some(said)
+    pub(crate) fn from_cookie(method: &Method, request: &RequestContext) -> Option<Self> {
+        let cookie = cookies::get(&request.cookies, COOKIE_NAME).filter(|_| method == Method::GET)?;
+        let message: Self = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(cookie).ok()?).ok()?;
+        (message.path == request.path).then_some(message)
     }
 
     /// The failure, with the request id under which it was logged.
-    pub(crate) fn failure(&self) -> Option<(Uuid, AppError)> {
-        let FlashContent::Failed { failure, again: may_try } = &self.what else { return None };
-        let again = again(&self.path).filter(|_| *may_try);
-        Some((self.request, AppError { again, ..failure.clone() }))
+    pub(crate) fn error(&self) -> Option<(Uuid, AppError)> {
+        let FlashContent::Failed { failure: error, again: can_retry } = &self.what else { return None };
+        let retry_target = retry_path(&self.path).filter(|_| *can_retry);
+        Some((self.request, AppError { retry_path: retry_target, ..error.clone() }))
     }
 
     /// The problems of the form's fields.
-    pub(crate) fn wrong(self) -> Option<RejectedForm> {
+    pub(crate) fn into_rejected_form(self) -> Option<RejectedForm> {
         match self.what {
-            FlashContent::Wrong(wrong) => Some(wrong),
+            FlashContent::Wrong(rejected) => Some(rejected),
             FlashContent::Failed { .. } => None,
         }
     }
 
     /// Redirects to the form's page with the result in the cookie. Returns `None` if the result is too long, or before
     /// feature level 7: a node of the previous release may serve the page, and does not know the cookie.
-    fn send(self, app: &App, visit: &RequestContext, other_cookies: usize) -> Option<Response> {
-        if app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
+    fn into_redirect(
+        self,
+        app: &App,
+        request: &RequestContext,
+        other_cookies_len: usize,
+    ) -> Option<Response> {
+        if app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
             return None;
         }
-        let carried = URL_SAFE_NO_PAD.encode(serde_json::to_vec(&self).ok()?);
-        let address = visit.own_address();
-        let fits = carried.len() <= MAX_COOKIE_LEN
-            && carried.len() + address.len() + other_cookies <= MAX_HEADER_BYTES;
-        fits.then(|| view::go_to(&address, Some(cookies::strict(COOKIE_NAME, carried))))
+        let encoded = URL_SAFE_NO_PAD.encode(serde_json::to_vec(&self).ok()?);
+        let url = request.page_url();
+        let fits = encoded.len() <= MAX_COOKIE_LEN
+            && encoded.len() + url.len() + other_cookies_len <= MAX_HEADER_BYTES;
+        fits.then(|| view::see_other(&url, Some(cookies::set_strict(COOKIE_NAME, encoded))))
     }
 }
 
 /// Redirects with a failure, if both the form and the failure qualify for it. The response is to set `other_cookies` bytes
 /// besides.
-pub(crate) fn failed(
+pub(crate) fn redirect_with_error(
     app: &App,
-    visit: &RequestContext,
-    failure: &AppError,
-    other_cookies: usize,
+    request: &RequestContext,
+    error: &AppError,
+    other_cookies_len: usize,
 ) -> Option<Response> {
-    again(&visit.path).filter(|_| is_about_the_form(failure.code))?;
-    let failure = failure.clone().said_in(&visit.spoken.texts);
-    let what = FlashContent::Failed { again: failure.again.is_some(), failure };
-    FlashMessage { path: visit.path.clone(), request: visit.request, what }.send(app, visit, other_cookies)
+    retry_path(&request.path).filter(|_| needs_redirect(error.code))?;
+    let error = error.clone().localize(&request.locale.texts);
+    let content = FlashContent::Failed { again: error.retry_path.is_some(), failure: error };
+    FlashMessage { path: request.path.clone(), request: request.request_id, what: content }.into_redirect(
+        app,
+        request,
+        other_cookies_len,
+    )
 }
 
 /// Redirects with the problems of a form's fields.
-pub(crate) fn wrong(app: &App, visit: &RequestContext, wrong: &RejectedForm) -> Option<Response> {
-    let RejectedForm { problems, entered } = wrong.clone();
-    let what = FlashContent::Wrong(RejectedForm { problems: problems.said_in(&visit.spoken.texts), entered });
-    FlashMessage { path: visit.path.clone(), request: visit.request, what }.send(app, visit, 0)
+pub(crate) fn redirect_with_problems(
+    app: &App,
+    request: &RequestContext,
+    rejected: &RejectedForm,
+) -> Option<Response> {
+    let RejectedForm { problems, entered: values } = rejected.clone();
+    let content = FlashContent::Wrong(RejectedForm {
+        problems: problems.localize(&request.locale.texts),
+        entered: values,
+    });
+    FlashMessage { path: request.path.clone(), request: request.request_id, what: content }
+        .into_redirect(app, request, 0)
 }
 
 /// The `Set-Cookie` that clears the result, if the browser has one.
-pub(crate) fn over(visit: &RequestContext) -> Option<HeaderValue> {
-    let held = cookies::value(&visit.cookies, COOKIE_NAME).filter(|held| !held.is_empty());
-    held.map(|_| cookies::cleared(COOKIE_NAME))
+pub(crate) fn clear_cookie(request: &RequestContext) -> Option<HeaderValue> {
+    let cookie = cookies::get(&request.cookies, COOKIE_NAME).filter(|cookie| !cookie.is_empty());
+    cookie.map(|_| cookies::clear(COOKIE_NAME))
 }
 
 /// Whether a response sets this cookie itself.
-pub(crate) fn is_sent(response: &Response) -> bool {
+pub(crate) fn sets_cookie(response: &Response) -> bool {
     let mut cookies = response.headers().get_all(header::SET_COOKIE).iter();
     cookies.any(|cookie| cookie.as_bytes().starts_with(COOKIE_NAME.as_bytes()))
 }

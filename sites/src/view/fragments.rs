@@ -33,7 +33,7 @@ impl HtmlSafe for ShellHtml<'_> {}
 pub(crate) struct AdminNavigationHtml<'a> {
     page: &'a PageLayout,
     /// The path of the current entry of the menu.
-    part: &'a str,
+    menu_path: &'a str,
 }
 
 impl HtmlSafe for AdminNavigationHtml<'_> {}
@@ -74,8 +74,8 @@ impl PageLayout {
         ShellHtml { page: self, part: ShellPart::DocumentEnd }
     }
 
-    pub(crate) fn admin_navigation<'a>(&'a self, part: &'a str) -> AdminNavigationHtml<'a> {
-        AdminNavigationHtml { page: self, part }
+    pub(crate) fn admin_navigation<'a>(&'a self, menu_path: &'a str) -> AdminNavigationHtml<'a> {
+        AdminNavigationHtml { page: self, menu_path }
     }
 
     pub(crate) fn problem_summary<'a>(&'a self, problems: &'a FieldErrors) -> ProblemSummaryHtml<'a> {

@@ -8,7 +8,7 @@ use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{Message, MessageKey};
 use passquorum_sites_engine::methods::openid::{
-    AuthorizationResponse, ISSUER_LINK_FIELD, return_address, returning_to,
+    AuthorizationResponse, ISSUER_LINK_FIELD, redirect_uri, with_redirect_uri,
 };
 use passquorum_sites_engine::visitor::step_form::{InputKind, StepField, StepForm};
 
@@ -22,31 +22,36 @@ pub(crate) struct CallbackTarget {
 
 impl CallbackTarget {
     /// The form that a return names. Anyone can forge it, so the caller must check the action.
-    pub(crate) fn of(returned: &AuthorizationResponse) -> Option<Self> {
-        let note = returned.note()?;
+    pub(crate) fn from_response(response: &AuthorizationResponse) -> Option<Self> {
+        let note = response.note()?;
         let (action, marker) = note.split_once(' ')?;
         Some(Self { action: action.to_owned(), marker: marker.to_owned() })
     }
 
     /// The link, with the way back to this form.
-    pub(crate) fn link(&self, app: &App, visit: &RequestContext, link: &str) -> Result<String, AppError> {
+    pub(crate) fn link_with_callback(
+        &self,
+        app: &App,
+        request: &RequestContext,
+        link: &str,
+    ) -> Result<String, AppError> {
         let note = format!("{} {}", self.action, self.marker);
-        returning_to(link, &return_address(&site_of(app, visit)?), &note)
+        with_redirect_uri(link, &redirect_uri(&request_site_url(app, request)?), &note)
             .ok_or_else(|| AppError::internal("a link to an issuer has no return address"))
     }
 
     /// Changes the link in a step, if it has one. A link that could not lead back gives way to the reason.
-    pub(crate) fn lead_back(&self, app: &App, visit: &RequestContext, form: &mut StepForm) {
+    pub(crate) fn rewrite_issuer_link(&self, app: &App, request: &RequestContext, form: &mut StepForm) {
         let fields = form.groups.iter_mut().flat_map(|group| &mut group.fields);
         for field in
-            fields.filter(|field| field.name == ISSUER_LINK_FIELD && matches!(field.takes, InputKind::Link))
+            fields.filter(|field| field.name == ISSUER_LINK_FIELD && matches!(field.input, InputKind::Link))
         {
-            match self.link(app, visit, &field.value) {
+            match self.link_with_callback(app, request, &field.value) {
                 Ok(link) => field.value = link,
-                Err(failure) => {
+                Err(error) => {
                     *field = StepField::new(
                         ISSUER_LINK_FIELD,
-                        visit.spoken.texts.say(&failure.what()),
+                        request.locale.texts.format(&error.user_message()),
                         InputKind::Note,
                     )
                 }
@@ -56,12 +61,15 @@ impl CallbackTarget {
 }
 
 /// The site that the browser uses. Its cookies reach no other one.
-pub(crate) fn site_of(app: &App, visit: &RequestContext) -> Result<SiteUrl, AppError> {
+pub(crate) fn request_site_url(app: &App, request: &RequestContext) -> Result<SiteUrl, AppError> {
     let config = app.ports.local_config();
     let sites = config.as_ref().map_or([].as_slice(), |config| &config.general.factors.sites);
-    let used = visit.host.as_ref().and_then(|host| format!("https://{host}").parse::<SiteUrl>().ok());
-    let at_host = sites.iter().filter(|site| used.as_ref().is_none_or(|used| used.origin() == site.origin()));
-    let site = at_host.min_by_key(|site| site.prefix() != visit.prefix.as_str());
+    let request_url =
+        request.host.as_ref().and_then(|host| format!("https://{host}").parse::<SiteUrl>().ok());
+    let same_origin = sites
+        .iter()
+        .filter(|site| request_url.as_ref().is_none_or(|request_url| request_url.origin() == site.origin()));
+    let site = same_origin.min_by_key(|site| site.prefix() != request.prefix.as_str());
     site.cloned().ok_or_else(|| {
         let message = sites.first().map_or(Message::from(MessageKey("method-gone")), |first| {
             MessageKey("identity-other-site").with("site", first.origin() + first.prefix())

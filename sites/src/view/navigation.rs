@@ -7,7 +7,7 @@ use passquorum_sites_engine::staff::permission::AdminRights;
 pub(crate) struct SiteMap {
     pub(crate) sections: &'static [MenuSection],
     /// Whether a user with these rights may request a URL of the site.
-    pub(crate) is_open: fn(&Method, &str, &AdminRights) -> bool,
+    pub(crate) is_permitted: fn(&Method, &str, &AdminRights) -> bool,
 }
 
 /// An entry of the menu. It leads to the first of its pages that the user may open.
@@ -21,7 +21,7 @@ pub(crate) struct MenuSection {
 /// A link to the place where a common job is done.
 pub(crate) struct ShortcutLink {
     pub(crate) group: &'static str,
-    pub(crate) address: String,
+    pub(crate) url: String,
     pub(crate) label: &'static str,
 }
 

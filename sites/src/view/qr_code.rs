@@ -14,7 +14,7 @@ pub(crate) struct QrImage {
 
 impl QrImage {
     /// None if the text is too long for any QR code.
-    pub(crate) fn of(text: &str) -> Option<Self> {
+    pub(crate) fn encode(text: &str) -> Option<Self> {
         let code = QrCode::encode_text(text, QrCodeEcc::Medium).ok()?;
         let modules = (0..code.size()).flat_map(|y| (0..code.size()).map(move |x| (x, y)));
         let dark = modules.filter(|(x, y)| code.get_module(*x, *y));

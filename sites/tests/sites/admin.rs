@@ -130,7 +130,7 @@ async fn every_page_has_the_safe_headers_and_a_heading() {
 }
 
 #[tokio::test]
-async fn the_users_of_a_policy_are_counted_or_it_is_said_why_they_are_not() {
+async fn policy_user_count_shows_result_or_error() {
     let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}/count");
@@ -180,7 +180,7 @@ async fn only_members_of_the_group_sign_in_and_all_others_are_answered_alike() {
 }
 
 #[tokio::test]
-async fn who_signs_out_is_out() {
+async fn sign_out_ends_the_session() {
     let world = World::new();
     let mut browser = administrator(&world).await;
     browser.get("/admin/").await;
@@ -408,8 +408,12 @@ async fn an_access_password_is_written_and_never_shown() {
         set(&mut fields, field, value);
         let refused = send(&mut browser, &path, &fields).await;
         assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY, "{field}");
-        let place = format!("f-{}-problem", field.replace('_', "-"));
-        assert!(refused.html.contains(&place) && refused.html.contains("enter it again"), "{}", refused.html);
+        let element_id = format!("f-{}-problem", field.replace('_', "-"));
+        assert!(
+            refused.html.contains(&element_id) && refused.html.contains("enter it again"),
+            "{}",
+            refused.html
+        );
     }
     let mut fields = fields_of(&page);
     set(&mut fields, "servers", "ldaps://dc2.example.com");

@@ -38,7 +38,7 @@ async fn edit(browser: &mut Browser, path: &str, values: &[(&str, &str)]) -> Pag
 }
 
 /// Sends a form without confirming it.
-async fn ask(browser: &mut Browser, path: &str, fields: &Typed) -> Page {
+async fn submit_fields(browser: &mut Browser, path: &str, fields: &Typed) -> Page {
     let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     browser.submit(path, &fields).await
 }
@@ -123,11 +123,11 @@ async fn edits_of_different_fields_both_stay_and_a_second_confirmation_makes_no_
     let mut fields = typed(&mut mine, &path, &[("lockout.threshold", "3")]).await;
     edit(&mut theirs, &path, &[("lockout.duration", "2 hours")]).await;
     edit(&mut theirs, "/admin/general", &[("general.organisation", "Theirs")]).await;
-    let asked = ask(&mut mine, &path, &fields).await;
+    let response = submit_fields(&mut mine, &path, &fields).await;
     assert!(
-        asked.html.contains("Those changes stay") && !asked.html.contains("duration</code>"),
+        response.html.contains("Those changes stay") && !response.html.contains("duration</code>"),
         "{}",
-        asked.html
+        response.html
     );
     assert_eq!(send(&mut mine, &path, &fields).await.status, StatusCode::SEE_OTHER);
     let after = config(&world);
@@ -137,7 +137,7 @@ async fn edits_of_different_fields_both_stay_and_a_second_confirmation_makes_no_
     );
     assert_eq!(after.general.organisation, "Theirs");
     set(&mut fields, "stage", "confirmed");
-    assert!(ask(&mut mine, &path, &fields).await.html.contains("Nothing would change"));
+    assert!(submit_fields(&mut mine, &path, &fields).await.html.contains("Nothing would change"));
     assert_eq!(config(&world), after);
 }
 
@@ -146,8 +146,8 @@ async fn an_old_form_brings_back_nothing_that_was_removed_since() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}");
-    for (place, name) in ["First", "Second"].into_iter().enumerate() {
-        let [named, tasks] = ["name", "tasks"].map(|part| format!("helpdesk.workflows[{place}].{part}"));
+    for (index, name) in ["First", "Second"].into_iter().enumerate() {
+        let [named, tasks] = ["name", "tasks"].map(|part| format!("helpdesk.workflows[{index}].{part}"));
         let page = edit(&mut browser, &path, &[(&named, name), (&tasks, "unlock account")]).await;
         assert_eq!(page.status, StatusCode::SEE_OTHER, "{}", page.html);
     }
@@ -187,9 +187,9 @@ async fn a_new_policy_behind_one_for_everybody_says_so_and_can_go_first() {
     set(&mut fields, "name", "Desk");
     set(&mut fields, &format!("scope.{CONNECTION}.allowed_groups"), "PQ Helpdesk");
     let warning = "The policy Desk would serve no user, because the earlier policy Everyone";
-    assert!(!ask(&mut browser, &path, &fields).await.html.contains(warning));
+    assert!(!submit_fields(&mut browser, &path, &fields).await.html.contains(warning));
     let last = fields.iter().filter(|(name, _)| name != "first").cloned().collect();
-    assert!(ask(&mut browser, &path, &last).await.html.contains(warning));
+    assert!(submit_fields(&mut browser, &path, &last).await.html.contains(warning));
     send(&mut browser, &path, &fields).await;
     let made = config(&world).policies[0].clone();
     assert_eq!((made.name.as_str(), made.password_rules.len()), ("Desk", 2));
@@ -198,7 +198,7 @@ async fn a_new_policy_behind_one_for_everybody_says_so_and_can_go_first() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_test_mail_that_no_server_took_is_not_reported_as_a_success() {
+async fn rejected_test_email_is_reported_as_failed() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let mail = [

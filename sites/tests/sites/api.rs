@@ -88,7 +88,7 @@ impl Api {
         let mut settings = SiteSettings::new("n1");
         settings.trusted_proxies = vec![PROXY.0.into()];
         settings.requests_per_source = 1;
-        let router = Sites::new(world.ports(), settings).api();
+        let router = Sites::new(world.ports(), settings).api_router();
         let api = Self { router, consensus: world.consensus.clone(), world };
         api.token(1, "all", &ApiScope::ALL, None);
         api
@@ -103,7 +103,7 @@ impl Api {
             secret: secret_hash,
             name: "test".into(),
             scopes: scopes.iter().copied().collect(),
-            expires_at: life.map(|life| self.world.clock.now().plus(life)),
+            expires_at: life.map(|lifetime| self.world.clock.now().plus(lifetime)),
         };
         self.consensus.apply(Action::CreateApiToken(token)).unwrap();
         format!("Bearer pqa1.{id}.{secret}")
@@ -269,8 +269,8 @@ async fn the_api_stands_beside_the_sites_on_one_router() {
         api.call("GET", path, &[], "").await.problem(404, "PQ-NOT-FOUND");
     }
     api.call("PATCH", "/api/v1/status", &[], "").await.problem(405, "PQ-BAD-INPUT");
-    let stranger = Request::get("/api/v1/config").body(Body::empty()).unwrap();
-    api.send(stranger).await.problem(401, "PQ-UNAUTHENTICATED");
+    let anonymous = Request::get("/api/v1/config").body(Body::empty()).unwrap();
+    api.send(anonymous).await.problem(401, "PQ-UNAUTHENTICATED");
 }
 
 #[tokio::test]
@@ -297,7 +297,7 @@ async fn the_configuration_is_replaced_only_on_top_of_the_revision_that_was_read
 }
 
 #[tokio::test]
-async fn every_invalid_field_is_named_at_once_and_unknown_ones_are_refused_with_their_place() {
+async fn invalid_and_unknown_fields_are_reported_by_path() {
     let api = Api::new();
     let mut config = api.call("GET", "/api/v1/config", &[], "").await.json();
     config["general"]["organisation"] = json!("");
@@ -410,8 +410,8 @@ async fn tokens_are_made_within_bounds_and_never_with_more_than_their_maker_has(
     let request =
         Request::post("/api/v1/api-tokens").header("authorization", nodes_only).body(new.into()).unwrap();
     api.send(request).await.problem(403, "PQ-FORBIDDEN");
-    let nobody = json!({"name": "x", "scopes": []}).to_string();
-    api.call("POST", "/api/v1/api-tokens", &[], nobody).await.problem(400, "PQ-BAD-INPUT");
+    let no_scopes = json!({"name": "x", "scopes": []}).to_string();
+    api.call("POST", "/api/v1/api-tokens", &[], no_scopes).await.problem(400, "PQ-BAD-INPUT");
     let path = format!("/api/v1/api-tokens/{}", Uuid::from_u128(1));
     assert_eq!(api.call("DELETE", &path, &[], "").await.status, StatusCode::NO_CONTENT);
     api.call("GET", "/api/v1/status", &[], "").await.problem(401, "PQ-UNAUTHENTICATED");

@@ -19,7 +19,7 @@ use uuid::Uuid;
 const FORGOT: WorkflowId = WorkflowId(Uuid::from_u128(101));
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
-fn around(command: Option<&str>) -> Option<Box<ActivityHooks>> {
+fn test_hooks(command: Option<&str>) -> Option<Box<ActivityHooks>> {
     Some(Box::new(ActivityHooks {
         script: "fn pre_load(run) {}".into(),
         reads: ["department".parse().unwrap()].into(),
@@ -32,22 +32,22 @@ fn password() -> Activity {
 }
 
 fn reset(command: Option<&str>) -> Activity {
-    let around = around(command);
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around })
+    let hooks = test_hooks(command);
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks })
 }
 
 /// Alice's browser and the next page, after she has entered her password.
 async fn proved(world: &World) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
-    assert_eq!(world.extensions.told(), [""; 0], "nothing is asked about somebody who is not proved");
+    assert_eq!(world.extensions.take_inputs(), [""; 0], "nothing is asked about somebody who is not proved");
     let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     (browser, page)
 }
 
 fn refusing(at: ScriptPhase) -> impl Fn(&ScriptInput) -> Result<ScriptOutput, ExtensionError> {
-    move |told| {
-        let refuse = (told.phase == at).then(|| "Not <now>.".to_owned());
+    move |input| {
+        let refuse = (input.phase == at).then(|| "Not <now>.".to_owned());
         Ok(ScriptOutput { refuse, ..ScriptOutput::default() })
     }
 }
@@ -63,12 +63,12 @@ fn tickets(world: &World) -> Vec<TicketKind> {
 }
 
 #[tokio::test]
-async fn a_script_is_asked_before_the_page_and_before_the_deed_and_keeps_values_for_later() {
+async fn script_keeps_values_across_its_phases() {
     let own =
         CustomActivity { name: "Badge".into(), script: "fn pre_load(run) {}".into(), ..Default::default() };
     let world = World::with_steps(vec![password(), reset(None), Activity::Custom(Box::new(own))]);
-    world.extensions.answer(|told| {
-        Ok(match told.phase {
+    world.extensions.answer(|input| {
+        Ok(match input.phase {
             ScriptPhase::PreLoad => {
                 ScriptOutput { show: vec!["Office <hours> only.".into()], ..ScriptOutput::default() }
             }
@@ -82,26 +82,29 @@ async fn a_script_is_asked_before_the_page_and_before_the_deed_and_keeps_values_
     assert_eq!(page.heading(), "Choose a new password");
     assert!(page.html.contains("<p>Office &#60;hours&#62; only.</p>"), "{}", page.html);
     // The run continues at a perimeter node, which passes its steps to another node.
-    browser.node = world.perimeter(Wire::to(&world));
+    browser.node = world.dmz_router(Wire::to(&world));
     assert!(browser.get(STEP).await.html.contains("<p>Office &#60;hours&#62; only.</p>"));
-    world.extensions.told();
+    world.extensions.take_inputs();
     let page = browser.post(STEP, &[NEW[0], ("confirm", "Other-Horse-7")]).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
-    let told = world.extensions.told();
+    let input = world.extensions.take_inputs();
     assert!(
-        told.len() == 1 && told[0].contains("pre_load"),
-        "a form that is wrong asks for nothing: {told:?}"
+        input.len() == 1 && input[0].contains("pre_load"),
+        "a form that is wrong asks for nothing: {input:?}"
     );
     let page = browser.post(STEP, &NEW).await;
     assert!(page.heading() == "Badge" && has_new_password(&world), "{}", page.html);
-    let told = world.extensions.told();
-    let [again, after, before, next] = told.as_slice() else { panic!("{told:?}") };
+    let input = world.extensions.take_inputs();
+    let [again, after, before, next] = input.as_slice() else { panic!("{input:?}") };
     assert!(again.contains("pre_load"), "{again}");
-    assert!(after.contains("post_load") && before.contains("pre_executing"), "{told:?}");
+    assert!(after.contains("post_load") && before.contains("pre_executing"), "{input:?}");
     assert!(after.contains(r#""time":{"date":"2026-09-21","weekday":1,"hour":14"#), "{after}");
     assert!(after.contains(r#""user":{"department":"#) && after.contains(r#""form":{}"#), "{after}");
     assert!(next.contains(r#""values":{"seen":"yes"}"#), "{next}");
-    assert!(!told.concat().contains("Horse") && !told.concat().contains("0ld"), "a script is told a secret");
+    assert!(
+        !input.concat().contains("Horse") && !input.concat().contains("0ld"),
+        "a script is told a secret"
+    );
 }
 
 #[tokio::test]
@@ -109,19 +112,19 @@ async fn a_long_value_of_a_script_is_kept_in_the_realm_and_reaches_the_next_step
     let own =
         CustomActivity { name: "Badge".into(), script: "fn pre_load(run) {}".into(), ..Default::default() };
     let world = World::with_steps(vec![password(), reset(None), Activity::Custom(Box::new(own))]);
-    world.extensions.answer(|told| {
-        let set = (told.phase != ScriptPhase::PreLoad).then(|| ("long".parse().unwrap(), "x".repeat(780)));
+    world.extensions.answer(|input| {
+        let set = (input.phase != ScriptPhase::PreLoad).then(|| ("long".parse().unwrap(), "x".repeat(780)));
         Ok(ScriptOutput { set: set.into_iter().collect(), ..ScriptOutput::default() })
     });
     let (mut browser, _) = proved(&world).await;
-    browser.node = world.perimeter(Wire::to(&world));
+    browser.node = world.dmz_router(Wire::to(&world));
     assert_eq!(browser.post(STEP, &NEW).await.heading(), "Badge");
-    assert!(world.extensions.told().last().unwrap().contains(&"x".repeat(780)));
+    assert!(world.extensions.take_inputs().last().unwrap().contains(&"x".repeat(780)));
     assert!(browser.cookies.values().all(|value| value.len() < 100), "{:?}", browser.cookies);
 }
 
 #[tokio::test]
-async fn who_is_refused_reads_why_and_nothing_is_done() {
+async fn script_refusal_is_shown_and_prevents_the_action() {
     let world = World::with_steps(vec![password(), reset(None)]);
     for phase in [ScriptPhase::PostLoad, ScriptPhase::PreExecuting] {
         world.extensions.answer(refusing(phase));
@@ -132,14 +135,14 @@ async fn who_is_refused_reads_why_and_nothing_is_done() {
             (StatusCode::UNPROCESSABLE_ENTITY, "Choose a new password")
         );
         assert!(page.html.contains("Not &#60;now&#62;.") && !has_new_password(&world), "{}", page.html);
-        world.extensions.told();
+        world.extensions.take_inputs();
     }
     world.extensions.answer(|_| Ok(ScriptOutput::default()));
     let (mut browser, _) = proved(&world).await;
     world.extensions.answer(refusing(ScriptPhase::PreLoad));
-    world.extensions.told();
+    world.extensions.take_inputs();
     let sent = browser.post(STEP, &NEW).await;
-    world.extensions.told();
+    world.extensions.take_inputs();
     let (mut browser, never_shown) = proved(&world).await;
     // A post is refused like the page itself, whether its form was opened earlier or never shown.
     for page in [sent, never_shown] {
@@ -153,7 +156,7 @@ async fn who_is_refused_reads_why_and_nothing_is_done() {
 }
 
 #[tokio::test]
-async fn what_fails_stops_the_activity() {
+async fn hook_failure_stops_the_activity() {
     let fault = ScriptError { line: 3, column: 1, message: "secret detail".into() };
     for (at, error, code) in [
         (ScriptPhase::PreLoad, ExtensionError::Script(fault.clone()), "PQ-SCRIPT-FAILED"),
@@ -164,8 +167,8 @@ async fn what_fails_stops_the_activity() {
         (ScriptPhase::Executing, ExtensionError::Unknown("secret detail".into()), "PQ-COMMAND-FAILED"),
     ] {
         let world = World::with_steps(vec![password(), reset(Some(FakeExtensions::COMMAND))]);
-        world.extensions.answer(move |told| {
-            if told.phase == at { Err(error.clone()) } else { Ok(ScriptOutput::default()) }
+        world.extensions.answer(move |input| {
+            if input.phase == at { Err(error.clone()) } else { Ok(ScriptOutput::default()) }
         });
         let (mut browser, mut page) = proved(&world).await;
         if at != ScriptPhase::PreLoad {
@@ -184,14 +187,14 @@ async fn what_fails_stops_the_activity() {
 }
 
 #[tokio::test]
-async fn a_command_is_asked_first_under_a_ticket_of_its_own_and_may_refuse() {
+async fn command_runs_first_under_a_separate_ticket() {
     let world = World::with_steps(vec![password(), reset(Some(FakeExtensions::COMMAND))]);
     world.extensions.answer(refusing(ScriptPhase::Executing));
     let (mut browser, _) = proved(&world).await;
     let page = browser.post(STEP, &NEW).await;
     assert!(page.html.contains("Not &#60;now&#62;.") && !has_new_password(&world), "{}", page.html);
-    let told = world.extensions.told().concat();
-    assert!(told.contains(r#""person":""#) && !told.contains("Horse"), "{told}");
+    let input = world.extensions.take_inputs().concat();
+    assert!(input.contains(r#""person":""#) && !input.contains("Horse"), "{input}");
     assert_eq!(tickets(&world), [TicketKind::RunCommand]);
 
     world.extensions.answer(|_| Ok(ScriptOutput::default()));
@@ -201,21 +204,21 @@ async fn a_command_is_asked_first_under_a_ticket_of_its_own_and_may_refuse() {
     world.directory.set_controller(Controller::Up);
     let mut replay = browser.clone();
     assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
-    world.extensions.told();
+    world.extensions.take_inputs();
     let again = replay.post(STEP, &[("new", "Evil-Horse-9"), ("confirm", "Evil-Horse-9")]).await;
     assert_eq!(again.status, StatusCode::CONFLICT);
-    assert!(!world.extensions.told().concat().contains(r#""phase":"executing""#), "asked once");
+    assert!(!world.extensions.take_inputs().concat().contains(r#""phase":"executing""#), "asked once");
     assert!(has_new_password(&world));
 }
 
 #[tokio::test]
-async fn whoever_goes_away_while_a_command_is_asked_has_the_new_password_all_the_same() {
+async fn reset_completes_despite_disconnect_during_the_command() {
     let world = World::with_steps(vec![password(), reset(Some(FakeExtensions::COMMAND))]);
     let (mut browser, _) = proved(&world).await;
     let request = Arc::new(OnceLock::<AbortHandle>::new());
     let asking = Arc::clone(&request);
-    world.extensions.answer(move |told| {
-        if told.phase == ScriptPhase::Executing {
+    world.extensions.answer(move |input| {
+        if input.phase == ScriptPhase::Executing {
             asking.get().unwrap().abort();
         }
         Ok(ScriptOutput::default())
@@ -234,7 +237,7 @@ async fn whoever_goes_away_while_a_command_is_asked_has_the_new_password_all_the
 
 #[tokio::test]
 async fn a_changed_password_is_proved_on_a_page_before_its_script() {
-    let change = Activity::ChangePassword(ChangePassword { around: around(None) });
+    let change = Activity::ChangePassword(ChangePassword { hooks: test_hooks(None) });
     let world = World::with_steps(vec![password(), change]);
     world.extensions.answer(refusing(ScriptPhase::PreLoad));
     for (name, typed) in [("nobody", "Alice-0ld-Secret"), ("alice", "Wrong-0ld-Secret")] {
@@ -242,7 +245,7 @@ async fn a_changed_password_is_proved_on_a_page_before_its_script() {
         start(&mut browser, "forgot-password", name).await;
         let page = browser.post(STEP, &[("password", typed)]).await;
         assert_eq!((page.status, page.heading()), (StatusCode::UNPROCESSABLE_ENTITY, "Enter your password"));
-        assert_eq!(world.extensions.told(), [""; 0], "{name}");
+        assert_eq!(world.extensions.take_inputs(), [""; 0], "{name}");
     }
     assert_eq!(proved(&world).await.1.status, StatusCode::FORBIDDEN);
 }
@@ -264,8 +267,8 @@ async fn an_administrator_writes_one_in_the_designer_and_tries_it() {
         set(&mut fields, name, value);
     }
     let refused = send(&mut browser, &path, &fields).await;
-    let place = "id=\"f-a-1-around-script-problem\">line 2, column 7: a bracket too many";
-    assert!(refused.html.contains(place), "{}", refused.html);
+    let expected = "id=\"f-a-1-around-script-problem\">line 2, column 7: a bracket too many";
+    assert!(refused.html.contains(expected), "{}", refused.html);
     set(&mut fields, "a.1.around.script", "fn pre_load(run) {}");
     let saved = send(&mut browser, &path, &fields).await;
     assert_eq!(location(&saved), format!("{path}?saved=1"), "{}", saved.html);

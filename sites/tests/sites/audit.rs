@@ -15,7 +15,7 @@ async fn search(browser: &mut Browser, name: &str) -> Page {
 }
 
 #[tokio::test]
-async fn what_concerns_a_person_is_found_by_name_and_behind_every_record_about_them() {
+async fn user_records_are_found_by_name_or_link() {
     let world = World::new();
     for (name, password) in [("alice", "Alice-0ld-Secret"), ("bob", "Bob-0ld-Secret")] {
         register(&world.node("n1"), name, password).await;
@@ -44,7 +44,7 @@ async fn what_concerns_a_person_is_found_by_name_and_behind_every_record_about_t
 }
 
 #[tokio::test]
-async fn what_somebody_did_to_others_is_among_their_records() {
+async fn user_records_include_their_actions_on_others() {
     let world = World::new();
     let mut root = administrator(&world).await;
     root.get("/admin/instances").await;

@@ -95,7 +95,7 @@ pub(crate) async fn lock_by_task(world: &World, account: &str) {
 }
 
 #[tokio::test]
-async fn a_responder_and_an_approver_are_asked_to_sign_in_again_before_their_form() {
+async fn responder_and_approver_must_reauthenticate_first() {
     let world = World::raised();
     give(&world, "olga", AdminRole::Responder);
     let mut olga = signed_in(&world, "olga").await;
@@ -132,7 +132,7 @@ async fn the_task_of_a_responder_waits_for_an_administrator_with_the_full_role()
 }
 
 #[tokio::test]
-async fn a_responder_cannot_swap_a_task_take_all_places_or_have_its_approver_locked_out() {
+async fn responder_cannot_subvert_or_block_approval() {
     let world = World::raised();
     give(&world, "olga", AdminRole::Responder);
     let mut olga = signed_in(&world, "olga").await;
@@ -158,12 +158,12 @@ async fn a_responder_cannot_swap_a_task_take_all_places_or_have_its_approver_loc
 #[test]
 fn the_role_of_responders_needs_the_feature_level_that_has_it() {
     let mut config = crate::fakes::config();
-    let before = config.needs();
+    let before = config.required_level();
     let responders = AdministratorGroup { role: AdminRole::Responder, ..config.administrators[0].clone() };
     config.administrators.push(responders);
     let change = ConfigChange::SetAdministrators(config.administrators.clone());
     assert!(before < FeatureLevel::SEVENTH);
-    assert_eq!([config.needs(), change.needs()], [FeatureLevel::SEVENTH; 2]);
+    assert_eq!([config.required_level(), change.required_level()], [FeatureLevel::SEVENTH; 2]);
 }
 
 #[tokio::test]
@@ -174,8 +174,11 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
     add_app(&world, "alice").await;
     let credential = world.consensus.state().all_credentials().next().unwrap().1.clone();
     let secret = KeyedHash([1; 32]);
-    let life = Span::hours(1);
-    world.consensus.apply(Action::AssignPasscode { subject: subject(&world, "bob"), secret, life }).unwrap();
+    let lifetime = Span::hours(1);
+    world
+        .consensus
+        .apply(Action::AssignPasscode { subject: subject(&world, "bob"), secret, life: lifetime })
+        .unwrap();
     let mut browser = administrator(&world).await;
     let users = ("users", "EXAMPLE\\hilda\r\n\r\n Alice@example.com \r\nnobody\r\nOTHER\\olga");
     let shown =
@@ -264,10 +267,10 @@ async fn a_form_with_mistakes_comes_back_with_each_of_them() {
         let page = dry_run(&mut browser, fields).await;
         assert!(page.status == StatusCode::UNPROCESSABLE_ENTITY && page.html.contains(words), "{words}");
     }
-    let nobody = dry_run(&mut browser, &[("users", "root"), FORCE]).await;
-    confirm(&mut browser, &nobody).await;
+    let no_users = dry_run(&mut browser, &[("users", "root"), FORCE]).await;
+    confirm(&mut browser, &no_users).await;
     assert!(
-        !nobody.html.contains("value=\"start\"") && world.consensus.state().bulk_tasks().next().is_none()
+        !no_users.html.contains("value=\"start\"") && world.consensus.state().bulk_tasks().next().is_none()
     );
     let old = administrator(&World::new()).await.get(PATH).await;
     assert!(old.html.contains("need feature level 7") && !old.html.contains("Dry run<"));

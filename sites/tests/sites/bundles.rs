@@ -88,8 +88,8 @@ async fn chosen_workflows_are_downloaded_and_the_audit_has_it() {
     assert_eq!(exports(&world), 1);
 
     assert_eq!(browser.submit(&path(POLICY, "export"), &[]).await.status, StatusCode::BAD_REQUEST);
-    let stranger = format!("workflow.{BADGE}");
-    let page = browser.submit(&path(POLICY, "export"), &[(&stranger, "on")]).await;
+    let foreign_field = format!("workflow.{BADGE}");
+    let page = browser.submit(&path(POLICY, "export"), &[(&foreign_field, "on")]).await;
     assert_eq!((page.status, exports(&world)), (StatusCode::NOT_FOUND, 1));
 }
 
@@ -104,8 +104,8 @@ async fn another_realms_workflows_are_taken_once_it_is_trusted_and_what_they_cha
 
     let page = bring(&mut browser, POLICY, &text, "").await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
-    let told = format!("signed by “the test realm” with the fingerprint {}", trust());
-    assert!(page.html.contains(&told), "{}", page.html);
+    let signer_text = format!("signed by “the test realm” with the fingerprint {}", trust());
+    assert!(page.html.contains(&signer_text), "{}", page.html);
     // The form keeps the file while the administrator compares the fingerprint.
     let mut fields = fields_of(&page);
     set(&mut fields, "trust", &trust());
@@ -134,7 +134,7 @@ async fn another_realms_workflows_are_taken_once_it_is_trusted_and_what_they_cha
 }
 
 #[tokio::test]
-async fn what_cannot_be_taken_says_why_and_changes_nothing() {
+async fn rejected_import_shows_why_and_changes_nothing() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let before = policy(&world);
@@ -161,11 +161,11 @@ async fn what_cannot_be_taken_says_why_and_changes_nothing() {
 }
 
 #[tokio::test]
-async fn questions_that_are_asked_for_one_by_one_are_those_with_the_same_words_here() {
+async fn individually_selected_questions_are_matched_by_text() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let theirs = QuestionId(Uuid::from_u128(0xe0));
-    let asks = QuestionAuthentication::asking(QuestionSelection::These(vec![theirs]));
+    let asks = QuestionAuthentication::with_selection(QuestionSelection::These(vec![theirs]));
     let proves = Activity::AuthenticateWithQuestions(asks);
     let acts = Activity::UnlockAccount(UnlockAccount::default());
     let workflow = Workflow { activities: vec![proves, acts], ..badge(None) };
@@ -183,8 +183,8 @@ async fn questions_that_are_asked_for_one_by_one_are_those_with_the_same_words_h
     let saved = send(&mut browser, &path(POLICY, "import"), &fields_of(&page)).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.html);
     let taken = policy(&world).workflows.pop().unwrap();
-    let asked = taken.activities[0].asked_questions().unwrap();
-    assert_eq!(asked.ask, QuestionSelection::These(vec![own.id]));
+    let question_ids = taken.activities[0].question_settings().unwrap();
+    assert_eq!(question_ids.selection, QuestionSelection::These(vec![own.id]));
 }
 
 #[tokio::test]

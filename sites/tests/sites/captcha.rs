@@ -31,8 +31,8 @@ fn solved(challenge: &str) -> String {
 }
 
 pub(crate) fn sum(page: &Page) -> String {
-    let asked = page.html.split_once("What is ").unwrap().1.split_once('?').unwrap().0;
-    asked.split(" plus ").map(|term| term.parse::<u32>().unwrap()).sum::<u32>().to_string()
+    let question = page.html.split_once("What is ").unwrap().1.split_once('?').unwrap().0;
+    question.split(" plus ").map(|term| term.parse::<u32>().unwrap()).sum::<u32>().to_string()
 }
 
 fn wrong(page: &Page) -> String {
@@ -86,7 +86,7 @@ async fn a_question_is_answered_without_scripts_but_not_at_once() {
 }
 
 #[tokio::test]
-async fn what_others_make_up_is_no_challenge_and_wrong_answers_count_for_the_source() {
+async fn forged_challenges_fail_and_wrong_solutions_are_counted() {
     let world = world();
     let (mut browser, page) = begin(&world, "alice").await;
     let challenge = page.hidden("challenge").unwrap();

@@ -14,7 +14,7 @@ fn bytes(browser: &Browser) -> usize {
 }
 
 #[tokio::test]
-async fn two_sessions_and_a_run_of_a_user_with_the_longest_names_fit_and_open_at_another_node() {
+async fn cookies_fit_with_maximum_length_names() {
     let world = registering();
     world.directory.edit("root", |user| {
         user.record.display_name = "語".repeat(256);
@@ -24,8 +24,8 @@ async fn two_sessions_and_a_run_of_a_user_with_the_longest_names_fit_and_open_at
     for site in ["admin", "helpdesk"] {
         sign_in(&mut browser, site, "root", PASSWORD).await;
     }
-    for door in ["logon", "self-service"] {
-        let path = format!("/{door}/start/register");
+    for entry_point in ["logon", "self-service"] {
+        let path = format!("/{entry_point}/start/register");
         browser.get(&path).await;
         browser.post(&path, &[("name", "root")]).await;
     }

@@ -34,7 +34,7 @@ pub(crate) fn badge() -> CustomActivity {
         instruction: "It is <blue>.\n\nLook at its back.".into(),
         instructions: Translations::default(),
         controls: vec![
-            control("badge", ControlKind::Text(TextBounds { least: 6, most: 6 })),
+            control("badge", ControlKind::Text(TextBounds { min_len: 6, max_len: 6 })),
             control("pin", ControlKind::Secret(TextBounds::default())),
             control("colour", ControlKind::Choice(vec!["Red".into(), "Green".into()])),
         ],
@@ -76,8 +76,8 @@ fn commands(world: &World) -> Vec<TicketResult> {
 #[tokio::test]
 async fn a_form_is_shown_filled_in_and_given_to_script_and_command() {
     let world = world(vec![badge(), CustomActivity { command: None, controls: Vec::new(), ..badge() }]);
-    world.extensions.answer(|told| {
-        Ok(match told.phase {
+    world.extensions.answer(|input| {
+        Ok(match input.phase {
             ScriptPhase::PreLoad => {
                 ScriptOutput { show: vec!["Hello <b>Alice</b>.".into()], ..ScriptOutput::default() }
             }
@@ -98,20 +98,20 @@ async fn a_form_is_shown_filled_in_and_given_to_script_and_command() {
         assert!(page.html.contains(text), "{text} is missing in {}", page.html);
     }
     // The run continues at a perimeter node, which passes its steps to another node.
-    browser.node = world.perimeter(Wire::to(&world));
+    browser.node = world.dmz_router(Wire::to(&world));
     let page = browser.post(STEP, &[("own-badge", "12"), FILLED[1]]).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(page.html.contains("Your badge: Use 6 to 6 characters.") && page.html.contains("value=\"12\""));
     assert!(page.html.contains("Your colour: Fill in this field.") && !page.html.contains("Pin-Planted"));
-    world.extensions.told();
+    world.extensions.take_inputs();
     let page = browser.post(STEP, &FILLED).await;
     assert!(page.heading() == "Tell us your badge" && !page.html.contains("own-badge"), "{}", page.html);
-    let told = world.extensions.told();
-    let [again, after, before, command, next] = told.as_slice() else { panic!("{told:?}") };
+    let input = world.extensions.take_inputs();
+    let [again, after, before, command, next] = input.as_slice() else { panic!("{input:?}") };
     assert!(again.contains("pre_load") && !again.contains("123456"), "{again}");
     assert!(after.contains("post_load") && after.contains("123456") && after.contains("alice@example.com"));
     assert!(before.contains(r#""values":{"seen":"yes"}"#), "{before}");
-    assert!(![after, before].iter().any(|told| told.contains("Pin-Planted")), "a script is told a secret");
+    assert!(![after, before].iter().any(|input| input.contains("Pin-Planted")), "a script is told a secret");
     assert!(
         command.contains(r#""person":""#) && !after.contains("person"),
         "only a command is told who it is"
@@ -122,11 +122,11 @@ async fn a_form_is_shown_filled_in_and_given_to_script_and_command() {
 }
 
 #[tokio::test]
-async fn who_is_refused_reads_why_and_stays() {
+async fn refused_user_sees_the_reason_on_the_form() {
     let world = world(vec![badge()]);
     let refusing = |at: ScriptPhase| {
-        move |told: &passquorum_domain::ports::ScriptInput| {
-            let refuse = (told.phase == at).then(|| "Not <you>.".to_owned());
+        move |input: &passquorum_domain::ports::ScriptInput| {
+            let refuse = (input.phase == at).then(|| "Not <you>.".to_owned());
             Ok(ScriptOutput { refuse, ..ScriptOutput::default() })
         }
     };
@@ -152,7 +152,7 @@ async fn who_is_refused_reads_why_and_stays() {
 }
 
 #[tokio::test]
-async fn what_fails_is_told_with_a_code_and_what_was_cut_off_is_not_known() {
+async fn extension_failures_map_to_error_codes() {
     let fails = [
         (
             ExtensionError::Script(ScriptError { line: 3, column: 1, message: "secret detail".into() }),
@@ -168,8 +168,8 @@ async fn what_fails_is_told_with_a_code_and_what_was_cut_off_is_not_known() {
         let at = if is_script { ScriptPhase::PostLoad } else { ScriptPhase::Executing };
         let world = world(vec![badge()]);
         let answer = error.clone();
-        world.extensions.answer(move |told| {
-            if told.phase == at { Err(answer.clone()) } else { Ok(ScriptOutput::default()) }
+        world.extensions.answer(move |input| {
+            if input.phase == at { Err(answer.clone()) } else { Ok(ScriptOutput::default()) }
         });
         let (mut browser, _) = at_the_form(&world).await;
         let page = browser.post(STEP, &FILLED).await;
@@ -196,8 +196,8 @@ async fn an_activity_that_keeps_too_much_fails_and_a_command_that_does_is_not_kn
         [(ScriptPhase::PostLoad, "PQ-SCRIPT-FAILED"), (ScriptPhase::Executing, "PQ-UNKNOWN-OUTCOME")]
     {
         let world = world(vec![badge()]);
-        world.extensions.answer(move |told| {
-            Ok(if told.phase == at { set_value("much", &"x".repeat(900)) } else { ScriptOutput::default() })
+        world.extensions.answer(move |input| {
+            Ok(if input.phase == at { set_value("much", &"x".repeat(900)) } else { ScriptOutput::default() })
         });
         let (mut browser, _) = at_the_form(&world).await;
         assert!(browser.post(STEP, &FILLED).await.html.contains(code), "{code}");

@@ -37,10 +37,10 @@ fn value_of(html: &str, called: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_step_is_read_in_the_language_of_the_page_and_scripts_are_told_the_same_in_each() {
+async fn translation_changes_the_page_but_not_script_input() {
     let world = world(vec![in_german()]);
     world.extensions.answer(|_| Ok(ScriptOutput::default()));
-    for node in [world.node("n1"), world.perimeter(Wire::to(&world))] {
+    for node in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let (mut browser, english) = at_the_form(&world).await;
         assert_eq!(
             (english.heading(), value_of(&english.html, "Green").as_str()),
@@ -58,10 +58,10 @@ async fn a_step_is_read_in_the_language_of_the_page_and_scripts_are_told_the_sam
         let wrong = browser.post(STEP, &[("own-badge", "12"), FILLED[1], ("own-colour", &green)]).await;
         assert!(wrong.html.contains("Nummer: ") && !wrong.html.contains("Your badge"), "{}", wrong.html);
         assert!(wrong.html.contains("<option value=\"Green\" selected>Grün</option>"), "{}", wrong.html);
-        world.extensions.told();
+        world.extensions.take_inputs();
         browser.post(STEP, &[FILLED[0], FILLED[1], ("own-colour", &green)]).await;
-        let told = world.extensions.told().join("\n");
-        assert!(told.contains(r#""colour":"Green""#) && !told.contains("Grün"), "{told}");
+        let inputs = world.extensions.take_inputs().join("\n");
+        assert!(inputs.contains(r#""colour":"Green""#) && !inputs.contains("Grün"), "{inputs}");
     }
     let (mut browser, _) = at_the_form(&world).await;
     let page = browser.get("/self-service/step?lang=ar").await;

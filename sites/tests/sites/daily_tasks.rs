@@ -7,7 +7,7 @@ mod password_age;
 
 use crate::browser::register;
 use crate::fakes::{CONNECTION, Controller, Quorum, World};
-use crate::notify::{mails, with_mail};
+use crate::notify::{enable_email, queued_emails};
 use crate::staff::{administrator, fields_of, send, set};
 use passquorum_domain::config::schedule::{Schedule, TaskKind};
 use passquorum_domain::config::{ConfigChange, DomainConnection, GeneralSettings};
@@ -40,7 +40,7 @@ const REGISTRATION: DailyTask = DailyTask::Registration(CONNECTION);
 /// A realm with these rules in its one policy, and with mail.
 fn world(enforcement: EnforcementRules) -> World {
     let world = World::new();
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     enforce(&world, enforcement);
     world
 }
@@ -52,7 +52,10 @@ fn enforce(world: &World, enforcement: EnforcementRules) {
 }
 
 fn inviting(days: &[u16]) -> EnforcementRules {
-    EnforcementRules { registration: Some(ReminderRule::on(days.iter().copied())), password_expiry: None }
+    EnforcementRules {
+        registration: Some(ReminderRule::for_days(days.iter().copied())),
+        password_expiry: None,
+    }
 }
 
 /// Adds users with mail addresses whom the policy serves.
@@ -61,7 +64,7 @@ pub(crate) fn hire(world: &World, names: impl IntoIterator<Item = String>) {
         let mut user = world.directory.user("bob");
         let hash = world.vault.keyed_hash(KeyPurpose::Source, name.as_bytes()).unwrap();
         user.record.user.guid = ObjectGuid(*hash.0.first_chunk().unwrap());
-        user.record.mail = Some(format!("{name}@corp.example"));
+        user.record.email = Some(format!("{name}@corp.example"));
         user.record.account = name;
         user.created = Some(world.clock.now());
         world.directory.add(user);
@@ -74,7 +77,7 @@ pub(crate) fn leader(world: &World, term: u64) -> (DailyTasks, watch::Sender<Lea
     let leader = Some(passquorum_domain::types::ids::NodeId(1));
     let (leads, leadership) = watch::channel(Leadership { leader, term });
     let mut tasks = world.sites("n1", 512).daily_tasks(leadership, world.consensus.clone());
-    tasks.spell = Duration::ZERO;
+    tasks.time_slice = Duration::ZERO;
     (tasks, leads)
 }
 
@@ -85,24 +88,24 @@ fn run(world: &World) -> TaskRun {
 /// Runs the tasks until none is due.
 pub(crate) async fn finish(world: &World, tasks: &DailyTasks) {
     while !world.consensus.state().due_tasks(world.clock.now()).is_empty() {
-        tasks.look().await;
+        tasks.tick().await;
     }
 }
 
 /// How often each subject went to each address.
-fn told(world: &World) -> BTreeMap<(String, String), usize> {
-    let mut told = BTreeMap::new();
-    for (to, _, subject) in mails(world) {
-        *told.entry((to, subject)).or_default() += 1;
+fn email_counts(world: &World) -> BTreeMap<(String, String), usize> {
+    let mut sent = BTreeMap::new();
+    for (to, _, subject) in queued_emails(world) {
+        *sent.entry((to, subject)).or_default() += 1;
     }
-    told
+    sent
 }
 
 /// Marks every waiting mail as sent.
 pub(crate) fn send_all(world: &World) -> usize {
     let state = world.consensus.state();
     let waiting: Vec<_> =
-        state.outbox().filter(|mail| mail.content().is_some()).map(|mail| mail.id).collect();
+        state.outbox().filter(|email| email.content().is_some()).map(|email| email.id).collect();
     for id in &waiting {
         world.consensus.apply(Action::CloseMail { id: *id, result: EmailResult::Sent }).unwrap();
     }
@@ -110,36 +113,36 @@ pub(crate) fn send_all(world: &World) -> usize {
 }
 
 #[tokio::test]
-async fn whoever_leads_goes_on_where_a_leader_died_and_everybody_is_invited_once() {
+async fn users_are_invited_once_despite_leader_failover() {
     let world = world(inviting(&[]));
     hire(&world, (0..40).map(|number| format!("user{number}")));
     let (first, _leads) = leader(&world, 1);
-    first.look().await;
-    assert_eq!(mails(&world).len(), 0, "it waits for its time of the day");
+    first.tick().await;
+    assert_eq!(queued_emails(&world).len(), 0, "it waits for its time of the day");
     world.clock.forward(DAY);
-    first.look().await;
-    assert_eq!(mails(&world).len(), TaskAdvance::MAX_EMAILS);
+    first.tick().await;
+    assert_eq!(queued_emails(&world).len(), TaskAdvance::MAX_EMAILS);
     // The leader's next step is committed, but the leader dies before it gets the answer.
     world.consensus.set_quorum(Quorum::Silent);
-    first.look().await;
+    first.tick().await;
     world.consensus.set_quorum(Quorum::Whole);
-    assert_eq!(mails(&world).len(), 2 * TaskAdvance::MAX_EMAILS);
+    assert_eq!(queued_emails(&world).len(), 2 * TaskAdvance::MAX_EMAILS);
     let (second, _leads) = leader(&world, 2);
-    first.look().await;
+    first.tick().await;
     assert_eq!(
-        mails(&world).len(),
+        queued_emails(&world).len(),
         2 * TaskAdvance::MAX_EMAILS,
         "who led before does nothing in another's term"
     );
     finish(&world, &second).await;
-    assert_eq!(mails(&world).len(), 41, "alice too");
-    assert!(told(&world).values().all(|times| *times == 1), "{:?}", told(&world));
-    let counted = run(&world).counted;
-    assert_eq!((counted.people, counted.without_address), (41, 2), "bob and root have no address");
+    assert_eq!(queued_emails(&world).len(), 41, "alice too");
+    assert!(email_counts(&world).values().all(|times| *times == 1), "{:?}", email_counts(&world));
+    let counts = run(&world).counted;
+    assert_eq!((counts.people, counts.without_address), (41, 2), "bob and root have no address");
 }
 
 #[tokio::test]
-async fn days_without_a_quorum_are_made_up_for_and_a_clock_that_jumps_invites_nobody_twice() {
+async fn outages_and_clock_jumps_neither_skip_nor_repeat_invitations() {
     let world = world(inviting(&[2]));
     let (tasks, _leads) = leader(&world, 1);
     world.clock.forward(DAY);
@@ -149,11 +152,11 @@ async fn days_without_a_quorum_are_made_up_for_and_a_clock_that_jumps_invites_no
     world.consensus.set_quorum(Quorum::Lost);
     for _ in 0..3 {
         world.clock.forward(DAY);
-        tasks.look().await;
+        tasks.tick().await;
     }
     world.consensus.set_quorum(Quorum::Whole);
     finish(&world, &tasks).await;
-    let subjects: Vec<_> = told(&world).into_keys().collect();
+    let subjects: Vec<_> = email_counts(&world).into_keys().collect();
     let expected = [
         ("alice@corp.example", "Reminder: you have not registered for self-service yet"),
         ("new@corp.example", "Register for self-service"),
@@ -183,7 +186,7 @@ async fn a_task_that_takes_longer_than_a_day_leaves_room_in_the_outbox_and_the_n
     let (tasks, _leads) = leader(&world, 1);
     world.clock.forward(DAY);
     for _ in 0..40 {
-        tasks.look().await;
+        tasks.tick().await;
     }
     let waiting = world.consensus.state().outbox_count().waiting;
     assert!(
@@ -191,31 +194,31 @@ async fn a_task_that_takes_longer_than_a_day_leaves_room_in_the_outbox_and_the_n
         "{waiting}"
     );
     assert!(waiting < QueuedEmail::MAX_WAITING / 2 && run(&world).ended_at.is_none());
-    let begun = run(&world).plan;
+    let initial_plan = run(&world).plan;
     world.clock.forward(Span(2 * DAY.0));
     hire(&world, ["late".to_owned()]);
-    tasks.look().await;
-    assert_eq!(run(&world).plan, begun, "it is the same run, for the same people");
+    tasks.tick().await;
+    assert_eq!(run(&world).plan, initial_plan, "it is the same run, for the same people");
     let mut sent = send_all(&world);
-    while run(&world).plan == begun {
-        tasks.look().await;
+    while run(&world).plan == initial_plan {
+        tasks.tick().await;
         sent += send_all(&world);
     }
-    assert_eq!(run(&world).plan.after, begun.until);
+    assert_eq!(run(&world).plan.after, initial_plan.until);
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
     assert_eq!(sent + send_all(&world), 452, "450, alice and the late one");
 }
 
 #[tokio::test]
-async fn whoever_has_registered_is_left_out_or_wants_to_hear_nothing_is_not_written_to() {
+async fn registered_excluded_and_unsubscribed_users_get_no_invitation() {
     let group = DistinguishedName::parse("CN=PQ Admins,DC=example,DC=com").unwrap();
     let except = vec![RoleScope { connection: CONNECTION, group }];
     let rule = ReminderRule { except, ..ReminderRule::default() };
     let world = world(EnforcementRules { registration: Some(rule), password_expiry: None });
     hire(&world, ["deaf", "gone", "hears"].map(str::to_owned));
-    world.directory.edit("root", |user| user.record.mail = Some("root@corp.example".into()));
-    world.directory.edit("olga", |user| user.record.mail = Some("olga@corp.example".into()));
+    world.directory.edit("root", |user| user.record.email = Some("root@corp.example".into()));
+    world.directory.edit("olga", |user| user.record.email = Some("olga@corp.example".into()));
     world.directory.edit("gone", |user| user.record.status.disabled = true);
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
@@ -227,7 +230,7 @@ async fn whoever_has_registered_is_left_out_or_wants_to_hear_nothing_is_not_writ
     world.consensus.apply(Action::TurnOffNotifications { subject, events }).unwrap();
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     let offered = [NotificationEvent::Reminders];
-    let choice = Activity::SubscribeToNotifications(SubscribeToNotifications::of(offered));
+    let choice = Activity::SubscribeToNotifications(SubscribeToNotifications::new(offered));
     let manage = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::ManageProfile);
     let manage: &mut Workflow = manage.unwrap();
     manage.activities.push(choice);
@@ -235,7 +238,7 @@ async fn whoever_has_registered_is_left_out_or_wants_to_hear_nothing_is_not_writ
     let (tasks, _leads) = leader(&world, 1);
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
-    let to: Vec<_> = told(&world).into_keys().map(|(to, _)| to).collect();
+    let to: Vec<_> = email_counts(&world).into_keys().map(|(to, _)| to).collect();
     assert_eq!(to, ["hears@corp.example"]);
 }
 
@@ -253,31 +256,33 @@ async fn other_requirements_call_those_back_who_had_registered() {
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
-    let told: Vec<_> = told(&world).into_keys().map(|(_, subject)| subject).collect();
-    assert_eq!(told, ["Please update your security questions"]);
+    let sent: Vec<_> = email_counts(&world).into_keys().map(|(_, subject)| subject).collect();
+    assert_eq!(sent, ["Please update your security questions"]);
 }
 
 #[tokio::test]
-async fn whoever_has_a_private_address_alone_is_invited_to_register() {
+async fn user_with_only_a_private_address_is_invited() {
     let world = world(inviting(&[]));
     let guid = world.directory.user("alice").record.user.guid;
-    let held =
-        DirectoryProfile::in_one(None, AttributeVersion { attribute: "comment".into(), version: Some(0) });
+    let held = DirectoryProfile::in_single_attribute(
+        None,
+        AttributeVersion { attribute: "comment".into(), version: Some(0) },
+    );
     let private_address = Some("ann@home.example".parse().unwrap());
     let profile = QaProfile { private_address, ..QaProfile::default() };
-    let registered = RegisteredProfile { profile, made_under: RequirementsDigest::NONE };
+    let registered = RegisteredProfile { profile, requirements: RequirementsDigest::NONE };
     let value = seal_profile(&*world.vault, guid, registered, &held).unwrap();
     world.directory.edit("alice", |user| user.profile = Some(value));
     let (tasks, _leads) = leader(&world, 1);
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
-    let told: Vec<_> = told(&world).into_keys().map(|(_, subject)| subject).collect();
-    assert_eq!(told, ["Register for self-service"]);
+    let sent: Vec<_> = email_counts(&world).into_keys().map(|(_, subject)| subject).collect();
+    assert_eq!(sent, ["Register for self-service"]);
 }
 
 #[tokio::test]
-async fn a_password_that_expires_is_told_of_on_its_days_until_it_has() {
-    let rule = Some(ReminderRule::on([1, 3]));
+async fn password_reminders_follow_the_schedule_until_expiry() {
+    let rule = Some(ReminderRule::for_days([1, 3]));
     let world = world(EnforcementRules { registration: None, password_expiry: rule });
     let expires = world.clock.now().plus(Span(5 * DAY.0));
     world.directory.edit("alice", |user| user.password_expires = Some(expires));
@@ -292,8 +297,8 @@ async fn a_password_that_expires_is_told_of_on_its_days_until_it_has() {
 }
 
 #[tokio::test]
-async fn with_runs_on_working_days_nobody_is_written_to_on_a_weekend_and_everybody_in_time() {
-    let rules = EnforcementRules { password_expiry: Some(ReminderRule::on([1])), ..inviting(&[]) };
+async fn weekday_schedule_reminds_in_time_without_weekend_emails() {
+    let rules = EnforcementRules { password_expiry: Some(ReminderRule::for_days([1])), ..inviting(&[]) };
     let world = world(rules);
     let mornings: Schedule = "mon-fri 07:00".parse().unwrap();
     let schedules = [TaskKind::Registration, TaskKind::PasswordExpiry].map(|kind| (kind, mornings)).into();
@@ -310,11 +315,11 @@ async fn with_runs_on_working_days_nobody_is_written_to_on_a_weekend_and_everybo
             hire(&world, ["new".to_owned()]);
         }
         finish(&world, &tasks).await;
-        days.extend(mails(&world).into_iter().map(|(to, _, subject)| (day, to, subject)));
+        days.extend(queued_emails(&world).into_iter().map(|(to, _, subject)| (day, to, subject)));
         send_all(&world);
     }
-    let told: Vec<_> = days.iter().map(|(day, to, subject)| (*day, to.as_str(), subject.as_str())).collect();
-    let [invited, warned, newcomer] = told.as_slice() else { panic!("{told:?}") };
+    let sent: Vec<_> = days.iter().map(|(day, to, subject)| (*day, to.as_str(), subject.as_str())).collect();
+    let [invited, warned, newcomer] = sent.as_slice() else { panic!("{sent:?}") };
     assert_eq!(*invited, ("tue", "alice@corp.example", "Register for self-service"));
     assert_eq!((warned.0, warned.1), ("fri", "alice@corp.example"));
     assert_eq!(*newcomer, ("mon", "new@corp.example", "Register for self-service"));
@@ -347,12 +352,12 @@ async fn a_domain_that_is_down_holds_its_task_up_and_every_node_shows_why() {
     let run_now = [("task", "registration"), ("domain", "EXAMPLE")];
     browser.submit("/admin/tasks/run", &run_now).await;
     world.directory.set_controller(Controller::Down);
-    tasks.look().await;
+    tasks.tick().await;
     let page = browser.get("/admin/tasks").await;
     assert!(page.html.contains("Waiting") && page.html.contains("PQ-DIRECTORY-UNREACHABLE"), "{}", page.html);
     world.directory.set_controller(Controller::Up);
-    tasks.look().await;
-    assert_eq!(mails(&world).len(), 1);
+    tasks.tick().await;
+    assert_eq!(queued_emails(&world).len(), 1);
     let page = browser.get("/admin/tasks").await;
     assert!(page.html.contains("Done") && page.html.contains("Users: 1"), "{}", page.html);
 }
@@ -370,7 +375,7 @@ async fn a_task_is_requested_for_one_of_two_domains_whose_aliases_differ_by_a_bl
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     browser.submit("/admin/tasks/run", &[("task", "registration"), ("domain", "EXAMPLE")]).await;
     let state = world.consensus.state();
-    assert!(state.task(REGISTRATION).unwrap().asked_at.is_some());
+    assert!(state.task(REGISTRATION).unwrap().requested_at.is_some());
     assert_eq!(state.task(DailyTask::Registration(id)), None);
 }
 
@@ -381,7 +386,7 @@ async fn users_are_counted_by_how_they_stand() {
     let mut browser = administrator(&world).await;
     browser.submit("/admin/tasks/run", &[("task", "statistics")]).await;
     let (tasks, _leads) = leader(&world, 1);
-    tasks.look().await;
+    tasks.tick().await;
     let state = world.consensus.state();
     let counted = state.statistics().unwrap();
     let of = &counted.policies[0];
@@ -389,12 +394,12 @@ async fn users_are_counted_by_how_they_stand() {
     assert_eq!((of.users, of.registered, of.must_update, of.locked), (3, 1, 0, 0));
     let page = browser.get("/admin/tasks").await;
     assert!(page.html.contains("5 users on "), "{}", page.html);
-    let asked = browser.submit("/admin/tasks/run", &[("task", "registration")]).await;
-    assert_eq!(asked.status, http::StatusCode::NOT_FOUND, "no policy has the rule");
+    let response = browser.submit("/admin/tasks/run", &[("task", "registration")]).await;
+    assert_eq!(response.status, http::StatusCode::NOT_FOUND, "no policy has the rule");
 }
 
 #[tokio::test]
-async fn who_has_left_loses_the_profile_and_who_is_spared_or_works_here_keeps_it() {
+async fn only_nonexempt_leavers_lose_their_profile() {
     let world = World::raised();
     hire(&world, ["stays", "works", "theirs"].map(str::to_owned));
     for (name, password) in
@@ -417,12 +422,12 @@ async fn who_has_left_loses_the_profile_and_who_is_spared_or_works_here_keeps_it
         });
     }
     world.directory.edit("bob", |user| user.groups.push(spared.clone()));
-    let gone = DistinguishedName::parse("CN=Gone,DC=example,DC=com").unwrap();
+    let missing = DistinguishedName::parse("CN=Gone,DC=example,DC=com").unwrap();
     let scope = UserScope {
-        allowed_groups: vec![gone.clone()],
+        allowed_groups: vec![missing.clone()],
         allowed_ous: vec![left],
         denied_groups: vec![spared.clone()],
-        ..UserScope::of(CONNECTION)
+        ..UserScope::empty(CONNECTION)
     };
     let general = world.consensus.state().config().unwrap().general.clone();
     world.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { leavers: vec![scope], ..general }));
@@ -434,14 +439,14 @@ async fn who_has_left_loses_the_profile_and_who_is_spared_or_works_here_keeps_it
     let (tasks, _leads) = leader(&world, 1);
 
     world.directory.lose(spared.as_str());
-    world.directory.lose(gone.as_str());
+    world.directory.lose(missing.as_str());
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
     let people = ["alice", "bob", "stays", "works", "theirs"];
     assert!(people.map(has) == [true; 5] && counted() == (1, 0, 5));
 
     world.directory.find_again();
-    world.directory.lose(gone.as_str());
+    world.directory.lose(missing.as_str());
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
     assert_eq!(people.map(has), [false, true, true, true, true]);

@@ -2,7 +2,7 @@
 
 use crate::daily_tasks::leader;
 use crate::fakes::World;
-use crate::notify::with_mail;
+use crate::notify::enable_email;
 use crate::reports::{busy_day, configure, reset_at};
 use crate::roles::{realm, signed_in};
 use crate::staff::administrator;
@@ -15,7 +15,7 @@ use std::sync::atomic::Ordering;
 
 async fn count_next_day(world: &World) {
     world.clock.forward(Span::days(1));
-    leader(world, 1).0.look().await;
+    leader(world, 1).0.tick().await;
 }
 
 async fn first_page(world: &World) -> String {
@@ -45,7 +45,7 @@ async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_i
     let world = World::raised();
     let page = first_page(&world).await;
     assert!(page.contains("No backup was taken") && page.contains("Add a mail server"), "{page}");
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     let backup = HistoryEntry { event: "realm.backup".to_owned(), ..reset_at(&world, world.clock.now(), "") };
     world.history.older.lock().unwrap().push(backup);
     let page = first_page(&world).await;
@@ -80,7 +80,7 @@ async fn beyond_the_allowance_every_administrator_is_warned_and_the_trend_has_on
     let mut root = administrator(&world).await;
     root.get("/admin/").await;
     root.submit("/admin/tasks/run", &[("task", "statistics")]).await;
-    leader(&world, 1).0.look().await;
+    leader(&world, 1).0.tick().await;
     let served: Vec<_> =
         world.consensus.state().statistics().unwrap().trend.iter().map(|(_, served)| *served).collect();
     assert_eq!(served, [3, 4]);
@@ -91,7 +91,7 @@ async fn beyond_the_allowance_every_administrator_is_warned_and_the_trend_has_on
 }
 
 #[tokio::test]
-async fn a_realm_that_has_not_finished_its_upgrade_stores_the_count_as_the_release_before_does() {
+async fn statistics_keep_five_fields_until_the_upgrade_finishes() {
     let world = World::new();
     count_next_day(&world).await;
     let counted = serde_json::to_value(world.consensus.state().statistics().unwrap()).unwrap();

@@ -8,7 +8,7 @@ mod scim;
 use crate::browser::*;
 use crate::fakes::*;
 use crate::helpdesk_tasks::{act, all, find, hilda, named};
-use crate::notify::{mails, with_mail};
+use crate::notify::{enable_email, queued_emails};
 use passquorum_domain::config::connected_systems::*;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig,
@@ -86,7 +86,7 @@ fn account(world: &World, number: u8) -> FakeUser {
     user
 }
 
-async fn asked(world: &World) -> (Browser, Page) {
+async fn request_code(world: &World) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
     let page = browser.post(STEP, &ANSWERS).await;
@@ -98,7 +98,7 @@ async fn choose(browser: &mut Browser, password: &str) -> Page {
 }
 
 async fn reset(world: &World) -> (Browser, Page) {
-    let (mut browser, _) = asked(world).await;
+    let (mut browser, _) = request_code(world).await;
     let page = choose(&mut browser, NEW).await;
     assert_eq!(page.heading(), "Your password has been changed", "{}", page.html);
     assert_eq!(world.directory.user("alice").password, NEW);
@@ -106,7 +106,7 @@ async fn reset(world: &World) -> (Browser, Page) {
 }
 
 #[track_caller]
-fn says(page: &Page, words: &str) {
+fn assert_contains(page: &Page, words: &str) {
     assert!(page.html.contains(words), "{words}: {}", page.html);
 }
 
@@ -118,36 +118,36 @@ fn resets_there(world: &World) -> usize {
 async fn the_rules_of_a_system_are_shown_and_checked_before_anything_is_set() {
     let world = world().await;
     *world.second.minimum_length.lock().unwrap() = 15;
-    let (mut browser, page) = asked(&world).await;
+    let (mut browser, page) = request_code(&world).await;
     for words in ["will also be set in", "Build &#60;farm&#62;", "At least 15 characters"] {
-        says(&page, words);
+        assert_contains(&page, words);
     }
-    says(&choose(&mut browser, "Correct-Hors-7").await, "at least 15 characters");
+    assert_contains(&choose(&mut browser, "Correct-Hors-7").await, "at least 15 characters");
     assert_eq!(world.directory.user("alice").password, OLD);
 
     let mut earlier = browser.clone();
     let page = choose(&mut browser, NEW).await;
-    says(&page, SET);
+    assert_contains(&page, SET);
     assert!(!page.html.contains(RETRY));
-    says(&choose(&mut earlier, NEW).await, SET);
+    assert_contains(&choose(&mut earlier, NEW).await, SET);
     assert_eq!((world.second.user("alice").password.as_str(), resets_there(&world)), (NEW, 1));
 }
 
 #[tokio::test]
-async fn a_change_is_passed_on_and_tells_a_stranger_of_no_system() {
+async fn change_is_delivered_without_disclosing_target_systems() {
     let world = world().await;
     let mut browser = Browser::new(world.node("n1"));
     assert!(!start(&mut browser, "change-password", "alice").await.html.contains("Build"));
-    says(&browser.post(STEP, &[("current", OLD), ("new", NEW), ("confirm", NEW)]).await, SET);
+    assert_contains(&browser.post(STEP, &[("current", OLD), ("new", NEW), ("confirm", NEW)]).await, SET);
     assert_eq!(world.second.user("alice").password, NEW);
 }
 
 #[tokio::test]
 async fn a_system_gets_no_password_that_the_own_directory_refuses() {
     let world = world().await;
-    let (mut browser, _) = asked(&world).await;
+    let (mut browser, _) = request_code(&world).await;
     world.directory.set_controller(Controller::Remembers);
-    says(&choose(&mut browser, NEW).await, "does not accept this password");
+    assert_contains(&choose(&mut browser, NEW).await, "does not accept this password");
     assert_eq!(resets_there(&world), 0);
 }
 
@@ -197,9 +197,9 @@ async fn an_account_that_may_not_be_the_users_or_is_privileged_keeps_its_passwor
         (
             |world| {
                 for name in ["alice", "bob"] {
-                    world.directory.edit(name, |user| user.record.mail = Some("team@example.com".into()));
+                    world.directory.edit(name, |user| user.record.email = Some("team@example.com".into()));
                 }
-                world.second.edit("alice", |user| user.record.mail = Some("team@example.com".into()));
+                world.second.edit("alice", |user| user.record.email = Some("team@example.com".into()));
                 reconfigure(world, |config| {
                     let system = &mut config.general.passwords.connected_systems[0];
                     system.user_attribute = IdentifyingAttribute::Mail;
@@ -212,40 +212,40 @@ async fn an_account_that_may_not_be_the_users_or_is_privileged_keeps_its_passwor
         (|world| world.second.lose(EXCLUDED), "It refused"),
         (|world| world.second.remove("alice"), "No account was found"),
     ];
-    for (place, (prepare, words)) in cases.into_iter().enumerate() {
+    for (index, (prepare, words)) in cases.into_iter().enumerate() {
         let world = world().await;
         prepare(&world);
-        assert!(reset(&world).await.1.html.contains(words), "case {place}");
-        assert_eq!(resets_there(&world), 0, "case {place}");
+        assert!(reset(&world).await.1.html.contains(words), "case {index}");
+        assert_eq!(resets_there(&world), 0, "case {index}");
     }
 }
 
 #[tokio::test]
 async fn a_failed_system_is_tried_again_at_any_node_with_the_new_password_only() {
-    for (trouble, words) in [
+    for (failure, words) in [
         (Controller::Down, "did not reach it"),
         (Controller::Remembers, "It refused"),
         (Controller::Mute, "did not answer"),
     ] {
         let world = world().await;
-        world.second.set_controller(trouble);
+        world.second.set_controller(failure);
         let (mut browser, page) = reset(&world).await;
-        says(&page, words);
-        says(&page, RETRY);
+        assert_contains(&page, words);
+        assert_contains(&page, RETRY);
         world.second.set_controller(Controller::Up);
         let before = resets_there(&world);
 
         browser.node = world.node("n2");
-        says(&browser.post(STEP, &[("password", "A-Guess-1234")]).await, "4 attempts left");
+        assert_contains(&browser.post(STEP, &[("password", "A-Guess-1234")]).await, "4 attempts left");
         // Active Directory accepts the old password for a while.
         world.directory.edit("alice", |user| user.password = OLD.into());
-        says(&browser.post(STEP, &[("password", OLD)]).await, "that you have just set");
+        assert_contains(&browser.post(STEP, &[("password", OLD)]).await, "that you have just set");
         assert_eq!(resets_there(&world), before);
 
         world.directory.edit("alice", |user| user.password = NEW.into());
         let mut earlier = browser.clone();
         for browser in [&mut browser, &mut earlier] {
-            says(&browser.post(STEP, &[("password", NEW)]).await, SET);
+            assert_contains(&browser.post(STEP, &[("password", NEW)]).await, SET);
         }
         assert_eq!((world.second.user("alice").password.as_str(), resets_there(&world)), (NEW, before + 1));
     }
@@ -263,18 +263,18 @@ async fn tries_end_after_five_and_with_a_later_password() {
     let (mut first, _) = reset(&world).await;
     reset(&world).await;
     world.second.set_controller(Controller::Up);
-    says(&first.post(STEP, &[("password", NEW)]).await, "PQ-SESSION-EXPIRED");
+    assert_contains(&first.post(STEP, &[("password", NEW)]).await, "PQ-SESSION-EXPIRED");
     assert_eq!(resets_there(&world), 0);
 }
 
 #[tokio::test]
 async fn an_unanswered_reset_reaches_the_systems_once_the_user_shows_that_it_happened() {
     let world = world().await;
-    let (mut browser, _) = asked(&world).await;
+    let (mut browser, _) = request_code(&world).await;
     world.directory.set_controller(Controller::Mute);
-    says(&choose(&mut browser, NEW).await, "PQ-UNKNOWN-OUTCOME");
+    assert_contains(&choose(&mut browser, NEW).await, "PQ-UNKNOWN-OUTCOME");
     assert_eq!(resets_there(&world), 0);
-    says(&browser.post(STEP, &[("password", NEW)]).await, SET);
+    assert_contains(&browser.post(STEP, &[("password", NEW)]).await, SET);
 }
 
 #[tokio::test]
@@ -283,7 +283,7 @@ async fn a_temporary_password_goes_to_no_system() {
     let mut operator = hilda(&world).await;
     find(&mut operator, "alice").await;
     let temporary = [("how", "made"), ("must-change", "on")];
-    says(
+    assert_contains(
         &act(&mut operator, "/helpdesk/reset", &named(&world, "alice", "1"), &temporary).await,
         "A temporary password is not set",
     );
@@ -307,8 +307,8 @@ async fn a_generated_password_of_the_helpdesk_meets_the_rules_of_the_systems_and
     let mut operator = hilda(&world).await;
     find(&mut operator, "alice").await;
     let page = act(&mut operator, "/helpdesk/reset", &named(&world, "alice", "1"), &[("how", "made")]).await;
-    says(&page, SET);
-    says(&page, "set the new password in a connected system");
+    assert_contains(&page, SET);
+    assert_contains(&page, "set the new password in a connected system");
     let password = world.second.user("alice").password;
     assert!(password.len() >= 30 && password == world.directory.user("alice").password);
 }
@@ -317,12 +317,12 @@ async fn a_generated_password_of_the_helpdesk_meets_the_rules_of_the_systems_and
 async fn an_email_names_a_system_that_failed_and_none_that_took_the_password() {
     for (controller, emails) in [(Controller::Down, 1), (Controller::Up, 0)] {
         let world = world().await;
-        with_mail(&world, NoticeRecipients { user: true, administrators: false });
+        enable_email(&world, NoticeRecipients { user: true, administrators: false });
         world.second.set_controller(controller);
         reset(&world).await;
         // The paused clock advances only when the task that queues the email has ended.
         tokio::time::sleep(Duration::from_secs(1)).await;
-        let subjects: Vec<_> = mails(&world).into_iter().map(|(_, _, subject)| subject).collect();
+        let subjects: Vec<_> = queued_emails(&world).into_iter().map(|(_, _, subject)| subject).collect();
         let about_it = subjects.iter().filter(|subject| *subject == "Not done: New password in Build <farm>");
         assert_eq!((about_it.count(), subjects.len()), (emails, emails + 1), "{subjects:?}");
     }
@@ -334,9 +334,9 @@ async fn the_owner_of_a_served_account_gets_an_email_at_another_address() {
         [(true, "owner@other.example", 1), (true, "Alice@corp.example", 0), (false, "owner@other.example", 0)]
     {
         let world = world().await;
-        with_mail(&world, NoticeRecipients { user: false, administrators: false });
-        world.directory.edit("alice", |user| user.record.mail = Some("alice@corp.example".into()));
-        world.second.edit("alice", |user| user.record.mail = Some(address.into()));
+        enable_email(&world, NoticeRecipients { user: false, administrators: false });
+        world.directory.edit("alice", |user| user.record.email = Some("alice@corp.example".into()));
+        world.second.edit("alice", |user| user.record.email = Some(address.into()));
         if is_served {
             reconfigure(&world, |config| {
                 let DirectoryEndpoint::Ldaps(ldaps) = &mut config.connections[1].endpoint else {
@@ -350,9 +350,9 @@ async fn the_owner_of_a_served_account_gets_an_email_at_another_address() {
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "forgot-password", "EXAMPLE\\alice").await;
         browser.post(STEP, &ANSWERS).await;
-        says(&choose(&mut browser, NEW).await, SET);
+        assert_contains(&choose(&mut browser, NEW).await, SET);
         let sent: Vec<_> =
-            mails(&world).into_iter().map(|(to, _, subject)| format!("{to}: {subject}")).collect();
+            queued_emails(&world).into_iter().map(|(to, _, subject)| format!("{to}: {subject}")).collect();
         assert_eq!(sent, vec![format!("{address}: Your password was reset"); expected]);
     }
 }

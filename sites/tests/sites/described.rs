@@ -6,7 +6,7 @@
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::{ALL_SECTIONS, Setting, SettingInput, times_in};
+use passquorum_sites_engine::configuration::settings::{ALL_SECTIONS, Setting, SettingInput, duration_paths};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -16,14 +16,14 @@ fn project(path: &str) -> PathBuf {
 }
 
 /// Asserts that a file has the expected content. Writes it first if `PASSQUORUM_WRITE_GOLDEN` is set.
-fn hold(path: &str, wanted: &str) {
+fn hold(path: &str, expected: &str) {
     if std::env::var_os("PASSQUORUM_WRITE_GOLDEN").is_some() {
-        std::fs::write(project(path), wanted).unwrap();
+        std::fs::write(project(path), expected).unwrap();
     }
     let present = std::fs::read_to_string(project(path)).unwrap();
-    let differs = present.lines().zip(wanted.lines()).find(|(present, wanted)| present != wanted);
+    let differs = present.lines().zip(expected.lines()).find(|(present, expected)| present != expected);
     assert!(
-        present == wanted,
+        present == expected,
         "{path} does not describe the settings as the Admin site does; write it again with \
          PASSQUORUM_WRITE_GOLDEN=1 ops/check.sh sites described: {differs:#?}"
     );
@@ -31,7 +31,7 @@ fn hold(path: &str, wanted: &str) {
 
 /// The types of the API's document with their settings, those of activities too.
 fn types(document: &str) -> Vec<(String, Vec<Setting>)> {
-    let configured = ALL_SECTIONS.iter().map(|one| (one.schema.to_owned(), one.settings.concat()));
+    let configured = ALL_SECTIONS.iter().map(|item| (item.schema.to_owned(), item.settings.concat()));
     let kinds = activity::kinds();
     let of_activity = kinds.iter().filter(|one| !activity::settings(one).is_empty()).map(|one| {
         let written = serde_json::to_value(one).unwrap();
@@ -97,7 +97,7 @@ fn with_every_setting(mut document: String) -> String {
                 document[start..].lines().take_while(|line| line.starts_with("      ")).collect();
             let line = format!("        {}: {{", setting.field);
             if let Some(kind) =
-                schema_of(setting.entry).filter(|_| !block.iter().any(|one| one.starts_with(&line)))
+                schema_of(setting.input).filter(|_| !block.iter().any(|one| one.starts_with(&line)))
             {
                 let end = start + block.iter().map(|one| one.len() + 1).sum::<usize>();
                 document.insert_str(end, &format!("{line}{kind}}}\n"));
@@ -145,14 +145,14 @@ fn a_setting_without_a_line_in_the_document_gets_one_from_its_description() {
 }
 
 #[test]
-fn a_tree_finds_every_length_of_time_by_the_place_of_its_type() {
+fn config_tree_finds_every_duration_by_type() {
     for described in ALL_SECTIONS {
         let times = described
             .settings
             .concat()
             .into_iter()
-            .filter(|setting| matches!(setting.entry, SettingInput::Seconds));
-        let found = times_in(described.place.split(',').next().unwrap());
+            .filter(|setting| matches!(setting.input, SettingInput::Seconds));
+        let found = duration_paths(described.location.split(',').next().unwrap());
         for time in times {
             assert!(
                 found.iter().any(|path| path.ends_with(time.field)),
@@ -173,8 +173,8 @@ fn the_document_of_the_api_has_the_words_of_the_admin_site() {
         for setting in settings {
             let line = property(&document, &schema, setting.field);
             // Find the line by its memory address, since another type may have an identical line.
-            let place = document[..line.as_ptr() as usize - document.as_ptr() as usize].lines().count();
-            *lines.get_mut(place).unwrap() = with_words(&with_values(line, setting.entry), &setting);
+            let line_number = document[..line.as_ptr() as usize - document.as_ptr() as usize].lines().count();
+            *lines.get_mut(line_number).unwrap() = with_words(&with_values(line, setting.input), &setting);
         }
     }
     hold(PATH, &(lines.join("\n") + "\n"));
@@ -185,7 +185,7 @@ fn every_value_that_the_api_takes_has_a_name_on_the_admin_site() {
     let document = std::fs::read_to_string(project("sites/src/api/openapi.yaml")).unwrap();
     for (schema, settings) in types(&document) {
         for setting in settings {
-            let (SettingInput::Choice(named) | SettingInput::MultiChoice(named)) = setting.entry else {
+            let (SettingInput::Choice(named) | SettingInput::MultiChoice(named)) = setting.input else {
                 continue;
             };
             let line = property(&document, &schema, setting.field);
@@ -224,7 +224,7 @@ fn cell(text: &str) -> String {
 }
 
 fn row(page: &mut String, setting: &Setting) {
-    let values = match setting.entry {
+    let values = match setting.input {
         SettingInput::Choice(named) | SettingInput::MultiChoice(named) => named,
         _ => &[],
     };
@@ -247,16 +247,16 @@ fn the_manual_has_the_words_of_the_admin_site() {
         *Find a setting* on the\nAdmin site searches the same words. [Configuration](configuration.md) says how to change \
         settings from files.\n"
         .to_owned();
-    for one in ALL_SECTIONS {
-        write!(page, "\n## {}\n\n`{}`\n\n", one.title, one.place).unwrap();
-        table(&mut page, one.settings.concat().iter());
+    for item in ALL_SECTIONS {
+        write!(page, "\n## {}\n\n`{}`\n\n", item.title, item.location).unwrap();
+        table(&mut page, item.settings.concat().iter());
     }
     page.push_str(
         "\n## Activities\n\nThey stand in `policies/NAME/workflows/NAME.toml`, with times in milliseconds.\n",
     );
     for kind in activity::kinds() {
-        let words = activity::kind(&kind);
-        write!(page, "\n### {}\n\n{}\n", words.label, words.about).unwrap();
+        let words = activity::descriptor(&kind);
+        write!(page, "\n### {}\n\n{}\n", words.label, words.description).unwrap();
         if !activity::settings(&kind).is_empty() {
             page.push('\n');
             table(&mut page, activity::settings(&kind));

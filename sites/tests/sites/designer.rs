@@ -94,7 +94,7 @@ async fn a_workflow_is_composed_by_buttons_and_nothing_is_kept_before_it_is_save
     assert_eq!((made.kind, made.name.as_str(), made.enabled), (WorkflowKind::Custom, "Careful reset", true));
     let asks = QuestionAuthentication {
         too_few: TooFewQuestions::Refuse,
-        ..QuestionAuthentication::asking(QuestionSelection::Random(2))
+        ..QuestionAuthentication::with_selection(QuestionSelection::Random(2))
     };
     let expected = [
         Activity::AcceptAgreement(AcceptAgreement::new("Be good.\n\nReally.")),
@@ -103,7 +103,7 @@ async fn a_workflow_is_composed_by_buttons_and_nothing_is_kept_before_it_is_save
             unlock: false,
             must_change: true,
             offline: false,
-            around: None,
+            hooks: None,
         }),
     ];
     assert_eq!(made.activities, expected);
@@ -145,7 +145,7 @@ async fn every_problem_of_a_draft_is_beside_what_it_is_about() {
 }
 
 #[tokio::test]
-async fn what_a_save_would_change_is_shown_first_and_the_way_back_keeps_what_was_typed() {
+async fn save_preview_shows_changes_and_preserves_input() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let path = format!("{}/{FORGOT}", workflows());
@@ -253,7 +253,7 @@ async fn a_dry_run_tells_what_would_be_and_changes_nothing_but_the_audit() {
         let state = world.consensus.state();
         (state.config().cloned(), state.audit().count())
     };
-    let told = try_on(&mut browser, &page, "alice").await;
+    let result = try_on(&mut browser, &page, "alice").await;
     for text in [
         "CN=Alice Ames,OU=Users,DC=example,DC=com",
         "Policy Everyone serves this user.",
@@ -262,25 +262,25 @@ async fn a_dry_run_tells_what_would_be_and_changes_nothing_but_the_audit() {
         "Would set the new password, unlock the account.",
         "None, because there is no mail server.",
     ] {
-        assert!(told.html.contains(text), "{text} is missing in {}", told.html);
+        assert!(result.html.contains(text), "{text} is missing in {}", result.html);
     }
-    assert_eq!(told.html.matches("<span class=\"badge good\">Reached</span>").count(), 2);
-    assert!(!told.html.contains("Stavoren"), "no answer is shown");
+    assert_eq!(result.html.matches("<span class=\"badge good\">Reached</span>").count(), 2);
+    assert!(!result.html.contains("Stavoren"), "no answer is shown");
 
-    let told = try_on(&mut browser, &page, "bob").await;
-    assert!(told.html.contains("The user cannot pass"), "{}", told.html);
-    assert_eq!(told.html.matches("Not reached").count(), 1);
-    let told = try_on(&mut browser, &page, "olga").await;
+    let result = try_on(&mut browser, &page, "bob").await;
+    assert!(result.html.contains("The user cannot pass"), "{}", result.html);
+    assert_eq!(result.html.matches("Not reached").count(), 1);
+    let result = try_on(&mut browser, &page, "olga").await;
     assert!(
-        told.html.contains("No policy serves this user") && told.html.contains("Stops here"),
+        result.html.contains("No policy serves this user") && result.html.contains("Stops here"),
         "{}",
-        told.html
+        result.html
     );
-    let told = try_on(&mut browser, &page, "nobody").await;
-    assert!(told.html.contains("No user in any domain has this name."), "{}", told.html);
-    let told = try_on(&mut browser, &page, "").await;
-    assert_eq!(told.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(told.html.contains("f-tester-problem"), "{}", told.html);
+    let result = try_on(&mut browser, &page, "nobody").await;
+    assert!(result.html.contains("No user in any domain has this name."), "{}", result.html);
+    let result = try_on(&mut browser, &page, "").await;
+    assert_eq!(result.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert!(result.html.contains("f-tester-problem"), "{}", result.html);
 
     let state = world.consensus.state();
     assert_eq!(state.config().cloned(), config);

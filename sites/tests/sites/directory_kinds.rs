@@ -64,7 +64,7 @@ async fn a_missing_protected_group_is_reported() {
     let saved = DomainConnection { id: CONNECTION, ..add_connection(&world).await };
     let config = RealmConfig { connections: vec![saved.clone()], ..config() };
     world.directory.lose("cn=wheel,dc=example,dc=com");
-    let warnings = directory_names::missing(&world.ports(), &config, &saved, None).await.concat();
+    let warnings = directory_names::describe_missing(&world.ports(), &config, &saved, None).await.concat();
     assert!(warnings.contains("LINUX has no group cn=wheel"), "{warnings}");
 }
 
@@ -73,9 +73,9 @@ async fn unproven_members_of_a_role_are_named() {
     let world = World::raised();
     let saved = DomainConnection { id: CONNECTION, ..add_connection(&world).await };
     let groups = unproven_roles::groups_to_check(world.consensus.state().config().unwrap(), &saved);
-    assert!(unproven_roles::notices(&*world.directory, &groups).await.is_empty());
+    assert!(unproven_roles::list_notices(&*world.directory, &groups).await.is_empty());
     world.directory.unproven_groups.lock().unwrap().clone_from(&groups);
-    let notices = unproven_roles::notices(&*world.directory, &groups).await.concat();
+    let notices = unproven_roles::list_notices(&*world.directory, &groups).await.concat();
     let administrator = world.directory.user("root").record.dn;
     assert!(notices.contains(&format!("{administrator} gets no role")), "{notices}");
 }
@@ -89,14 +89,14 @@ fn delegation(account: &str, ou: &str) -> Result<ServerDelegation, String> {
 fn each_kind_gets_its_own_script_with_the_names_quoted() {
     let rights = delegation("uid=svc,o=x", "ou=O'Brien $(100%),o=x").unwrap();
     let variables = "set -eu\naccount='uid=svc,o=x'\nattribute='carLicense'\nous='ou=People,o=x\nou=O'\\''Brien $(100%),o=x'\n";
-    for (script, rule) in [(rights.openldap(), "olcAccess"), (rights.ds389(), "add: aci")] {
+    for (script, rule) in [(rights.openldap_script(), "olcAccess"), (rights.ds389_script(), "add: aci")] {
         assert!(
             script.starts_with("#!/bin/sh\n") && script.contains(variables) && script.contains(rule),
             "{script}"
         );
     }
     let line = r#"dsacls "\\%~1\ou=O'Brien $(100%%),o=x" /I:S /G "uid=svc,o=x:CA;Reset Password;user""#;
-    assert!(rights.ad_lds().unwrap().contains(line));
+    assert!(rights.ad_lds_script().unwrap().contains(line));
 }
 
 #[test]

@@ -4,7 +4,7 @@ mod directories;
 
 use crate::browser::*;
 use crate::fakes::*;
-use passquorum_domain::config::{ConfigChange, PersonalData, masked};
+use passquorum_domain::config::{ConfigChange, PersonalData, mask_name};
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use std::collections::BTreeSet;
@@ -19,7 +19,7 @@ fn shape(browser: &Browser, page: &Page, name: &str) -> String {
         .replace(task, "TASK")
         .replace(&format!("value=\"{}\"", browser.step), "STEP")
         .replace(name, "NAME")
-        .replace(&masked(name), "NAME")
+        .replace(&mask_name(name), "NAME")
         .replace("What was your first pet called?", "OPTIONAL")
         .replace("Which film did you see first in a cinema?", "OPTIONAL")
         .lines()
@@ -71,7 +71,7 @@ async fn all_are_alike(world: &World, task: &str, fields: &[(&str, &str)]) {
 }
 
 #[tokio::test]
-async fn a_user_and_every_kind_of_nobody_see_the_same_pages_until_the_lock() {
+async fn known_and_unknown_users_see_identical_pages() {
     for own in [0, 1] {
         for (task, fields) in [
             ("forgot-password", &WRONG[..]),
@@ -98,7 +98,7 @@ async fn hidden_names_are_alike_too() {
 }
 
 #[tokio::test]
-async fn a_question_is_asked_in_its_present_words_whoever_answered_it_before() {
+async fn questions_always_use_their_current_wording() {
     let world = world_with(0).await;
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.qa.questions[0].text = "In which town were you born?".into();
@@ -181,7 +181,7 @@ async fn all_spellings_of_a_name_share_one_lock_and_one_set_of_questions() {
 }
 
 #[tokio::test]
-async fn no_spelling_tells_a_user_from_nobody() {
+async fn no_spelling_reveals_whether_a_user_exists() {
     let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     for name in ["alice", "zelda"] {

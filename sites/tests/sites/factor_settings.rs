@@ -38,7 +38,7 @@ fn clear_secrets(world: &World) -> Vec<String> {
     let factors = factors(world);
     let opened =
         factors.secrets().map(|one| world.vault.open(KeyPurpose::ServiceSecret, &one.context, one.sealed));
-    opened.map(|clear| String::from_utf8(clear.unwrap().to_vec()).unwrap()).collect()
+    opened.map(|plaintext| String::from_utf8(plaintext.unwrap().to_vec()).unwrap()).collect()
 }
 
 async fn typed(browser: &mut Browser, path: &str, values: &[(&str, &str)]) -> Vec<(String, String)> {
@@ -61,7 +61,7 @@ async fn saved(browser: &mut Browser, path: &str, values: &[(&str, &str)]) {
 }
 
 /// The page that asks for a confirmation.
-async fn outlook(browser: &mut Browser, path: &str, values: &[(&str, &str)]) -> String {
+async fn preview(browser: &mut Browser, path: &str, values: &[(&str, &str)]) -> String {
     let fields = typed(browser, path, values).await;
     let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let page = browser.submit(path, &fields).await;
@@ -93,7 +93,7 @@ async fn radius_servers_are_added_and_removed_and_a_secret_stays_with_its_addres
     saved(&mut browser, RADIUS, &[("server.0.address", "")]).await;
     assert_eq!(clear_secrets(&world), ["the second"]);
     saved(&mut browser, RADIUS, &[("server.0.address", "")]).await;
-    assert!(factors(&world).is_usual());
+    assert!(factors(&world).is_default());
 }
 
 #[tokio::test]
@@ -103,9 +103,9 @@ async fn every_template_becomes_a_provider_that_an_untouched_form_does_not_chang
     for template in ProviderTemplate::ALL {
         add_provider(&mut browser, template.key()).await;
         let made = factors(&world).providers.pop().unwrap();
-        let blank = template.provider(template.key().parse().unwrap());
+        let blank = template.to_provider(template.key().parse().unwrap());
         assert_eq!((made.start, made.poll, made.check), (blank.start, blank.poll, blank.check));
-        let page = outlook(&mut browser, &format!("/admin/factors/provider-{}", template.key()), &[]).await;
+        let page = preview(&mut browser, &format!("/admin/factors/provider-{}", template.key()), &[]).await;
         assert!(page.contains("Nothing would change"), "{page}");
     }
     assert_eq!(clear_secrets(&world), [SECRET; ProviderTemplate::ALL.len()]);
@@ -149,8 +149,8 @@ async fn an_identity_provider_is_added_used_for_staff_and_removed_only_when_noth
     saved(&mut browser, "/admin/factors/new-issuer", &issuer).await;
     assert_eq!(factors(&world).issuers[0].groups[0].value, "cn=admins");
     assert_eq!(clear_secrets(&world), [SECRET]);
-    assert!(config(&world).uses_of(CONNECTION).contains(&ConnectionUse::StaffSignIn));
-    assert!(outlook(&mut browser, PATH, &[]).await.contains("Nothing would change"));
+    assert!(config(&world).connection_uses(CONNECTION).contains(&ConnectionUse::StaffSignIn));
+    assert!(preview(&mut browser, PATH, &[]).await.contains("Nothing would change"));
     saved(&mut browser, PATH, &[("issuer.without_secret", "on")]).await;
     assert_eq!(clear_secrets(&world), [""; 0]);
 
@@ -173,7 +173,7 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
     let page = edit(&mut browser, STAFF, &[("staff.second_factor_roles.full", "on")]).await;
     assert!(page.html.contains("href=\"#f-staff-second-factors-passkey\""), "{}", page.html);
     let strict = [("staff.second_factor_roles.full", "on"), ("staff.second_factors.passkey", "on")];
-    assert!(outlook(&mut browser, STAFF, &strict).await.contains("lock you out"));
+    assert!(preview(&mut browser, STAFF, &strict).await.contains("lock you out"));
 
     let state = world.consensus.state();
     let sign_in = state.audit().find(|record| record.event == AuditEvent::SignedIn(Site::Admin));
@@ -189,8 +189,8 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
         codes: Vec::new(),
     };
     world.consensus.apply(Action::AddCredential { subject, credential }).unwrap();
-    assert!(!outlook(&mut browser, STAFF, &strict).await.contains("lock you out"));
-    let page = outlook(&mut browser, SITES, &[("passkey_domain", "corp.example")]).await;
+    assert!(!preview(&mut browser, STAFF, &strict).await.contains("lock you out"));
+    let page = preview(&mut browser, SITES, &[("passkey_domain", "corp.example")]).await;
     assert!(page.contains("passkeys stop working. Registered: 1."), "{page}");
 }
 
@@ -205,14 +205,14 @@ fn first_step(world: &World) -> Activity {
 }
 
 #[tokio::test]
-async fn the_designer_combines_methods_and_still_takes_the_form_of_the_previous_release() {
+async fn designer_accepts_combined_and_legacy_method_forms() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let old =
         [("a.0.kind", "methods"), ("a.0.place.questions", "2"), ("a.0.place.password", "1"), ("do", "save")];
     saved(&mut browser, &forgot(), &old).await;
     assert!(
-        matches!(first_step(&world), Activity::AuthenticationMethods(methods) if methods.takes_any_one())
+        matches!(first_step(&world), Activity::AuthenticationMethods(methods) if methods.accepts_any_one())
     );
 
     add_provider(&mut browser, "twilio_sms").await;
@@ -244,7 +244,7 @@ async fn the_designer_combines_methods_and_still_takes_the_form_of_the_previous_
         "questions_fade": true,
     }});
     assert_eq!(serde_json::to_value(first_step(&world)).unwrap(), expected);
-    assert!(outlook(&mut browser, &forgot(), &[("do", "save")]).await.contains("Nothing would change"));
+    assert!(preview(&mut browser, &forgot(), &[("do", "save")]).await.contains("Nothing would change"));
 
     saved(
         &mut browser,
@@ -267,11 +267,11 @@ async fn a_policy_lets_factors_and_another_way_verify_callers_without_questions(
     saved(&mut browser, &path, &values).await;
     let helpdesk = serde_json::to_value(&config(&world).policies[0].helpdesk).unwrap();
     assert_eq!((&helpdesk["caller_factors"], &helpdesk["another_way"]), (&json!(["app"]), &json!(true)));
-    assert!(outlook(&mut browser, &path, &[]).await.contains("Nothing would change"));
+    assert!(preview(&mut browser, &path, &[]).await.contains("Nothing would change"));
 }
 
 #[tokio::test]
-async fn none_of_it_is_saved_before_the_upgrade_is_finished() {
+async fn factor_settings_require_a_finished_upgrade() {
     let world = World::new();
     let mut browser = administrator(&world).await;
     for (path, values) in [

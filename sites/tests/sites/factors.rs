@@ -22,7 +22,7 @@ const PASSED: &str = "Choose a new password";
 const OVERVIEW: &str = "Your methods";
 
 pub(crate) fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks: None })
 }
 
 /// A realm whose *Register* takes a password and then every method that needs no service.
@@ -43,7 +43,11 @@ pub(crate) fn registering() -> World {
     let register = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::Register);
     register.unwrap().activities = vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-        Activity::RegisterMethods(RegisterMethods { offered, least: 1, ..RegisterMethods::usual() }),
+        Activity::RegisterMethods(RegisterMethods {
+            offered,
+            min_count: 1,
+            ..RegisterMethods::with_defaults()
+        }),
     ];
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     world
@@ -201,7 +205,7 @@ async fn each_app_of_a_user_works_with_its_own_clock() {
     let (world, mut alice) = asking(Factor::App).await;
     let late = add_app(&world, &mut alice, -8).await;
     let right = add_app(&world, &mut alice, 0).await;
-    assert_ne!(late.text(), right.text());
+    assert_ne!(late.to_base32(), right.to_base32());
     assert!(!lets_in(&world, &code(&world, &right, 2)).await);
     assert!(lets_in(&world, &code(&world, &right, 0)).await);
     assert!(lets_in(&world, &code(&world, &late, -8)).await);
@@ -228,7 +232,7 @@ async fn a_replayed_guess_is_counted_again_in_each_time_step() {
 }
 
 #[tokio::test]
-async fn a_passkey_proves_its_user_in_the_run_that_asked_and_at_the_realms_sites() {
+async fn passkey_is_bound_to_run_and_realm_sites() {
     let (world, mut alice) = asking(Factor::Passkey).await;
     let first = add_passkey(&mut alice, 1).await;
     let second = add_passkey(&mut alice, 2).await;
@@ -301,7 +305,7 @@ async fn users_with_a_factor_users_without_and_unknown_names_get_the_same_pages(
 #[tokio::test]
 async fn a_visitor_registers_and_proves_factors_through_a_node_that_holds_no_key() {
     let (world, mut alice) = asking(Factor::Passkey).await;
-    alice.node = world.perimeter(Wire::to(&world));
+    alice.node = world.dmz_router(Wire::to(&world));
     assert!(press(&mut alice.clone(), "add-app").await.html.contains("<svg viewBox="));
     let device = add_passkey(&mut alice, 1).await;
     let page = start(&mut alice, "forgot-password", "alice").await;

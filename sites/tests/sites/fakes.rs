@@ -167,8 +167,10 @@ impl World {
     pub(crate) fn raise(&self) {
         for from in 1..FeatureLevel::CURRENT.number() {
             let from = FeatureLevel::from(from);
-            let asked = vec![NodeId(1)];
-            self.consensus.apply(Action::RaiseLevel { from, to: from.next(), asked }).unwrap();
+            let polled_nodes = vec![NodeId(1)];
+            self.consensus
+                .apply(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: polled_nodes })
+                .unwrap();
         }
     }
 
@@ -208,30 +210,30 @@ impl World {
     }
 
     /// The site of a perimeter node that passes its steps to this port.
-    pub(crate) fn perimeter(&self, work: Arc<dyn SelfService>) -> axum::Router {
+    pub(crate) fn dmz_router(&self, work: Arc<dyn SelfService>) -> axum::Router {
         let ports = Ports { vault: Arc::new(NoVault), ..self.ports() };
-        passquorum_sites::perimeter_router(ports, settings("perimeter", 512), work)
+        passquorum_sites::dmz_router(ports, settings("perimeter", 512), work)
     }
 }
 
 fn settings(name: &str, requests_per_source: usize) -> SiteSettings {
     let mut settings = SiteSettings::new(name);
     settings.requests_per_source = requests_per_source;
-    settings.answer_grid = Duration::ZERO;
+    settings.response_time_step = Duration::ZERO;
     settings.answer_cost = HashCost::MIN;
     settings.hashing = HashingMode::Inline;
     settings.manual = &[
         ManualPage {
             name: "admin-site",
             text: include_str!("../../../docs/admin-site.md"),
-            parts: &[],
-            pictures: &[("diagram-concepts.svg", b"<svg/>")],
+            site_paths: &[],
+            images: &[("diagram-concepts.svg", b"<svg/>")],
         },
         ManualPage {
             name: "roles",
             text: include_str!("../../../docs/roles.md"),
-            parts: &["/admin/roles"],
-            pictures: &[],
+            site_paths: &["/admin/roles"],
+            images: &[],
         },
     ];
     settings.trusted_proxies = vec!["192.0.2.1".parse().unwrap()];

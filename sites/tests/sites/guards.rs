@@ -58,11 +58,11 @@ fn by_password() -> Activity {
 }
 
 fn by_questions() -> Activity {
-    Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(QuestionSelection::All))
+    Activity::AuthenticateWithQuestions(QuestionAuthentication::with_selection(QuestionSelection::All))
 }
 
 fn methods() -> Activity {
-    Activity::RegisterMethods(RegisterMethods::usual())
+    Activity::RegisterMethods(RegisterMethods::with_defaults())
 }
 
 /// Starts a task with the user's password.
@@ -108,6 +108,6 @@ async fn use_passcode(world: &World, account: &str, passcode: &str) -> (Browser,
 }
 
 #[track_caller]
-fn says(page: &Page, words: &str) {
+fn assert_contains(page: &Page, words: &str) {
     assert!(page.html.contains(words), "{words} is not in {}", page.html);
 }

@@ -37,17 +37,17 @@ pub(crate) async fn lock_out(world: &World, account: &str, password: &str) {
 async fn only_the_sign_in_answers_who_is_not_signed_in_and_no_form_is_taken_without_its_token() {
     let world = World::new();
     for route in ROUTES {
-        let mut stranger = Browser::new(world.node("n1"));
-        stranger.get("/helpdesk/sign-in").await;
+        let mut outsider = Browser::new(world.node("n1"));
+        outsider.get("/helpdesk/sign-in").await;
         match (route.access, route.method == Method::GET) {
             (RouteAccess::Public, _) => {
                 assert!(route.path.starts_with("/helpdesk/sign-in"), "{}", route.path)
             }
             (RouteAccess::SignedIn, true) => {
-                assert_eq!(location(&look(&mut stranger, route.path).await), "/helpdesk/sign-in");
+                assert_eq!(location(&look(&mut outsider, route.path).await), "/helpdesk/sign-in");
             }
             (RouteAccess::SignedIn, false) => {
-                let page = stranger.submit(route.path, &[("name", "alice")]).await;
+                let page = outsider.submit(route.path, &[("name", "alice")]).await;
                 assert_eq!(page.status, StatusCode::UNAUTHORIZED, "{}", route.path);
             }
         }
@@ -101,19 +101,19 @@ async fn the_latest_events_are_shown_and_the_earlier_ones_on_request() {
     let mut browser = operator(&world).await;
     let page = browser.submit("/helpdesk/find", &[("name", "alice")]).await;
     assert!(!page.html.contains("Alice Ames saved security questions"), "{}", page.html);
-    let asked = "action=\"/helpdesk/find#events\"";
-    assert!(page.html.contains(asked) && page.html.contains("id=\"events\""), "{}", page.html);
+    let form_action = "action=\"/helpdesk/find#events\"";
+    assert!(page.html.contains(form_action) && page.html.contains("id=\"events\""), "{}", page.html);
     let name = page.hidden("name").unwrap();
     let page = browser.submit("/helpdesk/find", &[("name", name.as_str()), ("events", "all")]).await;
     assert!(
-        page.html.contains("Alice Ames saved security questions") && !page.html.contains(asked),
+        page.html.contains("Alice Ames saved security questions") && !page.html.contains(form_action),
         "{}",
         page.html
     );
 }
 
 #[tokio::test]
-async fn who_is_not_served_by_a_policy_is_not_shown() {
+async fn users_outside_every_policy_are_hidden() {
     let world = World::new();
     let mut browser = operator(&world).await;
     let mut texts = Vec::new();
@@ -192,18 +192,22 @@ async fn the_address_of_a_page_has_no_name_and_shows_the_same_user_to_any_operat
 }
 
 #[tokio::test]
-async fn the_address_of_a_user_who_is_not_served_answers_like_that_of_nobody() {
+async fn unmanaged_and_unknown_user_urls_respond_alike() {
     let world = World::raised();
     let mut browser = operator(&world).await;
     let alice = address_of(&mut browser, "alice").await;
     let olga = alice.replace("01", "03");
     let unknown = alice.replace("01", "77");
-    let nobody = look(&mut browser, &unknown).await;
-    assert!(nobody.html.contains("This user does not exist, or you may not help"), "{}", nobody.html);
+    let unknown_user = look(&mut browser, &unknown).await;
+    assert!(
+        unknown_user.html.contains("This user does not exist, or you may not help"),
+        "{}",
+        unknown_user.html
+    );
     world.consensus.configure(ConfigChange::RemovePolicy(policy().id));
     for address in [&olga, &alice, &alice.replace("c0_", "c7_"), "/helpdesk/user/alice"] {
         let page = look(&mut browser, address).await;
-        assert_eq!((page.status, &page.html), (StatusCode::NOT_FOUND, &nobody.html), "{address}");
+        assert_eq!((page.status, &page.html), (StatusCode::NOT_FOUND, &unknown_user.html), "{address}");
     }
 }
 

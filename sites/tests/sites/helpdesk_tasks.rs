@@ -10,7 +10,7 @@ pub(crate) mod workflow;
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::fakes::{CONNECTION, Controller, World, policy};
-use crate::notify::{mails, with_mail};
+use crate::notify::{enable_email, queued_emails};
 use crate::staff::sign_in;
 use http::{Method, StatusCode};
 use passquorum_domain::authentication::lockout::AttemptTarget;
@@ -32,7 +32,8 @@ use passquorum_domain::types::time::Span;
 use passquorum_sites::helpdesk::ROUTES;
 use uuid::Uuid;
 
-pub(crate) const VERIFIED: CallerVerification = CallerVerification::typing(1, Span::minutes(10));
+pub(crate) const VERIFIED: CallerVerification =
+    CallerVerification::with_mandatory_questions(1, Span::minutes(10));
 
 fn dn(text: &str) -> DistinguishedName {
     DistinguishedName::parse(text).unwrap()
@@ -50,7 +51,7 @@ pub(crate) fn configure(world: &World, helpdesk: HelpdeskPolicy) {
 
 /// A policy that allows the realm's operators every task.
 pub(crate) fn all() -> HelpdeskPolicy {
-    HelpdeskPolicy { tasks: HelpdeskTask::in_workflows().collect(), ..HelpdeskPolicy::default() }
+    HelpdeskPolicy { tasks: HelpdeskTask::workflow_tasks().collect(), ..HelpdeskPolicy::default() }
 }
 
 async fn signed_in(world: &World, node: &str, account: &str, password: &str) -> Browser {
@@ -108,14 +109,14 @@ async fn lock_out(world: &World, account: &str) {
 }
 
 #[tokio::test]
-async fn a_policys_own_operators_help_its_people_and_nobody_else() {
+async fn policy_operators_help_only_that_policys_users() {
     let world = World::raised();
     let group = dn("CN=Rest Desk,DC=example,DC=com");
     let mut rest = ManagementPolicy { id: PolicyId(Uuid::from_u128(77)), name: "Rest".into(), ..policy() };
     rest.scope[0].allowed_groups.clear();
     rest.scope[0].allowed_ous = vec![dn("OU=Users,DC=example,DC=com")];
     rest.helpdesk.groups = vec![RoleScope { connection: CONNECTION, group: group.clone() }];
-    rest.helpdesk.tasks = HelpdeskTask::in_workflows().collect();
+    rest.helpdesk.tasks = HelpdeskTask::workflow_tasks().collect();
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(rest)));
     world.directory.edit("bob", |user| user.groups.push(group.clone()));
 
@@ -123,9 +124,9 @@ async fn a_policys_own_operators_help_its_people_and_nobody_else() {
     let page = find(&mut bob, "olga").await;
     assert!(page.html.contains("Olga Outside") && page.html.contains("/helpdesk/reset"), "{}", page.html);
     let other = find(&mut bob, "alice").await;
-    let nobody = find(&mut bob, "nobody").await;
+    let unknown_user = find(&mut bob, "nobody").await;
     assert_eq!(other.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert_eq!(other.html.replace("\"alice\"", ""), nobody.html.replace("\"nobody\"", ""));
+    assert_eq!(other.html.replace("\"alice\"", ""), unknown_user.html.replace("\"nobody\"", ""));
     for (path, _, more) in TASK_FORMS {
         let page = act(&mut bob, path, &named(&world, "alice", "1"), more).await;
         assert_eq!(page.status, StatusCode::NOT_FOUND, "{path}");
@@ -152,7 +153,7 @@ async fn a_policys_own_operators_help_its_people_and_nobody_else() {
 }
 
 #[tokio::test]
-async fn whoever_is_denied_helps_none_of_a_policys_people_and_nobody_does_while_that_group_is_gone() {
+async fn denied_operator_group_fails_closed() {
     let world = World::raised();
     let group = dn("CN=Interns,DC=example,DC=com");
     let denied = vec![RoleScope { connection: CONNECTION, group: group.clone() }];
@@ -192,20 +193,19 @@ async fn the_lock_of_staff_is_lifted_by_the_realms_operators_alone() {
 }
 
 #[tokio::test]
-async fn what_a_policy_does_not_allow_is_neither_offered_nor_done_and_by_default_that_is_all_that_gives_an_account()
- {
+async fn disallowed_tasks_are_neither_offered_nor_executed() {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, HelpdeskPolicy::default());
     world.directory.edit("alice", |user| {
         (user.record.status.locked, user.record.status.disabled) = (true, true);
     });
-    let usual = [HelpdeskTask::UnlockProfile, HelpdeskTask::AssignPasscode, HelpdeskTask::EnforceUpdate];
+    let defaults = [HelpdeskTask::UnlockProfile, HelpdeskTask::AssignPasscode, HelpdeskTask::EnforceUpdate];
     let mut browser = hilda(&world).await;
     for (path, task, more) in TASK_FORMS {
         let offered = find(&mut browser, "alice").await.html.contains(&format!("action=\"{path}\""));
         let page = act(&mut browser, path, &named(&world, "alice", path), more).await;
-        if usual.contains(&task) {
+        if defaults.contains(&task) {
             assert_eq!(page.status, StatusCode::OK, "{path}: {}", page.html);
         } else {
             assert_eq!((page.status, offered), (StatusCode::FORBIDDEN, false), "{path}");
@@ -317,14 +317,14 @@ async fn a_password_is_typed_under_the_rules_or_made_and_shown_once() {
     *world.breaches.0.lock().unwrap() = Some(vec!["Known-Horse-7"]);
     let mut browser = hilda(&world).await;
     let typed = |new: &'static str| [("how", "typed"), ("new", new), ("confirm", new)];
-    for (new, told) in [
+    for (new, expected) in [
         ("short", "Use at least 10 characters."),
         ("Pass-Alice-99", "Do not use your name"),
         ("Known-Horse-7", "known from a data breach"),
     ] {
         let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", new), &typed(new)).await;
         assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
-        assert!(page.html.contains(told), "{told}: {}", page.html);
+        assert!(page.html.contains(expected), "{expected}: {}", page.html);
     }
     let fields = [("how", "typed"), ("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-8")];
     let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "1"), &fields).await;
@@ -354,7 +354,7 @@ async fn a_password_is_typed_under_the_rules_or_made_and_shown_once() {
 }
 
 #[tokio::test]
-async fn the_operator_is_told_where_the_domain_demands_no_new_password() {
+async fn operator_is_warned_when_password_change_is_unenforced() {
     let world = World::raised();
     configure(&world, all());
     let mut browser = hilda(&world).await;
@@ -365,7 +365,7 @@ async fn the_operator_is_told_where_the_domain_demands_no_new_password() {
 }
 
 #[tokio::test]
-async fn whoever_administers_or_helps_is_helped_with_their_lock_alone() {
+async fn staff_accounts_allow_only_profile_unlock() {
     let world = World::raised();
     configure(&world, all());
     let mut browser = hilda(&world).await;
@@ -379,7 +379,7 @@ async fn whoever_administers_or_helps_is_helped_with_their_lock_alone() {
 }
 
 #[tokio::test]
-async fn what_was_done_is_told_although_the_person_cannot_be_looked_up_afterwards() {
+async fn result_is_shown_despite_a_failed_user_lookup() {
     let world = World::raised();
     configure(&world, all());
     let mut browser = hilda(&world).await;
@@ -399,7 +399,7 @@ async fn a_person_who_must_update_the_profile_does_so_before_the_task_goes_on_an
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, all());
     let digest = || world.directory.user("alice").profile.unwrap().digest;
-    let usual = digest();
+    let defaults = digest();
     let mut browser = hilda(&world).await;
     let page = act(&mut browser, "/helpdesk/enforce-update", &named(&world, "alice", "1"), &[]).await;
     assert!(
@@ -431,7 +431,7 @@ async fn a_person_who_must_update_the_profile_does_so_before_the_task_goes_on_an
             ];
             let page = alice.post(STEP, &[&chosen[..], &ANSWERS[..]].concat()).await;
             assert_eq!(page.heading(), "Choose a new password", "{}", page.html);
-            assert_eq!(digest(), usual);
+            assert_eq!(digest(), defaults);
         } else {
             assert_eq!(page.heading(), "Choose a new password");
         }
@@ -442,12 +442,12 @@ async fn a_person_who_must_update_the_profile_does_so_before_the_task_goes_on_an
 }
 
 #[tokio::test]
-async fn the_person_is_told_what_the_helpdesk_did_and_the_administrators_where_the_policy_says_so() {
+async fn helpdesk_actions_send_notifications_according_to_policy() {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     lock_out(&world, "alice").await;
     configure(&world, all());
-    with_mail(&world, NoticeRecipients { user: true, administrators: true });
+    enable_email(&world, NoticeRecipients { user: true, administrators: true });
     let mut browser = hilda(&world).await;
     let more = [("how", "made"), ("length", "10"), ("hours", "1")];
     let forms = [
@@ -459,18 +459,18 @@ async fn the_person_is_told_what_the_helpdesk_did_and_the_administrators_where_t
         ("/helpdesk/force-change", "You must change your password"),
         ("/helpdesk/enforce-update", "Please choose new security questions"),
     ];
-    for (done, (path, told)) in (1..).zip(forms) {
+    for (done, (path, expected)) in (1..).zip(forms) {
         act(&mut browser, path, &named(&world, "alice", path), &more).await;
         // The mails are queued after the answer: let that task run.
         for _ in 0..1000 {
-            if mails(&world).len() >= 2 * done {
+            if queued_emails(&world).len() >= 2 * done {
                 break;
             }
             tokio::task::yield_now().await;
         }
-        let mails = mails(&world);
+        let mails = queued_emails(&world);
         assert!(
-            mails.iter().any(|(to, _, subject)| to == "alice@corp.example" && subject == told),
+            mails.iter().any(|(to, _, subject)| to == "alice@corp.example" && subject == expected),
             "{mails:?}"
         );
         let to_admin = |mail: &&(String, String, String)| mail.0 == "admin@corp.example";

@@ -22,9 +22,9 @@ async fn every_form_is_refused_without_the_csrf_token_of_its_browser() {
     for path in FORMS {
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "register", "alice").await;
-        let mut stranger = Browser::new(world.node("n1"));
-        stranger.get("/self-service/start/register").await;
-        for csrf in ["", "AAAA", stranger.csrf.as_str()] {
+        let mut outsider = Browser::new(world.node("n1"));
+        outsider.get("/self-service/start/register").await;
+        for csrf in ["", "AAAA", outsider.csrf.as_str()] {
             browser.csrf = csrf.to_owned();
             let page = browser.submit(path, &[("name", "alice"), ("password", "Alice-0ld-Secret")]).await;
             assert_eq!(page.status, StatusCode::FORBIDDEN, "{path}");
@@ -163,7 +163,7 @@ async fn every_answer_carries_the_guarding_headers_and_safe_cookies() {
 }
 
 #[tokio::test]
-async fn no_browser_cuts_a_new_password_and_one_that_is_too_long_is_told_so() {
+async fn overlong_password_is_rejected_not_truncated() {
     let world = World::new();
     let node = world.node("n1");
     let mut browser = Browser::new(node);

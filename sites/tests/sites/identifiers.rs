@@ -4,7 +4,7 @@
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::fakes::{SECOND, World};
-use crate::notify::with_mail;
+use crate::notify::enable_email;
 use crate::staff::{administrator, fields_of, send, set};
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, LogonIdentifier, LogonSettings,
@@ -14,7 +14,7 @@ use passquorum_domain::policy::workflow::{Activity, EmailCodeAuthentication, Unl
 
 const PASSED: &str = "Choose a new password";
 
-fn ask_for(world: &World, logon: LogonSettings) {
+fn configure_logon(world: &World, logon: LogonSettings) {
     let general = world.consensus.state().config().unwrap().general.clone();
     world.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { logon, ..general }));
 }
@@ -29,7 +29,7 @@ async fn numbered() -> World {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.employee = Some("1207".into()));
-    ask_for(&world, by("employeeID"));
+    configure_logon(&world, by("employeeID"));
     world
 }
 
@@ -67,11 +67,11 @@ async fn a_number_does_not_show_in_the_address_that_a_code_would_go_to() {
         [("employeeID", "1208", None), ("mail", "zelda@sales.example", Some("z***@s***.example"))]
     {
         let world = World::raised();
-        with_mail(&world, NoticeRecipients { user: false, administrators: false });
+        enable_email(&world, NoticeRecipients { user: false, administrators: false });
         let code = EmailCodeAuthentication::default();
         let unlock = Activity::UnlockAccount(UnlockAccount::default());
         world.set_steps(vec![Activity::AuthenticateWithMailCode(code), unlock]);
-        ask_for(&world, by(attribute));
+        configure_logon(&world, by(attribute));
         let page = start(&mut Browser::new(world.node("n1")), "forgot-password", typed).await;
         let address = page.html.split("will go to").nth(1).unwrap_or(&page.html);
         assert!(!address.contains("<strong>1***@"), "{}", page.html);
@@ -83,7 +83,7 @@ async fn a_number_does_not_show_in_the_address_that_a_code_would_go_to() {
 async fn the_domain_is_chosen_from_a_list_where_there_are_several() {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    ask_for(&world, LogonSettings { list_domains: true, ..LogonSettings::default() });
+    configure_logon(&world, LogonSettings { list_domains: true, ..LogonSettings::default() });
     let mut browser = Browser::new(world.node("n1"));
     let path = "/self-service/start/forgot-password";
     assert!(!browser.get(path).await.html.contains("<select"), "there is one domain only");
@@ -112,7 +112,7 @@ async fn the_domain_is_chosen_from_a_list_where_there_are_several() {
 }
 
 #[tokio::test]
-async fn it_is_set_on_the_admin_site_and_an_identifier_needs_both_its_names() {
+async fn identifier_setting_requires_attribute_and_label() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get("/admin/general").await);

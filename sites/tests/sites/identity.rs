@@ -30,7 +30,8 @@ const THIRD: ConnectionId = ConnectionId(Uuid::from_u128(0xc3));
 
 fn raise(world: &World, level: u32) {
     for from in world.consensus.state().level().number()..level {
-        let raise = Action::RaiseLevel { from: from.into(), to: (from + 1).into(), asked: vec![NodeId(1)] };
+        let raise =
+            Action::RaiseLevel { from: from.into(), to: (from + 1).into(), confirmed_nodes: vec![NodeId(1)] };
         world.consensus.apply(raise).unwrap();
     }
 }
@@ -74,7 +75,11 @@ fn realm(level: u32) -> World {
         let mut workflows = config.policies[0].workflows.iter_mut();
         workflows.find(|workflow| workflow.kind == WorkflowKind::Register).unwrap().activities = vec![
             Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-            Activity::RegisterMethods(RegisterMethods { offered, least: 1, ..RegisterMethods::usual() }),
+            Activity::RegisterMethods(RegisterMethods {
+                offered,
+                min_count: 1,
+                ..RegisterMethods::with_defaults()
+            }),
         ];
     });
     let factor = Factor::RecoveryCode;
@@ -336,7 +341,7 @@ async fn a_twin_on_another_server_of_one_root_is_not_served() {
         ldaps.servers = vec![format!("ldaps://ldap{index}.example.com")];
         config.connections[index].endpoint = DirectoryEndpoint::Ldaps(ldaps);
     }
-    assert!(users::matches_of(&ports, &config, &twin).await.is_err());
+    assert!(users::find_by_ref(&ports, &config, &twin).await.is_err());
     world.directory.remove("alice");
-    assert!(users::matches_of(&ports, &config, &twin).await.unwrap().is_some());
+    assert!(users::find_by_ref(&ports, &config, &twin).await.unwrap().is_some());
 }

@@ -4,7 +4,7 @@
 
 use crate::browser::*;
 use crate::fakes::*;
-use crate::notify::{mails, with_mail};
+use crate::notify::{enable_email, queued_emails};
 use crate::perimeter::Wire;
 use crate::staff::sign_in;
 use axum::body::Body;
@@ -22,14 +22,18 @@ pub(crate) async fn accepting(browser: &mut Browser, path: &str, accepted: &str)
 }
 
 fn language(page: &Page) -> (&str, &str) {
-    let told = page.headers.get(header::CONTENT_LANGUAGE).unwrap().to_str().unwrap();
-    let direction = if page.html.contains(&format!("<html lang=\"{told}\" dir=\"rtl\">")) {
+    let content_language = page.headers.get(header::CONTENT_LANGUAGE).unwrap().to_str().unwrap();
+    let direction = if page.html.contains(&format!("<html lang=\"{content_language}\" dir=\"rtl\">")) {
         "rtl"
     } else {
-        assert!(page.html.contains(&format!("<html lang=\"{told}\" dir=\"ltr\">")), "{}", page.html);
+        assert!(
+            page.html.contains(&format!("<html lang=\"{content_language}\" dir=\"ltr\">")),
+            "{}",
+            page.html
+        );
         "ltr"
     };
-    (told, direction)
+    (content_language, direction)
 }
 
 #[tokio::test]
@@ -85,7 +89,7 @@ async fn no_header_breaks_a_page_or_gets_into_it() {
 }
 
 #[tokio::test]
-async fn what_a_visitor_chooses_goes_before_what_the_browser_says_and_is_kept() {
+async fn chosen_language_persists_and_overrides_the_browser() {
     let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     let page = accepting(&mut browser, "/self-service/?lang=ar", "de").await;
@@ -108,7 +112,7 @@ async fn what_a_visitor_chooses_goes_before_what_the_browser_says_and_is_kept() 
 }
 
 #[tokio::test]
-async fn each_page_leads_to_itself_in_the_other_languages_and_keeps_what_it_was_told() {
+async fn language_links_preserve_page_and_parameters() {
     let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     let page = browser.get("/logon/?dc=dc1.example").await;
@@ -122,11 +126,11 @@ async fn each_page_leads_to_itself_in_the_other_languages_and_keeps_what_it_was_
 }
 
 #[tokio::test]
-async fn messages_failures_and_mail_are_in_the_language_of_the_page() {
+async fn messages_errors_and_email_use_the_page_language() {
     let world = World::new();
-    with_mail(&world, NoticeRecipients { user: true, administrators: false });
+    enable_email(&world, NoticeRecipients { user: true, administrators: false });
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    for node in [world.node("n1"), world.perimeter(Wire::to(&world))] {
+    for node in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let mut browser = Browser::new(node);
         browser.get("/self-service/?lang=de").await;
         let page = browser.post("/self-service/start/forgot-password", &[("name", "a\u{1}b")]).await;
@@ -147,7 +151,7 @@ async fn messages_failures_and_mail_are_in_the_language_of_the_page() {
         assert_eq!(page.heading(), "Seite nicht gefunden");
         world.directory.edit("alice", |user| user.password = "Alice-0ld-Secret".to_owned());
     }
-    let languages: Vec<String> = mails(&world).into_iter().map(|(_, language, _)| language).collect();
+    let languages: Vec<String> = queued_emails(&world).into_iter().map(|(_, language, _)| language).collect();
     assert_eq!(languages, ["ar", "ar", "en"]);
 }
 
@@ -174,12 +178,12 @@ async fn operators_read_the_helpdesk_in_their_language_and_administrators_read_e
 async fn a_user_resets_their_password_and_gets_the_email_in_each_language() {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    with_mail(&world, NoticeRecipients { user: true, administrators: false });
+    enable_email(&world, NoticeRecipients { user: true, administrators: false });
     let mut general = world.consensus.state().config().unwrap().general.clone();
     let locales = Locales::built_in();
-    general.languages.offered = locales.known();
+    general.languages.offered = locales.known_languages();
     world.consensus.configure(ConfigChange::SetGeneral(general));
-    for (number, tag) in locales.known().iter().enumerate() {
+    for (number, tag) in locales.known_languages().iter().enumerate() {
         let mut browser = Browser::new(world.node("n1"));
         let texts = locales.texts(tag);
         let new = format!("Correct-Horse-{number}");
@@ -199,7 +203,7 @@ async fn a_user_resets_their_password_and_gets_the_email_in_each_language() {
             );
         }
         assert_eq!(world.directory.user("alice").password, new);
-        assert!(mails(&world).iter().any(|(_, language, _)| language == tag.as_str()), "{tag}");
+        assert!(queued_emails(&world).iter().any(|(_, language, _)| language == tag.as_str()), "{tag}");
     }
     let mut browser = Browser::new(world.node("n1"));
     for (accepted, expected) in [

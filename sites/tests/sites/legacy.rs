@@ -51,7 +51,7 @@ async fn the_mirror_is_turned_on_moved_and_off_in_the_general_settings() {
 }
 
 #[tokio::test]
-async fn a_stranger_is_removed_by_who_is_sure_and_the_container_made_anew() {
+async fn foreign_point_removal_requires_confirmation() {
     let world = World::new();
     let legacy = &world.directory.legacy;
     let foreign = legacy.put("Old", vec!["CONFIGURATION.SERVER_URLS=https://old.example/<b>".into()]);

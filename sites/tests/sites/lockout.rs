@@ -92,7 +92,7 @@ async fn one_address_cannot_guess_at_many_users_without_end() {
 }
 
 #[tokio::test]
-async fn whoever_is_locked_adds_nothing_to_the_audit_however_often_they_try() {
+async fn locked_user_attempts_add_no_audit_records() {
     let world = World::new();
     let node = world.node("n1");
     register(&node, "alice", "Alice-0ld-Secret").await;
@@ -121,7 +121,7 @@ async fn whoever_is_locked_adds_nothing_to_the_audit_however_often_they_try() {
 }
 
 #[tokio::test]
-async fn who_knows_the_password_does_not_clear_the_way_with_it_to_the_answers() {
+async fn user_who_knows_the_password_cannot_reset_answer_attempts() {
     let world = World::raised();
     let node = world.node("n1");
     register(&node, "alice", "Alice-0ld-Secret").await;

@@ -17,9 +17,10 @@ fn addresses(html: &str) -> Vec<&str> {
     ["href=\"", "action=\"", "src=\""].into_iter().flat_map(of).collect()
 }
 
-fn stays_inside(page: &Page, door: &str) {
+fn stays_inside(page: &Page, entry_point: &str) {
     assert!(page.html.contains("<body class=\"small\">"), "{}", page.html);
-    let stays = |address: &str| [door, "/static/", "#", "?"].iter().any(|start| address.starts_with(start));
+    let stays =
+        |address: &str| [entry_point, "/static/", "#", "?"].iter().any(|start| address.starts_with(start));
     let leads_out: Vec<_> = addresses(&page.html).into_iter().filter(|address| !stays(address)).collect();
     assert!(leads_out.is_empty() && !addresses(&page.html).is_empty(), "{leads_out:?}");
     for word in ["target=", "download", "window.open", "mailto:", "http://", "https://"] {
@@ -27,60 +28,60 @@ fn stays_inside(page: &Page, door: &str) {
     }
 }
 
-async fn reset_from_the_logon_screen(router: Router, entrance: &str, door: &str) {
+async fn reset_from_the_logon_screen(router: Router, entrance: &str, entry_point: &str) {
     let mut browser = Browser::new(router);
     let page = browser.get(entrance).await;
     assert_eq!(page.status, StatusCode::OK);
-    stays_inside(&page, door);
-    let start = format!("{door}start/forgot-password");
-    let step = format!("{door}step");
+    stays_inside(&page, entry_point);
+    let start = format!("{entry_point}start/forgot-password");
+    let step = format!("{entry_point}step");
     assert!(page.html.contains(&format!("href=\"{start}\"")), "{}", page.html);
-    stays_inside(&browser.get(&start).await, door);
+    stays_inside(&browser.get(&start).await, entry_point);
     let page = browser.post(&start, &[("name", "not a name!\"\"")]).await;
-    stays_inside(&page, door);
+    stays_inside(&page, entry_point);
     let page = browser.post(&start, &[("name", "alice")]).await;
-    stays_inside(&page, door);
+    stays_inside(&page, entry_point);
     let page = browser.post(&step, &[("answer-0", "wrong"), ("answer-1", "wrong")]).await;
-    stays_inside(&page, door);
+    stays_inside(&page, entry_point);
     let page = browser.post(&step, &ANSWERS).await;
     assert_eq!(page.heading(), "Choose a new password");
-    stays_inside(&page, door);
+    stays_inside(&page, entry_point);
     let page = browser.post(&step, &NEW).await;
     assert_eq!(page.heading(), "Your password has been changed");
-    stays_inside(&page, door);
+    stays_inside(&page, entry_point);
     // The same holds for an error page.
-    let page = browser.get(&format!("{door}nothing")).await;
+    let page = browser.get(&format!("{entry_point}nothing")).await;
     assert_eq!(page.status, StatusCode::NOT_FOUND);
-    stays_inside(&page, door);
+    stays_inside(&page, entry_point);
 }
 
 #[tokio::test]
 async fn a_reset_from_the_logon_screen_never_leads_out_of_its_window() {
-    for (entrance, door) in [("/PMUser/Login.aspx", "/logon-old/"), ("/logon", "/logon/")] {
+    for (entrance, entry_point) in [("/PMUser/Login.aspx", "/logon-old/"), ("/logon", "/logon/")] {
         let world = World::new();
         let node = world.node("n1");
         register(&node, "alice", "Alice-0ld-Secret").await;
-        reset_from_the_logon_screen(node, entrance, door).await;
+        reset_from_the_logon_screen(node, entrance, entry_point).await;
         assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
     }
 }
 
 #[tokio::test]
-async fn the_same_holds_on_a_node_in_the_perimeter() {
+async fn logon_screen_reset_works_on_a_dmz_node() {
     let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    let perimeter = world.perimeter(Wire::to(&world));
+    let perimeter = world.dmz_router(Wire::to(&world));
     reset_from_the_logon_screen(perimeter, "/PMUSER/", "/logon-old/").await;
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
 }
 
 /// Follows the pages from the first URL to the lookup, both on a voter and through a perimeter node.
 #[tokio::test]
-async fn the_controller_of_the_visitors_computer_is_handed_on_to_the_lookup() {
+async fn lookup_receives_the_client_computers_controller() {
     let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     assert_eq!(*world.directory.near.lock().unwrap(), Vec::<String>::new());
-    for router in [world.node("n1"), world.perimeter(Wire::to(&world))] {
+    for router in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let mut browser = Browser::new(router);
         let page = browser.get("/PMUser/?dc=DC7.corp.example").await;
         let start = "/logon-old/start/forgot-password?dc=dc7.corp.example";
@@ -121,10 +122,10 @@ async fn an_old_client_is_offered_forgot_my_password_and_nothing_else() {
 }
 
 #[tokio::test]
-async fn a_step_of_another_task_is_refused_at_the_old_door_before_it_is_taken() {
+async fn legacy_logon_path_refuses_other_tasks_steps() {
     for in_the_perimeter in [false, true] {
         let world = World::raised();
-        let node = if in_the_perimeter { world.perimeter(Wire::to(&world)) } else { world.node("n1") };
+        let node = if in_the_perimeter { world.dmz_router(Wire::to(&world)) } else { world.node("n1") };
         let mut browser = Browser::new(node);
         start(&mut browser, "change-password", "alice").await;
         let fields =

@@ -13,7 +13,7 @@ const SVG: &str = "<svg xmlns=\"http://www.w3.org/2000/svg\"><path d=\"M0 0h9v9z
 const PATH: &str = "/admin/looks";
 
 fn present(world: &World) -> Branding {
-    world.consensus.state().config().unwrap().general.looks.clone()
+    world.consensus.state().config().unwrap().general.branding.clone()
 }
 
 /// Sends the form with a file as the logo.
@@ -64,7 +64,7 @@ async fn a_logo_is_chosen_looked_at_saved_and_taken_away_again() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_read_or_would_run_is_refused_and_the_rest_is_kept() {
+async fn illegible_or_executable_branding_is_rejected() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get(PATH).await);
@@ -74,14 +74,14 @@ async fn what_cannot_be_read_or_would_run_is_refused_and_the_rest_is_kept() {
     set(&mut fields, "general.looks.footer", "Call 1234");
     let page = choose(&mut browser, &fields, ("logo.png", b"<svg onload='x'/>")).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
-    for told in [
+    for expected in [
         "#ffdd00 has a contrast of 1.18 to 1 with the ground #e6f4ea, and text needs 4.5 to 1",
         "On dark pages: write a colour as # and six digits",
         "this SVG picture has `onload` in it",
         "Help URL: use an address",
         "value=\"Call 1234\"",
     ] {
-        assert!(page.html.contains(told), "{told}: {}", page.html);
+        assert!(page.html.contains(expected), "{expected}: {}", page.html);
     }
     let fields = fields_of(&browser.get(PATH).await);
     let page = choose(&mut browser, &fields, ("huge.png", &vec![0; 1_100_000])).await;
@@ -103,7 +103,7 @@ async fn no_file_is_taken_without_the_token_of_its_browser() {
 #[tokio::test]
 async fn every_page_of_every_node_wears_them() {
     let world = World::raised();
-    let looks = Branding {
+    let branding = Branding {
         product: "Key <Desk>".into(),
         logo: Some(Logo::from(SVG.as_bytes().to_vec())),
         dark_logo: None,
@@ -113,8 +113,8 @@ async fn every_page_of_every_node_wears_them() {
         footer: "Mind the gap".into(),
     };
     let general = world.consensus.state().config().unwrap().general.clone();
-    world.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { looks, ..general }));
-    for node in [world.node("n1"), world.perimeter(Wire::to(&world))] {
+    world.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { branding, ..general }));
+    for node in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let mut browser = Browser::new(node);
         let page = browser.get("/self-service/").await;
         for worn in [

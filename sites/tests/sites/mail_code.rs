@@ -4,7 +4,7 @@
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start, without_task};
 use crate::fakes::World;
-use crate::notify::{letters, with_mail};
+use crate::notify::{enable_email, letters};
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::*;
@@ -17,23 +17,23 @@ const SEND: [(&str, &str); 1] = [("send", "on")];
 const PASSED: &str = "Choose a new password";
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks: None })
 }
 
 /// A realm with mail but without notifications.
 fn world(proof: Activity) -> World {
     let world = World::raised();
-    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    enable_email(&world, NoticeRecipients { user: false, administrators: false });
     world.set_steps(vec![proof, reset()]);
     world
 }
 
-fn by_mail() -> World {
+fn email_code_world() -> World {
     world(Activity::AuthenticateWithMailCode(CODE))
 }
 
 fn methods() -> World {
-    let questions = QuestionAuthentication::asking(QuestionSelection::All);
+    let questions = QuestionAuthentication::with_selection(QuestionSelection::All);
     let offered = vec![
         AuthenticationMethod::MailCode(CODE),
         AuthenticationMethod::Questions(questions),
@@ -54,7 +54,7 @@ fn codes(world: &World) -> Vec<String> {
         let after = text.split_once("our code is ").unwrap().1;
         after.split('.').next().unwrap().to_owned()
     };
-    letters(world).iter().map(|mail| code(&mail.text)).collect()
+    letters(world).iter().map(|email| code(&email.text)).collect()
 }
 
 /// A six-digit code that is not among these.
@@ -63,8 +63,8 @@ fn other_than(codes: &[String]) -> String {
 }
 
 #[tokio::test]
-async fn a_code_goes_by_mail_is_taken_at_another_node_and_once() {
-    let world = by_mail();
+async fn email_code_works_once_on_any_node() {
+    let world = email_code_world();
     let (mut browser, page) = begin(&world, "alice").await;
     assert_eq!(page.heading(), "Get a code by email");
     assert!(page.html.contains("<strong>a***@c***.example</strong>"), "{}", page.html);
@@ -94,14 +94,15 @@ async fn a_code_goes_by_mail_is_taken_at_another_node_and_once() {
     let page = thief.post(STEP, &[("code", &code)]).await;
     assert!(page.html.contains("was already used"), "in another run: {}", page.html);
     let state = world.consensus.state();
-    let told = |event: fn(&AuditEvent) -> bool| state.audit().filter(|record| event(&record.event)).count();
-    assert_eq!(told(|event| matches!(event, AuditEvent::MailCodeSent { .. })), 2);
-    assert_eq!(told(|event| matches!(event, AuditEvent::MailCodeSpent)), 1);
+    let count_events =
+        |event: fn(&AuditEvent) -> bool| state.audit().filter(|record| event(&record.event)).count();
+    assert_eq!(count_events(|event| matches!(event, AuditEvent::MailCodeSent { .. })), 2);
+    assert_eq!(count_events(|event| matches!(event, AuditEvent::MailCodeSpent)), 1);
 }
 
 #[tokio::test]
-async fn a_code_is_of_the_run_that_asked_for_it_and_ends_with_its_time() {
-    let world = by_mail();
+async fn code_is_bound_to_its_run_and_expires() {
+    let world = email_code_world();
     let (mut first, _) = begin(&world, "alice").await;
     first.post(STEP, &SEND).await;
     let code = codes(&world).remove(0);
@@ -121,7 +122,7 @@ async fn a_code_is_of_the_run_that_asked_for_it_and_ends_with_its_time() {
 
 #[tokio::test]
 async fn codes_are_sent_slowly_and_only_so_many_within_an_hour() {
-    let world = by_mail();
+    let world = email_code_world();
     let (mut browser, _) = begin(&world, "alice").await;
     browser.post(STEP, &SEND).await;
     let page = browser.post(STEP, &SEND).await;
@@ -139,15 +140,15 @@ async fn codes_are_sent_slowly_and_only_so_many_within_an_hour() {
 
 #[tokio::test]
 async fn guesses_lock_whatever_run_they_are_made_in() {
-    let world = by_mail();
+    let world = email_code_world();
     let (mut one, _) = begin(&world, "alice").await;
     one.post(STEP, &SEND).await;
     world.clock.forward(Span::seconds(30));
     let (mut other, _) = begin(&world, "alice").await;
     other.post(STEP, &SEND).await;
     let wrong = other_than(&codes(&world));
-    for (place, left) in ["4 attempts", "3 attempts", "2 attempts", "1 attempt"].into_iter().enumerate() {
-        let browser = if place % 2 == 0 { &mut one } else { &mut other };
+    for (index, left) in ["4 attempts", "3 attempts", "2 attempts", "1 attempt"].into_iter().enumerate() {
+        let browser = if index % 2 == 0 { &mut one } else { &mut other };
         let page = browser.post(STEP, &[("code", &wrong)]).await;
         assert!(page.html.contains(&format!("You have {left} left.")), "{}", page.html);
     }
@@ -156,8 +157,8 @@ async fn guesses_lock_whatever_run_they_are_made_in() {
 }
 
 #[tokio::test]
-async fn everybody_is_shown_an_address_and_the_same_pages() {
-    let world = by_mail();
+async fn code_pages_look_alike_for_all_names() {
+    let world = email_code_world();
     let shape = |browser: &Browser, page: &Page, name: &str| {
         let html = without_task(&page.html)
             .replace(&browser.csrf, "")
@@ -168,7 +169,7 @@ async fn everybody_is_shown_an_address_and_the_same_pages() {
         let before = before.strip_suffix(char::is_alphanumeric).unwrap();
         format!("{before}{after}")
     };
-    let mut told = Vec::new();
+    let mut responses = Vec::new();
     for name in ["alice", "zelda", "bob", "olga"] {
         let (mut browser, page) = begin(&world, name).await;
         let mut pages = vec![shape(&browser, &page, name)];
@@ -176,11 +177,11 @@ async fn everybody_is_shown_an_address_and_the_same_pages() {
             let page = browser.post(STEP, fields).await;
             pages.push(shape(&browser, &page, name));
         }
-        told.push(pages);
+        responses.push(pages);
     }
-    let first = told.remove(0);
+    let first = responses.remove(0);
     assert!(first[2].contains("another one in 1 minute") && first[3].contains("4 attempts left"));
-    for other in told {
+    for other in responses {
         assert_eq!(first, other);
     }
     assert_eq!(codes(&world).len(), 1, "only one of them has an address");
@@ -191,13 +192,13 @@ async fn everybody_is_shown_an_address_and_the_same_pages() {
 }
 
 #[tokio::test]
-async fn a_full_outbox_tells_nobody_who_has_an_address() {
+async fn full_outbox_does_not_reveal_registered_addresses() {
     use passquorum_domain::email::QueuedEmail;
     use passquorum_domain::ports::{Clock, Vault};
     use passquorum_domain::state::command::Action;
     use passquorum_domain::types::ids::EmailId;
     use passquorum_domain::types::sealed::KeyPurpose;
-    let world = by_mail();
+    let world = email_code_world();
     for number in 0..QueuedEmail::MAX_WAITING as u128 {
         let id = EmailId(uuid::Uuid::from_u128(number));
         let content = world.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), b"{}").unwrap();
@@ -263,11 +264,11 @@ async fn each_way_leads_on() {
 }
 
 #[tokio::test]
-async fn while_a_code_goes_by_mail_the_realm_keeps_its_servers() {
-    let world = by_mail();
+async fn email_codes_prevent_removing_the_email_servers() {
+    let world = email_code_world();
     let config = world.consensus.state().config().unwrap().clone();
-    let general = passquorum_domain::config::GeneralSettings { mail: None, ..config.general.clone() };
-    let problems = config.with(ConfigChange::SetGeneral(general)).unwrap_err();
+    let general = passquorum_domain::config::GeneralSettings { email: None, ..config.general.clone() };
+    let problems = config.with_change(ConfigChange::SetGeneral(general)).unwrap_err();
     assert_eq!(problems.len(), 1);
     assert_eq!(problems[0].field, "policies[0].workflows[0].activities[0]");
 }

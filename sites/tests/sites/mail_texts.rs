@@ -5,7 +5,7 @@
 
 use crate::browser::{Browser, Page};
 use crate::fakes::World;
-use crate::notify::with_mail;
+use crate::notify::enable_email;
 use crate::staff::{administrator, fields_of, location, save, send, set};
 use http::StatusCode;
 use passquorum_domain::email::{EmailText, NoticeRecipients};
@@ -13,7 +13,7 @@ use passquorum_domain::email::{EmailText, NoticeRecipients};
 const LIST: &str = "/admin/mail/texts";
 
 fn texts(world: &World) -> Vec<EmailText> {
-    world.consensus.state().config().unwrap().general.mail.as_ref().unwrap().texts.clone()
+    world.consensus.state().config().unwrap().general.email.as_ref().unwrap().texts.clone()
 }
 
 async fn typed(browser: &mut Browser, path: &str, subject: &str, body: &str, press: &str) -> Page {
@@ -27,7 +27,7 @@ async fn typed(browser: &mut Browser, path: &str, subject: &str, body: &str, pre
 #[tokio::test]
 async fn a_text_is_tried_saved_and_taken_away_again() {
     let world = World::new();
-    with_mail(&world, NoticeRecipients { user: true, administrators: false });
+    enable_email(&world, NoticeRecipients { user: true, administrators: false });
     let mut browser = administrator(&world).await;
     let list = browser.get(LIST).await;
     assert!(list.html.contains(&format!("{LIST}/password-reset/de")), "{}", list.html);
@@ -59,7 +59,7 @@ async fn a_text_is_tried_saved_and_taken_away_again() {
 }
 
 #[tokio::test]
-async fn without_a_mail_server_there_is_nothing_to_edit() {
+async fn editing_templates_requires_an_email_server() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     assert!(browser.get(LIST).await.html.contains("No email is sent"));

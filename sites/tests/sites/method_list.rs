@@ -16,7 +16,7 @@ use crate::factors::{
 use crate::fakes::{CONNECTION, World};
 use crate::helpdesk_tasks::by_method::edit_policy;
 use crate::helpdesk_tasks::{act, find, hilda, named};
-use crate::notify::{letters, with_mail};
+use crate::notify::{enable_email, letters};
 use crate::staff::{administrator, fields_of, send, set};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
@@ -81,7 +81,7 @@ async fn choose(browser: &mut Browser, new: &str) -> Page {
 #[tokio::test]
 async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_questions() {
     let world = world(PolicyPreset::Standard);
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     let (mut browser, registration) = overview(&world, "alice", "Alice-0ld-Secret").await;
     let too_early = browser.post(STEP, &[]).await;
     assert!(too_early.html.contains(ADD_MORE), "{}", too_early.html);
@@ -98,10 +98,10 @@ async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_q
     assert_eq!(world.directory.user("alice").password, "Tide lamp cork 7");
 
     let home = browser.get("/self-service/").await;
-    let desk = find(&mut hilda(&world).await, "alice").await;
-    assert!(desk.html.contains("<dt>Methods</dt><dd>Registered</dd>"), "{}", desk.html);
-    let emails = letters(&world).into_iter().map(|mail| serde_json::to_string(&mail).unwrap());
-    let pages = [registration, registered, choice, rules, done, home, desk].map(|page| page.html);
+    let helpdesk = find(&mut hilda(&world).await, "alice").await;
+    assert!(helpdesk.html.contains("<dt>Methods</dt><dd>Registered</dd>"), "{}", helpdesk.html);
+    let emails = letters(&world).into_iter().map(|email| serde_json::to_string(&email).unwrap());
+    let pages = [registration, registered, choice, rules, done, home, helpdesk].map(|page| page.html);
     for text in pages.into_iter().chain(emails) {
         assert!(!text.to_lowercase().contains("question"), "{text}");
     }
@@ -133,19 +133,20 @@ async fn the_strict_preset_resets_nothing_that_it_cannot_report() {
         browser.post(STEP, &[("passkey", &response)]).await
     };
     assert!(prove().await.html.contains("no email about the reset can be sent"));
-    let mut desk = hilda(&world).await;
+    let mut helpdesk = hilda(&world).await;
     act(
-        &mut desk,
+        &mut helpdesk,
         "/helpdesk/verify",
         &named(&world, "alice", "1"),
         &[("reason", "Showed her badge at the desk")],
     )
     .await;
-    let refused = act(&mut desk, "/helpdesk/reset", &named(&world, "alice", "2"), &[("how", "made")]).await;
+    let refused =
+        act(&mut helpdesk, "/helpdesk/reset", &named(&world, "alice", "2"), &[("how", "made")]).await;
     assert!(refused.html.contains("no email about the reset can be sent"), "{}", refused.html);
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     assert_eq!(prove().await.heading(), NEW_PASSWORD);
-    world.directory.edit("alice", |user| user.record.mail = None);
+    world.directory.edit("alice", |user| user.record.email = None);
     assert_eq!(prove().await.status, StatusCode::FORBIDDEN);
 }
 
@@ -181,26 +182,26 @@ async fn a_protected_account_is_served_only_if_its_group_is_named_and_by_no_late
 async fn a_verified_caller_gets_a_passcode_for_an_hour_that_leads_to_a_method_and_a_password() {
     let world = world(PolicyPreset::Standard);
     let fields = |hours| [("length", "10"), ("hours", hours)];
-    let mut desk = hilda(&world).await;
-    let early = act(&mut desk, "/helpdesk/passcode", &named(&world, "alice", "1"), &fields("1")).await;
+    let mut helpdesk = hilda(&world).await;
+    let early = act(&mut helpdesk, "/helpdesk/passcode", &named(&world, "alice", "1"), &fields("1")).await;
     assert_eq!(early.status, StatusCode::FORBIDDEN);
-    find(&mut desk, "alice").await;
+    find(&mut helpdesk, "alice").await;
     act(
-        &mut desk,
+        &mut helpdesk,
         "/helpdesk/verify",
         &named(&world, "alice", "2"),
         &[("reason", "Showed her badge at the desk")],
     )
     .await;
-    let long = act(&mut desk, "/helpdesk/passcode", &named(&world, "alice", "3"), &fields("2")).await;
+    let long = act(&mut helpdesk, "/helpdesk/passcode", &named(&world, "alice", "3"), &fields("2")).await;
     assert_eq!(long.status, StatusCode::BAD_REQUEST);
-    find(&mut desk, "alice").await;
-    let given = act(&mut desk, "/helpdesk/passcode", &named(&world, "alice", "4"), &fields("1")).await;
+    find(&mut helpdesk, "alice").await;
+    let given = act(&mut helpdesk, "/helpdesk/passcode", &named(&world, "alice", "4"), &fields("1")).await;
 
     let (mut browser, stuck) = forgot(&world, "alice").await;
     assert!(between(&stuck, "<details", "</details>").contains("start/use-passcode"), "{}", stuck.html);
-    let asked = start(&mut browser, "use-passcode", "alice").await;
-    assert!(!between(&asked, "<details", "</details>").contains("start/use-passcode"));
+    let prompt = start(&mut browser, "use-passcode", "alice").await;
+    assert!(!between(&prompt, "<details", "</details>").contains("start/use-passcode"));
     let passcode = between(&given, "class=\"passcode\">", "<");
     assert_eq!(browser.post(STEP, &[("passcode", passcode)]).await.heading(), METHODS);
     add_app(&world, &mut browser, 0).await;
@@ -219,8 +220,8 @@ async fn the_helpdesk_verifies_callers_by_the_listed_methods() {
     assert!(offers_app().await);
     edit_policy(&world, |policy| drop(policy.methods.as_mut().unwrap().offered.remove(1)));
     assert!(!offers_app().await);
-    let desk = find(&mut hilda(&world).await, "alice").await;
-    assert!(desk.html.contains("<dt>Methods</dt><dd>Not registered</dd>"), "{}", desk.html);
+    let helpdesk = find(&mut hilda(&world).await, "alice").await;
+    assert!(helpdesk.html.contains("<dt>Methods</dt><dd>Not registered</dd>"), "{}", helpdesk.html);
 }
 
 #[tokio::test]
@@ -241,7 +242,9 @@ async fn after_a_recovery_code_the_user_can_remove_the_lost_device() {
 #[tokio::test]
 async fn the_classic_preset_asks_questions_and_says_that_they_are_weak() {
     let reminds = |world: &World| {
-        MirrorDocument::of(&world.consensus.state(), NodeId(1)).unwrap().policies[0].requirements.is_some()
+        MirrorDocument::from_state(&world.consensus.state(), NodeId(1)).unwrap().policies[0]
+            .requirements
+            .is_some()
     };
     assert_eq!(
         [PolicyPreset::Classic, PolicyPreset::Standard].map(|preset| reminds(&world(preset))),
@@ -281,11 +284,15 @@ async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_mar
 #[test]
 fn a_list_needs_level_eight_and_is_refused_if_no_user_could_pass_it() {
     let world = world(PolicyPreset::Standard);
-    assert_eq!(config(&world).needs(), FeatureLevel::EIGHTH);
+    assert_eq!(config(&world).required_level(), FeatureLevel::EIGHTH);
     let problem = |edit: fn(&mut ManagementPolicy)| {
         let mut policy = policy(&world);
         edit(&mut policy);
-        config(&world).with(ConfigChange::PutPolicy(Box::new(policy))).unwrap_err().remove(0).to_string()
+        config(&world)
+            .with_change(ConfigChange::PutPolicy(Box::new(policy)))
+            .unwrap_err()
+            .remove(0)
+            .to_string()
     };
     assert!(problem(|policy| policy.methods = None).contains("the policy has no list"));
     assert!(problem(|policy| policy.methods.as_mut().unwrap().offered.clear()).contains("offer enough"));
@@ -303,8 +310,8 @@ async fn a_user_whose_answers_no_longer_pass_a_designed_reset_is_registered_only
     let world = with_defaults();
     crate::browser::register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let counts = async || {
-        let (counted, _) = user_count::with_users(&world.ports(), &config(&world)).await.unwrap();
-        counted.policies.first().map(|policy| (policy.registered, policy.can_reset)).unwrap()
+        let (counts, _) = user_count::take_census(&world.ports(), &config(&world)).await.unwrap();
+        counts.policies.first().map(|policy| (policy.registered, policy.can_reset)).unwrap()
     };
     assert_eq!(counts().await, (1, 1));
     world.set_steps(vec![crate::services::proof("app"), crate::factors::reset()]);

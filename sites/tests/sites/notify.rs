@@ -18,15 +18,15 @@ use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 
-pub(crate) fn with_mail(world: &World, notices: NoticeRecipients) {
+pub(crate) fn enable_email(world: &World, notices: NoticeRecipients) {
     if world.consensus.state().level() < FeatureLevel::CURRENT {
         world.raise();
     }
-    configure_mail(world, notices);
+    configure_email(world, notices);
 }
 
 /// The same at the realm's present feature level.
-pub(crate) fn configure_mail(world: &World, notices: NoticeRecipients) {
+pub(crate) fn configure_email(world: &World, notices: NoticeRecipients) {
     let server = SmtpServer {
         host: "mail.example".into(),
         port: 25,
@@ -43,42 +43,42 @@ pub(crate) fn configure_mail(world: &World, notices: NoticeRecipients) {
         texts: Vec::new(),
     };
     let config = world.consensus.state().config().unwrap().clone();
-    let general = GeneralSettings { mail: Some(Box::new(mail)), ..config.general.clone() };
+    let general = GeneralSettings { email: Some(Box::new(mail)), ..config.general.clone() };
     world.consensus.configure(ConfigChange::SetGeneral(general));
     let policy = passquorum_domain::policy::ManagementPolicy { notices, ..config.policies[0].clone() };
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
-    world.directory.edit("alice", |user| user.record.mail = Some("alice@corp.example".into()));
+    world.directory.edit("alice", |user| user.record.email = Some("alice@corp.example".into()));
 }
 
 /// The mails that wait, as they will be sent.
 pub(crate) fn letters(world: &World) -> Vec<EmailMessage> {
     let state = world.consensus.state();
-    let open = |mail: &QueuedEmail| {
-        let clear = world.vault.open(KeyPurpose::Mail, mail.id.0.as_bytes(), mail.content()?).unwrap();
-        Some(serde_json::from_slice(&clear).unwrap())
+    let open = |email: &QueuedEmail| {
+        let plaintext = world.vault.open(KeyPurpose::Mail, email.id.0.as_bytes(), email.content()?).unwrap();
+        Some(serde_json::from_slice(&plaintext).unwrap())
     };
     state.outbox().filter_map(open).collect()
 }
 
 /// The recipient, language and subject of each waiting mail.
-pub(crate) fn mails(world: &World) -> Vec<(String, String, String)> {
-    let about = |mail: EmailMessage| (mail.to.to_string(), mail.language.to_string(), mail.subject);
+pub(crate) fn queued_emails(world: &World) -> Vec<(String, String, String)> {
+    let about = |email: EmailMessage| (email.to.to_string(), email.language.to_string(), email.subject);
     let mut mails: Vec<_> = letters(world).into_iter().map(about).collect();
     mails.sort();
     mails
 }
 
 #[tokio::test]
-async fn the_user_is_told_and_the_administrators_where_a_policy_says_so() {
+async fn user_and_administrators_are_notified_per_policy() {
     let world = World::new();
-    with_mail(&world, NoticeRecipients { user: true, administrators: true });
+    enable_email(&world, NoticeRecipients { user: true, administrators: true });
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
-    let told = mails(&world);
-    assert_eq!(told.len(), 2, "{told:?}");
-    assert!(told[0].0 == "admin@corp.example" && told[0].2.contains("done for"), "{told:?}");
-    assert_eq!((told[1].0.as_str(), told[1].1.as_str()), ("alice@corp.example", "en"));
-    assert_eq!(told[1].2, "You are registered for self-service");
+    let emails = queued_emails(&world);
+    assert_eq!(emails.len(), 2, "{emails:?}");
+    assert!(emails[0].0 == "admin@corp.example" && emails[0].2.contains("done for"), "{emails:?}");
+    assert_eq!((emails[1].0.as_str(), emails[1].1.as_str()), ("alice@corp.example", "en"));
+    assert_eq!(emails[1].2, "You are registered for self-service");
 }
 
 #[tokio::test]
@@ -86,58 +86,58 @@ async fn a_reset_that_the_directory_refuses_is_reported_to_the_user_and_the_admi
     let world = World::new();
     let node = world.node("n1");
     register(&node, "alice", "Alice-0ld-Secret").await;
-    with_mail(&world, NoticeRecipients { user: true, administrators: true });
+    enable_email(&world, NoticeRecipients { user: true, administrators: true });
     let mut browser = Browser::new(node);
     start(&mut browser, "forgot-password", "alice").await;
     browser.post(STEP, &ANSWERS).await;
     world.directory.set_controller(Controller::Forbids);
     browser.submit(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
-    let told = mails(&world);
-    assert_eq!(told.len(), 2, "{told:?}");
-    assert!(told[0].0 == "admin@corp.example" && told[0].2.contains("failed for"), "{told:?}");
-    assert!(told[1].0 == "alice@corp.example" && told[1].2.starts_with("Not done: "), "{told:?}");
+    let emails = queued_emails(&world);
+    assert_eq!(emails.len(), 2, "{emails:?}");
+    assert!(emails[0].0 == "admin@corp.example" && emails[0].2.contains("failed for"), "{emails:?}");
+    assert!(emails[1].0 == "alice@corp.example" && emails[1].2.starts_with("Not done: "), "{emails:?}");
 }
 
 #[tokio::test]
-async fn nobody_is_told_where_a_policy_does_not_or_no_address_is_known() {
+async fn notification_requires_policy_and_a_valid_address() {
     for (notices, address) in [
         (NoticeRecipients { user: false, administrators: false }, Some("alice@corp.example")),
         (NoticeRecipients::default(), None),
         (NoticeRecipients::default(), Some("alice@corp.example\r\nBcc: x@y.z")),
     ] {
         let world = World::new();
-        with_mail(&world, notices);
-        world.directory.edit("alice", |user| user.record.mail = address.map(str::to_owned));
+        enable_email(&world, notices);
+        world.directory.edit("alice", |user| user.record.email = address.map(str::to_owned));
         let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
         assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
-        assert_eq!(mails(&world), [], "{notices:?} {address:?}");
+        assert_eq!(queued_emails(&world), [], "{notices:?} {address:?}");
     }
 }
 
 #[tokio::test]
-async fn a_workflow_may_have_others_told_than_its_policy() {
+async fn workflow_can_override_the_policys_recipients() {
     for (own, expected) in [
         (NoticeRecipients { user: false, administrators: true }, &["admin@corp.example"][..]),
         (NoticeRecipients { user: false, administrators: false }, &[]),
     ] {
         let world = World::new();
-        with_mail(&world, NoticeRecipients::default());
+        enable_email(&world, NoticeRecipients::default());
         let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
         let register_workflow =
             policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::Register);
         register_workflow.unwrap().notices = Some(own);
         world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
         register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-        let told: Vec<_> = mails(&world).into_iter().map(|(to, ..)| to).collect();
-        assert_eq!(told, expected, "{own:?}");
+        let emails: Vec<_> = queued_emails(&world).into_iter().map(|(to, ..)| to).collect();
+        assert_eq!(emails, expected, "{own:?}");
     }
 }
 
 /// The order matters, since a stopping node exits as soon as its tickets are closed.
 #[tokio::test]
-async fn the_mail_about_a_task_is_queued_by_the_time_its_ticket_is_closed() {
+async fn email_is_queued_before_the_ticket_closes() {
     let world = World::new();
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     let node = world.node("n1");
     register(&node, "alice", "Alice-0ld-Secret").await;
     let mut browser = Browser::new(node);
@@ -157,14 +157,14 @@ async fn the_mail_about_a_task_is_queued_by_the_time_its_ticket_is_closed() {
             panic!("the password is not reset: {}", page.html)
         }
     }
-    let told = mails(&world);
-    assert!(told.iter().any(|(.., subject)| subject == "Your password was reset"), "{told:?}");
+    let emails = queued_emails(&world);
+    assert!(emails.iter().any(|(.., subject)| subject == "Your password was reset"), "{emails:?}");
 }
 
 #[tokio::test]
 async fn a_full_outbox_fails_nobodys_task() {
     let world = World::new();
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     for number in 0..QueuedEmail::MAX_WAITING as u128 {
         let id = EmailId(uuid::Uuid::from_u128(number));
         let content = world.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), b"{}").unwrap();

@@ -35,7 +35,7 @@ pub(crate) async fn world() -> World {
     general.offline.computers = vec![DistinguishedName::parse("CN=Laptops,DC=example,DC=com").unwrap()];
     world.consensus.configure(ConfigChange::SetGeneral(general));
     allow(&world, true);
-    leader(&world, 1).0.look().await;
+    leader(&world, 1).0.tick().await;
     register(&world.node("n1"), "alice", OLD).await;
     world
 }
@@ -55,21 +55,21 @@ fn allow(world: &World, offline: bool) {
 pub(crate) fn enrol(world: &World, number: u8, edit: impl FnOnce(&mut ComputerAccount)) -> PairingKey {
     let mut guid = ObjectGuid([number; 16]);
     guid.0[0] = 0xff;
-    let own = SecretKey::from_bytes([number; 32]);
+    let secret_key = SecretKey::from_bytes([number; 32]);
     let realm = world.consensus.state().offline_offer().unwrap().key;
-    let keys = vec![EnrolledKeys { computer: own.public(), realm, made: 1 }];
-    let enrolment = Some(ComputerEnrolment { keys, client: "linux 1".into(), seen: u64::MAX });
+    let keys = vec![EnrolledKeys { computer: secret_key.public_key(), realm, created_at: 1 }];
+    let enrolment = Some(ComputerEnrolment { keys, client: "linux 1".into(), last_seen: u64::MAX });
     let name = ComputerName::parse(&format!("LAP{number}")).unwrap();
     let mut computer = ComputerAccount { guid, name, is_disabled: false, is_member: true, enrolment };
     edit(&mut computer);
     world.directory.computers.lock().unwrap().insert(computer.name.clone(), computer);
-    PairingKey::at_computer(Uuid::from_bytes_le(guid.0), &own, &realm).unwrap()
+    PairingKey::for_computer(Uuid::from_bytes_le(guid.0), &secret_key, &realm).unwrap()
 }
 
 /// What the computer expects for Alice.
 pub(crate) fn expected(world: &World, pairing: &PairingKey, challenge: Challenge, password: &str) -> String {
     let user = Uuid::from_bytes_le(world.directory.user("alice").record.user.guid.0);
-    pairing.response(challenge, user, password).unwrap().to_string()
+    pairing.derive_response(challenge, user, password).unwrap().to_string()
 }
 
 fn response(page: &Page) -> Option<String> {
@@ -86,8 +86,8 @@ struct Phone {
 impl Phone {
     async fn at(node: axum::Router, computer: &str, challenge: Challenge) -> Self {
         let mut browser = Browser::new(node);
-        let page = browser.get(&record::link("", computer, challenge)).await;
-        assert!(page.html.contains(&format!("value=\"{}\"", challenge.letters())), "{}", page.html);
+        let page = browser.get(&record::challenge_url("", computer, challenge)).await;
+        assert!(page.html.contains(&format!("value=\"{}\"", challenge.to_compact_string())), "{}", page.html);
         let typed = challenge.to_string().to_lowercase();
         browser.post(START, &[("name", "alice"), ("computer", computer), ("challenge", &typed)]).await;
         let page = browser.post(STEP, &ANSWERS).await;
@@ -119,11 +119,11 @@ async fn is_refused(world: &World, computer: &str, challenge: Challenge, text: &
 }
 
 #[tokio::test]
-async fn a_user_gets_the_response_through_the_perimeter_and_only_that_run_gets_it_again() {
+async fn response_via_dmz_is_bound_to_its_run() {
     let world = world().await;
     let laptop = enrol(&world, 1, |_| {});
-    let challenge = laptop.challenge(1);
-    let mut phone = Phone::at(world.perimeter(Wire::to(&world)), "lap1.example.com", challenge).await;
+    let challenge = laptop.derive_challenge(1);
+    let mut phone = Phone::at(world.dmz_router(Wire::to(&world)), "lap1.example.com", challenge).await;
     let mut lost = phone.twin();
     let mut other = phone.twin();
     let page = phone.set(NEW).await;
@@ -150,7 +150,7 @@ async fn a_password_that_the_directory_has_not_surely_taken_gets_no_response_and
     let world = world().await;
     let laptop = enrol(&world, 1, |_| {});
     for controller in [Controller::Remembers, Controller::Mute, Controller::Up] {
-        let mut phone = Phone::at(world.node("n1"), "LAP1", laptop.challenge(1)).await;
+        let mut phone = Phone::at(world.node("n1"), "LAP1", laptop.derive_challenge(1)).await;
         world.directory.set_controller(controller);
         assert_eq!(response(&phone.set(NEW).await).is_some(), controller == Controller::Up, "{controller:?}");
         world.directory.set_controller(Controller::Up);
@@ -158,12 +158,12 @@ async fn a_password_that_the_directory_has_not_surely_taken_gets_no_response_and
 }
 
 #[tokio::test]
-async fn what_speaks_against_a_response_is_said_before_the_password_is_set() {
+async fn challenge_is_validated_before_setting_the_password() {
     let world = world().await;
-    let challenge = enrol(&world, 1, |_| {}).challenge(1);
+    let challenge = enrol(&world, 1, |_| {}).derive_challenge(1);
     enrol(&world, 2, |_| {});
-    let outside = enrol(&world, 3, |computer| computer.is_member = false).challenge(1);
-    let disabled = enrol(&world, 4, |computer| computer.is_disabled = true).challenge(1);
+    let outside = enrol(&world, 3, |computer| computer.is_member = false).derive_challenge(1);
+    let disabled = enrol(&world, 4, |computer| computer.is_disabled = true).derive_challenge(1);
     enrol(&world, 5, |computer| computer.enrolment = None);
     is_refused(&world, "LAP2", challenge, "does not come from this computer").await;
     for (name, challenge) in [("LAP3", outside), ("LAP4", disabled), ("NOWHERE", challenge)] {
@@ -173,7 +173,7 @@ async fn what_speaks_against_a_response_is_said_before_the_password_is_set() {
     let name = ComputerName::parse("LAP1").unwrap();
     management::set_revoked(&world.ports(), Actor::Realm, &name, true).await.unwrap();
     is_refused(&world, "LAP1", challenge, "has revoked").await;
-    let listed = management::computers(&world.ports()).await.unwrap();
+    let listed = management::list_computers(&world.ports()).await.unwrap();
     let readiness: Vec<_> = listed.iter().map(|one| one.readiness).collect();
     assert_eq!(
         readiness,
@@ -195,7 +195,7 @@ async fn what_speaks_against_a_response_is_said_before_the_password_is_set() {
 #[tokio::test]
 async fn a_user_of_another_domain_than_the_computers_gets_no_response() {
     let world = world().await;
-    let challenge = enrol(&world, 1, |_| {}).challenge(1);
+    let challenge = enrol(&world, 1, |_| {}).derive_challenge(1);
     let mut config = (**world.consensus.state().config().unwrap()).clone();
     let other = DomainConnection {
         id: SECOND,
@@ -213,7 +213,7 @@ async fn a_user_of_another_domain_than_the_computers_gets_no_response() {
 #[tokio::test]
 async fn the_first_page_names_typing_errors_and_reveals_nothing_about_computers() {
     let world = world().await;
-    let challenge = enrol(&world, 1, |_| {}).challenge(1).to_string();
+    let challenge = enrol(&world, 1, |_| {}).derive_challenge(1).to_string();
     let mut browser = Browser::new(world.node("n1"));
     assert!(browser.get("/self-service/").await.html.contains(record::PAGE_PATH));
     for (computer, challenge, text) in [
@@ -232,7 +232,7 @@ async fn the_first_page_names_typing_errors_and_reveals_nothing_about_computers(
 #[tokio::test]
 async fn without_the_policys_consent_or_a_challenge_the_password_is_set_without_a_response() {
     let world = world().await;
-    let challenge = enrol(&world, 1, |_| {}).challenge(1);
+    let challenge = enrol(&world, 1, |_| {}).derive_challenge(1);
     let mut phone = Phone::at(world.node("n1"), "LAP1", challenge).await;
     phone.challenge.clear();
     assert_eq!(phone.set(NEW).await.heading(), "Your password has been changed");
@@ -245,7 +245,7 @@ async fn without_the_policys_consent_or_a_challenge_the_password_is_set_without_
     assert_eq!(phone.set("Another-Horse-8").await.heading(), "Your password has been changed");
     let typed = [("how", "made"), ("computer", "LAP1"), ("challenge", &challenge.to_string())];
     let page = act(&mut hilda(&world).await, "/helpdesk/reset", &named(&world, "alice", "1"), &typed).await;
-    assert_eq!((page.status.as_u16(), world.consensus.state().offline().answered()), (403, 0));
+    assert_eq!((page.status.as_u16(), world.consensus.state().offline().answered_count()), (403, 0));
 }
 
 #[tokio::test]
@@ -253,17 +253,18 @@ async fn an_older_key_serves_until_it_is_retired() {
     let world = world().await;
     let ports = world.ports();
     let laptop = enrol(&world, 1, |_| {});
-    let older = world.consensus.state().offline().offered().unwrap().fingerprint();
-    assert!(management::retire(&ports, Actor::Realm, &older).await.is_err(), "the realm still offers it");
-    management::rotate(&ports, Actor::Realm).await.unwrap();
-    assert_eq!(management::computers(&ports).await.unwrap()[0].readiness, ComputerReadiness::OlderKey);
+    let older = world.consensus.state().offline().offered_key().unwrap().fingerprint();
+    assert!(management::retire_key(&ports, Actor::Realm, &older).await.is_err(), "the realm still offers it");
+    management::rotate_key(&ports, Actor::Realm).await.unwrap();
+    assert_eq!(management::list_computers(&ports).await.unwrap()[0].readiness, ComputerReadiness::OlderKey);
     assert!(
-        response(&Phone::at(world.node("n1"), "LAP1", laptop.challenge(1)).await.set(NEW).await).is_some()
+        response(&Phone::at(world.node("n1"), "LAP1", laptop.derive_challenge(1)).await.set(NEW).await)
+            .is_some()
     );
-    management::retire(&ports, Actor::Realm, &older).await.unwrap();
-    assert_eq!(world.consensus.state().offline().answered(), 0);
-    is_refused(&world, "LAP1", laptop.challenge(1), "restored from an older backup").await;
-    let renewed = enrol(&world, 1, |_| {}).challenge(1);
+    management::retire_key(&ports, Actor::Realm, &older).await.unwrap();
+    assert_eq!(world.consensus.state().offline().answered_count(), 0);
+    is_refused(&world, "LAP1", laptop.derive_challenge(1), "restored from an older backup").await;
+    let renewed = enrol(&world, 1, |_| {}).derive_challenge(1);
     assert!(
         response(&Phone::at(world.node("n1"), "LAP1", renewed).await.set("Third-Horse-9").await).is_some()
     );
@@ -272,11 +273,11 @@ async fn an_older_key_serves_until_it_is_retired() {
 #[tokio::test]
 async fn a_restored_realm_answers_nothing_until_every_earlier_challenge_has_expired() {
     let world = world().await;
-    let challenge = enrol(&world, 1, |_| {}).challenge(1);
+    let challenge = enrol(&world, 1, |_| {}).derive_challenge(1);
     let before = world.consensus.state().offline_offer();
     world.consensus.begin_epoch(9);
     assert_eq!(world.consensus.state().offline_offer(), None, "the key may have been retired since");
-    leader(&world, 2).0.look().await;
+    leader(&world, 2).0.tick().await;
     assert!(world.consensus.state().offline_offer().is_some_and(|offer| Some(offer) != before));
     is_refused(&world, "LAP1", challenge, "just restored from a backup").await;
     world.clock.forward(CHALLENGE_LIFETIME);
@@ -295,14 +296,17 @@ async fn an_operator_gets_the_response_for_a_callers_computer() {
             [("how", how), ("new", new), ("confirm", new), ("computer", "lap1"), ("challenge", &challenge)];
         act(&mut hilda, "/helpdesk/reset", &named(&world, "alice", once), &typed).await
     };
-    let right = Some(expected(&world, &laptop, laptop.challenge(1), NEW));
+    let right = Some(expected(&world, &laptop, laptop.derive_challenge(1), NEW));
     for _ in 0..2 {
-        assert_eq!(response(&reset("1", "typed", laptop.challenge(1)).await), right);
+        assert_eq!(response(&reset("1", "typed", laptop.derive_challenge(1)).await), right);
     }
-    let page = reset("2", "made", laptop.challenge(1)).await;
+    let page = reset("2", "made", laptop.derive_challenge(1)).await;
     assert!(page.html.contains("answered before") && world.directory.user("alice").password == NEW);
-    assert!(page.html.contains(&laptop.challenge(1).to_string()), "the form keeps what the caller read out");
-    let page = reset("3", "made", laptop.challenge(2)).await;
+    assert!(
+        page.html.contains(&laptop.derive_challenge(1).to_string()),
+        "the form keeps what the caller read out"
+    );
+    let page = reset("3", "made", laptop.derive_challenge(2)).await;
     let made = world.directory.user("alice").password;
-    assert_eq!(response(&page), Some(expected(&world, &laptop, laptop.challenge(2), &made)));
+    assert_eq!(response(&page), Some(expected(&world, &laptop, laptop.derive_challenge(2), &made)));
 }

@@ -36,7 +36,7 @@ pub(crate) fn by_identity() -> (World, Arc<Played>) {
             unlock: true,
             must_change: false,
             offline: false,
-            around: None,
+            hooks: None,
         }),
     ]);
     (world, issuer)
@@ -111,12 +111,12 @@ async fn a_user_resets_their_password_after_a_fresh_sign_in_at_the_issuer() {
 }
 
 #[tokio::test]
-async fn each_door_of_a_perimeter_node_gets_its_return_at_the_host_that_the_browser_uses() {
+async fn dmz_callbacks_use_the_browsers_host() {
     let (world, issuer) = by_identity();
-    for door in ["self-service", "logon", "logon-old"] {
-        let mut browser = Browser::new(world.perimeter(Wire::to(&world)));
-        let first = format!("/{door}/start/forgot-password");
-        let step = format!("/{door}/step");
+    for entry_point in ["self-service", "logon", "logon-old"] {
+        let mut browser = Browser::new(world.dmz_router(Wire::to(&world)));
+        let first = format!("/{entry_point}/start/forgot-password");
+        let step = format!("/{entry_point}/step");
         browser.get(&first).await;
         browser.post(&first, &[("name", "alice")]).await;
         let unlisted = get_at(&mut browser, "other.example.com", &step).await;
@@ -129,7 +129,7 @@ async fn each_door_of_a_perimeter_node_gets_its_return_at_the_host_that_the_brow
 }
 
 #[tokio::test]
-async fn a_faulty_token_lets_nobody_in_and_the_audit_names_the_cause() {
+async fn invalid_token_is_rejected_and_audited() {
     let now = by_identity().1.now();
     for (changes, words, cause) in [
         (json!({ "aud": "other" }), UNUSABLE, "another audience"),
@@ -190,7 +190,7 @@ async fn a_withdrawn_key_stops_working_and_a_new_one_works_at_once() {
 #[tokio::test]
 async fn the_identity_of_another_person_or_of_several_looks_the_same_for_every_name_and_leads_to_the_lock() {
     let (world, issuer) = by_identity();
-    world.directory.edit("olga", |user| user.record.mail = Some("alice@mail.example".into()));
+    world.directory.edit("olga", |user| user.record.email = Some("alice@mail.example".into()));
     for name in ["alice", "nobody"] {
         let (mut browser, mut next) = begin(&world, name).await;
         assert!(!next.contains(name));
@@ -221,11 +221,11 @@ async fn a_return_proves_nothing_in_another_run() {
         .post(STEP, &[("returned", &format!("https://evil.example/openid/return?state={state}&code=code-0"))])
         .await;
     is_refused(&page, STALE);
-    assert_eq!(issuer.asked("token"), 0);
+    assert_eq!(issuer.request_count("token"), 0);
     // With the thief's own state the code reaches the issuer, but the verifier is wrong.
     let state = query(&link(&page)).text("state").unwrap().to_owned();
     is_refused(&thief.post(STEP, &[("state", &state), ("code", "code-0")]).await, STALE);
-    assert_eq!(issuer.asked("token"), 1);
+    assert_eq!(issuer.request_count("token"), 1);
 }
 
 #[tokio::test]
@@ -258,7 +258,7 @@ async fn the_same_return_at_three_nodes_redeems_its_code_once_and_gets_one_answe
     for page in [first, second, third, at("n1").await] {
         assert_eq!(page.heading(), PASSED, "{}", page.html);
     }
-    assert_eq!(issuer.asked("token"), 1);
+    assert_eq!(issuer.request_count("token"), 1);
 }
 
 #[tokio::test]
@@ -276,7 +276,7 @@ async fn an_issuer_that_is_away_or_declines_is_named_and_reloading_does_not_reac
     for _ in 0..5 {
         assert!(!browser.get(STEP).await.html.contains(issuer::URL));
     }
-    assert_eq!(issuer.asked("openid-configuration"), 2);
+    assert_eq!(issuer.request_count("openid-configuration"), 2);
     issuer.state().is_away = false;
     world.clock.forward(Span::seconds(10));
     let page = browser.post(STEP, &[]).await;

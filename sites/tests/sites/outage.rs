@@ -87,7 +87,7 @@ async fn a_lost_answer_of_the_directory_is_called_unknown_and_not_done_again() {
 }
 
 #[tokio::test]
-async fn an_unreachable_directory_is_said_and_another_try_has_its_own_ticket() {
+async fn retry_after_directory_outage_gets_a_new_ticket() {
     let world = World::new();
     let mut browser = at_new_password(&world).await;
     world.directory.set_controller(Controller::Down);
@@ -132,7 +132,7 @@ async fn an_unsure_attempt_is_not_checked() {
 }
 
 #[tokio::test]
-async fn what_a_ticket_was_opened_for_is_done_though_the_browser_goes_away_meanwhile() {
+async fn ticket_completes_despite_browser_disconnect() {
     let world = World::new();
     let mut browser = at_new_password(&world).await;
     world.consensus.set_quorum(Quorum::Slow);

@@ -4,7 +4,7 @@
 
 use crate::browser::{Browser, STEP, register, start};
 use crate::fakes::World;
-use crate::notify::{mails, with_mail};
+use crate::notify::{enable_email, queued_emails};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::email::NoticeRecipients;
@@ -45,11 +45,11 @@ fn workflow(kind: WorkflowKind, activities: Vec<Activity>) -> Workflow {
 }
 
 #[tokio::test]
-async fn people_turn_off_what_they_may_and_are_told_the_rest() {
+async fn users_can_disable_only_optional_notifications() {
     let world = World::raised();
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     let offered = [NotificationEvent::Questions, NotificationEvent::Failure];
-    let subscribe = Activity::SubscribeToNotifications(SubscribeToNotifications::of(offered));
+    let subscribe = Activity::SubscribeToNotifications(SubscribeToNotifications::new(offered));
     change(&world, |policy| {
         policy.workflows.push(workflow(WorkflowKind::Notifications, vec![password(), subscribe]));
     });
@@ -65,25 +65,25 @@ async fn people_turn_off_what_they_may_and_are_told_the_rest() {
     assert_eq!(page.heading(), "Your choices have been saved", "{}", page.html);
 
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    assert_eq!(mails(&world), [], "turned off");
+    assert_eq!(queued_emails(&world), [], "turned off");
     let mut browser = Browser::new(world.node("n2"));
     start(&mut browser, "my-notifications", "alice").await;
     let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     assert!(!on(&page.html, "questions") && on(&page.html, "failure"), "the choice is shown again");
     start(&mut browser, "change-password", "alice").await;
     browser.post(STEP, &[("current", "Alice-0ld-Secret"), NEW[0], NEW[1]]).await;
-    assert_eq!(mails(&world).len(), 1, "what nobody may turn off");
+    assert_eq!(queued_emails(&world).len(), 1, "what nobody may turn off");
 
     // Once the policy no longer lets users turn a notification off, it is sent whatever they chose.
     change(&world, |policy| policy.workflows.retain(|workflow| workflow.id != OWN));
     register(&world.node("n1"), "alice", "Correct-Horse-7").await;
-    assert_eq!(mails(&world).len(), 2);
+    assert_eq!(queued_emails(&world).len(), 2);
 }
 
 #[tokio::test]
-async fn whose_profile_is_up_to_date_is_not_asked_for_it() {
+async fn current_profile_skips_the_edit_step() {
     let world = World::raised();
-    let edit = Activity::EditProfile(EditProfile { only_when_out_of_date: true, around: None });
+    let edit = Activity::EditProfile(EditProfile { only_when_out_of_date: true, hooks: None });
     let enable = Activity::EnableAccount(EnableAccount::default());
     world.set_steps(vec![password(), edit.clone(), enable]);
     let begin = async |world: &World| {
@@ -139,7 +139,7 @@ async fn a_task_of_an_administrators_own_has_an_address_and_stands_on_the_front_
     world.directory.edit("alice", |user| user.record.status.disabled = false);
     let task = OWN.to_string();
     let link = format!("href=\"/self-service/start/{task}\"");
-    let mut browser = Browser::new(world.perimeter(crate::perimeter::Wire::to(&world)));
+    let mut browser = Browser::new(world.dmz_router(crate::perimeter::Wire::to(&world)));
     let home = browser.get("/self-service/").await;
     assert!(home.html.contains(&link) && home.html.contains("What we do."), "{}", home.html);
     assert!(!browser.get("/logon-old/").await.html.contains(&task), "an old window has one task");

@@ -63,7 +63,7 @@ async fn a_changed_text_is_previewed_shows_on_every_node_as_text_and_can_be_take
     let world = World::raised();
     let mut root = administrator(&world).await;
     let path = "/admin/languages/de/texts/home-title";
-    let mut users = [world.node("n2"), world.perimeter(Wire::to(&world))].map(Browser::new);
+    let mut users = [world.node("n2"), world.dmz_router(Wire::to(&world))].map(Browser::new);
     let built_in = accepting(&mut users[0], HOME, "de").await.heading().to_owned();
     assert!(root.get("/admin/languages/de?search=LIKE+mochten").await.html.contains(path));
     for (text, why) in
@@ -78,7 +78,7 @@ async fn a_changed_text_is_previewed_shows_on_every_node_as_text_and_can_be_take
     }
     edit(&mut root, path, &[("text", "")]).await;
     assert_eq!(accepting(&mut users[0], HOME, "de").await.heading(), built_in);
-    assert!(settings(&world).is_usual());
+    assert!(settings(&world).is_default());
 }
 
 #[tokio::test]

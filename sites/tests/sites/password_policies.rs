@@ -58,7 +58,7 @@ pub(crate) async fn change(world: &World, name: &str, new: &str) -> Page {
 }
 
 /// The page on which a registered user resets the password.
-pub(crate) async fn asked_to_reset(world: &World, name: &str) -> (Browser, Page) {
+pub(crate) async fn open_reset_form(world: &World, name: &str) -> (Browser, Page) {
     register(&world.node("n1"), name, &world.directory.user(name).password).await;
     let mut browser = Browser::new(world.node("n2"));
     start(&mut browser, "forgot-password", name).await;
@@ -106,7 +106,7 @@ async fn before_a_proof_no_page_and_no_refusal_shows_which_policy_a_name_has() {
             page.html
         );
     }
-    assert!(asked_to_reset(&world, "alice").await.1.html.contains("At least 23 characters"));
+    assert!(open_reset_form(&world, "alice").await.1.html.contains("At least 23 characters"));
 }
 
 #[tokio::test]
@@ -119,7 +119,7 @@ async fn users_read_the_administrators_texts_in_their_language_or_only_the_messa
         &[required, json!({ "Disallowed": { "spaces": true } }), json!({ "Keyboard": { "longest": 3 } })],
     );
     let world = world_with(std::slice::from_ref(&own));
-    let (mut browser, page) = asked_to_reset(&world, "alice").await;
+    let (mut browser, page) = open_reset_form(&world, "alice").await;
     assert_eq!(page.html.matches("Two digits &#38; a &#60;mark&#62;</li>").count(), 1, "{}", page.html);
     assert!(page.html.contains(">Spaces: none</li>"), "{}", page.html);
     let page = browser.post(STEP, &[("new", "Asdf ghost-x"), ("confirm", "Asdf ghost-x")]).await;
@@ -131,7 +131,7 @@ async fn users_read_the_administrators_texts_in_their_language_or_only_the_messa
 
     own["message"] = json!({ "text": "See the intranet", "hides_rules": true });
     let world = world_with(&[own]);
-    let (mut browser, page) = asked_to_reset(&world, "alice").await;
+    let (mut browser, page) = open_reset_form(&world, "alice").await;
     let refused = browser.post(STEP, &[("new", "Asdf ghost"), ("confirm", "Asdf ghost")]).await;
     assert!(is_refused(&refused, "this rule: See the intranet"));
     for page in [page, refused] {
@@ -151,7 +151,7 @@ async fn only_a_page_for_a_new_password_may_run_webassembly() {
     let may_run = |page: &Page| {
         page.headers["content-security-policy"].to_str().unwrap().contains("'wasm-unsafe-eval'")
     };
-    let (mut browser, page) = asked_to_reset(&world, "alice").await;
+    let (mut browser, page) = open_reset_form(&world, "alice").await;
     assert!(may_run(&page) && may_run(&browser.post(STEP, &[("new", "x"), ("confirm", "x")]).await));
     assert!(!may_run(&browser.get("/self-service/").await) && !may_run(&browser.get("/admin/sign-in").await));
     let tag = r#"<script type="module" src="/static/rules.js?v=0">"#;
@@ -174,7 +174,7 @@ async fn the_realm_refuses_the_last_passwords_in_a_reset_too_and_forgets_them_wi
             .count()
     };
     assert_eq!(remembered(), 1, "no rule needs bob's");
-    let (mut browser, _) = asked_to_reset(&world, "alice").await;
+    let (mut browser, _) = open_reset_form(&world, "alice").await;
     let again = browser.post(STEP, &[("new", "Planted-Second-2"), ("confirm", "Planted-Second-2")]).await;
     assert!(is_refused(&again, "This password was used before."), "{}", again.html);
     world.directory.set_controller(Controller::Remembers);
@@ -186,13 +186,13 @@ async fn the_realm_refuses_the_last_passwords_in_a_reset_too_and_forgets_them_wi
     assert!(!change(&world, "alice", &first).await.html.contains("used before"), "it is the fourth last");
 
     configure(&world, &[]);
-    assert!(world.consensus.state().sweep_is_due(world.clock.now()));
+    assert!(world.consensus.state().is_sweep_due(world.clock.now()));
     world.consensus.apply(Action::Sweep).unwrap();
     assert_eq!(remembered(), 0);
 }
 
 #[tokio::test]
-async fn similarity_and_least_age_hold_for_a_change_by_choice_and_not_for_a_reset() {
+async fn similarity_and_minimum_age_apply_only_to_voluntary_changes() {
     let world = world_with(&[policy(
         1,
         "on",
@@ -211,7 +211,7 @@ async fn similarity_and_least_age_hold_for_a_change_by_choice_and_not_for_a_rese
 
     let now = world.clock.now();
     world.directory.edit("bob", |user| user.record.password_set = Some(now));
-    let (mut browser, page) = asked_to_reset(&world, "bob").await;
+    let (mut browser, page) = open_reset_form(&world, "bob").await;
     assert!(!page.html.contains("current password"), "{}", page.html);
     assert_eq!(
         browser.post(STEP, &[("new", "Quite-Another-8"), ("confirm", "Quite-Another-8")]).await.heading(),

@@ -21,7 +21,7 @@ fn rules() -> Vec<PasswordRule> {
             anywhere: Some(4),
             case_sensitive: false,
         }),
-        PasswordRule::Sequence(SequenceRule { longest: 3, case_sensitive: true }),
+        PasswordRule::Sequence(SequenceRule { max_len: 3, case_sensitive: true }),
         PasswordRule::Symmetry(SymmetryRule {
             refuse_whole: true,
             ends: bound,
@@ -50,7 +50,7 @@ fn world_with(rules: Vec<PasswordRule>) -> World {
 }
 
 /// The page for a new password, after the right answers.
-async fn asked(world: &World) -> (Browser, Page) {
+async fn open_reset_form(world: &World) -> (Browser, Page) {
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
@@ -66,8 +66,8 @@ async fn choose(browser: &mut Browser, password: &str) -> Page {
 async fn a_page_tells_the_rules_and_a_password_that_breaks_one_is_not_sent_on() {
     let world = world_with(rules());
     *world.breaches.0.lock().unwrap() = Some(vec!["Tr0ub4dor&3"]);
-    let (mut browser, page) = asked(&world).await;
-    for told in [
+    let (mut browser, page) = open_reset_form(&world).await;
+    for expected in [
         r#"data-requires="[{"in-a-row":{"most":2,"case_sensitive":false}}]">No character more than 2 times in a row"#,
         r#"{"anywhere":{"most":4"#,
         r#"{"sequence":{"longest":3,"case_sensitive":true}}"#,
@@ -78,7 +78,7 @@ async fn a_page_tells_the_rules_and_a_password_that_breaks_one_is_not_sent_on() 
         "<li>Does not contain a common word</li>",
         "<li>Not known from a data breach",
     ] {
-        assert!(page.html.replace("&#34;", "\"").contains(told), "{told}: {}", page.html);
+        assert!(page.html.replace("&#34;", "\"").contains(expected), "{expected}: {}", page.html);
     }
     assert!(!page.html.to_lowercase().contains("quarterly"), "the words stay here");
     for (password, why) in [
@@ -103,7 +103,7 @@ async fn a_page_tells_the_rules_and_a_password_that_breaks_one_is_not_sent_on() 
 #[tokio::test]
 async fn without_its_list_a_node_takes_no_password_under_the_rule_and_says_so_before_one_is_typed() {
     let world = world_with(rules());
-    let (mut browser, page) = asked(&world).await;
+    let (mut browser, page) = open_reset_form(&world).await;
     assert_eq!(page.status, StatusCode::SERVICE_UNAVAILABLE);
     assert!(
         page.html.contains("PQ-NO-BREACH-LIST") && page.html.contains("cannot be checked"),
@@ -137,7 +137,7 @@ async fn the_rule_is_turned_on_only_where_there_is_a_list() {
     let saved = send(&mut browser, &path, &fields).await;
     assert!(location(&saved).starts_with(&path), "{}", saved.html);
     let kept = world.consensus.state().config().unwrap().policies[0].password_rules.clone();
-    let sequence = PasswordRule::Sequence(SequenceRule { longest: 3, case_sensitive: false });
+    let sequence = PasswordRule::Sequence(SequenceRule { max_len: 3, case_sensitive: false });
     assert_eq!(kept[2..], [sequence, PasswordRule::Breached(BreachedRule {})]);
     // Once the rule is saved, a missing list does not block other edits.
     *world.breaches.0.lock().unwrap() = None;

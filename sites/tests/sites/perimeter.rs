@@ -41,23 +41,25 @@ impl VoterTransport for Wire {
     async fn send(
         &self,
         visitor: &Visitor,
-        ask: SelfServiceRequest,
+        request: SelfServiceRequest,
     ) -> Result<SelfServiceResponse, AppError> {
         if self.is_cut.load(Ordering::Relaxed) {
             return Err(AppError::new(ErrorCode::NoVoter));
         }
-        let sent = serde_json::to_vec(&(visitor, &ask)).unwrap();
-        let (visitor, ask): (Visitor, SelfServiceRequest) = serde_json::from_slice(&sent).unwrap();
-        let answer = dispatch(&*self.voter, &visitor.told_by(NODE), ask).await;
-        serde_json::from_slice::<Result<SelfServiceResponse, AppError>>(&serde_json::to_vec(&answer).unwrap())
-            .unwrap()
+        let sent = serde_json::to_vec(&(visitor, &request)).unwrap();
+        let (visitor, request): (Visitor, SelfServiceRequest) = serde_json::from_slice(&sent).unwrap();
+        let response = dispatch(&*self.voter, &visitor.via_node(NODE), request).await;
+        serde_json::from_slice::<Result<SelfServiceResponse, AppError>>(
+            &serde_json::to_vec(&response).unwrap(),
+        )
+        .unwrap()
     }
 }
 
 #[tokio::test]
 async fn a_visitor_registers_and_resets_through_a_node_that_holds_no_key() {
     let world = World::new();
-    let perimeter = world.perimeter(Wire::to(&world));
+    let perimeter = world.dmz_router(Wire::to(&world));
     let page = register(&perimeter, "alice", "Alice-0ld-Secret").await;
     assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     let mut browser = Browser::new(perimeter.clone());
@@ -85,13 +87,13 @@ impl VoterTransport for LaterVoter {
     async fn send(
         &self,
         visitor: &Visitor,
-        ask: SelfServiceRequest,
+        request: SelfServiceRequest,
     ) -> Result<SelfServiceResponse, AppError> {
-        let SelfServiceResponse::Step(mut shown) = self.0.send(visitor, ask).await? else {
+        let SelfServiceResponse::Step(mut step) = self.0.send(visitor, request).await? else {
             return Err(forbidden());
         };
-        assert!(shown.run.activities.is_empty(), "no activity is named to another node");
-        let StepState::Localized(page) = &mut shown.step else { return Err(forbidden()) };
+        assert!(step.run.activities.is_empty(), "no activity is named to another node");
+        let StepState::Localized(page) = &mut step.step else { return Err(forbidden()) };
         for (known, unknown) in [
             ("AuthenticateWithQuestions", "AuthenticateWithBadge"),
             ("Answer your security questions", "Hold your badge to the reader"),
@@ -100,7 +102,7 @@ impl VoterTransport for LaterVoter {
             assert!(page.contains(known), "{page}");
             *page = page.replace(known, unknown);
         }
-        Ok(SelfServiceResponse::Step(shown))
+        Ok(SelfServiceResponse::Step(step))
     }
 }
 
@@ -109,11 +111,11 @@ fn forbidden() -> AppError {
 }
 
 #[tokio::test]
-async fn a_node_in_the_perimeter_shows_a_step_that_it_has_never_heard_of() {
+async fn dmz_node_renders_an_unknown_step() {
     let world = World::raised();
     let mut browser = Browser::new(world.node("inside"));
     start(&mut browser, "forgot-password", "alice").await;
-    browser.node = world.perimeter(Arc::new(LaterVoter(Wire::to(&world))));
+    browser.node = world.dmz_router(Arc::new(LaterVoter(Wire::to(&world))));
     let page = browser.get(STEP).await;
     assert_eq!(page.heading(), "Hold your badge to the reader", "{}", page.html);
     assert!(page.html.contains("name=\"badge-number\""), "{}", page.html);
@@ -121,9 +123,9 @@ async fn a_node_in_the_perimeter_shows_a_step_that_it_has_never_heard_of() {
 }
 
 #[tokio::test]
-async fn the_audit_names_the_node_that_told_where_a_visitor_comes_from() {
+async fn audit_names_the_node_reporting_the_source() {
     let world = World::new();
-    let mut browser = Browser::new(world.perimeter(Wire::to(&world)));
+    let mut browser = Browser::new(world.dmz_router(Wire::to(&world)));
     start(&mut browser, "forgot-password", "nobody-of-this-name").await;
     let state = world.consensus.state();
     let notes: Vec<String> = state
@@ -135,9 +137,9 @@ async fn the_audit_names_the_node_that_told_where_a_visitor_comes_from() {
 }
 
 #[tokio::test]
-async fn what_a_perimeter_node_tells_of_an_address_locks_nobody_who_comes_another_way() {
+async fn dmz_source_limit_does_not_affect_other_routes() {
     let world = World::new();
-    let perimeter = world.perimeter(Wire::to(&world));
+    let perimeter = world.dmz_router(Wire::to(&world));
     let mut refused = None;
     for attempt in 0..1000 {
         let mut browser = Browser::new(perimeter.clone());
@@ -156,7 +158,7 @@ async fn what_a_perimeter_node_tells_of_an_address_locks_nobody_who_comes_anothe
 async fn without_a_voter_the_front_page_comes_and_every_step_says_why_it_does_not() {
     let world = World::new();
     let wire = Wire::to(&world);
-    let mut browser = Browser::new(world.perimeter(Arc::clone(&wire) as _));
+    let mut browser = Browser::new(world.dmz_router(Arc::clone(&wire) as _));
     start(&mut browser, "forgot-password", "alice").await;
     wire.is_cut.store(true, Ordering::Relaxed);
     let path = "/self-service/start/forgot-password";
@@ -180,7 +182,7 @@ async fn without_a_voter_the_front_page_comes_and_every_step_says_why_it_does_no
 #[tokio::test]
 async fn a_form_without_its_token_is_refused_by_the_voter() {
     let world = World::new();
-    let mut browser = Browser::new(world.perimeter(Wire::to(&world)));
+    let mut browser = Browser::new(world.dmz_router(Wire::to(&world)));
     start(&mut browser, "forgot-password", "alice").await;
     browser.csrf = "forged".to_owned();
     for (path, fields) in
@@ -193,9 +195,9 @@ async fn a_form_without_its_token_is_refused_by_the_voter() {
 }
 
 #[tokio::test]
-async fn nothing_but_the_self_service_site_is_there() {
+async fn dmz_node_serves_only_self_service() {
     let world = World::new();
-    let mut browser = Browser::new(world.perimeter(Wire::to(&world)));
+    let mut browser = Browser::new(world.dmz_router(Wire::to(&world)));
     for path in ["/admin/", "/admin/sign-in", "/helpdesk/", "/helpdesk/sign-in", "/api/v1/status", "/PMAdmin"]
     {
         assert_eq!(browser.get(path).await.status, StatusCode::NOT_FOUND, "{path}");

@@ -19,18 +19,18 @@ use passquorum_domain::types::time::Span;
 const SEARCH: &str = "/self-service/search/forgot-password";
 const START: &str = "/self-service/start/forgot-password";
 
-fn turn_on(world: &World, most: u32, edit: impl Fn(&mut GeneralSettings)) {
-    let search = PersonSearch { most, shown: [VisibleAttribute::Department].into() };
+fn turn_on(world: &World, max_results: u32, edit: impl Fn(&mut GeneralSettings)) {
+    let search = PersonSearch { max_results, attributes: [VisibleAttribute::Department].into() };
     let mut general = world.consensus.state().config().unwrap().general.clone();
     general.logon = LogonSettings { search: Some(search), ..LogonSettings::default() };
     edit(&mut general);
     world.consensus.configure(ConfigChange::SetGeneral(general));
 }
 
-async fn world(most: u32) -> World {
+async fn world(max_results: u32) -> World {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    turn_on(&world, most, |_| {});
+    turn_on(&world, max_results, |_| {});
     world
 }
 
@@ -69,9 +69,9 @@ async fn there_is_none_until_somebody_turns_it_on() {
 }
 
 #[tokio::test]
-async fn whoever_finds_themselves_goes_on_as_if_the_name_was_typed() {
+async fn selecting_a_result_equals_typing_the_name() {
     let world = world(5).await;
-    for node in [world.node("n1"), world.perimeter(Wire::to(&world))] {
+    for node in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let (mut browser, found) = search(&world, node, "ames ali").await;
         assert!(found.html.contains("<strong>Alice Ames</strong>"), "{}", found.html);
         assert!(found.html.contains("department!") && !found.html.contains("alice"), "{}", found.html);
@@ -89,7 +89,7 @@ async fn whoever_finds_themselves_goes_on_as_if_the_name_was_typed() {
 }
 
 #[tokio::test]
-async fn nobody_is_shown_whom_no_policy_serves_or_who_is_one_of_too_many() {
+async fn search_hides_unmanaged_users_and_excess_matches() {
     let world = world(1).await;
     for words in ["olga", "hilda help", "nobody", "*lic*"] {
         let (_, found) = search(&world, world.node("n1"), words).await;
@@ -125,6 +125,6 @@ async fn names_are_either_hidden_or_searched() {
     turn_on(&world, 5, |_| {});
     let config = world.consensus.state().config().unwrap().clone();
     let general = GeneralSettings { personal_data: PersonalData::Hidden, ..config.general.clone() };
-    let problems = config.with(ConfigChange::SetGeneral(general)).unwrap_err();
+    let problems = config.with_change(ConfigChange::SetGeneral(general)).unwrap_err();
     assert_eq!(problems[0].field, "general.logon.search");
 }

@@ -25,13 +25,13 @@ async fn reset(personal_data: PersonalData) -> Vec<String> {
     };
     let world = World::with_steps(vec![
         agreement(),
-        Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(QuestionSelection::All)),
+        Activity::AuthenticateWithQuestions(QuestionAuthentication::with_selection(QuestionSelection::All)),
         agreement(),
         Activity::ResetPassword(ResetPassword {
             unlock: true,
             must_change: false,
             offline: false,
-            around: None,
+            hooks: None,
         }),
     ]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
@@ -45,9 +45,9 @@ async fn reset(personal_data: PersonalData) -> Vec<String> {
     let last = browser.post(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
     assert_eq!(last.heading(), "Your password has been changed", "{}", last.html);
     pages.push(last);
-    let said =
+    let page_texts =
         |line: &&str| line.contains("class=\"for\"") || line.contains("I am") || line.contains("no-words");
-    let lines = pages.iter().flat_map(|page| page.html.lines().filter(said).map(str::trim));
+    let lines = pages.iter().flat_map(|page| page.html.lines().filter(page_texts).map(str::trim));
     let start_again = " <a href=\"/self-service/\">Not you?</a>";
     assert_eq!(pages.iter().filter(|page| page.html.contains(start_again)).count(), 1, "only the proof page");
     lines.map(|line| line.replace(start_again, "")).collect()
@@ -59,28 +59,28 @@ fn of(person: &str) -> String {
 
 #[tokio::test]
 async fn a_hidden_person_is_named_on_no_page_of_a_task() {
-    let said = reset(PersonalData::Hidden).await;
-    assert!(!said.iter().any(|line| NAMES.iter().any(|name| line.contains(name))), "{said:#?}");
-    assert_eq!(said.iter().filter(|line| **line == of("EXAMPLE\\a****")).count(), 5, "{said:#?}");
-    assert!(said.contains(&"<p>I am a****, known as A**** A***.</p>".to_owned()), "{said:#?}");
+    let page_texts = reset(PersonalData::Hidden).await;
+    assert!(!page_texts.iter().any(|line| NAMES.iter().any(|name| line.contains(name))), "{page_texts:#?}");
+    assert_eq!(page_texts.iter().filter(|line| **line == of("EXAMPLE\\a****")).count(), 5, "{page_texts:#?}");
+    assert!(page_texts.contains(&"<p>I am a****, known as A**** A***.</p>".to_owned()), "{page_texts:#?}");
 }
 
 #[tokio::test]
 async fn a_display_name_is_shown_to_whoever_has_proved_that_it_is_theirs() {
-    let said = reset(PersonalData::DisplayName).await;
-    assert!(!said.iter().any(|line| line.contains("alice")), "{said:#?}");
-    let named: Vec<_> = said.iter().filter(|line| line.contains("class=\"for\"")).collect();
+    let page_texts = reset(PersonalData::DisplayName).await;
+    assert!(!page_texts.iter().any(|line| line.contains("alice")), "{page_texts:#?}");
+    let named: Vec<_> = page_texts.iter().filter(|line| line.contains("class=\"for\"")).collect();
     let typed = of("EXAMPLE\\a****");
     let display = of("Alice Ames");
     assert_eq!(named, [&typed, &typed, &display, &display, &display]);
-    assert!(said.contains(&"<p>I am a****, known as Alice Ames.</p>".to_owned()), "{said:#?}");
+    assert!(page_texts.contains(&"<p>I am a****, known as Alice Ames.</p>".to_owned()), "{page_texts:#?}");
 }
 
 #[tokio::test]
-async fn what_was_typed_is_shown_as_ever_where_nothing_is_set() {
-    let said = reset(PersonalData::Shown).await;
-    assert_eq!(said.iter().filter(|line| **line == of("EXAMPLE\\alice")).count(), 5, "{said:#?}");
-    assert!(said.iter().any(|line| line.contains("no-words")), "{said:#?}");
+async fn entered_names_are_shown_by_default() {
+    let page_texts = reset(PersonalData::Shown).await;
+    assert_eq!(page_texts.iter().filter(|line| **line == of("EXAMPLE\\alice")).count(), 5, "{page_texts:#?}");
+    assert!(page_texts.iter().any(|line| line.contains("no-words")), "{page_texts:#?}");
 }
 
 #[tokio::test]
@@ -96,7 +96,7 @@ async fn an_operator_is_hidden_and_sees_whom_they_help() {
 }
 
 #[tokio::test]
-async fn it_is_set_on_the_admin_site() {
+async fn admin_site_configures_personal_data_masking() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get("/admin/general").await);

@@ -58,7 +58,7 @@ async fn policies_are_moved_copied_and_explained() {
 }
 
 #[tokio::test]
-async fn who_may_be_denied_by_what_is_gone_waits_and_nobody_else() {
+async fn missing_denied_ou_blocks_only_affected_users() {
     let world = World::new();
     let config = world.consensus.state().config().unwrap().clone();
     let admins = DistinguishedName::parse("OU=Admins,DC=example,DC=com").unwrap();
@@ -71,8 +71,8 @@ async fn who_may_be_denied_by_what_is_gone_waits_and_nobody_else() {
         world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     }
     let mut visitor = Browser::new(world.node("n1"));
-    let asked = start(&mut visitor, "register", "alice").await;
-    assert!(asked.html.contains("Enter your password"), "{}", asked.html);
+    let response = start(&mut visitor, "register", "alice").await;
+    assert!(response.html.contains("Enter your password"), "{}", response.html);
 
     world.directory.lose(admins.as_str());
     let refused = start(&mut visitor, "register", "alice").await;
@@ -88,7 +88,7 @@ async fn who_may_be_denied_by_what_is_gone_waits_and_nobody_else() {
 }
 
 #[tokio::test]
-async fn a_mistyped_name_is_refused_beside_its_input_and_one_that_is_not_there_is_asked_about() {
+async fn malformed_names_fail_and_missing_names_need_confirmation() {
     let world = World::new();
     let mut admin = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}");
@@ -112,9 +112,13 @@ async fn a_mistyped_name_is_refused_beside_its_input_and_one_that_is_not_there_i
     world.directory.lose(gone);
     let fields = with(gone);
     let sent: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-    let asked = admin.submit(&path, &sent).await;
-    let told = format!("EXAMPLE has no group {gone}, which the policy Everyone uses.");
-    assert!(asked.html.contains(&told) && asked.html.contains("value=\"confirmed\""), "{}", asked.html);
+    let response = admin.submit(&path, &sent).await;
+    let expected = format!("EXAMPLE has no group {gone}, which the policy Everyone uses.");
+    assert!(
+        response.html.contains(&expected) && response.html.contains("value=\"confirmed\""),
+        "{}",
+        response.html
+    );
     assert_eq!(send(&mut admin, &path, &fields).await.status, StatusCode::SEE_OTHER, "on purpose");
 
     admin.get("/admin/policies").await;

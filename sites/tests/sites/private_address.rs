@@ -4,9 +4,9 @@
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start, without_task};
 use crate::fakes::World;
-use crate::notify::{letters, with_mail};
+use crate::notify::{enable_email, letters};
 use crate::staff::administrator;
-use crate::workflows::{assign, desk};
+use crate::workflows::{assign, helpdesk_browser};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::email::NoticeRecipients;
@@ -28,7 +28,7 @@ const PASSED: &str = "Choose a new password";
 const CHANGED: &str = "Your private email address was changed";
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks: None })
 }
 
 fn by_code(to: CodeAddress) -> Activity {
@@ -38,7 +38,7 @@ fn by_code(to: CodeAddress) -> Activity {
 /// A realm in which a code sent to `to` allows a reset, and *Manage My Profile* asks for an address.
 fn world(to: CodeAddress, address: RegisterPrivateAddress) -> World {
     let world = World::raised();
-    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    enable_email(&world, NoticeRecipients { user: false, administrators: false });
     world.set_steps(vec![by_code(to), reset()]);
     let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();
     let manage = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::ManageProfile);
@@ -48,7 +48,7 @@ fn world(to: CodeAddress, address: RegisterPrivateAddress) -> World {
     world
 }
 
-fn usual() -> World {
+fn default_world() -> World {
     world(CodeAddress::Private, RegisterPrivateAddress::default())
 }
 
@@ -69,9 +69,9 @@ async fn forgotten(world: &World, name: &str) -> (Browser, Page) {
 /// The codes for a task in the queued mails to an address.
 fn codes(world: &World, to: &str, task: &str) -> Vec<String> {
     let mails = letters(world).into_iter();
-    let meant = mails.filter(|mail| mail.to.as_str() == to && mail.subject.contains(task));
+    let meant = mails.filter(|email| email.to.as_str() == to && email.subject.contains(task));
     let code = |text: &str| text.split_once("our code is ").unwrap().1.split('.').next().unwrap().to_owned();
-    meant.map(|mail| code(&mail.text)).collect()
+    meant.map(|email| code(&email.text)).collect()
 }
 
 /// Registers an address, and waits until another code may be sent.
@@ -86,7 +86,7 @@ async fn register_address(world: &World, name: &str, password: &str, address: &s
 
 #[tokio::test]
 async fn an_address_counts_once_its_code_came_back_and_is_a_way_in_then() {
-    let world = usual();
+    let world = default_world();
     register(&world.node("n1"), "alice", PASSWORD).await;
     let before = world.directory.user("alice").profile;
     let (mut browser, page) = managing(&world, "alice", PASSWORD).await;
@@ -116,7 +116,7 @@ async fn an_address_counts_once_its_code_came_back_and_is_a_way_in_then() {
 
 #[tokio::test]
 async fn a_code_confirms_the_address_that_it_went_to_and_no_other() {
-    let world = usual();
+    let world = default_world();
     let (mut browser, _) = managing(&world, "alice", PASSWORD).await;
     browser.post(STEP, &[("address", "stranger@far.example")]).await;
     let mut other = browser.clone();
@@ -135,7 +135,7 @@ async fn a_code_confirms_the_address_that_it_went_to_and_no_other() {
 
 #[tokio::test]
 async fn a_code_that_went_to_the_directorys_address_does_not_do_for_the_private_one() {
-    let world = usual();
+    let world = default_world();
     register_address(&world, "alice", PASSWORD, OWN).await;
     world.set_steps(vec![by_code(CodeAddress::Directory), by_code(CodeAddress::Private), reset()]);
     let (mut browser, _) = forgotten(&world, "alice").await;
@@ -154,11 +154,11 @@ async fn a_code_that_went_to_the_directorys_address_does_not_do_for_the_private_
 }
 
 #[tokio::test]
-async fn nobody_goes_on_without_an_address_where_there_has_to_be_one() {
-    let world = world(CodeAddress::Private, RegisterPrivateAddress { required: true, around: None });
+async fn required_address_cannot_be_skipped() {
+    let world = world(CodeAddress::Private, RegisterPrivateAddress { required: true, hooks: None });
     let (mut browser, page) = managing(&world, "alice", PASSWORD).await;
     assert!(!page.html.contains("Continue without one"), "{}", page.html);
-    for (field, told) in [
+    for (field, expected) in [
         (("keep", "on"), "Fill in this field."),
         (("remove", "on"), "Fill in this field."),
         (("address", "ann"), "This is not an email address."),
@@ -166,7 +166,7 @@ async fn nobody_goes_on_without_an_address_where_there_has_to_be_one() {
         (("address", "ann@mail.corp.example"), "This domain belongs to your organisation"),
     ] {
         let page = browser.post(STEP, &[field]).await;
-        assert!(page.html.contains(told), "{field:?}: {}", page.html);
+        assert!(page.html.contains(expected), "{field:?}: {}", page.html);
     }
     assert_eq!(letters(&world), []);
     assert_eq!(register_address(&world, "alice", PASSWORD, OWN).await.heading(), "Done");
@@ -178,7 +178,7 @@ async fn nobody_goes_on_without_an_address_where_there_has_to_be_one() {
 
 #[tokio::test]
 async fn questions_and_address_stay_when_the_other_is_changed_or_taken_away() {
-    let world = usual();
+    let world = default_world();
     register_address(&world, "alice", PASSWORD, OWN).await;
     let page = register(&world.node("n1"), "alice", PASSWORD).await;
     assert_eq!(page.heading(), "Your security questions have been saved");
@@ -190,7 +190,7 @@ async fn questions_and_address_stay_when_the_other_is_changed_or_taken_away() {
     assert_eq!(browser.post(STEP, &[("remove", "on")]).await.heading(), "Done");
     let (_, page) = managing(&world, "alice", PASSWORD).await;
     assert!(page.html.contains("Continue without one"), "{}", page.html);
-    let questions = QuestionAuthentication::asking(QuestionSelection::All);
+    let questions = QuestionAuthentication::with_selection(QuestionSelection::All);
     world.set_steps(vec![Activity::AuthenticateWithQuestions(questions), reset()]);
     let (mut browser, _) = forgotten(&world, "alice").await;
     assert_eq!(browser.post(STEP, &ANSWERS).await.heading(), PASSED);
@@ -203,7 +203,7 @@ async fn questions_and_address_stay_when_the_other_is_changed_or_taken_away() {
 
 #[tokio::test]
 async fn a_profile_that_another_hand_put_there_brings_its_address_to_nobodys_use() {
-    let world = usual();
+    let world = default_world();
     register(&world.node("n1"), "alice", PASSWORD).await;
     register_address(&world, "alice", PASSWORD, "thief@far.example").await;
     let earlier = world.directory.user("alice").profile;
@@ -231,10 +231,10 @@ async fn a_profile_that_another_hand_put_there_brings_its_address_to_nobodys_use
 }
 
 #[tokio::test]
-async fn no_page_tells_who_has_a_private_address_who_has_another_and_who_is_nobody() {
+async fn pages_reveal_neither_address_kind_nor_user_existence() {
     for (to, reached) in [(CodeAddress::Private, 2), (CodeAddress::PrivateOrDirectory, 3)] {
         let world = world(to, RegisterPrivateAddress::default());
-        world.directory.edit("bob", |user| user.record.mail = Some("bob@corp.example".into()));
+        world.directory.edit("bob", |user| user.record.email = Some("bob@corp.example".into()));
         register_address(&world, "alice", PASSWORD, OWN).await;
         let shape = |browser: &Browser, page: &Page, name: &str| {
             without_task(&page.html)
@@ -242,7 +242,7 @@ async fn no_page_tells_who_has_a_private_address_who_has_another_and_who_is_nobo
                 .replace(&browser.step, "")
                 .replace(name, "NAME")
         };
-        let mut told = Vec::new();
+        let mut responses = Vec::new();
         for name in ["alice", "bob", "zelda", "olga"] {
             let (mut browser, page) = forgotten(&world, name).await;
             let mut pages = vec![shape(&browser, &page, name)];
@@ -250,11 +250,11 @@ async fn no_page_tells_who_has_a_private_address_who_has_another_and_who_is_nobo
                 let page = browser.post(STEP, fields).await;
                 pages.push(shape(&browser, &page, name));
             }
-            told.push(pages);
+            responses.push(pages);
         }
-        let first = told.remove(0);
+        let first = responses.remove(0);
         assert!(first[2].contains("another one in 1 minute") && first[3].contains("4 attempts left"));
-        for other in told {
+        for other in responses {
             assert_eq!(first, other, "{to:?}");
         }
         assert_eq!(letters(&world).len(), reached, "the registration's, and one to each who has an address");
@@ -276,15 +276,15 @@ async fn a_code_may_go_to_the_directorys_address_where_there_is_no_private_one()
 }
 
 #[tokio::test]
-async fn the_person_is_told_at_work_and_the_audit_says_it_without_the_address() {
-    let world = usual();
-    with_mail(&world, NoticeRecipients::default());
+async fn change_is_notified_and_audited_without_the_address() {
+    let world = default_world();
+    enable_email(&world, NoticeRecipients::default());
     register_address(&world, "alice", PASSWORD, OWN).await;
-    let mut told = letters(&world);
-    told.retain(|mail| mail.to.as_str() == AT_WORK);
-    assert_eq!(told.len(), 1);
-    assert_eq!(told[0].subject, CHANGED);
-    assert!(!told[0].text.contains("home.example"));
+    let mut emails = letters(&world);
+    emails.retain(|email| email.to.as_str() == AT_WORK);
+    assert_eq!(emails.len(), 1);
+    assert_eq!(emails[0].subject, CHANGED);
+    assert!(!emails[0].text.contains("home.example"));
     let state = world.consensus.state();
     let opened = |event: &AuditEvent| matches!(event, AuditEvent::TicketOpened(_, kind) if *kind == TicketKind::WritePrivateAddress);
     assert_eq!(state.audit().filter(|record| opened(&record.event)).count(), 1);
@@ -294,10 +294,10 @@ async fn the_person_is_told_at_work_and_the_audit_says_it_without_the_address() 
 }
 
 #[tokio::test]
-async fn whom_a_script_refuses_neither_goes_on_nor_has_a_code_sent() {
+async fn script_refusal_blocks_the_step_and_the_code() {
     let script = ActivityHooks { script: "fn pre_load(run) {}".into(), ..ActivityHooks::default() };
-    let around = Some(Box::new(script));
-    let world = world(CodeAddress::Private, RegisterPrivateAddress { required: false, around });
+    let hooks = Some(Box::new(script));
+    let world = world(CodeAddress::Private, RegisterPrivateAddress { required: false, hooks });
     let (browser, _) = managing(&world, "alice", PASSWORD).await;
     world
         .extensions
@@ -311,12 +311,12 @@ async fn whom_a_script_refuses_neither_goes_on_nor_has_a_code_sent() {
 
 #[tokio::test]
 async fn an_address_that_is_replaced_hears_of_it_whatever_was_turned_off_before() {
-    let world = usual();
+    let world = default_world();
     register_address(&world, "alice", PASSWORD, OWN).await;
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();
     let manage = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::ManageProfile);
-    let choice = SubscribeToNotifications::of([NotificationEvent::Questions]);
+    let choice = SubscribeToNotifications::new([NotificationEvent::Questions]);
     manage.unwrap().activities.push(Activity::SubscribeToNotifications(choice));
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     let guid = world.directory.user("alice").record.user.guid;
@@ -325,13 +325,13 @@ async fn an_address_that_is_replaced_hears_of_it_whatever_was_turned_off_before(
     world.consensus.apply(Action::TurnOffNotifications { subject, events }).unwrap();
 
     register_address(&world, "alice", PASSWORD, "thief@far.example").await;
-    let told = letters(&world).into_iter().filter(|mail| mail.subject == CHANGED);
-    assert_eq!(told.map(|mail| mail.to.to_string()).collect::<Vec<_>>(), [OWN]);
+    let emails = letters(&world).into_iter().filter(|email| email.subject == CHANGED);
+    assert_eq!(emails.map(|email| email.to.to_string()).collect::<Vec<_>>(), [OWN]);
 }
 
 #[tokio::test]
 async fn a_code_proves_nothing_once_its_address_was_taken_away() {
-    let world = usual();
+    let world = default_world();
     register_address(&world, "alice", PASSWORD, OWN).await;
     let (mut thief, _) = forgotten(&world, "alice").await;
     thief.post(STEP, &SEND).await;
@@ -343,9 +343,9 @@ async fn a_code_proves_nothing_once_its_address_was_taken_away() {
 }
 
 #[tokio::test]
-async fn who_comes_back_with_a_passcode_is_rid_of_the_earlier_address() {
+async fn passcode_recovery_removes_the_earlier_address() {
     for sees in [false, true] {
-        let world = usual();
+        let world = default_world();
         register_address(&world, "alice", PASSWORD, "thief@far.example").await;
         let passcode = Activity::AuthenticateWithPasscode(PasscodeAuthentication {});
         let mut steps = vec![passcode, Activity::EditProfile(EditProfile::default())];
@@ -353,7 +353,7 @@ async fn who_comes_back_with_a_passcode_is_rid_of_the_earlier_address() {
             steps.insert(1, Activity::RegisterPrivateAddress(RegisterPrivateAddress::default()));
         }
         world.set_steps(steps);
-        let (_, passcode) = assign(&mut desk(&world).await, "24").await;
+        let (_, passcode) = assign(&mut helpdesk_browser(&world).await, "24").await;
         let (mut browser, _) = forgotten(&world, "alice").await;
         let mut page = browser.post(STEP, &[("passcode", &passcode)]).await;
         if sees {
@@ -371,21 +371,21 @@ async fn who_comes_back_with_a_passcode_is_rid_of_the_earlier_address() {
 }
 
 #[tokio::test]
-async fn the_helpdesk_has_questions_chosen_anew_also_where_an_address_is_asked_for_first() {
-    let world = usual();
-    let mut desk = desk(&world).await;
+async fn forced_question_update_survives_a_preceding_address_step() {
+    let world = default_world();
+    let mut helpdesk = helpdesk_browser(&world).await;
     register_address(&world, "alice", PASSWORD, OWN).await;
-    let page = desk.submit("/helpdesk/find", &[("name", "alice")]).await;
+    let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;
     assert!(page.html.contains("<dd>Not registered</dd>"), "an address alone is no registration");
     assert!(!page.html.contains("action=\"/helpdesk/enforce-update\""), "{}", page.html);
     register(&world.node("n1"), "alice", PASSWORD).await;
-    let page = desk.submit("/helpdesk/find", &[("name", "alice")]).await;
+    let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;
     let guid = page.hidden("guid").unwrap();
     let fields = [("name", "EXAMPLE\\alice"), ("guid", guid.as_str()), ("once", "1")];
-    let page = desk.submit("/helpdesk/enforce-update", &fields).await;
+    let page = helpdesk.submit("/helpdesk/enforce-update", &fields).await;
     assert!(page.html.contains("must choose new questions at the next password reset"), "{}", page.html);
 
-    let questions = QuestionAuthentication::asking(QuestionSelection::All);
+    let questions = QuestionAuthentication::with_selection(QuestionSelection::All);
     let address = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
     world.set_steps(vec![Activity::AuthenticateWithQuestions(questions), address, reset()]);
     let (mut browser, _) = forgotten(&world, "alice").await;

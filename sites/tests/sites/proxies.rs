@@ -8,11 +8,11 @@ use crate::staff::{administrator, location, look, sign_in};
 use axum::Router;
 use axum::body::Body;
 use axum::routing::get;
-use passquorum_sites::{ServedSite, under_prefix};
+use passquorum_sites::{ServedSite, mount_under_prefix};
 use std::collections::BTreeSet;
 
 fn prefixed(world: &World) -> Router {
-    under_prefix(world.node("n1"), &"https://pw.example.com/pwreset/".parse().unwrap())
+    mount_under_prefix(world.node("n1"), &"https://pw.example.com/pwreset/".parse().unwrap())
 }
 
 #[tokio::test]
@@ -61,7 +61,8 @@ async fn the_root_is_served_too_and_a_proxy_may_remove_only_the_nodes_own_prefix
 async fn a_helpdesk_server_serves_nothing_else() {
     let world = World::raised();
     let monitoring = Router::new().route("/metrics", get(""));
-    let mut browser = Browser::new(world.sites("n1", 512).router_with(&[ServedSite::Helpdesk], monitoring));
+    let mut browser =
+        Browser::new(world.sites("n1", 512).router_with_monitoring(&[ServedSite::Helpdesk], monitoring));
     assert_eq!(location(&look(&mut browser, "/").await), "/helpdesk/");
     for path in
         ["/admin/sign-in", "/self-service/", "/logon/", "/api/v1/status", "/self-service/start/register"]

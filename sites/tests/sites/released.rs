@@ -75,8 +75,11 @@ impl Released {
     fn raised(self) -> Self {
         for from in self.world.consensus.state().level().number()..FeatureLevel::CURRENT.number() {
             let from = FeatureLevel::from(from);
-            let asked = vec![NodeId(1)];
-            self.world.consensus.apply(Action::RaiseLevel { from, to: from.next(), asked }).unwrap();
+            let polled_nodes = vec![NodeId(1)];
+            self.world
+                .consensus
+                .apply(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: polled_nodes })
+                .unwrap();
         }
         self
     }
@@ -122,7 +125,7 @@ async fn enter_app_code(browser: &mut Browser, code: &str) -> Page {
 
 #[tokio::test]
 async fn a_run_goes_on_before_its_proof() {
-    recording::write_if_asked().await;
+    recording::write_if_requested().await;
     for released in Released::all() {
         let mut browser = released.browser("before the proof");
         assert_eq!(browser.post(STEP, &ANSWERS).await.heading(), "Choose a new password");
@@ -203,7 +206,7 @@ async fn a_link_for_a_first_password_opens_and_its_run_goes_on() {
 }
 
 #[tokio::test]
-async fn a_known_browser_passes_the_lock_that_a_stranger_caused() {
+async fn known_browser_bypasses_an_attackers_lockout() {
     for released in Released::all_at("/known browser") {
         let code = released.held["code"].as_str().unwrap();
         let page = enter_app_code(&mut released.browser("stranger"), code).await;

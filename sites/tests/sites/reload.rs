@@ -31,7 +31,7 @@ fn attempts(world: &World) -> u32 {
 
 /// The sites of a node with the realm key and of a perimeter node.
 fn nodes(world: &World) -> [Router; 2] {
-    [world.node("n1"), world.perimeter(Wire::to(world))]
+    [world.node("n1"), world.dmz_router(Wire::to(world))]
 }
 
 #[tokio::test]
@@ -92,7 +92,7 @@ async fn a_button_that_is_pressed_twice_makes_one_attempt_at_whichever_nodes() {
 }
 
 #[tokio::test]
-async fn what_was_typed_and_is_no_secret_is_there_again_after_the_redirect() {
+async fn nonsecret_input_survives_the_redirect() {
     let world = World::raised();
     for node in nodes(&world) {
         let mut browser = Browser::new(node);
@@ -115,7 +115,7 @@ async fn what_was_typed_and_is_no_secret_is_there_again_after_the_redirect() {
 }
 
 #[tokio::test]
-async fn what_a_cookie_has_no_room_for_is_told_in_answer_to_the_form_and_costs_nothing_when_it_comes_again() {
+async fn input_exceeding_the_cookie_skips_the_redirect() {
     let world = World::raised();
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "register", "alice").await;
@@ -129,7 +129,7 @@ async fn what_a_cookie_has_no_room_for_is_told_in_answer_to_the_form_and_costs_n
 }
 
 #[tokio::test]
-async fn a_lock_is_told_by_a_page_that_can_be_loaded_again() {
+async fn lockout_page_can_be_reloaded() {
     let world = world().await;
     for node in nodes(&world) {
         let mut browser = Browser::new(node);
@@ -150,7 +150,7 @@ async fn a_lock_is_told_by_a_page_that_can_be_loaded_again() {
 }
 
 #[tokio::test]
-async fn a_failure_is_told_once_with_the_request_that_is_in_the_log_and_the_step_is_there_again() {
+async fn failure_is_shown_once_with_its_request_id() {
     let world = world().await;
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
@@ -191,7 +191,7 @@ async fn a_tab_whose_task_gave_way_to_another_tabs_says_so_and_takes_nothing() {
 }
 
 #[tokio::test]
-async fn a_wrong_password_at_a_staff_site_is_told_by_a_page_that_can_be_loaded_again() {
+async fn staff_sign_in_error_page_can_be_reloaded() {
     let world = World::raised();
     for (site, name) in [("admin", "root"), ("helpdesk", "hilda")] {
         let mut browser = Browser::new(world.node("n1"));
@@ -216,7 +216,7 @@ async fn a_wrong_password_at_a_staff_site_is_told_by_a_page_that_can_be_loaded_a
 }
 
 #[tokio::test]
-async fn until_the_upgrade_is_finished_a_form_is_answered_as_the_release_before_does() {
+async fn forms_do_not_redirect_until_the_upgrade_finishes() {
     let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let mut browser = Browser::new(world.node("n1"));
@@ -250,13 +250,15 @@ async fn a_password_manager_finds_the_page_that_changes_a_password() {
 }
 
 #[tokio::test]
-async fn whoever_unlocks_an_account_that_was_not_locked_is_told_so() {
+async fn unlock_reports_an_account_that_was_not_locked() {
     let world = world().await;
-    for (locked, told) in [(true, "Your account has been unlocked"), (false, "Your account was not locked")] {
+    for (locked, expected) in
+        [(true, "Your account has been unlocked"), (false, "Your account was not locked")]
+    {
         world.directory.edit("alice", |user| user.record.status.locked = locked);
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "unlock-account", "alice").await;
         browser.post(STEP, &ANSWERS).await;
-        assert_eq!(browser.post(STEP, &[]).await.heading(), told);
+        assert_eq!(browser.post(STEP, &[]).await.heading(), expected);
     }
 }

@@ -72,10 +72,10 @@ fn rows(page: &Page) -> Vec<Vec<String>> {
     page.html.split("<tr>").map(cells).filter(|cells| !cells.is_empty()).collect()
 }
 
-pub(crate) async fn column(browser: &mut Browser, query: &str, place: usize) -> Vec<String> {
+pub(crate) async fn column(browser: &mut Browser, query: &str, index: usize) -> Vec<String> {
     rows(&browser.get(&format!("{SHOW}?report={query}")).await)
         .into_iter()
-        .map(|row| row[place].clone())
+        .map(|row| row[index].clone())
         .collect()
 }
 

@@ -84,7 +84,7 @@ fn address(path: &str) -> String {
     concrete(&if path.starts_with("/admin/history") { path.replace("{id}", "1") } else { path })
 }
 
-async fn ask(browser: &mut Browser, method: &Method, address: &str) -> Page {
+async fn send_request(browser: &mut Browser, method: &Method, address: &str) -> Page {
     match *method {
         Method::GET => look(browser, address).await,
         _ => browser.submit(address, &[("revision", "0")]).await,
@@ -116,7 +116,7 @@ async fn every_route_is_open_to_the_roles_that_it_is_for_and_to_no_other() {
             let mut own = if ends { signed_in(&world, name).await } else { browser.clone() };
             let before = config(&world);
             let count = refused(&world);
-            let page = ask(&mut own, &route.method, &address(route.path)).await;
+            let page = send_request(&mut own, &route.method, &address(route.path)).await;
             let is_refused = page.status == StatusCode::FORBIDDEN;
             // Olga sees only revisions about her policy, and this revision added another policy.
             let is_hers = name != "olga" || !route.path.starts_with("/admin/history/");
@@ -267,17 +267,17 @@ async fn a_dry_run_and_the_search_tell_an_administrator_of_a_policy_of_that_one_
     let workflow = config(&world).policies[0].workflows[0].id;
     let path = format!("/admin/policies/{POLICY}/workflows/{workflow}");
     let fields = fields_of(&olga.get(&path).await);
-    let mut told = Vec::new();
+    let mut not_served = Vec::new();
     for name in ["alice", "root", "hilda", "nobody"] {
         let mut fields = fields.clone();
         set(&mut fields, "do", "try");
         set(&mut fields, "tester", name);
         let page = send(&mut olga, &path, &fields).await;
         assert_eq!(page.status, StatusCode::OK, "{}", page.html);
-        told.push(page.html.contains("This policy serves no user with this name."));
+        not_served.push(page.html.contains("This policy serves no user with this name."));
         assert_eq!(page.html.contains("Step by step"), name == "alice", "{name}: {}", page.html);
     }
-    assert_eq!(told, [false, true, true, true]);
+    assert_eq!(not_served, [false, true, true, true]);
     let found = olga.get("/admin/search?q=lock").await;
     assert!(found.html.contains(&POLICY.to_string()), "{}", found.html);
     assert!(!found.html.contains(&OTHER.to_string()) && !found.html.contains("/admin/general"));
@@ -318,7 +318,7 @@ pub(crate) fn borrowed(fields: &[(String, String)]) -> Vec<(&str, &str)> {
 }
 
 #[tokio::test]
-async fn while_the_domain_cannot_be_asked_nobody_has_more_than_before() {
+async fn directory_outage_grants_no_additional_roles() {
     let world = realm();
     let mut bob = signed_in(&world, "bob").await;
     let mut olga = signed_in(&world, "olga").await;
@@ -331,7 +331,7 @@ async fn while_the_domain_cannot_be_asked_nobody_has_more_than_before() {
 }
 
 #[tokio::test]
-async fn nobody_wins_a_role_by_a_policy_that_others_administer() {
+async fn delegated_policy_cannot_escalate_roles() {
     let world = realm();
     let node = world.node("n1");
     let reset = async |name: &str| {

@@ -14,14 +14,14 @@ use passquorum_domain::ports::{ScriptError, ScriptOutput, ScriptPhase};
 
 /// A password check, then an unlock with a script around it.
 fn steps() -> Vec<Activity> {
-    let around = ActivityHooks {
+    let hooks = ActivityHooks {
         script: "fn pre_load(run) {}".into(),
         reads: ["department".parse().unwrap()].into(),
         command: None,
     };
     vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-        Activity::UnlockAccount(UnlockAccount { around: Some(Box::new(around)) }),
+        Activity::UnlockAccount(UnlockAccount { hooks: Some(Box::new(hooks)) }),
     ]
 }
 
@@ -70,13 +70,13 @@ async fn a_run_that_fails_is_found_by_the_request_that_the_persons_page_names() 
 }
 
 #[tokio::test]
-async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy() {
+async fn policy_editors_cannot_see_script_output_from_user_input() {
     let world = realm_with_ordinary_alice();
-    let own = Activity::Custom(Box::new(badge()));
-    world.set_steps([steps(), vec![own]].concat());
+    let activity = Activity::Custom(Box::new(badge()));
+    world.set_steps([steps(), vec![activity]].concat());
     let fault = ScriptError { line: 4, column: 7, message: "it gives up".into() };
-    world.extensions.answer(move |told| match told.phase {
-        ScriptPhase::PostLoad if !told.form.is_empty() => Err(fault.clone().into()),
+    world.extensions.answer(move |input| match input.phase {
+        ScriptPhase::PostLoad if !input.form.is_empty() => Err(fault.clone().into()),
         _ => Ok(ScriptOutput::default()),
     });
     world.extensions.print(3, "planted");
@@ -99,13 +99,13 @@ async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy
 
 /// A command runs under the node's account, so its output is restricted even without any user input.
 #[tokio::test]
-async fn what_a_command_writes_is_for_the_full_role_alone() {
+async fn command_output_requires_the_full_role() {
     let world = realm_with_ordinary_alice();
     let command = Some(FakeExtensions::COMMAND.parse().unwrap());
-    let around = Some(Box::new(ActivityHooks { command, ..ActivityHooks::default() }));
+    let hooks = Some(Box::new(ActivityHooks { command, ..ActivityHooks::default() }));
     world.set_steps(vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-        Activity::UnlockAccount(UnlockAccount { around }),
+        Activity::UnlockAccount(UnlockAccount { hooks }),
     ]);
     world.extensions.print(0, "planted");
     let node = world.node("n1");
@@ -123,7 +123,7 @@ async fn what_a_command_writes_is_for_the_full_role_alone() {
 }
 
 #[tokio::test]
-async fn what_went_well_is_no_failure_and_a_dry_run_is_no_run_of_a_person() {
+async fn run_list_distinguishes_successes_failures_and_dry_runs() {
     let world = World::with_steps(steps());
     world.extensions.print(2, "all is well");
     let node = world.node("n1");
@@ -133,9 +133,9 @@ async fn what_went_well_is_no_failure_and_a_dry_run_is_no_run_of_a_person() {
 
     let mut root = administrator(&world).await;
     root.node = node;
-    let told = |page: &Page| page.html.matches("line 2: all is well").count();
-    assert_eq!(told(&root.get("/admin/scripts").await), 1);
-    assert_eq!(told(&root.get("/admin/scripts?failed=yes").await), 0);
+    let count_matches = |page: &Page| page.html.matches("line 2: all is well").count();
+    assert_eq!(count_matches(&root.get("/admin/scripts").await), 1);
+    assert_eq!(count_matches(&root.get("/admin/scripts?failed=yes").await), 0);
     let path = format!("/admin/policies/{POLICY}/workflows/{FORGOT}");
     let mut fields = fields_of(&root.get(&path).await);
     set(&mut fields, "tester", "alice");
@@ -145,5 +145,5 @@ async fn what_went_well_is_no_failure_and_a_dry_run_is_no_run_of_a_person() {
         let line = format!("<code>{phase}, line 2: all is well</code>");
         assert_eq!(tried.html.matches(&line).count(), 1, "{phase}: {}", tried.html);
     }
-    assert_eq!(told(&root.get("/admin/scripts").await), 1);
+    assert_eq!(count_matches(&root.get("/admin/scripts").await), 1);
 }

@@ -36,7 +36,7 @@ const SECOND: &str = "second.example.test:1812";
 fn world(factor: &str) -> (World, Arc<Played>) {
     let world = World::raised();
     let played = play(&world);
-    world.directory.edit("alice", |user| user.record.mail = Some(NUMBER.into()));
+    world.directory.edit("alice", |user| user.record.email = Some(NUMBER.into()));
     world.set_steps(vec![proof(factor), reset()]);
     // Requests at several nodes interleave.
     world.consensus.set_quorum(Quorum::Slow);
@@ -60,7 +60,7 @@ pub(crate) fn play(world: &World) -> Arc<Played> {
     let user_attribute = "sAMAccountName".parse().unwrap();
     let servers = vec![server(FIRST), server(SECOND)];
     let provider = |name: &str, template: ProviderTemplate| {
-        let blank = template.provider(name.parse().unwrap());
+        let blank = template.to_provider(name.parse().unwrap());
         MessageProvider {
             user: "account".into(),
             password: Some(seal(&blank.context())),
@@ -90,7 +90,7 @@ pub(crate) fn proof(factor: &str) -> Activity {
 }
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks: None })
 }
 
 async fn begin(world: &World, name: &str) -> Browser {
@@ -129,6 +129,6 @@ fn audited(world: &World, is_it: fn(&AuditEvent) -> bool) -> usize {
 }
 
 #[track_caller]
-fn says(page: &Page, words: &str) {
+fn assert_contains(page: &Page, words: &str) {
     assert!(page.html.contains(words), "{words} is not in {}", page.html);
 }

@@ -4,7 +4,7 @@ use crate::fakes::{CONNECTION, POLICY, World};
 use crate::staff::administrator;
 
 #[tokio::test]
-async fn a_setting_is_found_by_its_name_and_by_what_is_said_of_it() {
+async fn setting_is_found_by_name_or_description() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let policy = format!("/admin/policies/{POLICY}");
@@ -23,12 +23,15 @@ async fn a_setting_is_found_by_its_name_and_by_what_is_said_of_it() {
         assert!(target.html.contains(&format!(" id=\"{field}\"")), "{link} leads nowhere");
     }
     let named = browser.get("/admin/search?q=certificate").await;
-    let place = |text: &str| named.html.find(text).unwrap();
-    assert!(place("certificate-life") < named.html.find("authorities").unwrap_or(usize::MAX), "names first");
+    let position = |text: &str| named.html.find(text).unwrap();
+    assert!(
+        position("certificate-life") < named.html.find("authorities").unwrap_or(usize::MAX),
+        "names first"
+    );
 }
 
 #[tokio::test]
-async fn what_is_entered_is_not_searched_and_what_is_typed_is_not_markup() {
+async fn search_ignores_values_and_escapes_the_query() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let page = browser.get("/admin/search?q=Example+Works").await;

@@ -27,7 +27,7 @@ fn present(world: &World) -> RealmConfig {
 }
 
 async fn link(world: &World) -> String {
-    let link = setup::another_link(&world.ports(), Actor::Realm).await.unwrap();
+    let link = setup::issue_link(&world.ports(), Actor::Realm).await.unwrap();
     link.strip_prefix("https://node-1.example.com").unwrap().to_owned()
 }
 
@@ -51,14 +51,14 @@ async fn admitted(world: &World) -> (Browser, Page) {
 async fn only_the_browser_of_the_set_up_gets_suggestions_and_only_of_groups_and_ous() {
     let world = realm(RealmConfig { administrators: Vec::new(), ..config() });
     let (mut browser, _) = admitted(&world).await;
-    let mut stranger = Browser::new(world.node("n2"));
-    stranger.get("/self-service/start/register").await;
+    let mut outsider = Browser::new(world.node("n2"));
+    outsider.get("/self-service/start/register").await;
     browser.get(SETUP_PATH).await;
     let ask = async |browser: &mut Browser, kind| {
         browser.submit("/admin/setup/lookup", &[("kind", kind), ("text", "staff")]).await
     };
     assert!(ask(&mut browser, "group").await.html.contains(STAFF));
-    assert_eq!(ask(&mut stranger, "group").await.status, StatusCode::NOT_FOUND);
+    assert_eq!(ask(&mut outsider, "group").await.status, StatusCode::NOT_FOUND);
     browser.get(SETUP_PATH).await;
     assert!(ask(&mut browser, "user").await.status.is_client_error());
 }
@@ -67,8 +67,8 @@ async fn only_the_browser_of_the_set_up_gets_suggestions_and_only_of_groups_and_
 async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
     let world = realm(RealmConfig::empty());
     let first = link(&world).await;
-    let mut stranger = Browser::new(world.node("n2"));
-    assert!(stranger.get("/admin/").await.html.contains("This service is not set up yet"));
+    let mut outsider = Browser::new(world.node("n2"));
+    assert!(outsider.get("/admin/").await.html.contains("This service is not set up yet"));
     let of_another_day = first.replacen("key=A", "key=B", 1);
     for address in [
         SETUP_PATH,
@@ -77,23 +77,23 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
         &of_another_day,
         &first[..first.len() - 4],
     ] {
-        assert_eq!(stranger.get(address).await.status, StatusCode::NOT_FOUND, "{address}");
+        assert_eq!(outsider.get(address).await.status, StatusCode::NOT_FOUND, "{address}");
     }
     let before = present(&world);
-    let sent = stranger.submit(SETUP_PATH, &[("general.organisation", "Mine")]).await;
+    let sent = outsider.submit(SETUP_PATH, &[("general.organisation", "Mine")]).await;
     assert_eq!((sent.status, present(&world)), (StatusCode::NOT_FOUND, before));
 
-    let seen_by_stranger = stranger.get(&first).await;
+    let outsider_page = outsider.get(&first).await;
     let mut owner = Browser::new(world.node("n1"));
     let welcome = owner.get(&first).await;
     let page = fill(&mut owner, &welcome, &[("general.organisation", "Corp")]).await;
     assert!(page.html.contains("Find your domain"), "{}", page.html);
-    let late = fill(&mut stranger, &seen_by_stranger, &[("general.organisation", "Mine")]).await;
+    let late = fill(&mut outsider, &outsider_page, &[("general.organisation", "Mine")]).await;
     assert!(late.html.contains("passquorum access link"), "{}", late.html);
     assert_eq!(present(&world).general.organisation, "Corp");
-    stranger.cookies.insert("__Host-pq-setup".to_owned(), owner.cookies["__Host-pq-setup"].clone());
+    outsider.cookies.insert("__Host-pq-setup".to_owned(), owner.cookies["__Host-pq-setup"].clone());
     assert_eq!(
-        stranger.get(SETUP_PATH).await.status,
+        outsider.get(SETUP_PATH).await.status,
         StatusCode::NOT_FOUND,
         "the cookie belongs to its browser"
     );
@@ -106,7 +106,7 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
         "a newer link shuts out a thief of the first"
     );
     world.clock.forward(Span::hours(24));
-    assert_eq!(stranger.get(&second).await.status, StatusCode::NOT_FOUND);
+    assert_eq!(outsider.get(&second).await.status, StatusCode::NOT_FOUND);
 }
 
 #[tokio::test]
@@ -193,7 +193,7 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
     let page = fill(&mut browser, &page, &[("you", "root")]).await;
     assert!(!page.html.contains("not set up"));
     assert!(look(&mut copy, SETUP_PATH).await.html.contains("The set-up is over"));
-    assert!(setup::another_link(&world.ports(), Actor::Realm).await.is_err());
+    assert!(setup::issue_link(&world.ports(), Actor::Realm).await.is_err());
     let mut elsewhere = Browser::new(world.node("n1"));
     for browser in [&mut elsewhere, &mut browser] {
         assert_eq!(location(&sign_in(browser, "admin", "root", "Rita-0ld-Secret").await), FACTOR);
@@ -218,7 +218,7 @@ async fn the_set_up_preselects_the_standard_preset_with_passkeys_at_the_address_
     let config = present(&world);
     let offered = serde_json::to_value(&config.policies[0].methods.as_ref().unwrap().offered).unwrap();
     assert_eq!(offered, serde_json::json!(["passkey", "app", "recovery-code"]));
-    assert_eq!(config.general.factors.relying_party().unwrap(), "node-1.example.com");
+    assert_eq!(config.general.factors.relying_party_id().unwrap(), "node-1.example.com");
     assert!(!config.administrators.is_empty() && config.policies[0].scope[0].denied_groups.is_empty());
 }
 
@@ -277,7 +277,7 @@ async fn a_name_finds_the_domain_and_no_password_is_tried_before_the_fingerprint
 
 #[tokio::test]
 async fn a_ca_file_needs_no_fingerprint_on_either_page_and_replaces_what_was_presented() {
-    let ca = passquorum_text::CertificateFile::read(include_bytes!("authorities/one.pem")).unwrap();
+    let ca = passquorum_text::CertificateFile::parse(include_bytes!("authorities/one.pem")).unwrap();
     let file = ("ca_file", "ca.cer", ca.der[0].as_slice());
     for (is_early, server) in [(true, "dns://corp.example"), (false, "ldaps://dc1.corp.example")] {
         let world = realm(RealmConfig::empty());

@@ -33,10 +33,10 @@ async fn sign_in(world: &World, site: Site, name: &str, password: &str) -> Resul
         ("name".to_owned(), name.to_owned()),
         ("password".to_owned(), password.to_owned()),
     ]);
-    let typed = engine::credentials(&form, &mut Default::default())
+    let typed = engine::parse_credentials(&form, &mut Default::default())
         .ok_or_else(|| AppError::internal("not readable"))?;
     let app = App::new(world.ports(), SourceLimits::new(SiteSettings::new("n1").into()));
-    let (request, browser) = BrowserId::fresh(&*app.ports.entropy);
+    let (request, browser) = BrowserId::generate_with_request_id(&*app.ports.entropy);
     let visitor = Visitor::new(request, browser, IpAddr::from([192, 0, 2, 9]).into());
     match engine::sign_in(&app, &visitor, site, &typed).await? {
         SignInDecision::Session(staff) => Ok(*staff),
@@ -63,8 +63,8 @@ async fn no_role_a_wrong_password_and_no_such_user_are_refused_alike() {
         (Site::Admin, "zelda", "Alice-0ld-Secret"),
         (Site::Helpdesk, "root", "wrong"),
     ] {
-        let failure = sign_in(&world, site, name, password).await.unwrap_err();
-        assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials), "{name}");
+        let error = sign_in(&world, site, name, password).await.unwrap_err();
+        assert_eq!(error, AppError::new(ErrorCode::WrongCredentials), "{name}");
     }
     let state = world.consensus.state();
     let refusals = state.audit().filter(|record| matches!(record.event, AuditEvent::SignInRefused(_)));
@@ -72,7 +72,7 @@ async fn no_role_a_wrong_password_and_no_such_user_are_refused_alike() {
 }
 
 #[tokio::test]
-async fn the_access_account_is_nobody_here_whatever_the_password() {
+async fn access_account_cannot_sign_in() {
     let world = World::new();
     let mut connection = config().connections.remove(0);
     connection.endpoint = DirectoryEndpoint::Ldaps(LdapsSettings {
@@ -88,28 +88,28 @@ async fn the_access_account_is_nobody_here_whatever_the_password() {
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     for password in ["wrong", "Rita-0ld-Secret"] {
-        let failure = sign_in(&world, Site::Admin, "root", password).await.unwrap_err();
-        assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials));
+        let error = sign_in(&world, Site::Admin, "root", password).await.unwrap_err();
+        assert_eq!(error, AppError::new(ErrorCode::WrongCredentials));
     }
     // Attempts on the access account count like those on an unknown name, and never reach the domain.
     for _ in 0..3 {
         sign_in(&world, Site::Helpdesk, "root", "wrong").await.unwrap_err();
     }
-    let failure = sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap_err();
-    assert_eq!(failure.code, ErrorCode::Locked);
+    let error = sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap_err();
+    assert_eq!(error.code, ErrorCode::Locked);
     assert_eq!(world.directory.passwords_tried(), 0);
 }
 
 #[tokio::test]
-async fn who_may_not_log_on_that_way_is_refused_as_with_a_wrong_password_and_counted() {
+async fn logon_restriction_counts_as_a_wrong_password() {
     let world = World::new();
     world.directory.edit("root", |user| user.is_restricted = true);
     for password in ["wrong", "Rita-0ld-Secret", "wrong", "Rita-0ld-Secret", "Rita-0ld-Secret"] {
-        let failure = sign_in(&world, Site::Admin, "root", password).await.unwrap_err();
-        assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials), "{password}");
+        let error = sign_in(&world, Site::Admin, "root", password).await.unwrap_err();
+        assert_eq!(error, AppError::new(ErrorCode::WrongCredentials), "{password}");
     }
-    let failure = sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap_err();
-    assert_eq!(failure.code, ErrorCode::Locked);
+    let error = sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap_err();
+    assert_eq!(error.code, ErrorCode::Locked);
 }
 
 #[tokio::test]
@@ -117,13 +117,13 @@ async fn five_wrong_passwords_lock_both_sites_for_staff_against_the_right_one_an
     let world = World::new();
     for name in ["root", "zelda"] {
         for site in [Site::Admin, Site::Helpdesk, Site::Admin, Site::Helpdesk, Site::Admin] {
-            let failure = sign_in(&world, site, name, "wrong").await.unwrap_err();
-            assert_eq!(failure.code, ErrorCode::WrongCredentials);
+            let error = sign_in(&world, site, name, "wrong").await.unwrap_err();
+            assert_eq!(error.code, ErrorCode::WrongCredentials);
         }
         for site in [Site::Admin, Site::Helpdesk] {
-            let failure = sign_in(&world, site, name, "Rita-0ld-Secret").await.unwrap_err();
-            assert_eq!(failure.code, ErrorCode::Locked);
-            assert!(failure.until.is_some());
+            let error = sign_in(&world, site, name, "Rita-0ld-Secret").await.unwrap_err();
+            assert_eq!(error.code, ErrorCode::Locked);
+            assert!(error.until.is_some());
         }
         let mut browser = crate::browser::Browser::new(world.node("n1"));
         let page = crate::browser::start(&mut browser, "forgot-password", name).await;
@@ -134,35 +134,35 @@ async fn five_wrong_passwords_lock_both_sites_for_staff_against_the_right_one_an
 }
 
 #[tokio::test]
-async fn a_right_password_at_the_other_site_is_told_to_whoever_has_a_role_there_and_costs_no_attempt() {
+async fn staff_at_the_wrong_site_lose_no_attempt() {
     let world = World::raised();
-    for (own, site, name, password, told) in [
+    for (own, site, name, password, expected) in [
         (Site::Admin, Site::Helpdesk, "root", "Rita-0ld-Secret", "You have a role on the Admin site"),
         (Site::Helpdesk, Site::Admin, "hilda", "Hilda-0ld-Secret", "You have a role on the Helpdesk site"),
     ] {
         for _ in 0..7 {
-            let failure = sign_in(&world, site, name, password).await.unwrap_err();
-            assert_eq!(failure.code, ErrorCode::WrongCredentials);
-            assert!(failure.what().to_string().contains(told), "{failure}");
+            let error = sign_in(&world, site, name, password).await.unwrap_err();
+            assert_eq!(error.code, ErrorCode::WrongCredentials);
+            assert!(error.user_message().to_string().contains(expected), "{error}");
         }
         sign_in(&world, own, name, password).await.unwrap();
         for _ in 0..5 {
-            let failure = sign_in(&world, site, name, "wrong").await.unwrap_err();
-            assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials), "a wrong one tells nothing");
+            let error = sign_in(&world, site, name, "wrong").await.unwrap_err();
+            assert_eq!(error, AppError::new(ErrorCode::WrongCredentials), "a wrong one tells nothing");
         }
         assert_eq!(sign_in(&world, site, name, password).await.unwrap_err().code, ErrorCode::Locked);
         sign_in(&world, own, name, password).await.expect("the sites are counted apart");
     }
     for _ in 0..5 {
-        let failure = sign_in(&world, Site::Admin, "alice", "Alice-0ld-Secret").await.unwrap_err();
-        assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials), "whoever has no role learns nothing");
+        let error = sign_in(&world, Site::Admin, "alice", "Alice-0ld-Secret").await.unwrap_err();
+        assert_eq!(error, AppError::new(ErrorCode::WrongCredentials), "whoever has no role learns nothing");
     }
-    let failure = sign_in(&world, Site::Admin, "alice", "Alice-0ld-Secret").await.unwrap_err();
-    assert_eq!(failure.code, ErrorCode::Locked);
+    let error = sign_in(&world, Site::Admin, "alice", "Alice-0ld-Secret").await.unwrap_err();
+    assert_eq!(error.code, ErrorCode::Locked);
 }
 
 #[tokio::test]
-async fn a_stranger_who_locks_an_administrator_on_self_service_does_not_keep_them_from_their_site() {
+async fn self_service_lockout_does_not_block_the_admin_site() {
     let world = World::new();
     let mut browser = crate::browser::Browser::new(world.node("n1"));
     for _ in 0..6 {
@@ -183,12 +183,12 @@ async fn without_any_policy_five_wrong_passwords_lock_too() {
     for _ in 0..5 {
         sign_in(&world, Site::Admin, "root", "wrong").await.unwrap_err();
     }
-    let failure = sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap_err();
-    assert_eq!(failure.code, ErrorCode::Locked);
+    let error = sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap_err();
+    assert_eq!(error.code, ErrorCode::Locked);
 }
 
 #[tokio::test]
-async fn whoever_has_lost_the_role_changes_nothing_more_and_is_signed_out() {
+async fn losing_the_role_ends_the_session() {
     let world = World::new();
     for (case, lose) in [
         ("no member", (|user| user.groups.clear()) as fn(&mut FakeUser)),
@@ -215,7 +215,7 @@ async fn whoever_has_lost_the_role_changes_nothing_more_and_is_signed_out() {
 }
 
 #[tokio::test]
-async fn an_administrator_can_mend_the_settings_while_the_domain_cannot_be_asked_and_not_when_it_says_no() {
+async fn settings_stay_editable_during_outage_but_not_after_denial() {
     for (reason, status) in [
         (DirectoryErrorKind::Unreachable, StatusCode::SEE_OTHER),
         (DirectoryErrorKind::NoResponse, StatusCode::SEE_OTHER),
@@ -236,7 +236,7 @@ async fn an_administrator_can_mend_the_settings_while_the_domain_cannot_be_asked
 }
 
 #[tokio::test]
-async fn a_group_that_is_gone_gives_nobody_a_role_and_takes_none() {
+async fn deleted_group_neither_grants_nor_revokes_roles() {
     let world = World::new();
     let mut gone = config().administrators;
     gone[0].group = DistinguishedName::parse("CN=A gone group,DC=example,DC=com").unwrap();

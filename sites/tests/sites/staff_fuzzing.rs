@@ -55,7 +55,7 @@ impl Visit {
     async fn invited() -> Self {
         let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
         world.raise();
-        let link = setup::another_link(&world.ports(), Actor::Realm).await.unwrap();
+        let link = setup::issue_link(&world.ports(), Actor::Realm).await.unwrap();
         let mut browser = Browser::new(world.node("n1"));
         let page = browser.get(&link[link.find(setup::SETUP_PATH).unwrap()..]).await.html;
         Self { browser, page, read: Vec::new() }
@@ -82,7 +82,7 @@ impl Visit {
         let mut fields = fields_in(form);
         for (name, value) in form_urlencoded::parse(typed.as_bytes()) {
             let counted =
-                name.parse::<usize>().ok().and_then(|place| names.get(place.checked_rem(names.len())?));
+                name.parse::<usize>().ok().and_then(|index| names.get(index.checked_rem(names.len())?));
             let name = counted.copied().unwrap_or(&name);
             fields.retain(|(present, _)| present != name);
             fields.push((name.to_owned(), value.into_owned()));
@@ -148,7 +148,7 @@ mod tests {
             read.extend(staff_forms(&std::fs::read(input.unwrap().path()).unwrap()).await);
         }
         let is_reached = |route: &str| {
-            let fits = |(wanted, part): (&str, &str)| wanted == part || wanted.starts_with('{');
+            let fits = |(pattern, part): (&str, &str)| pattern == part || pattern.starts_with('{');
             let same_depth = read.iter().filter(|path| path.split('/').count() == route.split('/').count());
             same_depth.into_iter().any(|path| route.split('/').zip(path.split('/')).all(fits))
         };

@@ -4,7 +4,7 @@
 
 use crate::browser::STEP;
 use crate::fakes::World;
-use crate::password_policies::asked_to_reset;
+use crate::password_policies::open_reset_form;
 use crate::perimeter::Wire;
 use axum::Router;
 use axum::body::Body;
@@ -79,7 +79,7 @@ async fn first_visit(node: &Router, urls: &BTreeSet<String>) -> usize {
 
 #[tokio::test]
 async fn the_password_page_is_usable_after_30_kb_and_complete_after_300_and_its_files_are_loaded_once() {
-    let (browser, page) = asked_to_reset(&World::raised(), "alice").await;
+    let (browser, page) = open_reset_form(&World::raised(), "alice").await;
     let named = page.html.split('"').filter(|value| value.starts_with("/static/"));
     let named: BTreeSet<String> = named.map(str::to_owned).collect();
     let mut later = BTreeSet::new();
@@ -138,7 +138,7 @@ fn templates_name_only_files_that_exist_and_none_without_its_hash() {
 #[tokio::test]
 async fn a_file_is_immutable_only_under_its_own_hash_and_is_served_under_any() {
     let world = World::new();
-    for node in [world.node("n1"), world.perimeter(Wire::to(&world))] {
+    for node in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let content = fetch(&node, STYLE, &[]).await.into_body();
         let hash: String =
             Sha256::digest(&content).iter().take(8).map(|byte| format!("{byte:02x}")).collect();
@@ -199,7 +199,7 @@ async fn a_client_gets_the_coding_that_it_prefers_and_none_that_it_refuses() {
 
 #[tokio::test]
 async fn pages_and_the_api_are_never_compressed() {
-    let (mut browser, _) = asked_to_reset(&World::raised(), "alice").await;
+    let (mut browser, _) = open_reset_form(&World::raised(), "alice").await;
     for path in [STEP, "/admin/sign-in", "/helpdesk/sign-in", "/api/v1/status"] {
         let request = browser.request("GET", path).header(ACCEPT_ENCODING, CHROMIUM);
         let page = browser.send(request.body(Body::empty()).unwrap()).await;

@@ -39,10 +39,10 @@ fn world() -> World {
 }
 
 #[tokio::test]
-async fn what_administrators_wrote_is_read_in_the_language_of_the_page() {
+async fn custom_texts_use_the_page_language() {
     let world = world();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    for node in [world.node("n1"), world.perimeter(Wire::to(&world))] {
+    for node in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let mut browser = Browser::new(node);
         let home = browser.get("/self-service/?lang=de").await.html;
         assert!(home.contains("Verloren") && home.contains("Ein neues Kennwort bekommen."), "{home}");
@@ -63,7 +63,7 @@ async fn what_administrators_wrote_is_read_in_the_language_of_the_page() {
 }
 
 #[tokio::test]
-async fn whoever_registers_in_another_language_answers_the_same_questions() {
+async fn registration_language_does_not_change_the_questions() {
     let world = world();
     let mut browser = Browser::new(world.node("n1"));
     browser.get("/self-service/?lang=de").await;
@@ -87,7 +87,7 @@ async fn whoever_registers_in_another_language_answers_the_same_questions() {
 }
 
 #[tokio::test]
-async fn a_name_that_is_nobodys_is_asked_the_same_questions_in_every_language() {
+async fn an_unknown_name_gets_language_independent_questions() {
     let world = world();
     let mut seen = [0, 0];
     for number in 0..12 {
@@ -96,9 +96,9 @@ async fn a_name_that_is_nobodys_is_asked_the_same_questions_in_every_language() 
         let english = browser.post(STEP, &[("accept", "on")]).await.html;
         let german = browser.get("/self-service/step?lang=de").await.html;
         let pairs = [("first pet", "Erstes Haustier?"), ("Which film", "Erster Film?")];
-        for (place, (one, other)) in pairs.into_iter().enumerate() {
+        for (index, (one, other)) in pairs.into_iter().enumerate() {
             assert_eq!(english.contains(one), german.contains(other), "{number}: {english}\n{german}");
-            seen[place] += usize::from(english.contains(one));
+            seen[index] += usize::from(english.contains(one));
         }
     }
     assert!(seen[0] > 0 && seen[1] > 0 && seen[0] + seen[1] == 12, "{seen:?}");

@@ -91,13 +91,13 @@ async fn the_first_policy_by_either_way_serves_and_decides_which_is_used() {
 #[tokio::test]
 async fn two_people_of_one_name_are_never_guessed_between() {
     let world = world(&["bob"]);
-    let stranger = {
+    let outsider = {
         let mut users = world.second.user("bob");
         users.record.user.guid = ObjectGuid([77; 16]);
         users.record.account = "alice".into();
         users
     };
-    world.second.add(stranger);
+    world.second.add(outsider);
     let mut admin = administrator(&world).await;
     let explained = |name: &'static str| [("name", name)];
     let page = admin.post("/admin/policies/explain", &explained("alice")).await;
@@ -109,7 +109,7 @@ async fn two_people_of_one_name_are_never_guessed_between() {
 }
 
 #[tokio::test]
-async fn whoever_names_no_domain_while_one_cannot_be_asked_is_told_to_name_theirs() {
+async fn unqualified_name_during_outage_prompts_for_the_domain() {
     let world = world(&[]);
     world.second.set_controller(Controller::Down);
     let mut browser = Browser::new(world.node("n1"));
@@ -124,7 +124,7 @@ async fn whoever_names_no_domain_while_one_cannot_be_asked_is_told_to_name_their
 }
 
 #[tokio::test]
-async fn a_domain_that_is_down_stops_no_staff_of_another_and_nobody_once_no_policy_uses_it() {
+async fn domain_outage_affects_only_dependent_users() {
     let world = world(&[]);
     let mut config = (**world.consensus.state().config().unwrap()).clone();
     for (connection, domain) in config.connections.iter_mut().zip(["example", "other"]) {
@@ -200,7 +200,7 @@ async fn an_operator_has_the_roles_of_every_way_to_them() {
 }
 
 #[tokio::test]
-async fn whom_two_connections_show_is_counted_once_and_for_the_first_policy() {
+async fn user_in_two_connections_is_counted_once() {
     let world = world(&["alice"]);
     let mut admin = administrator(&world).await;
     admin.get("/admin/policies").await;
@@ -230,7 +230,7 @@ fn shared() -> World {
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     let mut strict = strict(CONNECTION);
     let except = vec![RoleScope { connection: CONNECTION, group: dn("CN=Services,DC=example,DC=com") }];
-    strict.enforcement.password_expiry = Some(ReminderRule { except, ..ReminderRule::on([3]) });
+    strict.enforcement.password_expiry = Some(ReminderRule { except, ..ReminderRule::for_days([3]) });
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(strict)));
     world
 }
@@ -277,8 +277,8 @@ async fn a_connection_is_changed_for_all_or_copied_for_one_policy() {
     assert_eq!(copy.alias, "STRICT");
     let DirectoryEndpoint::Ldaps(ldaps) = &copy.endpoint else { panic!() };
     assert_eq!(ldaps.servers, ["ldaps://dc2.example.com"]);
-    let clear = world.vault.open(KeyPurpose::ServiceAccount, copy.id.0.as_bytes(), &ldaps.bind_password);
-    assert_eq!(clear.unwrap().as_slice(), b"Svc-0ld-Secret", "its password is sealed for it");
+    let plaintext = world.vault.open(KeyPurpose::ServiceAccount, copy.id.0.as_bytes(), &ldaps.bind_password);
+    assert_eq!(plaintext.unwrap().as_slice(), b"Svc-0ld-Secret", "its password is sealed for it");
     let strict = after.policy(STRICT).unwrap();
     assert_eq!(strict.scope[0].connection, copy.id);
     let reminders = strict.enforcement.password_expiry.as_ref().unwrap();
@@ -301,8 +301,8 @@ async fn a_connection_is_changed_for_all_or_copied_for_one_policy() {
 async fn a_copy_is_offered_for_the_policies_that_serve_its_users_alone() {
     let world = world(&[]);
     let mut config = (**world.consensus.state().config().unwrap()).clone();
-    let desk = RoleScope { connection: CONNECTION, group: dn("CN=Desk,DC=example,DC=com") };
-    config.policies[0].helpdesk.groups = vec![desk];
+    let helpdesk = RoleScope { connection: CONNECTION, group: dn("CN=Desk,DC=example,DC=com") };
+    config.policies[0].helpdesk.groups = vec![helpdesk];
     world.consensus.configure(ConfigChange::Replace(Box::new(config)));
     let mut admin = administrator(&world).await;
     let page = admin.get(&format!("/admin/connections/{CONNECTION}")).await;
@@ -329,8 +329,8 @@ async fn a_copy_that_does_not_look_where_profiles_are_is_refused() {
     }
     let page = send(&mut admin, &path, &fields).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "{}", page.html);
-    let told = "Profile attribute: at least 1 profiles are still in comment: enter it as the former profile attribute";
-    assert!(page.html.contains(told), "{}", page.html);
+    let expected = "Profile attribute: at least 1 profiles are still in comment: enter it as the former profile attribute";
+    assert!(page.html.contains(expected), "{}", page.html);
     assert_eq!(world.consensus.state().config().unwrap().connections.len(), 1);
 
     set(&mut fields, "former_profile_attribute", "comment");
@@ -340,7 +340,7 @@ async fn a_copy_that_does_not_look_where_profiles_are_is_refused() {
 }
 
 #[tokio::test]
-async fn values_that_would_be_in_the_way_of_profiles_are_told_before_the_attribute_is_taken() {
+async fn conflicting_attribute_values_are_reported_before_saving() {
     let world = shared();
     let alice = FakeUser { foreign_in: Some("carLicense".into()), ..world.directory.user("alice") };
     world.directory.add(alice);
@@ -348,12 +348,12 @@ async fn values_that_would_be_in_the_way_of_profiles_are_told_before_the_attribu
     let path = format!("/admin/connections/{CONNECTION}");
     let mut fields = fields_of(&admin.get(&path).await);
     set(&mut fields, "former_profile_attribute", "comment");
-    for (attribute, is_told) in [("carLicense", true), ("info", false)] {
+    for (attribute, is_reported) in [("carLicense", true), ("info", false)] {
         set(&mut fields, "profile_attribute", attribute);
         let sent: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         let page = admin.submit(&path, &sent).await;
         assert!(page.html.contains("value=\"confirmed\""), "{}", page.html);
-        let told = "have other data in carLicense. The service never overwrites it";
-        assert_eq!(page.html.contains(told), is_told, "{}", page.html);
+        let expected = "have other data in carLicense. The service never overwrites it";
+        assert_eq!(page.html.contains(expected), is_reported, "{}", page.html);
     }
 }

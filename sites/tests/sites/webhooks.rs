@@ -40,7 +40,7 @@ async fn add(browser: &mut Browser, name: &str) {
 }
 
 #[tokio::test]
-async fn a_webhook_is_added_told_of_changed_and_taken_away() {
+async fn webhook_is_added_shown_edited_and_removed() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get(PATH).await);
@@ -63,7 +63,7 @@ async fn a_webhook_is_added_told_of_changed_and_taken_away() {
     let context = Webhook::context(siem.id, &siem.url);
     assert_eq!(world.vault.open(KeyPurpose::Webhook, &context, &siem.secret).unwrap().len(), 24);
 
-    let from = world.consensus.state().webhook(siem.id).unwrap().place;
+    let from = world.consensus.state().webhook_progress(siem.id).unwrap().position;
     let step = WebhookStep::Failed(WebhookError::HttpStatus(503));
     world.consensus.apply(Action::MoveWebhook { webhook: siem.id, from, step }).unwrap();
     let page = browser.get(PATH).await;
@@ -109,7 +109,7 @@ async fn an_auditor_sees_that_an_address_changed_and_not_the_token_in_it() {
 }
 
 #[tokio::test]
-async fn what_was_typed_stays_with_its_webhook_when_somebody_else_edits_meanwhile() {
+async fn input_stays_with_its_webhook_during_concurrent_edits() {
     let world = World::raised();
     let mut one = administrator(&world).await;
     let mut other = administrator(&world).await;
@@ -180,7 +180,7 @@ async fn a_test_goes_to_its_webhook_whatever_it_selects_and_an_older_failure_is_
         add(&mut browser, name).await;
     }
     let [first, second] = webhooks(&world).try_into().unwrap();
-    let from = world.consensus.state().webhook(first.id).unwrap().place;
+    let from = world.consensus.state().webhook_progress(first.id).unwrap().position;
     let step = WebhookStep::Failed(WebhookError::HttpStatus(503));
     world.consensus.apply(Action::MoveWebhook { webhook: first.id, from, step }).unwrap();
     let path = format!("{PATH}?test={}", first.id);
@@ -188,5 +188,8 @@ async fn a_test_goes_to_its_webhook_whatever_it_selects_and_an_older_failure_is_
     let page = browser.submit(&path, &[]).await;
     assert!(page.html.contains("The test of First has no result yet"), "{}", page.html);
     let state = world.consensus.state();
-    assert_eq!([first, second].map(|webhook| state.next_for(&webhook, None).unwrap().records.len()), [1, 0]);
+    assert_eq!(
+        [first, second].map(|webhook| state.next_batch(&webhook, None).unwrap().records.len()),
+        [1, 0]
+    );
 }

@@ -17,8 +17,8 @@ use uuid::Uuid;
 
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
-fn asks(ask: QuestionSelection) -> QuestionAuthentication {
-    QuestionAuthentication::asking(ask)
+fn question_authentication(selection: QuestionSelection) -> QuestionAuthentication {
+    QuestionAuthentication::with_selection(selection)
 }
 
 fn questions(settings: QuestionAuthentication) -> Activity {
@@ -26,7 +26,7 @@ fn questions(settings: QuestionAuthentication) -> Activity {
 }
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks: None })
 }
 
 fn enable() -> Activity {
@@ -52,8 +52,12 @@ async fn begin(world: &World) -> (Browser, Page) {
 #[tokio::test]
 async fn a_workflow_does_one_thing_after_the_other_each_under_a_ticket_of_its_own() {
     let agreement = Activity::AcceptAgreement(AcceptAgreement::new("First <rule>.\r\n\r\nSecond rule."));
-    let world =
-        World::with_steps(vec![agreement, questions(asks(QuestionSelection::All)), reset(), enable()]);
+    let world = World::with_steps(vec![
+        agreement,
+        questions(question_authentication(QuestionSelection::All)),
+        reset(),
+        enable(),
+    ]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.record.status.disabled = true);
     let (mut browser, page) = begin(&world).await;
@@ -82,7 +86,8 @@ async fn a_workflow_does_one_thing_after_the_other_each_under_a_ticket_of_its_ow
 #[tokio::test]
 async fn a_failure_after_a_mark_leads_back_to_the_first_step() {
     let back = Activity::RestartOnError(RestartOnError {});
-    let world = World::with_steps(vec![back, questions(asks(QuestionSelection::All)), reset()]);
+    let world =
+        World::with_steps(vec![back, questions(question_authentication(QuestionSelection::All)), reset()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, page) = begin(&world).await;
     assert_eq!(page.heading(), "Answer your security questions", "the mark itself has no page");
@@ -100,7 +105,8 @@ async fn a_failure_after_a_mark_leads_back_to_the_first_step() {
 #[tokio::test]
 async fn a_domain_that_cannot_be_reached_is_no_reason_to_begin_again() {
     let back = Activity::RestartOnError(RestartOnError {});
-    let world = World::with_steps(vec![questions(asks(QuestionSelection::All)), back, enable()]);
+    let world =
+        World::with_steps(vec![questions(question_authentication(QuestionSelection::All)), back, enable()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, _) = begin(&world).await;
     browser.post(STEP, &ANSWERS).await;
@@ -112,7 +118,11 @@ async fn a_domain_that_cannot_be_reached_is_no_reason_to_begin_again() {
 
 #[tokio::test]
 async fn a_running_task_keeps_the_steps_it_began_with_by_their_revision() {
-    let world = World::with_steps(vec![questions(asks(QuestionSelection::All)), reset(), enable()]);
+    let world = World::with_steps(vec![
+        questions(question_authentication(QuestionSelection::All)),
+        reset(),
+        enable(),
+    ]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, _) = begin(&world).await;
     let mut changed = policy();
@@ -132,7 +142,7 @@ async fn a_running_task_keeps_the_steps_it_began_with_by_their_revision() {
 }
 
 #[tokio::test]
-async fn a_task_that_was_begun_before_the_level_rose_goes_on_after_it() {
+async fn running_task_survives_a_feature_level_increase() {
     let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, _) = begin(&world).await;
@@ -145,20 +155,23 @@ const TOWN: QuestionId = QuestionId(Uuid::from_u128(1));
 const PET: QuestionId = QuestionId(Uuid::from_u128(4));
 
 #[tokio::test]
-async fn chosen_questions_are_asked_of_everyone_and_only_who_answered_them_passes() {
+async fn selected_questions_are_required_of_every_user() {
     let ask = |ids: &[QuestionId]| {
-        let settings =
-            QuestionAuthentication { name_wrong: true, ..asks(QuestionSelection::These(ids.to_vec())) };
+        let settings = QuestionAuthentication {
+            name_wrong: true,
+            ..question_authentication(QuestionSelection::These(ids.to_vec()))
+        };
         World::with_steps(vec![questions(settings), reset()])
     };
     let world = ask(&[TOWN]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, known) = begin(&world).await;
-    let mut stranger = Browser::new(world.node("n1"));
-    let unknown = start(&mut stranger, "forgot-password", "nobody").await;
-    let asked = |page: &Page| (page.html.matches("name=\"answer-").count(), page.html.contains("Which town"));
-    assert_eq!((asked(&known), asked(&unknown)), ((1, true), (1, true)));
-    for visitor in [&mut browser, &mut stranger] {
+    let mut outsider = Browser::new(world.node("n1"));
+    let unknown = start(&mut outsider, "forgot-password", "nobody").await;
+    let prompts =
+        |page: &Page| (page.html.matches("name=\"answer-").count(), page.html.contains("Which town"));
+    assert_eq!((prompts(&known), prompts(&unknown)), ((1, true), (1, true)));
+    for visitor in [&mut browser, &mut outsider] {
         let page = visitor.post(STEP, &[("answer-0", "Somewhere")]).await;
         assert!(
             page.html.contains("id=\"answer-0-wrong\"") && page.html.contains("You have 4 attempts left.")
@@ -170,16 +183,19 @@ async fn chosen_questions_are_asked_of_everyone_and_only_who_answered_them_passe
     let world = ask(&[TOWN, PET]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, page) = begin(&world).await;
-    assert_eq!(asked(&page), (2, true));
+    assert_eq!(prompts(&page), (2, true));
     let page = browser.post(STEP, &[ANSWERS[0], ("answer-1", "Biscuit")]).await;
     assert!(page.html.contains("id=\"answer-0-wrong\"") && page.html.contains("id=\"answer-1-wrong\""));
 }
 
 #[tokio::test]
-async fn questions_are_drawn_from_the_wanted_sorts_and_too_few_let_nobody_in_where_that_is_wanted() {
-    let only = |sort, count, too_few| {
-        let settings =
-            QuestionAuthentication { from: [sort].into(), too_few, ..asks(QuestionSelection::Random(count)) };
+async fn random_questions_respect_configured_kinds_and_minimum() {
+    let only = |category, count, too_few| {
+        let settings = QuestionAuthentication {
+            from: [category].into(),
+            too_few,
+            ..question_authentication(QuestionSelection::Random(count))
+        };
         World::with_steps(vec![questions(settings), reset()])
     };
     let world = only(QuestionCategory::Own, 1, TooFewQuestions::Refuse);
@@ -213,36 +229,36 @@ fn with_passcodes(world: &World) {
 }
 
 /// Gives alice a passcode through the helpdesk.
-pub(crate) async fn assign(desk: &mut Browser, hours: &str) -> (Page, String) {
-    let page = desk.submit("/helpdesk/find", &[("name", "alice")]).await;
+pub(crate) async fn assign(helpdesk: &mut Browser, hours: &str) -> (Page, String) {
+    let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;
     let guid = page.hidden("guid").unwrap();
     let fields = [("name", "EXAMPLE\\alice"), ("guid", guid.as_str()), ("length", "10"), ("hours", hours)];
-    let page = desk.submit("/helpdesk/passcode", &fields).await;
+    let page = helpdesk.submit("/helpdesk/passcode", &fields).await;
     let shown = page.html.split_once("<code class=\"passcode\">").map_or("", |(_, rest)| rest);
     let passcode = shown.split('<').next().unwrap().to_owned();
     (page, passcode)
 }
 
 /// The helpdesk's operator, signed in.
-pub(crate) async fn desk(world: &World) -> Browser {
-    let mut desk = Browser::new(world.node("n1"));
-    sign_in(&mut desk, "helpdesk", "hilda", "Hilda-0ld-Secret").await;
-    desk.get("/helpdesk/").await;
-    desk
+pub(crate) async fn helpdesk_browser(world: &World) -> Browser {
+    let mut helpdesk = Browser::new(world.node("n1"));
+    sign_in(&mut helpdesk, "helpdesk", "hilda", "Hilda-0ld-Secret").await;
+    helpdesk.get("/helpdesk/").await;
+    helpdesk
 }
 
 #[tokio::test]
 async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
     let world = World::raised();
-    let mut desk = desk(&world).await;
-    let page = desk.submit("/helpdesk/find", &[("name", "alice")]).await;
+    let mut helpdesk = helpdesk_browser(&world).await;
+    let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;
     assert!(!page.html.contains("/helpdesk/passcode"), "no task takes one yet");
     with_passcodes(&world);
-    let (page, first) = assign(&mut desk, "24").await;
+    let (page, first) = assign(&mut helpdesk, "24").await;
     assert_eq!((page.status, first.len()), (StatusCode::OK, 11), "{}", page.html);
-    let (_, passcode) = assign(&mut desk, "24").await;
+    let (_, passcode) = assign(&mut helpdesk, "24").await;
     assert_ne!(first, passcode);
-    let page = desk.submit("/helpdesk/find", &[("name", "alice")]).await;
+    let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;
     assert!(
         page.html.contains("Assigned, valid until") && !page.html.contains(&passcode),
         "it is shown once"
@@ -283,22 +299,26 @@ async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
     assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
     assert_eq!(world.directory.user("alice").password, NEW[0].1);
     let state = world.consensus.state();
-    let told = |event: fn(&AuditEvent) -> bool| state.audit().filter(|record| event(&record.event)).count();
-    assert_eq!(told(|event| matches!(event, AuditEvent::PasscodeAssigned { .. })), 2);
-    assert_eq!(told(|event| matches!(event, AuditEvent::PasscodeSpent)), 1);
+    let count_events =
+        |event: fn(&AuditEvent) -> bool| state.audit().filter(|record| event(&record.event)).count();
+    assert_eq!(count_events(|event| matches!(event, AuditEvent::PasscodeAssigned { .. })), 2);
+    assert_eq!(count_events(|event| matches!(event, AuditEvent::PasscodeSpent)), 1);
 }
 
 #[tokio::test]
 async fn a_passcode_leads_to_no_new_password_where_that_takes_more_than_answers() {
     let password = Activity::AuthenticateWithPassword(PasswordAuthentication {});
     for (proofs, title) in [
-        (vec![questions(asks(QuestionSelection::All))], "Choose a new password"),
-        (vec![questions(asks(QuestionSelection::All)), password], "Your security questions have been saved"),
+        (vec![questions(question_authentication(QuestionSelection::All))], "Choose a new password"),
+        (
+            vec![questions(question_authentication(QuestionSelection::All)), password],
+            "Your security questions have been saved",
+        ),
     ] {
         let world = World::raised();
         with_passcodes(&world);
         world.set_steps(proofs.into_iter().chain([reset()]).collect());
-        let (_, passcode) = assign(&mut desk(&world).await, "24").await;
+        let (_, passcode) = assign(&mut helpdesk_browser(&world).await, "24").await;
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "use-passcode", "alice").await;
         browser.post(STEP, &[("passcode", &passcode)]).await;
@@ -312,9 +332,9 @@ async fn a_passcode_leads_to_no_new_password_where_that_takes_more_than_answers(
 }
 
 #[tokio::test]
-async fn nobody_who_administers_or_helps_is_given_a_passcode_nor_anyone_whom_no_task_takes_it_from() {
+async fn passcode_is_refused_for_staff_or_without_a_workflow() {
     let world = World::raised();
-    let mut desk = desk(&world).await;
+    let mut helpdesk = helpdesk_browser(&world).await;
     let assign = |name: &'static str, guid: String| {
         [("name", name.to_owned()), ("guid", guid), ("length", "10".to_owned()), ("hours", "1".to_owned())]
     };
@@ -326,36 +346,37 @@ async fn nobody_who_administers_or_helps_is_given_a_passcode_nor_anyone_whom_no_
         }
         let account = name.rsplit('\\').next().unwrap();
         let guid = world.directory.user(account).record.user.guid.to_string();
-        let page = desk.submit("/helpdesk/find", &[("name", name)]).await;
+        let page = helpdesk.submit("/helpdesk/find", &[("name", name)]).await;
         assert!(!page.html.contains("/helpdesk/passcode"), "{name}");
         let fields = assign(name, guid);
         let fields: Vec<_> = fields.iter().map(|(field, value)| (*field, value.as_str())).collect();
-        assert_eq!(desk.submit("/helpdesk/passcode", &fields).await.status, status, "{name}");
+        assert_eq!(helpdesk.submit("/helpdesk/passcode", &fields).await.status, status, "{name}");
     }
     let state = world.consensus.state();
     assert!(!state.audit().any(|record| matches!(record.event, AuditEvent::PasscodeAssigned { .. })));
 }
 
 #[tokio::test]
-async fn more_answers_than_were_asked_for_look_the_same_for_everyone() {
-    let settings = QuestionAuthentication { name_wrong: true, ..asks(QuestionSelection::All) };
+async fn surplus_answers_look_alike_for_all_users() {
+    let settings =
+        QuestionAuthentication { name_wrong: true, ..question_authentication(QuestionSelection::All) };
     let world = World::with_steps(vec![questions(settings), reset()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    let fields: Vec<_> = (0..50).map(|place| (format!("answer-{place}"), "Somewhere")).collect();
+    let fields: Vec<_> = (0..50).map(|index| (format!("answer-{index}"), "Somewhere")).collect();
     let fields: Vec<_> = fields.iter().map(|(field, value)| (field.as_str(), *value)).collect();
-    let mut told = Vec::new();
+    let mut responses = Vec::new();
     for name in ["alice", "nobody", "bob"] {
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "forgot-password", name).await;
         let page = browser.post(STEP, &fields).await;
-        told.push((page.status, page.html.matches("This answer is incorrect.").count()));
+        responses.push((page.status, page.html.matches("This answer is incorrect.").count()));
     }
-    assert!(told[0].1 > 0 && told.iter().all(|one| *one == told[0]), "{told:?}");
+    assert!(responses[0].1 > 0 && responses.iter().all(|one| *one == responses[0]), "{responses:?}");
 }
 
 #[tokio::test]
 async fn the_last_page_tells_what_was_done_whatever_the_workflow_is_called() {
-    let world = World::with_steps(vec![questions(asks(QuestionSelection::All)), enable()]);
+    let world = World::with_steps(vec![questions(question_authentication(QuestionSelection::All)), enable()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.record.status.disabled = true);
     let (mut browser, _) = begin(&world).await;
@@ -366,8 +387,12 @@ async fn the_last_page_tells_what_was_done_whatever_the_workflow_is_called() {
 }
 
 #[tokio::test]
-async fn after_a_step_that_did_something_nobody_is_told_that_nothing_was_changed() {
-    let world = World::with_steps(vec![questions(asks(QuestionSelection::All)), reset(), enable()]);
+async fn error_after_a_change_never_claims_no_changes() {
+    let world = World::with_steps(vec![
+        questions(question_authentication(QuestionSelection::All)),
+        reset(),
+        enable(),
+    ]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, _) = begin(&world).await;
     browser.post(STEP, &ANSWERS).await;
@@ -382,12 +407,12 @@ async fn after_a_step_that_did_something_nobody_is_told_that_nothing_was_changed
 async fn a_passcode_ends_with_its_time_and_guesses_lock_as_wrong_answers_do() {
     let world = World::raised();
     with_passcodes(&world);
-    let mut desk = desk(&world).await;
+    let mut helpdesk = helpdesk_browser(&world).await;
     for hours in ["0", "169", "x"] {
-        let (page, _) = assign(&mut desk, hours).await;
+        let (page, _) = assign(&mut helpdesk, hours).await;
         assert_eq!(page.status, StatusCode::BAD_REQUEST, "{hours}");
     }
-    let (_, passcode) = assign(&mut desk, "1").await;
+    let (_, passcode) = assign(&mut helpdesk, "1").await;
     world.clock.forward(Span::hours(1));
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "use-passcode", "alice").await;
@@ -402,16 +427,17 @@ async fn a_passcode_ends_with_its_time_and_guesses_lock_as_wrong_answers_do() {
 }
 
 #[tokio::test]
-async fn whoever_begins_anew_is_asked_the_same_questions() {
-    let world = World::with_steps(vec![questions(asks(QuestionSelection::Random(1))), reset()]);
+async fn restarted_run_gets_the_same_questions() {
+    let world =
+        World::with_steps(vec![questions(question_authentication(QuestionSelection::Random(1))), reset()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    let mut asked = BTreeSet::new();
+    let mut prompts = BTreeSet::new();
     for _ in 0..12 {
         let (_, page) = begin(&world).await;
         let (_, question) = page.html.split_once("for=\"answer-0\"").unwrap();
-        asked.insert(question.split("</label>").next().unwrap().to_owned());
+        prompts.insert(question.split("</label>").next().unwrap().to_owned());
     }
-    assert_eq!(asked.len(), 1, "nobody draws until it suits: {asked:?}");
+    assert_eq!(prompts.len(), 1, "nobody draws until it suits: {prompts:?}");
 }
 
 #[tokio::test]

@@ -25,17 +25,17 @@ const COPY_BATCH_SIZE: usize = 256;
 #[derive(Debug)]
 pub(crate) struct DiskEngine {
     /// An error if a move failed after its rename may have happened. Only a new start can tell.
-    present: RwLock<Result<Box<dyn KvEngine>, String>>,
+    active: RwLock<Result<Box<dyn KvEngine>, String>>,
     /// Beside `present`, so that a status does not wait for a move.
     is_sled: AtomicBool,
     preferred: EngineKind,
     directory: PathBuf,
     format: Arc<StorageFormat>,
     lock: Arc<File>,
-    has_tried: AtomicBool,
+    migration_attempted: AtomicBool,
 }
 
-fn remove(path: &Path) -> Result<(), StoreError> {
+fn remove_dir_if_exists(path: &Path) -> Result<(), StoreError> {
     match fs::remove_dir_all(path) {
         Err(error) if error.kind() != ErrorKind::NotFound => Err(StoreError::io("remove", path)(error)),
         _ => Ok(()),
@@ -47,7 +47,7 @@ impl EngineKind {
     ///
     /// # Errors
     /// [`StoreError::Io`].
-    pub fn of(directory: &Path) -> Result<Self, StoreError> {
+    pub fn detect(directory: &Path) -> Result<Self, StoreError> {
         let journal = directory.join(JOURNAL_FOLDER);
         let has_journal = journal.try_exists().map_err(StoreError::io("look for", &journal))?;
         Ok(if has_journal { Self::Journal } else { Self::Sled })
@@ -65,8 +65,8 @@ impl EngineKind {
     }
 
     /// Removes the files that do not count while this engine holds the log.
-    fn remove_others(self, directory: &Path) -> Result<(), StoreError> {
-        remove(&directory.join(match self {
+    fn remove_unused_files(self, directory: &Path) -> Result<(), StoreError> {
+        remove_dir_if_exists(&directory.join(match self {
             Self::Journal => SLED_FOLDER,
             Self::Sled => UNUSED_JOURNAL_FOLDER,
         }))
@@ -80,65 +80,68 @@ impl DiskEngine {
         format: Arc<StorageFormat>,
         lock: Arc<File>,
     ) -> Result<Self, StoreError> {
-        let kind = EngineKind::of(directory)?;
+        let kind = EngineKind::detect(directory)?;
         let engine = Self {
-            present: RwLock::new(Ok(kind.open(directory, &lock)?)),
+            active: RwLock::new(Ok(kind.open(directory, &lock)?)),
             is_sled: AtomicBool::new(kind == EngineKind::Sled),
             preferred,
             directory: directory.to_owned(),
             format,
             lock,
-            has_tried: AtomicBool::new(false),
+            migration_attempted: AtomicBool::new(false),
         };
         engine.clean_up();
         Ok(engine)
     }
 
-    fn in_use(&self) -> EngineKind {
+    fn active_kind(&self) -> EngineKind {
         if self.is_sled.load(Ordering::Acquire) { EngineKind::Sled } else { EngineKind::Journal }
     }
 
     fn clean_up(&self) {
-        if let Err(error) = self.in_use().remove_others(&self.directory) {
+        if let Err(error) = self.active_kind().remove_unused_files(&self.directory) {
             tracing::warn!(%error, "unused files of the log stay until the next start");
         }
     }
 
-    fn with<T>(&self, work: impl FnOnce(&dyn KvEngine) -> Result<T, StoreError>) -> Result<T, StoreError> {
-        match &*self.present.read().unwrap_or_else(PoisonError::into_inner) {
-            Ok(engine) => work(&**engine),
+    fn with_engine<T>(
+        &self,
+        operation: impl FnOnce(&dyn KvEngine) -> Result<T, StoreError>,
+    ) -> Result<T, StoreError> {
+        match &*self.active.read().unwrap_or_else(PoisonError::into_inner) {
+            Ok(engine) => operation(&**engine),
             Err(failure) => Err(StoreError::Stopped(failure.clone())),
         }
     }
 
-    fn move_if_due(&self) -> Result<(), StoreError> {
+    fn migrate_if_due(&self) -> Result<(), StoreError> {
         let to = self.preferred;
-        let is_due = self.format.version() >= MIN_JOURNAL_FORMAT && self.in_use() != to;
-        if !is_due || self.has_tried.swap(true, Ordering::Relaxed) {
+        let is_due = self.format.version() >= MIN_JOURNAL_FORMAT && self.active_kind() != to;
+        if !is_due || self.migration_attempted.swap(true, Ordering::Relaxed) {
             return Ok(());
         }
-        let mut present = self.present.write().unwrap_or_else(PoisonError::into_inner);
-        let Ok(from) = &*present else { return Ok(()) };
-        match self.copy(&**from, to) {
+        let mut active = self.active.write().unwrap_or_else(PoisonError::into_inner);
+        let Ok(from) = &*active else { return Ok(()) };
+        match self.copy_log(&**from, to) {
             Err(error) => {
                 tracing::warn!(%error, ?to, "cannot move the log to another engine; the next start tries again")
             }
             Ok(()) => {
-                let moved = self.switch(to).inspect_err(|error| *present = Err(error.to_string()))?;
-                *present = Ok(moved);
+                let engine = self.switch_to(to).inspect_err(|error| *active = Err(error.to_string()))?;
+                *active = Ok(engine);
                 self.is_sled.store(to == EngineKind::Sled, Ordering::Release);
                 tracing::info!(?to, "moved the log to another engine");
             }
         }
-        drop(present);
+        drop(active);
         self.clean_up();
         Ok(())
     }
 
-    fn copy(&self, from: &dyn KvEngine, to: EngineKind) -> Result<(), StoreError> {
+    fn copy_log(&self, from: &dyn KvEngine, to: EngineKind) -> Result<(), StoreError> {
         let unused = self.directory.join(UNUSED_JOURNAL_FOLDER);
-        self.in_use().remove_others(&self.directory)?;
-        remove(&unused)?;
+        self.active_kind().remove_unused_files(&self.directory)?;
+        remove_dir_if_exists(&unused)?;
         let copy: Box<dyn KvEngine> = match to {
             EngineKind::Journal => Box::new(JournalEngine::create(&unused, Arc::clone(&self.lock))?),
             EngineKind::Sled => to.open(&self.directory, &self.lock)?,
@@ -155,7 +158,7 @@ impl DiskEngine {
     }
 
     /// Makes the finished copy the log.
-    fn switch(&self, to: EngineKind) -> Result<Box<dyn KvEngine>, StoreError> {
+    fn switch_to(&self, to: EngineKind) -> Result<Box<dyn KvEngine>, StoreError> {
         let [used, unused] = [JOURNAL_FOLDER, UNUSED_JOURNAL_FOLDER].map(|name| self.directory.join(name));
         let (old, new) = if to == EngineKind::Journal { (unused, used) } else { (used, unused) };
         fs::rename(old, &new).map_err(StoreError::io("rename to", &new))?;
@@ -166,25 +169,25 @@ impl DiskEngine {
 impl KvEngine for DiskEngine {
     fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
         if durability == Durability::Synced {
-            self.move_if_due()?;
+            self.migrate_if_due()?;
         }
-        self.with(|engine| engine.write(batch, durability))
+        self.with_engine(|engine| engine.write(batch, durability))
     }
 
     fn sync(&self) -> Result<(), StoreError> {
-        self.move_if_due()?;
-        self.with(|engine| engine.sync())
+        self.migrate_if_due()?;
+        self.with_engine(|engine| engine.sync())
     }
 
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreError> {
-        self.with(|engine| engine.get(key))
+        self.with_engine(|engine| engine.get(key))
     }
 
     fn scan(&self, from: &[u8], to: &[u8], visit: ScanVisitor<'_>) -> Result<(), StoreError> {
-        self.with(|engine| engine.scan(from, to, visit))
+        self.with_engine(|engine| engine.scan(from, to, visit))
     }
 
     fn kind(&self) -> Option<EngineKind> {
-        Some(self.in_use())
+        Some(self.active_kind())
     }
 }

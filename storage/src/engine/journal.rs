@@ -55,11 +55,11 @@ struct JournalTail {
     end: u64,
     size: u64,
     /// The number of the last record.
-    last: u64,
-    oldest: u32,
+    last_record: u64,
+    oldest_segment: u32,
 }
 
-fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+fn lock_ignoring_poison<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -74,7 +74,7 @@ fn open_segment(directory: &Path, number: u32, is_new: bool) -> Result<Arc<File>
 }
 
 /// The numbers of the segments in a directory, in order.
-fn segments(directory: &Path) -> Result<Vec<u32>, StoreError> {
+fn list_segments(directory: &Path) -> Result<Vec<u32>, StoreError> {
     let mut numbers = Vec::new();
     for file in fs::read_dir(directory).map_err(StoreError::io("list", directory))? {
         let name = file.map_err(StoreError::io("list", directory))?.file_name();
@@ -101,8 +101,9 @@ impl JournalEngine {
     /// # Errors
     /// [`StoreError::Corrupt`] if it has lost durable data, [`StoreError::Io`] otherwise.
     pub fn open(path: &Path, lock: Arc<File>) -> Result<Self, StoreError> {
-        let corrupt = |what: String| StoreError::corrupt("database", format!("{}: {what}", path.display()));
-        let numbers = segments(path)?;
+        let corrupt =
+            |detail: String| StoreError::corrupt("database", format!("{}: {detail}", path.display()));
+        let numbers = list_segments(path)?;
         let (Some(&first), Some(&newest), true) =
             (numbers.first(), numbers.last(), path.join(SyncMarker::FILE_NAME).is_file())
         else {
@@ -111,7 +112,7 @@ impl JournalEngine {
         let mark = SyncMarker::open(path)?;
         let mut index = JournalIndex::default();
         let mut last = None::<u64>;
-        let mut oldest = 1;
+        let mut oldest_segment = 1;
         let mut end = 0;
         let mut unmarked = Vec::new();
         for &segment in &numbers {
@@ -123,14 +124,15 @@ impl JournalEngine {
             while let Some(record) =
                 bytes.get(end..).and_then(record::decode).filter(|record| Some(record.number) > last)
             {
-                if let Some(before) = last.filter(|before| before + 1 != record.number) {
-                    return Err(corrupt(format!("write {} follows write {before}", record.number)));
+                if let Some(previous) = last.filter(|previous| previous + 1 != record.number) {
+                    return Err(corrupt(format!("write {} follows write {previous}", record.number)));
                 }
                 index.apply(&record, segment, end as u64);
                 if record.number > mark.number() {
                     unmarked.extend(bytes.iter().skip(end).take(record.length));
                 }
-                (last, oldest, end) = (Some(record.number), record.oldest, end + record.length);
+                (last, oldest_segment, end) =
+                    (Some(record.number), record.oldest_segment, end + record.length);
             }
             if segment != newest
                 && ((end as u64) < SEGMENT_BYTES || bytes.iter().skip(end).any(|byte| *byte != 0))
@@ -138,32 +140,33 @@ impl JournalEngine {
                 return Err(corrupt(format!("segment {segment} is damaged at byte {end}")));
             }
         }
-        if first > oldest || oldest > newest || (newest - first) as usize >= numbers.len() {
-            return Err(corrupt(format!("one of the segments from {oldest} on is missing")));
+        if first > oldest_segment || oldest_segment > newest || (newest - first) as usize >= numbers.len() {
+            return Err(corrupt(format!("one of the segments from {oldest_segment} on is missing")));
         }
-        let last = last.unwrap_or(0);
+        let last_record = last.unwrap_or(0);
         let end = end as u64;
         let file = open_segment(path, newest, false)?;
-        mark.check(last)?;
+        mark.verify_reached(last_record)?;
         // After a failed sync the kernel may still show records that it will never write. And later records of a torn write must not
         // come back to life behind new ones.
         let rewritten = file.write_all_at(&unmarked, end - unmarked.len() as u64);
         let shortened = rewritten.and_then(|()| file.set_len(end)).and_then(|()| file.sync_all());
         shortened.map_err(StoreError::io("settle the last segment of", path))?;
-        let tail = Mutex::new(JournalTail { file, segment: newest, end, size: end, last, oldest });
+        let tail =
+            Mutex::new(JournalTail { file, segment: newest, end, size: end, last_record, oldest_segment });
         let mark = Mutex::new(mark);
         let index = Mutex::new(index);
         let failure = OnceLock::new();
         let engine = Self { path: path.to_owned(), tail, mark, index, failure, _lock: lock };
         engine.sync()?;
-        locked(&engine.mark).sync()?;
+        lock_ignoring_poison(&engine.mark).sync()?;
         sync_directory(path)?;
-        (first..oldest).try_for_each(|segment| engine.delete(segment))?;
+        (first..oldest_segment).try_for_each(|segment| engine.delete_segment(segment))?;
         Ok(engine)
     }
 
     /// Runs a step that changes files, unless an earlier one has failed.
-    fn guarded(&self, step: impl FnOnce() -> Result<(), StoreError>) -> Result<(), StoreError> {
+    fn run_unless_failed(&self, step: impl FnOnce() -> Result<(), StoreError>) -> Result<(), StoreError> {
         if let Some(failure) = self.failure.get() {
             return Err(StoreError::Stopped(failure.clone()));
         }
@@ -171,7 +174,7 @@ impl JournalEngine {
     }
 
     fn append(&self, tail: &mut JournalTail, changes: &[JournalChange]) -> Result<(), StoreError> {
-        let mut bytes = record::encode(tail.last + 1, tail.oldest, changes)?;
+        let mut bytes = record::encode(tail.last_record + 1, tail.oldest_segment, changes)?;
         let end = tail.end + bytes.len() as u64;
         if end > tail.size {
             tail.size = end.next_multiple_of(PREALLOCATE_BYTES);
@@ -180,102 +183,107 @@ impl JournalEngine {
         tail.file.write_all_at(&bytes, tail.end).map_err(StoreError::io("write to", &self.path))?;
         let record =
             record::decode(&bytes).ok_or_else(|| StoreError::Refused("a batch is not readable".into()))?;
-        locked(&self.index).apply(&record, tail.segment, tail.end);
-        (tail.end, tail.last) = (end, record.number);
+        lock_ignoring_poison(&self.index).apply(&record, tail.segment, tail.end);
+        (tail.end, tail.last_record) = (end, record.number);
         Ok(())
     }
 
     /// Makes the records up to `last` durable. The last of them is in `file`.
     fn sync_to(&self, file: &File, last: u64) -> Result<(), StoreError> {
-        let mut mark = locked(&self.mark);
-        self.guarded(|| {
+        let mut mark = lock_ignoring_poison(&self.mark);
+        self.run_unless_failed(|| {
             file.sync_data().map_err(StoreError::io("sync", &self.path))?;
             let last = last.max(mark.number());
             mark.set(last)
         })
     }
 
-    fn begin_segment(&self, tail: &mut JournalTail) -> Result<(), StoreError> {
-        self.sync_to(&tail.file, tail.last)?;
+    fn start_segment(&self, tail: &mut JournalTail) -> Result<(), StoreError> {
+        self.sync_to(&tail.file, tail.last_record)?;
         let segment = tail.segment + 1;
         let file = open_segment(&self.path, tail.segment + 1, true)?;
         sync_directory(&self.path)?;
-        locked(&self.index).add_segment(segment, Arc::clone(&file));
+        lock_ignoring_poison(&self.index).add_segment(segment, Arc::clone(&file));
         *tail = JournalTail { file, segment, end: 0, size: 0, ..*tail };
         Ok(())
     }
 
     /// Deletes the oldest segment, if little of it is in use.
-    fn reclaim(&self, tail: &mut JournalTail) -> Result<(), StoreError> {
-        let segment = tail.oldest;
-        if segment == tail.segment || locked(&self.index).live_bytes(segment) > MAX_COMPACTION_BYTES {
+    fn reclaim_oldest_segment(&self, tail: &mut JournalTail) -> Result<(), StoreError> {
+        let segment = tail.oldest_segment;
+        if segment == tail.segment
+            || lock_ignoring_poison(&self.index).live_bytes(segment) > MAX_COMPACTION_BYTES
+        {
             return Ok(());
         }
-        let rest = locked(&self.index).in_segment(segment);
-        let moved =
-            rest.into_iter().map(|located| self.read(&located).map(|value| (located.key, Some(value))));
+        let live_entries = lock_ignoring_poison(&self.index).segment_entries(segment);
+        let moved = live_entries
+            .into_iter()
+            .map(|entry| self.read_value(&entry).map(|value| (entry.key, Some(value))));
         let moved = moved.collect::<Result<Vec<_>, _>>()?;
-        tail.oldest += 1;
+        tail.oldest_segment += 1;
         self.append(tail, &moved)?;
-        self.sync_to(&tail.file, tail.last)?;
-        self.delete(segment)
+        self.sync_to(&tail.file, tail.last_record)?;
+        self.delete_segment(segment)
     }
 
-    fn delete(&self, segment: u32) -> Result<(), StoreError> {
-        locked(&self.index).remove_segment(segment);
+    fn delete_segment(&self, segment: u32) -> Result<(), StoreError> {
+        lock_ignoring_poison(&self.index).remove_segment(segment);
         let path = segment_path(&self.path, segment);
         fs::remove_file(&path).map_err(StoreError::io("remove", &path))?;
         sync_directory(&self.path)
     }
 
-    fn read(&self, located: &ValueHandle) -> Result<Vec<u8>, StoreError> {
-        let mut value = vec![0; located.length];
-        located.file.read_exact_at(&mut value, located.offset).map_err(StoreError::io("read", &self.path))?;
+    fn read_value(&self, entry: &ValueHandle) -> Result<Vec<u8>, StoreError> {
+        let mut value = vec![0; entry.length];
+        entry.file.read_exact_at(&mut value, entry.offset).map_err(StoreError::io("read", &self.path))?;
         Ok(value)
     }
 }
 
 impl KvEngine for JournalEngine {
     fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
-        let mut tail = locked(&self.tail);
-        self.guarded(|| {
+        let mut tail = lock_ignoring_poison(&self.tail);
+        self.run_unless_failed(|| {
             if tail.end >= SEGMENT_BYTES {
-                self.begin_segment(&mut tail)?;
+                self.start_segment(&mut tail)?;
             }
             let mut changes = Vec::new();
             for (from, to) in &batch.ranges {
-                changes.extend(locked(&self.index).range(from, to).map(|located| (located.key, None)));
+                changes
+                    .extend(lock_ignoring_poison(&self.index).range(from, to).map(|entry| (entry.key, None)));
             }
             changes.extend(batch.changes);
             self.append(&mut tail, &changes)?;
-            self.reclaim(&mut tail)
+            self.reclaim_oldest_segment(&mut tail)
         })?;
         drop(tail);
         if durability == Durability::Synced { self.sync() } else { Ok(()) }
     }
 
     fn sync(&self) -> Result<(), StoreError> {
-        let tail = locked(&self.tail);
+        let tail = lock_ignoring_poison(&self.tail);
         let file = Arc::clone(&tail.file);
-        let last = tail.last;
+        let last = tail.last_record;
         // Buffered writes of other threads do not wait for the disk.
         drop(tail);
         self.sync_to(&file, last)
     }
 
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreError> {
-        let located = locked(&self.index).get(key);
-        located.map(|located| self.read(&located)).transpose()
+        let entry = lock_ignoring_poison(&self.index).get(key);
+        entry.map(|entry| self.read_value(&entry)).transpose()
     }
 
     fn scan(&self, from: &[u8], to: &[u8], visit: ScanVisitor<'_>) -> Result<(), StoreError> {
         let mut from = from.to_vec();
         loop {
-            let some: Vec<ValueHandle> = locked(&self.index).range(&from, to).take(SCAN_BATCH_SIZE).collect();
-            let Some(last) = some.last() else { return Ok(()) };
+            let entries: Vec<ValueHandle> =
+                lock_ignoring_poison(&self.index).range(&from, to).take(SCAN_BATCH_SIZE).collect();
+            let Some(last) = entries.last() else { return Ok(()) };
             from = [&last.key[..], &[0]].concat();
-            for located in &some {
-                if !visit(&located.key, &self.read(located)?)? {
+            for entry in &entries {
+                if !visit(&entry.key, &self.read_value(entry)?)? {
                     return Ok(());
                 }
             }

@@ -41,7 +41,7 @@ struct MemoryEngineState {
     unsynced: Vec<WriteBatch>,
     current: ByteMap,
     refusal: Option<WriteFault>,
-    sync_lies: bool,
+    ignores_syncs: bool,
     latency: Duration,
     batches: u64,
     syncs: u64,
@@ -57,15 +57,15 @@ impl MemoryEngine {
         let unsynced = std::mem::take(&mut disk.unsynced);
         let mut durable = std::mem::take(&mut disk.durable);
         let last = unsynced.len().saturating_sub(1);
-        for (at, mut batch) in unsynced.into_iter().enumerate() {
+        for (index, mut batch) in unsynced.into_iter().enumerate() {
             match crash {
                 CrashMode::LoseUnsynced => break,
-                CrashMode::KeepFirst(kept) if at >= kept => break,
+                CrashMode::KeepFirst(count) if index >= count => break,
                 CrashMode::KeepFirst(_) | CrashMode::KeepUnsynced => {}
-                CrashMode::TearLast(keep) if at == last => batch.changes.truncate(keep),
+                CrashMode::TearLast(count) if index == last => batch.changes.truncate(count),
                 CrashMode::TearLast(_) => {}
             }
-            apply(&mut durable, &batch);
+            apply_batch(&mut durable, &batch);
         }
         disk.current = durable.clone();
         disk.durable = durable;
@@ -73,7 +73,7 @@ impl MemoryEngine {
 
     /// Creates a separate disk with the same content, like a restored image.
     #[must_use]
-    pub fn image(&self) -> Self {
+    pub fn deep_clone(&self) -> Self {
         Self(Arc::new(Mutex::new(self.disk().clone())))
     }
 
@@ -84,7 +84,7 @@ impl MemoryEngine {
 
     /// Makes syncs report success without an effect, like a disk whose cache ignores them.
     pub fn ignore_syncs(&self, ignore: bool) {
-        self.disk().sync_lies = ignore;
+        self.disk().ignores_syncs = ignore;
     }
 
     /// Makes each synced write take this long by the runtime's clock.
@@ -121,16 +121,16 @@ impl MemoryEngine {
 
     /// Whether any key or value contains these bytes, synced or not.
     #[must_use]
-    pub fn holds(&self, bytes: &[u8]) -> bool {
+    pub fn contains_bytes(&self, bytes: &[u8]) -> bool {
         let disk = self.disk();
-        let within = |text: &[u8]| text.windows(bytes.len().max(1)).any(|window| window == bytes);
+        let has_match = |text: &[u8]| text.windows(bytes.len().max(1)).any(|window| window == bytes);
         let maps = disk.current.iter().chain(&disk.durable);
-        maps.into_iter().any(|(key, value)| within(key) || within(value))
+        maps.into_iter().any(|(key, value)| has_match(key) || has_match(value))
     }
 
     /// The number of unsynced batches.
     #[must_use]
-    pub fn unsynced(&self) -> usize {
+    pub fn unsynced_count(&self) -> usize {
         self.disk().unsynced.len()
     }
 
@@ -147,7 +147,7 @@ impl MemoryEngine {
 }
 
 impl MemoryEngineState {
-    fn accepts(&self, operation: &'static str) -> Result<(), StoreError> {
+    fn check_writable(&self, operation: &'static str) -> Result<(), StoreError> {
         let kind = match self.refusal {
             None => return Ok(()),
             Some(WriteFault::DiskFull) => io::ErrorKind::StorageFull,
@@ -157,11 +157,11 @@ impl MemoryEngineState {
     }
 
     fn sync(&mut self) -> Result<(), StoreError> {
-        self.accepts("sync")?;
+        self.check_writable("sync")?;
         self.syncs += 1;
-        if !self.sync_lies {
+        if !self.ignores_syncs {
             for batch in std::mem::take(&mut self.unsynced) {
-                apply(&mut self.durable, &batch);
+                apply_batch(&mut self.durable, &batch);
             }
         }
         Ok(())
@@ -171,9 +171,9 @@ impl MemoryEngineState {
 impl KvEngine for MemoryEngine {
     fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
         let mut disk = self.disk();
-        disk.accepts("write")?;
+        disk.check_writable("write")?;
         disk.batches += 1;
-        apply(&mut disk.current, &batch);
+        apply_batch(&mut disk.current, &batch);
         disk.unsynced.push(batch);
         match durability {
             Durability::Buffered => Ok(()),
@@ -209,7 +209,7 @@ impl KvEngine for MemoryEngine {
     }
 }
 
-fn apply(map: &mut ByteMap, batch: &WriteBatch) {
+fn apply_batch(map: &mut ByteMap, batch: &WriteBatch) {
     for (from, to) in &batch.ranges {
         map.retain(|key, _| !(from <= key && key < to));
     }

@@ -37,18 +37,18 @@ impl SledEngine {
     /// # Errors
     /// [`StoreError::Corrupt`] if sled cannot read the database or has lost a part of it, [`StoreError::Io`] otherwise.
     pub fn open(path: &Path, lock: Arc<File>) -> Result<Self, StoreError> {
-        let failed = |e| failure("open the database", path, e);
+        let map_error = |e| map_sled_error("open the database", path, e);
         let file_path = path.join("db");
         wait_until_released(&file_path)?;
-        remove_unfinished(path)?;
+        remove_partial_snapshots(path)?;
         let db = sled::Config::new()
             .path(path)
             .flush_every_ms(None)
             .mode(sled::Mode::LowSpace)
             .cache_capacity(CACHE_BYTES)
             .open()
-            .map_err(failed)?;
-        let syncs = match db.get(SYNC_KEY).map_err(failed)? {
+            .map_err(map_error)?;
+        let syncs = match db.get(SYNC_KEY).map_err(map_error)? {
             None => 0,
             Some(bytes) => <[u8; 8]>::try_from(&*bytes)
                 .map(u64::from_be_bytes)
@@ -56,8 +56,8 @@ impl SledEngine {
         };
         let file = File::open(&file_path).map_err(StoreError::io("open", &file_path))?;
         let mut mark = SyncMarker::open(path)?;
-        mark.check(syncs)?;
-        db.flush().map_err(failed)?;
+        mark.verify_reached(syncs)?;
+        db.flush().map_err(map_error)?;
         file.sync_data().map_err(StoreError::io("sync", path))?;
         mark.set(syncs)?;
         mark.sync()?;
@@ -74,8 +74,8 @@ impl SledEngine {
         let mut mark = self.mark.lock().unwrap_or_else(PoisonError::into_inner);
         let number = mark.number() + 1;
         changes.insert(&SYNC_KEY, &number.to_be_bytes());
-        self.db.apply_batch(changes).map_err(|e| failure("write to the database", &self.path, e))?;
-        self.db.flush().map_err(|e| failure("flush the database", &self.path, e))?;
+        self.db.apply_batch(changes).map_err(|e| map_sled_error("write to the database", &self.path, e))?;
+        self.db.flush().map_err(|e| map_sled_error("flush the database", &self.path, e))?;
         self.file.sync_data().map_err(StoreError::io("sync", &self.path))?;
         mark.set(number)
     }
@@ -83,11 +83,11 @@ impl SledEngine {
 
 impl KvEngine for SledEngine {
     fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
-        let failed = |e| failure("write to the database", &self.path, e);
+        let map_error = |e| map_sled_error("write to the database", &self.path, e);
         let mut changes = sled::Batch::default();
         for (from, to) in batch.ranges {
             for key in self.db.range(from..to).keys() {
-                changes.remove(key.map_err(failed)?);
+                changes.remove(key.map_err(map_error)?);
             }
         }
         for (key, value) in batch.changes {
@@ -97,7 +97,7 @@ impl KvEngine for SledEngine {
             }
         }
         match durability {
-            Durability::Buffered => self.db.apply_batch(changes).map_err(failed),
+            Durability::Buffered => self.db.apply_batch(changes).map_err(map_error),
             Durability::Synced => self.apply_synced(changes),
         }
     }
@@ -107,13 +107,13 @@ impl KvEngine for SledEngine {
     }
 
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreError> {
-        let value = self.db.get(key).map_err(|e| failure("read the database", &self.path, e))?;
+        let value = self.db.get(key).map_err(|e| map_sled_error("read the database", &self.path, e))?;
         Ok(value.map(|v| v.to_vec()))
     }
 
     fn scan(&self, from: &[u8], to: &[u8], visit: ScanVisitor<'_>) -> Result<(), StoreError> {
         for pair in self.db.range(from..to) {
-            let (key, value) = pair.map_err(|e| failure("read the database", &self.path, e))?;
+            let (key, value) = pair.map_err(|e| map_sled_error("read the database", &self.path, e))?;
             if !visit(&key, &value)? {
                 break;
             }
@@ -135,7 +135,7 @@ fn wait_until_released(path: &Path) -> Result<(), StoreError> {
 
 /// Removes snapshots that sled has not finished, for instance because the disk was full. Otherwise sled would take one
 /// for its newest snapshot and report a damaged database. The former snapshot stays until the new one is complete.
-fn remove_unfinished(path: &Path) -> Result<(), StoreError> {
+fn remove_partial_snapshots(path: &Path) -> Result<(), StoreError> {
     let files = match std::fs::read_dir(path) {
         Ok(files) => files,
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
@@ -150,7 +150,7 @@ fn remove_unfinished(path: &Path) -> Result<(), StoreError> {
     Ok(())
 }
 
-fn failure(operation: &'static str, path: &Path, error: sled::Error) -> StoreError {
+fn map_sled_error(operation: &'static str, path: &Path, error: sled::Error) -> StoreError {
     match error {
         sled::Error::Io(source) if source.kind() != ErrorKind::InvalidData => {
             StoreError::Io { operation, path: path.to_owned(), source }

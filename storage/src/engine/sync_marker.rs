@@ -25,10 +25,10 @@ impl SyncMarker {
         let path = directory.join(Self::FILE_NAME);
         let opened = File::options().create(true).truncate(false).read(true).write(true).open(&path);
         let mut file = opened.map_err(StoreError::io("open", &path))?;
-        let mut found = Vec::new();
-        file.read_to_end(&mut found).map_err(StoreError::io("read", &path))?;
-        let number = found.first_chunk::<8>().map_or(0, |number| u64::from_be_bytes(*number));
-        if !found.is_empty() && found != encode(number) {
+        let mut contents = Vec::new();
+        file.read_to_end(&mut contents).map_err(StoreError::io("read", &path))?;
+        let number = contents.first_chunk::<8>().map_or(0, |number| u64::from_be_bytes(*number));
+        if !contents.is_empty() && contents != encode(number) {
             return Err(StoreError::corrupt("mark", format!("{} is not readable", path.display())));
         }
         Ok(Self { file, path, number })
@@ -39,13 +39,14 @@ impl SyncMarker {
     }
 
     /// Refuses data whose last write has a lower number than the mark.
-    pub(super) fn check(&self, last: u64) -> Result<(), StoreError> {
-        if last >= self.number {
+    pub(super) fn verify_reached(&self, last_write: u64) -> Result<(), StoreError> {
+        if last_write >= self.number {
             return Ok(());
         }
         let directory = self.path.parent().unwrap_or(&self.path).display();
-        let place = format!("{directory}: it ends at write {last}, but write {} was completed", self.number);
-        Err(StoreError::corrupt("database", place))
+        let detail =
+            format!("{directory}: it ends at write {last_write}, but write {} was completed", self.number);
+        Err(StoreError::corrupt("database", detail))
     }
 
     pub(super) fn set(&mut self, number: u64) -> Result<(), StoreError> {

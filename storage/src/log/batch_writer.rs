@@ -36,7 +36,7 @@ pub(crate) enum LogOperation<C: RaftConfig> {
     /// `before` is the last remaining entry.
     Truncate {
         from: u64,
-        before: Option<LogId<u64>>,
+        new_last: Option<LogId<u64>>,
         done: CompletionSender,
     },
     Purge {
@@ -75,46 +75,46 @@ impl<C: RaftConfig> WriteAck<C> {
 /// A batch, and what it changes once it is written.
 pub(crate) struct PreparedWrite<C: RaftConfig> {
     batch: WriteBatch,
-    waiting: Vec<WriteAck<C>>,
+    acknowledgements: Vec<WriteAck<C>>,
     /// The index after the last entry in the engine after this batch, if the batch changes it.
-    written: Option<u64>,
+    written_end: Option<u64>,
     /// The last durable entry after this batch.
     last: Option<LogId<u64>>,
     durability: Durability,
 }
 
 impl<C: RaftConfig> PreparedWrite<C> {
-    fn after(last: Option<LogId<u64>>) -> Self {
+    fn new(last: Option<LogId<u64>>) -> Self {
         let batch = WriteBatch::default();
-        let waiting = Vec::new();
-        Self { batch, waiting, written: None, last, durability: Durability::Buffered }
+        let acknowledgements = Vec::new();
+        Self { batch, acknowledgements, written_end: None, last, durability: Durability::Buffered }
     }
 
-    fn acknowledge(&mut self, acknowledgement: WriteAck<C>) {
+    fn add_acknowledgement(&mut self, acknowledgement: WriteAck<C>) {
         self.durability = Durability::Synced;
-        self.waiting.push(acknowledgement);
+        self.acknowledgements.push(acknowledgement);
     }
 }
 
 pub(crate) struct BatchWriter<C: RaftConfig> {
     shared: Arc<SharedLog<C>>,
     /// Entries up to this index are purged, but may still have keys in the engine.
-    purging: Option<u64>,
+    purge_upto: Option<u64>,
     /// The last durable entry after all batches so far.
     last: Option<LogId<u64>>,
 }
 
 impl<C: RaftConfig> BatchWriter<C> {
     pub(crate) fn new(shared: Arc<SharedLog<C>>) -> Self {
-        let (purging, last) = {
+        let (purge_upto, last) = {
             let cache = shared.cache();
             (cache.purged.map(|id| id.index), cache.last)
         };
-        Self { shared, purging, last }
+        Self { shared, purge_upto, last }
     }
 
     pub(crate) fn is_purging(&self) -> bool {
-        self.purging.is_some() && self.shared.cache().failure.is_none()
+        self.purge_upto.is_some() && self.shared.cache().failure.is_none()
     }
 
     /// Writes operations and acknowledges each of them.
@@ -129,36 +129,36 @@ impl<C: RaftConfig> BatchWriter<C> {
     /// the engine before.
     pub(crate) fn prepare(&mut self, operations: Vec<LogOperation<C>>) -> Vec<PreparedWrite<C>> {
         let mut writes = Vec::new();
-        let mut write = PreparedWrite::after(self.last);
+        let mut write = PreparedWrite::new(self.last);
         for operation in operations {
             match operation {
                 LogOperation::Vote { bytes, done } => {
                     write.batch.put(layout::VOTE_KEY, bytes);
                     let acknowledgement = WriteAck::Done(done);
-                    if planted::on(StorageBug::SkipVoteFlush) {
+                    if planted::is_active(StorageBug::SkipVoteFlush) {
                         acknowledgement.send(Ok(()));
                     } else {
-                        write.acknowledge(acknowledgement);
+                        write.add_acknowledgement(acknowledgement);
                     }
                 }
                 LogOperation::Append { pairs, last, callback, .. } => {
                     write.batch.changes.extend(pairs.into_iter().map(|(key, value)| (key, Some(value))));
                     write.durability = Durability::Synced;
                     if let Some(callback) = callback {
-                        write.acknowledge(WriteAck::Flushed(callback));
+                        write.add_acknowledgement(WriteAck::Flushed(callback));
                     }
-                    write.written = last.map(|last| last.index + 1);
+                    write.written_end = last.map(|last| last.index + 1);
                     write.last = last;
                 }
-                LogOperation::Truncate { from, before, done } => {
-                    writes.push(std::mem::replace(&mut write, PreparedWrite::after(before)));
+                LogOperation::Truncate { from, new_last, done } => {
+                    writes.push(std::mem::replace(&mut write, PreparedWrite::new(new_last)));
                     write.batch.delete_range(entry_key(from, 0), layout::ENTRIES_END);
-                    write.acknowledge(WriteAck::Done(done));
-                    write.written = Some(from);
+                    write.add_acknowledgement(WriteAck::Done(done));
+                    write.written_end = Some(from);
                 }
                 LogOperation::Purge { upto, bytes } => {
                     write.batch.put(layout::PURGED_KEY, bytes);
-                    self.purging = Some(upto.index);
+                    self.purge_upto = Some(upto.index);
                     if write.last.is_none_or(|last| last.index < upto.index) {
                         write.last = Some(upto);
                     }
@@ -179,7 +179,7 @@ impl<C: RaftConfig> BatchWriter<C> {
         self.add_commit_position(write)?;
         if write.batch.is_empty() && write.durability == Durability::Buffered {
             // A success would also report the entries of all earlier batches as durable.
-            return self.earlier_failure();
+            return self.check_not_failed();
         }
         self.write_batch(std::mem::take(&mut write.batch), durability.unwrap_or(write.durability))
     }
@@ -190,22 +190,22 @@ impl<C: RaftConfig> BatchWriter<C> {
 
     /// Makes all written batches durable.
     pub(crate) fn sync(&self) -> Result<(), String> {
-        self.engine_result(|engine| engine.sync())
+        self.with_engine(|engine| engine.sync())
     }
 
     /// Reports the outcome of a batch.
     pub(crate) fn finish(&self, write: PreparedWrite<C>, result: Result<(), String>) {
         if result.is_ok() {
-            if let Some(next) = write.written {
+            if let Some(next) = write.written_end {
                 let mut cache = self.shared.cache();
-                cache.written = next;
+                cache.written_end = next;
                 cache.evict();
             }
-            self.shared
-                .progress
-                .send_if_modified(|now| std::mem::replace(&mut now.durable, write.last) != write.last);
+            self.shared.progress.send_if_modified(|progress| {
+                std::mem::replace(&mut progress.durable, write.last) != write.last
+            });
         }
-        for acknowledgement in write.waiting {
+        for acknowledgement in write.acknowledgements {
             acknowledgement.send(result.clone());
         }
     }
@@ -215,10 +215,10 @@ impl<C: RaftConfig> BatchWriter<C> {
     fn add_commit_position(&self, write: &mut PreparedWrite<C>) -> Result<(), String> {
         let committed = {
             let mut cache = self.shared.cache();
-            if !cache.committed_is_new {
+            if !cache.is_commit_dirty {
                 return Ok(());
             }
-            cache.committed_is_new = cache.committed > write.last;
+            cache.is_commit_dirty = cache.committed > write.last;
             cache.committed.min(write.last)
         };
         match committed {
@@ -232,46 +232,46 @@ impl<C: RaftConfig> BatchWriter<C> {
     }
 
     /// Deletes some keys of purged entries, the oldest first. The purge record is already in the engine.
-    pub(crate) fn purge_some(&mut self) {
-        let Some(upto) = self.purging else { return };
+    pub(crate) fn purge_chunk(&mut self) {
+        let Some(upto) = self.purge_upto else { return };
         let mut batch = WriteBatch::default();
         let scanned = self.shared.engine.scan(&entry_key(0, 0), &entry_key(upto + 1, 0), &mut |key, _| {
             batch.delete(key.to_vec());
             Ok(batch.changes.len() < PURGE_BATCH_SIZE)
         });
         let result = match scanned {
-            Err(error) => Err(self.fail(&error)),
+            Err(error) => Err(self.record_failure(&error)),
             Ok(()) if batch.is_empty() => {
-                self.purging = None;
+                self.purge_upto = None;
                 Ok(())
             }
             Ok(()) => self.write_batch(batch, Durability::Buffered),
         };
         if result.is_err() {
-            self.purging = None;
+            self.purge_upto = None;
         }
     }
 
     fn write_batch(&self, batch: WriteBatch, durability: Durability) -> Result<(), String> {
-        self.engine_result(|engine| engine.write(batch, durability))
+        self.with_engine(|engine| engine.write(batch, durability))
     }
 
-    fn engine_result(
+    fn with_engine(
         &self,
-        work: impl FnOnce(&dyn KvEngine) -> Result<(), StoreError>,
+        operation: impl FnOnce(&dyn KvEngine) -> Result<(), StoreError>,
     ) -> Result<(), String> {
-        self.earlier_failure()?;
-        work(&*self.shared.engine).map_err(|error| self.fail(&error))
+        self.check_not_failed()?;
+        operation(&*self.shared.engine).map_err(|error| self.record_failure(&error))
     }
 
-    fn earlier_failure(&self) -> Result<(), String> {
+    fn check_not_failed(&self) -> Result<(), String> {
         self.shared.cache().failure.clone().map_or(Ok(()), Err)
     }
 
-    fn fail(&self, error: &StoreError) -> String {
+    fn record_failure(&self, error: &StoreError) -> String {
         tracing::error!(%error, "cannot write the log; this node confirms no more entries");
         let failure = self.shared.cache().failure.get_or_insert_with(|| error.to_string()).clone();
-        self.shared.progress.send_modify(|now| now.failure = Some(failure.clone()));
+        self.shared.progress.send_modify(|progress| progress.failure = Some(failure.clone()));
         failure
     }
 }

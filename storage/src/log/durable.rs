@@ -30,33 +30,33 @@ impl DurabilityWatch {
 
     /// The last entry that survives a power failure.
     #[must_use]
-    pub fn last(&self) -> Option<LogId<u64>> {
+    pub fn last_durable(&self) -> Option<LogId<u64>> {
         self.0.borrow().durable
     }
 
     /// The last entry of the log.
     #[must_use]
-    pub fn appended(&self) -> Option<LogId<u64>> {
+    pub fn last_appended(&self) -> Option<LogId<u64>> {
         self.0.borrow().appended
     }
 
     /// Whether the log has entries that are not durable yet.
     #[must_use]
     pub fn is_behind(&self) -> bool {
-        let now = self.0.borrow();
-        now.durable < now.appended
+        let progress = self.0.borrow();
+        progress.durable < progress.appended
     }
 
     /// Waits until an entry is durable. Returns at once for an entry that is not in the log.
     ///
     /// # Errors
     /// [`StoreError::Stopped`] if the log can no longer be written.
-    pub async fn reach(&mut self, entry: LogId<u64>) -> Result<(), StoreError> {
-        let ended = |_| StoreError::Stopped("the log writer has ended".into());
-        let reached = |now: &LogProgress| {
-            now.failure.is_some() || now.durable >= Some(entry) || now.appended < Some(entry)
+    pub async fn wait_for(&mut self, entry: LogId<u64>) -> Result<(), StoreError> {
+        let stopped_error = |_| StoreError::Stopped("the log writer has ended".into());
+        let is_reached = |progress: &LogProgress| {
+            progress.failure.is_some() || progress.durable >= Some(entry) || progress.appended < Some(entry)
         };
-        let now = self.0.wait_for(reached).await.map_err(ended)?;
-        now.failure.clone().map_or(Ok(()), |failure| Err(StoreError::Stopped(failure)))
+        let progress = self.0.wait_for(is_reached).await.map_err(stopped_error)?;
+        progress.failure.clone().map_or(Ok(()), |failure| Err(StoreError::Stopped(failure)))
     }
 }

@@ -40,18 +40,18 @@ impl<C: RaftConfig> InlineWriter<C> {
             this.purge();
         } else {
             this.busy = true;
-            tokio::spawn(Self::work(Arc::downgrade(inline)));
+            tokio::spawn(Self::process_queue(Arc::downgrade(inline)));
         }
     }
 
     fn purge(&mut self) {
         while self.writer.is_purging() {
-            self.writer.purge_some();
+            self.writer.purge_chunk();
         }
     }
 
     /// Processes the queue, one sync after the other. Ends early when the log is dropped.
-    async fn work(inline: Weak<Mutex<Self>>) {
+    async fn process_queue(inline: Weak<Mutex<Self>>) {
         loop {
             let (writes, latency) = {
                 let Some(inline) = inline.upgrade() else { return };
@@ -67,7 +67,7 @@ impl<C: RaftConfig> InlineWriter<C> {
                     .map(|write| this.writer.write(write, Some(Durability::Buffered)))
                     .collect();
                 let mut writes: Vec<_> = writes.into_iter().zip(written).collect();
-                if planted::on(StorageBug::AckBeforeFlush) {
+                if planted::is_active(StorageBug::AckBeforeFlush) {
                     writes.drain(..).for_each(|(write, written)| this.writer.finish(write, written));
                 }
                 (writes, this.writer.latency())

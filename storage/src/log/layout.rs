@@ -68,12 +68,12 @@ struct EntryAssembler {
 
 impl EntryAssembler {
     /// Adds one part. Returns the former entry if this part starts a new one.
-    fn take(&mut self, key: &[u8], value: &[u8]) -> Result<Option<(u64, Vec<u8>)>, StoreError> {
+    fn push_part(&mut self, key: &[u8], value: &[u8]) -> Result<Option<(u64, Vec<u8>)>, StoreError> {
         let (index, part) =
             parse_key(key).ok_or_else(|| StoreError::corrupt("log", format!("key {key:02x?}")))?;
-        let mut done = None;
+        let mut completed = None;
         if part == 0 && self.parts > 0 {
-            done = Some((self.next, std::mem::take(&mut self.bytes)));
+            completed = Some((self.next, std::mem::take(&mut self.bytes)));
             self.next += 1;
             self.parts = 0;
         }
@@ -85,7 +85,7 @@ impl EntryAssembler {
         }
         self.parts += 1;
         self.bytes.extend_from_slice(value);
-        Ok(done)
+        Ok(completed)
     }
 
     fn finish(self) -> Option<(u64, Vec<u8>)> {
@@ -102,16 +102,16 @@ pub(crate) fn scan_entries(
     mut visit: impl FnMut(u64, &[u8]) -> Result<bool, StoreError>,
 ) -> Result<u64, StoreError> {
     let mut assembly = EntryAssembler { next: start, parts: 0, bytes: Vec::new() };
-    let mut more = true;
+    let mut should_continue = true;
     engine.scan(&entry_key(start, 0), &entry_key(end, 0), &mut |key, value| {
-        if let Some((index, bytes)) = assembly.take(key, value)? {
-            more = visit(index, &bytes)?;
+        if let Some((index, bytes)) = assembly.push_part(key, value)? {
+            should_continue = visit(index, &bytes)?;
         }
-        Ok(more)
+        Ok(should_continue)
     })?;
     let next = assembly.next;
     match assembly.finish() {
-        Some((index, bytes)) if more => {
+        Some((index, bytes)) if should_continue => {
             visit(index, &bytes)?;
             Ok(index + 1)
         }
@@ -133,12 +133,12 @@ pub(crate) fn decode_entry<C: RaftConfig>(index: u64, bytes: &[u8]) -> Result<En
 /// Reads the vote, the purge record or the commit record.
 pub(crate) fn read_record<T: serde::de::DeserializeOwned>(
     engine: &dyn KvEngine,
-    what: &'static str,
+    component: &'static str,
     kind: PayloadKind,
     key: &[u8],
 ) -> Result<Option<T>, StoreError> {
     engine
         .get(key)?
-        .map(|bytes| codec::decode(kind, &bytes).map_err(|e| StoreError::corrupt(what, e.to_string())))
+        .map(|bytes| codec::decode(kind, &bytes).map_err(|e| StoreError::corrupt(component, e.to_string())))
         .transpose()
 }

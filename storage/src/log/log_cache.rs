@@ -28,13 +28,13 @@ pub(crate) struct LogCache<C: RaftConfig> {
     pub(crate) vote: Option<Vote<u64>>,
     pub(crate) committed: Option<LogId<u64>>,
     /// Whether `committed` must still be written, with the next batch.
-    pub(crate) committed_is_new: bool,
+    pub(crate) is_commit_dirty: bool,
     pub(crate) purged: Option<LogId<u64>>,
     pub(crate) last: Option<LogId<u64>>,
     /// The index of the oldest entry, if there is one.
-    first: u64,
+    first_index: u64,
     /// The engine has all entries below this index.
-    pub(crate) written: u64,
+    pub(crate) written_end: u64,
     /// The number of removals, by which a reader detects one that happened during its read.
     removals: u64,
     entries: VecDeque<(Entry<C>, usize)>,
@@ -57,31 +57,31 @@ impl<C: RaftConfig> SharedLog<C> {
         // A killed process may have left unsynced data. This process could read that data and then lose it in a power
         // failure, so it syncs first.
         engine.sync()?;
-        let read = |what, kind, key| layout::read_record(&*engine, what, kind, key);
+        let read = |component, kind, key| layout::read_record(&*engine, component, kind, key);
         let purged: Option<LogId<u64>> = read("purge record", layout::PURGED_KIND, layout::PURGED_KEY)?;
         let committed = read("commit record", layout::COMMITTED_KIND, layout::COMMITTED_KEY)?;
         let vote = layout::read_record(&*engine, "vote", layout::VOTE_KIND, layout::VOTE_KEY)?;
-        let first = purged.map_or(0, |id| id.index + 1);
+        let first_index = purged.map_or(0, |id| id.index + 1);
         let mut last = purged;
         let mut before_last = purged;
-        let mut written = scan_entries(&*engine, first, u64::MAX, |index, bytes| {
+        let mut written_end = scan_entries(&*engine, first_index, u64::MAX, |index, bytes| {
             before_last = last.replace(decode_entry::<C>(index, bytes)?.log_id);
             Ok(true)
         })?;
-        if planted::on(StorageBug::LoseLogTail) && written > first {
+        if planted::is_active(StorageBug::LoseLogTail) && written_end > first_index {
             last = before_last;
-            written -= 1;
+            written_end -= 1;
         }
         let (progress, _) = watch::channel(LogProgress { appended: last, durable: last, failure: None });
         let cache = LogCache {
             owner: None,
             vote,
             committed,
-            committed_is_new: false,
+            is_commit_dirty: false,
             purged,
             last,
-            first,
-            written,
+            first_index,
+            written_end,
             removals: 0,
             entries: VecDeque::new(),
             bytes: 0,
@@ -95,58 +95,59 @@ impl<C: RaftConfig> SharedLog<C> {
     }
 
     /// Publishes the new end of the log.
-    pub(crate) fn ends_at(&self, last: Option<LogId<u64>>) {
-        self.progress.send_if_modified(|now| std::mem::replace(&mut now.appended, last) != last);
+    pub(crate) fn publish_appended(&self, last: Option<LogId<u64>>) {
+        self.progress.send_if_modified(|progress| std::mem::replace(&mut progress.appended, last) != last);
     }
 
     /// Publishes that the entries up to `upto` are purged, and count as durable.
-    pub(crate) fn starts_after(&self, upto: LogId<u64>, last: Option<LogId<u64>>) {
-        self.progress.send_modify(|now| {
-            now.appended = last;
-            if now.durable.is_none_or(|durable| durable.index < upto.index) {
-                now.durable = Some(upto);
+    pub(crate) fn publish_purged(&self, upto: LogId<u64>, last: Option<LogId<u64>>) {
+        self.progress.send_modify(|progress| {
+            progress.appended = last;
+            if progress.durable.is_none_or(|durable| durable.index < upto.index) {
+                progress.durable = Some(upto);
             }
         });
     }
 
     /// The existing entries in `start..end`, up to `budget` encoded bytes.
-    pub(crate) fn read(&self, start: u64, end: u64, budget: usize) -> Result<Vec<Entry<C>>, StoreError> {
-        let mut found: Vec<Entry<C>> = Vec::new();
-        let mut used = 0;
+    pub(crate) fn read(&self, start: u64, end: u64, max_bytes: usize) -> Result<Vec<Entry<C>>, StoreError> {
+        let mut entries: Vec<Entry<C>> = Vec::new();
+        let mut used_bytes = 0;
         loop {
             let (from, to, removals) = {
                 let cache = self.cache();
-                let from = found.last().map_or(start.max(cache.first), |entry| entry.log_id.index + 1);
-                let to = end.min(cache.next());
-                if from >= to || used >= budget {
-                    return Ok(found);
+                let from =
+                    entries.last().map_or(start.max(cache.first_index), |entry| entry.log_id.index + 1);
+                let to = end.min(cache.next_index());
+                if from >= to || used_bytes >= max_bytes {
+                    return Ok(entries);
                 }
-                let cached = cache.cached_from();
+                let cached = cache.first_cached_index();
                 if from >= cached {
                     let skip = usize::try_from(from - cached).unwrap_or(usize::MAX);
                     for (entry, size) in cache.entries.iter().skip(skip) {
-                        if entry.log_id.index >= to || used >= budget {
+                        if entry.log_id.index >= to || used_bytes >= max_bytes {
                             break;
                         }
-                        used += size;
-                        found.push(entry.clone());
+                        used_bytes += size;
+                        entries.push(entry.clone());
                     }
-                    return Ok(found);
+                    return Ok(entries);
                 }
                 (from, to.min(cached), cache.removals)
             };
             let scanned = scan_entries(&*self.engine, from, to, |index, bytes| {
-                used += bytes.len();
-                found.push(decode_entry(index, bytes)?);
-                Ok(used < budget)
+                used_bytes += bytes.len();
+                entries.push(decode_entry(index, bytes)?);
+                Ok(used_bytes < max_bytes)
             });
             if self.cache().removals != removals {
-                found.clear();
-                used = 0;
+                entries.clear();
+                used_bytes = 0;
                 continue;
             }
             let next = scanned?;
-            if next < to && used < budget {
+            if next < to && used_bytes < max_bytes {
                 return Err(StoreError::corrupt("log", format!("entry {next} is missing")));
             }
         }
@@ -157,7 +158,7 @@ impl<C: RaftConfig> LogCache<C> {
     /// Sets the node to which this log belongs. A restarted leader may have lost entries that other nodes have under
     /// its vote, so it must not continue under that vote. Therefore the vote is returned as not committed, and the node
     /// stands for election.
-    pub(crate) fn belong_to(&mut self, node: u64) {
+    pub(crate) fn set_owner(&mut self, node: u64) {
         self.owner = Some(node);
         if let Some(vote) = self.vote.as_mut().filter(|vote| vote.leader_id.node_id == node) {
             vote.committed = false;
@@ -170,8 +171,9 @@ impl<C: RaftConfig> LogCache<C> {
     where
         C: 'a,
     {
-        let leading = self.vote.filter(|vote| vote.committed && Some(vote.leader_id.node_id) == self.owner);
-        leading.is_some_and(|vote| {
+        let leader_vote =
+            self.vote.filter(|vote| vote.committed && Some(vote.leader_id.node_id) == self.owner);
+        leader_vote.is_some_and(|vote| {
             entries.into_iter().all(|entry| {
                 entry.log_id.leader_id == vote.leader_id
                     && !matches!(entry.payload, EntryPayload::Membership(_))
@@ -180,23 +182,23 @@ impl<C: RaftConfig> LogCache<C> {
     }
 
     /// The index of the next entry.
-    fn next(&self) -> u64 {
-        self.last.map_or(self.first, |id| id.index + 1)
+    fn next_index(&self) -> u64 {
+        self.last.map_or(self.first_index, |id| id.index + 1)
     }
 
-    fn cached_from(&self) -> u64 {
-        self.entries.front().map_or(self.next(), |(entry, _)| entry.log_id.index)
+    fn first_cached_index(&self) -> u64 {
+        self.entries.front().map_or(self.next_index(), |(entry, _)| entry.log_id.index)
     }
 
     /// Adds an entry after the last one. A log that was always empty may start at any index.
     pub(crate) fn push(&mut self, entry: Entry<C>, size: usize) -> Result<(), StoreError> {
         let index = entry.log_id.index;
         if self.last.is_none() {
-            self.first = index;
-        } else if index != self.next() {
+            self.first_index = index;
+        } else if index != self.next_index() {
             return Err(StoreError::Refused(format!(
                 "log entry {index} would leave a hole after {}",
-                self.next().saturating_sub(1)
+                self.next_index().saturating_sub(1)
             )));
         }
         self.last = Some(entry.log_id);
@@ -209,7 +211,7 @@ impl<C: RaftConfig> LogCache<C> {
     pub(crate) fn evict(&mut self) {
         while self.bytes > MAX_CACHED_BYTES || self.entries.len() > MAX_CACHED_ENTRIES {
             match self.entries.front() {
-                Some((entry, size)) if entry.log_id.index < self.written => {
+                Some((entry, size)) if entry.log_id.index < self.written_end => {
                     self.bytes = self.bytes.saturating_sub(*size);
                     self.entries.pop_front();
                 }
@@ -219,7 +221,7 @@ impl<C: RaftConfig> LogCache<C> {
     }
 
     /// Removes the entries from `index` on. `before` is the id of the entry before it.
-    pub(crate) fn truncate(&mut self, index: u64, before: Option<LogId<u64>>) {
+    pub(crate) fn truncate(&mut self, index: u64, new_last: Option<LogId<u64>>) {
         while let Some((entry, size)) = self.entries.pop_back() {
             if entry.log_id.index < index {
                 self.entries.push_back((entry, size));
@@ -227,7 +229,7 @@ impl<C: RaftConfig> LogCache<C> {
             }
             self.bytes = self.bytes.saturating_sub(size);
         }
-        self.last = before;
+        self.last = new_last;
         self.removals += 1;
     }
 
@@ -240,7 +242,7 @@ impl<C: RaftConfig> LogCache<C> {
             self.bytes = self.bytes.saturating_sub(*size);
             self.entries.pop_front();
         }
-        self.first = upto.index + 1;
+        self.first_index = upto.index + 1;
         self.purged = Some(upto);
         if self.last.is_none_or(|last| last.index < upto.index) {
             self.last = Some(upto);

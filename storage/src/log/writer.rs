@@ -26,11 +26,11 @@ pub(crate) enum LogWriter<C: RaftConfig> {
 }
 
 impl<C: RaftConfig> LogWriter<C> {
-    pub(crate) fn thread(shared: Arc<SharedLog<C>>) -> Result<Self, StoreError> {
+    pub(crate) fn spawn_thread(shared: Arc<SharedLog<C>>) -> Result<Self, StoreError> {
         let (queue, operations) = channel();
         let thread = std::thread::Builder::new()
             .name("raft-log".into())
-            .spawn(move || run(BatchWriter::new(shared), &operations))
+            .spawn(move || run_writer(BatchWriter::new(shared), &operations))
             .map_err(StoreError::io("start the log writer thread", std::path::Path::new("raft-log")))?;
         Ok(Self::Thread { queue: Some(queue), thread: Some(thread) })
     }
@@ -65,12 +65,12 @@ impl<C: RaftConfig> Drop for LogWriter<C> {
 }
 
 /// Processes the queue until the log is dropped.
-fn run<C: RaftConfig>(mut writer: BatchWriter<C>, queue: &Receiver<LogOperation<C>>) {
+fn run_writer<C: RaftConfig>(mut writer: BatchWriter<C>, queue: &Receiver<LogOperation<C>>) {
     loop {
         let first = if writer.is_purging() {
             match queue.try_recv() {
                 Err(TryRecvError::Empty) => {
-                    writer.purge_some();
+                    writer.purge_chunk();
                     continue;
                 }
                 Err(TryRecvError::Disconnected) => break,
@@ -156,7 +156,7 @@ mod tests {
             })
             .collect();
         drop(queue);
-        run(writer(&disk), &operations);
+        run_writer(writer(&disk), &operations);
         assert!(waiting.into_iter().all(|mut waiting| matches!(waiting.try_recv(), Ok(Ok(())))));
         assert_eq!(
             disk.writes_and_syncs(),
@@ -185,7 +185,7 @@ mod tests {
 
         let mut writer = writer(&disk);
         while writer.is_purging() {
-            writer.purge_some();
+            writer.purge_chunk();
         }
         assert_eq!(disk.keys().len(), 101, "a hundred entries and the purge record");
         assert_eq!(shared(&disk).read(0, 2000, usize::MAX).unwrap().len(), 100);

@@ -31,7 +31,7 @@ pub(crate) fn write<C: RaftConfig>(
     let mut output = SnapshotWriter { body, buffer: Vec::with_capacity(BUFFER_BYTES), digest: Sha256::new() };
     let header = codec::encode(META_KIND, meta)
         .map_err(|e| StoreError::Refused(format!("the snapshot header cannot be stored: {e}")))?;
-    output.put(&length(&header)?.to_be_bytes())?;
+    output.put(&checked_len(&header)?.to_be_bytes())?;
     output.put(&header)?;
     let mut count = 0_u64;
     let mut last_key = None;
@@ -40,8 +40,8 @@ pub(crate) fn write<C: RaftConfig>(
         if last_key.is_some_and(|last| last >= key) {
             return Err(StoreError::Refused("the cells of the state are not in key order".into()));
         }
-        output.put(&length(&key)?.to_be_bytes())?;
-        output.put(&length(&value)?.to_be_bytes())?;
+        output.put(&checked_len(&key)?.to_be_bytes())?;
+        output.put(&checked_len(&value)?.to_be_bytes())?;
         output.put(&key)?;
         output.put(&value)?;
         count += 1;
@@ -57,7 +57,7 @@ pub(crate) fn write<C: RaftConfig>(
 pub(crate) struct SnapshotContents<C: RaftConfig, T> {
     pub(crate) meta: SnapshotMetaOf<C>,
     /// What was made of the cells.
-    pub(crate) made: T,
+    pub(crate) value: T,
     /// The digest of the writer's machine; absent in version 1.
     pub(crate) digest: Option<CellsDigest>,
 }
@@ -66,42 +66,42 @@ pub(crate) struct SnapshotContents<C: RaftConfig, T> {
 /// snapshot is intact.
 pub(crate) fn read<C: RaftConfig, T>(
     body: &SnapshotBody,
-    make: impl FnOnce(&mut dyn Iterator<Item = KeyValue>) -> T,
+    build: impl FnOnce(&mut dyn Iterator<Item = KeyValue>) -> T,
 ) -> Result<SnapshotContents<C, T>, StoreError> {
     let mut input = SnapshotReader::new(body);
-    let header = input.header()?;
+    let header = input.read_header()?;
     let meta = decode_meta::<C>(&header)?;
     let mut cells = CellReader::new(input);
-    let made = make(&mut cells);
-    Ok(SnapshotContents { meta, made, digest: cells.finish(carries_digest(&header)?)? })
+    let value = build(&mut cells);
+    Ok(SnapshotContents { meta, value, digest: cells.finish(has_digest(&header)?)? })
 }
 
 pub(crate) fn read_meta<C: RaftConfig>(body: &SnapshotBody) -> Result<SnapshotMetaOf<C>, StoreError> {
-    decode_meta::<C>(&SnapshotReader::new(body).header()?)
+    decode_meta::<C>(&SnapshotReader::new(body).read_header()?)
 }
 
 /// Verifies the whole snapshot without keeping its content.
 pub(crate) fn verify(body: &SnapshotBody) -> Result<(), StoreError> {
     let mut input = SnapshotReader::new(body);
-    let header = input.header()?;
-    CellReader::new(input).finish(carries_digest(&header)?).map(drop)
+    let header = input.read_header()?;
+    CellReader::new(input).finish(has_digest(&header)?).map(drop)
 }
 
-fn carries_digest(header: &[u8]) -> Result<bool, StoreError> {
-    let (kind, _) = codec::open(header).map_err(|e| corrupt(&e.to_string()))?;
+fn has_digest(header: &[u8]) -> Result<bool, StoreError> {
+    let (kind, _) = codec::parse_envelope(header).map_err(|e| corrupt(&e.to_string()))?;
     Ok(kind != META_KIND_WITHOUT_DIGEST)
 }
 
 fn decode_meta<C: RaftConfig>(header: &[u8]) -> Result<SnapshotMetaOf<C>, StoreError> {
-    let kind = if carries_digest(header)? { META_KIND } else { META_KIND_WITHOUT_DIGEST };
+    let kind = if has_digest(header)? { META_KIND } else { META_KIND_WITHOUT_DIGEST };
     codec::decode(kind, header).map_err(|e| corrupt(&e.to_string()))
 }
 
-fn corrupt(place: &str) -> StoreError {
-    StoreError::corrupt("snapshot", place)
+fn corrupt(detail: &str) -> StoreError {
+    StoreError::corrupt("snapshot", detail)
 }
 
-fn length(bytes: &[u8]) -> Result<u32, StoreError> {
+fn checked_len(bytes: &[u8]) -> Result<u32, StoreError> {
     match u32::try_from(bytes.len()) {
         Ok(length) if length < END_MARKER => Ok(length),
         _ => Err(StoreError::Refused(format!("a snapshot cell of {} bytes", bytes.len()))),
@@ -121,9 +121,9 @@ impl SnapshotWriter<'_> {
         if self.buffer.len() < BUFFER_BYTES {
             return Ok(());
         }
-        let before = self.body.len();
+        let previous_len = self.body.len();
         self.flush()?;
-        self.body.give_way(before)
+        self.body.throttle(previous_len)
     }
 
     fn flush(&mut self) -> Result<(), StoreError> {
@@ -143,48 +143,48 @@ struct SnapshotReader<'a> {
     body: &'a SnapshotBody,
     offset: u64,
     buffer: Vec<u8>,
-    used: usize,
+    consumed: usize,
     digest: Sha256,
 }
 
 impl<'a> SnapshotReader<'a> {
     fn new(body: &'a SnapshotBody) -> Self {
-        Self { body, offset: 0, buffer: Vec::new(), used: 0, digest: Sha256::new() }
+        Self { body, offset: 0, buffer: Vec::new(), consumed: 0, digest: Sha256::new() }
     }
 
     /// The next `size` bytes. A size beyond the end is refused before any memory is allocated.
-    fn raw(&mut self, size: usize) -> Result<Vec<u8>, StoreError> {
-        let buffered = self.buffer.len().saturating_sub(self.used);
+    fn read_unhashed(&mut self, size: usize) -> Result<Vec<u8>, StoreError> {
+        let buffered = self.buffer.len().saturating_sub(self.consumed);
         if size > buffered {
-            let left = self.body.len().saturating_sub(self.offset);
-            if (size - buffered) as u64 > left {
+            let remaining = self.body.len().saturating_sub(self.offset);
+            if (size - buffered) as u64 > remaining {
                 return Err(corrupt(&format!("it ends early, at byte {}", self.body.len())));
             }
-            self.buffer.drain(..self.used);
-            self.used = 0;
-            let more = self.body.read_at(self.offset, (size - buffered).max(BUFFER_BYTES))?;
-            self.offset += more.len() as u64;
-            self.buffer.extend_from_slice(&more);
+            self.buffer.drain(..self.consumed);
+            self.consumed = 0;
+            let chunk = self.body.read_at(self.offset, (size - buffered).max(BUFFER_BYTES))?;
+            self.offset += chunk.len() as u64;
+            self.buffer.extend_from_slice(&chunk);
         }
-        let bytes = self.buffer.get(self.used..self.used + size).map(<[u8]>::to_vec);
-        self.used += size;
+        let bytes = self.buffer.get(self.consumed..self.consumed + size).map(<[u8]>::to_vec);
+        self.consumed += size;
         bytes.ok_or_else(|| corrupt("it was cut short while it was read"))
     }
 
-    fn take(&mut self, size: usize) -> Result<Vec<u8>, StoreError> {
-        let bytes = self.raw(size)?;
+    fn read_bytes(&mut self, size: usize) -> Result<Vec<u8>, StoreError> {
+        let bytes = self.read_unhashed(size)?;
         self.digest.update(&bytes);
         Ok(bytes)
     }
 
-    fn number<const N: usize>(&mut self) -> Result<[u8; N], StoreError> {
-        let bytes = self.take(N)?;
+    fn read_array<const N: usize>(&mut self) -> Result<[u8; N], StoreError> {
+        let bytes = self.read_bytes(N)?;
         bytes.try_into().map_err(|_| corrupt("it was cut short while it was read"))
     }
 
-    fn header(&mut self) -> Result<Vec<u8>, StoreError> {
-        let size = u32::from_be_bytes(self.number()?);
-        self.take(size as usize)
+    fn read_header(&mut self) -> Result<Vec<u8>, StoreError> {
+        let size = u32::from_be_bytes(self.read_array()?);
+        self.read_bytes(size as usize)
     }
 }
 
@@ -201,14 +201,14 @@ impl<'a> CellReader<'a> {
         Self { input, count: 0, last_key: Vec::new(), end: None }
     }
 
-    fn read(&mut self) -> Result<Option<KeyValue>, StoreError> {
-        let key = u32::from_be_bytes(self.input.number()?);
+    fn read_cell(&mut self) -> Result<Option<KeyValue>, StoreError> {
+        let key = u32::from_be_bytes(self.input.read_array()?);
         if key == END_MARKER {
             return Ok(None);
         }
-        let value = u32::from_be_bytes(self.input.number()?);
-        let key = self.input.take(key as usize)?;
-        let value = self.input.take(value as usize)?;
+        let value = u32::from_be_bytes(self.input.read_array()?);
+        let key = self.input.read_bytes(key as usize)?;
+        let value = self.input.read_bytes(value as usize)?;
         if self.count > 0 && self.last_key >= key {
             return Err(corrupt("a cell is duplicate or out of order"));
         }
@@ -222,18 +222,18 @@ impl<'a> CellReader<'a> {
         self.by_ref().for_each(drop);
         let Self { mut input, count, end, .. } = self;
         end.transpose()?;
-        let counted = u64::from_be_bytes(input.number()?);
+        let stored_count = u64::from_be_bytes(input.read_array()?);
         let digest =
-            with_digest.then(|| input.number::<DIGEST_LEN>()).transpose()?.map(CellsDigest::from_bytes);
+            with_digest.then(|| input.read_array::<DIGEST_LEN>()).transpose()?.map(CellsDigest::from_bytes);
         let computed = input.digest.clone().finalize();
-        let stored = input.raw(computed.len())?;
+        let stored = input.read_unhashed(computed.len())?;
         if stored != computed.as_slice() {
             return Err(corrupt("its checksum is wrong"));
         }
-        if counted != count {
-            return Err(corrupt(&format!("it has {count} cells where {counted} were written")));
+        if stored_count != count {
+            return Err(corrupt(&format!("it has {count} cells where {stored_count} were written")));
         }
-        if input.used < input.buffer.len() || input.offset < input.body.len() {
+        if input.consumed < input.buffer.len() || input.offset < input.body.len() {
             return Err(corrupt("bytes follow its end"));
         }
         Ok(digest)
@@ -247,10 +247,10 @@ impl Iterator for CellReader<'_> {
         if self.end.is_some() {
             return None;
         }
-        match self.read() {
+        match self.read_cell() {
             Ok(Some(cell)) => Some(cell),
-            ended => {
-                self.end = Some(ended.map(drop));
+            result => {
+                self.end = Some(result.map(drop));
                 None
             }
         }

@@ -31,13 +31,13 @@ impl MemorySnapshots {
         byte.map(|byte| *byte ^= 1 << (bit % 8)).is_some()
     }
 
-    pub(crate) fn image(&self) -> Self {
+    pub(crate) fn deep_clone(&self) -> Self {
         Self(Arc::new(Mutex::new(self.slot().clone())))
     }
 
     /// Whether the snapshot contains these bytes.
     #[must_use]
-    pub fn holds(&self, bytes: &[u8]) -> bool {
+    pub fn contains_bytes(&self, bytes: &[u8]) -> bool {
         let snapshot = self.slot().clone().unwrap_or_default();
         snapshot.windows(bytes.len().max(1)).any(|window| window == bytes)
     }
@@ -56,43 +56,43 @@ enum SnapshotLocation {
 
 #[derive(Debug)]
 pub(crate) struct SnapshotStore {
-    place: SnapshotLocation,
+    location: SnapshotLocation,
     /// The number for the name of the next unfinished file.
-    started: AtomicU64,
+    next_partial_id: AtomicU64,
     /// Held while a snapshot replaces the old one, so that an older one never replaces a newer one.
-    placing: Mutex<()>,
+    persist_lock: Mutex<()>,
 }
 
 impl SnapshotStore {
     /// Opens the directory and deletes unfinished snapshots from before a crash.
-    pub(crate) fn directory(path: &Path) -> Result<Self, StoreError> {
+    pub(crate) fn open(path: &Path) -> Result<Self, StoreError> {
         std::fs::create_dir_all(path).map_err(StoreError::io("create", path))?;
-        for file in list(path, PARTIAL_EXTENSION)? {
+        for file in list_files(path, PARTIAL_EXTENSION)? {
             std::fs::remove_file(&file).map_err(StoreError::io("remove", &file))?;
         }
         sync_directory(path)?;
-        Ok(Self::at(SnapshotLocation::Directory(path.to_owned())))
+        Ok(Self::new(SnapshotLocation::Directory(path.to_owned())))
     }
 
     #[cfg(feature = "testing")]
-    pub(crate) fn memory(snapshots: MemorySnapshots) -> Self {
-        Self::at(SnapshotLocation::Memory(snapshots))
+    pub(crate) fn in_memory(snapshots: MemorySnapshots) -> Self {
+        Self::new(SnapshotLocation::Memory(snapshots))
     }
 
-    fn at(place: SnapshotLocation) -> Self {
-        Self { place, started: AtomicU64::new(0), placing: Mutex::new(()) }
+    fn new(location: SnapshotLocation) -> Self {
+        Self { location, next_partial_id: AtomicU64::new(0), persist_lock: Mutex::new(()) }
     }
 
     /// Whether calls block on a disk.
-    pub(crate) fn blocks(&self) -> bool {
-        matches!(self.place, SnapshotLocation::Directory(_))
+    pub(crate) fn is_blocking(&self) -> bool {
+        matches!(self.location, SnapshotLocation::Directory(_))
     }
 
     /// Creates an empty snapshot to write to.
-    pub(crate) fn begin(&self) -> Result<SnapshotBody, StoreError> {
-        match &self.place {
+    pub(crate) fn create_partial(&self) -> Result<SnapshotBody, StoreError> {
+        match &self.location {
             SnapshotLocation::Directory(path) => {
-                let number = self.started.fetch_add(1, Ordering::Relaxed);
+                let number = self.next_partial_id.fetch_add(1, Ordering::Relaxed);
                 let path = path.join(format!("{number}.{PARTIAL_EXTENSION}"));
                 let file = std::fs::OpenOptions::new()
                     .read(true)
@@ -108,17 +108,17 @@ impl SnapshotStore {
     }
 
     pub(crate) fn newest<C: RaftConfig>(&self) -> Result<Option<SnapshotBody>, StoreError> {
-        match &self.place {
+        match &self.location {
             #[cfg(feature = "testing")]
             SnapshotLocation::Memory(snapshots) => {
                 Ok(snapshots.slot().clone().map(|bytes| SnapshotBody(SnapshotSource::StoredInMemory(bytes))))
             }
             SnapshotLocation::Directory(path) => loop {
-                match newest_in::<C>(path) {
+                match find_newest::<C>(path) {
                     // A newer snapshot has replaced this one since the directory was listed, so the loop lists it
                     // again.
-                    Err(StoreError::Io { source, path: gone, .. })
-                        if source.kind() == ErrorKind::NotFound && gone != *path => {}
+                    Err(StoreError::Io { source, path: missing, .. })
+                        if source.kind() == ErrorKind::NotFound && missing != *path => {}
                     newest => return newest,
                 }
             },
@@ -127,15 +127,15 @@ impl SnapshotStore {
 
     /// Stores a verified snapshot durably as the newest one, and deletes the former one. Drops a snapshot that is older
     /// than the stored one.
-    pub(crate) fn keep<C: RaftConfig>(&self, body: SnapshotBody) -> Result<(), StoreError> {
-        let _placing = self.placing.lock().unwrap_or_else(PoisonError::into_inner);
+    pub(crate) fn persist<C: RaftConfig>(&self, body: SnapshotBody) -> Result<(), StoreError> {
+        let _guard = self.persist_lock.lock().unwrap_or_else(PoisonError::into_inner);
         let last = format::read_meta::<C>(&body)?.last_log_id;
         if let Some(newest) = self.newest::<C>()?
             && format::read_meta::<C>(&newest)?.last_log_id > last
         {
             return Ok(());
         }
-        match &self.place {
+        match &self.location {
             #[cfg(feature = "testing")]
             SnapshotLocation::Memory(snapshots) => {
                 let bytes = match body.0 {
@@ -149,17 +149,19 @@ impl SnapshotStore {
                 Ok(())
             }
             SnapshotLocation::Directory(path) => {
-                let arriving = self.arriving(body)?;
+                let partial = self.ensure_partial_file(body)?;
                 let name = last.map_or_else(
                     || format!("empty.{SNAPSHOT_EXTENSION}"),
                     |id| format!("{:020}-{:020}.{SNAPSHOT_EXTENSION}", id.index, id.leader_id.term),
                 );
-                let kept = path.join(name);
-                arriving.file.sync_all().map_err(StoreError::io("sync the snapshot", &arriving.path))?;
-                std::fs::rename(&arriving.path, &kept)
-                    .map_err(StoreError::io("rename the snapshot to", &kept))?;
+                let final_path = path.join(name);
+                partial.file.sync_all().map_err(StoreError::io("sync the snapshot", &partial.path))?;
+                std::fs::rename(&partial.path, &final_path)
+                    .map_err(StoreError::io("rename the snapshot to", &final_path))?;
                 sync_directory(path)?;
-                for old in list(path, SNAPSHOT_EXTENSION)?.into_iter().filter(|file| *file != kept) {
+                for old in
+                    list_files(path, SNAPSHOT_EXTENSION)?.into_iter().filter(|file| *file != final_path)
+                {
                     std::fs::remove_file(&old).map_err(StoreError::io("remove", &old))?;
                 }
                 Ok(())
@@ -168,27 +170,27 @@ impl SnapshotStore {
     }
 
     /// Returns the snapshot as an unfinished file in this directory. Copies it if necessary.
-    fn arriving(&self, body: SnapshotBody) -> Result<PartialSnapshot, StoreError> {
+    fn ensure_partial_file(&self, body: SnapshotBody) -> Result<PartialSnapshot, StoreError> {
         const CHUNK_BYTES: usize = 1 << 20;
-        if let SnapshotSource::Partial(arriving) = body.0 {
-            return Ok(arriving);
+        if let SnapshotSource::Partial(partial) = body.0 {
+            return Ok(partial);
         }
-        let mut copy = self.begin()?;
+        let mut copy = self.create_partial()?;
         while copy.len() < body.len() {
             let bytes = body.read_at(copy.len(), CHUNK_BYTES)?;
             copy.append(copy.len(), &bytes)?;
         }
         match copy.0 {
-            SnapshotSource::Partial(arriving) => Ok(arriving),
+            SnapshotSource::Partial(partial) => Ok(partial),
             _ => Err(StoreError::Refused("the snapshot belongs to another store".into())),
         }
     }
 }
 
-fn newest_in<C: RaftConfig>(directory: &Path) -> Result<Option<SnapshotBody>, StoreError> {
+fn find_newest<C: RaftConfig>(directory: &Path) -> Result<Option<SnapshotBody>, StoreError> {
     let mut newest: Option<(Option<LogId<u64>>, SnapshotBody)> = None;
-    for file in list(directory, SNAPSHOT_EXTENSION)? {
-        let body = SnapshotBody::kept(file)?;
+    for file in list_files(directory, SNAPSHOT_EXTENSION)? {
+        let body = SnapshotBody::open(file)?;
         let last = format::read_meta::<C>(&body)?.last_log_id;
         if newest.as_ref().is_none_or(|(newest, _)| *newest < last) {
             newest = Some((last, body));
@@ -198,11 +200,11 @@ fn newest_in<C: RaftConfig>(directory: &Path) -> Result<Option<SnapshotBody>, St
 }
 
 /// The files in a directory with this extension, sorted by name.
-fn list(directory: &Path, extension: &str) -> Result<Vec<PathBuf>, StoreError> {
-    let failed = || StoreError::io("list", directory);
+fn list_files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>, StoreError> {
+    let list_error = || StoreError::io("list", directory);
     let mut files = Vec::new();
-    for entry in std::fs::read_dir(directory).map_err(failed())? {
-        let path = entry.map_err(failed())?.path();
+    for entry in std::fs::read_dir(directory).map_err(list_error())? {
+        let path = entry.map_err(list_error())?.path();
         if path.extension().is_some_and(|found| found == extension) {
             files.push(path);
         }

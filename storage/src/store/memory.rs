@@ -23,16 +23,16 @@ pub struct MemoryDisk {
 impl MemoryDisk {
     /// Creates a separate disk with the same content, like a restored image.
     #[must_use]
-    pub fn image(&self) -> Self {
-        let raft = self.raft.image();
-        let snapshots = self.snapshots.image();
+    pub fn deep_clone(&self) -> Self {
+        let raft = self.raft.deep_clone();
+        let snapshots = self.snapshots.deep_clone();
         Self { raft, snapshots }
     }
 
     /// Whether the disk contains these bytes anywhere. Tests use it for data that must never be stored.
     #[must_use]
-    pub fn holds(&self, bytes: &[u8]) -> bool {
-        self.raft.holds(bytes) || self.snapshots.holds(bytes)
+    pub fn contains_bytes(&self, bytes: &[u8]) -> bool {
+        self.raft.contains_bytes(bytes) || self.snapshots.contains_bytes(bytes)
     }
 
     /// Simulates the end of the process that used the disk.
@@ -50,8 +50,12 @@ where
     ///
     /// # Errors
     /// [`StoreError::Corrupt`] if the disk was damaged.
-    pub fn memory(disk: &MemoryDisk) -> Result<Self, StoreError> {
-        let log = LogStore::inline(Arc::new(disk.raft.clone()))?;
-        Self::assemble(log, SnapshotStore::memory(disk.snapshots.clone()), Arc::new(StorageFormat::memory()))
+    pub fn open_in_memory(disk: &MemoryDisk) -> Result<Self, StoreError> {
+        let log = LogStore::open_inline(Arc::new(disk.raft.clone()))?;
+        Self::from_parts(
+            log,
+            SnapshotStore::in_memory(disk.snapshots.clone()),
+            Arc::new(StorageFormat::in_memory()),
+        )
     }
 }

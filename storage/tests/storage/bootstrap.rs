@@ -17,7 +17,7 @@ fn alone() -> Membership<u64, BasicNode> {
 #[expect(clippy::await_holding_lock, reason = "no other test waits until these release the lock")]
 async fn found(directory: &Path, state: Notes) -> Result<(), StoreError> {
     let _no_process_is_starting = SPAWNING.read().unwrap();
-    RaftStore::<Config, Notes>::found(directory, 1, id(7, 40), state, alone()).await
+    RaftStore::<Config, Notes>::create_with_state(directory, 1, id(7, 40), state, alone()).await
 }
 
 fn some() -> Notes {

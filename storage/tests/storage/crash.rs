@@ -64,7 +64,7 @@ async fn kill_9_during_a_move_to_the_other_engine_loses_nothing() {
 async fn kill_repeatedly(choose: impl Fn(EngineKind) -> EngineKind, during_moves: bool) -> usize {
     let directory = directory_for_any_engine();
     let mut interrupted = 0;
-    let present = || EngineKind::of(directory.path()).unwrap();
+    let present = || EngineKind::detect(directory.path()).unwrap();
     let is_moving =
         || ["raft", "log", "log.part"].iter().filter(|name| directory.path().join(name).exists()).count() > 1;
     let mut vote = 0;

@@ -10,11 +10,11 @@ use crate::state_machine::{Config, Notes, append, id, note, notes};
 type Opened = RaftStore<Config, Notes>;
 
 fn open(disk: &MemoryDisk) -> Opened {
-    RaftStore::memory(disk).unwrap()
+    RaftStore::open_in_memory(disk).unwrap()
 }
 
 fn refused(disk: &MemoryDisk) -> StoreError {
-    Opened::memory(disk).err().unwrap()
+    Opened::open_in_memory(disk).err().unwrap()
 }
 
 #[tokio::test]
@@ -49,7 +49,7 @@ async fn an_incomplete_batch_is_detected() {
     disk.raft.ignore_syncs(true);
     append(&mut open(&disk).log, vec![note(0, "large", vec![1; 20_000])]).await.unwrap();
     disk.crash(CrashMode::TearLast(3));
-    assert!(matches!(refused(&disk), StoreError::Corrupt { what: "log", .. }));
+    assert!(matches!(refused(&disk), StoreError::Corrupt { component: "log", .. }));
 }
 
 #[tokio::test]
@@ -120,7 +120,7 @@ async fn a_missing_entry_is_detected_at_opening_and_while_reading() {
     let error = log.try_get_log_entries(0..5).await.unwrap_err().to_string();
     assert!(error.contains("entry 2 part 0 is missing"), "{error}");
     drop(log);
-    assert!(matches!(refused(&disk), StoreError::Corrupt { what: "log", .. }));
+    assert!(matches!(refused(&disk), StoreError::Corrupt { component: "log", .. }));
 }
 
 #[tokio::test]
@@ -159,6 +159,6 @@ async fn a_disk_can_be_searched_for_bytes() {
         state.apply(vec![note(0, "place", b"in the snapshot".to_vec())]).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();
     }
-    assert!(disk.holds(b"in the log") && disk.holds(b"in the snapshot"));
-    assert!(!disk.holds(b"nowhere"));
+    assert!(disk.contains_bytes(b"in the log") && disk.contains_bytes(b"in the snapshot"));
+    assert!(!disk.contains_bytes(b"nowhere"));
 }

@@ -27,7 +27,7 @@ fn entries() -> Vec<Entry<Config>> {
 
 async fn written() -> (MemoryDisk, Snapshot<Config>) {
     let disk = MemoryDisk::default();
-    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
     append(&mut log, entries()).await.unwrap();
     log.save_committed(Some(id(1, 3))).await.unwrap();
     state.apply(entries()).await.unwrap();
@@ -65,7 +65,7 @@ fn load(engine: &dyn KvEngine, text: &str) {
 }
 
 #[tokio::test]
-async fn this_release_writes_the_same_bytes_as_the_golden_files() {
+async fn written_bytes_match_the_golden_files() {
     let (disk, snapshot) = written().await;
     assert_eq!(dump(&disk.raft), RAFT);
     let snapshot = snapshot.snapshot.read_at(0, usize::MAX).unwrap();
@@ -73,18 +73,18 @@ async fn this_release_writes_the_same_bytes_as_the_golden_files() {
 }
 
 #[tokio::test]
-async fn this_release_reads_every_version() {
+async fn every_format_version_is_readable() {
     let disk = MemoryDisk::default();
     let meta = written().await.1.meta;
     for snapshot in [SNAPSHOT_1, SNAPSHOT] {
-        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
         let mut body = state.begin_receiving_snapshot().await.unwrap();
         body.append(0, &bytes(snapshot.trim_end())).unwrap();
         body.verify().unwrap();
         state.install_snapshot(&meta, body).await.unwrap();
     }
     load(&disk.raft, RAFT);
-    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
     assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries()[1..]);
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new_committed(1, 7)));
     assert_eq!(log.read_committed().await.unwrap(), Some(id(1, 3)));

@@ -139,14 +139,14 @@ fn a_journal_without_any_one_of_its_files_or_with_an_empty_segment_is_refused() 
     let files = [segments(directory.path()), vec![directory.path().join("log/mark")]].concat();
     assert_eq!(files.len(), 4);
     for file in files {
-        let aside = directory.path().join("aside");
-        fs::rename(&file, &aside).unwrap();
+        let moved = directory.path().join("aside");
+        fs::rename(&file, &moved).unwrap();
         assert!(matches!(open(directory.path()), Err(StoreError::Corrupt { .. })), "{}", file.display());
         if file.extension().is_some() {
             fs::write(&file, "").unwrap();
             assert!(matches!(open(directory.path()), Err(StoreError::Corrupt { .. })), "{}", file.display());
         }
-        fs::rename(&aside, &file).unwrap();
+        fs::rename(&moved, &file).unwrap();
     }
     assert_eq!(pairs(&open(directory.path()).unwrap()).len(), 9 * 256);
 }
@@ -313,7 +313,7 @@ async fn the_log_moves_to_sled_whatever_a_crash_has_left() {
             let RaftStore { mut log, .. } = state_machine::open_with(crashed.path(), engine).unwrap();
             assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries);
             assert_eq!(
-                (log.read_vote().await.unwrap(), log.engine().kind()),
+                (log.read_vote().await.unwrap(), log.engine_probe().kind()),
                 (Some(Vote::new(3, 2)), Some(engine))
             );
             let folders = ["raft", "log.part", "log"].map(|name| crashed.path().join(name).exists());

@@ -19,8 +19,8 @@ const SOON: Duration = Duration::from_secs(10);
 
 /// Node 1 as the leader of term 1 with five durable entries. From now on each sync takes [`LATENCY`].
 async fn leader(disk: &MemoryDisk) -> RaftStore<Config, Notes> {
-    let mut store = RaftStore::memory(disk).unwrap();
-    store.log.belong_to(NODE);
+    let mut store = RaftStore::open_in_memory(disk).unwrap();
+    store.log.set_owner(NODE);
     store.log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
     append(&mut store.log, notes(0..5)).await.unwrap();
     disk.raft.set_latency(LATENCY);
@@ -31,19 +31,19 @@ async fn leader(disk: &MemoryDisk) -> RaftStore<Config, Notes> {
 async fn a_leaders_own_proposals_count_as_appended_and_are_not_applied_before_they_are_durable() {
     let disk = MemoryDisk::default();
     let RaftStore { mut log, mut state } = leader(&disk).await;
-    let mut durable = log.durable();
+    let mut durable = log.watch_durability();
     timeout(SOON, append(&mut log, notes(5..8)))
         .await
         .expect("the append does not wait for the disk")
         .unwrap();
     assert_eq!(log.try_get_log_entries(5..8).await.unwrap(), notes(5..8));
-    assert_eq!(durable.last(), Some(id(1, 4)));
+    assert_eq!(durable.last_durable(), Some(id(1, 4)));
 
     state.apply(notes(0..5)).await.unwrap();
     assert!(timeout(SOON, state.apply(notes(5..8))).await.is_err(), "the state waits for the disk");
     assert_eq!(state.last_applied(), Some(id(1, 4)));
 
-    timeout(LATENCY, durable.reach(id(1, 7))).await.expect("the disk is done by then").unwrap();
+    timeout(LATENCY, durable.wait_for(id(1, 7))).await.expect("the disk is done by then").unwrap();
     timeout(SOON, state.apply(notes(5..8))).await.expect("the entries are durable").unwrap();
     assert_eq!(state.last_applied(), Some(id(1, 7)));
 }
@@ -58,8 +58,8 @@ async fn a_leader_that_lost_entries_does_not_continue_to_lead_under_the_same_vot
     }
     disk.crash(CrashMode::LoseUnsynced);
     disk.raft.set_latency(Duration::ZERO);
-    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
-    log.belong_to(NODE);
+    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
+    log.set_owner(NODE);
     assert_eq!(log.last_log_id(), Some(id(1, 4)), "otherwise this test proves nothing");
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new(1, NODE)));
     assert!(log.read_committed().await.unwrap() <= Some(id(1, 4)));
@@ -83,9 +83,9 @@ async fn appends_of_all_other_entries_wait_for_the_disk() {
         ("a change of the membership", Vote::new_committed(1, NODE), Some(NODE), membership),
     ] {
         let disk = MemoryDisk::default();
-        let mut log = RaftStore::<Config, Notes>::memory(&disk).unwrap().log;
+        let mut log = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap().log;
         if let Some(owner) = owner {
-            log.belong_to(owner);
+            log.set_owner(owner);
         }
         log.save_vote(&vote).await.unwrap();
         append(&mut log, notes(0..5)).await.unwrap();
@@ -104,7 +104,7 @@ async fn a_vote_for_another_leader_is_durable_only_after_the_whole_log() {
         log.save_vote(&Vote::new(2, 7)).await.unwrap();
     }
     disk.crash(CrashMode::LoseUnsynced);
-    let log = RaftStore::<Config, Notes>::memory(&disk).unwrap().log;
+    let log = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap().log;
     assert_eq!(log.last_log_id(), Some(id(1, 7)));
 }
 
@@ -118,11 +118,15 @@ async fn the_commit_position_never_exceeds_the_entries_on_disk() {
         append(&mut log, notes(6..8)).await.unwrap();
         log.save_committed(Some(id(1, 7))).await.unwrap();
         append(&mut log, notes(8..9)).await.unwrap();
-        log.durable().reach(id(1, 5)).await.unwrap();
-        assert_eq!(log.durable().last(), Some(id(1, 5)), "otherwise this test proves nothing");
+        log.watch_durability().wait_for(id(1, 5)).await.unwrap();
+        assert_eq!(
+            log.watch_durability().last_durable(),
+            Some(id(1, 5)),
+            "otherwise this test proves nothing"
+        );
     }
     disk.crash(CrashMode::LoseUnsynced);
-    let mut log = RaftStore::<Config, Notes>::memory(&disk).unwrap().log;
+    let mut log = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap().log;
     assert!(log.read_committed().await.unwrap() <= log.last_log_id());
 }
 
@@ -133,11 +137,11 @@ async fn the_commit_position_is_limited_to_the_entries_on_disk_and_follows_them(
     // The commit position is set before the entries are written, and is beyond the first batch.
     append(&mut log, notes(5..6)).await.unwrap();
     log.save_committed(Some(id(1, 9))).await.unwrap();
-    log.durable().reach(id(1, 5)).await.unwrap();
-    let stored = |disk: &MemoryDisk| RaftStore::<Config, Notes>::memory(disk).unwrap().log;
+    log.watch_durability().wait_for(id(1, 5)).await.unwrap();
+    let stored = |disk: &MemoryDisk| RaftStore::<Config, Notes>::open_in_memory(disk).unwrap().log;
     assert_eq!(stored(&disk).read_committed().await.unwrap(), Some(id(1, 5)));
     append(&mut log, notes(6..10)).await.unwrap();
-    log.durable().reach(id(1, 9)).await.unwrap();
+    log.watch_durability().wait_for(id(1, 9)).await.unwrap();
     assert_eq!(stored(&disk).read_committed().await.unwrap(), Some(id(1, 9)));
 }
 
@@ -158,16 +162,16 @@ async fn when_a_leaders_disk_fails_the_waiting_calls_end_with_an_error() {
 #[tokio::test]
 async fn entries_that_the_disk_refused_do_not_count_as_durable_when_the_log_is_closed() {
     let disk = MemoryDisk::default();
-    let mut log = LogStore::<Config>::threaded(Arc::new(disk.raft.clone())).unwrap();
-    log.belong_to(NODE);
+    let mut log = LogStore::<Config>::open_threaded(Arc::new(disk.raft.clone())).unwrap();
+    log.set_owner(NODE);
     log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
-    let mut durable = log.durable();
+    let mut durable = log.watch_durability();
     append(&mut log, notes(0..5)).await.unwrap();
-    durable.reach(id(1, 4)).await.unwrap();
+    durable.wait_for(id(1, 4)).await.unwrap();
     disk.raft.refuse_writes(Some(WriteFault::IoError));
     append(&mut log, notes(5..8)).await.unwrap();
     drop(log);
-    assert_eq!(durable.last(), Some(id(1, 4)));
+    assert_eq!(durable.last_durable(), Some(id(1, 4)));
 }
 
 #[tokio::test]
@@ -175,21 +179,21 @@ async fn on_disk_too_a_leaders_proposals_become_durable_and_are_applied() {
     let directory = tempfile::tempdir().unwrap();
     {
         let RaftStore { mut log, mut state } = open(directory.path()).unwrap();
-        log.belong_to(NODE);
+        log.set_owner(NODE);
         log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
         for index in 0..50 {
             append(&mut log, notes(index..index + 1)).await.unwrap();
         }
         state.apply(notes(0..30)).await.unwrap();
-        assert!(log.durable().last() >= Some(id(1, 29)));
-        log.durable().reach(id(1, 49)).await.unwrap();
-        assert_eq!(log.durable().last(), Some(id(1, 49)));
+        assert!(log.watch_durability().last_durable() >= Some(id(1, 29)));
+        log.watch_durability().wait_for(id(1, 49)).await.unwrap();
+        assert_eq!(log.watch_durability().last_durable(), Some(id(1, 49)));
         log.truncate(id(1, 30)).await.unwrap();
-        assert_eq!(log.durable().last(), Some(id(1, 29)));
-        assert_eq!(log.durable().appended(), Some(id(1, 29)));
+        assert_eq!(log.watch_durability().last_durable(), Some(id(1, 29)));
+        assert_eq!(log.watch_durability().last_appended(), Some(id(1, 29)));
     }
     let RaftStore { mut log, .. } = open(directory.path()).unwrap();
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new_committed(1, NODE)));
-    log.belong_to(NODE);
+    log.set_owner(NODE);
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new(1, NODE)));
 }

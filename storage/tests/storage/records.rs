@@ -10,7 +10,7 @@ use crate::state_machine::{Config, Notes, append, notes};
 const NUMBER: PayloadKind = PayloadKind::new(900, 1);
 
 fn log(disk: &MemoryDisk) -> LogStore<Config> {
-    RaftStore::<Config, Notes>::memory(disk).unwrap().log
+    RaftStore::<Config, Notes>::open_in_memory(disk).unwrap().log
 }
 
 #[tokio::test]
@@ -53,5 +53,5 @@ async fn records_are_separate_from_the_log_and_a_damaged_one_is_detected() {
     drop(store);
     assert!(disk.raft.flip_bit(b"Nbeside", 100));
     let refused = log(&disk).records().read::<u64>(NUMBER, "beside").unwrap_err();
-    assert!(matches!(refused, StoreError::Corrupt { what: "record", .. }), "{refused}");
+    assert!(matches!(refused, StoreError::Corrupt { component: "record", .. }), "{refused}");
 }

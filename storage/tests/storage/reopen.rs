@@ -101,7 +101,7 @@ async fn a_purged_log_without_its_snapshot_is_refused() {
     }
     std::fs::remove_dir_all(directory.path().join("snapshots")).unwrap();
     let refused = state_machine::open(directory.path()).err().unwrap();
-    assert!(matches!(refused, StoreError::Corrupt { what: "applied state", .. }), "{refused}");
+    assert!(matches!(refused, StoreError::Corrupt { component: "applied state", .. }), "{refused}");
 }
 
 #[tokio::test]
@@ -207,7 +207,7 @@ async fn a_directory_that_lost_its_log_is_refused() {
     }
     std::fs::remove_dir_all(directory.path().join("raft")).unwrap();
     let refused = state_machine::open(directory.path()).err().unwrap();
-    assert!(matches!(refused, StoreError::Corrupt { what: "log", .. }), "{refused}");
+    assert!(matches!(refused, StoreError::Corrupt { component: "log", .. }), "{refused}");
     assert!(refused.to_string().contains("join again under a new id"), "{refused}");
 }
 

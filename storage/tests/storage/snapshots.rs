@@ -19,8 +19,8 @@ async fn build(state: &mut State) -> Snapshot<Config> {
 async fn transfer(from: &SnapshotBody, to: &mut State) -> Box<SnapshotBody> {
     let mut received = to.begin_receiving_snapshot().await.unwrap();
     while received.len() < from.len() {
-        let piece = from.read_at(received.len(), 1000).unwrap();
-        received.append(received.len(), &piece).unwrap();
+        let chunk = from.read_at(received.len(), 1000).unwrap();
+        received.append(received.len(), &chunk).unwrap();
     }
     received
 }
@@ -41,7 +41,7 @@ async fn a_snapshot_travels_between_disks_and_memory_unchanged() {
     let directories = [TempDir::new().unwrap(), TempDir::new().unwrap()];
     let RaftStore { state: mut first, .. } = open(directories[0].path()).unwrap();
     let RaftStore { state: mut second, .. } = open(directories[1].path()).unwrap();
-    let RaftStore { state: mut third, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut third, .. } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
     first.apply(notes(0..30)).await.unwrap();
     first.apply(vec![note(30, "large", vec![5; 700_000])]).await.unwrap();
     second.apply(vec![note(0, "other", "to be replaced")]).await.unwrap();
@@ -68,7 +68,7 @@ async fn a_snapshot_travels_between_disks_and_memory_unchanged() {
 async fn equal_states_have_equal_snapshots() {
     let mut bodies = Vec::new();
     for batch in [1, 7] {
-        let RaftStore { mut state, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
+        let RaftStore { mut state, .. } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
         for part in notes(0..50).chunks(batch) {
             state.apply(part.to_vec()).await.unwrap();
         }
@@ -99,11 +99,11 @@ async fn only_the_newest_snapshot_is_kept_and_unfinished_ones_are_removed() {
 
 #[tokio::test]
 async fn a_damaged_snapshot_replaces_nothing() {
-    let RaftStore { state: mut from, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut from, .. } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
     from.apply(notes(0..20)).await.unwrap();
     let built = build(&mut from).await;
     let good = built.snapshot.read_at(0, usize::MAX).unwrap();
-    let RaftStore { state: mut to, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut to, .. } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
     to.apply(notes(0..3)).await.unwrap();
     let before = contents(&to);
 
@@ -130,7 +130,8 @@ async fn a_damaged_snapshot_replaces_nothing() {
 
 #[tokio::test]
 async fn a_snapshot_that_is_not_the_announced_one_is_refused() {
-    let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { mut state, .. } =
+        RaftStore::<Config, Notes>::open_in_memory(&MemoryDisk::default()).unwrap();
     state.apply(notes(0..4)).await.unwrap();
     let Snapshot { mut meta, snapshot } = build(&mut state).await;
     meta.last_log_id = Some(id(1, 9));
@@ -139,7 +140,8 @@ async fn a_snapshot_that_is_not_the_announced_one_is_refused() {
 
 #[tokio::test]
 async fn pieces_must_arrive_in_order() {
-    let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { mut state, .. } =
+        RaftStore::<Config, Notes>::open_in_memory(&MemoryDisk::default()).unwrap();
     let mut body = state.begin_receiving_snapshot().await.unwrap();
     body.append(0, b"abc").unwrap();
     assert!(matches!(body.append(0, b"abc"), Err(StoreError::Refused(_))));
@@ -152,19 +154,19 @@ async fn pieces_must_arrive_in_order() {
 
 #[tokio::test]
 async fn an_installed_snapshot_survives_a_crash() {
-    let RaftStore { state: mut from, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut from, .. } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
     from.apply(notes(0..40)).await.unwrap();
     let built = build(&mut from).await;
     for crash in [CrashMode::LoseUnsynced, CrashMode::KeepUnsynced] {
         let disk = MemoryDisk::default();
         {
-            let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+            let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
             state.apply(notes(0..3)).await.unwrap();
             let body = transfer(&built.snapshot, &mut state).await;
             state.install_snapshot(&built.meta, body).await.unwrap();
         }
         disk.crash(crash);
-        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
         assert_eq!(state.applied_state().await.unwrap().0, Some(id(1, 39)));
         assert_eq!(contents(&state), contents(&from));
     }
@@ -174,7 +176,7 @@ async fn an_installed_snapshot_survives_a_crash() {
 async fn a_purged_log_never_needs_state_that_a_crash_has_lost() {
     let disk = MemoryDisk::default();
     let expected = {
-        let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
         append(&mut log, notes(0..30)).await.unwrap();
         state.apply(notes(0..30)).await.unwrap();
         build(&mut state).await;
@@ -183,14 +185,14 @@ async fn a_purged_log_never_needs_state_that_a_crash_has_lost() {
         contents(&state)
     };
     disk.crash(CrashMode::LoseUnsynced);
-    let RaftStore { mut log, state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+    let RaftStore { mut log, state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
     assert_eq!(contents(&state), expected);
     assert_eq!(log.get_log_state().await.unwrap().last_purged_log_id, Some(id(1, 29)));
 }
 
 #[tokio::test]
 async fn the_log_is_kept_until_the_snapshot_that_replaces_it_is_stored() {
-    let RaftStore { state: mut from, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut from, .. } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
     from.apply(notes(0..40)).await.unwrap();
     let built = build(&mut from).await;
     for installed in [false, true] {
@@ -199,26 +201,26 @@ async fn the_log_is_kept_until_the_snapshot_that_replaces_it_is_stored() {
         let mut stale = note(2, "stale", "text");
         stale.log_id = id(5, 2);
         {
-            let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+            let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
             append(&mut log, notes(0..2)).await.unwrap();
             append(&mut log, vec![stale.clone()]).await.unwrap();
             // openraft purges the log while the snapshot is being installed.
             log.purge(id(1, 39)).await.unwrap();
             assert_eq!(log.last_log_id(), Some(id(1, 39)));
-            assert!(!log.durable().is_behind(), "the disk does not count as stalled");
+            assert!(!log.watch_durability().is_behind(), "the disk does not count as stalled");
             if installed {
                 let body = transfer(&built.snapshot, &mut state).await;
                 state.install_snapshot(&built.meta, body).await.unwrap();
             }
         }
         disk.crash(CrashMode::KeepUnsynced);
-        let RaftStore { mut log, state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut log, state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
         assert_eq!(state.last_applied(), installed.then_some(id(1, 39)));
         let last = if installed { id(1, 39) } else { stale.log_id };
         assert_eq!(log.last_log_id(), Some(last));
         append(&mut log, notes(last.index + 1..last.index + 3)).await.unwrap();
         drop((log, state));
-        let RaftStore { log, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { log, .. } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
         assert_eq!(log.last_log_id(), Some(id(1, last.index + 2)));
     }
 }
@@ -249,18 +251,19 @@ async fn there_is_always_a_newest_snapshot_while_others_replace_it() {
 async fn a_snapshot_that_was_damaged_on_disk_is_detected_at_opening() {
     let disk = MemoryDisk::default();
     {
-        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
         state.apply(notes(0..3)).await.unwrap();
         build(&mut state).await;
     }
     assert!(disk.snapshots.flip_bit(900));
-    let refused = RaftStore::<Config, Notes>::memory(&disk).err().unwrap();
-    assert!(matches!(refused, StoreError::Corrupt { what: "snapshot", .. }), "{refused}");
+    let refused = RaftStore::<Config, Notes>::open_in_memory(&disk).err().unwrap();
+    assert!(matches!(refused, StoreError::Corrupt { component: "snapshot", .. }), "{refused}");
 }
 
 #[tokio::test]
 async fn a_snapshot_with_another_digest_than_its_writers_is_refused() {
-    let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { mut state, .. } =
+        RaftStore::<Config, Notes>::open_in_memory(&MemoryDisk::default()).unwrap();
     state.apply(notes(0..9)).await.unwrap();
     let Snapshot { meta, snapshot } = build(&mut state).await;
     let mut bytes = snapshot.read_at(0, usize::MAX).unwrap();
@@ -287,7 +290,7 @@ fn with_cells(empty: &SnapshotBody, cells: &[(&[u8], &[u8])]) -> Vec<u8> {
     bytes.extend_from_slice(&u32::MAX.to_be_bytes());
     bytes.extend_from_slice(&(cells.len() as u64).to_be_bytes());
     let cells = cells.iter().map(|(key, value)| (key.to_vec(), value.to_vec()));
-    bytes.extend_from_slice(&CellsDigest::of(cells).to_bytes());
+    bytes.extend_from_slice(&CellsDigest::from_cells(cells).to_bytes());
     let digest = Sha256::digest(&bytes);
     bytes.extend_from_slice(&digest);
     bytes
@@ -295,7 +298,7 @@ fn with_cells(empty: &SnapshotBody, cells: &[(&[u8], &[u8])]) -> Vec<u8> {
 
 #[tokio::test]
 async fn duplicate_cells_and_cells_out_of_order_are_refused() {
-    let RaftStore { mut state, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { mut state, .. } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
     let empty = build(&mut state).await;
     let a = (&b"a"[..], &b"1"[..]);
     let b = (&b"b"[..], &b"2"[..]);

@@ -54,7 +54,7 @@ impl StateMachine for Notes {
     }
 
     /// The text of the note `version` is the storage format that this state needs.
-    fn format(&self) -> u32 {
+    fn format_version(&self) -> u32 {
         let version = self.0.get(b"version".as_slice()).and_then(|text| String::from_utf8(text.clone()).ok());
         version.and_then(|text| text.parse().ok()).unwrap_or(format::INITIAL_VERSION)
     }
@@ -68,7 +68,7 @@ impl StateMachine for Notes {
         Before(before)
     }
 
-    fn blank() -> Before {
+    fn blank_outcome() -> Before {
         Before(None)
     }
 }

@@ -15,14 +15,14 @@ impl StoreBuilder<Config, LogStore<Config>, State, TempDir> for OnDisk {
     async fn build(&self) -> Result<(TempDir, LogStore<Config>, State), StorageError<u64>> {
         let directory = directory_for_any_engine();
         let RaftStore { log, state } = open_with(directory.path(), self.0).unwrap();
-        assert_eq!(log.engine().kind(), Some(self.0));
+        assert_eq!(log.engine_probe().kind(), Some(self.0));
         Ok((directory, log, state))
     }
 }
 
 impl StoreBuilder<Config, LogStore<Config>, State> for InMemory {
     async fn build(&self) -> Result<((), LogStore<Config>, State), StorageError<u64>> {
-        let RaftStore { log, state } = RaftStore::memory(&MemoryDisk::default()).unwrap();
+        let RaftStore { log, state } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
         Ok(((), log, state))
     }
 }

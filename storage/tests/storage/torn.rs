@@ -70,8 +70,8 @@ pub(crate) fn copy(from: &Path, to: &Path) {
 
 /// Whether each sector reached the disk: half of them did, or all but a few.
 fn reached() -> impl Strategy<Value = Vec<bool>> {
-    let most = |share| prop::collection::vec(prop::bool::weighted(share), 1..400);
-    prop_oneof![most(0.5), most(0.95), most(0.99)]
+    let weighted_flags = |share| prop::collection::vec(prop::bool::weighted(share), 1..400);
+    prop_oneof![weighted_flags(0.5), weighted_flags(0.95), weighted_flags(0.99)]
 }
 
 proptest! {
@@ -133,9 +133,9 @@ proptest! {
             }
         }
         let synced = if last_sync > sizes.len() { 0 } else { last_sync };
-        prop_assert_eq!(engine.unsynced(), sizes.len() - synced);
+        prop_assert_eq!(engine.unsynced_count(), sizes.len() - synced);
         engine.crash(CrashMode::KeepFirst(power));
         prop_assert_eq!(kept(&engine, &sizes), sizes.len().min(synced + power));
-        prop_assert_eq!(engine.unsynced(), 0);
+        prop_assert_eq!(engine.unsynced_count(), 0);
     }
 }

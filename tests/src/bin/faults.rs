@@ -146,10 +146,10 @@ fn as_json(report: &Report) -> Result<String, RigError> {
 
 fn as_text(report: &Report) -> String {
     let Report { fault, nodes, operations, unknown, refused, max_gap_ms, recovered_ms, checker, .. } = report;
-    let told: Vec<&str> = report.problems.iter().chain(&report.notes).map(String::as_str).collect();
+    let messages: Vec<&str> = report.problems.iter().chain(&report.notes).map(String::as_str).collect();
     format!(
         "{fault} ({nodes} nodes): {checker}; {operations} operations, {unknown} unknown, {refused} refused; \
          {max_gap_ms} ms without a write, ready again after {recovered_ms} ms; {}",
-        told.join("; ")
+        messages.join("; ")
     )
 }

@@ -44,23 +44,23 @@ impl Api {
     /// [`RigError::Io`] when the authority cannot be read.
     pub fn new(authority: &Path, token: String) -> Result<Self, RigError> {
         let pem = std::fs::read(authority).map_err(RigError::io(authority.display().to_string()))?;
-        Ok(Self { client: https::client(Trust::Authority(&pem))?, token })
+        Ok(Self { client: https::client(Trust::Ca(&pem))?, token })
     }
 
     /// Sends one operation on a label. Repetitions of one request have the same `key`.
-    pub async fn label(&self, place: u64, op: &Op, key: &str) -> Reply {
+    pub async fn label(&self, slot: u64, op: &Op, key: &str) -> Reply {
         let path = format!("labels/{}", op.key());
         let request = match op {
-            Op::Get { .. } => self.request(place, Method::GET, &path),
+            Op::Get { .. } => self.request(slot, Method::GET, &path),
             Op::Put { value, condition, .. } => {
-                conditional(self.request(place, Method::PUT, &path), *condition).body(value.clone())
+                conditional(self.request(slot, Method::PUT, &path), *condition).body(value.clone())
             }
             Op::Delete { condition, .. } => {
-                conditional(self.request(place, Method::DELETE, &path), *condition)
+                conditional(self.request(slot, Method::DELETE, &path), *condition)
             }
         };
         match request.header("idempotency-key", key).send().await {
-            Ok(response) => told(op, response).await,
+            Ok(response) => parse_reply(op, response).await,
             // The connection failed, so the request was never sent.
             Err(error) if error.is_connect() => Reply::NothingDone,
             Err(_) => Reply::Unknown,
@@ -71,8 +71,8 @@ impl Api {
     ///
     /// # Errors
     /// [`RigError::Http`] when the node does not answer, or refuses.
-    pub async fn document(&self, place: u64, path: &str) -> Result<Value, RigError> {
-        let response = self.request(place, Method::GET, path).send().await?.error_for_status()?;
+    pub async fn document(&self, slot: u64, path: &str) -> Result<Value, RigError> {
+        let response = self.request(slot, Method::GET, path).send().await?.error_for_status()?;
         Ok(response.json().await?)
     }
 
@@ -80,26 +80,26 @@ impl Api {
     ///
     /// # Errors
     /// [`RigError::Http`] when the node does not answer.
-    pub async fn post(&self, place: u64, path: &str, body: &Value) -> Result<(StatusCode, Value), RigError> {
-        let response = self.request(place, Method::POST, path).json(body).send().await?;
+    pub async fn post(&self, slot: u64, path: &str, body: &Value) -> Result<(StatusCode, Value), RigError> {
+        let response = self.request(slot, Method::POST, path).json(body).send().await?;
         let status = response.status();
         Ok((status, response.json().await?))
     }
 
     /// A node's status, if the node answers.
-    pub async fn status(&self, place: u64) -> Option<Value> {
-        self.document(place, "status").await.ok()
+    pub async fn status(&self, slot: u64) -> Option<Value> {
+        self.document(slot, "status").await.ok()
     }
 
     /// Whether a node says that it is ready.
-    pub async fn is_ready(&self, place: u64) -> bool {
-        let url = format!("https://{}:{PORT}/ready", network::address(place));
+    pub async fn is_ready(&self, slot: u64) -> bool {
+        let url = format!("https://{}:{PORT}/ready", network::address(slot));
         let answer = self.client.get(url).timeout(TRY).send().await;
         answer.is_ok_and(|answer| answer.status().is_success())
     }
 
-    fn request(&self, place: u64, method: Method, path: &str) -> RequestBuilder {
-        let url = format!("https://{}:{PORT}/api/v1/{path}", network::address(place));
+    fn request(&self, slot: u64, method: Method, path: &str) -> RequestBuilder {
+        let url = format!("https://{}:{PORT}/api/v1/{path}", network::address(slot));
         self.client.request(method, url).bearer_auth(&self.token).timeout(TRY)
     }
 }
@@ -112,7 +112,7 @@ fn conditional(request: RequestBuilder, condition: Condition) -> RequestBuilder 
     }
 }
 
-async fn told(op: &Op, response: Response) -> Reply {
+async fn parse_reply(op: &Op, response: Response) -> Reply {
     let status = response.status();
     let tag = revision(response.headers());
     let Ok(text) = response.text().await else { return Reply::Unknown };

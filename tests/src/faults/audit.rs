@@ -17,11 +17,11 @@ const PAGE: usize = 1000;
 ///
 /// # Errors
 /// [`RigError::Http`] when a request fails.
-pub async fn records(api: &Api, place: u64) -> Result<Vec<Value>, RigError> {
+pub async fn records(api: &Api, slot: u64) -> Result<Vec<Value>, RigError> {
     let mut records: Vec<Value> = Vec::new();
     loop {
         let after = records.last().and_then(|record| record["seq"].as_u64()).unwrap_or(0);
-        let page = api.document(place, &format!("audit?after={after}&limit={PAGE}")).await?;
+        let page = api.document(slot, &format!("audit?after={after}&limit={PAGE}")).await?;
         let found = page["records"].as_array().cloned().unwrap_or_default();
         if found.is_empty() {
             return Ok(records);

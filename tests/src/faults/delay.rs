@@ -36,8 +36,8 @@ pub async fn run(by: Duration, jitter: Duration) -> Result<(), RigError> {
             match queue.recv() {
                 Ok(packet) => {
                     number += 1;
-                    let least = by.saturating_sub(jitter);
-                    let due = Instant::now() + least + jitter.mul_f64(random.gen_range(0.0..=2.0));
+                    let min_delay = by.saturating_sub(jitter);
+                    let due = Instant::now() + min_delay + jitter.mul_f64(random.gen_range(0.0..=2.0));
                     held.insert((due, number), packet);
                 }
                 Err(error) if error.kind() == ErrorKind::WouldBlock => break,

@@ -59,20 +59,20 @@ async fn edit(course: Course, stop: Arc<AtomicBool>) -> Vec<Edit> {
         if stop.load(Ordering::Relaxed) {
             break;
         }
-        let place = course.places.get(number % course.places.len().max(1)).copied().unwrap_or(1);
+        let slot = course.slots.get(number % course.slots.len().max(1)).copied().unwrap_or(1);
         let organisation = format!("{} {number}", course.prefix);
-        if let Ok(Some(revision)) = edit_once(&course, place, &organisation).await {
+        if let Ok(Some(revision)) = edit_once(&course, slot, &organisation).await {
             edits.push(Edit { revision, organisation });
         }
     }
     edits
 }
 
-async fn edit_once(course: &Course, place: u64, organisation: &str) -> Result<Option<u64>, RigError> {
-    let config = course.api.document(place, "config").await?;
+async fn edit_once(course: &Course, slot: u64, organisation: &str) -> Result<Option<u64>, RigError> {
+    let config = course.api.document(slot, "config").await?;
     let mut general = config["general"].clone();
     general["organisation"] = Value::from(organisation);
     let body = json!({ "base": config["revision"], "change": { "SetGeneral": general } });
-    let (status, answer) = course.api.post(place, "config/changes", &body).await?;
+    let (status, answer) = course.api.post(slot, "config/changes", &body).await?;
     Ok((status == StatusCode::OK).then(|| answer["revision"].as_u64()).flatten())
 }

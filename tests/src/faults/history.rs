@@ -149,7 +149,7 @@ pub fn figures(history: &[Operation], end: Duration) -> Figures {
     times.push(u64::try_from(end.as_micros()).unwrap_or(u64::MAX));
     times.sort_unstable();
     let starts = std::iter::once(&0).chain(&times);
-    let longest = starts.zip(&times).map(|(from, to)| to - from).max().unwrap_or(0);
+    let max_gap = starts.zip(&times).map(|(from, to)| to - from).max().unwrap_or(0);
     Figures {
         operations: history.len(),
         unknown: history.iter().filter(|operation| operation.result.is_none()).count(),
@@ -157,7 +157,7 @@ pub fn figures(history: &[Operation], end: Duration) -> Figures {
             .iter()
             .filter(|operation| operation.result == Some(OperationResult::NothingDone))
             .count(),
-        max_gap: Duration::from_micros(longest),
+        max_gap: Duration::from_micros(max_gap),
     }
 }
 
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_gap_counts_from_the_start_to_the_end_and_only_acknowledged_writes() {
+    fn maximum_gap_between_acknowledged_writes_includes_both_ends() {
         let ok = || Some(OperationResult::Put(Written::Ok { revision: 1 }));
         let history = [
             put(Some(50), ok()),

@@ -30,8 +30,8 @@ pub struct Network {
 }
 
 /// The address of the node at a place.
-pub fn address(place: u64) -> String {
-    format!("10.87.0.{place}")
+pub fn address(slot: u64) -> String {
+    format!("10.87.0.{slot}")
 }
 
 impl Network {
@@ -50,18 +50,18 @@ impl Network {
         run("ip", &["address", "add", &format!("{CLIENTS}/24"), "dev", "bridge"]).await?;
         run("ip", &["link", "set", "bridge", "up"]).await?;
         let mut network = Self { holders: Vec::new(), delays: Vec::new(), log: dir.join("network.log") };
-        for place in 1..=nodes {
-            network.connect(place).await?;
+        for slot in 1..=nodes {
+            network.connect(slot).await?;
         }
         Ok(network)
     }
 
-    async fn connect(&mut self, place: u64) -> Result<(), RigError> {
+    async fn connect(&mut self, slot: u64) -> Result<(), RigError> {
         let mut holder = Spawn::new("unshare");
         holder.args(["--net", "--", "sleep", "infinity"]);
         let holder = Group::start(holder, &self.log, Output::Log)?;
         let pid = holder.pid().to_string();
-        let cable = format!("cable{place}");
+        let cable = format!("cable{slot}");
         let own = std::fs::read_link("/proc/self/ns/net").ok();
         wait::until("the network namespace is there", SOON, || async {
             let other = std::fs::read_link(format!("/proc/{pid}/ns/net")).ok()?;
@@ -72,18 +72,18 @@ impl Network {
         let peer = ["link", "add", &cable, "type", "veth", "peer", "name", CABLE, "netns", &pid];
         run("ip", &peer).await?;
         run("ip", &["link", "set", &cable, "master", "bridge", "up"]).await?;
-        let address = format!("{}/24", address(place));
-        self.inside(place, &["ip", "link", "set", "lo", "up"]).await?;
-        self.inside(place, &["ip", "address", "add", &address, "dev", CABLE]).await?;
-        self.inside(place, &["ip", "link", "set", CABLE, "up"]).await
+        let address = format!("{}/24", address(slot));
+        self.inside(slot, &["ip", "link", "set", "lo", "up"]).await?;
+        self.inside(slot, &["ip", "address", "add", &address, "dev", CABLE]).await?;
+        self.inside(slot, &["ip", "link", "set", CABLE, "up"]).await
     }
 
     /// The program and arguments that run something in the network of a place.
     ///
     /// # Errors
     /// [`RigError::Contract`] when there is no such place.
-    pub fn enter(&self, place: u64) -> Result<Vec<String>, RigError> {
-        Ok(vec!["nsenter".to_owned(), format!("--net={}/ns/net", self.holder(place)?)])
+    pub fn enter(&self, slot: u64) -> Result<Vec<String>, RigError> {
+        Ok(vec!["nsenter".to_owned(), format!("--net={}/ns/net", self.holder(slot)?)])
     }
 
     /// Drops what the node at `from` sends to the node at `to`; the other direction stays.
@@ -115,10 +115,10 @@ impl Network {
     pub async fn lose(&self, share: f64) -> Result<(), RigError> {
         let share = share.to_string();
         let by_chance = ["-m", "statistic", "--mode", "random", "--probability", share.as_str()];
-        for place in self.places() {
+        for slot in self.slots() {
             let mut rule = vec!["iptables", "-w", "-A", "INPUT", "-i", CABLE, "!", "-s", CLIENTS];
             rule.extend(by_chance.iter().chain(&["-j", "DROP"]));
-            self.inside(place, &rule).await?;
+            self.inside(slot, &rule).await?;
         }
         Ok(())
     }
@@ -128,15 +128,15 @@ impl Network {
     /// # Errors
     /// As [`Network::cut`].
     pub async fn slow(&mut self, by: Duration, jitter: Duration) -> Result<(), RigError> {
-        for place in self.places() {
-            let mut keeper = Spawn::new("nsenter");
-            keeper.args(self.enter(place)?.iter().skip(1));
-            keeper.arg(std::env::current_exe().map_err(RigError::io("the path of this program"))?);
-            keeper.args(["delay", "--by-ms", &by.as_millis().to_string()]);
-            keeper.args(["--jitter-ms", &jitter.as_millis().to_string()]);
-            self.delays.push(Group::start(keeper, &self.log, Output::Log)?);
+        for slot in self.slots() {
+            let mut holder = Spawn::new("nsenter");
+            holder.args(self.enter(slot)?.iter().skip(1));
+            holder.arg(std::env::current_exe().map_err(RigError::io("the path of this program"))?);
+            holder.args(["delay", "--by-ms", &by.as_millis().to_string()]);
+            holder.args(["--jitter-ms", &jitter.as_millis().to_string()]);
+            self.delays.push(Group::start(holder, &self.log, Output::Log)?);
             // A queue without a reader drops its packets.
-            let queues = format!("{}/net/netfilter/nfnetlink_queue", self.holder(place)?);
+            let queues = format!("{}/net/netfilter/nfnetlink_queue", self.holder(slot)?);
             wait::until("the queue is read", SOON, || async {
                 std::fs::read_to_string(&queues).ok().filter(|text| !text.trim().is_empty())
             })
@@ -144,7 +144,7 @@ impl Network {
             let queue = delay::QUEUE.to_string();
             let out = ["iptables", "-w", "-A", "OUTPUT", "-o", CABLE];
             let to_queue = ["!", "-d", CLIENTS, "-j", "NFQUEUE", "--queue-num", &queue];
-            self.inside(place, &[out.as_slice(), &to_queue].concat()).await?;
+            self.inside(slot, &[out.as_slice(), &to_queue].concat()).await?;
         }
         Ok(())
     }
@@ -154,26 +154,26 @@ impl Network {
     /// # Errors
     /// As [`Network::cut`].
     pub async fn heal(&mut self) -> Result<(), RigError> {
-        for place in self.places() {
-            self.inside(place, &["iptables", "-w", "-F"]).await?;
+        for slot in self.slots() {
+            self.inside(slot, &["iptables", "-w", "-F"]).await?;
         }
         self.delays.clear();
         Ok(())
     }
 
-    fn places(&self) -> std::ops::RangeInclusive<u64> {
+    fn slots(&self) -> std::ops::RangeInclusive<u64> {
         1..=self.holders.len() as u64
     }
 
-    fn holder(&self, place: u64) -> Result<String, RigError> {
-        let index = usize::try_from(place).ok().and_then(|place| place.checked_sub(1));
+    fn holder(&self, slot: u64) -> Result<String, RigError> {
+        let index = usize::try_from(slot).ok().and_then(|slot| slot.checked_sub(1));
         let holder = index.and_then(|index| self.holders.get(index));
-        let no_such = || RigError::Contract { who: "the network", answer: format!("no place {place}") };
+        let no_such = || RigError::Contract { who: "the network", answer: format!("no place {slot}") };
         Ok(format!("/proc/{}", holder.ok_or_else(no_such)?.pid()))
     }
 
-    async fn inside(&self, place: u64, command: &[&str]) -> Result<(), RigError> {
-        let enter = self.enter(place)?;
+    async fn inside(&self, slot: u64, command: &[&str]) -> Result<(), RigError> {
+        let enter = self.enter(slot)?;
         let arguments: Vec<&str> =
             enter.iter().skip(1).map(String::as_str).chain(command.iter().copied()).collect();
         run("nsenter", &arguments).await.map(drop)

@@ -35,9 +35,9 @@ impl Nodes {
         let mut nodes = Self { cluster, network, dir: dir.to_owned(), count };
         nodes.command(1, &with_own(&["init"], 1), None).await?;
         nodes.cluster.add(nodes.info(1)?).await?;
-        for place in 2..=count {
-            nodes.join(place, 1).await?;
-            nodes.cluster.add(nodes.info(place)?).await?;
+        for slot in 2..=count {
+            nodes.join(slot, 1).await?;
+            nodes.cluster.add(nodes.info(slot)?).await?;
         }
         let scopes = "read,labels,config,nodes";
         let create = ["token", "create", "--api", "--name", "faults", "--scope", scopes, "--json"];
@@ -46,18 +46,18 @@ impl Nodes {
         Ok((nodes, api))
     }
 
-    pub fn places(&self) -> Vec<u64> {
+    pub fn slots(&self) -> Vec<u64> {
         (1..=self.count).collect()
     }
 
     /// The directory of the node at a place.
-    pub fn data(&self, place: u64) -> PathBuf {
-        data(&self.dir, place)
+    pub fn data(&self, slot: u64) -> PathBuf {
+        data(&self.dir, slot)
     }
 
     /// What the node at a place has written to its log from `from` bytes on.
-    pub fn log(&self, place: u64, from: usize) -> String {
-        let text = std::fs::read(self.dir.join(format!("node-{place}.log"))).unwrap_or_default();
+    pub fn log(&self, slot: u64, from: usize) -> String {
+        let text = std::fs::read(self.dir.join(format!("node-{slot}.log"))).unwrap_or_default();
         String::from_utf8_lossy(text.get(from..).unwrap_or_default()).into_owned()
     }
 
@@ -67,22 +67,22 @@ impl Nodes {
     /// # Errors
     /// [`RigError::Elapsed`] when the node is not removed, [`RigError::Failed`] with the output of any other command
     /// that fails.
-    pub async fn replace(&mut self, place: u64, by: u64) -> Result<(), RigError> {
+    pub async fn replace(&mut self, slot: u64, by: u64) -> Result<(), RigError> {
         let nodes = &*self;
-        wait::until("the old node is removed", REMOVAL, || nodes.remove(place, by)).await??;
-        let data = self.data(place);
+        wait::until("the old node is removed", REMOVAL, || nodes.remove(slot, by)).await??;
+        let data = self.data(slot);
         std::fs::remove_dir_all(&data).map_err(RigError::io(data.display().to_string()))?;
-        self.join(place, by).await?;
-        self.cluster.launch(place)
+        self.join(slot, by).await?;
+        self.cluster.launch(slot)
     }
 
     /// Removes the node at `place` if it is still a member. Returns `None` if the realm refused for now, or the outcome
     /// is unknown.
-    async fn remove(&self, place: u64, by: u64) -> Option<Result<(), RigError>> {
+    async fn remove(&self, slot: u64, by: u64) -> Option<Result<(), RigError>> {
         let removed = async {
             let status = command_line::parse(&self.command(by, &["status", "--json"], None).await?)?;
             let mut members = status["members"].as_array().into_iter().flatten();
-            let old = members.find(|member| member["name"] == name(place).as_str());
+            let old = members.find(|member| member["name"] == name(slot).as_str());
             let Some(id) = old.and_then(|old| old["id"].as_u64()) else { return Ok(()) };
             self.command(by, &["node", "remove", &id.to_string()], None).await.map(drop)
         };
@@ -96,12 +96,12 @@ impl Nodes {
         }
     }
 
-    async fn join(&self, place: u64, by: u64) -> Result<(), RigError> {
+    async fn join(&self, slot: u64, by: u64) -> Result<(), RigError> {
         let create = ["token", "create", "--role", "voter", "--json"];
         let token = command_line::field(&self.command(by, &create, None).await?, "token")?;
         let server = format!("https://{}:{PORT}", network::address(by));
-        let join = with_own(&["join", "--token", "-", "--server", &server], place);
-        self.command(place, &join, Some(&token)).await.map(drop)
+        let join = with_own(&["join", "--token", "-", "--server", &server], slot);
+        self.command(slot, &join, Some(&token)).await.map(drop)
     }
 
     /// Runs a command of the product in the network of a place, for the node there.
@@ -110,25 +110,25 @@ impl Nodes {
     /// [`RigError::Failed`] with the command's output.
     pub async fn command<T: AsRef<str>>(
         &self,
-        place: u64,
+        slot: u64,
         arguments: &[T],
         input: Option<&str>,
     ) -> Result<String, RigError> {
         let arguments: Vec<&str> = arguments.iter().map(T::as_ref).collect();
         let mut command = Command::new("env");
-        command.args(self.network.enter(place)?).arg(cluster::binary()?).args(&arguments);
-        command.env("PASSQUORUM_DIR", self.data(place));
+        command.args(self.network.enter(slot)?).arg(cluster::binary()?).args(&arguments);
+        command.env("PASSQUORUM_DIR", self.data(slot));
         command_line::run(command, &format!("passquorum {}", arguments.join(" ")), input).await
     }
 
-    fn info(&self, place: u64) -> Result<NodeInfo, RigError> {
-        let url = format!("https://{}:{PORT}", network::address(place));
-        let mut restart = self.network.enter(place)?;
+    fn info(&self, slot: u64) -> Result<NodeInfo, RigError> {
+        let url = format!("https://{}:{PORT}", network::address(slot));
+        let mut restart = self.network.enter(slot)?;
         restart.push(cluster::binary()?.display().to_string());
         restart.extend(["run", "--dir"].map(str::to_owned));
-        restart.push(self.data(place).display().to_string());
+        restart.push(self.data(slot).display().to_string());
         Ok(NodeInfo {
-            id: place,
+            id: slot,
             pid: 0,
             self_service: format!("{url}/self-service/"),
             admin: format!("{url}/admin/"),
@@ -141,20 +141,20 @@ impl Nodes {
 }
 
 /// The directory of the node at a place of a run in `dir`.
-pub fn data(dir: &Path, place: u64) -> PathBuf {
-    dir.join(name(place))
+pub fn data(dir: &Path, slot: u64) -> PathBuf {
+    dir.join(name(slot))
 }
 
 /// The name of the node at a place.
-pub fn name(place: u64) -> String {
-    format!("node-{place}")
+pub fn name(slot: u64) -> String {
+    format!("node-{slot}")
 }
 
 /// A command of the product with the name and addresses of the node at a place.
-fn with_own(command: &[&str], place: u64) -> Vec<String> {
-    let at = |port: u16| format!("{}:{port}", network::address(place));
+fn with_own(command: &[&str], slot: u64) -> Vec<String> {
+    let at = |port: u16| format!("{}:{port}", network::address(slot));
     let sites = at(PORT);
     let peers = at(PORT + 1);
-    let own = ["--name", &name(place), "--site-address", &sites, "--cluster-address", &peers];
+    let own = ["--name", &name(slot), "--site-address", &sites, "--cluster-address", &peers];
     command.iter().chain(&own).map(|word| (*word).to_owned()).collect()
 }

@@ -89,8 +89,8 @@ pub async fn run(plan: Plan, dir: &Path) -> Result<Report, RigError> {
     let first_term = world.term().await;
 
     let prefix = format!("{}-{}", plan.kind.name, plan.seed);
-    let places = world.nodes.places();
-    let course = Course { api: world.api.clone(), places, prefix, begin: Instant::now() };
+    let slots = world.nodes.slots();
+    let course = Course { api: world.api.clone(), slots, prefix, begin: Instant::now() };
     let load = Workload::start(&course, plan.seed);
     let editor = Editor::start(&course);
     wait::last(plan.length / 5).await;
@@ -165,8 +165,8 @@ async fn audit_problems(
 ) -> Result<Vec<String>, RigError> {
     let alike = || async {
         let mut first: Option<Vec<Value>> = None;
-        for place in world.nodes.places() {
-            let records = audit::records(&world.api, place).await.ok()?;
+        for slot in world.nodes.slots() {
+            let records = audit::records(&world.api, slot).await.ok()?;
             let same = first.as_ref().is_none_or(|first| *first == records);
             same.then_some(())?;
             first = Some(records);
@@ -179,8 +179,8 @@ async fn audit_problems(
 
 /// Mounts a small tmpfs for each node. The mounts disappear with the sandbox.
 async fn mount_small_disks(nodes: u64, dir: &Path) -> Result<(), RigError> {
-    for place in 1..=nodes {
-        let data = nodes::data(dir, place);
+    for slot in 1..=nodes {
+        let data = nodes::data(dir, slot);
         std::fs::create_dir_all(&data).map_err(RigError::io(data.display().to_string()))?;
         let mut mount = Command::new("mount");
         mount.args(["-t", "tmpfs", "-o", SMALL_DISK, "small-disk"]).arg(&data);

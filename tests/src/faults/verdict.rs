@@ -40,6 +40,6 @@ pub async fn of(history: &Path) -> Result<String, RigError> {
     if output.status.success() {
         return Ok(LINEARIZABLE.to_owned());
     }
-    let said = [output.stdout, output.stderr].concat();
-    Ok(format!("not linearizable: {}", String::from_utf8_lossy(&said).trim()))
+    let combined_output = [output.stdout, output.stderr].concat();
+    Ok(format!("not linearizable: {}", String::from_utf8_lossy(&combined_output).trim()))
 }

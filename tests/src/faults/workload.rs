@@ -32,7 +32,7 @@ const LAST_READ: Duration = Duration::from_secs(30);
 pub struct Course {
     pub api: Api,
     /// The nodes.
-    pub places: Vec<u64>,
+    pub slots: Vec<u64>,
     /// The prefix of every label of the trial.
     pub prefix: String,
     /// When the trial began.
@@ -51,8 +51,8 @@ impl Course {
     }
 
     /// The place `number` steps after the index `from`, wrapping around.
-    fn place(&self, from: usize, number: usize) -> u64 {
-        self.places.get((from + number) % self.places.len().max(1)).copied().unwrap_or(1)
+    fn slot(&self, from: usize, number: usize) -> u64 {
+        self.slots.get((from + number) % self.slots.len().max(1)).copied().unwrap_or(1)
     }
 }
 
@@ -67,10 +67,11 @@ impl Workload {
     pub fn start(course: &Course, seed: u64) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let mut clients = JoinSet::new();
-        let count = u32::try_from(CLIENTS_PER_NODE * course.places.len() as u64).unwrap_or(u32::MAX);
+        let count = u32::try_from(CLIENTS_PER_NODE * course.slots.len() as u64).unwrap_or(u32::MAX);
         for number in 0..count {
             let random = SmallRng::seed_from_u64(seed ^ u64::from(number) << 32);
-            let client = Client { course: course.clone(), number, random, seen: BTreeMap::new(), asked: 0 };
+            let client =
+                Client { course: course.clone(), number, random, seen: BTreeMap::new(), request_count: 0 };
             clients.spawn(client.run(Arc::clone(&stop)));
         }
         Self { stop, clients }
@@ -101,7 +102,7 @@ struct Client {
     random: SmallRng,
     /// The revision of each label that this client saw last; none when it was absent.
     seen: BTreeMap<String, Option<u64>>,
-    asked: u64,
+    request_count: u64,
 }
 
 impl Client {
@@ -120,10 +121,10 @@ impl Client {
     }
 
     fn choose(&mut self) -> Op {
-        self.asked += 1;
+        self.request_count += 1;
         let labels = self.course.labels();
         let key = labels.get(self.random.gen_range(0..labels.len())).cloned().unwrap_or_default();
-        let value = format!("{}/{}", self.number, self.asked);
+        let value = format!("{}/{}", self.number, self.request_count);
         let condition = match (self.random.gen_range(0..4), self.seen.get(&key)) {
             (0 | 1, Some(Some(revision))) => Condition::Revision(*revision),
             (0 | 1, Some(None)) | (2, _) => Condition::Absent,
@@ -140,11 +141,11 @@ impl Client {
         let client = self.number;
         let invoked = self.course.now();
         let began = Instant::now();
-        let key = format!("{}/{client}/{}", self.course.prefix, self.asked);
+        let key = format!("{}/{client}/{}", self.course.prefix, self.request_count);
         let mut maybe = false;
         for number in 0.. {
-            let place = self.course.place(client as usize, number);
-            match self.course.api.label(place, &op, &key).await {
+            let slot = self.course.slot(client as usize, number);
+            match self.course.api.label(slot, &op, &key).await {
                 Reply::Answer(answer) => {
                     let returned = Some(self.course.now());
                     return Operation { client, invoked, returned, op, result: Some(answer) };
@@ -188,13 +189,13 @@ impl Client {
 /// [`RigError::Elapsed`] when a node does not answer.
 pub async fn read_all(course: &Course) -> Result<Vec<Operation>, RigError> {
     let mut history = Vec::new();
-    for place in &course.places {
+    for slot in &course.slots {
         for key in course.labels() {
             let op = Op::Get { key };
-            let what = format!("node {place} answers a read of {}", op.key());
+            let what = format!("node {slot} answers a read of {}", op.key());
             let read = || async {
                 let invoked = course.now();
-                match course.api.label(*place, &op, "last").await {
+                match course.api.label(*slot, &op, "last").await {
                     Reply::Answer(answer) => Some((invoked, answer)),
                     Reply::NothingDone | Reply::Unknown => None,
                 }

@@ -57,22 +57,22 @@ impl World {
 
     async fn leader_now(&self) -> Option<u64> {
         let mut best: Option<(u64, u64)> = None;
-        for place in self.nodes.places() {
-            let Some(status) = self.api.status(place).await else { continue };
+        for slot in self.nodes.slots() {
+            let Some(status) = self.api.status(slot).await else { continue };
             let term = status["term"].as_u64().unwrap_or(0);
-            let leader = leader_place(&status);
+            let leader = leader_slot(&status);
             if let Some(leader) =
                 leader.filter(|_| status["quorum"] == true && best.is_none_or(|(known, _)| term > known))
             {
                 best = Some((term, leader));
             }
         }
-        best.map(|(_, place)| place)
+        best.map(|(_, slot)| slot)
     }
 
     /// Every other place.
-    pub fn others(&self, place: u64) -> Vec<u64> {
-        self.nodes.places().into_iter().filter(|other| *other != place).collect()
+    pub fn others(&self, slot: u64) -> Vec<u64> {
+        self.nodes.slots().into_iter().filter(|other| *other != slot).collect()
     }
 
     /// The places of the leader and of a follower, from one lookup. With two lookups, the follower could have become
@@ -93,8 +93,8 @@ impl World {
     /// As [`World::leader`].
     pub async fn minority(&self) -> Result<Vec<u64>, RigError> {
         let leader = self.leader().await?;
-        let most = (self.nodes.places().len() - 1) / 2;
-        Ok(self.others(leader).into_iter().take(most).collect())
+        let max_minority = (self.nodes.slots().len() - 1) / 2;
+        Ok(self.others(leader).into_iter().take(max_minority).collect())
     }
 
     /// Waits for the duration of the fault.
@@ -106,16 +106,16 @@ impl World {
     ///
     /// # Errors
     /// [`RigError::Elapsed`] when it is neither within a minute.
-    pub async fn serves_or_ended(&mut self, place: u64) -> Result<bool, RigError> {
+    pub async fn serves_or_ended(&mut self, slot: u64) -> Result<bool, RigError> {
         let cluster = &mut self.nodes.cluster;
         let api = &self.api;
         let serves = wait::until("the node is ready or ends", LONG, || {
-            let running = cluster.is_running(place);
-            async move { if running { api.is_ready(place).await.then_some(true) } else { Some(false) } }
+            let running = cluster.is_running(slot);
+            async move { if running { api.is_ready(slot).await.then_some(true) } else { Some(false) } }
         })
         .await?;
         if !serves {
-            cluster.ended(place).await?;
+            cluster.ended(slot).await?;
         }
         Ok(serves)
     }
@@ -124,14 +124,14 @@ impl World {
     ///
     /// # Errors
     /// [`RigError::Elapsed`] when it has not within this time.
-    pub async fn ends(&mut self, place: u64, within: Duration) -> Result<(), RigError> {
+    pub async fn ends(&mut self, slot: u64, within: Duration) -> Result<(), RigError> {
         let cluster = &mut self.nodes.cluster;
-        wait::until(&format!("the node at place {place} ends"), within, || {
-            let ended = !cluster.is_running(place);
+        wait::until(&format!("the node at place {slot} ends"), within, || {
+            let ended = !cluster.is_running(slot);
             async move { ended.then_some(()) }
         })
         .await?;
-        cluster.ended(place).await
+        cluster.ended(slot).await
     }
 
     /// Waits until every node is ready. A node whose process has ended never will be.
@@ -140,18 +140,18 @@ impl World {
     /// [`RigError::Elapsed`] when they are not within a minute, [`RigError::Contract`] when a process has ended.
     pub async fn all_ready(&mut self) -> Result<(), RigError> {
         let deadline = Instant::now() + LONG;
-        for place in self.nodes.places() {
+        for slot in self.nodes.slots() {
             let cluster = &mut self.nodes.cluster;
             let api = &self.api;
-            let what = format!("the node at place {place} is ready, and those before it");
+            let what = format!("the node at place {slot} is ready, and those before it");
             let left = deadline.saturating_duration_since(Instant::now());
             let serves = wait::until(&what, left, || {
-                let running = cluster.is_running(place);
-                async move { if running { api.is_ready(place).await.then_some(true) } else { Some(false) } }
+                let running = cluster.is_running(slot);
+                async move { if running { api.is_ready(slot).await.then_some(true) } else { Some(false) } }
             })
             .await?;
             if !serves {
-                let answer = format!("the node at place {place} has ended: see node-{place}.log");
+                let answer = format!("the node at place {slot} has ended: see node-{slot}.log");
                 return Err(RigError::Contract { who: "passquorum", answer });
             }
         }
@@ -161,8 +161,8 @@ impl World {
     /// The highest term that a node knows.
     pub async fn term(&self) -> u64 {
         let mut term = 0;
-        for place in self.nodes.places() {
-            let status = self.api.status(place).await.unwrap_or_default();
+        for slot in self.nodes.slots() {
+            let status = self.api.status(slot).await.unwrap_or_default();
             term = term.max(status["term"].as_u64().unwrap_or(0));
         }
         term
@@ -175,8 +175,8 @@ impl World {
     pub async fn all_equal(&self) -> Result<(), RigError> {
         let equal = || async {
             let mut views = Vec::new();
-            for place in self.nodes.places() {
-                views.push(view(&self.api.status(place).await?)?);
+            for slot in self.nodes.slots() {
+                views.push(view(&self.api.status(slot).await?)?);
             }
             (views.iter().all(|view| Some(view) == views.first())).then_some(())
         };
@@ -190,13 +190,13 @@ impl World {
     /// [`RigError::Elapsed`] when they have not within a minute.
     pub async fn all_compared(&self) -> Result<(), RigError> {
         let deadline = Instant::now() + LONG;
-        for place in self.nodes.places() {
+        for slot in self.nodes.slots() {
             let what = format!(
-                "the node at place {place} has compared its state with the others', as those before it"
+                "the node at place {slot} has compared its state with the others', as those before it"
             );
             let left = deadline.saturating_duration_since(Instant::now());
             wait::until(&what, left, || async {
-                let status = self.api.status(place).await?;
+                let status = self.api.status(slot).await?;
                 let (_, _, applied) = view(&status)?;
                 (status["checked"].as_u64()? >= applied).then_some(())
             })
@@ -207,11 +207,11 @@ impl World {
 }
 
 /// The place of the leader in a status.
-fn leader_place(status: &Value) -> Option<u64> {
+fn leader_slot(status: &Value) -> Option<u64> {
     let leader = status["leader"].as_u64()?;
     let members = status["members"].as_array()?;
     let name = members.iter().find(|member| member["id"] == leader)?["name"].as_str()?;
-    (1..=9).find(|place| nodes::name(*place) == name)
+    (1..=9).find(|slot| nodes::name(*slot) == name)
 }
 
 /// What all nodes must agree on: leader, voters, and the last entry applied by the node that answers.
@@ -239,8 +239,8 @@ mod tests {
     }
 
     #[test]
-    fn the_leaders_place_is_told_by_its_name_and_not_by_its_id() {
-        assert_eq!(leader_place(&status()), Some(1));
+    fn leader_index_comes_from_name_not_id() {
+        assert_eq!(leader_slot(&status()), Some(1));
     }
 
     #[test]

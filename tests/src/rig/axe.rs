@@ -51,10 +51,10 @@ pub async fn violations(browser: &Browser, rules: Rules) -> Result<Vec<String>, 
     let Some(violations) = violations.filter(|violations| passes > Some(0) || !violations.is_empty()) else {
         return Err(RigError::Contract { who: "axe", answer: "it looked at nothing".to_owned() });
     };
-    let told = |violation: &Value| {
-        let [impact, rule, help, place] =
+    let describe = |violation: &Value| {
+        let [impact, rule, help, target] =
             ["impact", "rule", "help", "where"].map(|name| field(violation, name));
-        Ok(format!("{} ({}): {}; {}", rule?, impact?, help?, place?))
+        Ok(format!("{} ({}): {}; {}", rule?, impact?, help?, target?))
     };
-    violations.iter().map(told).collect()
+    violations.iter().map(describe).collect()
 }

@@ -354,8 +354,8 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn console(&self) -> Result<Vec<String>, RigError> {
-        let told = self.chromium.session.post("se/log", json!({ "type": "browser" })).await?;
-        told.as_array().into_iter().flatten().map(|entry| field(entry, "message")).collect()
+        let log = self.chromium.session.post("se/log", json!({ "type": "browser" })).await?;
+        log.as_array().into_iter().flatten().map(|entry| field(entry, "message")).collect()
     }
 
     /// Changes the size of the window.

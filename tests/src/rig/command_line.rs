@@ -17,8 +17,8 @@ use crate::wait;
 const NOT_NOW: [&str; 2] = ["PQ-NO-QUORUM", "PQ-QUORUM-AT-RISK"];
 
 /// Whether this output of passquorum reports a temporary refusal.
-pub fn is_put_off(said: &str) -> bool {
-    NOT_NOW.iter().any(|code| said.contains(code))
+pub fn is_put_off(output: &str) -> bool {
+    NOT_NOW.iter().any(|code| output.contains(code))
 }
 
 /// The time limit for commands that have none of their own.

@@ -78,7 +78,7 @@ impl HaProxy {
     ///
     /// # Errors
     /// [`RigError::Io`] when the file cannot be read.
-    pub fn authority(&self) -> Result<Vec<u8>, RigError> {
+    pub fn ca_pem(&self) -> Result<Vec<u8>, RigError> {
         let file = self.script.dir().join("ca.crt");
         std::fs::read(&file).map_err(RigError::io(file.display().to_string()))
     }
@@ -98,13 +98,13 @@ impl HaProxy {
     pub async fn ready_nodes(&self) -> Result<usize, RigError> {
         let file = self.script.dir().join("stats.sock");
         let failed = RigError::io(file.display().to_string());
-        let asked = async {
+        let request = async {
             let mut socket = UnixStream::connect(&file).await?;
             socket.write_all(b"show stat nodes 2 -1\n").await?;
             let mut answer = String::new();
             socket.read_to_string(&mut answer).await.map(|_| answer)
         };
-        let answer = asked.await.map_err(failed)?;
+        let answer = request.await.map_err(failed)?;
         let backend = answer.lines().find_map(|line| line.strip_prefix("nodes,BACKEND,"));
         let active = backend.and_then(|line| line.split(',').nth(ACTIVE)?.parse().ok());
         active.ok_or(RigError::Contract { who: "HAProxy", answer })

@@ -8,7 +8,7 @@ use crate::rig::RigError;
 #[derive(Debug, Clone, Copy)]
 pub enum Trust<'a> {
     /// Only servers with a certificate of this authority, in PEM.
-    Authority(&'a [u8]),
+    Ca(&'a [u8]),
     /// Any server: for asking whether a node is ready, not for sending secrets.
     Anyone,
 }
@@ -31,7 +31,7 @@ pub fn builder(trust: Trust<'_>) -> Result<reqwest::ClientBuilder, RigError> {
     let _ = rustls::crypto::ring::default_provider().install_default();
     let builder = reqwest::Client::builder();
     Ok(match trust {
-        Trust::Authority(pem) => builder.add_root_certificate(reqwest::Certificate::from_pem(pem)?),
+        Trust::Ca(pem) => builder.add_root_certificate(reqwest::Certificate::from_pem(pem)?),
         Trust::Anyone => builder.danger_accept_invalid_certs(true),
     })
 }

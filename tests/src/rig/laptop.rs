@@ -176,9 +176,9 @@ impl OfflineReset {
     /// # Errors
     /// As for [`Screen::enter`].
     pub async fn finish(mut self, response: &str, password: &str) -> Result<Logon, RigError> {
-        let asked = self.screen.prompt().map(str::to_owned);
+        let current_prompt = self.screen.prompt().map(str::to_owned);
         self.screen.enter(response).await?;
-        if self.screen.prompt().is_some_and(|prompt| Some(prompt) != asked.as_deref()) {
+        if self.screen.prompt().is_some_and(|prompt| Some(prompt) != current_prompt.as_deref()) {
             self.screen.enter(password).await?;
         }
         self.screen.end().await

@@ -50,7 +50,7 @@ impl LdapServer {
     }
 
     /// The certificate of its CA, a PEM file.
-    pub fn authority(&self) -> PathBuf {
+    pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("ca.crt")
     }
 
@@ -92,7 +92,7 @@ impl LdapServer {
         command
             .args(["-x", "-H", &self.url(), "-D", dn, "-w", password])
             .args(arguments)
-            .env("LDAPTLS_CACERT", self.authority());
+            .env("LDAPTLS_CACERT", self.ca_file());
         command_line::run(command, tool, input).await
     }
 

@@ -7,7 +7,7 @@ use super::script::Script;
 
 /// How the server treats the next mails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum MailReply {
+pub enum SmtpReply {
     /// Accepts them.
     Take,
     /// Refuses them temporarily, as a greylisting server does.
@@ -20,12 +20,12 @@ pub enum MailReply {
 
 /// A mail server; it stops when dropped.
 #[derive(Debug)]
-pub struct MailServer {
+pub struct SmtpServer {
     script: Script,
     port: u16,
 }
 
-impl MailServer {
+impl SmtpServer {
     /// Starts it on 127.0.0.1:`port` with its files in `dir`.
     ///
     /// # Errors
@@ -37,7 +37,7 @@ impl MailServer {
         Ok(server)
     }
 
-    /// Starts it again after [`MailServer::stop`].
+    /// Starts it again after [`SmtpServer::stop`].
     ///
     /// # Errors
     /// [`RigError::Failed`] with the script's output.
@@ -59,7 +59,7 @@ impl MailServer {
     }
 
     /// The authority of its certificate, a PEM file.
-    pub fn authority(&self) -> PathBuf {
+    pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("ca.crt")
     }
 
@@ -67,12 +67,12 @@ impl MailServer {
     ///
     /// # Errors
     /// The file cannot be written.
-    pub fn answer(&self, answer: MailReply) -> Result<(), RigError> {
+    pub fn answer(&self, answer: SmtpReply) -> Result<(), RigError> {
         let word = match answer {
-            MailReply::Take => "250",
-            MailReply::Later => "451",
-            MailReply::Never => "550",
-            MailReply::Lose => "lose",
+            SmtpReply::Take => "250",
+            SmtpReply::Later => "451",
+            SmtpReply::Never => "550",
+            SmtpReply::Lose => "lose",
         };
         let path = self.script.dir().join("answer");
         std::fs::write(&path, word).map_err(RigError::io(path.display().to_string()))
@@ -89,7 +89,7 @@ impl MailServer {
     ///
     /// # Errors
     /// The stored mails cannot be read.
-    pub fn mails(&self) -> Result<Vec<String>, RigError> {
+    pub fn emails(&self) -> Result<Vec<String>, RigError> {
         let folder = self.script.dir().join("mails");
         let failed = || RigError::io(folder.display().to_string());
         let entries = std::fs::read_dir(&folder).map_err(failed())?;
@@ -115,7 +115,7 @@ pub fn text(mail: &str) -> Result<String, RigError> {
     read.map_err(|e| RigError::Contract { who: "a mail", answer: e.to_string() })
 }
 
-impl Drop for MailServer {
+impl Drop for SmtpServer {
     fn drop(&mut self) {
         // A drop has no caller to report an error to.
         let _ = self.script.run_blocking("down");

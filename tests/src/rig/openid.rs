@@ -47,7 +47,7 @@ impl IdentityProvider {
     }
 
     /// The authority of its certificate, a PEM file.
-    pub fn authority(&self) -> PathBuf {
+    pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("ca.crt")
     }
 }

@@ -41,7 +41,7 @@ impl PostgresServer {
     }
 
     /// The certificate of the authority that signed the server's.
-    pub fn authority(&self) -> PathBuf {
+    pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("ca.crt")
     }
 

@@ -125,9 +125,9 @@ fn is_of_the_living(stat: &str) -> bool {
 /// The command line of a process, read from its first live thread. A thread that has ended shows an empty one.
 fn arguments(pid: i32) -> String {
     let threads = std::fs::read_dir(format!("/proc/{pid}/task")).into_iter().flatten().filter_map(Result::ok);
-    let mut told = threads.filter_map(|thread| std::fs::read(thread.path().join("cmdline")).ok());
-    let told = told.find(|arguments| !arguments.is_empty()).unwrap_or_default();
-    String::from_utf8_lossy(&told).into_owned()
+    let mut cmdline = threads.filter_map(|thread| std::fs::read(thread.path().join("cmdline")).ok());
+    let cmdline = cmdline.find(|arguments| !arguments.is_empty()).unwrap_or_default();
+    String::from_utf8_lossy(&cmdline).into_owned()
 }
 
 /// The other live processes that have `path`, or a path below it, in an argument.

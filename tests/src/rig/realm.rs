@@ -20,7 +20,7 @@ use crate::{ports, wait};
 const VOTES: Duration = Duration::from_secs(60);
 const ALIAS: &str = "CORP";
 /// The place (the slot for ports and a directory) of the perimeter node.
-const PERIMETER: u64 = 4;
+const DMZ_NODE: u64 = 4;
 
 /// The questions of the realm's policy: all are mandatory.
 pub const QUESTIONS: [&str; 2] =
@@ -73,16 +73,16 @@ impl Realm {
 
     /// Three nodes without a domain.
     async fn found(dir: &Path, host: Option<&str>) -> Result<Self, RigError> {
-        let first_port = ports::block(2 * PERIMETER as u16)
+        let first_port = ports::block(2 * DMZ_NODE as u16)
             .ok_or_else(|| RigError::Contract { who: "the machine", answer: "no free ports".to_owned() })?;
         let nodes: Vec<NodeInfo> = (1..=3).map(|id| info(dir, id, first_port)).collect::<Result<_, _>>()?;
         let setup_link = init(dir, first_port, host).await?;
         let mut cluster = Cluster::start(dir, vec![node(&nodes, 0)?]).await?;
         let mut last_token = String::new();
-        for place in 2..=3 {
+        for slot in 2..=3 {
             last_token = join_token(dir, "voter").await?;
-            join(dir, place, first_port, &last_token).await?;
-            cluster.add(node(&nodes, place as usize - 1)?).await?;
+            join(dir, slot, first_port, &last_token).await?;
+            cluster.add(node(&nodes, slot as usize - 1)?).await?;
         }
         Ok(Self {
             cluster,
@@ -111,44 +111,44 @@ impl Realm {
     }
 
     /// The certificate of the realm's authority, a PEM file.
-    pub fn authority(&self) -> PathBuf {
+    pub fn ca_file(&self) -> PathBuf {
         self.keys(1).join("authority.crt")
     }
 
     /// Where the node at a place keeps its keys and certificate.
-    pub fn keys(&self, place: u64) -> PathBuf {
-        node_dir(&self.dir, place).join("keys")
+    pub fn keys(&self, slot: u64) -> PathBuf {
+        node_dir(&self.dir, slot).join("keys")
     }
 
     /// Where the node at a place listens for its peers.
-    pub fn peer_address(&self, place: u64) -> String {
-        format!("127.0.0.1:{}", site_port(place, self.first_port) + 1)
+    pub fn peer_address(&self, slot: u64) -> String {
+        format!("127.0.0.1:{}", site_port(slot, self.first_port) + 1)
     }
 
     /// Deletes the disk of the stopped node at a place, and lets a new node join there. Returns the new id.
     ///
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
-    pub async fn rejoin_wiped(&mut self, place: u64) -> Result<u64, RigError> {
+    pub async fn rejoin_wiped(&mut self, slot: u64) -> Result<u64, RigError> {
         let token = join_token(&self.dir, "voter").await?;
-        self.rejoin_wiped_with(place, token).await
+        self.rejoin_wiped_with(slot, token).await
     }
 
     /// As [`Realm::rejoin_wiped`], with an existing token.
     ///
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
-    pub async fn rejoin_wiped_with(&mut self, place: u64, token: String) -> Result<u64, RigError> {
-        self.destroy(place)?;
-        self.rejoin_with(place, token).await
+    pub async fn rejoin_wiped_with(&mut self, slot: u64, token: String) -> Result<u64, RigError> {
+        self.destroy(slot)?;
+        self.rejoin_with(slot, token).await
     }
 
     /// Deletes the disk of the stopped node at a place.
     ///
     /// # Errors
     /// The directory cannot be removed.
-    pub fn destroy(&self, place: u64) -> Result<(), RigError> {
-        let data = node_dir(&self.dir, place);
+    pub fn destroy(&self, slot: u64) -> Result<(), RigError> {
+        let data = node_dir(&self.dir, slot);
         std::fs::remove_dir_all(&data).map_err(RigError::io(data.display().to_string()))
     }
 
@@ -157,13 +157,13 @@ impl Realm {
     ///
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
-    pub async fn restore(&mut self, place: u64, file: &str, passphrase_file: &str) -> Result<(), RigError> {
+    pub async fn restore(&mut self, slot: u64, file: &str, passphrase_file: &str) -> Result<(), RigError> {
         let mut arguments = vec!["restore", file, "--passphrase-file", passphrase_file];
-        let own = own(place, self.first_port);
+        let own = own(slot, self.first_port);
         arguments.extend(own.iter().map(String::as_str));
-        passquorum(&self.dir, place, &arguments, None).await?;
-        settle(&self.dir, place)?;
-        self.cluster.restart(place).await?;
+        passquorum(&self.dir, slot, &arguments, None).await?;
+        settle(&self.dir, slot)?;
+        self.cluster.restart(slot).await?;
         self.api_token = api_token(&self.dir).await?;
         Ok(())
     }
@@ -172,16 +172,16 @@ impl Realm {
     ///
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
-    pub async fn rejoin(&mut self, place: u64) -> Result<u64, RigError> {
+    pub async fn rejoin(&mut self, slot: u64) -> Result<u64, RigError> {
         let token = join_token(&self.dir, "voter").await?;
-        self.rejoin_with(place, token).await
+        self.rejoin_with(slot, token).await
     }
 
-    async fn rejoin_with(&mut self, place: u64, token: String) -> Result<u64, RigError> {
+    async fn rejoin_with(&mut self, slot: u64, token: String) -> Result<u64, RigError> {
         self.last_token = token;
-        join(&self.dir, place, self.first_port, &self.last_token).await?;
-        self.cluster.restart(place).await?;
-        let status = self.status(place).await?;
+        join(&self.dir, slot, self.first_port, &self.last_token).await?;
+        self.cluster.restart(slot).await?;
+        let status = self.status(slot).await?;
         let id = status["node"].as_u64();
         id.ok_or_else(|| RigError::Contract { who: "passquorum status", answer: status.to_string() })
     }
@@ -190,11 +190,11 @@ impl Realm {
     ///
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
-    pub async fn join_perimeter(&mut self) -> Result<u64, RigError> {
+    pub async fn join_dmz(&mut self) -> Result<u64, RigError> {
         let token = join_token(&self.dir, "dmz-learner").await?;
-        join(&self.dir, PERIMETER, self.first_port, &token).await?;
-        self.cluster.add(info(&self.dir, PERIMETER, self.first_port)?).await?;
-        Ok(PERIMETER)
+        join(&self.dir, DMZ_NODE, self.first_port, &token).await?;
+        self.cluster.add(info(&self.dir, DMZ_NODE, self.first_port)?).await?;
+        Ok(DMZ_NODE)
     }
 
     /// Tries to join once more with a token that was used.
@@ -231,7 +231,7 @@ impl Realm {
     ///
     /// # Errors
     /// [`RigError::Failed`] with the command's output.
-    pub async fn passquorum_told(
+    pub async fn passquorum_with_input(
         &self,
         id: u64,
         arguments: &[&str],
@@ -321,13 +321,13 @@ async fn join_token(dir: &Path, role: &str) -> Result<String, RigError> {
     command_line::field(&created, "token")
 }
 
-async fn join(dir: &Path, place: u64, first_port: u16, token: &str) -> Result<(), RigError> {
+async fn join(dir: &Path, slot: u64, first_port: u16, token: &str) -> Result<(), RigError> {
     let server = format!("https://127.0.0.1:{}", site_port(1, first_port));
     let mut arguments: Vec<String> = ["join", "--token", "-", "--server", &server].map(str::to_owned).into();
-    arguments.extend(own(place, first_port));
+    arguments.extend(own(slot, first_port));
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
-    passquorum(dir, place, &arguments, Some(token)).await?;
-    settle(dir, place)
+    passquorum(dir, slot, &arguments, Some(token)).await?;
+    settle(dir, slot)
 }
 
 /// Returns the link to the set-up.
@@ -336,10 +336,10 @@ async fn init(dir: &Path, first_port: u16, host: Option<&str>) -> Result<String,
     arguments.extend(own(1, first_port));
     arguments.extend(host.map(|host| format!("--site-url=https://{host}:{}", site_port(1, first_port))));
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
-    let said = passquorum(dir, 1, &arguments, None).await?;
+    let cli_output = passquorum(dir, 1, &arguments, None).await?;
     settle(dir, 1)?;
-    let link = said.split_whitespace().find(|word| word.starts_with("https://")).map(str::to_owned);
-    link.ok_or(RigError::Contract { who: "passquorum init", answer: said })
+    let link = cli_output.split_whitespace().find(|word| word.starts_with("https://")).map(str::to_owned);
+    link.ok_or(RigError::Contract { who: "passquorum init", answer: cli_output })
 }
 
 /// Makes a node trust `X-Forwarded-For` from loopback, where the tests' load balancer runs. Also sets the most verbose
@@ -362,7 +362,7 @@ fn settle(dir: &Path, id: u64) -> Result<(), RigError> {
 /// Configures the domain connection, a policy for everyone in `OU=People`, and the administrator and helpdesk groups.
 async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
     let url = domain.url();
-    let authority = domain.authority().display().to_string();
+    let authority = domain.ca_file().display().to_string();
     let bind_name = format!("{}@{}", samba::SERVICE_ACCOUNT, samba::DOMAIN);
     let arguments = [
         "connection",
@@ -449,13 +449,13 @@ async fn passquorum(
     input: Option<&str>,
 ) -> Result<String, RigError> {
     wait::until(&format!("passquorum {} is not put off", arguments.join(" ")), VOTES, || async {
-        let said = async {
+        let cli_output = async {
             let (command, what) = command(dir, id, arguments)?;
             command_line::run(command, &what, input).await
         };
-        match said.await {
+        match cli_output.await {
             Err(RigError::Failed { output, .. }) if command_line::is_put_off(&output) => None,
-            said => Some(said),
+            cli_output => Some(cli_output),
         }
     })
     .await?

@@ -122,7 +122,7 @@ impl Samba {
     }
 
     /// The PEM file of the authority that issued the domain controller's certificate.
-    pub fn authority(&self) -> PathBuf {
+    pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("tls/ca.crt")
     }
 
@@ -276,7 +276,7 @@ impl Samba {
         if let Some(file) = file {
             command.arg("-f").arg(file);
         }
-        command.args(arguments).env("LDAPTLS_CACERT", self.authority());
+        command.args(arguments).env("LDAPTLS_CACERT", self.ca_file());
         ToolOutput::of(command, password).await
     }
 }

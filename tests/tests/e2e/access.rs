@@ -212,8 +212,8 @@ async fn no_page_has_a_fault_that_axe_finds_and_none_is_wider_than_a_phone() {
 
     let Inspector { browser, found, pages, .. } = inspector;
     assert!(pages >= 37, "only {pages} pages were found");
-    let told: Vec<String> = found.iter().map(|(wrong, page)| format!("{page}: {wrong}")).collect();
-    assert!(told.is_empty(), "{} faults:\n{}", told.len(), told.join("\n"));
+    let messages: Vec<String> = found.iter().map(|(wrong, page)| format!("{page}: {wrong}")).collect();
+    assert!(messages.is_empty(), "{} faults:\n{}", messages.len(), messages.join("\n"));
     browser.stop().await.unwrap();
     cluster.stop().await.unwrap();
 }

@@ -26,12 +26,13 @@ async fn an_access_account_changes_in_one_step_once_the_domain_takes_it() {
     };
     let before = config().await;
 
-    let wrong = world.realm.passquorum_told(1, &SET, "Planted-not-this-one").await.unwrap_err().to_string();
+    let wrong =
+        world.realm.passquorum_with_input(1, &SET, "Planted-not-this-one").await.unwrap_err().to_string();
     assert!(wrong.contains("does not accept the access account"), "{wrong}");
     assert!(!wrong.contains("Planted"), "{wrong}");
     assert_eq!(config().await, before);
 
-    let done = world.realm.passquorum_told(1, &SET, CHANGED).await.unwrap();
+    let done = world.realm.passquorum_with_input(1, &SET, CHANGED).await.unwrap();
     assert!(done.contains("revision"), "{done}");
     let after = config().await;
     assert_eq!(after["revision"].as_u64(), before["revision"].as_u64().map(|revision| revision + 1));

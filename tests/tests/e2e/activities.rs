@@ -8,7 +8,7 @@ use crate::helpdesk::next_death;
 use crate::journey::{balance, save_screenshot, screenshots, start_task};
 use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
-use passquorum_tests::rig::mail::{MailServer, header, text};
+use passquorum_tests::rig::mail::{SmtpServer, header, text};
 use passquorum_tests::rig::samba::{DOMAIN, seeded_password};
 use passquorum_tests::{ports, wait};
 use serde_json::{Value, json};
@@ -114,8 +114,8 @@ fn custom() -> Value {
     })
 }
 
-async fn configure(world: &World, server: &MailServer) {
-    let authorities = std::fs::read_to_string(server.authority()).unwrap();
+async fn configure(world: &World, server: &SmtpServer) {
+    let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();
     let questions = [
         ("Auf welche Schule gingen Sie zuerst?", "ما اسم أول مدرسة التحقت بها؟"),
@@ -154,7 +154,7 @@ async fn configure(world: &World, server: &MailServer) {
 /// A person at a browser, and an operator at another one.
 struct Walk<'w> {
     world: &'w mut World,
-    server: &'w MailServer,
+    server: &'w SmtpServer,
     site: String,
     browser: Browser,
     operator: Browser,
@@ -185,11 +185,11 @@ impl Walk<'_> {
         assert_eq!(self.browser.execute(DIRECTION).await.unwrap(), json!([tag, direction]), "{name}");
         let lines = self.browser.execute(LINES).await.unwrap();
         let lines = lines.as_array().unwrap().iter().map(|line| line.as_str().unwrap().to_owned());
-        let told: BTreeSet<String> = lines.filter(|line| line.split(' ').count() > 1).collect();
+        let sentences: BTreeSet<String> = lines.filter(|line| line.split(' ').count() > 1).collect();
         if *tag == "en" {
-            self.english.extend(told);
+            self.english.extend(sentences);
         } else {
-            let left: Vec<&String> = told.intersection(&self.english).collect();
+            let left: Vec<&String> = sentences.intersection(&self.english).collect();
             assert!(left.is_empty(), "{name} says in English: {left:?}");
         }
         for (viewport, colours, rules, look) in LOOKS {
@@ -223,7 +223,7 @@ impl Walk<'_> {
                 && header(mail, "X-Rig-To") == Some(self.address.as_str());
             code.filter(|_| own).map(str::to_owned)
         };
-        let came = || async { self.server.mails().unwrap().iter().rev().find_map(digits) };
+        let came = || async { self.server.emails().unwrap().iter().rev().find_map(digits) };
         let what = format!("a code came to {} in the person's language", self.address);
         wait::until(&what, SOON, came).await.unwrap()
     }
@@ -344,7 +344,7 @@ impl Walk<'_> {
 #[tokio::test]
 async fn every_activity_is_walked_in_three_languages_while_nodes_die() {
     let mut world = World::start().await;
-    let server = MailServer::start(&world.dir.path().join("mail"), ports::block(1).unwrap()).await.unwrap();
+    let server = SmtpServer::start(&world.dir.path().join("mail"), ports::block(1).unwrap()).await.unwrap();
     configure(&world, &server).await;
     let balancer = balance(&world).await;
     let site = balancer.url();
@@ -391,7 +391,7 @@ async fn every_activity_is_walked_in_three_languages_while_nodes_die() {
     }
     walk.forget(LANGUAGES[0].person).await;
     let Walk { browser, operator, .. } = walk;
-    for mail in server.mails().unwrap() {
+    for mail in server.emails().unwrap() {
         assert!(
             mail.contains("Content-ID: <logo>") && text(&mail).unwrap().contains("Hausordnung"),
             "{mail}"

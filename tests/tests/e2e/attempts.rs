@@ -59,7 +59,7 @@ async fn five_wrong_answers_lock_alike_on_one_node_and_over_three_with_the_leade
 }
 
 #[tokio::test]
-async fn an_unknown_user_is_asked_and_locked_like_a_known_one() {
+async fn unknown_users_are_challenged_and_locked_like_known_ones() {
     let world = World::start().await;
     let mut visitor = Visitor::new();
     let base = world.base(2);

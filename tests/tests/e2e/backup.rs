@@ -161,13 +161,13 @@ async fn a_realm_comes_back_from_a_backup_that_was_taken_under_load() {
 
 /// Checks that the audit is unchanged up to the start of the backup, and that later records show the restore.
 fn the_audit_goes_on(before: &[Value], after: &[Value]) {
-    let begun = before.iter().position(|record| record["event"] == "BackupBegun").unwrap();
-    assert_eq!(before[..=begun], after[..=begun]);
+    let start_index = before.iter().position(|record| record["event"] == "BackupBegun").unwrap();
+    assert_eq!(before[..=start_index], after[..=start_index]);
     for pair in after.windows(2) {
         assert_eq!(pair[0]["hash"], pair[1]["previous"], "{}", pair[1]);
     }
     let restored = after.iter().position(|record| record["event"].get("RealmRestored").is_some()).unwrap();
-    assert!(restored > begun);
+    assert!(restored > start_index);
     let removed = after[restored..].iter().filter(|record| record["event"].get("NodeRemoved").is_some());
     assert_eq!(removed.count(), 3);
 }

@@ -12,7 +12,7 @@ impl World {
     fn machine_of(&self, account: &'static str) -> Machine {
         let password = self.dir.path().join(format!("password-of-{account}"));
         write_secret(&password, &seeded_password(account)).unwrap();
-        Machine { server: self.domain.url(), account, password, authorities: self.domain.authority() }
+        Machine { server: self.domain.url(), account, password, authorities: self.domain.ca_file() }
     }
 }
 
@@ -31,12 +31,12 @@ impl Machine {
 }
 
 #[tokio::test]
-async fn a_client_tells_its_user_to_register_then_nothing_and_to_update_once_more_is_asked() {
+async fn client_hint_follows_the_registration_status() {
     let world = World::start().await;
     let alice = world.machine_of("alice");
     let hugo = world.machine_of("hugo");
-    let told = alice.tells().await;
-    assert!(told.ends_with("the domain holds no mirror that this account may read"), "{told}");
+    let hint = alice.tells().await;
+    assert!(hint.ends_with("the domain holds no mirror that this account may read"), "{hint}");
     world.reconfigure(1, mirror).await;
     alice.comes_to_tell("the user must register").await;
     assert_eq!(hugo.tells().await, "no policy serves this user");

@@ -18,8 +18,8 @@ struct Api<'a> {
 
 impl<'a> Api<'a> {
     fn new(world: &'a World) -> Self {
-        let authority = std::fs::read(world.realm.authority()).unwrap();
-        Self { world, client: https::client(Trust::Authority(&authority)).unwrap() }
+        let authority = std::fs::read(world.realm.ca_file()).unwrap();
+        Self { world, client: https::client(Trust::Ca(&authority)).unwrap() }
     }
 
     fn url(&self, node: u64, path: &str) -> String {
@@ -119,7 +119,7 @@ async fn without_a_quorum_writes_are_refused_with_a_code_and_go_on_when_a_node_r
             *last.lock().unwrap() = Some((status, problem.clone()));
             (status == StatusCode::SERVICE_UNAVAILABLE).then_some(problem)
         });
-        refused.await.unwrap_or_else(|late| panic!("{late}; last it said {last:?}"))
+        refused.await.unwrap_or_else(|elapsed| panic!("{elapsed}; last it said {last:?}"))
     };
     assert_eq!(refused["code"], "PQ-NO-QUORUM", "{refused}");
     assert!(refused["remedy"].as_str().is_some_and(|remedy| !remedy.is_empty()));

@@ -49,7 +49,7 @@ impl Relay {
 
 async fn configure(world: &World, directory: &LdapServer, scim_url: &str) {
     let realm = &world.realm;
-    let authority = directory.authority().display().to_string();
+    let authority = directory.ca_file().display().to_string();
     let connection = format!(
         "connection set --alias UNIX --kind openldap --passwords-only --server {} --base {} --authorities {authority} --bind-name {}",
         directory.start_tls_url(),
@@ -64,7 +64,7 @@ async fn configure(world: &World, directory: &LdapServer, scim_url: &str) {
         "connected-system set wiki --label Wiki --scim-url {scim_url} --exclude-group Owners --policy Everyone"
     );
     for (line, secret) in [(connection, ldap::SERVICE_PASSWORD), (unix, ""), (wiki, scim::TOKEN)] {
-        realm.passquorum_told(1, &line.split(' ').collect::<Vec<_>>(), secret).await.unwrap();
+        realm.passquorum_with_input(1, &line.split(' ').collect::<Vec<_>>(), secret).await.unwrap();
     }
     let people = format!("ou=People,{}", ldap::BASE);
     let rights =
@@ -85,8 +85,8 @@ async fn configure(world: &World, directory: &LdapServer, scim_url: &str) {
         let request = client
             .post(format!("{}/api/v1/connected-systems/{system}/check", world.base(1)))
             .bearer_auth(&realm.api_token);
-        let said = request.json(&json!({ "user": user })).send().await.unwrap().text().await.unwrap();
-        assert!(said.contains(words), "{system} {user}: {said}");
+        let response = request.json(&json!({ "user": user })).send().await.unwrap().text().await.unwrap();
+        assert!(response.contains(words), "{system} {user}: {response}");
     }
 }
 

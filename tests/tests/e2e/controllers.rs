@@ -25,8 +25,8 @@ const TOO_SHORT: &str = "Tiny-Fox-47";
 async fn every_way_to_change_a_password_gets_one_verdict_and_each_fault_of_a_controller_is_shown() {
     let mut domain = Domain::start().await;
     domain.shows("no agent runs yet", ["does-not-enforce"; 2]).await;
-    for place in 0..2 {
-        domain.start_agent(place).await;
+    for index in 0..2 {
+        domain.start_agent(index).await;
     }
     domain.shows("the agents start", ["enforces"; 2]).await;
     the_self_test_sees_the_filter(&domain).await;
@@ -44,7 +44,8 @@ async fn the_self_test_sees_the_filter(domain: &Domain) {
     let ou = "OU=People,DC=corp,DC=example,DC=test";
     let account = "Administrator@corp.example.test";
     let command = ["directory", "selftest", "--yes", "--alias", "CORP", "--ou", ou, "--account", account];
-    let table = domain.realm.passquorum_told(domain.node, &command, ADMINISTRATOR_PASSWORD).await.unwrap();
+    let table =
+        domain.realm.passquorum_with_input(domain.node, &command, ADMINISTRATOR_PASSWORD).await.unwrap();
     assert_eq!(table.matches("passed   password filter").count(), 2, "{table}");
 }
 
@@ -53,9 +54,9 @@ async fn edits_reach_the_second_controller(domain: &Domain) {
         let refused = format!("Edited-{round}-times");
         let rule = json!({ "rule": { "Dictionary": { "words": [refused] } } });
         domain.edit(|passwords| passwords["policies"][0]["rules"].as_array_mut().unwrap().push(rule)).await;
-        let begun = Instant::now();
+        let started_at = Instant::now();
         domain.until_verdict(1, &refused, Changed::RefusedByRules).await;
-        eprintln!("from an edit to its enforcement on the second controller: {:.1?}", begun.elapsed());
+        eprintln!("from an edit to its enforcement on the second controller: {:.1?}", started_at.elapsed());
     }
 }
 
@@ -88,8 +89,8 @@ async fn faults_are_shown(domain: &mut Domain) {
     domain.kill_agent(1).await;
     std::fs::write(domain.rules_file(1), "damaged").unwrap();
     std::fs::remove_file(domain.check(0)).unwrap();
-    for place in 0..2 {
-        assert_eq!(domain.verdict(place, "Quite-Good-471").await, Changed::RefusedByRules, "{place}");
+    for index in 0..2 {
+        assert_eq!(domain.verdict(index, "Quite-Good-471").await, Changed::RefusedByRules, "{index}");
     }
     domain.shows("one program is missing, and the other fails closed", ["refuses-everything"; 2]).await;
     domain.install_check(0);
@@ -165,49 +166,49 @@ async fn rules_of_another_realm_are_not_taken(domain: &mut Domain) {
     );
     domain.controllers[0].modify(&ldif).await.unwrap();
     let reported = |controllers: &Value| {
-        (0..2).all(|place| controllers[place]["problems"].to_string().contains("another realm"))
+        (0..2).all(|index| controllers[index]["problems"].to_string().contains("another realm"))
     };
     domain.until_shown("another realm takes the container", reported).await;
-    let said = domain.realm.passquorum(domain.node, &["passwords", "controllers"]).await.unwrap();
+    let output = domain.realm.passquorum(domain.node, &["passwords", "controllers"]).await.unwrap();
     assert!(
-        said.contains("do not get the current password rules")
-            && said.contains("does not belong to this realm"),
-        "{said}"
+        output.contains("do not get the current password rules")
+            && output.contains("does not belong to this realm"),
+        "{output}"
     );
     assert_eq!(domain.verdict(1, TOO_SHORT).await, Changed::RefusedByRules, "the last rules stay");
 
     domain.controllers[0].modify(&format!("dn: {CONTAINER}\nchangetype: delete\n")).await.unwrap();
-    let is_calm = |controllers: &Value| (0..2).all(|place| controllers[place]["problems"] == json!([]));
+    let is_calm = |controllers: &Value| (0..2).all(|index| controllers[index]["problems"] == json!([]));
     domain.until_shown("the leader has created the container again", is_calm).await;
 }
 
 impl Domain {
     /// The verdict of a controller on a change by its user `c-length`.
-    async fn verdict(&self, place: usize, password: &str) -> Changed {
-        let user = format!("c-length-{}", place + 1);
-        self.change(place, Way::Kpasswd, &user, password).await
+    async fn verdict(&self, index: usize, password: &str) -> Changed {
+        let user = format!("c-length-{}", index + 1);
+        self.change(index, Way::Kpasswd, &user, password).await
     }
 
-    async fn until_verdict(&self, place: usize, password: &str, expected: Changed) {
-        let is_it = || async { (self.verdict(place, password).await == expected).then_some(()) };
+    async fn until_verdict(&self, index: usize, password: &str, expected: Changed) {
+        let is_it = || async { (self.verdict(index, password).await == expected).then_some(()) };
         wait::until(&format!("{password} is {expected:?}"), TIMEOUT, is_it).await.unwrap();
     }
 
     async fn until_shown(&self, after: &str, is_it: impl Fn(&Value) -> bool) {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let shown = || async {
             let status = self.realm.status(self.node).await.ok()?;
             is_it(&status["controllers"][0]["controllers"]).then_some(())
         };
         let waited = wait::until(after, TIMEOUT, shown).await;
-        let said = self.realm.passquorum(self.node, &["passwords", "controllers"]);
-        assert!(waited.is_ok(), "{waited:?}: {:?}", said.await);
-        eprintln!("shown after {:.0?}: {after}", begun.elapsed());
+        let output = self.realm.passquorum(self.node, &["passwords", "controllers"]);
+        assert!(waited.is_ok(), "{waited:?}: {:?}", output.await);
+        eprintln!("shown after {:.0?}: {after}", started_at.elapsed());
     }
 
     async fn shows(&self, after: &str, states: [&str; 2]) {
         self.until_shown(after, |controllers| {
-            (0..2).all(|place| controllers[place]["enforcement"] == states[place])
+            (0..2).all(|index| controllers[index]["enforcement"] == states[index])
         })
         .await;
     }

@@ -26,7 +26,7 @@ const DRAG: &str = "
     const $ = (css) => document.querySelector(css);
 ";
 /// A script that returns whether the browser would ask before it leaves the page. The driver itself never asks.
-const WOULD_ASK: &str = "return !dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+const WARNS_ON_UNLOAD: &str = "return !dispatchEvent(new Event('beforeunload', { cancelable: true }))";
 const DOWN: &str = "\u{e015}";
 const ENTER: &str = "\u{e007}";
 
@@ -55,15 +55,15 @@ impl Designer {
         format!("{policy}/workflows")
     }
 
-    async fn drag(&self, what: &str, told: &str) {
+    async fn drag(&self, what: &str, expected: &str) {
         self.browser.execute(&format!("{DRAG} drag({what});")).await.unwrap();
-        self.browser.wait_for_text(told).await.unwrap();
+        self.browser.wait_for_text(expected).await.unwrap();
     }
 
     /// Presses the Enter key on a button.
-    async fn enter(&self, label: &str, told: &str) {
+    async fn enter(&self, label: &str, expected: &str) {
         self.browser.keys(&format!("button[aria-label='{label}']"), ENTER).await.unwrap();
-        self.browser.wait_for_text(told).await.unwrap();
+        self.browser.wait_for_text(expected).await.unwrap();
     }
 
     async fn items(&self) -> Vec<String> {
@@ -119,9 +119,9 @@ impl Designer {
         let policy = list.trim_end_matches("/workflows");
         browser.open(&format!("{}{policy}#f-length-min", self.site)).await.unwrap();
         assert_eq!(browser.execute("return document.activeElement.name").await.unwrap(), "length.min");
-        assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), false);
+        assert_eq!(browser.execute(WARNS_ON_UNLOAD).await.unwrap(), false);
         browser.fill("Lockout duration", "soon").await.unwrap();
-        assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), true);
+        assert_eq!(browser.execute(WARNS_ON_UNLOAD).await.unwrap(), true);
         let search = "[aria-label$='Denied groups'][role=combobox]";
         browser.keys(search, "helpd").await.unwrap();
         browser.wait_for_text("CN=SSPR-Helpdesk").await.unwrap();
@@ -154,10 +154,10 @@ impl Designer {
         browser.wait_for_text(&request).await.unwrap();
         let runs = browser.texts("tbody tr").await.unwrap();
         assert_eq!(runs.len(), 1, "{runs:?}");
-        for told in
+        for expected in
             ["Your badge", "Unlock My Account", "there is no function shwo", "line 1: so far", &request]
         {
-            assert!(runs[0].contains(told), "{told}: {runs:?}");
+            assert!(runs[0].contains(expected), "{expected}: {runs:?}");
         }
         self.look("10-scripts").await;
     }
@@ -199,7 +199,7 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     let focused = "return document.activeElement.getAttribute('data-item')";
     assert_eq!(browser.execute(focused).await.unwrap(), "1", "the keyboard stays with what was moved");
 
-    assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), true, "the draft is not saved");
+    assert_eq!(browser.execute(WARNS_ON_UNLOAD).await.unwrap(), true, "the draft is not saved");
 
     // Its settings.
     browser.fill("Name", "Careful reset").await.unwrap();
@@ -285,8 +285,9 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     designer.share(&list).await;
     // Chromium advises a user name field beside the preview's password field, but the preview submits nothing.
     let advice = |line: &String| line.contains("Password forms should have");
-    let told: Vec<_> = browser.console().await.unwrap().into_iter().filter(|line| !advice(line)).collect();
-    assert!(told.is_empty(), "the console tells of {told:?}");
+    let expected: Vec<_> =
+        browser.console().await.unwrap().into_iter().filter(|line| !advice(line)).collect();
+    assert!(expected.is_empty(), "the console tells of {expected:?}");
     designer.find_the_slip(&person("alice")).await;
     designer.edit_policy(&list).await;
     designer.browser.stop().await.unwrap();

@@ -30,7 +30,7 @@ async fn configure(world: &World, site: &str) {
             let offered = ["app", "passkey", "recovery-code"].map(|factor| json!({ "Factor": factor }));
             let methods = |count| json!({ "AuthenticationMethods": { "offered": offered, "needs": { "methods": count } } });
             for workflow in config["policies"][0]["workflows"].as_array_mut().unwrap() {
-                let (place, activity): (usize, Value) = match workflow["kind"].as_str().unwrap() {
+                let (index, activity): (usize, Value) = match workflow["kind"].as_str().unwrap() {
                     "register" => {
                         let offered = ["passkey", "app", "recovery-codes", "questions"];
                         (1, json!({ "RegisterMethods": { "offered": offered, "least": 2 } }))
@@ -39,7 +39,7 @@ async fn configure(world: &World, site: &str) {
                     "unlock-account" => (0, methods(2)),
                     _ => continue,
                 };
-                workflow["activities"][place] = activity;
+                workflow["activities"][index] = activity;
             }
         })
         .await;

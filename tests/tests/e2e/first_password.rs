@@ -6,7 +6,7 @@ use crate::helpdesk::{SEARCH, next_death};
 use crate::journey::{FORGOTTEN, balance, choose_password, look, screenshots, start_task};
 use crate::visitor::Visitor;
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
-use passquorum_tests::rig::mail::{self, MailServer, header};
+use passquorum_tests::rig::mail::{self, SmtpServer, header};
 use passquorum_tests::rig::samba::{BASE, seeded_password};
 use passquorum_tests::{ports, wait};
 use serde_json::json;
@@ -17,7 +17,7 @@ const HOME: &str = "newhire@home.example";
 const FIRST: &str = "Planted first passw0rd 3";
 const LOCKED: &str = "This method is locked here";
 
-async fn configure(world: &World, server: &MailServer, site: &str) {
+async fn configure(world: &World, server: &SmtpServer, site: &str) {
     let account = format!(
         "dn: CN={NAME},OU=People,{BASE}\nchangetype: add\nobjectClass: user\nsAMAccountName: {NAME}\nuserAccountControl: 544\n"
     );
@@ -27,7 +27,7 @@ async fn configure(world: &World, server: &MailServer, site: &str) {
     let add =
         ["policy", "add", "--name", "Standard", "--alias", "CORP", "--ou", &people, "--preset", "standard"];
     world.realm.passquorum(1, &add).await.unwrap();
-    let authorities = std::fs::read_to_string(server.authority()).unwrap();
+    let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();
     world
         .reconfigure(1, |config| {
@@ -61,9 +61,9 @@ async fn find(browser: &Browser, site: &str) {
     browser.wait_for_text("Logon name").await.unwrap();
 }
 
-async fn link(server: &MailServer) -> String {
+async fn link(server: &SmtpServer) -> String {
     let came =
-        || async { server.mails().unwrap().into_iter().find(|mail| header(mail, "X-Rig-To") == Some(HOME)) };
+        || async { server.emails().unwrap().into_iter().find(|mail| header(mail, "X-Rig-To") == Some(HOME)) };
     let text =
         mail::text(&wait::until("the link came", Duration::from_secs(180), came).await.unwrap()).unwrap();
     text.lines().find(|line| line.starts_with("https://")).unwrap().to_owned()
@@ -71,27 +71,27 @@ async fn link(server: &MailServer) -> String {
 
 /// Two wrong passwords at each site, and two wrong codes.
 async fn guess(site: &str) -> String {
-    let mut stranger = Visitor::new();
+    let mut outsider = Visitor::new();
     for _ in 0..2 {
-        stranger.identify(site, "register", NAME).await;
-        stranger.step(site, &[("password", "A-Guess-1")]).await;
+        outsider.identify(site, "register", NAME).await;
+        outsider.step(site, &[("password", "A-Guess-1")]).await;
         for path in ["/admin/sign-in", "/helpdesk/sign-in"] {
-            stranger.open(site, path).await;
-            stranger.send(site, path, &[("name", NAME), ("password", "A-Guess-1")]).await;
+            outsider.open(site, path).await;
+            outsider.send(site, path, &[("name", NAME), ("password", "A-Guess-1")]).await;
         }
     }
-    stranger.identify(site, "forgot-password", NAME).await;
-    stranger.step(site, &[("method", "1")]).await;
+    outsider.identify(site, "forgot-password", NAME).await;
+    outsider.step(site, &[("method", "1")]).await;
     for _ in 0..2 {
-        stranger.step(site, &[("code", "000000")]).await;
+        outsider.step(site, &[("code", "000000")]).await;
     }
-    stranger.page().to_owned()
+    outsider.page().to_owned()
 }
 
 #[tokio::test]
 async fn a_new_employee_gets_a_password_by_a_link_and_strangers_lock_nothing_while_the_leader_dies() {
     let mut world = World::start().await;
-    let server = MailServer::start(&world.dir.path().join("sink"), ports::block(1).unwrap()).await.unwrap();
+    let server = SmtpServer::start(&world.dir.path().join("sink"), ports::block(1).unwrap()).await.unwrap();
     let balancer = balance(&world).await;
     let site = balancer.url().replace("127.0.0.1", "localhost");
     configure(&world, &server, &site).await;

@@ -127,8 +127,8 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     picture(&browser, "20-helpdesk-verify").await;
     next_death(&mut world, &mut dead).await;
     let text = browser.text().await.unwrap();
-    let asked = QUESTIONS.iter().position(|question| text.contains(question)).unwrap();
-    browser.fill(QUESTIONS[asked], ANSWERS[asked]).await.unwrap();
+    let prompt = QUESTIONS.iter().position(|question| text.contains(question)).unwrap();
+    browser.fill(QUESTIONS[prompt], ANSWERS[prompt]).await.unwrap();
     browser.press("Verify").await.unwrap();
     browser.wait_for_text("The caller is verified").await.unwrap();
     picture(&browser, "21-helpdesk-verified").await;
@@ -161,14 +161,14 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     verify_by(&mut world, &mut dead, json!({ "characters": 2 })).await;
     find_alice(&browser, &site).await;
     let text = browser.text().await.unwrap();
-    let (_, asked) = text.split_once("Characters ").unwrap();
-    let (places, rest) = asked.split_once(" of the answer to: ").unwrap();
+    let (_, prompt) = text.split_once("Characters ").unwrap();
+    let (positions, rest) = prompt.split_once(" of the answer to: ").unwrap();
     let (question, answer) =
         QUESTIONS.iter().zip(ANSWERS).find(|(text, _)| rest.starts_with(**text)).unwrap();
-    let numbers = places.split(" and ").map(|place| place.parse::<usize>().unwrap());
-    let typed: String = numbers.map(|place| answer.chars().nth(place - 1).unwrap()).collect();
+    let numbers = positions.split(" and ").map(|position| position.parse::<usize>().unwrap());
+    let typed: String = numbers.map(|position| answer.chars().nth(position - 1).unwrap()).collect();
     picture(&browser, "23-helpdesk-characters").await;
-    let label = format!("Characters {places} of the answer to: {question}");
+    let label = format!("Characters {positions} of the answer to: {question}");
     browser.fill(&label, &typed).await.unwrap();
     next_death(&mut world, &mut dead).await;
     browser.press("Verify").await.unwrap();

@@ -18,7 +18,7 @@ type Identity = (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>);
 /// connection without an answer.
 async fn is_refused(world: &World, node: u64, identity: Option<Identity>, bytes: &[u8]) -> bool {
     let mut roots = rustls::RootCertStore::empty();
-    roots.add(CertificateDer::from_pem_file(world.realm.authority()).unwrap()).unwrap();
+    roots.add(CertificateDer::from_pem_file(world.realm.ca_file()).unwrap()).unwrap();
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let builder = rustls::ClientConfig::builder_with_provider(provider)
         .with_protocol_versions(&[&rustls::version::TLS13])

@@ -22,7 +22,7 @@ pub(crate) async fn balance(world: &World) -> HaProxy {
     let port = ports::block(2).unwrap();
     let nodes = [1, 2, 3].map(|id| (id, world.base(id).trim_start_matches("https://").to_owned()));
     let dir = world.dir.path().join("haproxy");
-    HaProxy::start(&dir, port, &nodes, &world.realm.authority()).await.unwrap()
+    HaProxy::start(&dir, port, &nodes, &world.realm.ca_file()).await.unwrap()
 }
 
 pub(crate) async fn start_task(browser: &Browser, site: &str, task: &str, name: &str) {
@@ -175,8 +175,8 @@ async fn an_administrator_signs_in_sees_the_cluster_and_changes_the_policy() {
     }
     picture(&browser, "9-admin-cluster").await;
     let picture_of_the_cluster = "return document.querySelector('svg.picture').getAttribute('aria-label')";
-    let told = browser.execute(picture_of_the_cluster).await.unwrap();
-    assert!(told.as_str().is_some_and(|told| told.contains("node-3")), "{told}");
+    let diagram = browser.execute(picture_of_the_cluster).await.unwrap();
+    assert!(diagram.as_str().is_some_and(|diagram| diagram.contains("node-3")), "{diagram}");
     browser.open(&format!("{base}/admin/instances/1")).await.unwrap();
     browser.fill("New URL", "https://pw.corp.example.test").await.unwrap();
     picture(&browser, "15-admin-node-url").await;
@@ -224,8 +224,8 @@ pub(crate) fn nothing_planted_is_on_disk(world: &World) {
     planted.extend(planted.clone().iter().map(|text| text.to_lowercase()));
     planted.extend([token, service, seeded_password("alice")]);
     let mut planted: Vec<Vec<u8>> = planted.into_iter().map(String::into_bytes).collect();
-    for place in 1..=3 {
-        let keys = world.realm.keys(place);
+    for slot in 1..=3 {
+        let keys = world.realm.keys(slot);
         planted.push(std::fs::read(keys.join("wrap.key")).unwrap());
         let pem = std::fs::read_to_string(keys.join("node.key")).unwrap();
         planted.push(pem.lines().nth(1).unwrap().as_bytes().to_vec());

@@ -29,11 +29,11 @@ impl Load<'_> {
 
     /// A program that writes on one node and reads on the next, over connections that stay open and over new ones.
     async fn program(&self) -> u64 {
-        let authority = std::fs::read(self.world.realm.authority()).unwrap();
-        let lasting = https::client(Trust::Authority(&authority)).unwrap();
+        let authority = std::fs::read(self.world.realm.ca_file()).unwrap();
+        let lasting = https::client(Trust::Ca(&authority)).unwrap();
         let mut done = 0;
         while self.goes_on() {
-            let fresh = https::client(Trust::Authority(&authority)).unwrap();
+            let fresh = https::client(Trust::Ca(&authority)).unwrap();
             for node in 1..=3 {
                 for client in [&lasting, &fresh] {
                     done += 1;

@@ -25,7 +25,7 @@ struct Copy {
 }
 
 impl Copy {
-    async fn of(browser: &Browser, door: &str) -> Self {
+    async fn of(browser: &Browser, entry_point: &str) -> Self {
         let cookies = browser.cookies().await.unwrap();
         let pair = |cookie: &serde_json::Value| {
             format!("{}={}", cookie["name"].as_str().unwrap(), cookie["value"].as_str().unwrap())
@@ -37,7 +37,7 @@ impl Copy {
         };
         let password = ["new", "confirm"].map(|name| (name, FORGOTTEN.to_owned()));
         Self {
-            step: format!("{door}step"),
+            step: format!("{entry_point}step"),
             cookies: cookies.iter().map(pair).collect::<Vec<_>>().join("; "),
             form: [hidden("csrf"), hidden("step")].into_iter().chain(password).collect(),
         }
@@ -52,21 +52,21 @@ impl Copy {
 }
 
 #[tokio::test]
-async fn nobody_goes_on_with_a_task_that_was_left() {
+async fn abandoned_task_cannot_be_continued() {
     let mut world = World::start().await;
-    let perimeter = world.realm.join_perimeter().await.unwrap();
+    let perimeter = world.realm.join_dmz().await.unwrap();
     let password = seeded_password("alice");
     Visitor::new().register(&world.base(1), "alice", &password, ANSWERS).await;
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Blocked).await.unwrap();
     let mut copies = Vec::new();
-    for (node, door, task, page) in [
+    for (node, entry_point, task, page) in [
         (1, "/self-service/", "forgot-password", NEW_PASSWORD),
         (1, "/self-service/", "manage-profile", "Choose your security questions"),
         (1, "/logon/", "forgot-password", NEW_PASSWORD),
         (perimeter, "/self-service/", "forgot-password", NEW_PASSWORD),
     ] {
         let site = world.base(node);
-        browser.open(&format!("{site}{door}start/{task}")).await.unwrap();
+        browser.open(&format!("{site}{entry_point}start/{task}")).await.unwrap();
         browser.fill("Your user name", "alice").await.unwrap();
         browser.submit().await.unwrap();
         if task == "manage-profile" {
@@ -77,11 +77,11 @@ async fn nobody_goes_on_with_a_task_that_was_left() {
             give_answers(&browser).await;
         }
         browser.wait_for_text(page).await.unwrap();
-        copies.push(Copy::of(&browser, door).await);
+        copies.push(Copy::of(&browser, entry_point).await);
         browser.press("Cancel").await.unwrap();
         browser.wait_for_text("What would you like to do?").await.unwrap();
         // The next person at that browser.
-        browser.open(&format!("{site}{door}step")).await.unwrap();
+        browser.open(&format!("{site}{entry_point}step")).await.unwrap();
         browser.wait_for_text("It was cancelled").await.unwrap();
     }
     browser.stop().await.unwrap();
@@ -93,9 +93,9 @@ async fn nobody_goes_on_with_a_task_that_was_left() {
     world.realm.cluster.kill9(1).await.unwrap();
     for (copy, node) in copies.iter().zip([2, 3, 2, 3]) {
         let base = world.base(node);
-        let told =
+        let replay_status =
             wait::until("a node can tell", RECOVERY_TIMEOUT, || copy.send(&client, &base)).await.unwrap();
-        assert_eq!(told, StatusCode::GONE, "{}", copy.step);
+        assert_eq!(replay_status, StatusCode::GONE, "{}", copy.step);
     }
     assert!(world.domain.bind_works("alice", &password).await.unwrap(), "the password is as it was");
     world.stop().await;

@@ -130,7 +130,7 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
     let nodes = [1, 2, 3].map(|id| (id, world.base(id).trim_start_matches("https://").to_owned()));
     let port = ports::block(4).unwrap();
     let balancer =
-        HaProxy::start(&folder.join("haproxy"), port, &nodes, &world.realm.authority()).await.unwrap();
+        HaProxy::start(&folder.join("haproxy"), port, &nodes, &world.realm.ca_file()).await.unwrap();
     let url = format!("{}/PMUser/", balancer.url());
     let machine = Machine {
         server: world.domain.url(),
@@ -139,8 +139,8 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
         authorities: folder.join("trusted.pem"),
     };
     write_secret(&machine.password, &seeded_password("hugo")).unwrap();
-    let mut trusted = std::fs::read(world.domain.authority()).unwrap();
-    trusted.extend(balancer.authority().unwrap());
+    let mut trusted = std::fs::read(world.domain.ca_file()).unwrap();
+    trusted.extend(balancer.ca_pem().unwrap());
     std::fs::write(&machine.authorities, trusted).unwrap();
 
     // No point exists. Try without and with a URL from group policy.
@@ -179,21 +179,21 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
 
     // Authorities that the machine does not trust: the balancer's, then the controller's.
     let narrow = Machine {
-        authorities: world.domain.authority(),
+        authorities: world.domain.ca_file(),
         server: machine.server.clone(),
         account: machine.account,
         password: machine.password.clone(),
     };
     narrow.diagnose(&["--attempts", "1"]).await.expect(1, &["certificate-unknown-authority"], &[]);
-    let narrow = Machine { authorities: world.realm.authority(), ..narrow };
+    let narrow = Machine { authorities: world.realm.ca_file(), ..narrow };
     narrow.diagnose(&[]).await.expect(1, &["controller-untrusted", "no-url"], &[]);
     write_secret(&folder.join("wrong-password"), "not it").unwrap();
-    let stranger = Machine {
+    let foreign_machine = Machine {
         password: folder.join("wrong-password"),
         authorities: machine.authorities.clone(),
         ..narrow
     };
-    stranger.diagnose(&[]).await.expect(1, &["sign-in-refused", "no-url"], &[]);
+    foreign_machine.diagnose(&[]).await.expect(1, &["sign-in-refused", "no-url"], &[]);
 
     // A proxy that lets anyone through, and one that wants a password.
     let anyone = proxy(&folder, port + 2, "").await;

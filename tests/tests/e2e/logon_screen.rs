@@ -52,7 +52,7 @@ async fn shows_its_button(browser: &Browser) -> bool {
 async fn a_person_at_the_logon_screen_registers_and_resets_without_a_way_out_of_the_window() {
     let mut world = World::start().await;
     world.leader(1).await;
-    let perimeter = world.realm.join_perimeter().await.unwrap();
+    let perimeter = world.realm.join_dmz().await.unwrap();
     let browser = Browser::start(&screenshots(), Viewport::LogonScreen, Scripts::Allowed).await.unwrap();
 
     browser.open(&format!("{}/logon/", world.base(1))).await.unwrap();

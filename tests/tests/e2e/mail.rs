@@ -4,7 +4,7 @@ use crate::turn::Turn;
 use passquorum_tests::rig::cluster::Cluster;
 use passquorum_tests::rig::https;
 use passquorum_tests::rig::https::Trust;
-use passquorum_tests::rig::mail::{MailReply, MailServer, header};
+use passquorum_tests::rig::mail::{SmtpReply, SmtpServer, header};
 use passquorum_tests::{ports, wait};
 use reqwest::{Client, StatusCode};
 use serde_json::{Value, json};
@@ -22,7 +22,7 @@ const LATE: Duration = Duration::from_secs(180);
 
 struct World {
     cluster: Cluster,
-    server: MailServer,
+    server: SmtpServer,
     token: String,
     client: Client,
     _dirs: [tempfile::TempDir; 2],
@@ -33,7 +33,7 @@ impl World {
         let dir = |name| tempfile::Builder::new().prefix(name).tempdir().unwrap();
         let (dir, own) = (dir("passquorum-mail-"), dir("passquorum-sink-"));
         let port = ports::block(1).unwrap();
-        let server = MailServer::start(own.path(), port).await.unwrap();
+        let server = SmtpServer::start(own.path(), port).await.unwrap();
         let cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
         let token = cluster.demo_line().unwrap().api_token.clone();
         let world =
@@ -44,13 +44,13 @@ impl World {
 
     /// The first server is unreachable, so the second one gets every mail.
     async fn set_servers(&self) {
-        let nobody = json!({ "host": "127.0.0.1", "port": ports::block(1).unwrap() });
-        self.set(json!([nobody, self.good()])).await;
+        let unreachable_server = json!({ "host": "127.0.0.1", "port": ports::block(1).unwrap() });
+        self.set(json!([unreachable_server, self.good()])).await;
     }
 
     /// The settings for the working server.
     fn good(&self) -> Value {
-        let authorities = std::fs::read_to_string(self.server.authority()).unwrap();
+        let authorities = std::fs::read_to_string(self.server.ca_file()).unwrap();
         let port: u16 = self.server.address().rsplit(':').next().unwrap().parse().unwrap();
         json!({ "host": "127.0.0.1", "port": port, "authorities": authorities })
     }
@@ -117,7 +117,7 @@ impl World {
     /// The recipients of invitations to register, each with the ids of their mails.
     fn invited(&self) -> BTreeMap<String, BTreeSet<String>> {
         let mut invited: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for mail in self.server.mails().unwrap() {
+        for mail in self.server.emails().unwrap() {
             if header(&mail, "Subject") == Some("Register for self-service") {
                 let field = |name| header(&mail, name).unwrap().to_owned();
                 invited.entry(field("To")).or_default().insert(field("Message-ID"));
@@ -129,7 +129,7 @@ impl World {
     /// How often each mail came, by its `Message-ID`.
     fn came(&self) -> BTreeMap<String, usize> {
         let mut came = BTreeMap::new();
-        for mail in self.server.mails().unwrap() {
+        for mail in self.server.emails().unwrap() {
             *came.entry(header(&mail, "Message-ID").unwrap().to_owned()).or_default() += 1;
         }
         came
@@ -139,7 +139,7 @@ impl World {
 /// A server without TLS. It greets, gives a fixed answer to the first command and disconnects.
 struct Odd {
     port: u16,
-    asked: Arc<AtomicUsize>,
+    connections: Arc<AtomicUsize>,
     served: JoinHandle<()>,
 }
 
@@ -147,8 +147,8 @@ impl Odd {
     async fn start(answer: &'static [u8]) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let port = listener.local_addr().unwrap().port();
-        let asked = Arc::new(AtomicUsize::new(0));
-        let count = Arc::clone(&asked);
+        let connections = Arc::new(AtomicUsize::new(0));
+        let count = Arc::clone(&connections);
         let served = tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
                 let mut stream = BufReader::new(stream);
@@ -159,7 +159,7 @@ impl Odd {
                 count.fetch_add(1, Ordering::Relaxed);
             }
         });
-        Self { port, asked, served }
+        Self { port, connections, served }
     }
 
     fn settings(&self) -> Value {
@@ -174,7 +174,7 @@ impl Drop for Odd {
 }
 
 #[tokio::test]
-async fn no_answer_of_a_mail_server_ends_a_node_or_keeps_mails_from_another() {
+async fn bad_smtp_responses_neither_crash_nodes_nor_block_delivery() {
     let _turn = Turn::take().await;
     let mut world = World::start().await;
     let odd = [
@@ -189,7 +189,7 @@ async fn no_answer_of_a_mail_server_ends_a_node_or_keeps_mails_from_another() {
         let sent = world.becomes(node, &mail, json!("sent")).await;
         assert_eq!(sent["attempts"], 1, "{sent}");
     }
-    assert!(odd.iter().all(|odd| odd.asked.load(Ordering::Relaxed) >= 3), "each was asked first");
+    assert!(odd.iter().all(|odd| odd.connections.load(Ordering::Relaxed) >= 3), "each was asked first");
 
     // Without a working server the mail waits, and every node reports why. A retry request sends it at once.
     world.set(json!(alone)).await;
@@ -213,27 +213,27 @@ fn message_id(mail: &str) -> String {
 }
 
 #[tokio::test]
-async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_message_id() {
+async fn emails_survive_failures_with_a_stable_message_id() {
     let _turn = Turn::take().await;
     let mut world = World::start().await;
 
     // Greylisting: the server refuses the first attempt temporarily, and accepts a later one.
-    world.server.answer(MailReply::Later).unwrap();
+    world.server.answer(SmtpReply::Later).unwrap();
     let grey = world.queue(1, "grey@corp.example").await;
     let refused = || async { (world.server.refused() > 0).then_some(()) };
     wait::until("the mail was refused for now", SOON, refused).await.unwrap();
-    world.server.answer(MailReply::Take).unwrap();
+    world.server.answer(SmtpReply::Take).unwrap();
     let sent = world.becomes(1, &grey, json!("sent")).await;
     assert!(sent["attempts"].as_u64().unwrap() >= 2, "{sent}");
 
     // After a permanent refusal the mail is not tried again.
-    world.server.answer(MailReply::Never).unwrap();
+    world.server.answer(SmtpReply::Never).unwrap();
     let refused = world.queue(2, "nobody@corp.example").await;
     let refused = world.becomes(2, &refused, json!({ "refused": { "code": 550 } })).await;
     assert_eq!(refused["attempts"], 1);
 
     // The server is down while mails are queued, and the leader that tried to send them dies.
-    world.server.answer(MailReply::Take).unwrap();
+    world.server.answer(SmtpReply::Take).unwrap();
     world.server.stop().await.unwrap();
     let leader = world.leader(1).await;
     let other = (1..=3).find(|id| *id != leader).unwrap();
@@ -251,11 +251,11 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
     }
 
     // The server accepts a mail, but its confirmation is lost. The mail is sent again with the same id.
-    world.server.answer(MailReply::Lose).unwrap();
+    world.server.answer(SmtpReply::Lose).unwrap();
     let twice = world.queue(other, "twice@corp.example").await;
     let came = || async { world.came().contains_key(&message_id(&twice)).then_some(()) };
     wait::until("the mail came", SOON, came).await.unwrap();
-    world.server.answer(MailReply::Take).unwrap();
+    world.server.answer(SmtpReply::Take).unwrap();
     world.becomes(other, &twice, json!("sent")).await;
 
     let mut expected: BTreeMap<String, usize> = waiting.iter().map(|id| (message_id(id), 1)).collect();
@@ -279,7 +279,7 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
 }
 
 #[tokio::test]
-async fn a_person_whose_browser_asks_for_german_is_told_in_german_that_the_password_was_reset() {
+async fn reset_email_uses_the_browsers_language() {
     let _turn = Turn::take().await;
     let world = World::start().await;
     let alice =
@@ -302,17 +302,17 @@ async fn a_person_whose_browser_asks_for_german_is_told_in_german_that_the_passw
     let page = read(step.clone()).await.unwrap().text().await.unwrap();
     // The questions in the order in which the page asks them.
     let answers = alice.answers.as_object().unwrap();
-    let mut asked: Vec<(usize, &str)> = answers
+    let mut ordered_answers: Vec<(usize, &str)> = answers
         .iter()
         .map(|(question, answer)| (page.find(question.as_str()).unwrap(), answer.as_str().unwrap()))
         .collect();
-    asked.sort_unstable();
+    ordered_answers.sort_unstable();
     let mut form =
         vec![("csrf".to_owned(), hidden(&page, "csrf")), ("step".to_owned(), hidden(&page, "step"))];
     form.extend(
         (0..)
-            .zip(asked)
-            .map(|(place, (_, answer)): (usize, _)| (format!("answer-{place}"), answer.to_owned())),
+            .zip(ordered_answers)
+            .map(|(index, (_, answer)): (usize, _)| (format!("answer-{index}"), answer.to_owned())),
     );
     browser.post(&step).form(&form).send().await.unwrap();
     let page = get(step.clone()).await.unwrap().text().await.unwrap();
@@ -327,7 +327,7 @@ async fn a_person_whose_browser_asks_for_german_is_told_in_german_that_the_passw
     let page = read(step).await.unwrap().text().await.unwrap();
     assert!(page.contains("Your password has been changed"), "{page}");
 
-    let mail = || async { world.server.mails().unwrap().into_iter().next() };
+    let mail = || async { world.server.emails().unwrap().into_iter().next() };
     let mail = wait::until("the mail came", SOON, mail).await.unwrap();
     assert_eq!(header(&mail, "Content-Language"), Some("de"));
     assert!(header(&mail, "X-Rig-To").unwrap().starts_with("alice"), "{mail}");

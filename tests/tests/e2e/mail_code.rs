@@ -8,7 +8,7 @@ use crate::journey::{
     screenshots, start_task,
 };
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
-use passquorum_tests::rig::mail::{MailServer, header};
+use passquorum_tests::rig::mail::{SmtpServer, header};
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::{ports, wait};
 use serde_json::json;
@@ -18,8 +18,8 @@ const SOON: Duration = Duration::from_secs(60);
 const CHOICE: &str = "How do you want to prove who you are?";
 
 /// Configures *Forgot My Password* with a captcha, and a choice between questions and a mail code.
-async fn configure(world: &World, server: &MailServer) {
-    let authorities = std::fs::read_to_string(server.authority()).unwrap();
+async fn configure(world: &World, server: &SmtpServer) {
+    let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();
     world
         .reconfigure(1, |config| {
@@ -44,8 +44,8 @@ async fn configure(world: &World, server: &MailServer) {
 }
 
 /// Waits for the mail after the first `before` mails, and returns its code.
-async fn code(server: &MailServer, before: usize) -> String {
-    let came = || async { server.mails().unwrap().into_iter().nth(before) };
+async fn code(server: &SmtpServer, before: usize) -> String {
+    let came = || async { server.emails().unwrap().into_iter().nth(before) };
     let mail = wait::until("the mail came", SOON, came).await.unwrap();
     assert!(header(&mail, "X-Rig-To").unwrap().starts_with("alice"), "{mail}");
     let after = mail.split_once("our code is ").unwrap().1;
@@ -53,10 +53,10 @@ async fn code(server: &MailServer, before: usize) -> String {
 }
 
 #[tokio::test]
-async fn a_person_passes_a_check_chooses_a_code_by_mail_and_resets_while_a_node_dies_between_the_steps() {
+async fn reset_by_email_code_survives_a_node_failure() {
     let mut world = World::start().await;
     let own = tempfile::Builder::new().prefix("passquorum-sink-").tempdir().unwrap();
-    let server = MailServer::start(own.path(), ports::block(1).unwrap()).await.unwrap();
+    let server = SmtpServer::start(own.path(), ports::block(1).unwrap()).await.unwrap();
     configure(&world, &server).await;
     let balancer = balance(&world).await;
     let site = balancer.url();
@@ -114,8 +114,8 @@ async fn a_person_passes_a_check_chooses_a_code_by_mail_and_resets_while_a_node_
     start_task(&browser, &site, "forgot-password", "nobody-of-this-name").await;
     browser.wait_for_text("A short check").await.unwrap();
     let text = browser.text().await.unwrap();
-    let asked = text.split_once("What is ").unwrap().1.split_once('?').unwrap().0;
-    let sum: u32 = asked.split(" plus ").map(|term| term.parse::<u32>().unwrap()).sum();
+    let question = text.split_once("What is ").unwrap().1.split_once('?').unwrap().0;
+    let sum: u32 = question.split(" plus ").map(|term| term.parse::<u32>().unwrap()).sum();
     save_screenshot(&browser, "34-check-without-scripts").await;
     browser.fill("sum", &sum.to_string()).await.unwrap();
     browser.submit().await.unwrap();

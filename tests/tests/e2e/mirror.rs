@@ -108,7 +108,7 @@ async fn the_container_follows_the_leaders_and_never_goes_back() {
 }
 
 #[tokio::test]
-async fn an_outage_of_the_domain_controller_is_told_and_made_up_for() {
+async fn mirror_reports_and_recovers_from_controller_outage() {
     let world = World::start_with_own_domain().await;
     world.reconfigure(1, mirror).await;
     let last = world.shows("the realm is mirrored", (0, 0), |_| true).await;

@@ -64,8 +64,8 @@ impl Seen {
         let stamp = keyword("CONFIGURATION.TIME_STAMP")?;
         keyword("VERSION.ProductVersion")?;
         let name = object.value("cn")?;
-        let told = format!("passquorum-{}-{}", keyword("passquorum.realm")?, keyword("passquorum.node")?);
-        let agrees = keywords.len() == 5 && told == name && object.value("serviceBindingInformation")? == url;
+        let text = format!("passquorum-{}-{}", keyword("passquorum.realm")?, keyword("passquorum.node")?);
+        let agrees = keywords.len() == 5 && text == name && object.value("serviceBindingInformation")? == url;
         let seen = Self {
             fence: fence(&object.value("adminDescription")?)?,
             round: round_of(url),
@@ -194,10 +194,10 @@ async fn a_legacy_reader_sees_no_torn_older_or_doubly_written_state_while_leader
         () = churn(&mut world.realm, &world.domain) => {}
     }
     let Reader { seen, reads, writes } = &reader;
-    let told = format!("{} leaders killed: {reads} reads saw {writes} writes", kills());
-    assert_eq!(seen.len(), 4, "{told}");
+    let text = format!("{} leaders killed: {reads} reads saw {writes} writes", kills());
+    assert_eq!(seen.len(), 4, "{text}");
     // In each round, each of the four objects shows at least the write after the kill.
-    assert!(*writes >= u64::from(kills()) * 4, "{told}");
+    assert!(*writes >= u64::from(kills()) * 4, "{text}");
     world.stop().await;
 }
 
@@ -233,7 +233,7 @@ fn the_reader_tells_what_is_torn_went_back_or_was_written_twice() {
     };
     assert_eq!(ends_in(Some(good.clone())), "");
     assert_eq!(ends_in(Some(point("6.1", second, "2026-11-25T23:00:01Z", 5))), "");
-    for (later, told) in [
+    for (later, text) in [
         (Some(point("6.1", second, "2026-11-25T23:00:00Z", 4)), "torn"),
         (Some(point("5.2", second, "2026-11-25T23:00:01Z", 5)), "written twice"),
         (Some(point("5.1", second, "2026-11-25T23:00:00Z", 5)), "went back"),
@@ -242,6 +242,6 @@ fn the_reader_tells_what_is_torn_went_back_or_was_written_twice() {
         (None, "went away"),
     ] {
         let message = ends_in(later);
-        assert!(message.contains(told), "{told}: {message}");
+        assert!(message.contains(text), "{text}: {message}");
     }
 }

@@ -154,22 +154,22 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     phone.wait_for_text("This challenge was answered before").await.unwrap();
 
     // An operator does the same for a caller, once the laptop is no longer revoked.
-    let desk = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
-    desk.open(&link).await.unwrap();
-    look(&desk, "41-offline-start").await;
-    desk.open(&format!("{site}/helpdesk/")).await.unwrap();
-    desk.fill("User name", "hugo").await.unwrap();
-    desk.fill("Password", &seeded_password("hugo")).await.unwrap();
-    desk.submit().await.unwrap();
-    desk.wait_for_text("Find a user").await.unwrap();
-    desk.fill("Name, email, phone or department", "alice").await.unwrap();
-    desk.submit().await.unwrap();
+    let helpdesk = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
+    helpdesk.open(&link).await.unwrap();
+    look(&helpdesk, "41-offline-start").await;
+    helpdesk.open(&format!("{site}/helpdesk/")).await.unwrap();
+    helpdesk.fill("User name", "hugo").await.unwrap();
+    helpdesk.fill("Password", &seeded_password("hugo")).await.unwrap();
+    helpdesk.submit().await.unwrap();
+    helpdesk.wait_for_text("Find a user").await.unwrap();
+    helpdesk.fill("Name, email, phone or department", "alice").await.unwrap();
+    helpdesk.submit().await.unwrap();
     for (command, text) in
         [("revoke", "has revoked offline reset"), ("reinstate", "Response for the computer")]
     {
         world.realm.passquorum(3, &["computers", command, "lap1"]).await.unwrap();
-        desk.wait_for_text("away from the network").await.unwrap();
-        desk.click("#how-typed").await.unwrap();
+        helpdesk.wait_for_text("away from the network").await.unwrap();
+        helpdesk.click("#how-typed").await.unwrap();
         let typed = [
             ("#new", BY_OPERATOR),
             ("#confirm", BY_OPERATOR),
@@ -177,14 +177,17 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
             ("#challenge", &second.challenge),
         ];
         for (field, value) in typed {
-            desk.execute(&format!("document.querySelector('{field}').value = '{value}'")).await.unwrap();
+            helpdesk.execute(&format!("document.querySelector('{field}').value = '{value}'")).await.unwrap();
         }
-        desk.click("form[action='/helpdesk/reset'] button:last-of-type:not([type=button])").await.unwrap();
-        desk.wait_for_text(text).await.unwrap();
+        helpdesk
+            .click("form[action='/helpdesk/reset'] button:last-of-type:not([type=button])")
+            .await
+            .unwrap();
+        helpdesk.wait_for_text(text).await.unwrap();
     }
-    let code = response(&desk).await;
-    look(&desk, "42-offline-helpdesk").await;
-    desk.stop().await.unwrap();
+    let code = response(&helpdesk).await;
+    look(&helpdesk, "42-offline-helpdesk").await;
+    helpdesk.stop().await.unwrap();
     world.domain.interrupt().await.unwrap();
     let logon = second.finish(&code, BY_OPERATOR).await.unwrap();
     assert!(logon.accepted && logon.cached, "{}", logon.text);

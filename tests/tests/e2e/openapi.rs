@@ -32,21 +32,21 @@ async fn each_operation_answers_as_the_document_says_while_the_leader_is_killed(
         .spawn()
         .unwrap();
     let mut lines = BufReader::new(tool.stdout.take().unwrap()).lines();
-    let mut said = Vec::new();
+    let mut output = Vec::new();
     let mut killed = None;
     while let Some(line) = lines.next_line().await.unwrap() {
         if line.starts_with(KILLED_AFTER) {
             let known = wait::until("a leader", Duration::from_secs(20), || leader(&cluster, 1)).await;
             cluster.kill9(known.unwrap()).await.unwrap();
-            killed = Some(said.len());
+            killed = Some(output.len());
         }
-        said.push(line);
+        output.push(line);
     }
     let mut untrue = String::new();
     tool.stderr.take().unwrap().read_to_string(&mut untrue).await.unwrap();
-    assert!(tool.wait().await.unwrap().success(), "{}\n{untrue}", said.join("\n"));
+    assert!(tool.wait().await.unwrap().success(), "{}\n{untrue}", output.join("\n"));
     let killed = killed.expect("the operation was driven");
-    assert!(killed > 5 && said.len() - killed > 20, "what came before and after:\n{}", said.join("\n"));
+    assert!(killed > 5 && output.len() - killed > 20, "what came before and after:\n{}", output.join("\n"));
     cluster.stop().await.unwrap();
 }
 

@@ -15,7 +15,7 @@ async fn configure(world: &World, site: &str, provider: &IdentityProvider) {
     let issuer = json!({
         "name": "outside", "label": "Outside ID", "url": provider.url(), "client": CLIENT, "scopes": ["profile"],
         "claim": "preferred_username", "attribute": "sAMAccountName",
-        "authorities": std::fs::read_to_string(provider.authority()).unwrap(),
+        "authorities": std::fs::read_to_string(provider.ca_file()).unwrap(),
     });
     world
         .reconfigure(1, |config| {

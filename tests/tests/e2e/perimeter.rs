@@ -22,7 +22,7 @@ async fn balance(world: &World, node: u64) -> HaProxy {
     let address = world.base(node).trim_start_matches("https://").to_owned();
     let nodes = [(); 3].map(|()| (node, address.clone()));
     let dir = world.dir.path().join("haproxy");
-    HaProxy::start(&dir, ports::block(2).unwrap(), &nodes, &world.realm.authority()).await.unwrap()
+    HaProxy::start(&dir, ports::block(2).unwrap(), &nodes, &world.realm.ca_file()).await.unwrap()
 }
 
 /// Waits until the perimeter node knows a new leader and has no reverse stream from `gone`. Then waits until a ready
@@ -45,7 +45,7 @@ async fn led_by_another_than(gone: u64, world: &World, node: u64, client: &Clien
 }
 
 /// Requests a page, and returns the status and the `Retry-After` header.
-async fn told(client: &Client, url: &str) -> (StatusCode, String) {
+async fn fetch_page(client: &Client, url: &str) -> (StatusCode, String) {
     let answer = client.get(url).send().await.unwrap();
     let later = answer.headers().get("retry-after").map(|value| value.to_str().unwrap().to_owned());
     (answer.status(), later.unwrap_or_default())
@@ -53,7 +53,7 @@ async fn told(client: &Client, url: &str) -> (StatusCode, String) {
 
 /// Checks the page for an outage. It must fit the window, show advice and the error code, and load and run without
 /// errors.
-async fn says_so(browser: &Browser, url: &str, code: &str, name: &str) {
+async fn assert_unavailable(browser: &Browser, url: &str, code: &str, name: &str) {
     browser.console().await.unwrap();
     browser.open(url).await.unwrap();
     for words in ["Not available at the moment", "try again", "helpdesk", code] {
@@ -65,17 +65,20 @@ async fn says_so(browser: &Browser, url: &str, code: &str, name: &str) {
         assert_eq!(browser.execute(wider).await.unwrap(), 0, "{name} is wider than {viewport:?}");
     }
     picture(browser, name).await;
-    let told = browser.console().await.unwrap();
-    assert!(told.len() == 1 && told[0].contains("503"), "the page's own status, and nothing else: {told:?}");
+    let console = browser.console().await.unwrap();
+    assert!(
+        console.len() == 1 && console[0].contains("503"),
+        "the page's own status, and nothing else: {console:?}"
+    );
 }
 
 #[tokio::test]
-async fn a_person_resets_a_password_through_the_perimeter_while_the_leader_dies() {
+async fn reset_through_the_dmz_survives_leader_failure() {
     let mut world = World::start().await;
-    let node = world.realm.join_perimeter().await.unwrap();
+    let node = world.realm.join_dmz().await.unwrap();
     let balancer = balance(&world, node).await;
     let site = balancer.url();
-    let client = https::client(Trust::Authority(&balancer.authority().unwrap())).unwrap();
+    let client = https::client(Trust::Ca(&balancer.ca_pem().unwrap())).unwrap();
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
 
     start_task(&browser, &site, "register", "alice").await;
@@ -105,14 +108,18 @@ async fn a_person_resets_a_password_through_the_perimeter_while_the_leader_dies(
     .await
     .unwrap();
     let start = format!("{site}/self-service/start/forgot-password");
-    says_so(&browser, &start, "PQ-NO-VOTER", "17-no-voter").await;
-    assert_eq!(told(&client, &start).await, (StatusCode::SERVICE_UNAVAILABLE, "5".to_owned()));
-    assert_eq!(told(&client, &format!("{site}/self-service/")).await.0, StatusCode::OK, "it needs nobody");
+    assert_unavailable(&browser, &start, "PQ-NO-VOTER", "17-no-voter").await;
+    assert_eq!(fetch_page(&client, &start).await, (StatusCode::SERVICE_UNAVAILABLE, "5".to_owned()));
+    assert_eq!(
+        fetch_page(&client, &format!("{site}/self-service/")).await.0,
+        StatusCode::OK,
+        "it needs nobody"
+    );
 
     // With the perimeter node dead too, the balancer reports the outage.
     world.realm.cluster.kill9(node).await.unwrap();
-    says_so(&browser, &start, "PQ-NO-NODE", "18-no-node").await;
-    assert_eq!(told(&client, &start).await, (StatusCode::SERVICE_UNAVAILABLE, "5".to_owned()));
+    assert_unavailable(&browser, &start, "PQ-NO-NODE", "18-no-node").await;
+    assert_eq!(fetch_page(&client, &start).await, (StatusCode::SERVICE_UNAVAILABLE, "5".to_owned()));
 
     browser.stop().await.unwrap();
     balancer.stop().await.unwrap();

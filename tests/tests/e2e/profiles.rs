@@ -20,13 +20,13 @@ fn crowd() -> String {
     format!("OU=Crowd,{BASE}")
 }
 
-fn wanted() -> usize {
+fn profile_count() -> usize {
     std::env::var("PASSQUORUM_PROFILES").map_or(200, |count| count.parse().unwrap())
 }
 
 /// The time limit for a task over all profiles.
 fn limit() -> Duration {
-    Duration::from_secs(120) + Duration::from_millis(250) * u32::try_from(wanted()).unwrap()
+    Duration::from_secs(120) + Duration::from_millis(250) * u32::try_from(profile_count()).unwrap()
 }
 
 impl World {
@@ -37,8 +37,8 @@ impl World {
     /// Runs a `profiles` task on a node, and returns its JSON output.
     async fn profiles(&self, via: u64, arguments: &[&str]) -> Value {
         let arguments = [&["profiles"], arguments, &["--json"]].concat();
-        let told = self.realm.passquorum_within(limit(), via, &arguments).await.unwrap();
-        serde_json::from_str(&told).unwrap()
+        let output = self.realm.passquorum_within(limit(), via, &arguments).await.unwrap();
+        serde_json::from_str(&output).unwrap()
     }
 
     /// Runs an import that must fail for some user, and returns the error text.
@@ -50,19 +50,20 @@ impl World {
     /// Has a node open every profile, as it does when the user arrives. Checks that none is missing or unreadable.
     async fn every_profile_opens(&self, via: u64) {
         let read = ["unregister", "--alias", "CORP", "--yes", "--below", &crowd(), "--dry-run"];
-        let told = self.profiles(via, &read).await;
-        let expected = json!({ "seen": wanted(), "changed": wanted(), "unchanged": 0, "failed": 0 });
-        assert_eq!(told, expected);
+        let output = self.profiles(via, &read).await;
+        let expected =
+            json!({ "seen": profile_count(), "changed": profile_count(), "unchanged": 0, "failed": 0 });
+        assert_eq!(output, expected);
     }
 }
 
 #[tokio::test]
 async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_taken_away() {
-    let wanted = wanted();
-    let begun = Instant::now();
-    let since = |what: &str| eprintln!("{:.1} s: {what}", begun.elapsed().as_secs_f64());
+    let total = profile_count();
+    let started_at = Instant::now();
+    let since = |what: &str| eprintln!("{:.1} s: {what}", started_at.elapsed().as_secs_f64());
     let mut world = World::start_with_own_domain().await;
-    world.domain.crowd(wanted).await.unwrap();
+    world.domain.crowd(total).await.unwrap();
     let scope = |config: &mut Value| {
         config["policies"][0]["scope"][0]["allowed_ous"].as_array_mut().unwrap().push(json!(crowd()));
     };
@@ -70,7 +71,7 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
 
     let file = world.dir.path().join("answers.csv");
     let mut csv = "user,question,answer\n".to_owned();
-    for n in 1..=wanted {
+    for n in 1..=total {
         for (question, answer) in QUESTIONS.iter().zip(["Northside", "Rex"]) {
             writeln!(csv, "crowd{n},\"{question}\",{answer} {n}").unwrap();
         }
@@ -78,15 +79,15 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
     writeln!(csv, "nobody-has-this,\"{}\",x", QUESTIONS[0]).unwrap();
     std::fs::write(&file, &csv).unwrap();
     let path = file.display().to_string();
-    since(&format!("{wanted} people are there"));
+    since(&format!("{total} people are there"));
     // Only the unknown user may fail; no other user, and not the task itself.
-    let of_one = format!("1 of {} users failed", wanted + 1);
+    let of_one = format!("1 of {} users failed", total + 1);
     let failed = world.import_in_part(&[&path, "--dry-run"]).await;
     assert!(failed.contains("nobody-has-this: PQ-NOT-FOUND") && failed.contains(&of_one), "{failed}");
     assert_eq!(world.holding("(comment=*)").await, 0, "a dry run changes nothing");
     let failed = world.import_in_part(&[&path]).await;
     assert!(failed.contains(&of_one), "{failed}");
-    assert_eq!(world.holding("(comment=pq2:*)").await, wanted);
+    assert_eq!(world.holding("(comment=pq2:*)").await, total);
     since("all profiles are brought in");
     std::fs::write(&file, csv.replace("nobody-has-this", "crowd1").replace(",x\n", ",Other\n")).unwrap();
     let repeated = world.import_in_part(&[&path]).await;
@@ -95,8 +96,8 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
     let count = ["policy", "users", "--json"];
     let counted = world.realm.passquorum_within(limit(), 2, &count).await.unwrap();
     let counted: Value = serde_json::from_str(&counted).unwrap();
-    assert_eq!(counted["policies"][0]["registered"], wanted, "{counted}");
-    assert!(counted["policies"][0]["users"].as_u64().unwrap() > wanted as u64, "{counted}");
+    assert_eq!(counted["policies"][0]["registered"], total, "{counted}");
+    assert!(counted["policies"][0]["users"].as_u64().unwrap() > total as u64, "{counted}");
 
     let attributes = |config: &mut Value| {
         config["connections"][0]["profile_attribute"] = json!("carLicense");
@@ -110,12 +111,12 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
         // The goal leaves most profiles to do, so that the node cannot finish before the test sees its progress.
         let via = round;
         let other = round % KILLED + 1;
-        let goal = before + wanted / 10;
+        let goal = before + total / 10;
         let migrate = ["profiles", "migrate", "--alias", "CORP"];
         let migration = world.realm.passquorum_within(limit(), via, &migrate);
         let watch = wait::until("a part of the profiles has moved", limit(), || async {
             // Each entry is read atomically, so a missing user had no profile at that moment.
-            assert_eq!(world.holding("(|(comment=pq2:*)(carLicense=pq2:*))").await, wanted);
+            assert_eq!(world.holding("(|(comment=pq2:*)(carLicense=pq2:*))").await, total);
             looks.set(looks.get() + 1);
             (world.holding("(carLicense=pq2:*)").await >= goal).then_some(())
         });
@@ -126,14 +127,14 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
             }
         };
         tokio::select! {
-            told = migration => panic!("the migration ended before its node was killed: {told:?}"),
+            output = migration => panic!("the migration ended before its node was killed: {output:?}"),
             reached = watch => reached.unwrap(),
             () = read => {}
         }
         world.realm.cluster.kill9(via).await.unwrap();
         let unmoved = world.holding("(comment=pq2:*)").await;
-        assert!((1..wanted).contains(&unmoved), "{unmoved} of {wanted} are left after kill {round}");
-        before = wanted - unmoved;
+        assert!((1..total).contains(&unmoved), "{unmoved} of {total} are left after kill {round}");
+        before = total - unmoved;
         since(&format!("node {via} is killed, {unmoved} profiles are where they were"));
         world.every_profile_opens(other).await;
         reads.set(reads.get() + 1);
@@ -141,12 +142,12 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
     }
     let moved = world.profiles(1, &["migrate", "--alias", "CORP"]).await;
     assert_eq!((&moved["failed"], world.holding("(comment=*)").await), (&json!(0), 0), "{moved}");
-    assert_eq!(world.holding("(carLicense=pq2:*)").await, wanted);
+    assert_eq!(world.holding("(carLicense=pq2:*)").await, total);
     let looks = looks.get();
     let reads = reads.get();
     since(&format!("all have moved; looked {looks} times whether one is missing, opened all {reads} times"));
     let again = world.profiles(2, &["migrate", "--alias", "CORP"]).await;
-    assert_eq!((&again["changed"], &again["unchanged"]), (&json!(0), &json!(wanted)), "{again}");
+    assert_eq!((&again["changed"], &again["unchanged"]), (&json!(0), &json!(total)), "{again}");
 
     world.realm.passquorum(1, &["keys", "rotate"]).await.unwrap();
     wait::until("every node seals under the new key", limit(), || async {
@@ -157,12 +158,12 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
     .await
     .unwrap();
     let sealed = world.profiles(2, &["migrate", "--alias", "CORP"]).await;
-    assert_eq!((&sealed["changed"], &sealed["failed"]), (&json!(wanted), &json!(0)), "{sealed}");
+    assert_eq!((&sealed["changed"], &sealed["failed"]), (&json!(total), &json!(0)), "{sealed}");
 
     since("all are sealed anew");
     let unregister = ["unregister", "--alias", "CORP", "--yes"];
     let one = world.profiles(3, &[&unregister[..], &["--user", "crowd1", "--user", "crowd2"]].concat()).await;
-    assert_eq!((&one["changed"], world.holding("(carLicense=*)").await), (&json!(2), wanted - 2), "{one}");
+    assert_eq!((&one["changed"], world.holding("(carLicense=*)").await), (&json!(2), total - 2), "{one}");
     a_bulk_task_outlives_its_leader(&mut world).await;
     since("a bulk task has taken the others away");
     world.stop().await;
@@ -190,7 +191,7 @@ async fn a_bulk_task_outlives_its_leader(world: &mut World) {
     let task: String = address.chars().take_while(|one| one.is_ascii_hexdigit() || *one == '-').collect();
 
     wait::until("the task has begun", limit(), || async {
-        (world.holding("(carLicense=*)").await < wanted() - 2).then_some(())
+        (world.holding("(carLicense=*)").await < profile_count() - 2).then_some(())
     })
     .await
     .unwrap();
@@ -198,7 +199,7 @@ async fn a_bulk_task_outlives_its_leader(world: &mut World) {
     let left = world.holding("(carLicense=*)").await;
     assert!(left > 0, "the task ended before its leader was killed");
     let ada = tokio::sync::Mutex::new(ada);
-    let all = wanted() + 1;
+    let all = profile_count() + 1;
     let page = wait::until("the next leader has finished the task", limit(), || async {
         let mut ada = ada.lock().await;
         ada.open(&base, &format!("/admin/breach/{task}?only=problems")).await;
@@ -207,6 +208,6 @@ async fn a_bulk_task_outlives_its_leader(world: &mut World) {
     .await
     .unwrap();
     assert!(page.contains("With a problem: 1<") && page.contains("this is an access account"), "{page}");
-    assert_eq!(world.holding("(&(pwdLastSet=0)(!(carLicense=*)))").await, wanted());
+    assert_eq!(world.holding("(&(pwdLastSet=0)(!(carLicense=*)))").await, profile_count());
     assert!(world.domain.bind_works(SERVICE_ACCOUNT, SERVICE_PASSWORD).await.unwrap());
 }

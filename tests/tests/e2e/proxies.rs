@@ -19,12 +19,12 @@ async fn use_passkeys(cluster: &Cluster, site: &str) {
     put(cluster, "config", |config| {
         config["general"]["factors"] = json!({ "sites": [site] });
         for workflow in config["policies"][0]["workflows"].as_array_mut().unwrap() {
-            let (place, activity) = match workflow["kind"].as_str().unwrap() {
+            let (index, activity) = match workflow["kind"].as_str().unwrap() {
                 "register" => (1, json!({ "RegisterMethods": { "offered": ["passkey"], "least": 1 } })),
                 "forgot-password" => (0, json!({ "AuthenticateWithFactor": { "factor": "passkey" } })),
                 _ => continue,
             };
-            workflow["activities"][place] = activity;
+            workflow["activities"][index] = activity;
         }
     })
     .await;

@@ -8,11 +8,11 @@ use std::time::Duration;
 const LONG: Duration = Duration::from_secs(60);
 
 /// HAProxy with the shipped configuration, which contains no node ids.
-pub(crate) async fn balance_as_shipped(world: &World, places: [u64; 3]) -> HaProxy {
-    let nodes = places.map(|place| world.base(place).trim_start_matches("https://").to_owned());
+pub(crate) async fn balance_as_shipped(world: &World, slots: [u64; 3]) -> HaProxy {
+    let nodes = slots.map(|slot| world.base(slot).trim_start_matches("https://").to_owned());
     let dir = world.dir.path().join("haproxy");
     let port = ports::block(2).unwrap();
-    HaProxy::as_shipped(&dir, port, &nodes, &world.realm.authority()).await.unwrap()
+    HaProxy::as_shipped(&dir, port, &nodes, &world.realm.ca_file()).await.unwrap()
 }
 
 /// Waits until exactly `nodes` nodes are ready behind the balancer.
@@ -69,9 +69,9 @@ async fn a_lost_node_is_replaced_with_one_command_and_a_join() {
 }
 
 #[tokio::test]
-async fn a_node_of_the_perimeter_never_stands_for_one_inside() {
+async fn dmz_node_cannot_substitute_for_an_internal_node() {
     let mut world = World::start().await;
-    let outside = world.realm.join_perimeter().await.unwrap();
+    let outside = world.realm.join_dmz().await.unwrap();
     let balancer = balance_as_shipped(&world, [1, 2, outside]).await;
     serve_behind(&balancer, 2).await;
     let refused = std::fs::read_to_string(world.dir.path().join("haproxy/haproxy.log")).unwrap();
@@ -86,8 +86,8 @@ async fn leadership_moves_on_request_and_on_a_graceful_stop() {
     let leader = world.leader(1).await;
     let next = world.other_than(&[leader]);
     let transfer = ["node", "transfer-leader", "--to", &next.to_string()];
-    let said = world.realm.passquorum(next, &transfer).await.unwrap();
-    assert_eq!(said.trim(), format!("node {next} is the leader now"));
+    let output = world.realm.passquorum(next, &transfer).await.unwrap();
+    assert_eq!(output.trim(), format!("node {next} is the leader now"));
     world.realm.cluster.terminate(next).await.unwrap();
     wait::until("another node leads", LONG, || async {
         world.realm.leader(leader).await.filter(|id| *id != next)

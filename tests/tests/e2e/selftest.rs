@@ -41,7 +41,7 @@ async fn selftest(world: &World, node: u64, options: &[&str]) -> Result<String, 
     let arguments = [&COMMAND[..], options].concat();
     world
         .realm
-        .passquorum_told(node, &arguments, &seeded_password("hugo"))
+        .passquorum_with_input(node, &arguments, &seeded_password("hugo"))
         .await
         .map_err(|error| error.to_string())
 }

@@ -105,7 +105,7 @@ async fn put_factors(world: &World, servers: &[(&str, &str)], gateway: &Gateway)
             },
         }],
     });
-    let client = https::client(Trust::Authority(&std::fs::read(world.realm.authority()).unwrap())).unwrap();
+    let client = https::client(Trust::Ca(&std::fs::read(world.realm.ca_file()).unwrap())).unwrap();
     let url = format!("{}/factors", world.realm.cluster.node(1).unwrap().api);
     let token = &world.realm.api_token;
     let revision = client.get(&url).bearer_auth(token).send().await.unwrap().headers()["etag"].clone();

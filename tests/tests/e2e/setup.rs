@@ -26,7 +26,7 @@ async fn connect(browser: &Browser, domain: &Samba) {
     look(browser, "setup-find-domain").await;
     send(browser, &[("Domain or domain controller", &domain.url())], "These SHA-256 fingerprints match")
         .await;
-    let own = domain.authority().with_file_name("dc.crt");
+    let own = domain.ca_file().with_file_name("dc.crt");
     let mut openssl = std::process::Command::new("openssl");
     let printed =
         openssl.args(["x509", "-noout", "-fingerprint", "-sha256", "-in"]).arg(own).output().unwrap().stdout;

@@ -54,8 +54,8 @@ async fn curl(world: &World, base: &str, more: &[&str]) -> String {
     let port = base.trim_end_matches('/').rsplit(':').next().unwrap();
     let host = format!("{HOST}:{port}:127.0.0.1");
     let url = format!("https://{HOST}:{port}/helpdesk/sign-in/kerberos");
-    let usual = ["curl", "-sSvkL", "--noproxy", "*", "--cookie", "", "--resolve", &host, &url];
-    on_client(world, &[&usual, more].concat(), "").await
+    let base_args = ["curl", "-sSvkL", "--noproxy", "*", "--cookie", "", "--resolve", &host, &url];
+    on_client(world, &[&base_args, more].concat(), "").await
 }
 
 async fn sign_in(browser: &Browser, site: &str) {

@@ -143,7 +143,7 @@ impl World {
     async fn tell_rsyslog(&self, rsyslog: &Rsyslog) {
         let body = |name: &str, format: &str, details: &[&str]| {
             json!({
-                "name": name, "url": rsyslog.url(), "authorities": rsyslog.authority(), "events": ["everything"],
+                "name": name, "url": rsyslog.url(), "authorities": rsyslog.ca_pem(), "events": ["everything"],
                 "format": format, "details": details,
             })
         };
@@ -163,7 +163,7 @@ impl World {
 
     /// Gives one HTTP webhook each format in turn. It gets the record of that change.
     async fn post_each_format(&self) {
-        for (format, place) in
+        for (format, destination) in
             [("flat", "/records/0/event"), ("ocsf-1.8", "/0/metadata/event_code"), ("cef", "")]
         {
             let siem = Siem::start().await;
@@ -171,7 +171,7 @@ impl World {
             self.tell(7, json!({ "name": "HTTP", "url": siem.url, "secret": SECRET, "events": events, "format": format })).await;
             let first = || async { siem.messages.lock().unwrap().first().cloned() };
             let (_, body) = wait::until("a message", SOON, first).await.unwrap();
-            let text = body.pointer(place).and_then(Value::as_str).unwrap_or_default();
+            let text = body.pointer(destination).and_then(Value::as_str).unwrap_or_default();
             assert!(text.contains("config.change"), "{format}: {body}");
         }
     }
@@ -243,8 +243,8 @@ async fn every_record_of_the_audit_arrives_in_order_though_the_leader_is_killed(
     rsyslog.kill9();
     rsyslog.restart().await;
     world.send_tests(other).await;
-    let begun = || async { (siem.records().len() > 50).then_some(()) };
-    wait::until("the first records came", SOON, begun).await.unwrap();
+    let has_started = || async { (siem.records().len() > 50).then_some(()) };
+    wait::until("the first records came", SOON, has_started).await.unwrap();
     world.write(other, 150..200).await;
     world.cluster.kill9(first).await.unwrap();
     world.write(other, 200..300).await;
@@ -255,9 +255,9 @@ async fn every_record_of_the_audit_arrives_in_order_though_the_leader_is_killed(
     let all = || async { Some(siem.records()).filter(|records| records.len() >= audit.len()) };
     let records = wait::until("every record came", SOON, all).await.unwrap();
     assert!(records[..audit.len()] == audit, "what came is what the audit has");
-    let told = world.get(other, "/webhooks").await.unwrap();
-    assert!(told[0]["delivered_at"].is_u64(), "{told}");
-    assert!((4..=6).all(|refusing| told[refusing]["delivered_at"].is_null()), "{told}");
+    let response = world.get(other, "/webhooks").await.unwrap();
+    assert!(response[0]["delivered_at"].is_u64(), "{response}");
+    assert!((4..=6).all(|refusing| response[refusing]["delivered_at"].is_null()), "{response}");
 
     let last = seq(audit.last().unwrap());
     let all = || async {

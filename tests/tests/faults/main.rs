@@ -30,12 +30,12 @@ fn tool() -> Command {
 
 /// What is wrong with the words of a report is seen by whoever reads the failed test.
 async fn passes(fault: &str) -> Value {
-    let _turn = TURN.lock().await;
+    let _guard = TURN.lock().await;
     let output = tool().arg(fault).output().await.unwrap();
-    let said = String::from_utf8_lossy(&output.stdout);
+    let stdout = String::from_utf8_lossy(&output.stdout);
     let errors = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success(), "{said}{errors}");
-    let report: Value = serde_json::from_str(&said).unwrap();
+    assert!(output.status.success(), "{stdout}{errors}");
+    let report: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!((&report["fault"], &report["checker"]), (&Value::from(fault), &Value::from(LINEARIZABLE)));
     assert!(report["operations"].as_u64().unwrap() > 20, "{report}");
     report
@@ -99,8 +99,8 @@ async fn a_fault_that_does_not_exist_is_refused_and_those_that_do_are_named() {
 }
 
 #[tokio::test]
-async fn nothing_is_left_of_a_run_that_is_interrupted() {
-    let _turn = TURN.lock().await;
+async fn interrupted_run_cleans_up() {
+    let _guard = TURN.lock().await;
     let mut run = tool().arg("kill-all").stdout(Stdio::null()).spawn().unwrap();
     let pid = run.id().unwrap().cast_signed();
     let dir = std::env::temp_dir().join(format!("passquorum-faults-{pid}"));

@@ -1,7 +1,7 @@
 //! HAProxy with the shipped configuration in front of a realm. Users do not notice when a node stops. Only a trusted
 //! proxy may state a client's address. Service resumes after every loss, whatever ids the new nodes have.
 
-use crate::{LIMIT, TURN, authority, demo};
+use crate::{LIMIT, TURN, ca_file, demo};
 use passquorum_tests::rig::cluster::{Cluster, binary};
 use passquorum_tests::rig::haproxy::HaProxy;
 use passquorum_tests::rig::https::Trust;
@@ -16,23 +16,23 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Instant;
 
 /// An address from the range reserved for documentation (RFC 5737).
-const STRANGER: &str = "203.0.113.9";
+const OUTSIDER_ADDRESS: &str = "203.0.113.9";
 
-fn address(realm: &Cluster, place: u64) -> String {
-    realm.node(place).unwrap().health.trim_start_matches("https://").to_owned()
+fn address(realm: &Cluster, slot: u64) -> String {
+    realm.node(slot).unwrap().health.trim_start_matches("https://").to_owned()
 }
 
 async fn balance(folder: &Path, realm: &Cluster) -> HaProxy {
-    let nodes = [1, 2, 3].map(|place| address(realm, place));
+    let nodes = [1, 2, 3].map(|slot| address(realm, slot));
     let port = ports::block(2).unwrap();
-    HaProxy::as_shipped(&folder.join("haproxy"), port, &nodes, &authority(folder)).await.unwrap()
+    HaProxy::as_shipped(&folder.join("haproxy"), port, &nodes, &ca_file(folder)).await.unwrap()
 }
 
 /// Starts HAProxy with the configuration of earlier releases, which expects these ids in the nodes' certificates.
 async fn balance_by_id(folder: &Path, realm: &Cluster, named: [u64; 3]) -> HaProxy {
-    let nodes = [1, 2, 3].map(|place| (named[place as usize - 1], address(realm, place)));
+    let nodes = [1, 2, 3].map(|slot| (named[slot as usize - 1], address(realm, slot)));
     let port = ports::block(2).unwrap();
-    HaProxy::start(&folder.join("haproxy"), port, &nodes, &authority(folder)).await.unwrap()
+    HaProxy::start(&folder.join("haproxy"), port, &nodes, &ca_file(folder)).await.unwrap()
 }
 
 /// Changes a line of a node's settings and starts it again.
@@ -50,20 +50,20 @@ async fn settle(folder: &Path, realm: &mut Cluster, id: u64, changes: &[(&str, &
 
 /// The status of `GET path` with a forged `X-Forwarded-For` header.
 async fn claiming(client: &Client, base: &str, path: &str) -> StatusCode {
-    let request = client.get(format!("{base}{path}")).header("x-forwarded-for", STRANGER);
+    let request = client.get(format!("{base}{path}")).header("x-forwarded-for", OUTSIDER_ADDRESS);
     request.send().await.unwrap().status()
 }
 
 #[tokio::test]
-async fn nobody_notices_that_a_node_drains_and_only_a_trusted_proxy_names_clients() {
-    let _turn = TURN.lock().await;
+async fn draining_behind_a_trusted_proxy_is_transparent() {
+    let _guard = TURN.lock().await;
     let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
     let mut realm = demo(folder.path()).await;
     let draining =
         [("drain = \"0s\"", "drain = \"5s\""), ("trusted_proxies = []", "trusted_proxies = [\"127.0.0.1\"]")];
     settle(folder.path(), &mut realm, 1, &draining).await;
     let balancer = balance(folder.path(), &realm).await;
-    let client = https::client(Trust::Authority(&balancer.authority().unwrap())).unwrap();
+    let client = https::client(Trust::Ca(&balancer.ca_pem().unwrap())).unwrap();
     let direct = https::client(Trust::Anyone).unwrap();
     let base = |id: u64| realm.node(id).unwrap().health.clone();
 
@@ -130,7 +130,7 @@ async fn nobody_notices_that_a_node_drains_and_only_a_trusted_proxy_names_client
 
 #[tokio::test]
 async fn no_node_stands_for_another_behind_the_balancer() {
-    let _turn = TURN.lock().await;
+    let _guard = TURN.lock().await;
     let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
     let realm = demo(folder.path()).await;
     for (named, count) in [([1, 2, 3], 3), ([2, 1, 3], 1)] {
@@ -160,49 +160,49 @@ impl Losses {
         let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
         let realm = demo(folder.path()).await;
         let balancer = balance(folder.path(), &realm).await;
-        let client = https::client(Trust::Authority(&balancer.authority().unwrap())).unwrap();
+        let client = https::client(Trust::Ca(&balancer.ca_pem().unwrap())).unwrap();
         Self { realm, balancer, client, folder }
     }
 
-    fn dir(&self, place: u64) -> PathBuf {
-        self.folder.path().join(format!("demo/node-{place}"))
+    fn dir(&self, slot: u64) -> PathBuf {
+        self.folder.path().join(format!("demo/node-{slot}"))
     }
 
-    async fn passquorum(&self, place: u64, arguments: &[&str]) -> String {
+    async fn passquorum(&self, slot: u64, arguments: &[&str]) -> String {
         let what = format!("passquorum {}", arguments.join(" "));
         wait::until(&format!("{what} is not put off"), LIMIT, || async {
             let mut command = tokio::process::Command::new(binary().unwrap());
-            command.args(arguments).env("PASSQUORUM_DIR", self.dir(place));
+            command.args(arguments).env("PASSQUORUM_DIR", self.dir(slot));
             match command_line::run(command, &what, None).await {
                 Err(RigError::Failed { output, .. }) if command_line::is_put_off(&output) => None,
-                said => Some(said.unwrap()),
+                result => Some(result.unwrap()),
             }
         })
         .await
         .unwrap()
     }
 
-    async fn lose(&mut self, place: u64) {
-        self.realm.kill9(place).await.unwrap();
+    async fn lose(&mut self, slot: u64) {
+        self.realm.kill9(slot).await.unwrap();
     }
 
     /// Deletes the disk at a place, and creates a new node there with the previous node's settings.
-    async fn make(&mut self, place: u64, verb: &[&str]) {
-        let settings = std::fs::read_to_string(self.dir(place).join("node.toml")).unwrap();
-        std::fs::remove_dir_all(self.dir(place)).unwrap();
-        let site = address(&self.realm, place);
-        let name = format!("node-{place}");
+    async fn make(&mut self, slot: u64, verb: &[&str]) {
+        let settings = std::fs::read_to_string(self.dir(slot).join("node.toml")).unwrap();
+        std::fs::remove_dir_all(self.dir(slot)).unwrap();
+        let site = address(&self.realm, slot);
+        let name = format!("node-{slot}");
         let port: u16 = site.rsplit_once(':').unwrap().1.parse().unwrap();
         let peers = format!("127.0.0.1:{}", port + 100);
         let own = ["--name", &name, "--site-address", &site, "--cluster-address", &peers];
-        self.passquorum(place, &[verb, &own].concat()).await;
-        std::fs::write(self.dir(place).join("node.toml"), settings).unwrap();
-        self.realm.restart(place).await.unwrap();
+        self.passquorum(slot, &[verb, &own].concat()).await;
+        std::fs::write(self.dir(slot).join("node.toml"), settings).unwrap();
+        self.realm.restart(slot).await.unwrap();
     }
 
-    async fn join(&mut self, place: u64, token: &str) {
+    async fn join(&mut self, slot: u64, token: &str) {
         let server = self.realm.node(1).unwrap().health.clone();
-        self.make(place, &["join", "--server", &server, "--token", token.trim()]).await;
+        self.make(slot, &["join", "--server", &server, "--token", token.trim()]).await;
     }
 
     /// Waits until a ready node serves a page, and prints how long that took.
@@ -235,7 +235,7 @@ impl Losses {
 
 #[tokio::test]
 async fn people_are_served_again_after_a_server_was_lost_replaced_recovered_and_restored() {
-    let _turn = TURN.lock().await;
+    let _guard = TURN.lock().await;
     let mut realm = Losses::prepare().await;
     let backup = realm.folder.path().join("realm.backup");
     let secret = realm.folder.path().join("secret");
@@ -251,16 +251,16 @@ async fn people_are_served_again_after_a_server_was_lost_replaced_recovered_and_
     realm.join(3, &token).await;
     realm.is_whole().await;
 
-    for place in 1..=3 {
-        realm.lose(place).await;
+    for slot in 1..=3 {
+        realm.lose(slot).await;
     }
     let since = Instant::now();
     realm.passquorum(1, &["recover", "--yes-i-accept-data-loss"]).await;
     realm.realm.restart(1).await.unwrap();
     realm.people_are_served(since, "the recovery of one of three began").await;
-    for place in 2..=3 {
+    for slot in 2..=3 {
         let token = realm.passquorum(1, &["token", "create", "--role", "voter"]).await;
-        realm.join(place, &token).await;
+        realm.join(slot, &token).await;
     }
     realm.is_whole().await;
     // Only nodes with new ids are left.
@@ -268,15 +268,15 @@ async fn people_are_served_again_after_a_server_was_lost_replaced_recovered_and_
     realm.lose(1).await;
     realm.people_are_served(since, "the only server with an old id was lost").await;
 
-    for place in 2..=3 {
-        realm.lose(place).await;
+    for slot in 2..=3 {
+        realm.lose(slot).await;
     }
     let since = Instant::now();
     realm.make(1, &["restore", &backup, "--passphrase-file", &secret]).await;
     realm.people_are_served(since, "the restoration on a new server began").await;
-    for place in 2..=3 {
+    for slot in 2..=3 {
         let token = realm.passquorum(1, &["token", "create", "--role", "voter"]).await;
-        realm.join(place, &token).await;
+        realm.join(slot, &token).await;
     }
     realm.is_whole().await;
     realm.balancer.stop().await.unwrap();

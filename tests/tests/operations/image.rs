@@ -65,14 +65,14 @@ impl Drop for Bundle {
 
 fn ends_with(container: Child, code: i32) -> String {
     let output = container.wait_with_output().unwrap();
-    let told = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert_eq!(output.status.code(), Some(code), "{told}");
-    told
+    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(code), "{stderr}");
+    stderr
 }
 
 #[tokio::test]
 async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_sigterm() {
-    let _turn = crate::TURN.lock().await;
+    let _guard = crate::TURN.lock().await;
     let folder = tempfile::tempdir().unwrap();
     let mut build = Command::new(crate::shipped("package/oci.sh"));
     let archive = read_stdout(
@@ -107,7 +107,7 @@ async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_s
         example.contains(&format!("[CMD, {}]", check.join(", "))),
         "the example has another health check"
     );
-    let end = Instant::now() + crate::LIMIT;
+    let deadline = Instant::now() + crate::LIMIT;
     let mut pace = tokio::time::interval(Duration::from_millis(250));
     loop {
         pace.tick().await;
@@ -115,7 +115,7 @@ async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_s
         if checked.status.success() {
             break;
         }
-        assert!(Instant::now() < end, "{checked:?}");
+        assert!(Instant::now() < deadline, "{checked:?}");
     }
     run(bundle.runc(&["kill"]).arg(image["config"]["StopSignal"].as_str().unwrap()));
     assert!(ends_with(node, 0).contains("the node stops"));

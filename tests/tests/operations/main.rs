@@ -41,6 +41,6 @@ async fn demo(folder: &Path) -> Cluster {
 }
 
 /// The certificate of a demonstration realm's authority.
-fn authority(folder: &Path) -> PathBuf {
+fn ca_file(folder: &Path) -> PathBuf {
     folder.join("demo/node-1/keys/authority.crt")
 }

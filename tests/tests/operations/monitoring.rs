@@ -1,6 +1,6 @@
 //! A real Prometheus reads the metrics of a real realm, with the shipped settings, alerts and dashboard.
 
-use crate::{LIMIT, TURN, authority, demo, shipped};
+use crate::{LIMIT, TURN, ca_file, demo, shipped};
 use passquorum_tests::rig::cluster::Cluster;
 use passquorum_tests::rig::https;
 use passquorum_tests::rig::https::Trust;
@@ -26,8 +26,8 @@ fn promtool(folder: &Path, arguments: &[&str], input: &str) {
     let mut child = command.spawn().unwrap();
     child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
     let output = child.wait_with_output().unwrap();
-    let told = [output.stdout, output.stderr].concat();
-    assert!(output.status.success(), "promtool {arguments:?}: {}", String::from_utf8_lossy(&told));
+    let reported = [output.stdout, output.stderr].concat();
+    assert!(output.status.success(), "promtool {arguments:?}: {}", String::from_utf8_lossy(&reported));
 }
 
 /// Every metric of ours that a text names.
@@ -39,7 +39,7 @@ fn named(text: &str) -> BTreeSet<&str> {
 }
 
 /// Every metric that a node exports.
-fn told(metrics: &str) -> BTreeSet<&str> {
+fn metric_names(metrics: &str) -> BTreeSet<&str> {
     metrics.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split(' ').next()).collect()
 }
 
@@ -48,7 +48,7 @@ fn start_prometheus(folder: &Path, realm: &Cluster, realm_folder: &Path, port: u
     for file in FILES {
         std::fs::copy(shipped("prometheus").join(file), folder.join(file)).unwrap();
     }
-    std::fs::copy(authority(realm_folder), folder.join("nodes-ca.pem")).unwrap();
+    std::fs::copy(ca_file(realm_folder), folder.join("nodes-ca.pem")).unwrap();
     let targets: Vec<&str> = realm.nodes().map(|node| node.health.trim_start_matches("https://")).collect();
     std::fs::write(folder.join("targets.json"), json!([{ "targets": targets }]).to_string()).unwrap();
     promtool(folder, &["check", "config", "prometheus.yml"], "");
@@ -76,7 +76,7 @@ async fn add_webhook(client: &Client, realm: &Cluster) {
 
 #[tokio::test]
 async fn prometheus_reads_every_node_and_finds_each_metric_that_alerts_and_dashboard_name() {
-    let _turn = TURN.lock().await;
+    let _guard = TURN.lock().await;
     let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
     let realm = demo(folder.path()).await;
     let monitor = folder.path().join("prometheus");
@@ -97,14 +97,14 @@ async fn prometheus_reads_every_node_and_finds_each_metric_that_alerts_and_dashb
     let alerts = std::fs::read_to_string(shipped("prometheus/alerts.yml")).unwrap();
     for id in 1..=3 {
         let with_webhooks =
-            || async { Some(metrics_of(id).await).filter(|told| told.contains("pq_webhook_")) };
+            || async { Some(metrics_of(id).await).filter(|reported| reported.contains("pq_webhook_")) };
         let metrics = wait::until("the node tells of its webhook", LIMIT, with_webhooks).await.unwrap();
         promtool(&monitor, &["check", "metrics"], &metrics);
-        let told = told(&metrics);
+        let reported = metric_names(&metrics);
         for (file, text) in [("alerts.yml", &alerts), ("passquorum.json", &dashboard)] {
             // Only a realm with domain controllers has their metrics. The end-to-end test of controllers looks for them.
             let expected = named(text).into_iter().filter(|name| !name.starts_with("pq_controller_"));
-            let missing: Vec<_> = expected.filter(|name| !told.contains(name)).collect();
+            let missing: Vec<_> = expected.filter(|name| !reported.contains(name)).collect();
             assert!(missing.is_empty(), "{file} names {missing:?}, which node {id} does not tell");
         }
     }

@@ -11,10 +11,10 @@ use std::process::Command;
 
 pub(crate) fn run(command: &mut Command) -> String {
     let output = command.output().unwrap();
-    let told =
+    let dpkg_output =
         format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-    assert!(output.status.success(), "{command:?}: {told}");
-    told
+    assert!(output.status.success(), "{command:?}: {dpkg_output}");
+    dpkg_output
 }
 
 pub(crate) fn read_stdout(command: &mut Command) -> String {
@@ -119,8 +119,8 @@ fn the_package_installs_keeps_what_was_edited_and_leaves_the_data_of_a_node() {
 
     machine.dpkg(&["--remove", "passquorum"]);
     assert!(!machine.at("usr/bin/passquorum").exists() && edited.exists());
-    let told = machine.dpkg(&["--purge", "passquorum"]);
+    let dpkg_output = machine.dpkg(&["--purge", "passquorum"]);
     assert!(!edited.exists());
-    assert!(told.contains("var/lib/passquorum is kept"), "{told}");
+    assert!(dpkg_output.contains("var/lib/passquorum is kept"), "{dpkg_output}");
     assert!(machine.at("var/lib/passquorum/node.toml").exists(), "a node's data stays");
 }

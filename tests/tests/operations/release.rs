@@ -51,8 +51,8 @@ fn a_program_that_needs_a_newer_glibc_gets_no_rpm() {
     std::fs::write(&source, "#include <stdlib.h>\nint main(void) { return arc4random(); }\n").unwrap();
     run(Command::new("gcc").arg("-o").args([&program, &source]));
     let built = build_rpm(&program, folder.path());
-    let told = String::from_utf8_lossy(&built.stderr);
-    assert!(!built.status.success() && told.contains("(GLIBC_2.36) arc4random"), "{told}");
+    let stderr = String::from_utf8_lossy(&built.stderr);
+    assert!(!built.status.success() && stderr.contains("(GLIBC_2.36) arc4random"), "{stderr}");
 }
 
 #[test]

@@ -82,11 +82,11 @@ impl Service {
 
 /// Reads each message at once, as systemd does. The socket holds only ten, and a node does not wait when it is full.
 fn listen(socket: UnixDatagram) -> mpsc::UnboundedReceiver<String> {
-    let (told, heard) = mpsc::unbounded_channel();
+    let (sender, heard) = mpsc::unbounded_channel();
     tokio::spawn(async move {
         let mut buffer = [0; 512];
         while let Ok(length) = socket.recv(&mut buffer).await {
-            if told.send(String::from_utf8_lossy(&buffer[..length]).into_owned()).is_err() {
+            if sender.send(String::from_utf8_lossy(&buffer[..length]).into_owned()).is_err() {
                 return;
             }
         }
@@ -102,7 +102,7 @@ async fn passquorum(folder: &Path, arguments: &[&str]) -> String {
 
 #[tokio::test]
 async fn a_node_tells_systemd_how_it_is_and_logs_what_the_realm_says_while_it_runs() {
-    let _turn = TURN.lock().await;
+    let _guard = TURN.lock().await;
     let mut service = Service::start().await;
     service.hears("READY=1").await;
     service.hears("STATUS=ready").await;
@@ -207,7 +207,7 @@ fn written(folder: &Path) -> Vec<(PathBuf, SystemTime)> {
 }
 
 #[tokio::test]
-async fn root_is_told_how_to_start_the_node_of_another_user_and_changes_nothing_of_it() {
+async fn root_gets_instructions_for_another_users_node() {
     let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
     let port = ports::block(2).unwrap();
     let site = format!("127.0.0.1:{port}");
@@ -218,15 +218,15 @@ async fn root_is_told_how_to_start_the_node_of_another_user_and_changes_nothing_
     let chown = Command::new("chown").arg("-R").arg("65534").arg(&data).status().unwrap();
     assert!(chown.success(), "cannot change the owner of a directory; run this suite as root");
     let before = written(&data);
-    let ran = Command::new(binary().unwrap()).arg("run").arg("--dir").arg(&data).output().unwrap();
-    let said = String::from_utf8_lossy(&ran.stderr);
-    assert_eq!(ran.status.code(), Some(1), "{said}");
+    let output = Command::new(binary().unwrap()).arg("run").arg("--dir").arg(&data).output().unwrap();
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(1), "{stderr}");
     let start = format!("passquorum run --dir {}", data.display());
     assert!(
-        said.contains("belongs to the user ") && said.contains("sudo -u ") && said.contains(&start),
-        "{said}"
+        stderr.contains("belongs to the user ") && stderr.contains("sudo -u ") && stderr.contains(&start),
+        "{stderr}"
     );
-    assert!(!said.contains("chown"), "{said}");
+    assert!(!stderr.contains("chown"), "{stderr}");
     assert_eq!(written(&data), before);
 }
 
@@ -239,7 +239,7 @@ fn the_unit_is_as_closed_as_systemd_can_tell() {
         .arg(unit)
         .output()
         .unwrap();
-    let told = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success(), "{told}{}", String::from_utf8_lossy(&output.stderr));
-    assert!(told.contains("Overall exposure level for passquorum.service: 1.2 OK"), "{told}");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{stdout}{}", String::from_utf8_lossy(&output.stderr));
+    assert!(stdout.contains("Overall exposure level for passquorum.service: 1.2 OK"), "{stdout}");
 }

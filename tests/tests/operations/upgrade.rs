@@ -5,7 +5,7 @@
 
 mod directories;
 
-use crate::{LIMIT, TURN, authority};
+use crate::{LIMIT, TURN, ca_file};
 use passquorum_tests::rig::cluster::{self, Cluster};
 use passquorum_tests::rig::haproxy::HaProxy;
 use passquorum_tests::rig::https::Trust;
@@ -70,7 +70,7 @@ impl Site {
     async fn balance(&self) -> HaProxy {
         let dir = self.folder.path().join("haproxy");
         let port = ports::block(2).unwrap();
-        HaProxy::as_shipped(&dir, port, &self.addresses(), &authority(self.folder.path())).await.unwrap()
+        HaProxy::as_shipped(&dir, port, &self.addresses(), &ca_file(self.folder.path())).await.unwrap()
     }
 
     /// Stops a node gracefully and starts it with another program.
@@ -80,18 +80,18 @@ impl Site {
         self.realm.restart(id).await.unwrap();
     }
 
-    async fn ask(&self, program: &Path, id: u64, arguments: &[&str]) -> Result<String, RigError> {
+    async fn run_cli(&self, program: &Path, id: u64, arguments: &[&str]) -> Result<String, RigError> {
         let mut command = Command::new(program);
         command.args(arguments).env("PASSQUORUM_DIR", self.dir(id));
         command_line::run(command, &format!("passquorum {}", arguments.join(" ")), None).await
     }
 
     async fn json(&self, id: u64, arguments: &[&str]) -> Value {
-        command_line::parse(&self.ask(&self.new, id, arguments).await.unwrap()).unwrap()
+        command_line::parse(&self.run_cli(&self.new, id, arguments).await.unwrap()).unwrap()
     }
 
     async fn refusal(&self, program: &Path, id: u64, arguments: &[&str]) -> String {
-        match self.ask(program, id, arguments).await {
+        match self.run_cli(program, id, arguments).await {
             Err(RigError::Failed { output, .. }) => output,
             other => panic!("{arguments:?}: {other:?}"),
         }
@@ -99,7 +99,7 @@ impl Site {
 
     async fn leader(&self) -> u64 {
         wait::until("a leader is known", LIMIT, || async {
-            let status = self.ask(&self.new, 1, &["status", "--json"]).await.ok()?;
+            let status = self.run_cli(&self.new, 1, &["status", "--json"]).await.ok()?;
             command_line::parse(&status).ok()?["leader"].as_u64()
         })
         .await
@@ -187,7 +187,7 @@ impl Load {
             let count = load.counter();
             let over = Arc::clone(&load.over);
             load.writers.spawn(async move {
-                let mut told = BTreeMap::new();
+                let mut acknowledged = BTreeMap::new();
                 for number in 0_u64.. {
                     if over.load(Ordering::SeqCst) {
                         break;
@@ -197,10 +197,10 @@ impl Load {
                     let request = client.put(format!("{base}/api/v1/labels/{label}"));
                     let answer = request.bearer_auth(&token).body(value.clone()).send().await;
                     if count(answer) {
-                        told.insert(label, value);
+                        acknowledged.insert(label, value);
                     }
                 }
-                told
+                acknowledged
             });
         }
         load
@@ -237,22 +237,22 @@ impl Load {
     async fn end(self) -> BTreeMap<String, String> {
         self.over.store(true, Ordering::SeqCst);
         self.readers.join_all().await;
-        let told = self.writers.join_all().await.into_iter().flatten().collect();
+        let acknowledged = self.writers.join_all().await.into_iter().flatten().collect();
         let failures = self.failures.lock().unwrap();
         assert!(failures.is_empty(), "of {}: {failures:?}", self.answered.load(Ordering::SeqCst));
-        told
+        acknowledged
     }
 }
 
 #[tokio::test]
 async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_rises() {
-    let _turn = TURN.lock().await;
+    let _guard = TURN.lock().await;
     let mut site = Site::of_the_release_before().await;
     site.drain().await;
     let old = site.old.clone();
     let new = site.new.clone();
     let balancer = site.balance().await;
-    let client = https::client(Trust::Authority(&balancer.authority().unwrap())).unwrap();
+    let client = https::client(Trust::Ca(&balancer.ca_pem().unwrap())).unwrap();
     let direct = https::client(Trust::Anyone).unwrap();
     let load = Load::start(&client, &balancer.url(), &site.token);
     load.more(50).await;
@@ -271,18 +271,18 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     let back = *order.last().unwrap();
     site.change(back, &old).await;
     load.more(50).await;
-    let asked = order[0];
-    let status = site.json(asked, &["upgrade", "status", "--json"]).await;
+    let via = order[0];
+    let status = site.json(via, &["upgrade", "status", "--json"]).await;
     assert_eq!(status["level"], OLD_LEVEL);
     let new_level = status["supported"].as_u64().unwrap();
-    let of_new = site.sign_in(&direct, asked).await;
+    let of_new = site.sign_in(&direct, via).await;
     for held in [&of_old, &of_new] {
         site.continues(&direct, held).await;
     }
     let obstacles = status["obstacles"].as_array().unwrap();
     if new_level > OLD_LEVEL {
         assert!(obstacles.len() == 1 && obstacles[0].as_str().unwrap().contains(&format!("node {back} ")));
-        let refusal = site.refusal(&new, asked, &["upgrade", "finalise"]).await;
+        let refusal = site.refusal(&new, via, &["upgrade", "finalise"]).await;
         assert!(
             refusal.contains("PQ-UPGRADE-NOT-READY") && refusal.contains(&format!("node {back} ")),
             "{refusal}"
@@ -293,7 +293,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     site.change(back, &new).await;
     load.more(50).await;
 
-    let finished = site.json(asked, &["upgrade", "finalize", "--json"]).await;
+    let finished = site.json(via, &["upgrade", "finalize", "--json"]).await;
     assert_eq!(finished, json!({ "level": new_level }));
     let again = site.json(back, &["upgrade", "finalise", "--json"]).await;
     assert_eq!(again, json!({ "level": new_level }), "what is done already is not done again");
@@ -302,9 +302,9 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     }
     load.more(50).await;
 
-    let told = load.end().await;
-    assert_eq!(told.len() as u64, WRITERS * LABELS);
-    for (label, value) in told {
+    let acknowledged = load.end().await;
+    assert_eq!(acknowledged.len() as u64, WRITERS * LABELS);
+    for (label, value) in acknowledged {
         let url = format!("{}/labels/{label}", site.realm.node(1).unwrap().api);
         let answer = direct.get(url).bearer_auth(&site.token).send().await.unwrap();
         assert_eq!(answer.text().await.unwrap(), value, "{label}");
@@ -348,9 +348,9 @@ async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     let reason = format!("storage format {}, and this release supports up to {OLD_LEVEL}", OLD_LEVEL + 1);
     assert!(refusal.contains(&reason), "{refusal}");
 
-    let asked = if id == 1 { 2 } else { 1 };
-    let token = site.json(asked, &["token", "create", "--role", "voter", "--json"]).await;
-    let server = site.realm.node(asked).unwrap().health.clone();
+    let via = if id == 1 { 2 } else { 1 };
+    let token = site.json(via, &["token", "create", "--role", "voter", "--json"]).await;
+    let server = site.realm.node(via).unwrap().health.clone();
     let free = ports::block(2).unwrap();
     let own = format!("127.0.0.1:{free}");
     let peers = format!("127.0.0.1:{}", free + 1);
@@ -359,17 +359,17 @@ async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     let join = [&join[..], &["--server", &server, "--token", token]].concat();
     let refusal = site.refusal(&old, 9, &join).await;
     assert!(refusal.contains("PQ-PROGRAM-TOO-OLD"), "{refusal}");
-    site.ask(&new, 9, &join).await.unwrap();
+    site.run_cli(&new, 9, &join).await.unwrap();
 
     let backup = site.folder.path().join("realm.backup");
     let key = site.folder.path().join("key");
     let backup = backup.to_str().unwrap();
     let key = key.to_str().unwrap();
-    let recipient = site.ask(&new, asked, &["backup", "keygen", key]).await.unwrap();
-    site.ask(&new, asked, &["backup", backup, "--recipient", recipient.trim()]).await.unwrap();
-    let refusal = site.refusal(&old, asked, &["backup", "verify", backup, "--key", key]).await;
+    let recipient = site.run_cli(&new, via, &["backup", "keygen", key]).await.unwrap();
+    site.run_cli(&new, via, &["backup", backup, "--recipient", recipient.trim()]).await.unwrap();
+    let refusal = site.refusal(&old, via, &["backup", "verify", backup, "--key", key]).await;
     assert!(refusal.contains("PQ-PROGRAM-TOO-OLD"), "{refusal}");
-    site.ask(&new, asked, &["backup", "verify", backup, "--key", key]).await.unwrap();
+    site.run_cli(&new, via, &["backup", "verify", backup, "--key", key]).await.unwrap();
 
     site.realm.restart(id).await.unwrap();
 }

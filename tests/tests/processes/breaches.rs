@@ -30,9 +30,9 @@ async fn build(published: &str, to: &Path) -> String {
     std::fs::write(&list, published).unwrap();
     let mut command = Command::new(cluster::binary().unwrap());
     command.args(["breaches", "build"]).arg(&list).arg("--to").arg(to);
-    let told = command_line::run(command, "passquorum breaches build", None).await.unwrap();
-    assert!(told.starts_with("3 passwords in "), "{told}");
-    told.lines().last().unwrap().to_owned()
+    let output = command_line::run(command, "passquorum breaches build", None).await.unwrap();
+    assert!(output.starts_with("3 passwords in "), "{output}");
+    output.lines().last().unwrap().to_owned()
 }
 
 /// Restarts a node with one more line in its `[site]` settings.

@@ -40,7 +40,7 @@ pub(crate) struct Got {
     /// The token that came with each request.
     pub(crate) authorization: Vec<String>,
     /// Requests of any kind.
-    pub(crate) asked: usize,
+    pub(crate) request_count: usize,
 }
 
 /// A collector at one port.
@@ -113,7 +113,7 @@ async fn serve(
     let now = *manner.borrow_and_update();
     let answer: &[u8] = {
         let mut got = got.lock().unwrap_or_else(PoisonError::into_inner);
-        got.asked += 1;
+        got.request_count += 1;
         match now {
             Manner::Good => {
                 got.take(&request);

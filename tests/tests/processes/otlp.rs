@@ -58,9 +58,9 @@ impl World {
         log.lines().filter(|line| line.contains(text)).count()
     }
 
-    async fn told(&self, text: &str, times: usize) {
-        let told = || async { (self.lines(text) >= times).then_some(()) };
-        wait::until(&format!("the log says {times} times: {text}"), WAIT_TIMEOUT, told).await.unwrap();
+    async fn wait_for_log(&self, text: &str, times: usize) {
+        let is_logged = || async { (self.lines(text) >= times).then_some(()) };
+        wait::until(&format!("the log says {times} times: {text}"), WAIT_TIMEOUT, is_logged).await.unwrap();
         assert_eq!(self.lines(text), times, "{text}");
     }
 
@@ -92,8 +92,8 @@ impl World {
         let mut general = shown["general"].clone();
         general["logging"] = json!(rules);
         let change = json!({ "base": shown["revision"], "change": { "SetGeneral": general } });
-        let asked = self.client.post(format!("{url}/changes")).bearer_auth(&self.token).json(&change);
-        let answer = asked.send().await.unwrap();
+        let request = self.client.post(format!("{url}/changes")).bearer_auth(&self.token).json(&change);
+        let answer = request.send().await.unwrap();
         assert!(answer.status().is_success(), "{}", answer.text().await.unwrap());
     }
 }
@@ -119,7 +119,7 @@ async fn a_collector_gets_the_log_with_its_fields_and_the_traces_of_requests() {
     assert_eq!(resource["service.instance.id"], "1");
     assert!(resource["service.version"].starts_with("0."), "{resource:?}");
     assert!(resource["service.namespace"].parse::<uuid::Uuid>().is_ok(), "{resource:?}");
-    assert!(world.collector.look(|got| got.authorization.iter().all(|told| told == SECRET)));
+    assert!(world.collector.look(|got| got.authorization.iter().all(|attributes| attributes == SECRET)));
     assert_eq!(world.lines("s3cret"), 0);
 
     // A configuration change is a request with a proposal. The new logging rule also applies to the exported records.
@@ -139,9 +139,13 @@ async fn a_collector_gets_the_log_with_its_fields_and_the_traces_of_requests() {
     assert_eq!(propose.trace_id, request.trace_id);
     assert_eq!(texts(&propose.attributes)["result"], "ok");
     assert_eq!((request.name.as_str(), request.kind), ("request", SpanKind::Server as i32));
-    let told = texts(&request.attributes);
-    assert_eq!((told["site"].as_str(), told["http.request.method"].as_str()), ("api", "POST"), "{told:?}");
-    assert_eq!(told["http.response.status_code"], "200");
+    let attributes = texts(&request.attributes);
+    assert_eq!(
+        (attributes["site"].as_str(), attributes["http.request.method"].as_str()),
+        ("api", "POST"),
+        "{attributes:?}"
+    );
+    assert_eq!(attributes["http.response.status_code"], "200");
     assert!(request.start_time_unix_nano <= propose.start_time_unix_nano);
     assert!(request.end_time_unix_nano >= propose.end_time_unix_nano);
     let debugging = || async {
@@ -160,7 +164,7 @@ async fn a_collector_gets_the_log_with_its_fields_and_the_traces_of_requests() {
 }
 
 #[tokio::test]
-async fn a_collector_in_trouble_holds_nobody_up_is_told_of_once_and_gets_what_comes_later() {
+async fn collector_outage_does_not_block_the_node() {
     let mut world = World::start().await;
     let worse = "does not accept records";
     let better = "accepts records again";
@@ -172,7 +176,7 @@ async fn a_collector_in_trouble_holds_nobody_up_is_told_of_once_and_gets_what_co
     // Overflows the node's queue while the collector is busy.
     world.collector.be(Manner::Busy);
     world.page().await;
-    world.told(worse, 1).await;
+    world.wait_for_log(worse, 1).await;
     let flood = (0..CLIENTS).map(|_| {
         let client = world.client.clone();
         let url = format!("{}/self-service/", world.base);
@@ -190,7 +194,7 @@ async fn a_collector_in_trouble_holds_nobody_up_is_told_of_once_and_gets_what_co
     assert_eq!(world.lines(worse), 1, "one line, not one for each record");
     world.collector.forget();
     world.collector.be(Manner::Good);
-    world.told(better, 1).await;
+    world.wait_for_log(better, 1).await;
     // The queue has room again once the second batch is sent. The node logs the recovery just before that.
     let goes_on = || async { world.collector.look(|got| got.spans.len() > FLOOD / 4).then_some(()) };
     wait::until("a second batch is sent", WAIT_TIMEOUT, goes_on).await.unwrap();
@@ -207,21 +211,21 @@ async fn a_collector_in_trouble_holds_nobody_up_is_told_of_once_and_gets_what_co
             None => world.collector.close().await,
         }
         world.page().await;
-        world.told(worse, outage).await;
+        world.wait_for_log(worse, outage).await;
         world.page().await;
         match manner {
             Some(_) => world.collector.be(Manner::Good),
             None => world.collector.open().await,
         }
-        world.told(better, outage).await;
+        world.wait_for_log(better, outage).await;
         world.flows().await;
     }
 
     // A node ends although its collector never answers.
     world.collector.be(Manner::Silent);
     world.page().await;
-    let asked = world.collector.look(|got| got.asked);
-    let hangs = || async { (world.collector.look(|got| got.asked) > asked).then_some(()) };
+    let requests = world.collector.look(|got| got.request_count);
+    let hangs = || async { (world.collector.look(|got| got.request_count) > requests).then_some(()) };
     wait::until("the collector is asked", WAIT_TIMEOUT, hangs).await.unwrap();
     world.realm.terminate(1).await.unwrap();
     world.realm.stop().await.unwrap();

@@ -22,9 +22,9 @@ async fn each_way_changes_a_password_at_the_chosen_controller_and_the_other_one_
     let dir = tempfile::tempdir().unwrap();
     let script = "check password script = test $(grep --count Forbidden) = 0".to_owned();
     let options = [Options::default(), Options { settings: vec![script], smb: true }];
-    let begun = Instant::now();
+    let started_at = Instant::now();
     let [first, second] = start_two(dir.path(), ADDRESSES, options).await.unwrap();
-    eprintln!("started in {:?}", begun.elapsed());
+    eprintln!("started in {:?}", started_at.elapsed());
     assert!(second.privileged_socket().metadata().unwrap().file_type().is_socket());
 
     let ldif = format!(
@@ -48,13 +48,13 @@ async fn each_way_changes_a_password_at_the_chosen_controller_and_the_other_one_
         assert!(second.change_password(way, "judy", "wrong", FORBIDDEN).await.is_err(), "{way:?}");
         let refused = second.change_password(way, "judy", &old, FORBIDDEN).await.unwrap();
         assert_eq!(refused, Changed::RefusedByRules, "{way:?}");
-        let begun = Instant::now();
+        let started_at = Instant::now();
         assert_eq!(
             second.change_password(way, "judy", &old, &new).await.unwrap(),
             Changed::Accepted,
             "{way:?}"
         );
-        eprintln!("{way:?} took {:?}", begun.elapsed());
+        eprintln!("{way:?} took {:?}", started_at.elapsed());
         assert!(second.bind_works("judy", &new).await.unwrap(), "{way:?}");
         old = new;
     }

@@ -17,7 +17,7 @@ async fn etcd_starts_is_healthy_and_stops() {
 }
 
 #[tokio::test]
-async fn haproxy_with_a_bad_authority_says_so_and_is_not_left_running() {
+async fn haproxy_with_an_invalid_ca_fails_cleanly() {
     let dir = tempfile::tempdir().unwrap();
     let authority = dir.path().join("nodes.crt");
     std::fs::write(&authority, "no certificate").unwrap();

@@ -8,7 +8,7 @@ use std::path::Path;
 const AT_THE_TOP: [&str; 5] = ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "SECURITY.md", "LICENSE"];
 
 /// The most lines of the README: it gets a newcomer started, and leads to the pages.
-const LONGEST_README: usize = 120;
+const MAX_README_LINES: usize = 120;
 
 /// A page, by its path from the root.
 pub(crate) struct Page {
@@ -46,7 +46,7 @@ fn every_document_is_there_and_says_something() {
 fn the_readme_stays_short() {
     let lines = std::fs::read_to_string(root().join("README.md")).unwrap().lines().count();
     assert!(
-        lines <= LONGEST_README,
+        lines <= MAX_README_LINES,
         "README.md has {lines} lines; move what is for look-up to a page under docs/"
     );
 }

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use crate::workspace::{Source, packages, root, sources};
 
-const LONGEST: usize = 500;
-const LONGEST_MAIN: usize = 60;
+const MAX_FILE_LINES: usize = 500;
+const MAX_MAIN_LINES: usize = 60;
 
 /// Names that say nothing of what lives in the file.
 const EMPTY_NAMES: [&str; 8] = ["mod", "util", "utils", "helper", "helpers", "common", "misc", "manager"];
@@ -48,7 +48,7 @@ fn holds(source: &Source, words: &[(&str, &str)]) -> bool {
 }
 
 #[test]
-fn every_rust_file_begins_by_saying_what_it_is_for() {
+fn every_rust_file_starts_with_module_documentation() {
     offenders("without a //! comment on the first line", |source| {
         source.is_rust() && !source.text.starts_with("//! ")
     });
@@ -56,13 +56,13 @@ fn every_rust_file_begins_by_saying_what_it_is_for() {
 
 #[test]
 fn no_rust_file_is_longer_than_500_lines() {
-    offenders("too long", |source| source.is_rust() && source.text.lines().count() > LONGEST);
+    offenders("too long", |source| source.is_rust() && source.text.lines().count() > MAX_FILE_LINES);
 }
 
 #[test]
 fn the_main_file_of_the_node_stays_short() {
     offenders("too long", |source| {
-        source.path == "node/src/main.rs" && source.text.lines().count() >= LONGEST_MAIN
+        source.path == "node/src/main.rs" && source.text.lines().count() >= MAX_MAIN_LINES
     });
 }
 
@@ -75,7 +75,7 @@ fn a_files_name_says_what_lives_in_it() {
 }
 
 #[test]
-fn nothing_is_left_unfinished() {
+fn sources_have_no_unfinished_work_markers() {
     offenders("unfinished", |source| holds(source, &UNFINISHED));
 }
 

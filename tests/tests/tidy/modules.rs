@@ -22,20 +22,20 @@ fn paths(code: &str) -> Vec<Vec<&str>> {
     let mut path = Vec::new();
     let mut groups = Vec::<Vec<&str>>::new();
     let mut continues = false;
-    for piece in code.split_inclusive(|letter| !is_word(letter)) {
-        let word = piece.trim_end_matches(|letter| !is_word(letter));
+    for token in code.split_inclusive(|letter| !is_word(letter)) {
+        let word = token.trim_end_matches(|letter| !is_word(letter));
         if !word.is_empty() {
             if !continues {
                 found.push(std::mem::replace(&mut path, groups.last().cloned().unwrap_or_default()));
             }
             path.push(word);
         }
-        if piece.ends_with('{') && continues && word.is_empty() {
+        if token.ends_with('{') && continues && word.is_empty() {
             groups.push(std::mem::take(&mut path));
-        } else if piece.ends_with('}') {
+        } else if token.ends_with('}') {
             groups.pop();
         }
-        continues = piece == ":" || (piece.ends_with(':') && !word.is_empty());
+        continues = token == ":" || (token.ends_with(':') && !word.is_empty());
     }
     found.into_iter().chain([path]).filter(|path| path.len() > 1).collect()
 }

@@ -16,13 +16,13 @@ fn shared_type(line: &str) -> Option<&str> {
 fn no_two_shared_types_of_a_crate_have_one_name() {
     let sources = sources();
     let modules = modules(&sources);
-    let mut places = BTreeMap::<_, Vec<_>>::new();
+    let mut locations = BTreeMap::<_, Vec<_>>::new();
     for module in &modules {
         for name in module.code.lines().filter_map(shared_type) {
-            places.entry((module.path.first(), name)).or_default().push(module.path.join("::"));
+            locations.entry((module.path.first(), name)).or_default().push(module.path.join("::"));
         }
     }
-    assert!(places.len() > 1000, "only {} types were found", places.len());
-    places.retain(|_, modules| modules.len() > 1);
-    assert!(places.is_empty(), "give each a name that is clear without its file: {places:#?}");
+    assert!(locations.len() > 1000, "only {} types were found", locations.len());
+    locations.retain(|_, modules| modules.len() > 1);
+    assert!(locations.is_empty(), "give each a name that is clear without its file: {locations:#?}");
 }

@@ -27,9 +27,9 @@ fn rc4(key: &NtlmKey) -> Rc4<U16> {
     Rc4::new((&**key).into())
 }
 
-pub(super) fn encrypt_key(with: &NtlmKey, key: &NtlmKey) -> [u8; 16] {
+pub(super) fn encrypt_key(wrapping_key: &NtlmKey, key: &NtlmKey) -> [u8; 16] {
     let mut encrypted = **key;
-    rc4(with).apply_keystream(&mut encrypted);
+    rc4(wrapping_key).apply_keystream(&mut encrypted);
     encrypted
 }
 
@@ -93,7 +93,7 @@ impl NtlmSession {
     ) -> Result<(), RpcError> {
         self.receiving.cipher.apply_keystream(body);
         let checksum = self.receiving.checksum([before, body, after]);
-        let is_right = self.receiving.signature(&checksum).ct_eq(signature);
-        if is_right.into() { Ok(()) } else { Err(RpcError::BadSignature) }
+        let is_valid = self.receiving.signature(&checksum).ct_eq(signature);
+        if is_valid.into() { Ok(()) } else { Err(RpcError::BadSignature) }
     }
 }

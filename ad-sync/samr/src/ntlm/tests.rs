@@ -27,7 +27,7 @@ fn the_response_and_the_keys_are_those_of_the_specification() {
     let key = ACCOUNT.response_key();
     assert_eq!(HEXLOWER.encode(&*key), "0c868a403bfd7a93a3001ef22ef02e3f");
     let info = attributes(&[(2, &utf16("Domain")), (1, &utf16("Server")), (AV_EOL, &[])]);
-    let (response, base_key) = respond(&key, SERVER_NONCE, [0xaa; 8], [0; 8], &info);
+    let (response, base_key) = compute_response(&key, SERVER_NONCE, [0xaa; 8], [0; 8], &info);
     assert_eq!(HEXLOWER.encode(&response[..16]), "68cd0ab851e51c96aabc927bebef6a1c");
     assert_eq!(HEXLOWER.encode(&*base_key), "8de40ccadbc14a82f15cb0ad0de95ca3");
     let encrypted = encrypt_key(&base_key, &NtlmKey::new([0x55; 16]));

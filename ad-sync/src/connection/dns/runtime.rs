@@ -2,7 +2,7 @@
 //! servers' answers.
 
 use hickory_resolver::net::runtime::{RuntimeProvider, Spawn, TokioHandle, TokioRuntimeProvider};
-use passquorum_containment::contained;
+use passquorum_containment::contain_async;
 use std::io;
 use std::net::SocketAddr;
 use std::pin::Pin;
@@ -19,7 +19,7 @@ pub(super) struct ContainedHandle(TokioHandle);
 
 impl Spawn for ContainedHandle {
     fn spawn_bg(&mut self, task: impl Future<Output = ()> + Send + 'static) {
-        let task = contained(task);
+        let task = contain_async(task);
         self.0.spawn_bg(async move {
             if let Err(panicked) = task.await {
                 tracing::warn!(%panicked, "the connection to a name server panicked");
@@ -41,13 +41,13 @@ impl RuntimeProvider for ContainedRuntime {
     fn connect_tcp(
         &self,
         server: SocketAddr,
-        from: Option<SocketAddr>,
-        patience: Option<Duration>,
+        local_address: Option<SocketAddr>,
+        timeout: Option<Duration>,
     ) -> IoFuture<Self::Tcp> {
-        self.0.connect_tcp(server, from, patience)
+        self.0.connect_tcp(server, local_address, timeout)
     }
 
-    fn bind_udp(&self, from: SocketAddr, server: SocketAddr) -> IoFuture<Self::Udp> {
-        self.0.bind_udp(from, server)
+    fn bind_udp(&self, local_address: SocketAddr, server: SocketAddr) -> IoFuture<Self::Udp> {
+        self.0.bind_udp(local_address, server)
     }
 }

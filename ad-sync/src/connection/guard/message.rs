@@ -66,17 +66,19 @@ pub(in crate::connection) fn length_bytes(head: &[u8]) -> Result<usize, LdapMess
 }
 
 /// The length of the content, by the header before it.
-pub(in crate::connection) fn content_length(head: &[u8], most: usize) -> Result<usize, LdapMessageError> {
-    let (_, length, _) = header(head)?;
-    if length > most { Err(LdapMessageError::TooLarge) } else { Ok(length) }
+pub(in crate::connection) fn content_length(head: &[u8], max_len: usize) -> Result<usize, LdapMessageError> {
+    let (_, length, _) = split_header(head)?;
+    if length > max_len { Err(LdapMessageError::TooLarge) } else { Ok(length) }
 }
 
 /// The request's id and kind; no kind when the request gets no answer.
-pub(in crate::connection) fn request(whole: &[u8]) -> Result<(u32, Option<LdapOperation>), LdapMessageError> {
-    let mut reader = BerReader::of(whole);
-    let mut message = reader.constructed(SEQUENCE)?;
-    let id = message.number(INTEGER)?;
-    let (tag, _) = message.next()?;
+pub(in crate::connection) fn parse_request(
+    bytes: &[u8],
+) -> Result<(u32, Option<LdapOperation>), LdapMessageError> {
+    let mut reader = BerReader::new(bytes);
+    let mut message = reader.read_constructed(SEQUENCE)?;
+    let id = message.read_number(INTEGER)?;
+    let (tag, _) = message.next_element()?;
     let kind = match tag {
         0x60 => Some(LdapOperation::Bind),
         0x63 => Some(LdapOperation::Search),
@@ -92,17 +94,17 @@ pub(in crate::connection) fn request(whole: &[u8]) -> Result<(u32, Option<LdapOp
 }
 
 /// Checks a whole answer.
-pub(in crate::connection) fn answer(whole: &[u8]) -> Result<ResponseHeader, LdapMessageError> {
-    let mut reader = BerReader::of(whole);
-    let mut message = reader.constructed(SEQUENCE)?;
-    let id = message.number(INTEGER)?;
+pub(in crate::connection) fn validate_response(bytes: &[u8]) -> Result<ResponseHeader, LdapMessageError> {
+    let mut reader = BerReader::new(bytes);
+    let mut message = reader.read_constructed(SEQUENCE)?;
+    let id = message.read_number(INTEGER)?;
     // An unsolicited answer needs no further check: it ends the connection. Those of Windows do not keep to the
     // grammar.
     if id == 0 {
         return Ok(ResponseHeader { id, kind: LdapOperation::Extended, is_last: true });
     }
-    let (tag, content) = message.next()?;
-    let mut inner = message.inside(content);
+    let (tag, content) = message.next_element()?;
+    let mut inner = message.nested(content);
     let (kind, is_last) = match tag {
         0x64 => (LdapOperation::Search, false),
         0x73 => (LdapOperation::Search, false),
@@ -117,15 +119,15 @@ pub(in crate::connection) fn answer(whole: &[u8]) -> Result<ResponseHeader, Ldap
         _ => return Err(LdapMessageError::Malformed),
     };
     match tag {
-        0x64 => inner.entry()?,
-        0x73 => inner.texts()?,
-        _ => inner.result()?,
+        0x64 => inner.check_entry()?,
+        0x73 => inner.check_texts()?,
+        _ => inner.check_result()?,
     }
     let budget = inner.budget;
     message.budget = budget;
-    message.controls()?;
-    message.end()?;
-    reader.end()?;
+    message.check_controls()?;
+    message.expect_end()?;
+    reader.expect_end()?;
     Ok(ResponseHeader { id, kind, is_last })
 }
 
@@ -136,41 +138,41 @@ struct BerReader<'a> {
 }
 
 impl<'a> BerReader<'a> {
-    fn of(whole: &'a [u8]) -> Self {
-        Self { rest: whole, budget: MAX_ELEMENTS }
+    fn new(bytes: &'a [u8]) -> Self {
+        Self { rest: bytes, budget: MAX_ELEMENTS }
     }
 
-    fn inside(&self, content: &'a [u8]) -> Self {
+    fn nested(&self, content: &'a [u8]) -> Self {
         Self { rest: content, budget: self.budget }
     }
 
-    fn next(&mut self) -> Result<(u8, &'a [u8]), LdapMessageError> {
+    fn next_element(&mut self) -> Result<(u8, &'a [u8]), LdapMessageError> {
         self.budget = self.budget.checked_sub(1).ok_or(LdapMessageError::TooLarge)?;
-        let (tag, length, rest) = header(self.rest)?;
+        let (tag, length, rest) = split_header(self.rest)?;
         let (content, rest) = rest.split_at_checked(length).ok_or(LdapMessageError::Truncated)?;
         self.rest = rest;
         Ok((tag, content))
     }
 
     fn expect(&mut self, tag: u8) -> Result<&'a [u8], LdapMessageError> {
-        match self.next()? {
+        match self.next_element()? {
             (found, content) if found == tag => Ok(content),
             _ => Err(LdapMessageError::Malformed),
         }
     }
 
-    fn constructed(&mut self, tag: u8) -> Result<Self, LdapMessageError> {
+    fn read_constructed(&mut self, tag: u8) -> Result<Self, LdapMessageError> {
         let content = self.expect(tag)?;
-        Ok(self.inside(content))
+        Ok(self.nested(content))
     }
 
     /// Reads each element of a constructed element, and subtracts their number from this reader's budget.
-    fn each(
+    fn for_each_element(
         &mut self,
         tag: u8,
         mut step: impl FnMut(&mut Self) -> Result<(), LdapMessageError>,
     ) -> Result<(), LdapMessageError> {
-        let mut inner = self.constructed(tag)?;
+        let mut inner = self.read_constructed(tag)?;
         while !inner.rest.is_empty() {
             step(&mut inner)?;
         }
@@ -179,7 +181,7 @@ impl<'a> BerReader<'a> {
     }
 
     /// A non-negative number of at most four bytes.
-    fn number(&mut self, tag: u8) -> Result<u32, LdapMessageError> {
+    fn read_number(&mut self, tag: u8) -> Result<u32, LdapMessageError> {
         let bytes = self.expect(tag)?;
         match bytes {
             [first, ..] if bytes.len() <= 4 && *first < 0x80 => {
@@ -189,84 +191,84 @@ impl<'a> BerReader<'a> {
         }
     }
 
-    fn text(&mut self) -> Result<(), LdapMessageError> {
+    fn check_text(&mut self) -> Result<(), LdapMessageError> {
         std::str::from_utf8(self.expect(OCTET_STRING)?).map(|_| ()).map_err(|_| LdapMessageError::InvalidUtf8)
     }
 
-    fn texts(&mut self) -> Result<(), LdapMessageError> {
+    fn check_texts(&mut self) -> Result<(), LdapMessageError> {
         while !self.rest.is_empty() {
-            self.text()?;
+            self.check_text()?;
         }
         Ok(())
     }
 
     /// `SearchResultEntry`: the name, and attributes whose values may be any bytes.
-    fn entry(&mut self) -> Result<(), LdapMessageError> {
-        self.text()?;
-        self.each(SEQUENCE, |attributes| {
-            attributes.each(SEQUENCE, |attribute| {
-                attribute.text()?;
-                attribute.each(SET, |values| values.expect(OCTET_STRING).map(|_| ()))?;
-                attribute.end()
+    fn check_entry(&mut self) -> Result<(), LdapMessageError> {
+        self.check_text()?;
+        self.for_each_element(SEQUENCE, |attributes| {
+            attributes.for_each_element(SEQUENCE, |attribute| {
+                attribute.check_text()?;
+                attribute.for_each_element(SET, |values| values.expect(OCTET_STRING).map(|_| ()))?;
+                attribute.expect_end()
             })
         })?;
-        self.end()
+        self.expect_end()
     }
 
     /// `LDAPResult`, with the fields that answers of some kinds add. The library tells these by the number of their tag alone.
-    fn result(&mut self) -> Result<(), LdapMessageError> {
-        self.number(ENUMERATED)?;
-        self.text()?;
-        self.text()?;
+    fn check_result(&mut self) -> Result<(), LdapMessageError> {
+        self.read_number(ENUMERATED)?;
+        self.check_text()?;
+        self.check_text()?;
         while let Some(tag) = self.rest.first().copied() {
             if tag == REFERRALS_TAG {
-                self.each(REFERRALS_TAG, |urls| urls.text())?;
+                self.for_each_element(REFERRALS_TAG, |urls| urls.check_text())?;
             } else if tag & CONSTRUCTED_BIT != 0 || tag & TAG_NUMBER_MASK == REFERRALS_TAG & TAG_NUMBER_MASK {
                 return Err(LdapMessageError::Malformed);
             } else if tag & TAG_NUMBER_MASK == RESPONSE_NAME_TAG & TAG_NUMBER_MASK {
-                std::str::from_utf8(self.next()?.1).map_err(|_| LdapMessageError::InvalidUtf8)?;
+                std::str::from_utf8(self.next_element()?.1).map_err(|_| LdapMessageError::InvalidUtf8)?;
             } else {
-                self.next()?;
+                self.next_element()?;
             }
         }
         Ok(())
     }
 
-    fn controls(&mut self) -> Result<(), LdapMessageError> {
+    fn check_controls(&mut self) -> Result<(), LdapMessageError> {
         if self.rest.is_empty() {
             return Ok(());
         }
-        self.each(CONTROLS_TAG, |controls| {
-            controls.each(SEQUENCE, |control| {
+        self.for_each_element(CONTROLS_TAG, |controls| {
+            controls.for_each_element(SEQUENCE, |control| {
                 let oid = control.expect(OCTET_STRING)?;
                 std::str::from_utf8(oid).map_err(|_| LdapMessageError::InvalidUtf8)?;
-                if control.rest.first() == Some(&BOOLEAN) && control.next()?.1.len() != 1 {
+                if control.rest.first() == Some(&BOOLEAN) && control.next_element()?.1.len() != 1 {
                     return Err(LdapMessageError::Malformed);
                 }
                 if !control.rest.is_empty() {
                     let value = control.expect(OCTET_STRING)?;
                     if oid == PAGED_RESULTS_OID {
-                        let mut page = control.inside(value).constructed(SEQUENCE)?;
-                        page.number(INTEGER)?;
+                        let mut page = control.nested(value).read_constructed(SEQUENCE)?;
+                        page.read_number(INTEGER)?;
                         page.expect(OCTET_STRING)?;
-                        page.end()?;
+                        page.expect_end()?;
                     }
                 } else if oid == PAGED_RESULTS_OID {
                     return Err(LdapMessageError::Malformed);
                 }
-                control.end()
+                control.expect_end()
             })
         })
     }
 
-    fn end(&self) -> Result<(), LdapMessageError> {
+    fn expect_end(&self) -> Result<(), LdapMessageError> {
         if self.rest.is_empty() { Ok(()) } else { Err(LdapMessageError::Malformed) }
     }
 }
 
 /// Splits off tag and length. Lengths are definite (RFC 4511, 5.1). Long forms may be longer than needed, as those of
 /// Windows are.
-fn header(bytes: &[u8]) -> Result<(u8, usize, &[u8]), LdapMessageError> {
+fn split_header(bytes: &[u8]) -> Result<(u8, usize, &[u8]), LdapMessageError> {
     let (&tag, rest) = bytes.split_first().ok_or(LdapMessageError::Truncated)?;
     let (&first, rest) = rest.split_first().ok_or(LdapMessageError::Truncated)?;
     if tag & TAG_NUMBER_MASK == TAG_NUMBER_MASK {
@@ -295,7 +297,7 @@ mod tests {
         [vec![tag, 0x84], length.to_vec(), content].concat()
     }
 
-    fn text(text: &[u8]) -> Vec<u8> {
+    fn check_text(text: &[u8]) -> Vec<u8> {
         element(OCTET_STRING, &[text.to_vec()])
     }
 
@@ -304,39 +306,55 @@ mod tests {
         element(SEQUENCE, &parts)
     }
 
-    fn entry(dn: &[u8], value: &[u8]) -> Vec<u8> {
-        let attribute = element(SEQUENCE, &[text(b"objectGUID"), element(SET, &[text(value)])]);
-        message(element(0x64, &[text(dn), element(SEQUENCE, &[attribute])]), &[])
+    fn check_entry(dn: &[u8], value: &[u8]) -> Vec<u8> {
+        let attribute = element(SEQUENCE, &[check_text(b"objectGUID"), element(SET, &[check_text(value)])]);
+        message(element(0x64, &[check_text(dn), element(SEQUENCE, &[attribute])]), &[])
     }
 
     fn done(behind: &[Vec<u8>]) -> Vec<u8> {
-        message(element(0x65, &[vec![10, 1, 0], text(b""), text(b"")]), behind)
+        message(element(0x65, &[vec![10, 1, 0], check_text(b""), check_text(b"")]), behind)
     }
 
     #[test]
     fn well_formed_answers_pass_whatever_bytes_a_value_has() {
-        let is_last = |whole: &[u8]| answer(whole).map(|answer| (answer.id, answer.kind, answer.is_last));
-        assert_eq!(is_last(&entry(b"CN=a", b"\xff\x00")), Ok((7, LdapOperation::Search, false)));
+        let is_last =
+            |bytes: &[u8]| validate_response(bytes).map(|answer| (answer.id, answer.kind, answer.is_last));
+        assert_eq!(is_last(&check_entry(b"CN=a", b"\xff\x00")), Ok((7, LdapOperation::Search, false)));
         assert_eq!(is_last(&done(&[])), Ok((7, LdapOperation::Search, true)));
-        let page = element(SEQUENCE, &[vec![2, 1, 0], text(b"cookie")]);
-        let paged = |value| element(CONTROLS_TAG, &[element(SEQUENCE, &[text(PAGED_RESULTS_OID), value])]);
-        assert_eq!(is_last(&done(&[paged(text(&page))])), Ok((7, LdapOperation::Search, true)));
-        assert_eq!(answer(&done(&[paged(text(b"no page"))])), Err(LdapMessageError::Truncated));
+        let page = element(SEQUENCE, &[vec![2, 1, 0], check_text(b"cookie")]);
+        let paged =
+            |value| element(CONTROLS_TAG, &[element(SEQUENCE, &[check_text(PAGED_RESULTS_OID), value])]);
+        assert_eq!(is_last(&done(&[paged(check_text(&page))])), Ok((7, LdapOperation::Search, true)));
+        assert_eq!(
+            validate_response(&done(&[paged(check_text(b"no page"))])),
+            Err(LdapMessageError::Truncated)
+        );
         let referral = element(
             0x65,
-            &[vec![10, 1, 10], text(b""), text(b""), element(REFERRALS_TAG, &[text(b"ldap://x")])],
+            &[
+                vec![10, 1, 10],
+                check_text(b""),
+                check_text(b""),
+                element(REFERRALS_TAG, &[check_text(b"ldap://x")]),
+            ],
         );
         assert_eq!(is_last(&message(referral, &[])), Ok((7, LdapOperation::Search, true)));
     }
 
     #[test]
     fn answers_on_which_the_library_would_panic_are_refused() {
-        assert_eq!(answer(&entry(b"CN=\xff", b"")), Err(LdapMessageError::InvalidUtf8));
-        assert_eq!(answer(&message(element(0x79, &[]), &[])), Err(LdapMessageError::Malformed));
-        assert_eq!(answer(&message(element(0x65, &[]), &[])), Err(LdapMessageError::Truncated));
-        assert_eq!(answer(&message(vec![0x65, 0x80, 0, 0], &[])), Err(LdapMessageError::Malformed));
+        assert_eq!(validate_response(&check_entry(b"CN=\xff", b"")), Err(LdapMessageError::InvalidUtf8));
+        assert_eq!(validate_response(&message(element(0x79, &[]), &[])), Err(LdapMessageError::Malformed));
+        assert_eq!(validate_response(&message(element(0x65, &[]), &[])), Err(LdapMessageError::Truncated));
+        assert_eq!(
+            validate_response(&message(vec![0x65, 0x80, 0, 0], &[])),
+            Err(LdapMessageError::Malformed)
+        );
         let with = |field: Vec<u8>| {
-            answer(&message(element(0x65, &[vec![10, 1, 0], text(b""), text(b""), field]), &[]))
+            validate_response(&message(
+                element(0x65, &[vec![10, 1, 0], check_text(b""), check_text(b""), field]),
+                &[],
+            ))
         };
         assert_eq!(with(vec![0x03, 0]), Err(LdapMessageError::Malformed));
         assert_eq!(with(vec![RESPONSE_NAME_TAG, 1, 0xff]), Err(LdapMessageError::InvalidUtf8));
@@ -344,22 +362,22 @@ mod tests {
         let deep = (0..50_000).fold(Vec::new(), |inner: Vec<u8>, _| {
             if inner.len() < 100_000 { element(SEQUENCE, &[inner]) } else { inner }
         });
-        assert_eq!(answer(&message(deep.clone(), &[])), Err(LdapMessageError::Malformed));
-        assert_eq!(answer(&done(&[deep])), Err(LdapMessageError::Malformed));
+        assert_eq!(validate_response(&message(deep.clone(), &[])), Err(LdapMessageError::Malformed));
+        assert_eq!(validate_response(&done(&[deep])), Err(LdapMessageError::Malformed));
         let many = vec![vec![OCTET_STRING, 0]; MAX_ELEMENTS];
-        let attribute = element(SEQUENCE, &[text(b"member"), element(SET, &many)]);
-        let many = element(0x64, &[text(b"CN=a"), element(SEQUENCE, &[attribute])]);
-        assert_eq!(answer(&message(many, &[])), Err(LdapMessageError::TooLarge));
+        let attribute = element(SEQUENCE, &[check_text(b"member"), element(SET, &many)]);
+        let many = element(0x64, &[check_text(b"CN=a"), element(SEQUENCE, &[attribute])]);
+        assert_eq!(validate_response(&message(many, &[])), Err(LdapMessageError::TooLarge));
     }
 
     proptest! {
         #[test]
         fn any_bytes_are_read_without_a_panic(bytes in any::<Vec<u8>>(), cut in any::<prop::sample::Index>()) {
-            answer(&bytes).ok();
-            request(&bytes).ok();
-            let whole = entry(b"CN=a", &bytes);
-            prop_assert!(answer(&whole).is_ok());
-            prop_assert!(answer(&whole[..cut.index(whole.len())]).is_err());
+            validate_response(&bytes).ok();
+            parse_request(&bytes).ok();
+            let bytes = check_entry(b"CN=a", &bytes);
+            prop_assert!(validate_response(&bytes).is_ok());
+            prop_assert!(validate_response(&bytes[..cut.index(bytes.len())]).is_err());
         }
     }
 }

@@ -53,19 +53,19 @@ impl SignatureVerificationAlgorithm for EcdsaP521 {
 }
 
 static ALL_ALGORITHMS: LazyLock<Vec<VerificationAlgorithm>> = LazyLock::new(|| {
-    let known = rustls::crypto::ring::default_provider().signature_verification_algorithms;
-    let more: [VerificationAlgorithm; 3] = [&P521_SHA256, &P521_SHA384, &P521_SHA512];
-    known.all.iter().copied().chain(more).collect()
+    let defaults = rustls::crypto::ring::default_provider().signature_verification_algorithms;
+    let extra: [VerificationAlgorithm; 3] = [&P521_SHA256, &P521_SHA384, &P521_SHA512];
+    defaults.all.iter().copied().chain(extra).collect()
 });
 
 static P521_SCHEME_ALGORITHMS: [VerificationAlgorithm; 1] = [&P521_SHA512];
 
 static HANDSHAKE_SCHEMES: LazyLock<Vec<(SignatureScheme, &'static [VerificationAlgorithm])>> =
     LazyLock::new(|| {
-        let known = rustls::crypto::ring::default_provider().signature_verification_algorithms;
-        let more: (SignatureScheme, &'static [VerificationAlgorithm]) =
+        let defaults = rustls::crypto::ring::default_provider().signature_verification_algorithms;
+        let extra: (SignatureScheme, &'static [VerificationAlgorithm]) =
             (SignatureScheme::ECDSA_NISTP521_SHA512, &P521_SCHEME_ALGORITHMS);
-        known.mapping.iter().copied().chain([more]).collect()
+        defaults.mapping.iter().copied().chain([extra]).collect()
     });
 
 /// The default cryptography provider, with signatures over this curve added.

@@ -1,10 +1,10 @@
 //! Membership in a group is direct, through other groups, or as the primary group, which is in no `member` attribute.
 
 use super::security::Sid;
-use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, dn_of, filter};
+use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, filter, guid_dn};
 use crate::error::LdapRequestError;
 use crate::users::identity;
-use crate::users::scope::object;
+use crate::users::scope::read_object;
 use futures::future::{join, join_all};
 use ldap3::Scope;
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
@@ -25,22 +25,22 @@ const PROTECTED_BUILTIN_RIDS: &[u32] = &[544, 548, 549, 550, 551, 552];
 
 /// A filter for the members of a group: direct ones, those of groups in it, and those whose primary group is one of
 /// these.
-pub(crate) async fn members(
+pub(crate) async fn members_filter(
     connection: &LdapConnection,
     group: &DistinguishedName,
 ) -> Result<String, LdapRequestError> {
     let object = connection.read(group.as_str(), filter::ANY_OBJECT, &["objectSid"]).await?;
     let object = object.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
     let chain = filter::member_in_chain(group);
-    let inside = filter::groups_that(&chain);
-    let inside = connection.search_all(connection.domain(), &inside, &["objectSid"]).await?;
-    let sids = std::iter::once(&object).chain(&inside).filter_map(|group| group.values("objectSid").pop());
+    let nested = filter::groups_where(&chain);
+    let nested = connection.search_all(connection.domain(), &nested, &["objectSid"]).await?;
+    let sids = std::iter::once(&object).chain(&nested).filter_map(|group| group.values("objectSid").pop());
     let primary = sids.filter_map(relative_id).map(filter::primary_group);
     Ok(filter::any_of(std::iter::once(chain).chain(primary)))
 }
 
 /// Takes one round trip, unless `tokenGroups` is hidden or the user is not found in a distribution group.
-pub(crate) async fn of_user(
+pub(crate) async fn read_memberships(
     connection: &LdapConnection,
     guid: ObjectGuid,
     groups: &[DistinguishedName],
@@ -49,18 +49,18 @@ pub(crate) async fn of_user(
     let (user, found) = join(read_user(connection, guid), reads).await;
     let user = user?;
     let found = found.into_iter().collect::<Result<Vec<_>, LdapRequestError>>()?;
-    let mut sids = token_of(&user);
+    let mut sids = token_sids(&user);
     let token_suffices = found.iter().flatten().all(|group| group.is_security || group.is_in_chain);
     if !token_suffices || user.values(TOKEN_GROUPS).is_empty() {
         sids.extend(search_groups(connection, &user).await?);
     }
     let is_marked = user.number("adminCount").is_some_and(|count| count != 0);
     let is_protected = is_marked || sids.iter().any(|sid| is_protected_sid(sid));
-    let mut belonging = ScopeMemberships { is_protected, ..ScopeMemberships::default() };
+    let mut memberships = ScopeMemberships { is_protected, ..ScopeMemberships::default() };
     for (name, group) in groups.iter().zip(found) {
-        belonging.add(name, group.map(|group| group.is_in_chain || sids.contains(&group.sid)));
+        memberships.add(name, group.map(|group| group.is_in_chain || sids.contains(&group.sid)));
     }
-    Ok(belonging)
+    Ok(memberships)
 }
 
 /// The security identifiers of the user and of their groups.
@@ -69,7 +69,7 @@ pub(super) async fn read_token(
     guid: ObjectGuid,
 ) -> Result<BTreeSet<Sid>, LdapRequestError> {
     let user = read_user(connection, guid).await?;
-    let mut sids = token_of(&user);
+    let mut sids = token_sids(&user);
     if user.values(TOKEN_GROUPS).is_empty() {
         sids.extend(search_groups(connection, &user).await?);
     }
@@ -88,9 +88,9 @@ async fn read_group(
     user: ObjectGuid,
     group: &DistinguishedName,
 ) -> Result<Option<QueriedGroup>, LdapRequestError> {
-    let user = dn_of(user);
+    let user = guid_dn(user);
     let chain = filter::member_in_chain(group);
-    let entry = object(connection, group, filter::ANY_OBJECT, &["objectSid", "groupType"]);
+    let entry = read_object(connection, group, filter::ANY_OBJECT, &["objectSid", "groupType"]);
     let (entry, member) = join(entry, connection.read(&user, &chain, &["objectGUID"])).await;
     // A controller may refuse a filter that names no object.
     let Some(entry) = entry? else { return Ok(None) };
@@ -104,19 +104,19 @@ async fn read_group(
 async fn read_user(connection: &LdapConnection, guid: ObjectGuid) -> Result<LdapEntry, LdapRequestError> {
     const STORED_ATTRS: &[&str] = &["objectSid", "primaryGroupID", "adminCount"];
     let attributes = [STORED_ATTRS, &[TOKEN_GROUPS]].concat();
-    match identity::read(connection, guid, &attributes).await {
-        Err(LdapRequestError::Refused(_)) => identity::read(connection, guid, STORED_ATTRS).await,
+    match identity::read_entry(connection, guid, &attributes).await {
+        Err(LdapRequestError::Refused(_)) => identity::read_entry(connection, guid, STORED_ATTRS).await,
         result => result,
     }
 }
 
-fn token_of(user: &LdapEntry) -> BTreeSet<Sid> {
+fn token_sids(user: &LdapEntry) -> BTreeSet<Sid> {
     let sids = user.values("objectSid").into_iter().chain(user.values(TOKEN_GROUPS));
     sids.map(<[u8]>::to_vec).chain(primary_sid(user)).collect()
 }
 
 fn primary_sid(user: &LdapEntry) -> Option<Sid> {
-    Some(sibling(user.values("objectSid").pop()?, user.number("primaryGroupID")?.try_into().ok()?))
+    Some(sid_with_rid(user.values("objectSid").pop()?, user.number("primaryGroupID")?.try_into().ok()?))
 }
 
 /// Finds the user's groups by their lists of members, level by level. `memberOf` would not do: where the access account may not read
@@ -131,7 +131,7 @@ async fn search_groups(
     let mut sids = BTreeSet::new();
     while !terms.is_empty() {
         let batch = terms.split_off(terms.len().saturating_sub(MAX_FILTER_TERMS));
-        let filter = filter::groups_that(&filter::any_of(batch.into_iter()));
+        let filter = filter::groups_where(&filter::any_of(batch.into_iter()));
         let groups = connection
             .search(connection.domain(), Scope::Subtree, &filter, &["objectSid"], MAX_PAGE_SIZE)
             .await?;
@@ -159,7 +159,7 @@ fn is_protected_sid(sid: &[u8]) -> bool {
 }
 
 /// A security identifier in the same domain with another relative id, which is the last four bytes (MS-DTYP 2.4.2.2).
-fn sibling(sid: &[u8], rid: u32) -> Vec<u8> {
+fn sid_with_rid(sid: &[u8], rid: u32) -> Vec<u8> {
     let domain = sid.get(..sid.len().saturating_sub(4)).unwrap_or_default();
     [domain, &rid.to_le_bytes()].concat()
 }
@@ -176,7 +176,7 @@ mod tests {
     #[test]
     fn the_primary_groups_identifier_is_the_users_with_another_end() {
         let user = [1, 5, 0, 0, 0, 0, 0, 5, 21, 0, 0, 0, 1, 2, 3, 4, 0x51, 4, 0, 0];
-        let group = sibling(&user, 513);
+        let group = sid_with_rid(&user, 513);
         assert_eq!(group[..16], user[..16]);
         assert_eq!(group[16..], [1, 2, 0, 0]);
         assert_eq!(relative_id(&group), Some(513));

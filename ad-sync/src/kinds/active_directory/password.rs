@@ -7,7 +7,7 @@ use super::password_rules;
 use super::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor, USER_CLASS};
 use super::state::{ACCOUNT_DISABLED, NEVER_EXPIRES_FLAGS};
 use crate::connection::{
-    AttributeChange, LdapConnection, LdapEntry, NO_SUCH_OBJECT, POLICY_HINTS_OID, dn_of,
+    AttributeChange, LdapConnection, LdapEntry, NO_SUCH_OBJECT, POLICY_HINTS_OID, guid_dn,
 };
 use crate::error::{self, LdapRequestError};
 use crate::pool::ControllerLease;
@@ -44,9 +44,9 @@ pub(crate) async fn check(
     guid: ObjectGuid,
     password: &Password,
 ) -> Result<PasswordCheck, LdapRequestError> {
-    let entry = identity::read(&lease.connection, guid, &["objectGUID"]).await?;
-    let (answer, _) = lease.bind_as(entry.dn(), password.expose()).await?;
-    error::password_verdict(&answer).ok_or(LdapRequestError::Refused(answer))
+    let entry = identity::read_entry(&lease.connection, guid, &["objectGUID"]).await?;
+    let (response, _) = lease.bind_as(entry.dn(), password.expose()).await?;
+    error::to_password_check(&response).ok_or(LdapRequestError::Refused(response))
 }
 
 pub(crate) async fn reset(
@@ -71,14 +71,14 @@ pub(crate) async fn replace(
     options: ResetOptions,
     controls: Vec<RawControl>,
 ) -> Result<(), LdapRequestError> {
-    let mut changes = vec![AttributeChange::Set("unicodePwd", encode(new))];
+    let mut changes = vec![AttributeChange::Set("unicodePwd", encode_unicode_pwd(new))];
     if options.unlock {
-        changes.push(unlocked());
+        changes.push(clear_lockout_time());
     }
     if options.must_change {
-        changes.push(must_be_changed());
+        changes.push(clear_pwd_last_set());
     }
-    connection.modify(&dn_of(guid), changes, controls).await
+    connection.modify(&guid_dn(guid), changes, controls).await
 }
 
 /// Whether a reset must obey the password history. The control for this also enforces the minimum age (KB2386717): a
@@ -89,7 +89,7 @@ async fn obeys_history(
     guid: ObjectGuid,
     options: ResetOptions,
 ) -> Result<bool, LdapRequestError> {
-    Ok(!options.must_change && !password_rules::is_too_young(connection, guid).await?)
+    Ok(!options.must_change && !password_rules::is_below_min_age(connection, guid).await?)
 }
 
 /// Changes the password. The controller checks the old password and every rule.
@@ -100,26 +100,26 @@ pub(crate) async fn change(
     new: &Password,
 ) -> Result<(), LdapRequestError> {
     let changes = vec![
-        AttributeChange::Delete("unicodePwd", encode(old)),
-        AttributeChange::Add("unicodePwd", encode(new)),
+        AttributeChange::Delete("unicodePwd", encode_unicode_pwd(old)),
+        AttributeChange::Add("unicodePwd", encode_unicode_pwd(new)),
     ];
-    connection.modify(&dn_of(guid), changes, Vec::new()).await
+    connection.modify(&guid_dn(guid), changes, Vec::new()).await
 }
 
 pub(crate) async fn unlock(connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
-    connection.modify(&dn_of(guid), vec![unlocked()], Vec::new()).await
+    connection.modify(&guid_dn(guid), vec![clear_lockout_time()], Vec::new()).await
 }
 
 /// Enables a disabled account. The value is replaced, as Windows' own tools do. A compare-and-swap would be safer, but
 /// no document says that a controller accepts one for this attribute. So the value is read right before.
 pub(crate) async fn enable(connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
-    let bits = control(connection, guid).await?;
+    let bits = read_account_control(connection, guid).await?;
     if bits & ACCOUNT_DISABLED == 0 {
         return Ok(());
     }
     let enabled =
         AttributeChange::Set(ACCOUNT_CONTROL_ATTR, (bits & !ACCOUNT_DISABLED).to_string().into_bytes());
-    connection.modify(&dn_of(guid), vec![enabled], Vec::new()).await
+    connection.modify(&guid_dn(guid), vec![enabled], Vec::new()).await
 }
 
 /// Requires a password change at the next logon. Fails for accounts from which the domain never requires one, and
@@ -128,20 +128,20 @@ pub(crate) async fn set_must_change(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<(), LdapRequestError> {
-    if control(connection, guid).await? & NEVER_EXPIRES_FLAGS != 0 {
+    if read_account_control(connection, guid).await? & NEVER_EXPIRES_FLAGS != 0 {
         return Err(LdapRequestError::Reason(DirectoryErrorKind::NeverDemanded));
     }
-    demand_change(connection, guid).await
+    require_change(connection, guid).await
 }
 
-pub(crate) async fn demand_change(
+pub(crate) async fn require_change(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<(), LdapRequestError> {
     if !may_change(connection, guid).await? {
         return Err(LdapRequestError::Reason(DirectoryErrorKind::CannotChange));
     }
-    connection.modify(&dn_of(guid), vec![must_be_changed()], Vec::new()).await
+    connection.modify(&guid_dn(guid), vec![clear_pwd_last_set()], Vec::new()).await
 }
 
 /// False if the account has *User cannot change password*. That box is no flag: it denies the extended right to the user. True if
@@ -150,10 +150,17 @@ pub(crate) async fn may_change(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<bool, LdapRequestError> {
-    let dn = dn_of(guid);
-    let controls = vec![security::list_only()];
+    let dn = guid_dn(guid);
+    let controls = vec![security::dacl_control()];
     let found = connection
-        .search_with(&dn, Scope::Base, connection.schema().users, &[security::DESCRIPTOR_ATTR], 1, controls)
+        .search_with_controls(
+            &dn,
+            Scope::Base,
+            connection.schema().user_filter,
+            &[security::DESCRIPTOR_ATTR],
+            1,
+            controls,
+        )
         .await?;
     Ok(found.first().is_none_or(has_right_to_change))
 }
@@ -163,52 +170,63 @@ fn has_right_to_change(user: &LdapEntry) -> bool {
         user.values(security::DESCRIPTOR_ATTR).first().and_then(|bytes| SecurityDescriptor::parse(bytes));
     let token = ANY_USER_SIDS.map(|sid| sid.to_vec()).into();
     descriptor.is_none_or(|rights| {
-        rights.grants(&token, CONTROL_ACCESS, &[CHANGE_PASSWORD_RIGHT], USER_CLASS) != AccessDecision::Denied
+        rights.check_access(&token, CONTROL_ACCESS, &[CHANGE_PASSWORD_RIGHT], USER_CLASS)
+            != AccessDecision::Denied
     })
 }
 
 /// Sends the search for the user together with that for the domain's rules, so that both wait only once.
-pub(crate) async fn owner(
+pub(crate) async fn read_owner(
     dialect: &dyn LdapDialect,
     connection: &LdapConnection,
     origin: ResponseOrigin<'_>,
     guid: ObjectGuid,
 ) -> Result<PasswordOwner, LdapRequestError> {
-    let dn = dn_of(guid);
-    let controls = vec![security::list_only()];
+    let dn = guid_dn(guid);
+    let controls = vec![security::dacl_control()];
     let attributes = [
         find::record_attributes(dialect).as_slice(),
         &[security::DESCRIPTOR_ATTR, password_rules::RESULTANT_PSO],
     ]
     .concat();
-    let user = connection.search_with(&dn, Scope::Base, connection.schema().users, &attributes, 1, controls);
-    let (user, of_domain) = join(user, password_rules::of_domain(connection)).await;
+    let user = connection.search_with_controls(
+        &dn,
+        Scope::Base,
+        connection.schema().user_filter,
+        &attributes,
+        1,
+        controls,
+    );
+    let (user, domain_rules) = join(user, password_rules::read_for_domain(connection)).await;
     let user = match user {
         Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => None,
         found => found?.into_iter().next(),
     };
     let user = user.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
     Ok(PasswordOwner {
-        record: find::record(dialect, connection, origin, &user).await?,
+        record: find::load_record(dialect, connection, origin, &user).await?,
         may_change: has_right_to_change(&user),
-        rules: password_rules::of_user(connection, &user, ready(of_domain)).await?,
+        rules: password_rules::read_for_user(connection, &user, ready(domain_rules)).await?,
     })
 }
 
-async fn control(connection: &LdapConnection, guid: ObjectGuid) -> Result<i64, LdapRequestError> {
-    let entry = identity::read(connection, guid, &[ACCOUNT_CONTROL_ATTR]).await?;
+async fn read_account_control(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<i64, LdapRequestError> {
+    let entry = identity::read_entry(connection, guid, &[ACCOUNT_CONTROL_ATTR]).await?;
     entry.number(ACCOUNT_CONTROL_ATTR).ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))
 }
 
-fn unlocked() -> AttributeChange<'static> {
+fn clear_lockout_time() -> AttributeChange<'static> {
     AttributeChange::Set("lockoutTime", b"0".to_vec())
 }
 
-fn must_be_changed() -> AttributeChange<'static> {
+fn clear_pwd_last_set() -> AttributeChange<'static> {
     AttributeChange::Set("pwdLastSet", b"0".to_vec())
 }
 
-pub(crate) fn encode(password: &Password) -> Vec<u8> {
+pub(crate) fn encode_unicode_pwd(password: &Password) -> Vec<u8> {
     let quote = std::iter::once(u16::from(b'"'));
     quote.clone().chain(password.expose().encode_utf16()).chain(quote).flat_map(u16::to_le_bytes).collect()
 }
@@ -221,6 +239,6 @@ mod tests {
     fn a_password_is_quoted_utf_16_little_endian() {
         let password = Password::parse("né\"🔑".to_owned()).unwrap();
         let expected = [0x22, 0, 0x6e, 0, 0xe9, 0, 0x22, 0, 0x3d, 0xd8, 0x11, 0xdd, 0x22, 0];
-        assert_eq!(encode(&password), expected);
+        assert_eq!(encode_unicode_pwd(&password), expected);
     }
 }

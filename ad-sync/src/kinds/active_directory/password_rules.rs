@@ -19,53 +19,56 @@ pub(crate) async fn read(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<DomainPasswordRules, LdapRequestError> {
-    let (user, _) = user(connection, guid).await?;
-    of_user(connection, &user, of_domain(connection)).await
+    let (user, _) = read_user(connection, guid).await?;
+    read_for_user(connection, &user, read_for_domain(connection)).await
 }
 
 /// The rules of a user who was read with [`RESULTANT_PSO`]. `of_domain` is awaited only if no PSO decides.
-pub(super) async fn of_user(
+pub(super) async fn read_for_user(
     connection: &LdapConnection,
     user: &LdapEntry,
-    of_domain: impl Future<Output = Result<DomainPasswordRules, LdapRequestError>>,
+    domain_rules: impl Future<Output = Result<DomainPasswordRules, LdapRequestError>>,
 ) -> Result<DomainPasswordRules, LdapRequestError> {
-    let Some(pso) = pso_of(user) else { return of_domain.await };
+    let Some(pso) = resultant_pso(user) else { return domain_rules.await };
     let attributes =
         ["msDS-MinimumPasswordLength", "msDS-PasswordComplexityEnabled", "msDS-PasswordHistoryLength"];
     // To an account without the right to read the object it does not exist; without the right to read its attributes
     // they are empty.
     let entry = connection.read(pso.as_str(), filter::ANY_OBJECT, &attributes).await?;
-    match entry.as_ref().and_then(|entry| of_pso(entry, &pso)) {
+    match entry.as_ref().and_then(|entry| parse_pso(entry, &pso)) {
         Some(rules) => Ok(rules),
-        None => Ok(DomainPasswordRules { source: RulesSource::UnreadablePso(pso), ..of_domain.await? }),
+        None => Ok(DomainPasswordRules { source: RulesSource::UnreadablePso(pso), ..domain_rules.await? }),
     }
 }
 
 /// Whether the password is younger than the minimum age. If the PSO cannot be read, the domain's minimum age counts.
-pub(crate) async fn is_too_young(
+pub(crate) async fn is_below_min_age(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<bool, LdapRequestError> {
-    let (user, pso) = user(connection, guid).await?;
+    let (user, pso) = read_user(connection, guid).await?;
     // Zero means that the user must change the password, which is allowed at any age.
-    let Some(set) = user.number("pwdLastSet").filter(|set| *set != 0) else { return Ok(false) };
-    let Some(age) = age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await? else {
+    let Some(last_set) = user.number("pwdLastSet").filter(|last_set| *last_set != 0) else {
         return Ok(false);
     };
-    Ok(time::now(connection).await?.is_some_and(|now| now < set.saturating_add(age)))
+    let Some(age) = read_age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await?
+    else {
+        return Ok(false);
+    };
+    Ok(time::read_server_time(connection).await?.is_some_and(|now| now < last_set.saturating_add(age)))
 }
 
-pub(crate) async fn ages(
+pub(crate) async fn read_ages(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<DomainPasswordAges, LdapRequestError> {
-    let (_, pso) = user(connection, guid).await?;
-    let least = age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await?;
-    let most = age(connection, pso.as_ref(), ["msDS-MaximumPasswordAge", "maxPwdAge"]).await?;
+    let (_, pso) = read_user(connection, guid).await?;
+    let min_age = read_age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await?;
+    let max_age = read_age(connection, pso.as_ref(), ["msDS-MaximumPasswordAge", "maxPwdAge"]).await?;
     let span = |ticks: i64| Span(ticks.unsigned_abs() / 10_000);
     Ok(DomainPasswordAges {
-        least: least.map(span),
-        most: most.map(span),
+        min_age: min_age.map(span),
+        max_age: max_age.map(span),
         resets_obey_history: connection.offers_policy_hints(),
     })
 }
@@ -76,15 +79,15 @@ pub(crate) async fn strictest_lockout(
     const DOMAIN_LOCKOUT_ATTRS: [&str; 2] = ["lockoutThreshold", "lockOutObservationWindow"];
     const PSO_LOCKOUT_ATTRS: [&str; 2] = ["msDS-LockoutThreshold", "msDS-LockoutObservationWindow"];
     let lockout = |entry: &LdapEntry, [threshold, window]: [&str; 2]| {
-        let threshold = count(entry, threshold).filter(|threshold| *threshold > 0)?;
+        let threshold = u32_attribute(entry, threshold).filter(|threshold| *threshold > 0)?;
         Some(DomainLockout { threshold, window: Span(entry.number(window)?.unsigned_abs() / 10_000) })
     };
     let head = connection.read(connection.domain(), filter::ANY_OBJECT, &DOMAIN_LOCKOUT_ATTRS).await?;
     let head = head.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
     let container = format!("CN=Password Settings Container,CN=System,{}", connection.domain());
     let psos = connection.search_all(&container, filter::ANY_OBJECT, &PSO_LOCKOUT_ATTRS).await?;
-    let of_psos = psos.iter().filter_map(|pso| lockout(pso, PSO_LOCKOUT_ATTRS));
-    Ok(of_psos.chain(lockout(&head, DOMAIN_LOCKOUT_ATTRS)).reduce(DomainLockout::stricter))
+    let pso_lockouts = psos.iter().filter_map(|pso| lockout(pso, PSO_LOCKOUT_ATTRS));
+    Ok(pso_lockouts.chain(lockout(&head, DOMAIN_LOCKOUT_ATTRS)).reduce(DomainLockout::stricter))
 }
 
 /// How many wrong passwords lock this user; 0 if none do. If the PSO cannot be read, the domain's threshold counts.
@@ -92,50 +95,51 @@ pub(crate) async fn lockout_threshold(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<u32, LdapRequestError> {
-    let (_, pso) = user(connection, guid).await?;
-    let threshold = setting(connection, pso.as_ref(), ["msDS-LockoutThreshold", "lockoutThreshold"]).await?;
+    let (_, pso) = read_user(connection, guid).await?;
+    let threshold =
+        read_setting(connection, pso.as_ref(), ["msDS-LockoutThreshold", "lockoutThreshold"]).await?;
     Ok(threshold.and_then(|threshold| threshold.try_into().ok()).unwrap_or(0))
 }
 
 /// A number of the PSO, or that of the domain if the PSO cannot be read.
-async fn setting(
+async fn read_setting(
     connection: &LdapConnection,
     pso: Option<&DistinguishedName>,
-    [of_pso, of_domain]: [&str; 2],
+    [pso_attribute, domain_attribute]: [&str; 2],
 ) -> Result<Option<i64>, LdapRequestError> {
     if let Some(pso) = pso
-        && let Some(value) = number(connection, pso.as_str(), of_pso).await?
+        && let Some(value) = read_number(connection, pso.as_str(), pso_attribute).await?
     {
         return Ok(Some(value));
     }
-    number(connection, connection.domain(), of_domain).await
+    read_number(connection, connection.domain(), domain_attribute).await
 }
 
 /// An age in units of 100 ns.
-async fn age(
+async fn read_age(
     connection: &LdapConnection,
     pso: Option<&DistinguishedName>,
     attributes: [&str; 2],
 ) -> Result<Option<i64>, LdapRequestError> {
     // An age is stored as a negative number. Zero and the least number both mean that there is none.
-    Ok(setting(connection, pso, attributes).await?.and_then(i64::checked_neg).filter(|age| *age > 0))
+    Ok(read_setting(connection, pso, attributes).await?.and_then(i64::checked_neg).filter(|age| *age > 0))
 }
 
 /// The user, and the DN of the PSO that applies to them.
-async fn user(
+async fn read_user(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<(LdapEntry, Option<DistinguishedName>), LdapRequestError> {
-    let user = identity::read(connection, guid, &[RESULTANT_PSO, "pwdLastSet"]).await?;
-    let pso = pso_of(&user);
+    let user = identity::read_entry(connection, guid, &[RESULTANT_PSO, "pwdLastSet"]).await?;
+    let pso = resultant_pso(&user);
     Ok((user, pso))
 }
 
-fn pso_of(user: &LdapEntry) -> Option<DistinguishedName> {
+fn resultant_pso(user: &LdapEntry) -> Option<DistinguishedName> {
     DistinguishedName::parse(user.text(RESULTANT_PSO)?).ok()
 }
 
-async fn number(
+async fn read_number(
     connection: &LdapConnection,
     dn: &str,
     attribute: &str,
@@ -144,29 +148,31 @@ async fn number(
     Ok(entry.and_then(|entry| entry.number(attribute)))
 }
 
-fn of_pso(entry: &LdapEntry, pso: &DistinguishedName) -> Option<DomainPasswordRules> {
+fn parse_pso(entry: &LdapEntry, pso: &DistinguishedName) -> Option<DomainPasswordRules> {
     Some(DomainPasswordRules {
         source: RulesSource::Pso(pso.clone()),
-        min_length: count(entry, "msDS-MinimumPasswordLength")?,
+        min_length: u32_attribute(entry, "msDS-MinimumPasswordLength")?,
         complexity: entry.text("msDS-PasswordComplexityEnabled")?.eq_ignore_ascii_case("TRUE"),
-        history: count(entry, "msDS-PasswordHistoryLength")?,
+        history: u32_attribute(entry, "msDS-PasswordHistoryLength")?,
         further: Vec::new(),
     })
 }
 
-pub(super) async fn of_domain(connection: &LdapConnection) -> Result<DomainPasswordRules, LdapRequestError> {
+pub(super) async fn read_for_domain(
+    connection: &LdapConnection,
+) -> Result<DomainPasswordRules, LdapRequestError> {
     let attributes = ["minPwdLength", "pwdProperties", "pwdHistoryLength"];
     let head = connection.read(connection.domain(), filter::ANY_OBJECT, &attributes).await?;
     let head = head.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
     Ok(DomainPasswordRules {
         source: RulesSource::Domain,
-        min_length: count(&head, "minPwdLength").unwrap_or(0),
+        min_length: u32_attribute(&head, "minPwdLength").unwrap_or(0),
         complexity: head.number("pwdProperties").is_some_and(|bits| bits & DOMAIN_PASSWORD_COMPLEX != 0),
-        history: count(&head, "pwdHistoryLength").unwrap_or(0),
+        history: u32_attribute(&head, "pwdHistoryLength").unwrap_or(0),
         further: Vec::new(),
     })
 }
 
-fn count(entry: &LdapEntry, attribute: &str) -> Option<u32> {
+fn u32_attribute(entry: &LdapEntry, attribute: &str) -> Option<u32> {
     entry.number(attribute)?.try_into().ok()
 }

@@ -59,20 +59,20 @@ pub(crate) async fn check(
     dialect: &dyn LdapDialect,
     connection: &LdapConnection,
     origin: ResponseOrigin<'_>,
-    question: &RightsCheckParams<'_>,
+    params: &RightsCheckParams<'_>,
 ) -> Result<RightsReport, LdapRequestError> {
-    let wanted = ["tokenGroups", "configurationNamingContext", versions::SCHEMA_CONTEXT_ATTR];
-    let root = connection.read("", filter::ANY_OBJECT, &wanted).await?;
+    let attributes = ["tokenGroups", "configurationNamingContext", versions::SCHEMA_CONTEXT_ATTR];
+    let root = connection.read("", filter::ANY_OBJECT, &attributes).await?;
     let token = root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
-    let mut look = RightsInspector {
+    let mut inspector = RightsInspector {
         connection,
         token,
-        conditional: None,
-        profiles: question.profiles,
-        realm: question.asked.realm,
-        numbers: question.profiles.numbers(connection).await?,
+        conditional_dn: None,
+        profiles: params.profiles,
+        realm: params.query.realm,
+        attribute_numbers: params.profiles.replication_numbers(connection).await?,
         report: RightsReport {
-            account: question.account.to_owned(),
+            account: params.account.to_owned(),
             dc: origin.dc.to_owned(),
             users: 0,
             checks: Vec::new(),
@@ -80,43 +80,44 @@ pub(crate) async fn check(
             warnings: Vec::new(),
         },
     };
-    look.warn_of_powerful_groups();
-    let asked = question.asked;
-    if question.is_global_catalog {
-        look.at_object(AccessRight::ChangeUsers, question.base, RightStatus::Missing);
+    inspector.warn_of_powerful_groups();
+    let query = params.query;
+    if params.is_global_catalog {
+        inspector.record_check(AccessRight::ChangeUsers, params.base, RightStatus::Missing);
     }
-    if asked.profile_size > 0 {
+    if query.profile_size > 0 {
         let schema =
             root.as_ref().and_then(|root| root.text(versions::SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
-        look.attribute_size(question.base, schema, asked.profile_size).await?;
+        inspector.check_attribute_size(params.base, schema, query.profile_size).await?;
     }
-    for place in &asked.below {
-        let users = look.list(place, Scope::Subtree, filter::USER, SAMPLE_SIZE, USER_ATTRIBUTES).await?;
-        look.users(place, &users);
+    for base in &query.user_containers {
+        let users =
+            inspector.search(base, Scope::Subtree, filter::USER, SAMPLE_SIZE, USER_ATTRIBUTES).await?;
+        inspector.check_users(base, &users);
     }
-    for name in &asked.users {
-        match find::find(dialect, connection, origin, question.base, name).await? {
+    for name in &query.users {
+        match find::find_user(dialect, connection, origin, params.base, name).await? {
             UserLookup::One(user) => {
-                let users = look.list(&user.dn, Scope::Base, filter::USER, 1, USER_ATTRIBUTES).await?;
-                look.users(&user.dn, &users);
+                let users = inspector.search(&user.dn, Scope::Base, filter::USER, 1, USER_ATTRIBUTES).await?;
+                inspector.check_users(&user.dn, &users);
             }
-            UserLookup::NotFound => look.warn(format!("no user is called {name}")),
-            UserLookup::Ambiguous => look.warn(format!("more than one user is called {name}")),
+            UserLookup::NotFound => inspector.warn(format!("no user is called {name}")),
+            UserLookup::Ambiguous => inspector.warn(format!("more than one user is called {name}")),
         }
     }
-    look.password_settings().await?;
-    for container in &asked.containers {
-        look.container(container).await?;
+    inspector.check_password_settings().await?;
+    for container in &query.containers {
+        inspector.check_container(container).await?;
     }
-    if let Some(mirror) = &asked.mirror {
-        look.mirror(mirror).await?;
+    if let Some(mirror) = &query.mirror {
+        inspector.check_mirror(mirror).await?;
     }
-    if !question.push_sites.is_empty() {
-        let forest =
+    if !params.push_sites.is_empty() {
+        let config_context =
             root.as_ref().and_then(|root| root.text("configurationNamingContext")).unwrap_or_default();
-        look.pushes(question.push_sites, forest).await?;
+        inspector.check_push_rights(params.push_sites, config_context).await?;
     }
-    Ok(look.report)
+    Ok(inspector.report)
 }
 
 const USER_ATTRIBUTES: &[&str] = &[
@@ -135,10 +136,10 @@ struct RightsInspector<'a> {
     connection: &'a LdapConnection,
     token: BTreeSet<Sid>,
     /// An object on which a conditional entry decides about a right. It is cleared once its warning is written.
-    conditional: Option<String>,
+    conditional_dn: Option<String>,
     profiles: &'a ProfileAttributes,
     realm: Option<RealmId>,
-    numbers: Vec<Option<AttributeNumber>>,
+    attribute_numbers: Vec<Option<AttributeNumber>>,
     report: RightsReport,
 }
 
@@ -161,165 +162,187 @@ impl RightsInspector<'_> {
     }
 
     /// Checks that the schema allows a profile's length in the attribute. Reports only a failure.
-    async fn attribute_size(
+    async fn check_attribute_size(
         &mut self,
-        at: &DistinguishedName,
+        target: &DistinguishedName,
         schema: &str,
         needed: u32,
     ) -> Result<(), LdapRequestError> {
         let Some(attribute) = self.profiles.names().next().map(str::to_owned) else { return Ok(()) };
-        let Some(room) = versions::longest(self.connection, schema, &attribute).await? else { return Ok(()) };
-        if room < i64::from(needed) {
+        let Some(max_len) = versions::read_max_len(self.connection, schema, &attribute).await? else {
+            return Ok(());
+        };
+        if max_len < i64::from(needed) {
             self.warn(format!(
-                "{attribute} takes {room} characters and a profile needs about {needed}, so no user could register"
+                "{attribute} takes {max_len} characters and a profile needs about {needed}, so no user could register"
             ));
-            self.at_object(AccessRight::KeepProfile(attribute), at, RightStatus::Missing);
+            self.record_check(AccessRight::KeepProfile(attribute), target, RightStatus::Missing);
         }
         Ok(())
     }
 
-    async fn list(
+    async fn search(
         &mut self,
-        at: &DistinguishedName,
+        target: &DistinguishedName,
         scope: Scope,
         filter: &str,
         limit: i32,
         attributes: &[&str],
     ) -> Result<Vec<LdapEntry>, LdapRequestError> {
-        let control = security::list_only();
-        let found =
-            self.connection.search_with(at.as_str(), scope, filter, attributes, limit, vec![control]).await;
+        let control = security::dacl_control();
+        let found = self
+            .connection
+            .search_with_controls(target.as_str(), scope, filter, attributes, limit, vec![control])
+            .await;
         match found {
             Err(LdapRequestError::Refused(result)) if result.rc == 32 => Ok(Vec::new()),
             other => other,
         }
     }
 
-    fn users(&mut self, at: &DistinguishedName, users: &[LdapEntry]) {
+    fn check_users(&mut self, target: &DistinguishedName, users: &[LdapEntry]) {
         if users.is_empty() {
-            self.warn(format!("{at}: there are no users, or the account may not see them"));
+            self.warn(format!("{target}: there are no users, or the account may not see them"));
         }
         let (protected, users): (Vec<_>, Vec<_>) =
             users.iter().partition(|user| user.number("adminCount").is_some_and(|count| count > 0));
         self.report
             .protected
             .extend(protected.iter().filter_map(|user| DistinguishedName::parse(user.dn()).ok()));
-        if protected.iter().any(|user| self.may_reset(user) == RightStatus::Held) {
-            self.warn(format!("{at}: the account may reset passwords of users whom the domain protects"));
+        if protected.iter().any(|user| self.reset_status(user) == RightStatus::Held) {
+            self.warn(format!("{target}: the account may reset passwords of users whom the domain protects"));
         }
         if users
             .iter()
             .any(|user| user.number("sDRightsEffective").is_some_and(|bits| bits & CHANGE_RIGHTS != 0))
         {
-            self.warn(format!("{at}: the account may change the rights on users, and so grant itself any"));
+            self.warn(format!(
+                "{target}: the account may change the rights on users, and so grant itself any"
+            ));
         }
         self.report.users += u32::try_from(users.len()).unwrap_or(u32::MAX);
         let readable = |user: &LdapEntry| {
-            held(
+            held_if(
                 user.guid().is_some()
                     && user.text("sAMAccountName").is_some()
                     && user.number("userAccountControl").is_some(),
             )
         };
-        self.of_users(AccessRight::ReadUser, at, &users, readable);
+        self.check_each_user(AccessRight::ReadUser, target, &users, readable);
         if users.is_empty() {
             // Without a user to check, the right is unknown.
-            self.at_object(AccessRight::ReadUser, at, RightStatus::Unknown);
+            self.record_check(AccessRight::ReadUser, target, RightStatus::Unknown);
         }
-        let resets: Vec<_> = users.iter().map(|user| self.may_reset(user)).collect();
-        self.note(AccessRight::ResetPassword, at, &users, &resets);
+        let resets: Vec<_> = users.iter().map(|user| self.reset_status(user)).collect();
+        self.record_summary(AccessRight::ResetPassword, target, &users, &resets);
         for (attribute, ids) in REQUIRED_READ_ATTRS {
-            let reads: Vec<_> =
-                users.iter().map(|user| self.granted(user, READ_PROPERTY, &ids, class_of(user))).collect();
-            self.note(AccessRight::Read(attribute.to_owned()), at, &users, &reads);
+            let reads: Vec<_> = users
+                .iter()
+                .map(|user| self.right_status(user, READ_PROPERTY, &ids, class_guid(user)))
+                .collect();
+            self.record_summary(AccessRight::Read(attribute.to_owned()), target, &users, &reads);
         }
-        self.warn_of_condition(at);
+        self.warn_of_condition(target);
         for attribute in
             ["lockoutTime", "pwdLastSet", "userAccountControl"].into_iter().chain(self.profiles.names())
         {
             let right = AccessRight::Write(attribute.to_owned());
-            self.of_users(right, at, &users, |user| held(names(user, ALLOWED_ATTRIBUTES_ATTR, attribute)));
+            self.check_each_user(right, target, &users, |user| {
+                held_if(has_value(user, ALLOWED_ATTRIBUTES_ATTR, attribute))
+            });
         }
-        self.versions(at, &users);
+        self.check_versions(target, &users);
     }
 
     /// A missing version only causes a warning, since the product works without it.
-    fn versions(&mut self, at: &DistinguishedName, users: &[&LdapEntry]) {
+    fn check_versions(&mut self, target: &DistinguishedName, users: &[&LdapEntry]) {
         let hidden: Vec<_> = self
             .profiles
             .names()
-            .zip(&self.numbers)
-            .filter(|(_, number)| users.iter().any(|user| versions::of(user, **number).is_none()))
+            .zip(&self.attribute_numbers)
+            .filter(|(_, number)| {
+                users.iter().any(|user| versions::attribute_version(user, **number).is_none())
+            })
             .map(|(name, number)| match number {
                 Some(_) => format!("{name}: the account may not read {} of users", versions::METADATA_ATTR),
                 None => format!("{name}: the domain's schema does not reveal its replication id"),
             })
             .collect();
-        for why in hidden {
-            self.warn(format!("{at}: an earlier profile that is restored by hand stays undetected in {why}"));
+        for detail in hidden {
+            self.warn(format!(
+                "{target}: an earlier profile that is restored by hand stays undetected in {detail}"
+            ));
         }
     }
 
-    fn of_users(
+    fn check_each_user(
         &mut self,
         right: AccessRight,
-        at: &DistinguishedName,
+        target: &DistinguishedName,
         users: &[&LdapEntry],
-        standing: impl Fn(&LdapEntry) -> RightStatus,
+        status: impl Fn(&LdapEntry) -> RightStatus,
     ) {
-        let standings: Vec<_> = users.iter().map(|user| standing(user)).collect();
-        self.note(right, at, users, &standings);
+        let statuses: Vec<_> = users.iter().map(|user| status(user)).collect();
+        self.record_summary(right, target, users, &statuses);
     }
 
     /// Adds one line to the report for all users, or all points, of a place.
-    fn note(
+    fn record_summary(
         &mut self,
         right: AccessRight,
-        at: &DistinguishedName,
+        target: &DistinguishedName,
         users: &[&LdapEntry],
-        standings: &[RightStatus],
+        statuses: &[RightStatus],
     ) {
         let worst =
-            [RightStatus::Missing, RightStatus::Unknown].into_iter().find(|bad| standings.contains(bad));
-        let Some(standing) = worst.or((!users.is_empty()).then_some(RightStatus::Held)) else { return };
-        let lacking = standings.iter().filter(|one| **one != RightStatus::Held).count();
-        let example =
-            users.iter().zip(standings).find(|(_, one)| **one == standing && **one != RightStatus::Held);
+            [RightStatus::Missing, RightStatus::Unknown].into_iter().find(|bad| statuses.contains(bad));
+        let Some(status) = worst.or((!users.is_empty()).then_some(RightStatus::Held)) else { return };
+        let lacking = statuses.iter().filter(|candidate| **candidate != RightStatus::Held).count();
+        let example = users
+            .iter()
+            .zip(statuses)
+            .find(|(_, candidate)| **candidate == status && **candidate != RightStatus::Held);
         self.report.checks.push(RightCheck {
             right,
-            at: at.clone(),
-            standing,
+            object: target.clone(),
+            status,
             lacking: u32::try_from(lacking).unwrap_or(u32::MAX),
             example: example.and_then(|(user, _)| DistinguishedName::parse(user.dn()).ok()),
         });
     }
 
-    fn at_object(&mut self, right: AccessRight, at: &DistinguishedName, standing: RightStatus) {
-        self.report.checks.push(RightCheck { right, at: at.clone(), standing, lacking: 0, example: None });
+    fn record_check(&mut self, right: AccessRight, target: &DistinguishedName, status: RightStatus) {
+        self.report.checks.push(RightCheck {
+            right,
+            object: target.clone(),
+            status,
+            lacking: 0,
+            example: None,
+        });
     }
 
-    fn warn_of_condition(&mut self, at: &DistinguishedName) {
-        if let Some(dn) = self.conditional.take() {
+    fn warn_of_condition(&mut self, target: &DistinguishedName) {
+        if let Some(dn) = self.conditional_dn.take() {
             self.warn(format!(
-                "{at}: a conditional entry decides about a right of the account, for instance on {dn}. \
+                "{target}: a conditional entry decides about a right of the account, for instance on {dn}. \
                  Only the domain controller can evaluate it; grant the right without a condition"
             ));
         }
     }
 
-    fn may_reset(&mut self, user: &LdapEntry) -> RightStatus {
-        self.granted(user, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT], class_of(user))
+    fn reset_status(&mut self, user: &LdapEntry) -> RightStatus {
+        self.right_status(user, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT], class_guid(user))
     }
 
-    fn granted(&mut self, entry: &LdapEntry, mask: u32, objects: &[Uuid], class: Uuid) -> RightStatus {
+    fn right_status(&mut self, entry: &LdapEntry, mask: u32, objects: &[Uuid], class: Uuid) -> RightStatus {
         let descriptor = entry.values(DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
         match descriptor {
             Some(descriptor) if !self.token.is_empty() => {
-                match descriptor.grants(&self.token, mask, objects, class) {
+                match descriptor.check_access(&self.token, mask, objects, class) {
                     AccessDecision::Allowed => RightStatus::Held,
                     AccessDecision::Denied => RightStatus::Missing,
                     AccessDecision::Conditional => {
-                        self.conditional.get_or_insert_with(|| entry.dn().to_owned());
+                        self.conditional_dn.get_or_insert_with(|| entry.dn().to_owned());
                         RightStatus::Unknown
                     }
                 }
@@ -329,17 +352,18 @@ impl RightsInspector<'_> {
     }
 
     /// Checks that the account can read each password policy, and not only its name.
-    async fn password_settings(&mut self) -> Result<(), LdapRequestError> {
+    async fn check_password_settings(&mut self) -> Result<(), LdapRequestError> {
         let name = format!("CN=Password Settings Container,CN=System,{}", self.connection.domain());
-        let Ok(at) = DistinguishedName::parse(&name) else { return Ok(()) };
-        let found =
-            self.list(&at, Scope::Base, filter::ANY_OBJECT, 1, &["objectClass", DESCRIPTOR_ATTR]).await?;
-        let standing = match found.as_slice() {
+        let Ok(target) = DistinguishedName::parse(&name) else { return Ok(()) };
+        let found = self
+            .search(&target, Scope::Base, filter::ANY_OBJECT, 1, &["objectClass", DESCRIPTOR_ATTR])
+            .await?;
+        let status = match found.as_slice() {
             [] => RightStatus::Missing,
             [container, ..] if container.text("objectClass").is_none() => RightStatus::Missing,
             [container, ..] => {
-                let policies = self.list(
-                    &at,
+                let policies = self.search(
+                    &target,
                     Scope::OneLevel,
                     filter::ANY_OBJECT,
                     SAMPLE_SIZE,
@@ -350,138 +374,145 @@ impl RightsInspector<'_> {
                 // An empty result can mean that no policy exists or that the account may not list them. The access
                 // control list decides.
                 if policies.is_empty() {
-                    self.granted(container, LIST_CHILDREN, &[], Uuid::nil())
+                    self.right_status(container, LIST_CHILDREN, &[], Uuid::nil())
                 } else {
-                    held(policies.iter().all(reads))
+                    held_if(policies.iter().all(reads))
                 }
             }
         };
-        self.at_object(AccessRight::ReadPasswordSettings, &at, standing);
-        self.warn_of_condition(&at);
+        self.record_check(AccessRight::ReadPasswordSettings, &target, status);
+        self.warn_of_condition(&target);
         Ok(())
     }
 
     /// Checks the right to push passwords to read-only controllers only where a site has one.
-    async fn pushes(&mut self, sites: &[AdSite], forest: &str) -> Result<(), LdapRequestError> {
-        let Ok(at) = DistinguishedName::parse(self.connection.domain()) else { return Ok(()) };
+    async fn check_push_rights(
+        &mut self,
+        sites: &[AdSite],
+        config_context: &str,
+    ) -> Result<(), LdapRequestError> {
+        let Ok(target) = DistinguishedName::parse(self.connection.domain()) else { return Ok(()) };
         let mut needed = vec![(AccessRight::PushChanges, SYNCHRONIZE_RIGHT)];
         for site in sites {
-            let Ok(site) = DistinguishedName::parse(&format!("CN={site},CN=Sites,{forest}")) else {
+            let Ok(site) = DistinguishedName::parse(&format!("CN={site},CN=Sites,{config_context}")) else {
                 continue;
             };
-            let found = self.list(&site, Scope::Subtree, filter::READ_ONLY_CONTROLLER, 1, &["objectClass"]);
+            let found = self.search(&site, Scope::Subtree, filter::READ_ONLY_CONTROLLER, 1, &["objectClass"]);
             if !found.await?.is_empty() {
                 needed.push((AccessRight::PushPasswords, SYNCHRONIZE_SECRETS_RIGHT));
                 break;
             }
         }
-        let found = self.list(&at, Scope::Base, filter::ANY_OBJECT, 1, &[DESCRIPTOR_ATTR]).await?;
+        let found = self.search(&target, Scope::Base, filter::ANY_OBJECT, 1, &[DESCRIPTOR_ATTR]).await?;
         for (right, id) in needed {
-            let standing = match found.first() {
-                Some(domain) => self.granted(domain, CONTROL_ACCESS, &[id], DOMAIN_CLASS),
+            let status = match found.first() {
+                Some(domain) => self.right_status(domain, CONTROL_ACCESS, &[id], DOMAIN_CLASS),
                 None => RightStatus::Unknown,
             };
-            self.at_object(right, &at, standing);
+            self.record_check(right, &target, status);
         }
-        self.warn_of_condition(&at);
+        self.warn_of_condition(&target);
         Ok(())
     }
 
-    async fn container(&mut self, at: &DistinguishedName) -> Result<(), LdapRequestError> {
+    async fn check_container(&mut self, target: &DistinguishedName) -> Result<(), LdapRequestError> {
         let found = self
-            .list(at, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_CHILDREN_ATTR, DESCRIPTOR_ATTR])
+            .search(target, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_CHILDREN_ATTR, DESCRIPTOR_ATTR])
             .await?;
         let Some(container) = found.first() else {
-            self.warn(format!("{at} does not exist, or the account may not see it"));
-            self.at_object(AccessRight::MakeConnectionPoint, at, RightStatus::Missing);
+            self.warn(format!("{target} does not exist, or the account may not see it"));
+            self.record_check(AccessRight::MakeConnectionPoint, target, RightStatus::Missing);
             return Ok(());
         };
-        self.at_object(
+        self.record_check(
             AccessRight::MakeConnectionPoint,
-            at,
-            held(names(container, ALLOWED_CHILDREN_ATTR, CONNECTION_POINT)),
+            target,
+            held_if(has_value(container, ALLOWED_CHILDREN_ATTR, CONNECTION_POINT)),
         );
-        self.own_points(at).await?;
-        let removes = self.granted(container, DELETE_CHILD, &[CONNECTION_POINT_CLASS], Uuid::nil());
-        self.at_object(AccessRight::RemoveConnectionPoint, at, removes);
-        self.warn_of_condition(at);
+        self.check_realm_points(target).await?;
+        let removes = self.right_status(container, DELETE_CHILD, &[CONNECTION_POINT_CLASS], Uuid::nil());
+        self.record_check(AccessRight::RemoveConnectionPoint, target, removes);
+        self.warn_of_condition(target);
         Ok(())
     }
 
-    async fn own_points(&mut self, at: &DistinguishedName) -> Result<(), LdapRequestError> {
+    async fn check_realm_points(&mut self, target: &DistinguishedName) -> Result<(), LdapRequestError> {
         let Some(realm) = self.realm else { return Ok(()) };
         let points = self
-            .list(
-                at,
+            .search(
+                target,
                 Scope::OneLevel,
                 connection_points::SCP_FILTER,
                 SAMPLE_SIZE,
                 &["cn", ALLOWED_ATTRIBUTES_ATTR],
             )
             .await?;
-        let is_own = |point: &&LdapEntry| {
-            point.text("cn").is_some_and(|name| name.starts_with(&ConnectionPoint::names_begin(realm)))
+        let is_realm_point = |point: &&LdapEntry| {
+            point.text("cn").is_some_and(|name| name.starts_with(&ConnectionPoint::name_prefix(realm)))
         };
-        let own: Vec<_> = points.iter().filter(is_own).collect();
+        let realm_points: Vec<_> = points.iter().filter(is_realm_point).collect();
         let written = [FENCE_ATTR, connection_points::KEYWORDS_ATTR, connection_points::BINDING_ATTR];
-        let standings: Vec<_> = own
+        let statuses: Vec<_> = realm_points
             .iter()
             .map(|point| {
-                held(written.iter().all(|attribute| names(point, ALLOWED_ATTRIBUTES_ATTR, attribute)))
+                held_if(written.iter().all(|attribute| has_value(point, ALLOWED_ATTRIBUTES_ATTR, attribute)))
             })
             .collect();
-        self.note(AccessRight::WriteConnectionPoints, at, &own, &standings);
+        self.record_summary(AccessRight::WriteConnectionPoints, target, &realm_points, &statuses);
         Ok(())
     }
 
-    async fn mirror(&mut self, at: &DistinguishedName) -> Result<(), LdapRequestError> {
-        let standing = match self
-            .list(at, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_ATTRIBUTES_ATTR])
+    async fn check_mirror(&mut self, target: &DistinguishedName) -> Result<(), LdapRequestError> {
+        let status = match self
+            .search(target, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_ATTRIBUTES_ATTR])
             .await?
             .first()
         {
-            Some(object) => held(
+            Some(object) => held_if(
                 [FENCE_ATTR, DOCUMENT_ATTR]
                     .iter()
-                    .all(|attribute| names(object, ALLOWED_ATTRIBUTES_ATTR, attribute)),
+                    .all(|attribute| has_value(object, ALLOWED_ATTRIBUTES_ATTR, attribute)),
             ),
             None => {
                 self.warn(format!(
-                    "{at} does not exist, or the account may not see it; if it exists, grant Read and Write on it"
+                    "{target} does not exist, or the account may not see it; if it exists, grant Read and Write on it"
                 ));
-                match at.as_str().split_once(',').and_then(|(_, above)| DistinguishedName::parse(above).ok())
+                match target
+                    .as_str()
+                    .split_once(',')
+                    .and_then(|(_, parent)| DistinguishedName::parse(parent).ok())
                 {
-                    Some(above) => {
+                    Some(parent) => {
                         let found = self
-                            .list(&above, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_CHILDREN_ATTR])
+                            .search(&parent, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_CHILDREN_ATTR])
                             .await?;
-                        held(
-                            found
-                                .first()
-                                .is_some_and(|above| names(above, ALLOWED_CHILDREN_ATTR, CONNECTION_POINT)),
+                        held_if(
+                            found.first().is_some_and(|parent| {
+                                has_value(parent, ALLOWED_CHILDREN_ATTR, CONNECTION_POINT)
+                            }),
                         )
                     }
                     None => RightStatus::Missing,
                 }
             }
         };
-        self.at_object(AccessRight::WriteMirror, at, standing);
+        self.record_check(AccessRight::WriteMirror, target, status);
         Ok(())
     }
 }
 
-pub(crate) fn class_of(user: &LdapEntry) -> Uuid {
+pub(crate) fn class_guid(user: &LdapEntry) -> Uuid {
     let is_person = user.texts("objectClass").iter().any(|class| class.eq_ignore_ascii_case("inetOrgPerson"));
     if is_person { INET_ORG_PERSON_CLASS } else { USER_CLASS }
 }
 
-pub(crate) fn held(is_held: bool) -> RightStatus {
+pub(crate) fn held_if(is_held: bool) -> RightStatus {
     if is_held { RightStatus::Held } else { RightStatus::Missing }
 }
 
 /// Whether this name is among the values of the attribute `list`.
-pub(crate) fn names(entry: &LdapEntry, list: &str, name: &str) -> bool {
-    entry.texts(list).iter().any(|listed| listed.eq_ignore_ascii_case(name))
+pub(crate) fn has_value(entry: &LdapEntry, attribute: &str, name: &str) -> bool {
+    entry.texts(attribute).iter().any(|listed| listed.eq_ignore_ascii_case(name))
 }
 
 /// The name of a group that gives an account far more rights than a delegation does.

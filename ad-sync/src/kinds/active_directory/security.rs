@@ -11,17 +11,17 @@ pub(crate) const USER_CLASS: Uuid = uuid!("bf967aba-0de6-11d0-a285-00aa003049e2"
 
 /// Requests only the discretionary list of a descriptor (`SEQUENCE { INTEGER 4 }`, MS-ADTS 3.1.1.3.4.1.11): the rest
 /// needs more rights.
-pub(crate) fn list_only() -> RawControl {
+pub(crate) fn dacl_control() -> RawControl {
     let value = vec![0x30, 0x03, 0x02, 0x01, 0x04];
     RawControl { ctype: "1.2.840.113556.1.4.801".to_owned(), crit: true, val: Some(value) }
 }
 
 /// Requests the owner too, which takes the same right.
-pub(super) fn list_and_owner() -> RawControl {
-    RawControl { val: Some(vec![0x30, 0x03, 0x02, 0x01, 0x05]), ..list_only() }
+pub(super) fn dacl_and_owner_control() -> RawControl {
+    RawControl { val: Some(vec![0x30, 0x03, 0x02, 0x01, 0x05]), ..dacl_control() }
 }
 
-pub(super) fn owner(descriptor: &[u8]) -> Option<&[u8]> {
+pub(super) fn owner_sid(descriptor: &[u8]) -> Option<&[u8]> {
     let offset = usize::try_from(u32_at(descriptor, 4)?).ok().filter(|offset| *offset != 0)?;
     let sid = descriptor.get(offset..)?;
     sid.get(..8 + 4 * usize::from(*sid.get(1)?))
@@ -32,9 +32,9 @@ pub(crate) fn with_first_entry(descriptor: &[u8], entry: &[u8]) -> Option<Vec<u8
     /// Revision 1, self-relative, with an inheriting list right behind these 20 bytes.
     const DESCRIPTOR_HEADER: [u8; 20] = [1, 0, 0x04, 0x84, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 20, 0, 0, 0];
     let offset = u32::from_le_bytes(*descriptor.get(16..)?.first_chunk()?);
-    let list = descriptor
+    let dacl = descriptor
         .get(usize::try_from(offset).ok().filter(|offset| *offset >= DESCRIPTOR_HEADER.len())?..)?;
-    let &[revision, _, size_low, size_high, count_low, count_high, _, _] = list.first_chunk()?;
+    let &[revision, _, size_low, size_high, count_low, count_high, _, _] = dacl.first_chunk()?;
     let size = u16::from_le_bytes([size_low, size_high]);
     let new_size = size.checked_add(entry.len().try_into().ok()?)?.to_le_bytes();
     let new_count = u16::from_le_bytes([count_low, count_high]).checked_add(1)?.to_le_bytes();
@@ -46,7 +46,7 @@ pub(crate) fn with_first_entry(descriptor: &[u8], entry: &[u8]) -> Option<Vec<u8
             &new_count,
             &[0, 0],
             entry,
-            list.get(8..size.into())?,
+            dacl.get(8..size.into())?,
         ]
         .concat(),
     )
@@ -119,7 +119,7 @@ impl SecurityDescriptor {
     /// Whether the token has the right `mask` on an object of the class, for one of `objects`: for instance an
     /// attribute or its property set. The first matching entry decides (MS-ADTS 5.1.3.3.4). A conditional entry may or
     /// may not apply, so the result is certain only when the entries after it agree with it.
-    pub(crate) fn grants(
+    pub(crate) fn check_access(
         &self,
         token: &BTreeSet<Sid>,
         mask: u32,
@@ -167,32 +167,32 @@ impl AclEntry {
             _ => return Some(None),
         };
         let mask = u32_at(bytes, 4)?;
-        let mut at = 8;
+        let mut offset = 8;
         let mut object = None;
         let mut class = None;
         if is_object {
-            let present = u32_at(bytes, 8)?;
-            at = 12;
+            let object_flags = u32_at(bytes, 8)?;
+            offset = 12;
             for (bit, guid) in [(1, &mut object), (2, &mut class)] {
-                if present & bit != 0 {
-                    *guid = Some(Uuid::from_bytes_le(bytes.get(at..at + 16)?.try_into().ok()?));
-                    at += 16;
+                if object_flags & bit != 0 {
+                    *guid = Some(Uuid::from_bytes_le(bytes.get(offset..offset + 16)?.try_into().ok()?));
+                    offset += 16;
                 }
             }
         }
         // Revision, number of parts, six bytes of authority, and four for each part (MS-DTYP 2.4.2.2).
-        let length = 8 + 4 * usize::from(*bytes.get(at + 1)?);
-        let sid = bytes.get(at..at + length)?.to_vec();
+        let length = 8 + 4 * usize::from(*bytes.get(offset + 1)?);
+        let sid = bytes.get(offset..offset + length)?.to_vec();
         Some((flags & INHERIT_ONLY == 0).then_some(Self { allows, is_conditional, mask, object, class, sid }))
     }
 }
 
-fn u16_at(bytes: &[u8], at: usize) -> Option<u16> {
-    bytes.get(at..at + 2)?.try_into().ok().map(u16::from_le_bytes)
+fn u16_at(bytes: &[u8], offset: usize) -> Option<u16> {
+    bytes.get(offset..offset + 2)?.try_into().ok().map(u16::from_le_bytes)
 }
 
-fn u32_at(bytes: &[u8], at: usize) -> Option<u32> {
-    bytes.get(at..at + 4)?.try_into().ok().map(u32::from_le_bytes)
+fn u32_at(bytes: &[u8], offset: usize) -> Option<u32> {
+    bytes.get(offset..offset + 4)?.try_into().ok().map(u32::from_le_bytes)
 }
 
 #[cfg(test)]
@@ -210,8 +210,8 @@ mod tests {
     fn entry(kind: u8, flags: u8, mask: u32, object: Option<Uuid>, class: Option<Uuid>, who: u8) -> Vec<u8> {
         let mut body = mask.to_le_bytes().to_vec();
         if [5, 6, 11, 12].contains(&kind) {
-            let present = u32::from(object.is_some()) | (u32::from(class.is_some()) << 1);
-            body.extend(present.to_le_bytes());
+            let object_flags = u32::from(object.is_some()) | (u32::from(class.is_some()) << 1);
+            body.extend(object_flags.to_le_bytes());
             body.extend(object.iter().chain(&class).flat_map(Uuid::to_bytes_le));
         }
         body.extend(sid(who));
@@ -230,7 +230,7 @@ mod tests {
 
     fn grant(entries: &[Vec<u8>]) -> AccessDecision {
         let token = BTreeSet::from([sid(7), sid(11)]);
-        SecurityDescriptor::parse(&descriptor(entries)).unwrap().grants(
+        SecurityDescriptor::parse(&descriptor(entries)).unwrap().check_access(
             &token,
             CONTROL_ACCESS,
             &[RIGHT],
@@ -238,7 +238,7 @@ mod tests {
         )
     }
 
-    fn grants(entries: &[Vec<u8>]) -> bool {
+    fn check_access(entries: &[Vec<u8>]) -> bool {
         grant(entries) == AccessDecision::Allowed
     }
 
@@ -268,10 +268,13 @@ mod tests {
         let right = Some(RIGHT);
         let user = Some(USER);
         let other = Some(Uuid::from_u128(9));
-        assert!(grants(&[entry(5, 0, CONTROL_ACCESS, right, user, 7)]));
-        assert!(grants(&[entry(5, 0x12, CONTROL_ACCESS, right, None, 11)]), "inherited, or for children too");
-        assert!(grants(&[entry(0, 0, CONTROL_ACCESS, None, None, 7)]), "every extended right");
-        assert!(grants(&[entry(0, 0, GENERIC_ALL, None, None, 7)]));
+        assert!(check_access(&[entry(5, 0, CONTROL_ACCESS, right, user, 7)]));
+        assert!(
+            check_access(&[entry(5, 0x12, CONTROL_ACCESS, right, None, 11)]),
+            "inherited, or for children too"
+        );
+        assert!(check_access(&[entry(0, 0, CONTROL_ACCESS, None, None, 7)]), "every extended right");
+        assert!(check_access(&[entry(0, 0, GENERIC_ALL, None, None, 7)]));
         for no in [
             entry(5, 0, CONTROL_ACCESS, other, None, 7),
             entry(5, 0, CONTROL_ACCESS, right, other, 7),
@@ -280,17 +283,17 @@ mod tests {
             entry(5, 0, DELETE_CHILD, right, user, 7),
             entry(9, 0, CONTROL_ACCESS, None, None, 7),
         ] {
-            assert!(!grants(&[no]));
+            assert!(!check_access(&[no]));
         }
-        assert!(!grants(&[]));
+        assert!(!check_access(&[]));
     }
 
     #[test]
     fn the_first_entry_for_a_right_decides() {
         let allow = entry(5, 0, CONTROL_ACCESS, Some(RIGHT), None, 7);
         let deny = entry(1, 0, CONTROL_ACCESS, None, None, 11);
-        assert!(!grants(&[deny.clone(), allow.clone()]));
-        assert!(grants(&[allow, deny]));
+        assert!(!check_access(&[deny.clone(), allow.clone()]));
+        assert!(check_access(&[allow, deny]));
     }
 
     #[test]
@@ -302,9 +305,9 @@ mod tests {
             (set, AccessDecision::Allowed),
             (Uuid::from_u128(9), AccessDecision::Denied),
         ] {
-            let list = descriptor(&[entry(5, 0, READ_PROPERTY, Some(object), Some(USER), 7)]);
-            let list = SecurityDescriptor::parse(&list).unwrap();
-            assert_eq!(list.grants(&token, READ_PROPERTY, &[RIGHT, set], USER), expected, "{object}");
+            let dacl = descriptor(&[entry(5, 0, READ_PROPERTY, Some(object), Some(USER), 7)]);
+            let dacl = SecurityDescriptor::parse(&dacl).unwrap();
+            assert_eq!(dacl.check_access(&token, READ_PROPERTY, &[RIGHT, set], USER), expected, "{object}");
         }
     }
 
@@ -312,7 +315,7 @@ mod tests {
     fn a_descriptor_without_a_list_grants_every_right() {
         let none = [&[1, 0, 0, 0x80][..], &[0; 16]].concat();
         assert!(
-            SecurityDescriptor::parse(&none).unwrap().grants(
+            SecurityDescriptor::parse(&none).unwrap().check_access(
                 &BTreeSet::new(),
                 CONTROL_ACCESS,
                 &[RIGHT],

@@ -5,11 +5,11 @@
 
 use super::groups;
 use super::password::ANY_USER_SIDS;
-use super::rights::class_of;
+use super::rights::class_guid;
 use super::security::{
     self, AccessDecision, DESCRIPTOR_ATTR, SecurityDescriptor, WRITE_DAC, WRITE_OWNER, WRITE_PROPERTY,
 };
-use crate::connection::{LdapConnection, dn_of, filter};
+use crate::connection::{LdapConnection, filter, guid_dn};
 use crate::error::LdapRequestError;
 use crate::users::versions::SCHEMA_CONTEXT_ATTR;
 use futures::future::join3;
@@ -28,9 +28,9 @@ pub(crate) async fn may_write(
     guid: ObjectGuid,
     attribute: &str,
 ) -> Result<bool, LdapRequestError> {
-    let dn = dn_of(guid);
-    let controls = vec![security::list_and_owner()];
-    let search = connection.search_with(
+    let dn = guid_dn(guid);
+    let controls = vec![security::dacl_and_owner_control()];
+    let search = connection.search_with_controls(
         &dn,
         Scope::Base,
         filter::ANY_OBJECT,
@@ -48,12 +48,12 @@ pub(crate) async fn may_write(
     let descriptor =
         SecurityDescriptor::parse(bytes).ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
     let has_right = |mask: u32, objects: &[Uuid]| {
-        descriptor.grants(&token, mask, objects, class_of(&user)) != AccessDecision::Denied
+        descriptor.check_access(&token, mask, objects, class_guid(&user)) != AccessDecision::Denied
     };
     Ok(has_right(WRITE_PROPERTY, &ids)
         || has_right(WRITE_DAC, &[])
         || has_right(WRITE_OWNER, &[])
-        || security::owner(bytes).is_some_and(|owner| token.contains(owner)))
+        || security::owner_sid(bytes).is_some_and(|owner| token.contains(owner)))
 }
 
 /// The ids of the attribute and of its property set, which a forest can change.
@@ -64,7 +64,7 @@ async fn read_schema_ids(
     const SCHEMA_ID_ATTRS: &[&str] = &["schemaIDGUID", "attributeSecurityGUID"];
     let root = connection.read("", filter::ANY_OBJECT, &[SCHEMA_CONTEXT_ATTR]).await?;
     let schema = root.as_ref().and_then(|root| root.text(SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
-    let filter = filter::attribute_named(connection.schema().name(attribute));
+    let filter = filter::attribute_by_name(connection.schema().attribute_name(attribute));
     let entries = connection.search(schema, Scope::OneLevel, &filter, SCHEMA_ID_ATTRS, 1).await?;
     let values =
         entries.iter().flat_map(|entry| SCHEMA_ID_ATTRS.iter().flat_map(move |name| entry.values(name)));

@@ -3,7 +3,7 @@
 use crate::connection::{LdapConnection, LdapEntry};
 use crate::error::LdapRequestError;
 use crate::users::dialect::{AccountState, StatePart};
-use crate::users::time::{instant, instant_of, now};
+use crate::users::time::{from_file_time, parse_generalized, read_server_time};
 use crate::users::{identity, versions};
 use passquorum_domain::directory::{AccountStatus, AccountUse, ObjectGuid};
 
@@ -29,22 +29,23 @@ pub(super) fn attributes(part: StatePart) -> &'static [&'static str] {
     }
 }
 
-pub(super) async fn of(
+pub(super) async fn account_state(
     connection: &LdapConnection,
     user: &LdapEntry,
 ) -> Result<AccountState, LdapRequestError> {
-    let has = |attribute, flag| user.number(attribute).is_some_and(|bits| bits & flag != 0);
-    let is_demanded = user.number("pwdLastSet") == Some(0) && !has(ACCOUNT_CONTROL_ATTR, NEVER_EXPIRES_FLAGS);
+    let has_flag = |attribute, flag| user.number(attribute).is_some_and(|bits| bits & flag != 0);
+    let is_change_required =
+        user.number("pwdLastSet") == Some(0) && !has_flag(ACCOUNT_CONTROL_ATTR, NEVER_EXPIRES_FLAGS);
     Ok(AccountState {
         status: AccountStatus {
-            locked: has(COMPUTED_CONTROL_ATTR, LOCKED_OUT),
-            disabled: has(ACCOUNT_CONTROL_ATTR, ACCOUNT_DISABLED),
+            locked: has_flag(COMPUTED_CONTROL_ATTR, LOCKED_OUT),
+            disabled: has_flag(ACCOUNT_CONTROL_ATTR, ACCOUNT_DISABLED),
             expired: has_expired(connection, user.number("accountExpires")).await?,
-            must_change_password: has(COMPUTED_CONTROL_ATTR, PASSWORD_EXPIRED) || is_demanded,
+            must_change_password: has_flag(COMPUTED_CONTROL_ATTR, PASSWORD_EXPIRED) || is_change_required,
         },
-        password_set: user.number("pwdLastSet").and_then(instant_of),
-        password_expires: user.number(PASSWORD_EXPIRY_ATTR).and_then(instant_of),
-        can_be_demanded: user
+        password_set: user.number("pwdLastSet").and_then(from_file_time),
+        password_expires: user.number(PASSWORD_EXPIRY_ATTR).and_then(from_file_time),
+        can_require_change: user
             .number(ACCOUNT_CONTROL_ATTR)
             .is_some_and(|bits| bits & NEVER_EXPIRES_FLAGS == 0),
     })
@@ -56,7 +57,7 @@ pub(crate) async fn has_expired(
     expires: Option<i64>,
 ) -> Result<bool, LdapRequestError> {
     let Some(expires) = expires.filter(|ticks| *ticks != 0 && *ticks != i64::MAX) else { return Ok(false) };
-    Ok(now(connection).await?.is_some_and(|now| expires <= now))
+    Ok(read_server_time(connection).await?.is_some_and(|now| expires <= now))
 }
 
 /// `lastLogonTimestamp` is written at the first logon, and replicated. Its version is asked for, since a hidden attribute looks like one
@@ -65,11 +66,11 @@ pub(crate) async fn account_use(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<AccountUse, LdapRequestError> {
-    let wanted = ["whenCreated", "logonCount", versions::METADATA_ATTR];
-    let entry = identity::read(connection, guid, &wanted).await?;
-    let is_unwritten = versions::of(&entry, Some(versions::LAST_LOGON_TIMESTAMP)) == Some(0);
+    let attributes = ["whenCreated", "logonCount", versions::METADATA_ATTR];
+    let entry = identity::read_entry(connection, guid, &attributes).await?;
+    let is_unwritten = versions::attribute_version(&entry, Some(versions::LAST_LOGON_TIMESTAMP)) == Some(0);
     Ok(AccountUse {
-        created: entry.text("whenCreated").and_then(instant),
+        created: entry.text("whenCreated").and_then(parse_generalized),
         has_logged_on: !is_unwritten || entry.number("logonCount").is_some_and(|count| count != 0),
     })
 }

@@ -5,7 +5,7 @@ use super::state::ACCOUNT_DISABLED;
 use super::{password, security};
 use crate::connection::{AttributeChange, LdapConnection, filter};
 use crate::error::LdapRequestError;
-use crate::users::dialect::{NewAttributes, TestUser, single};
+use crate::users::dialect::{NewAttributes, TestUser, single_valued};
 use crate::users::{identity, time};
 use ldap3::Scope;
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
@@ -21,7 +21,7 @@ const DENY_WRITE_ACE: [u8; 8] = [1, 0, 20, 0, 0x20, 0, 0, 0];
 /// The same for one extended right (MS-DTYP 2.4.4.5). Its GUID and a SID follow.
 const DENY_RIGHT_ACE: [u8; 12] = [6, 0, 40, 0, 0, 1, 0, 0, 1, 0, 0, 0];
 
-pub(super) async fn describe(connection: &LdapConnection) -> Result<String, LdapRequestError> {
+pub(super) async fn describe_server(connection: &LdapConnection) -> Result<String, LdapRequestError> {
     const FUNCTIONAL_LEVEL_ATTR: &str = "domainControllerFunctionality";
     let root = connection.read("", filter::ANY_OBJECT, &["vendorName", FUNCTIONAL_LEVEL_ATTR]).await?;
     let is_samba =
@@ -31,15 +31,20 @@ pub(super) async fn describe(connection: &LdapConnection) -> Result<String, Ldap
 }
 
 /// The attributes that a user has in AD LDS too.
-pub(crate) async fn bindable(
+pub(crate) async fn logon_attributes(
     connection: &LdapConnection,
     user: &TestUser<'_>,
 ) -> Result<NewAttributes, LdapRequestError> {
-    let now = time::now(connection).await?.ok_or(LdapRequestError::Reason(DirectoryErrorKind::Refused))?;
+    let now = time::read_server_time(connection)
+        .await?
+        .ok_or(LdapRequestError::Reason(DirectoryErrorKind::Refused))?;
     let expires = now.saturating_add(ACCOUNT_LIFETIME_TICKS).to_string();
-    let mut attributes =
-        single([("objectClass", "user"), ("userPrincipalName", user.upn), ("accountExpires", &expires)]);
-    attributes.extend(user.password.map(|new| ("unicodePwd", vec![password::encode(new)])));
+    let mut attributes = single_valued([
+        ("objectClass", "user"),
+        ("userPrincipalName", user.upn),
+        ("accountExpires", &expires),
+    ]);
+    attributes.extend(user.password.map(|new| ("unicodePwd", vec![password::encode_unicode_pwd(new)])));
     Ok(attributes)
 }
 
@@ -49,8 +54,10 @@ pub(super) async fn add_user(
     common: NewAttributes,
 ) -> Result<(), LdapRequestError> {
     let control = (NORMAL_ACCOUNT | if user.is_disabled { ACCOUNT_DISABLED } else { 0 }).to_string();
-    let own = single([("sAMAccountName", user.account), ("userAccountControl", &control)]);
-    connection.add(user.dn.as_str(), [common, own, bindable(connection, user).await?].concat()).await
+    let specific = single_valued([("sAMAccountName", user.account), ("userAccountControl", &control)]);
+    connection
+        .add(user.dn.as_str(), [common, specific, logon_attributes(connection, user).await?].concat())
+        .await
 }
 
 pub(super) async fn primary_group(
@@ -58,30 +65,31 @@ pub(super) async fn primary_group(
     guid: ObjectGuid,
 ) -> Result<DistinguishedName, LdapRequestError> {
     let unreadable = || LdapRequestError::Reason(DirectoryErrorKind::NotFound);
-    let user = identity::read(connection, guid, &["objectSid"]).await?;
+    let user = identity::read_entry(connection, guid, &["objectSid"]).await?;
     let (domain, _) = user
         .values("objectSid")
         .first()
         .and_then(|sid| sid.split_last_chunk::<4>())
         .ok_or_else(unreadable)?;
-    let wanted = filter::with_sid(&[domain, &DOMAIN_USERS_RID.to_le_bytes()].concat());
-    let groups = connection.search(connection.domain(), Scope::Subtree, &wanted, &["objectGUID"], 1).await?;
+    let sid_filter = filter::with_sid(&[domain, &DOMAIN_USERS_RID.to_le_bytes()].concat());
+    let groups =
+        connection.search(connection.domain(), Scope::Subtree, &sid_filter, &["objectGUID"], 1).await?;
     groups.first().and_then(|group| DistinguishedName::parse(group.dn()).ok()).ok_or_else(unreadable)
 }
 
 /// Denies Everyone resetting the user's password and writing its properties. Deleting the user stays allowed.
-pub(super) async fn protect(
+pub(super) async fn deny_changes(
     connection: &LdapConnection,
     user: &DistinguishedName,
 ) -> Result<(), LdapRequestError> {
     let found = connection
-        .search_with(
+        .search_with_controls(
             user.as_str(),
             Scope::Base,
             filter::USER,
             &[security::DESCRIPTOR_ATTR],
             1,
-            vec![security::list_only()],
+            vec![security::dacl_control()],
         )
         .await?;
     let no_reset = [&DENY_RIGHT_ACE[..], &RESET_PASSWORD_RIGHT.to_bytes_le(), &EVERYONE_SID].concat();
@@ -97,5 +105,5 @@ pub(super) async fn protect(
         security::DESCRIPTOR_ATTR,
         changed.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?,
     );
-    connection.modify(user.as_str(), vec![change], vec![security::list_only()]).await
+    connection.modify(user.as_str(), vec![change], vec![security::dacl_control()]).await
 }

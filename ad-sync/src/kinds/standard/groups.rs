@@ -20,12 +20,12 @@ const GID_NUMBER_ATTR: &str = "gidNumber";
 /// The most groups that one filter names.
 const MAX_FILTER_TERMS: usize = 50;
 
-fn key(dn: &str) -> Option<NormalizedDn> {
-    DistinguishedName::parse(dn).ok().map(|dn| dn.normalised())
+fn normalize_dn(dn: &str) -> Option<NormalizedDn> {
+    DistinguishedName::parse(dn).ok().map(|dn| dn.normalized())
 }
 
 /// A group whose members the access account can find. Any other counts as missing, so that a denial by it admits nobody.
-async fn searchable(
+async fn read_searchable_group(
     connection: &LdapConnection,
     group: &DistinguishedName,
     attributes: &[&str],
@@ -36,9 +36,9 @@ async fn searchable(
         ("groupOfUniqueNames", "uniqueMember"),
         ("posixGroup", MEMBER_UID_ATTR),
     ];
-    let visible =
-        classes.map(|(class, list)| format!("(&(objectClass={class}){})", filter::is_visible(list)));
-    let found = scope::object(
+    let visible = classes
+        .map(|(class, attribute)| format!("(&(objectClass={class}){})", filter::visibility_probe(attribute)));
+    let found = scope::read_object(
         connection,
         group,
         &filter::any_of(visible.into_iter()),
@@ -48,21 +48,21 @@ async fn searchable(
     Ok(found.filter(|group| group.text(MEMBER_URL_ATTR).is_none()))
 }
 
-fn holding(dn: &str) -> String {
-    MEMBER_DN_ATTRS.map(|list| filter::equal(list, dn)).concat()
+fn member_terms(dn: &str) -> String {
+    MEMBER_DN_ATTRS.map(|attribute| filter::equal(attribute, dn)).concat()
 }
 
-pub(super) async fn of_user(
+pub(super) async fn read_memberships(
     connection: &LdapConnection,
     guid: ObjectGuid,
     groups: &[DistinguishedName],
 ) -> Result<ScopeMemberships, LdapRequestError> {
-    let mut belonging = ScopeMemberships::default();
+    let mut memberships = ScopeMemberships::default();
     if groups.is_empty() {
-        return Ok(belonging);
+        return Ok(memberships);
     }
-    let user = identity::read(connection, guid, &["uid", GID_NUMBER_ATTR]).await?;
-    let mut proven_terms = vec![holding(user.dn())];
+    let user = identity::read_entry(connection, guid, &["uid", GID_NUMBER_ATTR]).await?;
+    let mut proven_terms = vec![member_terms(user.dn())];
     let mut unproven_terms: Vec<_> =
         user.texts(GID_NUMBER_ATTR).iter().map(|number| filter::equal(GID_NUMBER_ATTR, number)).collect();
     for uid in user.texts("uid") {
@@ -72,15 +72,16 @@ pub(super) async fn of_user(
     }
     let proven = search_groups(connection, proven_terms, BTreeSet::new()).await?;
     let all = search_groups(connection, unproven_terms, proven.clone()).await?;
-    let entries = try_join_all(groups.iter().map(|group| searchable(connection, group, &[]))).await?;
+    let entries =
+        try_join_all(groups.iter().map(|group| read_searchable_group(connection, group, &[]))).await?;
     for (group, entry) in groups.iter().zip(entries) {
-        let name = entry.and_then(|entry| key(entry.dn()));
-        belonging.add(group, name.as_ref().map(|name| all.contains(name)));
+        let name = entry.and_then(|entry| normalize_dn(entry.dn()));
+        memberships.add(group, name.as_ref().map(|name| all.contains(name)));
         if name.is_some_and(|name| all.contains(&name) && !proven.contains(&name)) {
-            belonging.unproven.push(group.clone());
+            memberships.unproven.push(group.clone());
         }
     }
-    Ok(belonging)
+    Ok(memberships)
 }
 
 /// Whether the `uid` names the entry, and no other user has it. A user who may write their entry can give it any other `uid`, such as that
@@ -93,7 +94,7 @@ async fn owns_uid(
     if !user.dn().to_lowercase().starts_with(&format!("uid={},", uid.to_lowercase())) {
         return Ok(false);
     }
-    let filter = filter::users_that(connection.schema(), &[filter::equal("uid", uid)]);
+    let filter = filter::users_where(connection.schema(), &[filter::equal("uid", uid)]);
     Ok(connection.search(connection.domain(), Scope::Subtree, &filter, &["1.1"], 2).await?.len() == 1)
 }
 
@@ -101,43 +102,47 @@ async fn owns_uid(
 async fn search_groups(
     connection: &LdapConnection,
     mut terms: Vec<String>,
-    mut known: BTreeSet<NormalizedDn>,
+    mut groups: BTreeSet<NormalizedDn>,
 ) -> Result<BTreeSet<NormalizedDn>, LdapRequestError> {
     while !terms.is_empty() {
         let batch = terms.split_off(terms.len().saturating_sub(MAX_FILTER_TERMS));
         let filter = format!("(&{}{})", filter::any_of(batch.into_iter()), GROUP_SCHEMA.0);
         for group in connection.search_all(connection.domain(), &filter, &["1.1"]).await? {
-            if key(group.dn()).is_some_and(|key| known.insert(key)) {
-                terms.push(holding(group.dn()));
+            if normalize_dn(group.dn()).is_some_and(|key| groups.insert(key)) {
+                terms.push(member_terms(group.dn()));
             }
         }
     }
-    Ok(known)
+    Ok(groups)
 }
 
-pub(super) async fn members(
+pub(super) async fn read_members(
     connection: &LdapConnection,
     group: &DistinguishedName,
 ) -> Result<KnownMembers, LdapRequestError> {
     let all = connection.search_all(connection.domain(), GROUP_SCHEMA.0, &["1.1"]).await?;
-    let all = all.iter().filter_map(|one| DistinguishedName::parse(one.dn()).ok());
-    let mut unvisited: BTreeMap<_, _> = all.map(|dn| (dn.normalised(), dn)).collect();
+    let all = all.iter().filter_map(|entry| DistinguishedName::parse(entry.dn()).ok());
+    let mut unvisited: BTreeMap<_, _> = all.map(|dn| (dn.normalized(), dn)).collect();
     let mut members = KnownMembers::default();
-    let mut waiting = vec![group.clone()];
-    while let Some(next) = waiting.pop() {
-        let found = searchable(
+    let mut pending = vec![group.clone()];
+    while let Some(next) = pending.pop() {
+        let found = read_searchable_group(
             connection,
             &next,
             &[MEMBER_DN_ATTRS.as_slice(), &[MEMBER_UID_ATTR, GID_NUMBER_ATTR]].concat(),
         )
         .await?;
         let found = found.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
-        for name in MEMBER_DN_ATTRS.iter().flat_map(|list| found.texts(list)).filter_map(|dn| key(dn)) {
-            waiting.extend(unvisited.remove(&name));
+        for name in MEMBER_DN_ATTRS
+            .iter()
+            .flat_map(|attribute| found.texts(attribute))
+            .filter_map(|dn| normalize_dn(dn))
+        {
+            pending.extend(unvisited.remove(&name));
             members.names.insert(name);
         }
         members.accounts.extend(found.texts(MEMBER_UID_ATTR).iter().map(|account| account.to_lowercase()));
-        members.numbers.extend(found.number(GID_NUMBER_ATTR));
+        members.gid_numbers.extend(found.number(GID_NUMBER_ATTR));
     }
     Ok(members)
 }

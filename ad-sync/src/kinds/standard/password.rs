@@ -31,19 +31,19 @@ const UNWILLING_TO_PERFORM: u32 = 53;
 
 fn policy_error(result: &LdapResult) -> Option<u8> {
     let control = result.ctrls.iter().find(|Control(_, control)| control.ctype == PASSWORD_POLICY_OID)?;
-    ber::policy_error(control.1.val.as_deref()?)
+    ber::parse_policy_error(control.1.val.as_deref()?)
 }
 
 /// Binds as the user. The connection comes only with a bind that has succeeded.
-pub(super) async fn bind(
+pub(super) async fn bind_as_user(
     lease: &ControllerLease<'_>,
     user: &PolicyUser,
     password: &Password,
 ) -> Result<(PasswordCheck, Option<LdapConnection>), LdapRequestError> {
-    let (answer, connection) = lease.bind_as(user.entry.dn(), password.expose()).await?;
+    let (response, connection) = lease.bind_as(user.entry.dn(), password.expose()).await?;
     let status = user.state.status;
-    let is_bound = answer.rc == 0;
-    let check = match (answer.rc, policy_error(&answer)) {
+    let is_bound = response.rc == 0;
+    let check = match (response.rc, policy_error(&response)) {
         _ if status.disabled => PasswordCheck::Barred(BarredReason::Disabled),
         (0, Some(PASSWORD_EXPIRED | CHANGE_AFTER_RESET)) | (INVALID_CREDENTIALS, Some(PASSWORD_EXPIRED)) => {
             PasswordCheck::RightButMustChange
@@ -55,13 +55,13 @@ pub(super) async fn bind(
         (INVALID_CREDENTIALS, _) if status.locked => PasswordCheck::Barred(BarredReason::Locked),
         (INVALID_CREDENTIALS | INAPPROPRIATE_AUTHENTICATION, _) => PasswordCheck::Wrong,
         (UNWILLING_TO_PERFORM, _) => PasswordCheck::Barred(BarredReason::Restricted),
-        _ => return Err(LdapRequestError::Refused(answer)),
+        _ => return Err(LdapRequestError::Refused(response)),
     };
     Ok((check, is_bound.then_some(connection)))
 }
 
 /// With the old password, `connection` is the user's own.
-async fn set(
+async fn set_password(
     connection: &LdapConnection,
     user: &PolicyUser,
     old: Option<&Password>,
@@ -97,19 +97,23 @@ pub(super) async fn reset(
     new: &Password,
     must_change: bool,
 ) -> Result<(), LdapRequestError> {
-    server.guard_reset(connection, &user.entry).await?;
-    set_at_any_age(server, connection, user, new).await?;
+    server.ensure_resettable(connection, &user.entry).await?;
+    set_ignoring_min_age(server, connection, user, new).await?;
     // With a policy that demands changes, the server may have set the mark itself.
-    if !user.policy.demands_change {
+    if !user.policy.enforces_must_change {
         return Ok(());
     }
-    let mark = if must_change { server.demanding() } else { server.not_demanding(&user.policy, now()) };
-    match connection.modify(user.entry.dn(), vec![mark], Vec::new()).await {
+    let flag_change = if must_change {
+        server.set_must_change_flag()
+    } else {
+        server.clear_must_change_flag(&user.policy, now())
+    };
+    match connection.modify(user.entry.dn(), vec![flag_change], Vec::new()).await {
         Ok(()) => Ok(()),
-        Err(fault) => {
+        Err(error) => {
             tracing::warn!(
                 dn = user.entry.dn(),
-                ?fault,
+                fault = ?error,
                 "a password was set, but not whether it must be changed; see passquorum directory check"
             );
             // A temporary password that lasts is not what was asked for.
@@ -119,7 +123,7 @@ pub(super) async fn reset(
 }
 
 /// These servers hold a reset to the minimum age too. A user who has forgotten a young password could not get any new one.
-async fn set_at_any_age(
+async fn set_ignoring_min_age(
     server: &dyn StandardServer,
     connection: &LdapConnection,
     user: &PolicyUser,
@@ -127,21 +131,21 @@ async fn set_at_any_age(
 ) -> Result<(), LdapRequestError> {
     let dn = user.entry.dn();
     let (attribute, exempt) = server.minimum_age_exemption();
-    let is_young = user.policy.minimum_age.is_some();
-    match set(connection, user, None, new).await {
+    let has_min_age = user.policy.minimum_age.is_some();
+    match set_password(connection, user, None, new).await {
         Err(LdapRequestError::Reason(DirectoryErrorKind::PasswordRule(PasswordRuleError::TooYoung))) => {}
         // 389 does not always say which rule it is.
-        Err(LdapRequestError::Reason(DirectoryErrorKind::PasswordPolicy)) if is_young => {}
+        Err(LdapRequestError::Reason(DirectoryErrorKind::PasswordPolicy)) if has_min_age => {}
         outcome => return outcome,
     }
     connection.modify(dn, vec![AttributeChange::SetAll(attribute, exempt)], Vec::new()).await?;
-    let outcome = set(connection, user, None, new).await;
+    let outcome = set_password(connection, user, None, new).await;
     let before = user.entry.values(attribute).into_iter().map(<[u8]>::to_vec).collect();
     if matches!(outcome, Err(LdapRequestError::Reason(_) | LdapRequestError::Refused(_)))
-        && let Err(fault) =
+        && let Err(error) =
             connection.modify(dn, vec![AttributeChange::SetAll(attribute, before)], Vec::new()).await
     {
-        tracing::warn!(dn, attribute, ?fault, "could not restore an attribute after a refused reset");
+        tracing::warn!(dn, attribute, fault = ?error, "could not restore an attribute after a refused reset");
     }
     outcome
 }
@@ -153,13 +157,13 @@ pub(super) async fn change(
     old: &Password,
     new: &Password,
 ) -> Result<(), LdapRequestError> {
-    Err(LdapRequestError::Reason(match bind(lease, user, old).await? {
+    Err(LdapRequestError::Reason(match bind_as_user(lease, user, old).await? {
         (PasswordCheck::Wrong, _) => DirectoryErrorKind::WrongPassword,
         (PasswordCheck::Barred(BarredReason::Locked), _) => DirectoryErrorKind::AccountLocked,
         (PasswordCheck::Barred(BarredReason::Expired), _) => DirectoryErrorKind::AccountExpired,
         (PasswordCheck::Barred(_), _) => DirectoryErrorKind::AccountDisabled,
         _ if !user.policy.users_may_change => DirectoryErrorKind::CannotChange,
-        (_, Some(own)) => return set(&own, user, Some(old), new).await,
+        (_, Some(user_connection)) => return set_password(&user_connection, user, Some(old), new).await,
         // An expired password is known to be right, but opens no connection.
         (_, None) => return reset(server, &lease.connection, user, new, false).await,
     }))

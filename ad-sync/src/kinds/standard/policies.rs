@@ -21,7 +21,7 @@ pub(super) struct ServerPolicyCache<'a> {
     server: &'a dyn StandardServer,
     connection: &'a LdapConnection,
     pub(super) default: ServerPolicy,
-    own: BTreeMap<DistinguishedName, ServerPolicy>,
+    by_dn: BTreeMap<DistinguishedName, ServerPolicy>,
 }
 
 impl<'a> ServerPolicyCache<'a> {
@@ -33,32 +33,37 @@ impl<'a> ServerPolicyCache<'a> {
             server,
             connection,
             default: server.default_policy(connection).await?,
-            own: BTreeMap::new(),
+            by_dn: BTreeMap::new(),
         })
     }
 
-    pub(super) async fn of(&mut self, user: &LdapEntry) -> Result<ServerPolicy, LdapRequestError> {
-        let named = user.text(USER_POLICY_ATTR).and_then(|dn| DistinguishedName::parse(dn).ok());
-        let Some(dn) = named.filter(|_| self.default.allows_own) else { return Ok(self.default.clone()) };
-        if let Some(known) = self.own.get(&dn) {
-            return Ok(known.clone());
+    pub(super) async fn policy_for(&mut self, user: &LdapEntry) -> Result<ServerPolicy, LdapRequestError> {
+        let policy_dn = user.text(USER_POLICY_ATTR).and_then(|dn| DistinguishedName::parse(dn).ok());
+        let Some(dn) = policy_dn.filter(|_| self.default.allows_user_policy) else {
+            return Ok(self.default.clone());
+        };
+        if let Some(cached) = self.by_dn.get(&dn) {
+            return Ok(cached.clone());
         }
         let policy =
-            match scope::object(self.connection, &dn, filter::ANY_OBJECT, self.server.policies().1).await? {
-                Some(entry) => self.server.policy(&entry, RulesSource::Pso(dn.clone())),
+            match scope::read_object(self.connection, &dn, filter::ANY_OBJECT, self.server.policy_search().1)
+                .await?
+            {
+                Some(entry) => self.server.parse_policy(&entry, RulesSource::Pso(dn.clone())),
                 None => {
                     let mut policy = self.default.clone();
                     policy.rules.source = RulesSource::UnreadablePso(dn.clone());
                     policy
                 }
             };
-        Ok(self.own.entry(dn).or_insert(policy).clone())
+        Ok(self.by_dn.entry(dn).or_insert(policy).clone())
     }
 
     pub(super) async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, LdapRequestError> {
-        let (filter, attributes) = self.server.policies();
+        let (filter, attributes) = self.server.policy_search();
         let all = self.connection.search_all(self.connection.domain(), filter, attributes).await?;
-        let lockouts = all.iter().filter_map(|entry| self.server.policy(entry, RulesSource::Domain).lockout);
+        let lockouts =
+            all.iter().filter_map(|entry| self.server.parse_policy(entry, RulesSource::Domain).lockout);
         Ok(lockouts.chain(self.default.lockout).reduce(DomainLockout::stricter))
     }
 }
@@ -75,10 +80,12 @@ impl PolicyUser {
         server: &dyn StandardServer,
         connection: &LdapConnection,
         guid: ObjectGuid,
-        further: &[&str],
+        extra_attributes: &[&str],
     ) -> Result<Self, LdapRequestError> {
-        let entry = identity::read(connection, guid, &[server.state_attributes(), further].concat()).await?;
-        let policy = ServerPolicyCache::read(server, connection).await?.of(&entry).await?;
-        Ok(Self { state: server.state(&entry, &policy, now()), entry, policy })
+        let entry =
+            identity::read_entry(connection, guid, &[server.state_attributes(), extra_attributes].concat())
+                .await?;
+        let policy = ServerPolicyCache::read(server, connection).await?.policy_for(&entry).await?;
+        Ok(Self { state: server.account_state(&entry, &policy, now()), entry, policy })
     }
 }

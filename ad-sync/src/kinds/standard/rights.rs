@@ -17,7 +17,7 @@ const INSUFFICIENT_ACCESS_RIGHTS: u32 = 50;
 pub(super) const PROBE_VALUE: &str = "passquorum checks a right";
 
 /// Deletes the same value twice in one modification. That fails in any case, and the server checks the right first.
-pub(super) async fn may_write(
+pub(super) async fn probe_write(
     connection: &LdapConnection,
     dn: &str,
     attribute: &str,
@@ -32,7 +32,7 @@ pub(super) async fn may_write(
         }),
         Ok(()) => Ok(RightStatus::Unknown),
         Err(LdapRequestError::NoResponse) => Err(LdapRequestError::NotDone),
-        Err(fault) => Err(fault),
+        Err(error) => Err(error),
     }
 }
 
@@ -41,46 +41,47 @@ pub(super) async fn check(
     server: &dyn StandardServer,
     connection: &LdapConnection,
     origin: ResponseOrigin<'_>,
-    question: &RightsCheckParams<'_>,
+    params: &RightsCheckParams<'_>,
 ) -> Result<RightsReport, LdapRequestError> {
-    let (mut sample, users) = RightsSample::take(dialect, connection, origin, question).await?;
-    let profiles = Vec::from_iter(question.profiles.names().map(|name| (name, PROBE_VALUE)));
+    let (mut sample, users) = RightsSample::collect(dialect, connection, origin, params).await?;
+    let profiles = Vec::from_iter(params.profiles.names().map(|name| (name, PROBE_VALUE)));
     for sampled in &users {
         let dn = sampled.user.as_str();
-        sample.note(
+        sample.record_user(
             sampled,
             AccessRight::ResetPassword,
-            may_write(connection, dn, "userPassword", PROBE_VALUE).await?,
+            probe_write(connection, dn, "userPassword", PROBE_VALUE).await?,
         );
         for (attribute, value) in server.written_attributes().iter().chain(&profiles) {
-            let is_visible = connection.read(dn, &filter::is_visible(attribute), &["1.1"]).await?.is_some();
-            sample.note(
+            let is_visible =
+                connection.read(dn, &filter::visibility_probe(attribute), &["1.1"]).await?.is_some();
+            sample.record_user(
                 sampled,
                 AccessRight::Read((*attribute).to_owned()),
                 if is_visible { RightStatus::Held } else { RightStatus::Missing },
             );
-            sample.note(
+            sample.record_user(
                 sampled,
                 AccessRight::Write((*attribute).to_owned()),
-                may_write(connection, dn, attribute, value).await?,
+                probe_write(connection, dn, attribute, value).await?,
             );
         }
     }
     let policy = ServerPolicyCache::read(server, connection).await?.default;
-    let is_read = policy.rules.source != RulesSource::Unreadable;
-    sample.note_at(
-        question.base,
+    let is_readable = policy.rules.source != RulesSource::Unreadable;
+    sample.record_check(
+        params.base,
         AccessRight::ReadPasswordPolicy,
-        if is_read { RightStatus::Held } else { RightStatus::Missing },
+        if is_readable { RightStatus::Held } else { RightStatus::Missing },
     );
     if policy.forbids_resets {
-        sample.note_at(question.base, AccessRight::ResetPassword, RightStatus::Missing);
+        sample.record_check(params.base, AccessRight::ResetPassword, RightStatus::Missing);
         sample
             .report
             .warnings
             .push("the default password policy refuses every reset; turn off pwdSafeModify".to_owned());
     }
-    if !policy.demands_change {
+    if !policy.enforces_must_change {
         sample.report.warnings.push("the default password policy never demands a change, so a temporary password lasts; turn on pwdMustChange or passwordMustChange".to_owned());
     }
     Ok(sample.report)

@@ -26,12 +26,12 @@ pub(crate) struct ServerPolicy {
     /// `None` if a lock lasts until an administrator ends it.
     pub(crate) lock_duration: Option<Span>,
     /// Whether the server obeys the mark that a password must be changed.
-    pub(crate) demands_change: bool,
+    pub(crate) enforces_must_change: bool,
     pub(crate) users_may_change: bool,
     /// Whether the server takes no new password without the old one.
     pub(crate) forbids_resets: bool,
     /// Whether [`USER_POLICY_ATTR`] counts.
-    pub(crate) allows_own: bool,
+    pub(crate) allows_user_policy: bool,
 }
 
 impl ServerPolicy {
@@ -42,10 +42,10 @@ impl ServerPolicy {
         maximum_age: None,
         lockout: None,
         lock_duration: None,
-        demands_change: true,
+        enforces_must_change: true,
         users_may_change: true,
         forbids_resets: false,
-        allows_own: true,
+        allows_user_policy: true,
     };
 }
 
@@ -53,50 +53,50 @@ impl ServerPolicy {
 pub(crate) trait StandardServer: Sync {
     fn schema(&self) -> &'static LdapSchema;
 
-    /// The attributes of a user that [`Self::state`] reads, with `cn` and [`USER_POLICY_ATTR`].
+    /// The attributes of a user that [`Self::account_state`] reads, with `cn` and [`USER_POLICY_ATTR`].
     fn state_attributes(&self) -> &'static [&'static str];
 
     /// Those that the access account writes, each with any valid value.
     fn written_attributes(&self) -> &'static [(&'static str, &'static str)];
 
     /// The filter for password policies, and their attributes.
-    fn policies(&self) -> (&'static str, &'static [&'static str]);
+    fn policy_search(&self) -> (&'static str, &'static [&'static str]);
 
-    fn policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy;
+    fn parse_policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy;
 
     async fn default_policy(&self, connection: &LdapConnection) -> Result<ServerPolicy, LdapRequestError>;
 
-    fn state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState;
+    fn account_state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState;
 
     /// Fails if a reset would do more than set the password and unlock the account.
-    async fn guard_reset(&self, _: &LdapConnection, _user: &LdapEntry) -> Result<(), LdapRequestError> {
+    async fn ensure_resettable(&self, _: &LdapConnection, _user: &LdapEntry) -> Result<(), LdapRequestError> {
         Ok(())
     }
 
     /// Never enables the account.
-    fn unlocking(&self, user: &LdapEntry) -> Vec<AttributeChange<'static>>;
+    fn changes_to_unlock(&self, user: &LdapEntry) -> Vec<AttributeChange<'static>>;
 
-    fn enabling(&self) -> AttributeChange<'static>;
+    fn change_to_enable(&self) -> AttributeChange<'static>;
 
-    fn disabling(&self) -> AttributeChange<'static>;
+    fn change_to_disable(&self) -> AttributeChange<'static>;
 
     /// Sets the mark that the password must be changed.
-    fn demanding(&self) -> AttributeChange<'static>;
+    fn set_must_change_flag(&self) -> AttributeChange<'static>;
 
     /// Removes it from a password that was set just now.
-    fn not_demanding(&self, policy: &ServerPolicy, now: Timestamp) -> AttributeChange<'static>;
+    fn clear_must_change_flag(&self, policy: &ServerPolicy, now: Timestamp) -> AttributeChange<'static>;
 
     /// The attribute that keeps a young password from being replaced, and the values with which it does not.
     fn minimum_age_exemption(&self) -> (&'static str, Vec<Vec<u8>>);
 }
 
 /// A count; `None` if it is 0 or not set.
-pub(crate) fn positive(entry: &LdapEntry, attribute: &str) -> Option<u32> {
+pub(crate) fn parse_positive(entry: &LdapEntry, attribute: &str) -> Option<u32> {
     entry.number(attribute).and_then(|number| u32::try_from(number).ok()).filter(|number| *number > 0)
 }
 
 /// Seconds, or a number with the unit `m`, `h` or `d`, as 389 allows; `None` if it is 0 or not set.
-pub(crate) fn duration(entry: &LdapEntry, attribute: &str) -> Option<Span> {
+pub(crate) fn parse_duration(entry: &LdapEntry, attribute: &str) -> Option<Span> {
     let text = entry.text(attribute)?.to_lowercase();
     let units = [("d", 86_400), ("h", 3600), ("m", 60), ("s", 1), ("", 1)];
     let (number, seconds) =

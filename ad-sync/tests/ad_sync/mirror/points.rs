@@ -15,8 +15,8 @@ pub(super) struct FakePoints {
 
 #[async_trait]
 impl ConnectionPoints for FakePoints {
-    async fn mark(&self) -> Result<ChangeMarker, PointsError> {
-        Ok(ChangeMarker::of(&format!("{:?}", self.held.lock().unwrap())))
+    async fn change_marker(&self) -> Result<ChangeMarker, PointsError> {
+        Ok(ChangeMarker::from_hash(&format!("{:?}", self.held.lock().unwrap())))
     }
 
     async fn list(&self) -> Result<Vec<ExistingPoint>, PointsError> {
@@ -25,24 +25,28 @@ impl ConnectionPoints for FakePoints {
 
     async fn publish(
         &self,
-        seen: Option<&ExistingPoint>,
+        existing: Option<&ExistingPoint>,
         point: &ConnectionPoint,
-        stamp: Timestamp,
+        timestamp: Timestamp,
         fence: Fence,
     ) -> Result<(), PointsError> {
         let mut held = self.held.lock().unwrap();
         let present = held.iter().position(|held| held.name == point.name());
-        assert_eq!(present.map(|place| held[place].clone()).as_ref(), seen, "only the mirror writes here");
-        present.map(|place| held.remove(place));
+        assert_eq!(
+            present.map(|index| held[index].clone()).as_ref(),
+            existing,
+            "only the mirror writes here"
+        );
+        present.map(|index| held.remove(index));
         held.push(ExistingPoint {
             dn: DistinguishedName::parse(&format!("CN={},DC=x", point.name())).unwrap(),
             name: point.name(),
-            keywords: point.keywords(stamp),
+            keywords: point.keywords(timestamp),
             bindings: vec![point.url.clone()],
             token: Some(Blob::from(fence.to_string().as_bytes())),
             fence: Some(fence),
         });
-        self.written.lock().unwrap().push((point.url.clone(), stamp));
+        self.written.lock().unwrap().push((point.url.clone(), timestamp));
         Ok(())
     }
 
@@ -65,7 +69,7 @@ async fn points_are_published_refreshed_when_old_and_moved_with_the_url() {
     let hour = Duration::from_millis(REFRESH_INTERVAL.0);
     world.pass(hour / 2).await;
     assert_eq!(written().len(), 1, "nothing is written while the points are recent and right");
-    world.pass(hour / 2 + TIMING.recheck).await;
+    world.pass(hour / 2 + TIMING.recheck_interval).await;
     assert_eq!(written().len(), 2);
     assert!(written()[1].1.since(written()[0].1) >= REFRESH_INTERVAL);
     let url = "https://elsewhere.example".parse().unwrap();
@@ -77,7 +81,7 @@ async fn points_are_published_refreshed_when_old_and_moved_with_the_url() {
 #[tokio::test(start_paused = true)]
 async fn points_of_removed_nodes_are_deleted_and_foreign_ones_stay() {
     let mut world = World::start();
-    let stranger = |name: &str| ExistingPoint {
+    let foreign_point = |name: &str| ExistingPoint {
         dn: DistinguishedName::parse(&format!("CN={name},DC=x")).unwrap(),
         name: name.to_owned(),
         keywords: vec!["CONFIGURATION.SERVER_URLS=https://old.example/".to_owned()],
@@ -86,11 +90,11 @@ async fn points_of_removed_nodes_are_deleted_and_foreign_ones_stay() {
         fence: None,
     };
     let left = format!("passquorum-{}-7", RealmId(uuid::Uuid::from_u128(1)));
-    world.points.held.lock().unwrap().extend([stranger("old"), stranger(&left)]);
+    world.points.held.lock().unwrap().extend([foreign_point("old"), foreign_point(&left)]);
     world.realm.lead(NODE, 2);
     world.until_published(2).await;
     assert_eq!(*world.points.removed.lock().unwrap(), [left]);
-    assert!(world.points.held.lock().unwrap().contains(&stranger("old")));
+    assert!(world.points.held.lock().unwrap().contains(&foreign_point("old")));
 }
 
 #[tokio::test(start_paused = true)]
@@ -102,12 +106,12 @@ async fn a_new_term_raises_the_fence_of_each_point_and_changes_by_others_are_cor
     world.until_published(4).await;
     let fence = |world: &World| world.points.held.lock().unwrap()[0].fence.unwrap();
     assert_eq!(fence(&world).term, 4);
-    world.pass(TIMING.poll * 2).await;
+    world.pass(TIMING.poll_interval * 2).await;
     world.points.held.lock().unwrap()[0].keywords.clear();
-    world.pass(TIMING.poll + Duration::from_millis(1)).await;
+    world.pass(TIMING.poll_interval + Duration::from_millis(1)).await;
     assert_eq!(world.points.held.lock().unwrap()[0].keywords.len(), 5);
     world.points.held.lock().unwrap().clear();
-    world.pass(TIMING.poll * 2).await;
+    world.pass(TIMING.poll_interval * 2).await;
     assert_eq!(world.points.held.lock().unwrap().len(), 1);
 }
 
@@ -119,7 +123,7 @@ async fn while_another_leader_has_the_container_no_point_is_changed() {
         Some(ContainerContent { fence: found, document: Blob::from(&b"newer"[..]) });
     world.realm.lead(NODE, 2);
     world.until(|status| *status == MirrorStatus::SteppedBack { found }).await;
-    world.pass(TIMING.recheck * 2).await;
+    world.pass(TIMING.recheck_interval * 2).await;
     assert!(world.points.held.lock().unwrap().is_empty());
     assert_eq!(*world.published.borrow(), MirrorStatus::SteppedBack { found });
 }

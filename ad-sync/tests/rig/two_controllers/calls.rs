@@ -173,15 +173,15 @@ impl Visit {
     pub(super) async fn so_far(call: Call, round: u8, directory: Arc<dyn Directory>, dc: &str) -> Self {
         let mut user = one(directory.as_ref(), call.account()).await;
         user.user.dc = dc.to_owned();
-        assert_eq!(directory.read(&user.user).await.unwrap().user.dc, dc);
+        assert_eq!(directory.read_user(&user.user).await.unwrap().user.dc, dc);
         let held = directory.read_profile(&user.user).await.unwrap();
         let mut pages = None;
         if call == Call::NextPage {
-            let listing = UserFilter { below: Some(crowd()), ..UserFilter::default() };
-            let mut begun = directory.list(&listing).await.unwrap();
-            let first = begun.next().await.unwrap().unwrap();
+            let filter = UserFilter { base: Some(crowd()), ..UserFilter::default() };
+            let mut open_listing = directory.list_users(&filter).await.unwrap();
+            let first = open_listing.next_page().await.unwrap().unwrap();
             assert!(first.iter().all(|listed| listed.user.dc == dc));
-            pages = Some(begun);
+            pages = Some(open_listing);
         }
         Self { call, round, directory, user, held, pages }
     }
@@ -194,34 +194,34 @@ impl Visit {
         let user = &record.user;
         let name = LoginName::parse(self.call.account()).unwrap();
         match self.call {
-            Call::Find => is_another_controllers(record, &directory.find(&name).await?),
+            Call::Find => is_another_controllers(record, &directory.find_user(&name).await?),
             Call::FindNear => {
                 let near = ClientController::parse(dc).unwrap();
-                is_another_controllers(record, &directory.find_near(&name, &near).await?);
+                is_another_controllers(record, &directory.find_user_near(&name, &near).await?);
             }
-            Call::Read => assert_ne!(directory.read(user).await?.user.dc, dc),
+            Call::Read => assert_ne!(directory.read_user(user).await?.user.dc, dc),
             Call::MemberOf => {
                 let groups = [dn(&format!("CN=SSPR-Users,OU=People,{BASE}"))];
-                assert_eq!(directory.belonging(record, &groups, &[]).await?.to, groups);
+                assert_eq!(directory.read_memberships(record, &groups, &[]).await?.member_of, groups);
             }
             Call::PasswordRules => assert_eq!(directory.password_rules(user).await?.min_length, 8),
             Call::ReadProfile => assert_eq!(directory.read_profile(user).await?, self.held),
             Call::List => {
-                let listing = UserFilter { below: Some(crowd()), ..UserFilter::default() };
-                let page = directory.list(&listing).await?.next().await?.unwrap();
+                let filter = UserFilter { base: Some(crowd()), ..UserFilter::default() };
+                let page = directory.list_users(&filter).await?.next_page().await?.unwrap();
                 assert!(page.len() == 1000 && page.iter().all(|listed| listed.user.dc != dc));
             }
-            Call::NextPage => assert_eq!(self.pages.as_mut().unwrap().next().await?.unwrap().len(), 100),
-            Call::Check => directory.check().await?,
+            Call::NextPage => assert_eq!(self.pages.as_mut().unwrap().next_page().await?.unwrap().len(), 100),
+            Call::Check => directory.check_connection().await?,
             Call::CheckEach => {
-                let checks = directory.check_each().await;
+                let checks = directory.check_controllers().await;
                 let [dead, alive] = checks.as_slice() else { panic!("{checks:?}") };
                 assert!(matches!(dead.outcome, CheckOutcome::Failed(_)) && dead.dc == dc, "{dead:?}");
                 assert_eq!(alive.outcome, CheckOutcome::Healthy);
             }
             Call::Rights => {
-                let asked = RightsQuery { users: vec![name], ..RightsQuery::default() };
-                assert_ne!(directory.rights(&asked).await?.unwrap().dc, dc);
+                let query = RightsQuery { users: vec![name], ..RightsQuery::default() };
+                assert_ne!(directory.check_rights(&query).await?.unwrap().dc, dc);
             }
             Call::CheckPassword => {
                 let right = password(&first_password(&record.account));

@@ -81,10 +81,10 @@ pub(super) struct Leader {
 }
 
 impl Leader {
-    pub(super) fn new(duty: Duty, settings: &LdapsSettings, names: &Arc<DnsResolver>) -> Self {
+    pub(super) fn new(duty: Duty, settings: &LdapsSettings, resolver: &Arc<DnsResolver>) -> Self {
         let name = dn(&format!("CN=Container {},OU=Svc,{BASE}", duty.number()));
-        let to_container = Arc::clone(names);
-        let to_points = Arc::clone(names);
+        let to_container = Arc::clone(resolver);
+        let to_points = Arc::clone(resolver);
         let container =
             container::open(REALM, CONNECTION, settings, to_container, SERVICE_PASSWORD.into(), &name);
         let points = connection_points::open(REALM, CONNECTION, settings, to_points, SERVICE_PASSWORD.into());
@@ -94,7 +94,7 @@ impl Leader {
     /// Prepares the duty: creates the objects that it will replace or remove, and opens the connections.
     pub(super) async fn so_far(mut self) -> Self {
         if self.container.read().await.unwrap().is_none() {
-            self.container.swap(None, BEFORE, &Blob::from(&b"before"[..])).await.unwrap();
+            self.container.compare_and_swap(None, BEFORE, &Blob::from(&b"before"[..])).await.unwrap();
         }
         self.seen = self.point().await;
         if self.seen.is_none() && self.duty != Duty::MakePoint {
@@ -111,7 +111,7 @@ impl Leader {
     }
 
     pub(super) async fn go_on(&self) -> Result<(), DirectoryError> {
-        let Self { duty, container, points, seen } = self;
+        let Self { duty, container, points, seen: existing } = self;
         let of_container = |error| match error {
             ContainerError::Unreachable(error) | ContainerError::Unknown(error) => error,
             other => panic!("{duty:?}: {other}"),
@@ -122,18 +122,18 @@ impl Leader {
         };
         match duty {
             Duty::ReadContainer => container.read().await.map(drop).map_err(of_container),
-            Duty::LookAtContainer => container.mark().await.map(drop).map_err(of_container),
+            Duty::LookAtContainer => container.change_marker().await.map(drop).map_err(of_container),
             Duty::WriteContainer => {
                 let document = Blob::from(&b"after"[..]);
-                container.swap(Some(BEFORE), AFTER, &document).await.map_err(of_container)
+                container.compare_and_swap(Some(BEFORE), AFTER, &document).await.map_err(of_container)
             }
             Duty::RemoveContainer => container.remove().await.map_err(of_container),
             Duty::ListPoints => points.list().await.map(drop).map_err(of_points),
-            Duty::LookAtPoints => points.mark().await.map(drop).map_err(of_points),
+            Duty::LookAtPoints => points.change_marker().await.map(drop).map_err(of_points),
             Duty::MakePoint | Duty::ReplacePoint => {
-                points.publish(seen.as_ref(), &duty.point(), NOW, AFTER).await.map_err(of_points)
+                points.publish(existing.as_ref(), &duty.point(), NOW, AFTER).await.map_err(of_points)
             }
-            Duty::RemovePoint => points.remove(seen.as_ref().unwrap()).await.map_err(of_points),
+            Duty::RemovePoint => points.remove(existing.as_ref().unwrap()).await.map_err(of_points),
         }
     }
 

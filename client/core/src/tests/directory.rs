@@ -2,7 +2,7 @@
 
 use super::DOMAIN;
 use crate::directory::{
-    ClientDirectory, ClientDirectoryError, ClientEntry, ClientSearch, ClientSearchScope, escaped,
+    ClientDirectory, ClientDirectoryError, ClientEntry, ClientSearch, ClientSearchScope, escape_filter_value,
 };
 use std::collections::BTreeMap;
 
@@ -57,20 +57,20 @@ impl Memory {
             match condition.split_once('=').unwrap() {
                 ("objectClass", "*") => true,
                 ("memberOf:1.2.840.113556.1.4.1941:", group) => self.is_in_chain(dn, group),
-                (attribute, wanted) => self.entry(dn).values(attribute).any(|value| same(value, wanted)),
+                (attribute, expected) => self.entry(dn).values(attribute).any(|value| same(value, expected)),
             }
         })
     }
 
-    fn is_in_chain(&self, dn: &str, wanted: &str) -> bool {
+    fn is_in_chain(&self, dn: &str, expected: &str) -> bool {
         self.texts(dn, "memberOf")
             .iter()
-            .any(|group| same(group.as_bytes(), wanted) || self.is_in_chain(group, wanted))
+            .any(|group| same(group.as_bytes(), expected) || self.is_in_chain(group, expected))
     }
 }
 
-fn same(value: &[u8], wanted: &str) -> bool {
-    escaped(value).eq_ignore_ascii_case(wanted)
+fn same(value: &[u8], expected: &str) -> bool {
+    escape_filter_value(value).eq_ignore_ascii_case(expected)
 }
 
 impl ClientDirectory for Memory {
@@ -86,9 +86,9 @@ impl ClientDirectory for Memory {
             ClientSearchScope::Subtree => dn.ends_with(search.base),
         };
         let found = self.objects.keys().filter(is_in_scope).filter(|dn| self.matches(dn, search.filter));
-        let asked = |(name, _): &(String, _)| search.attributes.contains(&name.as_str());
+        let is_requested = |(name, _): &(String, _)| search.attributes.contains(&name.as_str());
         Ok(found
-            .map(|dn| ClientEntry::new(dn.clone(), self.objects[dn].clone().into_iter().filter(asked)))
+            .map(|dn| ClientEntry::new(dn.clone(), self.objects[dn].clone().into_iter().filter(is_requested)))
             .collect())
     }
 
@@ -113,7 +113,7 @@ impl ClientDirectory for Memory {
 
 #[test]
 fn a_value_cannot_change_a_filter() {
-    assert_eq!(escaped("a*)(b=\\\0ü"), r"a\2a\29\28b\3d\5c\00\c3\bc");
+    assert_eq!(escape_filter_value("a*)(b=\\\0ü"), r"a\2a\29\28b\3d\5c\00\c3\bc");
 }
 
 #[test]

@@ -32,22 +32,22 @@ fn only_the_remembered_site_can_be_read_by_others() {
 fn keys_in_the_first_format_stay_readable() {
     let world = World::enrolled();
     let secret = [1; 32];
-    let key = super::realm_key(1).public();
+    let key = super::realm_key(1).public_key();
     let stored = format!(
         r#"{{"format":1,"content":{{"guid":"{}","computer":"PC","next":null,
         "current":{{"secret":{secret:?},"realm":"r","realm_key":"{key}","origin":null,"made":5}}}}}}"#,
         super::LAPTOP
     );
     fs::write(world.laptop.path("state/keys.json"), stored).unwrap();
-    let keys = world.laptop.client().status().unwrap().unwrap().keys;
-    assert_eq!((keys.computer, keys.realm, keys.made), (key, key, 5));
+    let keys = world.laptop.client().enrolment_status().unwrap().unwrap().keys;
+    assert_eq!((keys.computer, keys.realm, keys.created_at), (key, key, 5));
 }
 
 #[test]
 fn each_level_includes_those_before_it() {
     for (level, lines) in [("None", 0), ("Error", 1), ("Warning", 2), ("Info", 3), ("All", 4)] {
         let folder = tempfile::tempdir().unwrap();
-        let mut settings = ClientSettings::read(&format!("LogLevel = '{level}'")).unwrap();
+        let mut settings = ClientSettings::parse(&format!("LogLevel = '{level}'")).unwrap();
         settings.log_folder = Some(folder.path().join("chosen"));
         let log = ClientLog::new(&settings, folder.path(), "a");
         log.error("one\n2026 error forged\r\u{1b}[2J\u{2028}");

@@ -11,15 +11,15 @@ const NEW: &str = "correct horse ü";
 impl World {
     fn response_for(&mut self, user: Uuid) -> ResponseCode {
         let challenge = self.begin().challenge;
-        self.pairing_at_realm(challenge).unwrap().response(challenge, user, NEW).unwrap()
+        self.pairing_at_realm(challenge).unwrap().derive_response(challenge, user, NEW).unwrap()
     }
 
     fn check(&mut self, typed: impl ToString) -> Result<ResponseCode, OfflineResetError> {
-        self.laptop.client().check(&mut self.cache, "alice", &typed.to_string())
+        self.laptop.client().check_response(&mut self.cache, "alice", &typed.to_string())
     }
 
     fn finish(&mut self, response: ResponseCode, password: &str) -> Result<(), OfflineResetError> {
-        self.laptop.client().finish(&mut self.cache, "alice", response, password)
+        self.laptop.client().finish_reset(&mut self.cache, "alice", response, password)
     }
 
     fn password(&self, user: &str) -> &str {
@@ -29,10 +29,10 @@ impl World {
 
 #[track_caller]
 fn assert_refused<T: std::fmt::Debug>(result: Result<T, OfflineResetError>, words: &str, next: DialogStep) {
-    let refused = result.unwrap_err();
-    let text = refused.text(&UserLanguage::default());
+    let error = result.unwrap_err();
+    let text = error.message(&UserLanguage::default());
     assert!(text.contains(words), "{text}");
-    assert_eq!(refused.next(), next, "{text}");
+    assert_eq!(error.next_step(), next, "{text}");
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn the_response_and_the_new_password_replace_one_cached_logon_once() {
     let prompt = world.begin();
     let link = format!(
         "https://pw.example/self-service/offline?computer=LAPTOP7&challenge={}",
-        prompt.challenge.letters()
+        prompt.challenge.to_compact_string()
     );
     assert_eq!(prompt.link, Some(link));
     assert_eq!(
@@ -50,7 +50,7 @@ fn the_response_and_the_new_password_replace_one_cached_logon_once() {
     );
     assert_eq!(world.begin(), prompt, "the challenge stays while it is open");
     let response = world.response_for(ALICE);
-    assert_eq!(world.check(format!(" {} ", response.letters().to_lowercase())), Ok(response));
+    assert_eq!(world.check(format!(" {} ", response.to_compact_string().to_lowercase())), Ok(response));
     assert_eq!(world.password("alice"), "old");
     assert_eq!(world.finish(response, NEW), Ok(()));
     assert_eq!((world.password("alice"), world.password("bob")), (NEW, "old"));
@@ -61,7 +61,7 @@ fn the_response_and_the_new_password_replace_one_cached_logon_once() {
 
     assert!(world.logged().contains("info offline reset for \"alice\": replaced the cached logon"));
     let written = world.logged() + &fs::read_to_string(world.laptop.path("state/challenges.json")).unwrap();
-    for secret in [NEW, &response.to_string(), &response.letters()] {
+    for secret in [NEW, &response.to_string(), &response.to_compact_string()] {
         assert!(!written.contains(secret));
     }
 }
@@ -71,7 +71,7 @@ fn typing_errors_cost_no_try() {
     let mut world = World::enrolled();
     let challenge = world.begin().challenge;
     let response = world.response_for(ALICE);
-    let letters = response.letters();
+    let letters = response.to_compact_string();
     let wrong = format!("{}{}", if letters.starts_with('7') { '8' } else { '7' }, &letters[1..]);
     for _ in 0..3 {
         assert_refused(world.check(&wrong), "typo", DialogStep::PromptResponse);
@@ -89,9 +89,9 @@ fn responses_for_another_person_computer_or_key_are_refused_and_three_begin_a_pa
     let right = world.response_for(ALICE);
     let own = world.published().unwrap().keys[0].computer;
     let of = |computer, key| {
-        PairingKey::at_realm(computer, &realm_key(key), &own)
+        PairingKey::for_realm(computer, &realm_key(key), &own)
             .unwrap()
-            .response(challenge, ALICE, NEW)
+            .derive_response(challenge, ALICE, NEW)
             .unwrap()
     };
     let for_bob = world.response_for(BOB);
@@ -100,7 +100,11 @@ fn responses_for_another_person_computer_or_key_are_refused_and_three_begin_a_pa
     assert_refused(world.check(of(LAPTOP, 2)), "earlier key. No attempts are left", DialogStep::Stop);
     assert_refused(world.finish(right, NEW), "expired after three failed attempts", DialogStep::Stop);
     world.pass(59);
-    assert_refused(world.laptop.client().begin(&mut world.cache, "bob"), "Wait 1 min", DialogStep::Stop);
+    assert_refused(
+        world.laptop.client().start_reset(&mut world.cache, "bob"),
+        "Wait 1 min",
+        DialogStep::Stop,
+    );
     world.pass(1);
     assert_ne!(world.begin().challenge, challenge);
     assert_eq!(world.password("alice"), "old");
@@ -122,13 +126,13 @@ fn another_password_is_refused_and_costs_a_try() {
 
 #[test]
 fn a_challenge_ends_with_time_a_restart_a_clock_set_back_and_a_new_key() {
-    let ended_by = |event: fn(&mut World), why, words| {
+    let ended_by = |event: fn(&mut World), reason, words| {
         let mut world = World::enrolled();
         let response = world.response_for(ALICE);
         assert_eq!(world.check(response), Ok(response));
         event(&mut world);
         let refused = world.finish(response, NEW);
-        assert_eq!(refused, Err(OfflineResetError::Response(RedeemError::Ended { why, tries_left: 0 })));
+        assert_eq!(refused, Err(OfflineResetError::Response(RedeemError::Ended { reason, tries_left: 0 })));
         assert_refused(refused, words, DialogStep::Begin);
         assert_eq!(world.password("alice"), "old");
     };
@@ -153,7 +157,7 @@ fn a_challenge_ends_with_time_a_restart_a_clock_set_back_and_a_new_key() {
 #[test]
 fn no_challenge_is_shown_without_the_setting_the_enrolment_or_a_cached_logon() {
     let mut world = World::new();
-    let begin = |world: &mut World, user| world.laptop.client().begin(&mut world.cache, user);
+    let begin = |world: &mut World, user| world.laptop.client().start_reset(&mut world.cache, user);
     assert_refused(begin(&mut world, "alice"), "not set up for offline reset", DialogStep::Stop);
     world.sync().unwrap();
     assert_refused(begin(&mut world, "Pa55word"), "has never logged on", DialogStep::Stop);
@@ -195,7 +199,7 @@ fn a_damaged_memory_of_challenges_accepts_no_earlier_response() {
     let mut world = World::enrolled();
     let response = world.response_for(ALICE);
     fs::write(world.laptop.path("state/challenges.json"), "").unwrap();
-    assert_eq!(world.finish(response, NEW).unwrap_err().next(), DialogStep::Begin);
+    assert_eq!(world.finish(response, NEW).unwrap_err().next_step(), DialogStep::Begin);
     assert!(world.realm_can_answer());
 }
 
@@ -205,9 +209,11 @@ fn of_several_dialogues_at_once_only_one_redeems_a_response() {
     let response = world.response_for(ALICE);
     let Laptop { settings, store, log, hardware: Hardware { now, .. }, .. } = &world.laptop;
     let redeem = || {
-        let machine = &Hardware { now: *now, draws: Cell::default() };
+        let platform = &Hardware { now: *now, draws: Cell::default() };
         let mut cache = Cache { logons: [("alice", (ALICE, String::new()))].into(), is_read_only: false };
-        ClientContext { settings, store, machine, log }.finish(&mut cache, "alice", response, NEW).is_ok()
+        ClientContext { settings, store, platform, log }
+            .finish_reset(&mut cache, "alice", response, NEW)
+            .is_ok()
     };
     let redeemed =
         std::thread::scope(|scope| [(); 4].map(|()| scope.spawn(redeem)).map(|one| one.join().unwrap()));
@@ -217,7 +223,7 @@ fn of_several_dialogues_at_once_only_one_redeems_a_response() {
 #[test]
 fn the_blocks_show_the_matrix_and_fit_a_console() {
     let qr = World::enrolled().begin().qr.unwrap();
-    let blocks = qr.blocks();
+    let blocks = qr.to_block_lines();
     assert!(blocks.len() <= 21, "{}", blocks.len());
     for (y, row) in qr.rows().iter().enumerate() {
         let light = if y % 2 == 0 { "█▀" } else { "█▄" };

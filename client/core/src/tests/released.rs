@@ -23,12 +23,12 @@ fn read(release: &str, name: &str) -> String {
 /// The link of the QR code, and the realm's response to it.
 fn dialogue(world: &mut World) -> String {
     let ChallengePrompt { challenge, link, .. } = world.begin();
-    let response = world.pairing_at_realm(challenge).unwrap().response(challenge, ALICE, NEW).unwrap();
+    let response = world.pairing_at_realm(challenge).unwrap().derive_response(challenge, ALICE, NEW).unwrap();
     format!("{}\n{response}\n", link.unwrap())
 }
 
 #[test]
-fn this_client_writes_what_each_release_wrote() {
+fn client_output_matches_each_releases_golden_files() {
     let mut world = World::enrolled();
     let mut written = vec![
         ("dialogue.txt", dialogue(&mut world)),
@@ -62,15 +62,16 @@ fn a_reset_that_a_release_began_is_answered_and_finished() {
             &read(release, "enrolment.txt").lines().collect::<Vec<_>>(),
         );
         assert_eq!(
-            world.laptop.store.remembered().unwrap().point_urls,
+            world.laptop.store.load_site_cache().unwrap().point_urls,
             ["https://r.corp.example:8443/PMUser/"]
         );
 
         let released = read(release, "dialogue.txt");
         assert_eq!(dialogue(&mut world), released);
         let client = world.laptop.client();
-        let response = client.check(&mut world.cache, "alice", released.lines().last().unwrap()).unwrap();
-        assert_eq!(client.finish(&mut world.cache, "alice", response, NEW), Ok(()));
+        let response =
+            client.check_response(&mut world.cache, "alice", released.lines().last().unwrap()).unwrap();
+        assert_eq!(client.finish_reset(&mut world.cache, "alice", response, NEW), Ok(()));
         assert_eq!(world.cache.logons["alice"].1, NEW);
     }
 }

@@ -1,7 +1,7 @@
 //! Whether a user must register, and when the reminder is due.
 
 use super::{ACCOUNT, DOMAIN, Memory};
-use crate::reminder::{RegistrationStatus, registration};
+use crate::reminder::{RegistrationStatus, read_registration};
 use crate::settings::ClientSettings;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -53,7 +53,7 @@ fn served() -> Memory {
 }
 
 fn of_alice(directory: &mut Memory) -> RegistrationStatus {
-    registration(directory, "alice", None).unwrap()
+    read_registration(directory, "alice", None).unwrap()
 }
 
 #[test]
@@ -74,11 +74,15 @@ fn the_digest_beside_the_profile_decides() {
 fn a_user_is_found_by_each_form_of_the_name_and_by_no_pattern() {
     let mut directory = served();
     for name in ["ALICE", r"CORP\alice", "alice@corp.example", "a.doe@example.com"] {
-        assert_eq!(registration(&mut directory, name, None), Ok(RegistrationStatus::MustRegister), "{name}");
+        assert_eq!(
+            read_registration(&mut directory, name, None),
+            Ok(RegistrationStatus::MustRegister),
+            "{name}"
+        );
     }
     for name in ["", "*", "alice@other.example", "x)(sAMAccountName=alice", "@", "\\"] {
         assert!(
-            matches!(registration(&mut directory, name, None), Ok(RegistrationStatus::Unknown(_))),
+            matches!(read_registration(&mut directory, name, None), Ok(RegistrationStatus::Unknown(_))),
             "{name}"
         );
     }
@@ -128,13 +132,13 @@ fn a_mirror_below_an_account_or_of_another_realm_is_ignored() {
     assert!(matches!(of_alice(&mut directory), RegistrationStatus::Unknown(_)));
     mirror(&mut directory, DOMAIN, "s", &everybody);
     mirror(&mut directory, SYSTEM, "r", &json!({}));
-    assert_eq!(registration(&mut directory, "alice", Some("R")), Ok(RegistrationStatus::NotServed));
-    assert_eq!(registration(&mut directory, "alice", Some("s")), Ok(RegistrationStatus::MustRegister));
+    assert_eq!(read_registration(&mut directory, "alice", Some("R")), Ok(RegistrationStatus::NotServed));
+    assert_eq!(read_registration(&mut directory, "alice", Some("s")), Ok(RegistrationStatus::MustRegister));
 }
 
 #[test]
 fn the_settings_give_the_interval_of_reminders() {
-    let interval = |settings| ClientSettings::read(settings).unwrap().reminders;
+    let interval = |settings| ClientSettings::parse(settings).unwrap().reminders;
     assert_eq!(interval(""), Some(Duration::from_mins(5)));
     assert_eq!(interval("ToastRecurrenceMinutes = 60"), Some(Duration::from_hours(1)));
     assert_eq!(interval("ToastEnabled = false\nToastRecurrenceMinutes = 60"), None);

@@ -3,7 +3,7 @@
 use crate::language::UserLanguage;
 use crate::proxy::{ProxyError, ProxyRoute};
 use crate::settings::{ClientLogLevel, ClientSettings, PolicyValue, PolicyValues, SETTING_NAMES};
-use crate::site_selection::instant;
+use crate::site_selection::parse_timestamp;
 use crate::target_url::TargetUrl;
 use crate::texts::Text;
 use proptest::prelude::*;
@@ -16,8 +16,8 @@ fn each_value_is_read_from_a_file_that_powershell_wrote() {
                 OfflineResetButton = true\r\nSharedSecretReaders = ['CORP\\svc']\r\nLogLevel = 'all'\r\n\
                 LogFolder = 'C:\\Logs'\r\nOfflineResetTexts = { de = 'Zurücksetzen' }\r\n";
     let bytes: Vec<u8> = format!("\u{FEFF}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let read = ClientSettings::read_bytes(&bytes).unwrap();
-    assert_eq!(read.offline_text(&UserLanguage::of("de")), "Zurücksetzen");
+    let read = ClientSettings::from_bytes(&bytes).unwrap();
+    assert_eq!(read.offline_text(&UserLanguage::from_locale("de")), "Zurücksetzen");
     let expected = ClientSettings {
         credential_provider: Some(super::LAPTOP),
         separate_tile: true,
@@ -38,18 +38,18 @@ fn a_wrong_value_is_named_and_leaves_the_others_in_force() {
     for name in SETTING_NAMES.into_iter().filter(|name| *name != "SharedSecretReaders") {
         let mut values = PolicyValues::from([("EnableProxy".to_owned(), PolicyValue::Number(1))]);
         values.insert(name.to_owned(), PolicyValue::Other);
-        let (settings, errors) = ClientSettings::of(&values);
+        let (settings, errors) = ClientSettings::from_values(&values);
         assert!(matches!(&errors[..], [error] if error.to_string().starts_with(name)), "{name}: {errors:?}");
         assert_eq!(settings.proxy.is_some(), name != "EnableProxy");
     }
-    let error = ClientSettings::read("LogLevel = 'loud'").unwrap_err();
+    let error = ClientSettings::parse("LogLevel = 'loud'").unwrap_err();
     assert_eq!(error.to_string(), "LogLevel: use None, Error, Warning, Info or All");
 }
 
 #[test]
 fn a_text_is_chosen_by_region_then_by_language_then_from_our_own() {
     let settings =
-        ClientSettings::read("LinkTexts = { de = 'de', de-CH = 'ch', en-GB = 'gb', ar = ' ' }").unwrap();
+        ClientSettings::parse("LinkTexts = { de = 'de', de-CH = 'ch', en-GB = 'gb', ar = ' ' }").unwrap();
     for (language, text) in [
         ("de_CH.UTF-8@euro", "ch"),
         ("de-AT", "de"),
@@ -58,21 +58,26 @@ fn a_text_is_chosen_by_region_then_by_language_then_from_our_own() {
         ("ar-EG", "نسيت كلمة المرور"),
         ("fi", "Forgot My Password"),
     ] {
-        assert_eq!(settings.link_text(&UserLanguage::of(language)), text, "{language}");
+        assert_eq!(settings.link_text(&UserLanguage::from_locale(language)), text, "{language}");
     }
 }
 
 #[test]
 fn each_text_has_its_value_in_every_language() {
-    let places = |text: &Text, language| text.of(&UserLanguage::of(language)).matches('{').count();
+    let placeholders =
+        |text: &Text, language| text.localize(&UserLanguage::from_locale(language)).matches('{').count();
     for text in Text::ALL {
-        assert!(!text.of(&UserLanguage::default()).is_empty(), "{text:?}");
-        assert_eq!([places(text, "de"), places(text, "ar")], [places(text, "en"); 2], "{text:?}");
+        assert!(!text.localize(&UserLanguage::default()).is_empty(), "{text:?}");
+        assert_eq!(
+            [placeholders(text, "de"), placeholders(text, "ar")],
+            [placeholders(text, "en"); 2],
+            "{text:?}"
+        );
     }
-    let cancel =
-        ["zh_HK.UTF-8", "pt-AO", "fr_CA", "fi-FI", "C"].map(|name| Text::Cancel.of(&UserLanguage::of(name)));
+    let cancel = ["zh_HK.UTF-8", "pt-AO", "fr_CA", "fi-FI", "C"]
+        .map(|name| Text::Cancel.localize(&UserLanguage::from_locale(name)));
     assert_eq!(cancel, ["取消", "Cancelar", "Annuler", "Cancel", "Cancel"]);
-    let arabic = Text::Challenge.with(&UserLanguage::of("ar"), "12345-6789A");
+    let arabic = Text::Challenge.localize_with(&UserLanguage::from_locale("ar"), "12345-6789A");
     assert!(arabic.ends_with("\u{200E}12345-6789A\u{200E}"));
 }
 
@@ -81,14 +86,14 @@ fn time_stamps_are_read_in_their_forms() {
     for same in
         ["2026-11-25T23:00:00Z", "2026-11-25T23:00:00", "2026-11-25 23:00:00", "2026-11-26T01:00:00+02:00"]
     {
-        assert_eq!(instant(same), Some(Duration::from_secs(1_795_647_600)), "{same}");
+        assert_eq!(parse_timestamp(same), Some(Duration::from_secs(1_795_647_600)), "{same}");
     }
-    assert_eq!([instant("yesterday"), instant("1969-12-31T00:00:00Z")], [None, None]);
+    assert_eq!([parse_timestamp("yesterday"), parse_timestamp("1969-12-31T00:00:00Z")], [None, None]);
 }
 
 #[test]
 fn the_sites_lie_below_the_path_prefix_of_a_url() {
-    let sites = |url| TargetUrl::parse(url).unwrap().sites();
+    let sites = |url| TargetUrl::parse(url).unwrap().base_url();
     assert_eq!(sites("https://pw.example/it/pwreset/PMUser/?x=/logon/"), "https://pw.example/it/pwreset");
     assert_eq!(sites("https://pw.example:8443/logon/"), "https://pw.example:8443");
     assert_eq!(sites("https://pw.example/help/page"), "https://pw.example");
@@ -107,9 +112,9 @@ fn an_origin_is_scheme_host_and_port() {
 }
 
 #[test]
-fn a_host_goes_around_the_proxy_or_through_it() {
+fn host_uses_or_bypasses_the_proxy() {
     let proxy = |more| {
-        ClientSettings::read(&format!("EnableProxy = true\nProxyBypass = '*.corp'\n{more}"))
+        ClientSettings::parse(&format!("EnableProxy = true\nProxyBypass = '*.corp'\n{more}"))
             .unwrap()
             .proxy
             .unwrap()
@@ -128,7 +133,7 @@ fn a_host_goes_around_the_proxy_or_through_it() {
 proptest! {
     #[test]
     fn any_file_and_language_is_read_without_a_panic(bytes in any::<Vec<u8>>(), text in any::<String>()) {
-        ClientSettings::read_bytes(&bytes).ok();
-        prop_assert!(!ClientSettings::read(&text).unwrap_or_default().link_text(&UserLanguage::of(&text)).is_empty());
+        ClientSettings::from_bytes(&bytes).ok();
+        prop_assert!(!ClientSettings::parse(&text).unwrap_or_default().link_text(&UserLanguage::from_locale(&text)).is_empty());
     }
 }

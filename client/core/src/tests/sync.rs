@@ -9,12 +9,12 @@ use std::fs;
 
 impl World {
     fn realm(&self) -> String {
-        self.laptop.client().status().unwrap().unwrap().realm
+        self.laptop.client().enrolment_status().unwrap().unwrap().realm
     }
 
     fn assert_settled_on(&mut self, key: u8) {
-        let status = self.laptop.client().status().unwrap().unwrap();
-        assert_eq!(status.keys.realm, realm_key(key).public());
+        let status = self.laptop.client().enrolment_status().unwrap().unwrap();
+        assert_eq!(status.keys.realm, realm_key(key).public_key());
         assert_eq!(self.published().unwrap().keys, [status.keys]);
         assert!(self.realm_can_answer());
     }
@@ -24,14 +24,14 @@ impl World {
 fn a_computer_enrols_once_and_then_writes_once_a_day() {
     let mut world = World::enrolled();
     world.assert_settled_on(1);
-    let status = world.laptop.client().status().unwrap().unwrap();
+    let status = world.laptop.client().enrolment_status().unwrap().unwrap();
     assert_eq!((status.computer.as_str(), status.guid), ("LAPTOP7", LAPTOP));
     assert_eq!(world.directory.texts(ENROLMENT, "serviceClassName"), ["passquorum offline reset"]);
     world.pass(DAY - 1);
     assert_eq!((world.sync().unwrap(), world.directory.writes), (SyncOutcome::Unchanged, 1));
     world.pass(1);
     assert_eq!((world.sync().unwrap(), world.directory.writes), (SyncOutcome::Unchanged, 2));
-    assert_eq!(world.published().unwrap().seen, world.laptop.hardware.now.calendar);
+    assert_eq!(world.published().unwrap().last_seen, world.laptop.hardware.now.calendar);
     world.laptop.client().sync(&mut world.directory, "LAPTOP7$", "test 1.1").unwrap();
     assert_eq!(world.published().unwrap().client, "test 1.1");
 }
@@ -39,7 +39,7 @@ fn a_computer_enrols_once_and_then_writes_once_a_day() {
 #[test]
 fn the_urls_are_remembered_while_no_controller_answers() {
     let mut world = World::new();
-    let urls = |world: &World| world.laptop.store.remembered().unwrap().urls(&world.laptop.settings);
+    let urls = |world: &World| world.laptop.store.load_site_cache().unwrap().urls(&world.laptop.settings);
     world.laptop.settings.url = Some("https://policy/".to_owned());
     assert_eq!(urls(&world), ["https://policy/"]);
     world.pass(1);
@@ -120,7 +120,10 @@ fn a_computer_shows_no_challenge_before_its_key_is_published() {
     let mut world = World::new();
     world.directory.fails = Some((0, Failure::NotDone));
     assert!(world.sync().unwrap_err().to_string().contains("the right to create objects below its account"));
-    assert_eq!(world.laptop.client().begin(&mut world.cache, "alice"), Err(OfflineResetError::NotEnrolled));
+    assert_eq!(
+        world.laptop.client().start_reset(&mut world.cache, "alice"),
+        Err(OfflineResetError::NotEnrolled)
+    );
     assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
 }
 
@@ -139,10 +142,11 @@ fn a_deleted_or_altered_enrolment_is_repaired_even_without_an_offer() {
     world.directory.remove(ENROLMENT);
     assert_eq!(world.sync().unwrap(), SyncOutcome::Repaired);
     let mut altered = right.clone();
-    altered
-        .keys
-        .push(passquorum_offline::record::EnrolledKeys { computer: realm_key(9).public(), ..right.keys[0] });
-    world.directory.set(ENROLMENT, "keywords", &altered.keywords());
+    altered.keys.push(passquorum_offline::record::EnrolledKeys {
+        computer: realm_key(9).public_key(),
+        ..right.keys[0]
+    });
+    world.directory.set(ENROLMENT, "keywords", &altered.to_keywords());
     assert_eq!(world.sync().unwrap(), SyncOutcome::Repaired);
     assert_eq!(world.published().as_ref(), Some(&right));
     world.directory.remove(ENROLMENT);
@@ -171,10 +175,10 @@ fn a_key_is_taken_only_from_a_point_directly_in_the_container() {
     let mut world = World::new();
     world.directory.remove(&format!("CN=r,{POINTS}"));
     for dn in [format!("CN=r,{ACCOUNT}"), format!("CN=r,CN=deeper,{POINTS}")] {
-        world.point(&dn, "r", Some(OfflineOffer { key: realm_key(9).public(), origin: None }));
+        world.point(&dn, "r", Some(OfflineOffer { key: realm_key(9).public_key(), origin: None }));
     }
     assert_eq!((world.sync().unwrap(), world.directory.writes), (SyncOutcome::NotOffered, 0));
-    assert!(world.laptop.store.remembered().unwrap().point_urls.is_empty());
+    assert!(world.laptop.store.load_site_cache().unwrap().point_urls.is_empty());
 }
 
 #[test]
@@ -212,7 +216,7 @@ fn a_computer_enrols_only_while_offline_reset_is_turned_on() {
         world.laptop.settings.offline_reset = is_on;
         assert_eq!((world.sync().unwrap(), world.directory.writes), (outcome, writes));
         assert_eq!(world.published().is_some(), is_on);
-        assert_eq!(world.laptop.client().status().unwrap().is_some(), is_on);
+        assert_eq!(world.laptop.client().enrolment_status().unwrap().is_some(), is_on);
     }
 }
 
@@ -222,7 +226,7 @@ fn damaged_keys_are_replaced_but_those_of_a_newer_client_are_kept() {
     let keys = world.laptop.path("state/keys.json");
     fs::write(&keys, "\0\0\0").unwrap();
     assert!(matches!(
-        world.laptop.client().begin(&mut world.cache, "alice"),
+        world.laptop.client().start_reset(&mut world.cache, "alice"),
         Err(OfflineResetError::Internal(_))
     ));
     assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
@@ -238,7 +242,7 @@ fn the_link_follows_the_realm_and_falls_back_to_the_point() {
     world.point(
         &format!("CN=r,{POINTS}"),
         "r",
-        Some(OfflineOffer { key: realm_key(1).public(), origin: None }),
+        Some(OfflineOffer { key: realm_key(1).public_key(), origin: None }),
     );
     assert_eq!(world.sync().unwrap(), SyncOutcome::Unchanged);
     assert_eq!(world.begin().address.unwrap(), "https://r.corp.example:8443/self-service/offline");
@@ -268,10 +272,11 @@ proptest! {
 #[test]
 fn an_address_without_tls_does_not_get_into_the_qr_code() {
     let mut world = World::new();
-    let offer = OfflineOffer { key: realm_key(1).public(), origin: Some("http://plain.example".to_owned()) };
+    let offer =
+        OfflineOffer { key: realm_key(1).public_key(), origin: Some("http://plain.example".to_owned()) };
     world.point(&format!("CN=r,{POINTS}"), "r", Some(offer));
     assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
-    let own = crate::sync::EnrolmentKeys::load(&world.laptop.store.lock().unwrap()).unwrap();
-    let origin = own.current.as_ref().unwrap().origin.as_deref().unwrap();
+    let enrolment = crate::sync::EnrolmentKeys::load(&world.laptop.store.lock().unwrap()).unwrap();
+    let origin = enrolment.current.as_ref().unwrap().origin.as_deref().unwrap();
     assert!(origin.starts_with("https://"), "the point's own URL takes its place, not {origin}");
 }

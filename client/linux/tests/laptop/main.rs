@@ -30,7 +30,7 @@ async fn a_laptop_enrols_and_takes_a_new_password_offline_only_with_the_right_re
     let earlier = online::the_laptop_enrols(&laptop, &samba).await;
     let realm = online::it_follows_the_realms_key(&laptop, &samba, &earlier).await;
     online::a_server_that_is_no_controller_is_refused(&laptop, &samba).await;
-    online::every_user_can_ask_for_the_link(&laptop).await;
+    online::every_user_can_request_the_link(&laptop).await;
     online::users_are_reminded(&laptop, &samba).await;
     Realm::set_password(&samba, "alice", offline::LAST_PASSWORD).await;
 
@@ -50,7 +50,7 @@ async fn a_laptop_enrols_and_takes_a_new_password_offline_only_with_the_right_re
     laptop.reconnect().await.unwrap();
     let logon = laptop.log_on("alice", offline::LAST_PASSWORD).await.unwrap();
     assert!(logon.accepted && !logon.cached, "{logon:?}");
-    online::with_winbind_it_says_why_not(&laptop).await;
+    online::winbind_is_reported_as_unsupported(&laptop).await;
     online::a_purge_leaves_nothing(&laptop).await;
 
     laptop.stop().await.unwrap();

@@ -7,7 +7,7 @@ use passquorum_tests::rig::laptop::Laptop;
 use passquorum_tests::rig::samba::{BASE, Samba, seeded_password};
 use serde_json::{Value, json};
 
-const AS_NOBODY: &str = "setpriv --reuid nobody --regid nogroup --clear-groups";
+const AS_UNPRIVILEGED_USER: &str = "setpriv --reuid nobody --regid nogroup --clear-groups";
 /// With the ticket of her last logon.
 const AS_ALICE: &str =
     "KRB5CCNAME=FILE:/run/tickets/$(id -u alice) setpriv --reuid alice --regid nogroup --clear-groups";
@@ -61,8 +61,14 @@ pub(crate) async fn the_laptop_enrols(laptop: &Laptop, samba: &Samba) -> Realm {
     let status = json_of(laptop, "passquorum-client status --json").await;
     assert_eq!(status["enrolment"]["key"], realm.enrolment.keys[0].computer.fingerprint());
     shows(&laptop.run("passquorum-client status").await.unwrap(), "offline reset:  ready");
-    shows(&fails(laptop, &format!("{AS_NOBODY} ls /var/lib/passquorum-client")).await, "Permission denied");
-    shows(&fails(laptop, &format!("{AS_NOBODY} passquorum-client sync")).await, "run this as root");
+    shows(
+        &fails(laptop, &format!("{AS_UNPRIVILEGED_USER} ls /var/lib/passquorum-client")).await,
+        "Permission denied",
+    );
+    shows(
+        &fails(laptop, &format!("{AS_UNPRIVILEGED_USER} passquorum-client sync")).await,
+        "run this as root",
+    );
     realm
 }
 
@@ -90,10 +96,13 @@ pub(crate) async fn a_server_that_is_no_controller_is_refused(laptop: &Laptop, s
     samba.modify(&change("add")).await.unwrap();
 }
 
-pub(crate) async fn every_user_can_ask_for_the_link(laptop: &Laptop) {
+pub(crate) async fn every_user_can_request_the_link(laptop: &Laptop) {
     let url = format!("{ORIGIN}/logon/");
-    assert_eq!(laptop.run(&format!("{AS_NOBODY} passquorum-client url")).await.unwrap().trim(), url);
-    let link = format!("LANG=fr_CH.UTF-8 {AS_NOBODY} passquorum-client link");
+    assert_eq!(
+        laptop.run(&format!("{AS_UNPRIVILEGED_USER} passquorum-client url")).await.unwrap().trim(),
+        url
+    );
+    let link = format!("LANG=fr_CH.UTF-8 {AS_UNPRIVILEGED_USER} passquorum-client link");
     let plain =
         json!({ "url": url, "text": "J’ai oublié mon mot de passe", "proxy": null, "proxy_bypass": [] });
     assert_eq!(json_of(laptop, &link).await, plain);
@@ -139,10 +148,13 @@ pub(crate) async fn users_are_reminded(laptop: &Laptop, samba: &Samba) {
 
     profile("pq2:now:sealed").await;
     assert_eq!(laptop.run(&format!("{remind} --desktop; {remind}")).await.unwrap(), "");
-    shows(&fails(laptop, &format!("{AS_NOBODY} passquorum-client remind")).await, "no Kerberos ticket");
+    shows(
+        &fails(laptop, &format!("{AS_UNPRIVILEGED_USER} passquorum-client remind")).await,
+        "no Kerberos ticket",
+    );
 }
 
-pub(crate) async fn with_winbind_it_says_why_not(laptop: &Laptop) {
+pub(crate) async fn winbind_is_reported_as_unsupported(laptop: &Laptop) {
     laptop.run("sed -i 's/^passwd:.*/passwd: files winbind/' /etc/nsswitch.conf").await.unwrap();
     shows(&laptop.run("passquorum-client status").await.unwrap(), "this computer uses Winbind");
     shows(&laptop.log_on("alice", "?").await.unwrap().text, "does not work with Winbind");

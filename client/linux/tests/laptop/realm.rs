@@ -31,7 +31,8 @@ async fn guid(samba: &Samba, account: &str) -> Uuid {
 impl Realm {
     /// Writes the point. `change` is the LDIF before its keywords.
     pub(crate) async fn offer(samba: &Samba, key: &SecretKey, change: &str) {
-        let mut keywords = OfflineOffer { key: key.public(), origin: Some(ORIGIN.to_owned()) }.keywords();
+        let mut keywords =
+            OfflineOffer { key: key.public_key(), origin: Some(ORIGIN.to_owned()) }.to_keywords();
         keywords.extend([
             format!("CONFIGURATION.SERVER_URLS={ORIGIN}/logon/"),
             format!("CONFIGURATION.TIME_STAMP={}", OffsetDateTime::now_utc().format(&Rfc3339).unwrap()),
@@ -49,8 +50,9 @@ impl Realm {
             [record::SERVICE_CLASS]
         );
         let enrolment =
-            ComputerEnrolment::read(&samba.object_attribute(&point, "keywords").await.unwrap()).unwrap();
-        assert_eq!(enrolment.keys.iter().map(|keys| keys.realm).collect::<Vec<_>>(), [key.public()]);
+            ComputerEnrolment::from_keywords(&samba.object_attribute(&point, "keywords").await.unwrap())
+                .unwrap();
+        assert_eq!(enrolment.keys.iter().map(|keys| keys.realm).collect::<Vec<_>>(), [key.public_key()]);
         let computer = guid(samba, &format!("{}$", Laptop::NAME)).await;
         Self { key, enrolment, computer, alice: guid(samba, "alice").await, bob: guid(samba, "bob").await }
     }
@@ -67,7 +69,7 @@ impl Realm {
     }
 
     pub(crate) fn response_for(&self, computer: Uuid, challenge: &str, user: Uuid, password: &str) -> String {
-        let pairing = PairingKey::at_realm(computer, &self.key, &self.enrolment.keys[0].computer).unwrap();
-        pairing.response(challenge.parse().unwrap(), user, password).unwrap().to_string()
+        let pairing = PairingKey::for_realm(computer, &self.key, &self.enrolment.keys[0].computer).unwrap();
+        pairing.derive_response(challenge.parse().unwrap(), user, password).unwrap().to_string()
     }
 }

@@ -106,32 +106,34 @@ unsafe trait IDocHostShowUI: IUnknown {
 pub(super) struct BrowserHost {
     window: HWND,
     area: RECT,
-    allows: Box<dyn Fn(&str) -> bool>,
+    is_url_allowed: Box<dyn Fn(&str) -> bool>,
     has_loaded: Cell<bool>,
 }
 
 impl BrowserHost {
-    pub(super) fn new(window: HWND, area: RECT, allows: Box<dyn Fn(&str) -> bool>) -> Self {
-        Self { window, area, allows, has_loaded: Cell::new(false) }
+    pub(super) fn new(window: HWND, area: RECT, is_url_allowed: Box<dyn Fn(&str) -> bool>) -> Self {
+        Self { window, area, is_url_allowed, has_loaded: Cell::new(false) }
     }
 
     /// The last argument comes first.
     ///
     /// # Safety
     /// Each argument holds what its type says.
-    unsafe fn on(&self, event: i32, arguments: &[VARIANT]) -> Result<()> {
+    unsafe fn handle_event(&self, event: i32, arguments: &[VARIANT]) -> Result<()> {
         // SAFETY: as the caller promises. Each type is checked before its value is used.
         unsafe {
-            let typed = |argument: &VARIANT, wanted: VARENUM| {
+            let value_as = |argument: &VARIANT, expected: VARENUM| {
                 let kind = argument.vt();
                 let value = &raw const argument.Anonymous.Anonymous.Anonymous;
                 let inner = if kind == VARIANT_BY_REF { (*value).pvarVal.as_ref() } else { None };
                 let direct = &*inner.unwrap_or(argument).Anonymous.Anonymous;
-                (direct.vt == wanted).then_some(&raw const direct.Anonymous)
+                (direct.vt == expected).then_some(&raw const direct.Anonymous)
             };
             let cancel = match (event, arguments) {
                 (BEFORE_NAVIGATE, [cancel, .., url, _]) => {
-                    if typed(url, VT_BSTR).is_some_and(|url| (self.allows)(&(&*url).bstrVal.to_string())) {
+                    if value_as(url, VT_BSTR)
+                        .is_some_and(|url| (self.is_url_allowed)(&(&*url).bstrVal.to_string()))
+                    {
                         return Ok(());
                     }
                     self.fail_unless_loaded();
@@ -139,9 +141,9 @@ impl BrowserHost {
                 }
                 (NAVIGATE_ERROR, [cancel, status, ..]) => {
                     // The site explains its own errors. The control's page for a failed connection has links.
-                    let is_of_site =
-                        typed(status, VT_I4).is_some_and(|status| (400..600).contains(&(*status).lVal));
-                    if self.has_loaded.get() && is_of_site {
+                    let is_http_error =
+                        value_as(status, VT_I4).is_some_and(|status| (400..600).contains(&(*status).lVal));
+                    if self.has_loaded.get() && is_http_error {
                         return Ok(());
                     }
                     self.fail_unless_loaded();
@@ -153,14 +155,14 @@ impl BrowserHost {
                 }
                 // The control also announces a page as a download, as an active document.
                 (FILE_DOWNLOAD, [_, is_page])
-                    if typed(is_page, VT_BOOL).is_some_and(|is| (*is).boolVal.as_bool()) =>
+                    if value_as(is_page, VT_BOOL).is_some_and(|flag| (*flag).boolVal.as_bool()) =>
                 {
                     return Ok(());
                 }
                 (NEW_WINDOW_2 | FILE_DOWNLOAD, [cancel, ..]) | (NEW_WINDOW_3, [.., cancel, _]) => cancel,
                 _ => return Err(DISP_E_MEMBERNOTFOUND.into()),
             };
-            *typed(cancel, BOOL_BY_REF).and_then(|cancel| (*cancel).pboolVal.as_mut()).ok_or(E_FAIL)? =
+            *value_as(cancel, BOOL_BY_REF).and_then(|cancel| (*cancel).pboolVal.as_mut()).ok_or(E_FAIL)? =
                 VARIANT_TRUE;
             Ok(())
         }
@@ -168,7 +170,7 @@ impl BrowserHost {
 
     fn fail_unless_loaded(&self) {
         if !self.has_loaded.get() {
-            window::end(WindowOutcome::Failed);
+            window::end_message_loop(WindowOutcome::Failed);
         }
     }
 }
@@ -206,10 +208,11 @@ impl IDispatch_Impl for BrowserHost_Impl {
                 std::ptr::NonNull::new(result).ok_or(E_POINTER)?.write(DOWNLOAD_FLAGS.into());
                 return Ok(());
             }
-            let arguments = arguments.as_ref().filter(|all| !all.rgvarg.is_null());
-            self.on(
+            let arguments = arguments.as_ref().filter(|params| !params.rgvarg.is_null());
+            self.handle_event(
                 member,
-                arguments.map_or(&[], |all| std::slice::from_raw_parts(all.rgvarg, all.cArgs as usize)),
+                arguments
+                    .map_or(&[], |params| std::slice::from_raw_parts(params.rgvarg, params.cArgs as usize)),
             )
         }
     }
@@ -217,7 +220,7 @@ impl IDispatch_Impl for BrowserHost_Impl {
 
 /// # Safety
 /// `result` is null or writable.
-unsafe fn nothing(result: *mut *mut c_void) -> HRESULT {
+unsafe fn return_null(result: *mut *mut c_void) -> HRESULT {
     // SAFETY: as the caller promises.
     if let Some(result) = unsafe { result.as_mut() } {
         *result = null_mut();
@@ -272,7 +275,7 @@ impl IDocHostUIHandler_Impl for BrowserHost_Impl {
 
     unsafe fn GetOptionKeyPath(&self, key: *mut *mut c_void, _: u32) -> HRESULT {
         // SAFETY: it is a result.
-        unsafe { nothing(key) }
+        unsafe { return_null(key) }
     }
 
     unsafe fn GetDropTarget(&self, _: UnusedPtr, _: *mut *mut c_void) -> HRESULT {
@@ -281,17 +284,17 @@ impl IDocHostUIHandler_Impl for BrowserHost_Impl {
 
     unsafe fn GetExternal(&self, object: *mut *mut c_void) -> HRESULT {
         // SAFETY: it is a result.
-        unsafe { nothing(object) }
+        unsafe { return_null(object) }
     }
 
     unsafe fn TranslateUrl(&self, _: u32, _: UnusedPtr, other: *mut *mut c_void) -> HRESULT {
         // SAFETY: it is a result.
-        unsafe { nothing(other) }
+        unsafe { return_null(other) }
     }
 
     unsafe fn FilterDataObject(&self, _: UnusedPtr, other: *mut *mut c_void) -> HRESULT {
         // SAFETY: it is a result.
-        unsafe { nothing(other) }
+        unsafe { return_null(other) }
     }
 }
 

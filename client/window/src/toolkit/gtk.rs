@@ -5,7 +5,7 @@ use std::ptr::{null, null_mut};
 use std::time::Duration;
 
 use super::object::{GError, ObjectRef};
-use super::{Pointer, c_text, copy_text};
+use super::{Pointer, from_c_string, to_c_string};
 
 const APPLICATION_PRIORITY: c_uint = 600;
 const REVERT_TO_PARENT: c_int = 2;
@@ -36,7 +36,7 @@ unsafe extern "C" {
     fn gtk_widget_set_sensitive(widget: Pointer, sensitive: c_int);
     fn gtk_widget_grab_focus(widget: Pointer);
     fn gtk_widget_get_window(widget: Pointer) -> Pointer;
-    fn gtk_widget_get_preferred_size(widget: Pointer, least: *mut [c_int; 2], natural: *mut [c_int; 2]);
+    fn gtk_widget_get_preferred_size(widget: Pointer, minimum: *mut [c_int; 2], natural: *mut [c_int; 2]);
     fn gtk_window_move(window: Pointer, x: c_int, y: c_int);
     fn gtk_drag_dest_unset(widget: Pointer);
 }
@@ -71,7 +71,7 @@ unsafe extern "C" {
 }
 
 /// Connects to the X display. Call it before anything else of the toolkit.
-pub(crate) fn start(css: &str) -> Result<(), String> {
+pub(crate) fn init(css: &str) -> Result<(), String> {
     // SAFETY: the strings are C strings, null stands for no arguments and no error, and the provider is never freed.
     unsafe {
         g_set_prgname(c"passquorum-window".as_ptr());
@@ -80,7 +80,7 @@ pub(crate) fn start(css: &str) -> Result<(), String> {
             return Err("cannot open the X display; check DISPLAY and XAUTHORITY".to_owned());
         }
         let style = gtk_css_provider_new();
-        gtk_css_provider_load_from_data(style, c_text(css).as_ptr(), -1, null_mut());
+        gtk_css_provider_load_from_data(style, to_c_string(css).as_ptr(), -1, null_mut());
         gtk_style_context_add_provider_for_screen(gdk_screen_get_default(), style, APPLICATION_PRIORITY);
     }
     Ok(())
@@ -94,15 +94,15 @@ pub(crate) fn set_right_to_left(is_right_to_left: bool) {
     gtk_widget_set_default_direction(if is_right_to_left { 2 } else { 1 });
 }
 
-pub(crate) fn every<F: Fn() + 'static>(period: Duration, work: F) {
-    unsafe extern "C" fn call<F: Fn()>(work: Pointer) -> c_int {
+pub(crate) fn set_interval<F: Fn() + 'static>(period: Duration, callback: F) {
+    unsafe extern "C" fn call<F: Fn()>(callback: Pointer) -> c_int {
         // SAFETY: this is the pointer that `every` made from an `F`.
-        unsafe { (*work.cast::<F>())() };
+        unsafe { (*callback.cast::<F>())() };
         1
     }
     let milliseconds = period.as_millis().try_into().unwrap_or(c_uint::MAX);
     // SAFETY: the closure is never freed.
-    unsafe { g_timeout_add(milliseconds, call::<F>, Box::into_raw(Box::new(work)).cast()) };
+    unsafe { g_timeout_add(milliseconds, call::<F>, Box::into_raw(Box::new(callback)).cast()) };
 }
 
 /// The objects of a `.ui` file. They live until the process ends.
@@ -110,16 +110,16 @@ pub(crate) struct UiLayout(Pointer);
 
 impl UiLayout {
     /// The file can name the objects in `given`.
-    pub(crate) fn build(xml: &str, given: &[(&CStr, &ObjectRef)]) -> Result<Self, String> {
+    pub(crate) fn build(xml: &str, objects: &[(&CStr, &ObjectRef)]) -> Result<Self, String> {
         let builder = gtk_builder_new();
         let mut error = null_mut();
         // SAFETY: the builder and the objects are alive, and the strings are C strings.
         unsafe {
-            for (name, object) in given {
+            for (name, object) in objects {
                 gtk_builder_expose_object(builder, name.as_ptr(), object.pointer());
             }
-            if gtk_builder_add_from_string(builder, c_text(xml).as_ptr(), -1, &mut error) == 0 {
-                let reason = copy_text(error.as_ref().map_or(null(), |error| error.message));
+            if gtk_builder_add_from_string(builder, to_c_string(xml).as_ptr(), -1, &mut error) == 0 {
+                let reason = from_c_string(error.as_ref().map_or(null(), |error| error.message));
                 return Err(format!("cannot build the window: {reason}; install WebKitGTK 2.38 or later"));
             }
         }
@@ -128,7 +128,8 @@ impl UiLayout {
 
     pub(crate) fn get(&self, name: &str) -> Result<ObjectRef, String> {
         // SAFETY: the builder is never freed, and returns null or an object.
-        let object = unsafe { ObjectRef::share(gtk_builder_get_object(self.0, c_text(name).as_ptr())) };
+        let object =
+            unsafe { ObjectRef::from_borrowed(gtk_builder_get_object(self.0, to_c_string(name).as_ptr())) };
         object.ok_or_else(|| format!("the layout has no {name}"))
     }
 }
@@ -161,7 +162,7 @@ impl ObjectRef {
         unsafe { gtk_drag_dest_unset(self.pointer()) }
     }
 
-    pub(crate) fn place(&self, place: ScreenArea) {
+    pub(crate) fn move_to(&self, area: ScreenArea) {
         let screen = gdk_screen_get_default();
         let mut monitor = [0; 4];
         let mut size = [0; 2];
@@ -171,18 +172,18 @@ impl ObjectRef {
             gtk_widget_get_preferred_size(self.pointer(), null_mut(), &mut size);
         }
         let [left, top, width, height] = monitor;
-        let [own_width, own_height] = size;
-        let down = match place {
-            ScreenArea::Centre => (height - own_height) / 2,
-            ScreenArea::Bottom => height - own_height - height / 10,
+        let [window_width, window_height] = size;
+        let offset_y = match area {
+            ScreenArea::Centre => (height - window_height) / 2,
+            ScreenArea::Bottom => height - window_height - height / 10,
         };
         // SAFETY: the object is alive.
-        unsafe { gtk_window_move(self.pointer(), left + (width - own_width) / 2, top + down.max(0)) }
+        unsafe { gtk_window_move(self.pointer(), left + (width - window_width) / 2, top + offset_y.max(0)) }
     }
 
     fn surface(&self) -> Option<Self> {
         // SAFETY: the object is alive, and GTK returns null or an object.
-        unsafe { Self::share(gtk_widget_get_window(self.pointer())) }
+        unsafe { Self::from_borrowed(gtk_widget_get_window(self.pointer())) }
     }
 
     pub(crate) fn raise(&self) {
@@ -190,7 +191,7 @@ impl ObjectRef {
         self.surface().inspect(|surface| unsafe { gdk_window_raise(surface.pointer()) });
     }
 
-    pub(crate) fn take_keyboard(&self) {
+    pub(crate) fn grab_keyboard(&self) {
         // SAFETY: the surface is alive.
         self.surface().inspect(|surface| unsafe { gdk_window_focus(surface.pointer(), 0) });
     }

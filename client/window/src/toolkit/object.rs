@@ -3,7 +3,7 @@
 use std::ffi::{CStr, c_char, c_int, c_uint, c_ulong};
 use std::ptr::NonNull;
 
-use super::{Pointer, c_text, copy_text};
+use super::{Pointer, from_c_string, to_c_string};
 
 /// `GValue`.
 #[repr(C)]
@@ -77,7 +77,7 @@ pub(crate) struct ObjectRef(NonNull<std::ffi::c_void>);
 impl ObjectRef {
     /// # Safety
     /// `pointer` is null or a live `GObject`.
-    pub(super) unsafe fn share(pointer: Pointer) -> Option<Self> {
+    pub(super) unsafe fn from_borrowed(pointer: Pointer) -> Option<Self> {
         let object = NonNull::new(pointer)?;
         // SAFETY: by the caller's promise.
         unsafe { g_object_ref(pointer) };
@@ -92,14 +92,14 @@ impl ObjectRef {
         let mut value = GValue::default();
         // SAFETY: the value starts zeroed and copies the text. GLib checks it against the property's type.
         unsafe {
-            g_value_set_string(g_value_init(&mut value, G_TYPE_STRING), c_text(text).as_ptr());
+            g_value_set_string(g_value_init(&mut value, G_TYPE_STRING), to_c_string(text).as_ptr());
             g_object_set_property(self.pointer(), property.as_ptr(), &value);
             g_value_unset(&mut value);
         }
     }
 
     /// Handles a signal until the process ends. Where a signal asks, `true` stops its default handler.
-    pub(crate) fn on<F: Fn(&SignalValues<'_>) -> bool + 'static>(&self, signal: &CStr, handler: F) {
+    pub(crate) fn connect<F: Fn(&SignalValues<'_>) -> bool + 'static>(&self, signal: &CStr, handler: F) {
         // SAFETY: the handler is never freed, and `marshal::<F>` reads it with its own type.
         let id = unsafe {
             let closure = g_closure_new_simple(
@@ -143,9 +143,9 @@ unsafe extern "C" fn marshal<F: Fn(&SignalValues<'_>) -> bool>(
     // SAFETY: GLib passes the closure that `on` made, at least one value, and null or an initialised result.
     unsafe {
         let handler = &*(*closure).data.cast::<F>();
-        let answer = handler(&SignalValues(std::slice::from_raw_parts(values, count as usize)));
+        let handled = handler(&SignalValues(std::slice::from_raw_parts(values, count as usize)));
         if !result.is_null() && g_type_check_value_holds(result, G_TYPE_BOOLEAN) != 0 {
-            g_value_set_boolean(result, answer.into());
+            g_value_set_boolean(result, handled.into());
         }
     }
 }
@@ -154,36 +154,36 @@ unsafe extern "C" fn marshal<F: Fn(&SignalValues<'_>) -> bool>(
 pub(crate) struct SignalValues<'a>(&'a [GValue]);
 
 impl SignalValues<'_> {
-    fn value(&self, at: usize, kind: usize) -> Option<&GValue> {
+    fn value(&self, index: usize, kind: usize) -> Option<&GValue> {
         // SAFETY: the values are initialised for as long as the handler runs.
-        self.0.get(at).filter(|value| unsafe { g_type_check_value_holds(*value, kind) } != 0)
+        self.0.get(index).filter(|value| unsafe { g_type_check_value_holds(*value, kind) } != 0)
     }
 
-    fn pointer(&self, at: usize, kind: usize) -> Option<Pointer> {
+    fn pointer(&self, index: usize, kind: usize) -> Option<Pointer> {
         // SAFETY: the callers name only types that are held as a pointer.
-        Some(unsafe { g_value_peek_pointer(self.value(at, kind)?) }).filter(|pointer| !pointer.is_null())
+        Some(unsafe { g_value_peek_pointer(self.value(index, kind)?) }).filter(|pointer| !pointer.is_null())
     }
 
-    pub(crate) fn object(&self, at: usize) -> Option<ObjectRef> {
+    pub(crate) fn object(&self, index: usize) -> Option<ObjectRef> {
         // SAFETY: the value holds an object.
-        unsafe { ObjectRef::share(self.pointer(at, G_TYPE_OBJECT)?) }
+        unsafe { ObjectRef::from_borrowed(self.pointer(index, G_TYPE_OBJECT)?) }
     }
 
-    pub(crate) fn choice(&self, at: usize) -> Option<c_int> {
+    pub(crate) fn enum_value(&self, index: usize) -> Option<c_int> {
         // SAFETY: the value holds an enum.
-        Some(unsafe { g_value_get_enum(self.value(at, G_TYPE_ENUM)?) })
+        Some(unsafe { g_value_get_enum(self.value(index, G_TYPE_ENUM)?) })
     }
 
     /// The code and the message of an error.
-    pub(crate) fn error(&self, at: usize) -> Option<(c_int, String)> {
-        let error = self.pointer(at, g_error_get_type())?.cast::<GError>();
+    pub(crate) fn error(&self, index: usize) -> Option<(c_int, String)> {
+        let error = self.pointer(index, g_error_get_type())?.cast::<GError>();
         // SAFETY: the value holds an error, whose message is a C string.
-        unsafe { Some(((*error).code, copy_text((*error).message))) }
+        unsafe { Some(((*error).code, from_c_string((*error).message))) }
     }
 
     /// The key symbol of an event, and whether Control is held.
-    pub(crate) fn key(&self, at: usize) -> Option<(u32, bool)> {
-        let event = self.pointer(at, gdk_event_get_type())?;
+    pub(crate) fn key(&self, index: usize) -> Option<(u32, bool)> {
+        let event = self.pointer(index, gdk_event_get_type())?;
         let mut key = 0;
         let mut state = 0;
         // SAFETY: the value holds an event.

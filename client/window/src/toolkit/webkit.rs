@@ -4,7 +4,7 @@ use std::ffi::{CStr, c_char, c_int};
 use std::net::SocketAddr;
 use std::ptr::{null, null_mut};
 
-use super::{ObjectRef, Pointer, c_text, copy_text};
+use super::{ObjectRef, Pointer, from_c_string, to_c_string};
 
 // `WebKitLoadEvent`.
 pub(crate) const LOAD_COMMITTED: c_int = 2;
@@ -57,12 +57,12 @@ unsafe extern "C" {
 }
 
 /// A browser session that stores nothing, accepts no bad certificate and connects only through `proxy`.
-pub(crate) fn context(proxy: SocketAddr, language: &str, has_sandbox: bool) -> Option<ObjectRef> {
-    let proxy = c_text(&format!("http://{proxy}"));
-    let language = c_text(language);
+pub(crate) fn create_context(proxy: SocketAddr, language: &str, has_sandbox: bool) -> Option<ObjectRef> {
+    let proxy = to_c_string(&format!("http://{proxy}"));
+    let language = to_c_string(language);
     // SAFETY: the context owns the manager. WebKit copies the strings, the list that ends in null, and the settings.
     unsafe {
-        let context = ObjectRef::share(webkit_web_context_new_ephemeral())?;
+        let context = ObjectRef::from_borrowed(webkit_web_context_new_ephemeral())?;
         webkit_web_context_set_sandbox_enabled(context.pointer(), has_sandbox.into());
         webkit_web_context_set_preferred_languages(context.pointer(), [language.as_ptr(), null()].as_ptr());
         let manager = webkit_web_context_get_website_data_manager(context.pointer());
@@ -74,9 +74,9 @@ pub(crate) fn context(proxy: SocketAddr, language: &str, has_sandbox: bool) -> O
     }
 }
 
-pub(crate) fn load(view: &ObjectRef, url: &str) {
+pub(crate) fn load_url(view: &ObjectRef, url: &str) {
     // SAFETY: the view is alive, and WebKit copies the string.
-    unsafe { webkit_web_view_load_uri(view.pointer(), c_text(url).as_ptr()) }
+    unsafe { webkit_web_view_load_uri(view.pointer(), to_c_string(url).as_ptr()) }
 }
 
 /// Runs `source` in each document before the page's own scripts.
@@ -94,11 +94,11 @@ pub(crate) fn add_script(view: &ObjectRef, source: &CStr) {
 }
 
 /// The URL of a decision on a navigation.
-pub(crate) fn destination(decision: &ObjectRef) -> String {
+pub(crate) fn navigation_url(decision: &ObjectRef) -> String {
     // SAFETY: the decision owns what the calls return. Each of them returns null for null.
     unsafe {
         let action = webkit_navigation_policy_decision_get_navigation_action(decision.pointer());
-        copy_text(webkit_uri_request_get_uri(webkit_navigation_action_get_request(action)))
+        from_c_string(webkit_uri_request_get_uri(webkit_navigation_action_get_request(action)))
     }
 }
 
@@ -106,13 +106,13 @@ pub(crate) fn destination(decision: &ObjectRef) -> String {
 pub(crate) fn media_type(decision: &ObjectRef) -> String {
     // SAFETY: the decision owns what the calls return. Each of them returns null for null.
     unsafe {
-        copy_text(webkit_uri_response_get_mime_type(webkit_response_policy_decision_get_response(
+        from_c_string(webkit_uri_response_get_mime_type(webkit_response_policy_decision_get_response(
             decision.pointer(),
         )))
     }
 }
 
-pub(crate) fn ignore(decision: &ObjectRef) {
+pub(crate) fn ignore_decision(decision: &ObjectRef) {
     // SAFETY: the decision is alive.
     unsafe { webkit_policy_decision_ignore(decision.pointer()) }
 }

@@ -22,42 +22,42 @@ const DISABLE_DRAG_SCRIPT: &CStr = c"addEventListener('dragstart', event => even
 
 const KEY_ESCAPE: u32 = 0xff1b;
 
-pub(super) fn lock(frame: &ObjectRef, view: &ObjectRef, context: &ObjectRef, site: LinkedSite) {
+pub(super) fn install(frame: &ObjectRef, view: &ObjectRef, context: &ObjectRef, site: LinkedSite) {
     for signal in DIALOG_SIGNALS {
-        view.on(signal, |_| true);
+        view.connect(signal, |_| true);
     }
-    view.on(c"decide-policy", move |event| {
+    view.connect(c"decide-policy", move |event| {
         let Some(decision) = event.object(1) else { return false };
-        let is_allowed = match event.choice(2) {
-            Some(webkit::DECISION_NAVIGATION) => site.contains(&webkit::destination(&decision)),
+        let is_allowed = match event.enum_value(2) {
+            Some(webkit::DECISION_NAVIGATION) => site.contains(&webkit::navigation_url(&decision)),
             // The viewer of PDF files has buttons to open, save and print.
             Some(webkit::DECISION_RESPONSE) => webkit::media_type(&decision) == "text/html",
             _ => false,
         };
         if !is_allowed {
-            webkit::ignore(&decision);
+            webkit::ignore_decision(&decision);
         }
         !is_allowed
     });
-    context.on(c"download-started", |event| {
+    context.connect(c"download-started", |event| {
         event.object(1).inspect(webkit::cancel_download);
         false
     });
     webkit::add_script(view, DISABLE_DRAG_SCRIPT);
     view.refuse_drops();
-    frame.on(c"key-press-event", |event| match event.key(1) {
+    frame.connect(c"key-press-event", |event| match event.key(1) {
         Some((KEY_ESCAPE, _)) => toolkit::exit(),
-        Some((key, has_control)) => has_control && !edits_text(key),
+        Some((key, has_control)) => has_control && !is_editing_key(key),
         None => false,
     });
 }
 
 /// Whether Control with this key edits text. Other shortcuts open things, such as GTK's inspector or its emoji chooser.
-fn edits_text(key: u32) -> bool {
+fn is_editing_key(key: u32) -> bool {
     const KEY_BACKSPACE: u32 = 0xff08;
     const KEY_DELETE: u32 = 0xffff;
     const NAVIGATION_KEYS: std::ops::RangeInclusive<u32> = 0xff50..=0xff57;
-    char::from_u32(key).is_some_and(|letter| "acvxzACVXZ".contains(letter))
+    char::from_u32(key).is_some_and(|character| "acvxzACVXZ".contains(character))
         || [KEY_BACKSPACE, KEY_DELETE].contains(&key)
         || NAVIGATION_KEYS.contains(&key)
 }

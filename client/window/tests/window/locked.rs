@@ -1,6 +1,6 @@
 //! A page and a person try to get out of the window.
 
-use crate::screen::{GREETER, Screen, WINDOW, authority};
+use crate::screen::{GREETER, Screen, WINDOW, create_ca};
 use crate::servers::{MARK, Server};
 use crate::{FRESH, PAGE};
 
@@ -52,7 +52,7 @@ fn cell(at: usize) -> (usize, usize) {
 
 #[test]
 fn neither_a_page_nor_a_person_gets_a_dialog_a_file_another_origin_or_a_second_window() {
-    let authority = authority();
+    let authority = create_ca();
     let other = Server::site(&authority, "", "");
     let page = PAGE.replace("CELLS", &CLICKS.concat().replace("OTHER", &other.url("/logon/")));
     let site = Server::site(&authority, &page, &other.url("/logon/"));

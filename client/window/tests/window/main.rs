@@ -8,7 +8,7 @@ mod servers;
 
 use std::process::Command;
 
-use screen::{GREETER, LINK, Screen, WINDOW, authority, link};
+use screen::{GREETER, LINK, Screen, WINDOW, create_ca, link};
 use serde_json::json;
 use servers::{MARK, Server};
 
@@ -21,7 +21,7 @@ fn plain_page() -> String {
 
 #[test]
 fn the_greeter_keeps_the_keyboard_and_gets_it_back_and_a_closed_window_leaves_nothing() {
-    let authority = authority();
+    let authority = create_ca();
     let site = Server::site(&authority, &plain_page(), "");
     let screen = Screen::start(&authority, &site.url("/logon/"), &[]);
     screen.until("the link appears", || screen.shows(&[GREETER, LINK]));
@@ -46,7 +46,7 @@ fn the_greeter_keeps_the_keyboard_and_gets_it_back_and_a_closed_window_leaves_no
 
 #[test]
 fn the_window_runs_without_privileges_and_ends_with_the_greeter() {
-    let authority = authority();
+    let authority = create_ca();
     let site = Server::site(&authority, &plain_page(), "");
     let screen = Screen::start(&authority, &site.url("/logon/"), &[]);
     let ours = || {
@@ -66,8 +66,8 @@ fn the_window_runs_without_privileges_and_ends_with_the_greeter() {
 }
 
 #[test]
-fn a_window_that_nobody_uses_closes() {
-    let authority = authority();
+fn idle_window_closes() {
+    let authority = create_ca();
     let site = Server::site(&authority, &plain_page(), "");
     let screen = Screen::start(&authority, &site.url("/logon/"), &[("RIG_IDLE", "1")]);
     screen.click_link();
@@ -77,7 +77,7 @@ fn a_window_that_nobody_uses_closes() {
 
 #[test]
 fn the_window_explains_a_site_that_it_cannot_reach_or_trust_and_takes_the_proxy_of_the_moment() {
-    let (authority, stranger) = (authority(), authority());
+    let (authority, other_ca) = (create_ca(), create_ca());
     let other = Server::broken();
     let site = Server::site(&authority, &plain_page(), &other.url("/"));
     let broken = Server::broken();
@@ -98,7 +98,7 @@ fn the_window_explains_a_site_that_it_cannot_reach_or_trust_and_takes_the_proxy_
     screen.until("the window shows no empty page", || screen.logged("cannot load the site") == 3);
     screen.escape();
 
-    let untrusted = Server::site(&stranger, &plain_page(), "");
+    let untrusted = Server::site(&other_ca, &plain_page(), "");
     screen.set_link(&link(&untrusted.url("/logon/")));
     screen.open();
     screen.until_logged("certificate is not trusted");
@@ -122,7 +122,7 @@ fn the_window_explains_a_site_that_it_cannot_reach_or_trust_and_takes_the_proxy_
 
 #[test]
 fn the_window_and_the_site_use_the_language_of_the_screen() {
-    let authority = authority();
+    let authority = create_ca();
     let site = Server::site(&authority, &plain_page(), "");
     let broken = Server::broken();
     let screen = Screen::start(&authority, &site.url("/logon/"), &[("RIG_LANG", "ar_EG.UTF-8")]);
@@ -139,7 +139,7 @@ fn the_window_and_the_site_use_the_language_of_the_screen() {
 
 #[test]
 fn users_log_on_when_the_package_is_gone_and_lightdm_still_has_its_setting() {
-    Screen::start(&authority(), "", &[("RIG_WINDOW", "")]).log_on(|| ());
+    Screen::start(&create_ca(), "", &[("RIG_WINDOW", "")]).log_on(|| ());
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn rig() -> Command {
 }
 
 /// A folder with a new certificate authority, and a certificate of it for localhost.
-pub(crate) fn authority() -> TempDir {
+pub(crate) fn create_ca() -> TempDir {
     let dir = tempfile::tempdir().unwrap();
     assert!(rig().arg("certificate").arg(dir.path()).status().unwrap().success());
     dir

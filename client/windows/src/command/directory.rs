@@ -25,12 +25,12 @@ impl WinLdapDirectory {
         };
         match controller {
             Some(host) => connect(host.to_owned()),
-            None => connect(computer::controller(domain, false)?)
-                .or_else(|_| connect(computer::controller(domain, true)?)),
+            None => connect(computer::find_controller(domain, false)?)
+                .or_else(|_| connect(computer::find_controller(domain, true)?)),
         }
     }
 
-    fn error(&self, error: LdapError) -> ClientDirectoryError {
+    fn wrap_error(&self, error: LdapError) -> ClientDirectoryError {
         ClientDirectoryError(format!("{}: {error}", self.host))
     }
 }
@@ -44,14 +44,14 @@ impl ClientDirectory for WinLdapDirectory {
             ClientSearchScope::Subtree => ldap::WinLdapScope::Subtree { page: MAX_ENTRIES as u16 },
         };
         let mut entries = Vec::new();
-        let mut keep = |ldap::WinLdapEntry { dn, values }| {
+        let mut collect = |ldap::WinLdapEntry { dn, values }| {
             if entries.len() < MAX_ENTRIES {
                 entries
                     .push(ClientEntry::new(dn, attributes.iter().map(|name| (*name).to_owned()).zip(values)));
             }
         };
-        match self.connection.search(&ldap::WinLdapSearch { base, scope, filter, attributes }, &mut keep) {
-            Err(error) if !NOT_FOUND_CODES.contains(&error.code) => Err(self.error(error)),
+        match self.connection.search(&ldap::WinLdapSearch { base, scope, filter, attributes }, &mut collect) {
+            Err(error) if !NOT_FOUND_CODES.contains(&error.code) => Err(self.wrap_error(error)),
             _ => Ok(entries),
         }
     }
@@ -70,6 +70,6 @@ impl ClientDirectory for WinLdapDirectory {
             }
             result => result,
         };
-        written.map_err(|error| self.error(error))
+        written.map_err(|error| self.wrap_error(error))
     }
 }

@@ -25,29 +25,29 @@ struct WindowsLogonCache {
 
 impl WindowsLogonCache {
     /// Takes `name`, `DOMAIN\name`, a UPN that a sync has noted, and else `name@suffix`. A name that fits two users is neither's.
-    fn named(&self, typed: &str) -> Option<&WindowsUser> {
-        let typed = typed.trim().to_lowercase();
+    fn find_user(&self, input: &str) -> Option<&WindowsUser> {
+        let input = input.trim().to_lowercase();
         let has_upn = |user: &WindowsUser| {
-            self.principal_names.get(&user.guid).is_some_and(|upn| upn.to_lowercase() == typed)
+            self.principal_names.get(&user.guid).is_some_and(|upn| upn.to_lowercase() == input)
         };
         let is_upn = self.users.iter().any(has_upn);
-        let (domain, name) = match typed.split_once('\\') {
+        let (domain, name) = match input.split_once('\\') {
             Some((domain, name)) => (Some(domain), name),
-            None => (None, typed.split('@').next()?),
+            None => (None, input.split('@').next()?),
         };
         let has_name = |user: &WindowsUser| {
             user.name.to_lowercase() == name
                 && domain.is_none_or(|domain| user.domain.to_lowercase() == domain)
         };
-        let mut fitting =
+        let mut matching =
             self.users.iter().filter(|user| if is_upn { has_upn(user) } else { has_name(user) });
-        fitting.next().filter(|_| fitting.next().is_none())
+        matching.next().filter(|_| matching.next().is_none())
     }
 }
 
 impl CachedLogons for WindowsLogonCache {
     fn find(&mut self, user: &str) -> Result<CachedLogon, LogonError> {
-        Ok(match self.named(user) {
+        Ok(match self.find_user(user) {
             None => CachedLogon::Unknown,
             Some(WindowsUser { not_cached: Some(_), .. }) => CachedLogon::Unusable,
             Some(user) => CachedLogon::Usable(user.guid),
@@ -55,7 +55,7 @@ impl CachedLogons for WindowsLogonCache {
     }
 
     fn replace(&mut self, user: &str, password: &str) -> Result<(), LogonError> {
-        let user = self.named(user).ok_or_else(|| LogonError("the user has no profile here".into()))?;
+        let user = self.find_user(user).ok_or_else(|| LogonError("the user has no profile here".into()))?;
         logons::change_cached_password(user, password).map_err(|error| LogonError(error.to_string()))
     }
 }
@@ -72,88 +72,93 @@ pub(super) fn run(sid: Option<&str>) -> io::Result<()> {
     // The response proves a reset, not that the user is at the computer.
     settings.offline_reset &= !computer::is_remote_session();
     let dialog = ResetDialog { title: settings.offline_text(&language).to_owned(), language };
-    let last = platform::with_client(&settings, "offline", |client| {
-        dialog.converse(client, sid).inspect_err(|error| client.log.error(error))
+    let outcome = platform::with_client(&settings, "offline", |client| {
+        dialog.run_steps(client, sid).inspect_err(|error| client.log.error(error))
     });
-    let text = match &last {
+    let text = match &outcome {
         Ok(None) => return Ok(()),
-        Ok(Some(Ok(()))) => Text::Done.of(&dialog.language).to_owned(),
-        Ok(Some(Err(refused))) => refused.text(&dialog.language),
-        Err(_) => Text::Broken.of(&dialog.language).to_owned(),
+        Ok(Some(Ok(()))) => Text::Done.localize(&dialog.language).to_owned(),
+        Ok(Some(Err(error))) => error.message(&dialog.language),
+        Err(_) => Text::Broken.localize(&dialog.language).to_owned(),
     };
-    DialogForm { cancel: None, ..dialog.form(vec![DialogLine::Text(text)]) }.ask(IDLE_TIMEOUT)?;
-    last.map(drop)
+    DialogForm { cancel: None, ..dialog.build_form(vec![DialogLine::Text(text)]) }
+        .show_modal(IDLE_TIMEOUT)?;
+    outcome.map(drop)
 }
 
 impl ResetDialog {
     /// `None` if the user cancels.
-    fn converse(
+    fn run_steps(
         &self,
         client: ClientContext<'_>,
         sid: Option<&str>,
     ) -> io::Result<Option<Result<(), OfflineResetError>>> {
         let principal_names =
             client.principal_names().inspect_err(|error| client.log.warning(error)).unwrap_or_default();
-        let logons = &mut WindowsLogonCache { users: logons::users(), principal_names };
-        let known = logons.users.iter().find(|user| Some(user.sid.as_str()) == sid);
-        let mut user = known.map(|user| format!(r"{}\{}", user.domain, user.name)).unwrap_or_default();
-        let mut refused: Option<OfflineResetError> = None;
+        let logons = &mut WindowsLogonCache { users: logons::list_users(), principal_names };
+        let tile_user = logons.users.iter().find(|user| Some(user.sid.as_str()) == sid);
+        let mut user = tile_user.map(|user| format!(r"{}\{}", user.domain, user.name)).unwrap_or_default();
+        let mut error: Option<OfflineResetError> = None;
         let mut response = None;
         let mut next = None;
         loop {
-            let problem = refused.take().map(|refused| match refused {
+            let problem = error.take().map(|error| match error {
                 OfflineResetError::NeverLoggedOn if user.contains('@') => {
-                    Text::UnknownAddress.of(&self.language).to_owned()
+                    Text::UnknownAddress.localize(&self.language).to_owned()
                 }
-                refused => refused.text(&self.language),
+                error => error.message(&self.language),
             });
-            let form = self.form(problem.into_iter().map(DialogLine::Problem).collect());
+            let form = self.build_form(problem.into_iter().map(DialogLine::Problem).collect());
             let step = match (next, response) {
                 (None, _) => {
-                    let Some(typed) = self.ask(form, Text::AskUser, &user)? else { return Ok(None) };
-                    user = typed.trim().to_owned();
+                    let Some(input) = self.prompt_input(form, Text::AskUser, &user)? else { return Ok(None) };
+                    user = input.trim().to_owned();
                     Ok(DialogStep::Begin)
                 }
                 (Some(DialogStep::PromptPassword), Some(response)) => {
-                    let Some(password) = self.ask(form, Text::AskPassword, "")? else { return Ok(None) };
-                    client.finish(logons, &user, response, &password).map(|()| DialogStep::Stop)
+                    let Some(password) = self.prompt_input(form, Text::AskPassword, "")? else {
+                        return Ok(None);
+                    };
+                    client.finish_reset(logons, &user, response, &password).map(|()| DialogStep::Stop)
                 }
-                _ => match client.begin(logons, &user) {
+                _ => match client.start_reset(logons, &user) {
                     Ok(prompt) => {
                         let form = self.with_prompt(form, &prompt);
-                        let Some(typed) = self.ask(form, Text::AskResponse, "")? else { return Ok(None) };
-                        client.check(logons, &user, &typed).map(|checked| {
-                            response = Some(checked);
+                        let Some(input) = self.prompt_input(form, Text::AskResponse, "")? else {
+                            return Ok(None);
+                        };
+                        client.check_response(logons, &user, &input).map(|code| {
+                            response = Some(code);
                             DialogStep::PromptPassword
                         })
                     }
-                    Err(refused) => Err(refused),
+                    Err(error) => Err(error),
                 },
             };
-            (next, refused) = match step {
+            (next, error) = match step {
                 Ok(DialogStep::Stop) => return Ok(Some(Ok(()))),
                 Ok(next) => (Some(next), None),
                 Err(OfflineResetError::NeverLoggedOn) => (None, Some(OfflineResetError::NeverLoggedOn)),
-                Err(refused) if refused.next() == DialogStep::Stop => return Ok(Some(Err(refused))),
-                Err(refused) => (Some(refused.next()), Some(refused)),
+                Err(error) if error.next_step() == DialogStep::Stop => return Ok(Some(Err(error))),
+                Err(error) => (Some(error.next_step()), Some(error)),
             };
         }
     }
 
-    fn form(&self, lines: Vec<DialogLine>) -> DialogForm {
+    fn build_form(&self, lines: Vec<DialogLine>) -> DialogForm {
         DialogForm {
             title: self.title.clone(),
             is_right_to_left: self.language.is_right_to_left(),
             lines,
             qr: None,
             field: None,
-            confirm: Text::Continue.of(&self.language).to_owned(),
-            cancel: Some(Text::Cancel.of(&self.language).to_owned()),
+            confirm: Text::Continue.localize(&self.language).to_owned(),
+            cancel: Some(Text::Cancel.localize(&self.language).to_owned()),
         }
     }
 
     fn with_prompt(&self, mut form: DialogForm, prompt: &ChallengePrompt) -> DialogForm {
-        let text = |text: Text| DialogLine::Text(text.with(&self.language, "").trim().to_owned());
+        let text = |text: Text| DialogLine::Text(text.localize_with(&self.language, "").trim().to_owned());
         form.lines.push(text(Text::OpenUnknown));
         form.lines.extend(prompt.address.clone().map(DialogLine::Address));
         form.lines.extend(prompt.qr.as_ref().map(|_| text(Text::Scan)));
@@ -162,15 +167,25 @@ impl ResetDialog {
             DialogLine::Code(prompt.computer.clone()),
             text(Text::Challenge),
             DialogLine::Code(prompt.challenge.to_string()),
-            DialogLine::Text(Text::MinutesLeft.with(&self.language, prompt.seconds_left.div_ceil(60))),
+            DialogLine::Text(
+                Text::MinutesLeft.localize_with(&self.language, prompt.seconds_left.div_ceil(60)),
+            ),
         ]);
         DialogForm { qr: prompt.qr.as_ref().map(|qr| qr.rows().to_vec()), ..form }
     }
 
-    fn ask(&self, form: DialogForm, label: Text, value: &str) -> io::Result<Option<Zeroizing<String>>> {
+    fn prompt_input(
+        &self,
+        form: DialogForm,
+        label: Text,
+        value: &str,
+    ) -> io::Result<Option<Zeroizing<String>>> {
         let is_secret = label == Text::AskPassword;
-        let field =
-            DialogField { label: label.of(&self.language).to_owned(), value: value.to_owned(), is_secret };
-        DialogForm { field: Some(field), ..form }.ask(IDLE_TIMEOUT)
+        let field = DialogField {
+            label: label.localize(&self.language).to_owned(),
+            value: value.to_owned(),
+            is_secret,
+        };
+        DialogForm { field: Some(field), ..form }.show_modal(IDLE_TIMEOUT)
     }
 }

@@ -19,31 +19,31 @@ struct WindowsPlatform;
 impl ClientPlatform for WindowsPlatform {
     fn now(&self) -> io::Result<ClockReading> {
         let calendar = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
-        Ok(ClockReading { boot: computer::boot()?, uptime: system::uptime().as_secs(), calendar })
+        Ok(ClockReading { boot: computer::boot_id()?, uptime: system::uptime().as_secs(), calendar })
     }
 
-    fn random(&self, bytes: &mut [u8]) -> io::Result<()> {
-        computer::random(bytes)
+    fn fill_random(&self, bytes: &mut [u8]) -> io::Result<()> {
+        computer::fill_random(bytes)
     }
 }
 
 /// The site's address lies beside the program, where all users can read and only administrators can write.
-pub(super) fn site_file() -> io::Result<PathBuf> {
+pub(super) fn site_cache_path() -> io::Result<PathBuf> {
     Ok(std::env::current_exe()?.with_file_name("site.json"))
 }
 
-fn store() -> io::Result<ClientStore> {
-    Ok(ClientStore::new(policy::folder()?, site_file()?))
+fn open_store() -> io::Result<ClientStore> {
+    Ok(ClientStore::new(policy::state_folder_path()?, site_cache_path()?))
 }
 
 /// Writes to Windows' event log, for errors that leave the client without a log of its own.
-pub(super) fn report(error: &io::Error) {
+pub(super) fn report_error(error: &io::Error) {
     event_log::report(SERVICE_NAME, event_log::EventLogType::Error, 300, &error.to_string());
 }
 
 /// What the last sync learnt. It needs no rights. Without the file, group policy may still name the site.
-pub(super) fn remembered(log: &ClientLog) -> passquorum_client::store::SiteCache {
-    let read = store().and_then(|store| store.remembered().map_err(io::Error::other));
+pub(super) fn load_site_cache(log: &ClientLog) -> passquorum_client::store::SiteCache {
+    let read = open_store().and_then(|store| store.load_site_cache().map_err(io::Error::other));
     read.inspect_err(|error| log.warning(error)).unwrap_or_default()
 }
 
@@ -54,5 +54,5 @@ pub(super) fn with_client<T>(
     work: impl FnOnce(ClientContext<'_>) -> io::Result<T>,
 ) -> io::Result<T> {
     let state = StateFolder::open(settings, log)?;
-    work(ClientContext { settings, store: &store()?, machine: &WindowsPlatform, log: &state.log })
+    work(ClientContext { settings, store: &open_store()?, platform: &WindowsPlatform, log: &state.log })
 }

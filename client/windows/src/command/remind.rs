@@ -13,52 +13,52 @@ use std::time::{Duration, Instant};
 /// After any other answer than a reminder. So thousands of sessions do not ask the controllers every few minutes.
 const IDLE_POLL_INTERVAL: Duration = Duration::from_hours(1);
 
-pub(super) fn repeat(controller: Option<&str>) -> io::Result<()> {
+pub(super) fn run_loop(controller: Option<&str>) -> io::Result<()> {
     // Windows sets this for users of a domain only.
     let Ok(domain) = std::env::var("USERDNSDOMAIN") else { return Ok(()) };
     loop {
         let settings = policy::read().0;
-        let began = Instant::now();
-        let log = policy::users_log(&settings, "reminders");
+        let started = Instant::now();
+        let log = policy::open_user_log(&settings, "reminders");
         let wait = match settings
             .reminders
-            .map(|every| (every, remind(&settings, &log, controller, &domain, every)))
+            .map(|interval| (interval, remind_if_due(&settings, &log, controller, &domain, interval)))
         {
             None => settings.refresh,
-            Some((every, Ok(true))) => every,
-            Some((every, Ok(false))) => every.max(IDLE_POLL_INTERVAL),
-            Some((every, Err(error))) => {
+            Some((interval, Ok(true))) => interval,
+            Some((interval, Ok(false))) => interval.max(IDLE_POLL_INTERVAL),
+            Some((interval, Err(error))) => {
                 log.warning(error);
-                every
+                interval
             }
         };
-        std::thread::park_timeout(wait.saturating_sub(began.elapsed()));
+        std::thread::park_timeout(wait.saturating_sub(started.elapsed()));
     }
 }
 
 /// Returns whether the user needed a reminder.
-fn remind(
+fn remind_if_due(
     settings: &ClientSettings,
     log: &ClientLog,
     controller: Option<&str>,
     domain: &str,
-    time: Duration,
+    duration: Duration,
 ) -> io::Result<bool> {
-    let remembered = platform::remembered(log);
+    let site_cache = platform::load_site_cache(log);
     let language = policy::language();
-    let realm = settings.affinity.as_deref().or(remembered.realm.as_deref());
-    let registration = reminder::registration(
+    let realm = settings.affinity.as_deref().or(site_cache.realm.as_deref());
+    let registration = reminder::read_registration(
         &mut WinLdapDirectory::open(controller, Some(domain))?,
-        &computer::user()?,
+        &computer::user_name()?,
         realm,
     );
     let registration = registration.map_err(io::Error::other)?;
     log.info(&registration);
-    let Some(text) = registration.reminder(&language) else { return Ok(false) };
-    let urls = remembered.urls(settings);
+    let Some(text) = registration.reminder_text(&language) else { return Ok(false) };
+    let urls = site_cache.urls(settings);
     let url = urls.first().ok_or_else(|| io::Error::other("the site is not known; run `status`"))?;
-    if shell::notify(Text::Shortcut.of(&language), text, time)? {
-        shell::open(url)?;
+    if shell::notify(Text::Shortcut.localize(&language), text, duration)? {
+        shell::open_url(url)?;
     }
     Ok(true)
 }

@@ -19,16 +19,16 @@ const SECONDS_PER_DAY: u64 = 24 * 60 * 60;
 /// Returns whether no check has failed.
 pub(super) fn run() -> io::Result<bool> {
     let (settings, errors) = policy::read();
-    let remembered = platform::remembered(&ClientLog::default());
+    let site_cache = platform::load_site_cache(&ClientLog::default());
     let mut test = SelfTest::default();
-    test.check("registration", registration());
-    test.check("logon screen", logon_screen(&settings));
-    test.check("service", service::check_running(platform::SERVICE_NAME, "the Application log"));
+    test.record("registration", check_registration());
+    test.record("logon screen", check_logon_screen(&settings));
+    test.record("service", service::check_running(platform::SERVICE_NAME, "the Application log"));
     if errors.is_empty() {
-        test.check("settings", WindowsCheckOutcome::passed("each value is valid"));
+        test.record("settings", WindowsCheckOutcome::passed("each value is valid"));
     }
     for error in errors {
-        test.check(
+        test.record(
             "settings",
             WindowsCheckOutcome::failed(
                 error,
@@ -36,24 +36,24 @@ pub(super) fn run() -> io::Result<bool> {
             ),
         );
     }
-    let urls = remembered.urls(&settings);
-    test.check("domain", domain(&settings, &remembered));
+    let urls = site_cache.urls(&settings);
+    test.record("domain", check_domain(&settings, &site_cache));
     if urls.is_empty() {
         let fix = "publish the realm's service connection point (`passquorum directory points list`), or set SelfServiceUrl";
-        test.check("site", WindowsCheckOutcome::failed("no address is known", fix));
+        test.record("site", WindowsCheckOutcome::failed("no address is known", fix));
     }
     for site in urls.iter().filter_map(|url| TargetUrl::parse(url)) {
-        let (reached, certificate) = reach(&settings, &site);
-        test.check("site", reached);
-        test.check("certificate", certificate);
+        let (reachability, certificate) = check_site(&settings, &site);
+        test.record("site", reachability);
+        test.record("certificate", certificate);
     }
-    test.check("enrolment", enrolment(&settings));
-    cached_logons(&settings).into_iter().for_each(|outcome| test.check("cached logon", outcome));
+    test.record("enrolment", check_enrolment(&settings));
+    check_cached_logons(&settings).into_iter().for_each(|outcome| test.record("cached logon", outcome));
     test.finish()
 }
 
-fn registration() -> WindowsCheckOutcome {
-    let library = |class| providers::library(class).filter(|library| library.is_file());
+fn check_registration() -> WindowsCheckOutcome {
+    let library = |class| providers::library_path(class).filter(|library| library.is_file());
     match [WRAPPER_CLSID, SEPARATE_TILE_CLSID, FILTER_CLSID].map(library) {
         [Some(library), Some(_), Some(_)] => WindowsCheckOutcome::passed(library.display()),
         _ => WindowsCheckOutcome::failed(
@@ -63,8 +63,8 @@ fn registration() -> WindowsCheckOutcome {
     }
 }
 
-fn logon_screen(settings: &ClientSettings) -> WindowsCheckOutcome {
-    let wrapped = providers::to_wrap(settings);
+fn check_logon_screen(settings: &ClientSettings) -> WindowsCheckOutcome {
+    let wrapped = providers::class_to_wrap(settings);
     let needed = if wrapped.is_some() {
         &[WRAPPER_CLSID, FILTER_CLSID, SEPARATE_TILE_CLSID][..]
     } else {
@@ -88,18 +88,18 @@ fn logon_screen(settings: &ClientSettings) -> WindowsCheckOutcome {
     }
 }
 
-fn domain(settings: &ClientSettings, remembered: &SiteCache) -> WindowsCheckOutcome {
+fn check_domain(settings: &ClientSettings, site_cache: &SiteCache) -> WindowsCheckOutcome {
     let domain = match computer::domain() {
         Ok(domain) => domain,
-        Err(_) if !settings.offline_reset && !remembered.urls(settings).is_empty() => {
+        Err(_) if !settings.offline_reset && !site_cache.urls(settings).is_empty() => {
             return WindowsCheckOutcome::skipped(
                 "this computer is in no domain, which the link does not need",
             );
         }
-        Err(error) => return WindowsCheckOutcome::of_error(error, "restart Windows"),
+        Err(error) => return WindowsCheckOutcome::from_error(error, "restart Windows"),
     };
     let age =
-        SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs().saturating_sub(remembered.synced);
+        SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs().saturating_sub(site_cache.synced);
     if age > 2 * SECONDS_PER_DAY {
         let fix = "connect the computer to the company network and restart the service; sync.log says why a sync fails";
         return WindowsCheckOutcome::failed(
@@ -111,15 +111,15 @@ fn domain(settings: &ClientSettings, remembered: &SiteCache) -> WindowsCheckOutc
 }
 
 /// Whether the site answers on one of the window's ways, and what that shows of its certificate.
-fn reach(settings: &ClientSettings, site: &TargetUrl) -> (WindowsCheckOutcome, WindowsCheckOutcome) {
-    let mut answer = Err(WinHttpError::Other(io::Error::other("the proxy settings leave no way")));
-    for proxy in site::ways(settings, site, &ClientLog::default()) {
-        answer = web::status_of(site, proxy.as_deref());
-        if answer.is_ok() {
+fn check_site(settings: &ClientSettings, site: &TargetUrl) -> (WindowsCheckOutcome, WindowsCheckOutcome) {
+    let mut response = Err(WinHttpError::Other(io::Error::other("the proxy settings leave no way")));
+    for proxy in site::proxy_candidates(settings, site, &ClientLog::default()) {
+        response = web::fetch_status(site, proxy.as_deref());
+        if response.is_ok() {
             break;
         }
     }
-    let certificate = match &answer {
+    let certificate = match &response {
         _ if !site.is_tls => WindowsCheckOutcome::failed(
             format_args!("{site} would get passwords unencrypted"),
             "give the site an https address",
@@ -131,7 +131,7 @@ fn reach(settings: &ClientSettings, site: &TargetUrl) -> (WindowsCheckOutcome, W
         ),
         Err(_) => WindowsCheckOutcome::skipped(format_args!("{} is not reached", site.host)),
     };
-    let reached = match answer {
+    let reachability = match response {
         Ok(status @ ..400) => WindowsCheckOutcome::passed(format_args!("{site} answers with {status}")),
         Ok(407) => WindowsCheckOutcome::failed(
             "the proxy asks for a password",
@@ -153,12 +153,14 @@ fn reach(settings: &ClientSettings, site: &TargetUrl) -> (WindowsCheckOutcome, W
             "check the firewall and the proxy settings",
         ),
     };
-    (reached, certificate)
+    (reachability, certificate)
 }
 
-fn enrolment(settings: &ClientSettings) -> WindowsCheckOutcome {
-    match platform::with_client(settings, "sync", |client| client.status().map_err(io::Error::other)) {
-        Err(error) => WindowsCheckOutcome::of_error(error, "run as an administrator"),
+fn check_enrolment(settings: &ClientSettings) -> WindowsCheckOutcome {
+    match platform::with_client(settings, "sync", |client| {
+        client.enrolment_status().map_err(io::Error::other)
+    }) {
+        Err(error) => WindowsCheckOutcome::from_error(error, "run as an administrator"),
         _ if !settings.offline_reset => WindowsCheckOutcome::skipped("OfflineResetButton is off"),
         Ok(Some(status)) => {
             WindowsCheckOutcome::passed(format_args!("as {} with realm {}", status.computer, status.realm))
@@ -170,9 +172,9 @@ fn enrolment(settings: &ClientSettings) -> WindowsCheckOutcome {
     }
 }
 
-fn cached_logons(settings: &ClientSettings) -> Vec<WindowsCheckOutcome> {
+fn check_cached_logons(settings: &ClientSettings) -> Vec<WindowsCheckOutcome> {
     let size = logons::cache_size();
-    let users = logons::users();
+    let users = logons::list_users();
     if !settings.offline_reset {
         return vec![WindowsCheckOutcome::skipped("OfflineResetButton is off")];
     }
@@ -183,7 +185,7 @@ fn cached_logons(settings: &ClientSettings) -> Vec<WindowsCheckOutcome> {
     if users.is_empty() {
         return vec![WindowsCheckOutcome::skipped("no domain user has logged on here")];
     }
-    let one = |user: &logons::WindowsUser| {
+    let check_user = |user: &logons::WindowsUser| {
         let name = format!(r"{}\{}", user.domain, user.name);
         match user.not_cached {
             None => WindowsCheckOutcome::passed(format_args!("{name} can reset offline")),
@@ -195,5 +197,5 @@ fn cached_logons(settings: &ClientSettings) -> Vec<WindowsCheckOutcome> {
             }
         }
     };
-    users.iter().map(one).collect()
+    users.iter().map(check_user).collect()
 }

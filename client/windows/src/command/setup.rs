@@ -9,37 +9,37 @@ use std::{fs, io};
 /// The last step of an installation, since the package cannot undo it.
 pub(super) fn register() -> io::Result<()> {
     let register = || {
-        folder::private(&policy::folder()?)?;
-        service::restart_after_failure(SERVICE_NAME)?;
-        if system::folder()?.join("Tasks").join(SERVICE_NAME).exists() {
+        folder::open_private(&policy::state_folder_path()?)?;
+        service::enable_restart_on_failure(SERVICE_NAME)?;
+        if system::system32_path()?.join("Tasks").join(SERVICE_NAME).exists() {
             // It fails if the task is not running.
-            let _ = system::run("schtasks.exe", &["/End", "/TN", SERVICE_NAME]);
-            system::run("schtasks.exe", &["/Delete", "/TN", SERVICE_NAME, "/F"])?;
+            let _ = system::run_program("schtasks.exe", &["/End", "/TN", SERVICE_NAME]);
+            system::run_program("schtasks.exe", &["/Delete", "/TN", SERVICE_NAME, "/F"])?;
         }
         Ok(())
     };
-    register().inspect_err(platform::report)
+    register().inspect_err(platform::report_error)
 }
 
 /// If the removal is rolled back, the next sync makes all of this again.
 pub(super) fn unregister() -> io::Result<()> {
     let unregister = || {
-        shortcuts::remove()?;
+        shortcuts::remove_all()?;
         // This follows no link that a user may have put there.
-        match fs::remove_dir_all(policy::folder()?) {
+        match fs::remove_dir_all(policy::state_folder_path()?) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
             _ => {}
         }
-        let site = platform::site_file()?;
+        let site = platform::site_cache_path()?;
         // The script of earlier releases has left each replaced program under a name that ends with `.old`. One may still be
         // loaded, which must not stop the removal.
         for file in fs::read_dir(site.parent().unwrap_or(&site))? {
             let file = file?.path();
-            if file == site || file.extension().is_some_and(|end| end == "old") {
+            if file == site || file.extension().is_some_and(|extension| extension == "old") {
                 let _ = fs::remove_file(file);
             }
         }
         Ok(())
     };
-    unregister().inspect_err(platform::report)
+    unregister().inspect_err(platform::report_error)
 }

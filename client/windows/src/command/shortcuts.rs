@@ -12,28 +12,28 @@ use std::io;
 /// Our shortcuts are known by this line, whatever their language.
 const SHORTCUT_MARKER: &str = "[passquorum]";
 
-pub(super) fn remove() -> io::Result<()> {
+pub(super) fn remove_all() -> io::Result<()> {
     [KnownFolder::Desktop, KnownFolder::StartMenu]
         .into_iter()
-        .try_for_each(|place| keep_shortcut(place, None, &UserLanguage::default()))
+        .try_for_each(|location| update_shortcut(location, None, &UserLanguage::default()))
 }
 
-pub(super) fn keep(ClientContext { settings, log, .. }: ClientContext<'_>) {
-    let urls = platform::remembered(log).urls(settings);
+pub(super) fn update_all(ClientContext { settings, log, .. }: ClientContext<'_>) {
+    let urls = platform::load_site_cache(log).urls(settings);
     let language = policy::language();
-    for (place, is_wanted) in [
+    for (location, is_enabled) in [
         (KnownFolder::Desktop, settings.desktop_shortcut),
         (KnownFolder::StartMenu, settings.start_menu_shortcut),
     ] {
-        if let Err(error) = keep_shortcut(place, urls.first().filter(|_| is_wanted), &language) {
-            log.error(format_args!("cannot keep the shortcut in {place:?}: {error}"));
+        if let Err(error) = update_shortcut(location, urls.first().filter(|_| is_enabled), &language) {
+            log.error(format_args!("cannot keep the shortcut in {location:?}: {error}"));
         }
     }
 }
 
-fn keep_shortcut(place: KnownFolder, url: Option<&String>, language: &UserLanguage) -> io::Result<()> {
-    let folder = place.path()?;
-    let file = folder.join(format!("{}.url", Text::Shortcut.of(language)));
+fn update_shortcut(location: KnownFolder, url: Option<&String>, language: &UserLanguage) -> io::Result<()> {
+    let folder = location.path()?;
+    let file = folder.join(format!("{}.url", Text::Shortcut.localize(language)));
     let content = url.map(|url| format!("[InternetShortcut]\r\nURL={url}\r\n{SHORTCUT_MARKER}\r\n"));
     for entry in fs::read_dir(&folder)? {
         let path = entry?.path();

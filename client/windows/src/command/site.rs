@@ -27,32 +27,45 @@ pub(super) fn open() -> io::Result<()> {
     let language = computer::language();
     let state = StateFolder::open(&settings, "logon-screen");
     let log = state.as_ref().map(|state| state.log.clone()).unwrap_or_default();
-    let urls = platform::remembered(&log).urls(&settings);
+    let urls = platform::load_site_cache(&log).urls(&settings);
     if urls.is_empty() {
-        return show_message(&settings, &language, Text::NoSite.of(&UserLanguage::of(&language)));
+        return show_message(
+            &settings,
+            &language,
+            Text::NoSite.localize(&UserLanguage::from_locale(&language)),
+        );
     }
-    match try_each(&urls, &settings, &language, &log).inspect_err(|error| log.error(error)) {
+    match open_first_reachable(&urls, &settings, &language, &log).inspect_err(|error| log.error(error)) {
         Ok(true) => Ok(()),
-        failed => show_message(&settings, &language, Text::NotOpened.of(&UserLanguage::of(&language)))
-            .and(failed.map(drop)),
+        failed => show_message(
+            &settings,
+            &language,
+            Text::NotOpened.localize(&UserLanguage::from_locale(&language)),
+        )
+        .and(failed.map(drop)),
     }
 }
 
 /// Tries each URL, on each way to it, until one loads. Each try is a process, since a proxy holds for a process.
-fn try_each(urls: &[String], settings: &ClientSettings, language: &str, log: &ClientLog) -> io::Result<bool> {
+fn open_first_reachable(
+    urls: &[String],
+    settings: &ClientSettings,
+    language: &str,
+    log: &ClientLog,
+) -> io::Result<bool> {
     let program = std::env::current_exe()?;
     let owner = logon_screen::owner().addr().to_string();
     for (url, site) in urls.iter().filter_map(|url| Some((url, TargetUrl::parse(url)?))) {
-        for proxy in ways(settings, &site, log) {
-            let way = proxy.as_ref().map_or("directly".into(), |proxy| format!("through {proxy}"));
-            log.detail(format_args!("opening {url} {way}"));
+        for proxy in proxy_candidates(settings, &site, log) {
+            let via = proxy.as_ref().map_or("directly".into(), |proxy| format!("through {proxy}"));
+            log.detail(format_args!("opening {url} {via}"));
             match process::run_confined(
                 &program,
                 &[CONFINED_COMMAND, language, url, proxy.as_deref().unwrap_or_default(), &owner],
             )? {
                 0 => return Ok(true),
                 code if code == u32::from(EXIT_NOT_LOADED) => {
-                    log.warning(format_args!("cannot load {url} {way}; `selftest` finds the reason"));
+                    log.warning(format_args!("cannot load {url} {via}; `selftest` finds the reason"));
                 }
                 code => {
                     return Err(io::Error::other(format!("the window ended with {code:#x}; see window.log")));
@@ -66,44 +79,48 @@ fn try_each(urls: &[String], settings: &ClientSettings, language: &str, log: &Cl
 /// In the process without rights. An empty `proxy` is a direct connection.
 pub(super) fn browse(language: &str, url: &str, proxy: &str) -> ExitCode {
     let settings = policy::read().0;
-    let shown = TargetUrl::parse(url)
+    let result = TargetUrl::parse(url)
         .ok_or_else(|| io::Error::other(format!("{url} is not a site")))
         .and_then(|site| {
-            let title = settings.link_text(&UserLanguage::of(language));
+            let title = settings.link_text(&UserLanguage::from_locale(language));
             let proxy = Some(proxy).filter(|proxy| !proxy.is_empty());
             BrowserOptions {
                 title,
                 url,
                 proxy,
-                allows: Box::new(move |url| is_at(&site, url)),
-                idle: IDLE_TIMEOUT,
+                is_url_allowed: Box::new(move |url| is_on_site(&site, url)),
+                idle_timeout: IDLE_TIMEOUT,
             }
             .show()
         });
-    match shown {
+    match result {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => EXIT_NOT_LOADED.into(),
         Err(error) => {
-            policy::users_log(&settings, "window").error(error);
+            policy::open_user_log(&settings, "window").error(error);
             ExitCode::FAILURE
         }
     }
 }
 
 /// A site that is named with `http` may also move to `https`.
-fn is_at(site: &TargetUrl, url: &str) -> bool {
+fn is_on_site(site: &TargetUrl, url: &str) -> bool {
     let secured = TargetUrl { is_tls: true, port: 443, ..site.clone() };
     TargetUrl::parse(url)
         .is_some_and(|next| site.is_same_origin(&next) || (!site.is_tls && secured.is_same_origin(&next)))
 }
 
 /// The proxies to try, in order. `None` is a direct connection.
-pub(super) fn ways(settings: &ClientSettings, site: &TargetUrl, log: &ClientLog) -> Vec<Option<String>> {
+pub(super) fn proxy_candidates(
+    settings: &ClientSettings,
+    site: &TargetUrl,
+    log: &ClientLog,
+) -> Vec<Option<String>> {
     let Some(proxy) = &settings.proxy else { return vec![None] };
     let proxies = match proxy.route(site).map_err(io::Error::other) {
         Ok(ProxyRoute::Bypassed) => Ok(Vec::new()),
         Ok(ProxyRoute::Server(host, port)) => Ok(vec![TargetUrl { host, port, ..site.clone() }.authority()]),
-        Ok(ProxyRoute::Script(script)) => web::proxies_by_script(script, &site.to_string()),
+        Ok(ProxyRoute::Script(script)) => web::run_proxy_script(script, &site.to_string()),
         Err(error) => Err(error),
     };
     let proxies = proxies.inspect_err(|error| log.error(format_args!("no proxy: {error}")));
@@ -112,15 +129,15 @@ pub(super) fn ways(settings: &ClientSettings, site: &TargetUrl, log: &ClientLog)
 }
 
 fn show_message(settings: &ClientSettings, language: &str, text: &str) -> io::Result<()> {
-    let language = UserLanguage::of(language);
+    let language = UserLanguage::from_locale(language);
     let form = DialogForm {
         title: settings.link_text(&language).to_owned(),
         is_right_to_left: language.is_right_to_left(),
         lines: vec![DialogLine::Text(text.to_owned())],
         qr: None,
         field: None,
-        confirm: Text::Continue.of(&language).to_owned(),
+        confirm: Text::Continue.localize(&language).to_owned(),
         cancel: None,
     };
-    form.ask(IDLE_TIMEOUT).map(drop)
+    form.show_modal(IDLE_TIMEOUT).map(drop)
 }

@@ -12,36 +12,36 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError};
 
 pub(super) const CLIENT_VERSION: &str = concat!("windows ", env!("CARGO_PKG_VERSION"));
 
-pub(super) fn once(controller: Option<&str>) -> io::Result<SyncOutcome> {
+pub(super) fn run_once(controller: Option<&str>) -> io::Result<SyncOutcome> {
     let (settings, errors) = policy::read();
     platform::with_client(&settings, "sync", |client| {
         errors.iter().for_each(|error| client.log.warning(format_args!("group policy: {error}")));
         let joined = if controller.is_some() { Ok(()) } else { computer::domain().map(drop) };
         // A laptop is often away from its controllers.
         let directory = joined.and_then(|()| WinLdapDirectory::open(controller, None));
-        let synced = directory.inspect_err(|error| client.log.warning(error)).and_then(|mut directory| {
-            let synced =
+        let report = directory.inspect_err(|error| client.log.warning(error)).and_then(|mut directory| {
+            let report =
                 client.sync(&mut directory, &computer::name()?, CLIENT_VERSION).map_err(io::Error::other)?;
-            note_names(client, &mut directory);
-            Ok(synced)
+            sync_principal_names(client, &mut directory);
+            Ok(report)
         });
-        shortcuts::keep(client);
-        Ok(synced?.outcome)
+        shortcuts::update_all(client);
+        Ok(report?.outcome)
     })
 }
 
-fn note_names(client: ClientContext<'_>, directory: &mut WinLdapDirectory) {
-    let users = if client.settings.offline_reset { logons::users() } else { Vec::new() };
+fn sync_principal_names(client: ClientContext<'_>, directory: &mut WinLdapDirectory) {
+    let users = if client.settings.offline_reset { logons::list_users() } else { Vec::new() };
     let users: Vec<_> = users.iter().filter(|user| user.not_cached.is_none()).map(|user| user.guid).collect();
-    if let Err(error) = client.note_principal_names(directory, &users) {
+    if let Err(error) = client.sync_principal_names(directory, &users) {
         client.log.warning(format_args!("the users' UPNs are not noted: {error}"));
     }
 }
 
 /// Ends with an error only if the state's folder is refused, since then there is no log.
-pub(super) fn repeat(stop: &Receiver<()>) -> io::Result<()> {
+pub(super) fn run_loop(stop: &Receiver<()>) -> io::Result<()> {
     loop {
-        if once(None).is_err() {
+        if run_once(None).is_err() {
             policy::StateFolder::open(&policy::read().0, "sync")?;
         }
         if stop.recv_timeout(policy::read().0.refresh) != Err(RecvTimeoutError::Timeout) {
@@ -50,6 +50,6 @@ pub(super) fn repeat(stop: &Receiver<()>) -> io::Result<()> {
     }
 }
 
-pub(super) fn serve() -> io::Result<()> {
-    service::run(SERVICE_NAME, |stop| repeat(stop).inspect_err(platform::report).is_ok())
+pub(super) fn run_service() -> io::Result<()> {
+    service::run(SERVICE_NAME, |stop| run_loop(stop).inspect_err(platform::report_error).is_ok())
 }

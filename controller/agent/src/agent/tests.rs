@@ -6,7 +6,7 @@ use super::*;
 use crate::directory::AgentEntry;
 use crate::error::RulesDocumentError;
 use base64::Engine as _;
-use passquorum_local::fixtures::{policy, published};
+use passquorum_local::fixtures::{policy, published_rules};
 use passquorum_rules::controller::published::{
     BreachListId, FailureMode, RuleSet, SIGNATURE_PURPOSE, VerifyRulesError, breaches_container, signed_bytes,
 };
@@ -60,7 +60,7 @@ impl AgentDirectory for Fake {
     fn search(
         &mut self,
         search: AgentSearch<'_>,
-        each: &mut dyn FnMut(AgentEntry),
+        on_entry: &mut dyn FnMut(AgentEntry),
     ) -> Result<(), AgentDirectoryError> {
         if search.kind == ObjectFilter::User {
             self.listings += 1;
@@ -73,7 +73,7 @@ impl AgentDirectory for Fake {
             let is_within =
                 dn == search.base || search.depth == AgentSearchScope::Subtree && dn.ends_with(search.base);
             if is_within && [ObjectFilter::Any, *kind].contains(&search.kind) {
-                each(entry.clone());
+                on_entry(entry.clone());
             }
         }
         Ok(())
@@ -97,7 +97,7 @@ impl AgentHost for FakeHost {
     }
 
     fn log(&mut self, event: ControllerEvent) {
-        self.events.push(event.number());
+        self.events.push(event.id());
     }
 
     fn now(&mut self) -> Instant {
@@ -118,13 +118,13 @@ fn new_key() -> EcdsaKeyPair {
 }
 
 fn rules(name: &str) -> RuleSet {
-    let rules = published(vec![policy(name, &[GROUP], Vec::new())]).rules;
+    let rules = published_rules(vec![policy(name, &[GROUP], Vec::new())]).rules;
     RuleSet { realm: "realm".into(), container: CONTAINER.into(), ..rules }
 }
 
 fn signed(rules: &RuleSet, issued: u64, key: &EcdsaKeyPair) -> String {
     let sign = |text: &str| key.sign(&SystemRandom::new(), &signed_bytes(SIGNATURE_PURPOSE, text));
-    rules.document(issued, |text| sign(text).map(|signature| signature.as_ref().to_vec())).unwrap()
+    rules.to_signed_document(issued, |text| sign(text).map(|signature| signature.as_ref().to_vec())).unwrap()
 }
 
 impl World {
@@ -136,7 +136,7 @@ impl World {
             realm: "realm".into(),
             realm_key: key.public_key().as_ref().into(),
             container: CONTAINER.into(),
-            folder: LocalFolder::at(temporary.path().join("folder")),
+            folder: LocalFolder::new(temporary.path().join("folder")),
             breach_source: Some(temporary.path().join("source")),
             socket: None,
             interval: Duration::from_secs(5),
@@ -167,8 +167,8 @@ impl World {
     /// Does a round after some seconds, and returns the numbers of its events.
     fn round(&mut self, seconds: u64) -> Vec<u16> {
         self.agent.host.clock.set(self.agent.host.clock.get() + Duration::from_secs(seconds));
-        self.agent.round();
-        self.agent.report(true);
+        self.agent.run_round();
+        self.agent.publish_report(true);
         std::mem::take(&mut self.agent.host.events)
     }
 
@@ -207,14 +207,14 @@ fn a_damaged_forged_foreign_or_older_document_is_reported_once_and_changes_nothi
         assert_eq!([world.round(100), world.round(100)], [vec![211], vec![]]);
         assert_eq!(world.agent.directory.reports.last().unwrap().problems, [reason.to_string()]);
         assert_eq!(
-            (world.policy_of("ada").unwrap().as_str(), world.folder().on_failure()),
+            (world.policy_of("ada").unwrap().as_str(), world.folder().failure_mode()),
             ("first", FailureMode::Open)
         );
     }
     world.publish(&next, 11);
     assert_eq!(world.round(0), [210, 221]);
     assert_eq!(
-        (world.policy_of("ada").unwrap().as_str(), world.folder().on_failure()),
+        (world.policy_of("ada").unwrap().as_str(), world.folder().failure_mode()),
         ("next", FailureMode::Closed)
     );
 }
@@ -226,7 +226,7 @@ fn the_kept_document_repairs_the_file_and_follows_groups_after_a_restart() {
     assert_eq!(world.round(0), [210]);
     world.publish(&rules("older"), 9);
     world.agent.directory.add_member("bob");
-    world.folder().put(LocalFile::Rules, b"damaged").unwrap();
+    world.folder().write_if_changed(LocalFile::Rules, b"damaged").unwrap();
     let mut world = world.restarted();
     assert_eq!(world.round(0), [210, 211]);
     assert_eq!(world.policy_of("bob").unwrap(), "first");
@@ -267,7 +267,7 @@ fn the_report_is_written_when_it_changes_and_within_each_hour() {
     world.round(3590);
     assert_eq!(world.agent.directory.reports.len(), 1);
     world.round(5);
-    world.agent.report(false);
+    world.agent.publish_report(false);
     let runs: Vec<_> = world.agent.directory.reports.iter().map(|report| report.runs).collect();
     assert_eq!(runs, [true, true, false]);
 }
@@ -275,7 +275,7 @@ fn the_report_is_written_when_it_changes_and_within_each_hour() {
 #[test]
 fn only_the_list_of_breaches_that_the_rules_name_replaces_the_former_one() {
     let mut world = World::new();
-    let naming = |list: &[u8]| RuleSet { breaches: BreachListId::of(list).ok(), ..rules("first") };
+    let naming = |list: &[u8]| RuleSet { breaches: BreachListId::from_reader(list).ok(), ..rules("first") };
     let upload = |world: &mut World, list: &[u8]| {
         let text = base64::engine::general_purpose::STANDARD.encode(list);
         world.agent.directory.set_text(&breaches_container(CONTAINER), &text);
@@ -302,6 +302,6 @@ fn only_the_list_of_breaches_that_the_rules_name_replaces_the_former_one() {
     set_modified(modified + Duration::from_secs(1));
     assert!(world.round(0) == [221] && world.list() == large);
 
-    world.folder().put(LocalFile::Breaches, b"damaged").unwrap();
+    world.folder().write_if_changed(LocalFile::Breaches, b"damaged").unwrap();
     assert!(world.round(0).is_empty() && world.list() == large);
 }

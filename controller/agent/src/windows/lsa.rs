@@ -9,7 +9,7 @@ const PACKAGES_VALUE: &str = "Notification Packages";
 /// The library in `System32`, without `.dll`.
 pub(super) const FILTER_NAME: &str = "passquorum_filter";
 
-fn packages() -> io::Result<Vec<String>> {
+fn read_packages() -> io::Result<Vec<String>> {
     let key = LOCAL_MACHINE.open(LSA_KEY)?;
     // A list that exists and cannot be read must not be replaced by ours alone.
     let mut packages =
@@ -18,22 +18,22 @@ fn packages() -> io::Result<Vec<String>> {
     Ok(packages)
 }
 
-fn is_ours(package: &str) -> bool {
+fn is_our_filter(package: &str) -> bool {
     package.eq_ignore_ascii_case(FILTER_NAME)
 }
 
-pub(super) fn is_listed() -> io::Result<bool> {
-    Ok(packages()?.iter().any(|package| is_ours(package)))
+pub(super) fn is_registered() -> io::Result<bool> {
+    Ok(read_packages()?.iter().any(|package| is_our_filter(package)))
 }
 
 /// Adds or removes our entry. All others stay, in their order.
-pub(super) fn set_listed(is_wanted: bool) -> io::Result<()> {
-    if is_listed()? == is_wanted {
+pub(super) fn set_registered(registered: bool) -> io::Result<()> {
+    if is_registered()? == registered {
         return Ok(());
     }
-    let present = packages()?;
-    let others = present.iter().map(String::as_str).filter(|package| !is_ours(package));
-    let packages: Vec<_> = others.chain(is_wanted.then_some(FILTER_NAME)).collect();
+    let current = read_packages()?;
+    let others = current.iter().map(String::as_str).filter(|package| !is_our_filter(package));
+    let packages: Vec<_> = others.chain(registered.then_some(FILTER_NAME)).collect();
     Ok(LOCAL_MACHINE.create(LSA_KEY)?.set_multi_string(PACKAGES_VALUE, &packages)?)
 }
 
@@ -45,6 +45,6 @@ pub(super) fn is_protected() -> bool {
         system::uptime().as_millis()
     );
     matches!(LOCAL_MACHINE.open(LSA_KEY).and_then(|key| key.get_u32("RunAsPPL")), Ok(1 | 2))
-        || system::run("wevtutil.exe", &["qe", "System", &query, "/c:1"])
+        || system::run_program("wevtutil.exe", &["qe", "System", &query, "/c:1"])
             .is_ok_and(|events| events.contains(&b'<'))
 }

@@ -17,64 +17,64 @@ const REINSTALL_HINT: &str = "install the MSI package again";
 pub(crate) fn run(config: &Path) -> io::Result<bool> {
     let local = LocalFolder::default();
     let mut test = SelfTest::default();
-    test.check(
+    test.record(
         "registration",
-        registration().unwrap_or_else(|error| WindowsCheckOutcome::of_error(error, REINSTALL_HINT)),
+        check_registration().unwrap_or_else(|error| WindowsCheckOutcome::from_error(error, REINSTALL_HINT)),
     );
-    test.check("folder", private(local.root()));
-    test.check(
+    test.record("folder", check_folder(local.root()));
+    test.record(
         "settings",
         match AgentConfig::read(config) {
             Ok(config) => WindowsCheckOutcome::passed(format_args!("realm {}", config.realm)),
-            Err(error) => WindowsCheckOutcome::of_error(
+            Err(error) => WindowsCheckOutcome::from_error(
                 error,
                 "save the output of `passquorum passwords agent-settings` there",
             ),
         },
     );
-    test.check("service", service::check_running(SERVICE_NAME, "event 202 in the Application log"));
-    match status::last_report(&local).filter(|_| local.agent_runs(SystemTime::now())) {
-        None => test.check(
+    test.record("service", service::check_running(SERVICE_NAME, "event 202 in the Application log"));
+    match status::read_last_report(&local).filter(|_| local.is_agent_running(SystemTime::now())) {
+        None => test.record(
             "directory",
             WindowsCheckOutcome::skipped("the service has not finished a round since it started"),
         ),
         Some(report) if report.problems.is_empty() => {
-            test.check(
+            test.record(
                 "directory",
                 WindowsCheckOutcome::passed("the service reads the rules and writes its report"),
             );
         }
         Some(report) => {
             for problem in report.problems {
-                test.check(
+                test.record(
                     "directory",
-                    WindowsCheckOutcome::of_error(problem, "see event 220 in the Application log"),
+                    WindowsCheckOutcome::from_error(problem, "see event 220 in the Application log"),
                 );
             }
         }
     }
-    test.check(
+    test.record(
         "rules",
         match LocalRules::load(&local) {
             Ok(rules) => WindowsCheckOutcome::passed(format_args!(
                 "version {}, signed by the realm's key",
                 rules.head.version
             )),
-            Err(unusable) => WindowsCheckOutcome::failed(
-                unusable,
+            Err(error) => WindowsCheckOutcome::failed(
+                error,
                 "send the rules to this domain (controllers.md), and fix the failures above",
             ),
         },
     );
-    test.check("filter", filter());
+    test.record("filter", check_filter());
     test.finish()
 }
 
-fn registration() -> io::Result<WindowsCheckOutcome> {
-    let library = system::folder()?.join(lsa::FILTER_NAME).with_extension("dll");
+fn check_registration() -> io::Result<WindowsCheckOutcome> {
+    let library = system::system32_path()?.join(lsa::FILTER_NAME).with_extension("dll");
     Ok(if !library.is_file() {
         WindowsCheckOutcome::failed(format_args!("{} is missing", library.display()), REINSTALL_HINT)
-    } else if !lsa::is_listed()? {
+    } else if !lsa::is_registered()? {
         WindowsCheckOutcome::failed(
             "the filter is not in LSA's Notification Packages",
             format_args!("{REINSTALL_HINT}, and look for a group policy that sets this value"),
@@ -84,17 +84,17 @@ fn registration() -> io::Result<WindowsCheckOutcome> {
     })
 }
 
-fn private(root: &Path) -> WindowsCheckOutcome {
+fn check_folder(root: &Path) -> WindowsCheckOutcome {
     if !root.exists() {
         return WindowsCheckOutcome::failed(format_args!("{} is missing", root.display()), REINSTALL_HINT);
     }
-    match folder::private(root) {
+    match folder::open_private(root) {
         Ok(_) => WindowsCheckOutcome::passed("only SYSTEM and Administrators can open it"),
-        Err(error) => WindowsCheckOutcome::of_error(error, "run as an administrator"),
+        Err(error) => WindowsCheckOutcome::from_error(error, "run as an administrator"),
     }
 }
 
-fn filter() -> WindowsCheckOutcome {
+fn check_filter() -> WindowsCheckOutcome {
     match (filter_marker::is_set(), lsa::is_protected()) {
         (true, _) => WindowsCheckOutcome::passed("LSA has loaded it"),
         (false, true) => WindowsCheckOutcome::failed(

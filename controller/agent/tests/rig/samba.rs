@@ -6,10 +6,10 @@ use base64::engine::general_purpose::STANDARD;
 use ldap3::{LdapConn, Mod, Scope as Depth, SearchEntry};
 use passquorum_local::event::ControllerEvent;
 use passquorum_local::file::LocalRules;
-use passquorum_local::fixtures::{policy, published};
+use passquorum_local::fixtures::{policy, published_rules};
 use passquorum_local::folder::{LocalFile, LocalFolder};
-use passquorum_local::verdict::{FilterRequest, judge};
-use passquorum_rules::breaches::short_list;
+use passquorum_local::verdict::{FilterRequest, check_password};
+use passquorum_rules::breaches::build_test_list;
 use passquorum_rules::controller::published::{
     BreachListId, PublishedPolicy, RuleSet, SIGNATURE_PURPOSE, breaches_container, signed_bytes,
 };
@@ -60,20 +60,20 @@ impl Rig {
     }
 
     /// Whether the command succeeds, and what it prints.
-    fn ask(&self, command: &str) -> (bool, String) {
+    fn run_agent(&self, command: &str) -> (bool, String) {
         let output = self.agent(command).output().unwrap();
         (output.status.success(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
     }
 
     fn folder(&self) -> LocalFolder {
-        LocalFolder::at(self.at("folder"))
+        LocalFolder::new(self.at("folder"))
     }
 
     /// The policy and the rules that refuse the password.
     fn refusal(&self, account: &str, password: &str) -> String {
         let folder = self.folder();
         let mut refusal = String::new();
-        judge(
+        check_password(
             FilterRequest { account, full_name: "", password },
             &folder,
             || LocalRules::load(&folder),
@@ -125,13 +125,14 @@ impl Leader {
 
     fn store(&mut self, dn: &str, text: &str) {
         let pieces = passquorum_text::chunks::split(text.as_bytes(), "1.1").unwrap();
-        let pieces: Vec<_> = pieces.iter().map(|piece| std::str::from_utf8(piece).unwrap()).collect();
+        let pieces: Vec<_> = pieces.iter().map(|chunk| std::str::from_utf8(chunk).unwrap()).collect();
         self.set(dn, "serviceBindingInformation", &pieces);
     }
 
     fn publish(&mut self, rules: &RuleSet, issued: u64) {
         let sign = |text: &str| self.key.sign(&SystemRandom::new(), &signed_bytes(SIGNATURE_PURPOSE, text));
-        let document = rules.document(issued, |text| sign(text).map(|signature| signature.as_ref().to_vec()));
+        let document =
+            rules.to_signed_document(issued, |text| sign(text).map(|signature| signature.as_ref().to_vec()));
         self.store(CONTAINER, &document.unwrap());
     }
 
@@ -158,9 +159,15 @@ fn rule_set(list: &[u8]) -> RuleSet {
         policy("users", &[&format!("CN=Users,CN=Builtin,{BASE}")], rules("")),
     ];
     let words: String = (0..9000).map(|number| format!("wört{number}\n")).collect();
-    let lists = [("long".into(), passquorum_rules::words::WordList::of_lines(&words))].into();
-    let breaches = BreachListId::of(list).ok();
-    RuleSet { realm: REALM.into(), container: CONTAINER.into(), lists, breaches, ..published(policies).rules }
+    let lists = [("long".into(), passquorum_rules::words::WordList::from_lines(&words))].into();
+    let breaches = BreachListId::from_reader(list).ok();
+    RuleSet {
+        realm: REALM.into(),
+        container: CONTAINER.into(),
+        lists,
+        breaches,
+        ..published_rules(policies).rules
+    }
 }
 
 fn fill(leader: &mut Leader) {
@@ -189,7 +196,7 @@ fn the_agent_follows_the_rules_and_the_users_of_a_real_controller() {
     );
     std::fs::write(rig.at("agent.toml"), config).unwrap();
     let fails_with = |rig: &Rig, text: &str| {
-        let (is_well, printed) = rig.ask("once");
+        let (is_well, printed) = rig.run_agent("once");
         assert!(!is_well && printed.contains(text), "{printed}");
     };
     fails_with(&rig, "cannot read its controller's directory");
@@ -204,11 +211,11 @@ fn the_agent_follows_the_rules_and_the_users_of_a_real_controller() {
     fails_with(&rig, "there are no rules at");
 
     fill(&mut leader);
-    let list = short_list(["Breached-1"]);
+    let list = build_test_list(["Breached-1"]);
     let rules = rule_set(&list);
     leader.store(&breaches_container(CONTAINER), &STANDARD.encode(&list));
     leader.publish(&rules, 10);
-    let (is_well, printed) = rig.ask("once");
+    let (is_well, printed) = rig.run_agent("once");
     assert!(is_well, "{printed}");
     let policies =
         ["dave", "carol", "ivan", "ada", "till$", "DC1$", "new"].map(|account| rig.refusal(account, "x"));
@@ -233,7 +240,7 @@ fn the_agent_follows_the_rules_and_the_users_of_a_real_controller() {
     leader.publish(&next, 11);
     fails_with(&rig, "not signed by this agent's realm");
     leader.store(CONTAINER, "damaged");
-    rig.folder().put(LocalFile::Rules, b"damaged").unwrap();
+    rig.folder().write_if_changed(LocalFile::Rules, b"damaged").unwrap();
     fails_with(&rig, "the rules in the directory are damaged");
     assert_eq!(leader.report().version, Some(rules.version()));
 
@@ -271,10 +278,14 @@ fn the_agent_follows_the_rules_and_the_users_of_a_real_controller() {
         (runs, version, filter_is_active, problems),
         (true, Some(rules.version()), Some(true), vec![])
     );
-    assert!(rig.ask("status").0);
+    assert!(rig.run_agent("status").0);
 
     let agent = rig.agent.as_mut().unwrap();
     run(Command::new("kill").arg(agent.id().to_string()));
     assert!(agent.wait().unwrap().success());
-    assert!(!leader.report().runs && !rig.folder().agent_runs(SystemTime::now()) && !rig.ask("status").0);
+    assert!(
+        !leader.report().runs
+            && !rig.folder().is_agent_running(SystemTime::now())
+            && !rig.run_agent("status").0
+    );
 }

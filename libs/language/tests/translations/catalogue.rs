@@ -20,14 +20,14 @@ pub(crate) fn is_accepting() -> bool {
 }
 
 /// Asserts that a file which is made from the catalogues is current.
-pub(crate) fn hold(path: &str, wanted: &str) {
+pub(crate) fn hold(path: &str, expected: &str) {
     if is_accepting() {
         std::fs::create_dir_all(project(path).parent().unwrap()).unwrap();
-        std::fs::write(project(path), wanted).unwrap();
+        std::fs::write(project(path), expected).unwrap();
     }
     let present = std::fs::read_to_string(project(path)).unwrap_or_default();
     assert!(
-        present == wanted,
+        present == expected,
         "{path} is outdated; once the translations are right, run ops/translations.sh --accept"
     );
 }

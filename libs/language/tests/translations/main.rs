@@ -100,11 +100,11 @@ fn no_text_needs_translating() {
             let outdated =
                 recorded.get(name.as_str()).filter(|hashes| hashes[0] != source_hash && !is_accepting());
             record += &format!("{name} {source_hash}");
-            for (place, (catalogue, forms, tag)) in translated.iter().enumerate() {
+            for (index, (catalogue, forms, tag)) in translated.iter().enumerate() {
                 let text = catalogue.texts.get(key);
                 let hash = format!("{:04x}", text.map_or(0, |text| text.hash >> 16));
                 let is_outdated =
-                    outdated.is_some_and(|hashes| hashes.get(place + 1) == Some(&hash.as_str()));
+                    outdated.is_some_and(|hashes| hashes.get(index + 1) == Some(&hash.as_str()));
                 let fault = match text {
                     None => Some("is missing".to_owned()),
                     Some(_) if is_outdated => Some("was translated from another English text".to_owned()),

@@ -14,7 +14,7 @@ fn folder(tag: &str) -> String {
 fn filled(structure: &str, catalogue: &Catalogue) -> String {
     let mut written = String::new();
     let mut control = "";
-    for (tag, text) in structure.split('<').skip(1).map(|piece| piece.split_once('>').unwrap()) {
+    for (tag, text) in structure.split('<').skip(1).map(|fragment| fragment.split_once('>').unwrap()) {
         let attribute = |name: &str| tag.split_once(&format!(" {name}=\""))?.1.split('"').next();
         control = attribute("refId").unwrap_or(control);
         let key = match tag {

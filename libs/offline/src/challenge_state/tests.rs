@@ -8,9 +8,9 @@ const BOB: Uuid = Uuid::from_u128(2);
 const PASSWORD: &str = "Sommer-am-See-7";
 
 fn pairing(computer: u8, realm: u8) -> PairingKey {
-    let own = SecretKey::from_bytes([computer; 32]);
+    let secret_key = SecretKey::from_bytes([computer; 32]);
     let realm = SecretKey::from_bytes([realm; 32]);
-    PairingKey::at_computer(Uuid::from_u128(computer.into()), &own, &realm.public()).unwrap()
+    PairingKey::for_computer(Uuid::from_u128(computer.into()), &secret_key, &realm.public_key()).unwrap()
 }
 
 fn at(uptime: u64) -> ClockReading {
@@ -23,49 +23,49 @@ fn restarted(uptime: u64) -> ClockReading {
 
 /// A keeper with a challenge of second 100, and the response for Alice.
 fn opened() -> (ChallengeState, PairingKey, ResponseCode) {
-    let mut keeper = ChallengeState::default();
+    let mut state = ChallengeState::default();
     let pairing = pairing(10, 20);
-    let challenge = keeper.challenge(&pairing, at(100), 7).unwrap().challenge;
-    let response = pairing.response(challenge, ALICE, PASSWORD).unwrap();
-    (keeper, pairing, response)
+    let challenge = state.open_challenge(&pairing, at(100), 7).unwrap().challenge;
+    let response = pairing.derive_response(challenge, ALICE, PASSWORD).unwrap();
+    (state, pairing, response)
 }
 
 #[test]
-fn a_response_works_once_also_after_the_keeper_was_stored() {
-    let (keeper, pairing, response) = opened();
-    let mut keeper: ChallengeState = serde_json::from_str(&serde_json::to_string(&keeper).unwrap()).unwrap();
+fn response_stays_single_use_after_state_is_saved() {
+    let (state, pairing, response) = opened();
+    let mut state: ChallengeState = serde_json::from_str(&serde_json::to_string(&state).unwrap()).unwrap();
     assert_eq!(
-        keeper.challenge(&pairing, at(160), 8),
-        Ok(ChallengeView { challenge: pairing.challenge(7), seconds_left: CHALLENGE_TTL_SECS - 60 })
+        state.open_challenge(&pairing, at(160), 8),
+        Ok(ChallengeView { challenge: pairing.derive_challenge(7), seconds_left: CHALLENGE_TTL_SECS - 60 })
     );
-    assert_eq!(keeper.check(&pairing, at(200), ALICE, response), Ok(()));
-    let redeem = |keeper: &mut ChallengeState| keeper.redeem(&pairing, at(200), ALICE, response, PASSWORD);
-    assert_eq!(redeem(&mut keeper), Ok(()));
-    assert_eq!(redeem(&mut keeper), Err(RedeemError::Ended { why: EndReason::Used, tries_left: 0 }));
-    keeper.challenge(&pairing, at(200), 8).unwrap();
-    assert_eq!(redeem(&mut keeper), Err(RedeemError::Ended { why: EndReason::Used, tries_left: 2 }));
+    assert_eq!(state.check_response(&pairing, at(200), ALICE, response), Ok(()));
+    let redeem = |state: &mut ChallengeState| state.redeem(&pairing, at(200), ALICE, response, PASSWORD);
+    assert_eq!(redeem(&mut state), Ok(()));
+    assert_eq!(redeem(&mut state), Err(RedeemError::Ended { reason: EndReason::Used, tries_left: 0 }));
+    state.open_challenge(&pairing, at(200), 8).unwrap();
+    assert_eq!(redeem(&mut state), Err(RedeemError::Ended { reason: EndReason::Used, tries_left: 2 }));
 }
 
 #[test]
 fn a_response_for_another_computer_person_password_or_realm_key_is_refused() {
-    let (keeper, own, right) = opened();
+    let (state, own, right) = opened();
     let refusal = |by: &PairingKey, user, password| {
-        let response = by.response(own.challenge(7), user, password).unwrap();
-        keeper.clone().redeem(&own, at(200), ALICE, response, PASSWORD).unwrap_err()
+        let response = by.derive_response(own.derive_challenge(7), user, password).unwrap();
+        state.clone().redeem(&own, at(200), ALICE, response, PASSWORD).unwrap_err()
     };
     assert_eq!(refusal(&pairing(11, 20), ALICE, PASSWORD), RedeemError::WrongResponse { tries_left: 2 });
     assert_eq!(refusal(&pairing(10, 21), ALICE, PASSWORD), RedeemError::WrongResponse { tries_left: 2 });
     assert_eq!(refusal(&own, BOB, PASSWORD), RedeemError::WrongResponse { tries_left: 2 });
     assert_eq!(refusal(&own, ALICE, "Sommer-am-See-8"), RedeemError::PasswordMismatch { tries_left: 2 });
-    let renewed = keeper.clone().check(&pairing(10, 21), at(200), ALICE, right);
-    assert_eq!(renewed, Err(RedeemError::Ended { why: EndReason::NewKey, tries_left: 0 }));
+    let renewed = state.clone().check_response(&pairing(10, 21), at(200), ALICE, right);
+    assert_eq!(renewed, Err(RedeemError::Ended { reason: EndReason::NewKey, tries_left: 0 }));
 }
 
 #[test]
 fn a_challenge_ends_with_its_time_with_a_restart_and_when_the_clock_is_set_back() {
-    let (keeper, pairing, response) = opened();
-    let check = |now| keeper.clone().check(&pairing, now, ALICE, response);
-    let ended = |why| Err(RedeemError::Ended { why, tries_left: 0 });
+    let (state, pairing, response) = opened();
+    let check = |now| state.clone().check_response(&pairing, now, ALICE, response);
+    let ended = |reason| Err(RedeemError::Ended { reason, tries_left: 0 });
     assert_eq!(check(at(100 + CHALLENGE_TTL_SECS - 1)), Ok(()));
     assert_eq!(check(at(100 + CHALLENGE_TTL_SECS)), ended(EndReason::Expired));
     assert_eq!(check(restarted(200)), ended(EndReason::Restarted));
@@ -78,18 +78,19 @@ fn a_challenge_ends_with_its_time_with_a_restart_and_when_the_clock_is_set_back(
 
 #[test]
 fn three_wrong_tries_end_a_challenge_and_the_pause_grows_and_outlasts_a_restart() {
-    let (mut keeper, pairing, response) = opened();
+    let (mut state, pairing, response) = opened();
     let mut now = 100;
     for pause in [60, 120, 240, 480, 960, CHALLENGE_TTL_SECS, CHALLENGE_TTL_SECS] {
-        let left = [(); 3].map(|()| keeper.check(&pairing, at(now), BOB, response).unwrap_err().tries_left());
+        let left = [(); 3]
+            .map(|()| state.check_response(&pairing, at(now), BOB, response).unwrap_err().tries_left());
         assert_eq!(left, [2, 1, 0]);
         assert_eq!(
-            keeper.redeem(&pairing, at(now), ALICE, response, PASSWORD),
-            Err(RedeemError::Ended { why: EndReason::TooManyTries, tries_left: 0 })
+            state.redeem(&pairing, at(now), ALICE, response, PASSWORD),
+            Err(RedeemError::Ended { reason: EndReason::TooManyTries, tries_left: 0 })
         );
-        assert_eq!(keeper.challenge(&pairing, at(now + 1), 0), Err(PausedError(pause - 1)));
-        assert_eq!(keeper.challenge(&pairing, restarted(20), 0), Err(PausedError(pause - 20)));
+        assert_eq!(state.open_challenge(&pairing, at(now + 1), 0), Err(PausedError(pause - 1)));
+        assert_eq!(state.open_challenge(&pairing, restarted(20), 0), Err(PausedError(pause - 20)));
         now += pause;
-        keeper.challenge(&pairing, at(now), now.try_into().unwrap()).unwrap();
+        state.open_challenge(&pairing, at(now), now.try_into().unwrap()).unwrap();
     }
 }

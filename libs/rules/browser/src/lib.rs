@@ -27,16 +27,18 @@ pub extern "C" fn input(length: usize) -> *mut u8 {
 #[expect(unsafe_code, reason = "the script calls it by this name")]
 #[unsafe(no_mangle)]
 pub extern "C" fn judge() -> u32 {
-    u32::from(meets(&INPUT.take()).unwrap_or(false))
+    u32::from(meets_requirements(&INPUT.take()).unwrap_or(false))
 }
 
-fn meets(input: &[u8]) -> Option<bool> {
+fn meets_requirements(input: &[u8]) -> Option<bool> {
     let (requirements, password) = std::str::from_utf8(input).ok()?.split_once('\n')?;
     let requirements: Vec<PasswordRequirement> = serde_json::from_str(requirements).ok()?;
     let owner = AccountDetails::default();
     let lists = WordLists::new();
     Some(
-        requirements.iter().all(|requirement| requirement.is_met(password, &RuleContext::of(&owner, &lists))),
+        requirements
+            .iter()
+            .all(|requirement| requirement.is_met(password, &RuleContext::new(&owner, &lists))),
     )
 }
 

@@ -38,15 +38,15 @@ impl ProbeKind {
 
 /// Whether a validation is one of the questions. Windows passes no account name to a filter when it only validates a password.
 #[must_use]
-pub fn is_question(account: &str, password: &str) -> bool {
+pub fn is_probe(account: &str, password: &str) -> bool {
     account == PROBE_ACCOUNT || account.is_empty() && password.starts_with(PASSWORD_PADDING)
 }
 
 /// Whether a filter with usable rules of this version accepts a password for [`PROBE_ACCOUNT`].
-pub fn accepts(password: &str, version: &RulesVersion, agent_runs: impl FnOnce() -> bool) -> bool {
+pub fn accepts(password: &str, version: &RulesVersion, is_agent_running: impl FnOnce() -> bool) -> bool {
     password == ProbeKind::Acceptable.password()
         || password == ProbeKind::HasVersion(version.clone()).password()
-        || password == ProbeKind::AgentRuns.password() && agent_runs()
+        || password == ProbeKind::AgentRuns.password() && is_agent_running()
 }
 
 #[cfg(test)]

@@ -71,7 +71,7 @@ impl BreachListId {
     pub const MAX_DIRECTORY_BYTES: u64 = 4 << 20;
 
     /// Reads a list to its end.
-    pub fn of(mut list: impl io::Read) -> io::Result<Self> {
+    pub fn from_reader(mut list: impl io::Read) -> io::Result<Self> {
         let mut hash = Sha256::new();
         let bytes = io::copy(&mut list, &mut hash)?;
         Ok(Self { sha256: format!("{:x}", hash.finalize()), bytes })
@@ -96,7 +96,7 @@ pub fn breaches_container(container: &str) -> String {
 pub struct RulesVersion(String);
 
 impl RulesVersion {
-    fn of(json: &str) -> Self {
+    fn from_json(json: &str) -> Self {
         Self(format!("{:.12x}", Sha256::digest(json)))
     }
 }
@@ -132,23 +132,23 @@ pub enum VerifyRulesError {
 }
 
 impl RuleSet {
-    fn json(&self) -> String {
+    fn to_json(&self) -> String {
         // Serialisation cannot fail: all keys of maps are strings.
         serde_json::to_string(self).unwrap_or_default()
     }
 
     #[must_use]
     pub fn version(&self) -> RulesVersion {
-        RulesVersion::of(&self.json())
+        RulesVersion::from_json(&self.to_json())
     }
 
     /// Writes the document. `sign` signs a text for [`SIGNATURE_PURPOSE`].
-    pub fn document<E>(
+    pub fn to_signed_document<E>(
         &self,
         issued: u64,
         sign: impl FnOnce(&str) -> Result<Vec<u8>, E>,
     ) -> Result<String, E> {
-        let json = self.json();
+        let json = self.to_json();
         let signature = STANDARD.encode(sign(&signed_text(issued, &json))?);
         Ok(format!("{FORMAT_TAG} {issued} {signature}\n{json}"))
     }
@@ -161,21 +161,21 @@ fn signed_text(issued: u64, json: &str) -> String {
 impl PublishedRules {
     /// Reads a document. `is_signed` gets the signed text and its signature for [`SIGNATURE_PURPOSE`]. The JSON is parsed only
     /// after that.
-    pub fn read(
+    pub fn verify_and_parse(
         document: &[u8],
-        is_signed: impl FnOnce(&str, &[u8]) -> bool,
+        verify_signature: impl FnOnce(&str, &[u8]) -> bool,
     ) -> Result<Self, VerifyRulesError> {
         let parts = || {
-            let (head, json) = std::str::from_utf8(document).ok()?.split_once('\n')?;
-            let (issued, signature) = head.strip_prefix(FORMAT_TAG)?.strip_prefix(' ')?.split_once(' ')?;
+            let (header, json) = std::str::from_utf8(document).ok()?.split_once('\n')?;
+            let (issued, signature) = header.strip_prefix(FORMAT_TAG)?.strip_prefix(' ')?.split_once(' ')?;
             Some((issued.parse().ok()?, STANDARD.decode(signature).ok()?, json))
         };
         let (issued, signature, json) = parts().ok_or(VerifyRulesError::Damaged)?;
-        if !is_signed(&signed_text(issued, json), &signature) {
+        if !verify_signature(&signed_text(issued, json), &signature) {
             return Err(VerifyRulesError::Signature);
         }
         let rules = serde_json::from_str(json).map_err(|error| VerifyRulesError::Newer(error.to_string()))?;
-        Ok(Self { issued, version: RulesVersion::of(json), rules })
+        Ok(Self { issued, version: RulesVersion::from_json(json), rules })
     }
 }
 
@@ -206,17 +206,19 @@ mod tests {
         RuleSet { realm, container, on_failure, policies: vec![policy], lists, breaches: None }
     }
 
-    fn document() -> String {
-        rule_set().document(7, |text| Ok::<_, ()>(Sha256::digest(text).to_vec())).unwrap()
+    fn to_signed_document() -> String {
+        rule_set().to_signed_document(7, |text| Ok::<_, ()>(Sha256::digest(text).to_vec())).unwrap()
     }
 
-    fn read(document: &[u8]) -> Result<PublishedRules, VerifyRulesError> {
-        PublishedRules::read(document, |text, signature| Sha256::digest(text).to_vec() == signature)
+    fn verify_and_parse(document: &[u8]) -> Result<PublishedRules, VerifyRulesError> {
+        PublishedRules::verify_and_parse(document, |text, signature| {
+            Sha256::digest(text).to_vec() == signature
+        })
     }
 
     #[test]
     fn the_written_form_is_fixed() {
-        let document = rule_set().document(7, |_| Ok::<_, ()>(b"sig".to_vec())).unwrap();
+        let document = rule_set().to_signed_document(7, |_| Ok::<_, ()>(b"sig".to_vec())).unwrap();
         let expected = r#"pq-rules-1 7 c2ln
 {"realm":"r","container":"CN=rules,DC=x","on_failure":"open","policies":[{"name":"Staff","shadow":false,"scope":{"both":{"ous":["OU=People,DC=x"],"groups":[]}},"rules":[{"Length":{"min":12,"max":64}}]}],"lists":{},"breaches":null}"#;
         assert_eq!(document, expected);
@@ -227,18 +229,21 @@ mod tests {
     fn the_signature_covers_the_rules_and_their_time() {
         let published = PublishedRules { issued: 7, version: rule_set().version(), rules: rule_set() };
         assert_eq!(published.version.to_string().len(), 12);
-        assert_eq!(read(document().as_bytes()), Ok(published));
+        assert_eq!(verify_and_parse(to_signed_document().as_bytes()), Ok(published));
         for (old, new) in [(" 7 ", " 8 "), ("\"min\":12", "\"min\":1")] {
-            assert_eq!(read(document().replace(old, new).as_bytes()), Err(VerifyRulesError::Signature));
+            assert_eq!(
+                verify_and_parse(to_signed_document().replace(old, new).as_bytes()),
+                Err(VerifyRulesError::Signature)
+            );
         }
     }
 
     proptest! {
         #[test]
         fn a_document_with_any_byte_changed_is_not_taken(place in any::<prop::sample::Index>(), flip in 1_u8..) {
-            let mut bytes = document().into_bytes();
+            let mut bytes = to_signed_document().into_bytes();
             *place.get_mut(&mut bytes) ^= flip;
-            prop_assert!(read(&bytes).is_err());
+            prop_assert!(verify_and_parse(&bytes).is_err());
         }
     }
 }

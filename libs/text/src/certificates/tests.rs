@@ -7,7 +7,7 @@ use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair,
 /// A site's certificate, that of its authority, and the site's key.
 struct Issued {
     site: Vec<u8>,
-    authority: Vec<u8>,
+    ca_certificate: Vec<u8>,
     key: KeyPair,
 }
 
@@ -20,11 +20,11 @@ impl Issued {
         let mut params = CertificateParams::new(["site.example".to_owned()]).unwrap();
         params.distinguished_name.push(rcgen::DnType::CommonName, "site");
         let site = params.signed_by(&key, &issuer).unwrap();
-        Self { site: site.der().to_vec(), authority: issuer.der().to_vec(), key }
+        Self { site: site.der().to_vec(), ca_certificate: issuer.der().to_vec(), key }
     }
 
     fn both(&self) -> CertificateFile {
-        CertificateFile { der: vec![self.site.clone(), self.authority.clone()], had_key: false }
+        CertificateFile { der: vec![self.site.clone(), self.ca_certificate.clone()], had_key: false }
     }
 }
 
@@ -50,7 +50,7 @@ fn the_same_certificates_are_read_from_every_form_of_a_file() {
     let issued = Issued::new();
     let both = issued.both();
     let pem = both.to_pem();
-    let chain = signed_data(&[&issued.site, &issued.authority]);
+    let chain = signed_data(&[&issued.site, &issued.ca_certificate]);
     let armoured = |label: &str, der: &[u8]| {
         let body = LENIENT_BASE64.encode(der);
         format!("-----BEGIN {label}-----\n{body}\n-----END {label}-----\n")
@@ -71,13 +71,13 @@ fn the_same_certificates_are_read_from_every_form_of_a_file() {
         ("joined without a line end", pem.replace("-----\n-----", "----------").into_bytes()),
         ("indented, with remarks", format!("Ours:\n  {}", pem.replace('\n', "\n  ")).into_bytes()),
         ("out of JSON", pem.replace('\n', "\\n").into_bytes()),
-        ("DER, one after the other", [issued.site.clone(), issued.authority.clone()].concat()),
+        ("DER, one after the other", [issued.site.clone(), issued.ca_certificate.clone()].concat()),
         ("PKCS#7", chain.clone()),
         ("PKCS#7 without lengths", indefinite),
         ("PKCS#7 in PEM", armoured("PKCS7", &chain).into_bytes()),
         ("without marks", LENIENT_BASE64.encode(&chain).into_bytes()),
     ] {
-        assert_eq!(CertificateFile::read(&bytes).as_ref(), Ok(&both), "{form}");
+        assert_eq!(CertificateFile::parse(&bytes).as_ref(), Ok(&both), "{form}");
     }
 }
 
@@ -86,24 +86,28 @@ fn a_private_key_is_left_out_in_every_form() {
     let issued = Issued::new();
     let pem = issued.both().to_pem();
     let key = issued.key.serialize_pem();
-    let der = [issued.site.clone(), issued.key.serialize_der(), issued.authority.clone()].concat();
+    let der = [issued.site.clone(), issued.key.serialize_der(), issued.ca_certificate.clone()].concat();
     for bytes in [format!("{pem}{key}").into_bytes(), format!("{}{pem}", key.trim()).into_bytes(), der] {
-        let read = CertificateFile::read(&bytes).unwrap();
+        let read = CertificateFile::parse(&bytes).unwrap();
         assert!(read.had_key);
         assert_eq!(read.to_pem(), pem);
     }
     for key in [key.as_str(), &key[1..]] {
-        assert_eq!(authorities(&format!("{key}{pem}")).unwrap(), pem, "with a whole mark and a damaged one");
+        assert_eq!(
+            normalize_ca_pem(&format!("{key}{pem}")).unwrap(),
+            pem,
+            "with a whole mark and a damaged one"
+        );
     }
-    assert!(holds_key(&key) && !holds_key(&pem));
+    assert!(contains_private_key(&key) && !contains_private_key(&pem));
 }
 
 #[test]
-fn what_is_no_certificate_in_a_chain_is_left_out() {
+fn non_certificates_in_a_chain_are_skipped() {
     let issued = Issued::new();
-    let mut set = issued.authority.clone();
+    let mut set = issued.ca_certificate.clone();
     set[0] = 0x31;
-    let read = CertificateFile::read(&signed_data(&[&issued.site, &set])).unwrap();
+    let read = CertificateFile::parse(&signed_data(&[&issued.site, &set])).unwrap();
     assert_eq!(read.der, [issued.site]);
 }
 
@@ -114,7 +118,7 @@ fn a_file_without_an_intact_certificate_is_refused_with_the_cause() {
     let key = issued.key.serialize_pem();
     let second = pem[..pem.rfind(PEM_BEGIN).unwrap()].matches('\n').count() + 1;
     let store = value(0x30, &[value(2, &[3]), value(0x30, &[]), value(0x30, &[])].concat());
-    for (bytes, why) in [
+    for (bytes, error) in [
         (&pem.as_bytes()[..300], ParseCertificateError::Damaged { line: 1 }),
         (&pem.as_bytes()[..pem.len() - 100], ParseCertificateError::Damaged { line: second }),
         (pem.replacen("\nMI", "\nM", 1).as_bytes(), ParseCertificateError::Damaged { line: 1 }),
@@ -126,20 +130,20 @@ fn a_file_without_an_intact_certificate_is_refused_with_the_cause() {
         (&store, ParseCertificateError::KeyStore),
         (b"PK\x03\x04", ParseCertificateError::NotText(DecodeTextError::Archive("ZIP (or Excel)"))),
     ] {
-        assert_eq!(CertificateFile::read(bytes), Err(why));
+        assert_eq!(CertificateFile::parse(bytes), Err(error));
     }
     let request = CertificateParams::default().serialize_request(&issued.key).unwrap().pem().unwrap();
-    let why = CertificateFile::read(request.as_bytes()).unwrap_err();
-    assert_eq!(why, ParseCertificateError::Other("a request for a certificate"));
+    let error = CertificateFile::parse(request.as_bytes()).unwrap_err();
+    assert_eq!(error, ParseCertificateError::Other("a request for a certificate"));
 }
 
 #[test]
-fn plain_authorities_stay_unchanged_with_their_comments() {
+fn plain_ca_files_keep_their_comments() {
     let pem = Issued::new().both().to_pem();
     for text in
         [pem.clone(), format!("# Ours\n   Data: 1\n{pem}"), pem.replace('\n', "\r\n"), pem.trim().to_owned()]
     {
-        assert_eq!(authorities(&text).unwrap(), text);
+        assert_eq!(normalize_ca_pem(&text).unwrap(), text);
     }
     for text in [
         format!("\u{feff}{pem}"),
@@ -147,7 +151,7 @@ fn plain_authorities_stay_unchanged_with_their_comments() {
         pem.replace('\n', "\r"),
         pem.replace("\nMI", "\n MI"),
     ] {
-        assert_eq!(authorities(&text).unwrap(), pem);
+        assert_eq!(normalize_ca_pem(&text).unwrap(), pem);
     }
 }
 
@@ -157,12 +161,12 @@ fn a_chain_begins_with_the_certificate_of_the_key_in_whatever_order_it_was_saved
     let other = Issued::new();
     let own = issued.key.subject_public_key_info();
     let site = &issued.site;
-    let above = &issued.authority;
+    let above = &issued.ca_certificate;
     let foreign = &other.site;
     for order in [[site, above, foreign], [above, site, foreign], [foreign, above, site]] {
         let saved = CertificateFile { der: order.map(Clone::clone).to_vec(), had_key: false };
-        assert_eq!(saved.clone().chain_of(&own), [site.clone(), above.clone(), foreign.clone()]);
-        assert_eq!(saved.clone().chain_of(b"another"), saved.der);
+        assert_eq!(saved.clone().into_chain(&own), [site.clone(), above.clone(), foreign.clone()]);
+        assert_eq!(saved.clone().into_chain(b"another"), saved.der);
     }
 }
 
@@ -172,8 +176,8 @@ fn each_mark_of_pem_gets_its_own_line() {
     let body = key.lines().filter(|line| !line.starts_with('-')).collect::<Vec<_>>().concat();
     let expected = format!("-----BEGIN PRIVATE KEY-----\n{body}\n-----END PRIVATE KEY-----");
     let joined = format!("\u{feff}{}", key.replace('\n', ""));
-    assert_eq!(plain_pem(joined.as_bytes()).unwrap(), expected);
-    assert_eq!(plain_pem(key.as_bytes()).unwrap(), key);
+    assert_eq!(normalize_pem(joined.as_bytes()).unwrap(), expected);
+    assert_eq!(normalize_pem(key.as_bytes()).unwrap(), key);
 }
 
 proptest! {
@@ -182,17 +186,17 @@ proptest! {
         bytes in proptest::collection::vec(any::<u8>(), 0..60),
         place in 0_usize..400,
     ) {
-        let _ = CertificateFile::read(&bytes);
-        let _ = CertificateFile::read(&[&[0x30, 0x80], bytes.as_slice()].concat());
+        let _ = CertificateFile::parse(&bytes);
+        let _ = CertificateFile::parse(&[&[0x30, 0x80], bytes.as_slice()].concat());
         let mut der = signed_data(&[&Issued::new().site]);
         let place = place.min(der.len());
         der.splice(place..place, bytes);
-        let _ = CertificateFile::read(&der);
+        let _ = CertificateFile::parse(&der);
     }
 
     #[test]
     fn any_text_is_read_without_a_panic(text in "(-----BEGIN |-----END |CERTIFICATE|-----|MII|\\PC|\n){0,20}") {
-        let _ = authorities(&text);
-        let _ = plain_pem(text.as_bytes());
+        let _ = normalize_ca_pem(&text);
+        let _ = normalize_pem(text.as_bytes());
     }
 }

@@ -1,8 +1,8 @@
 //! The file of the embedded store: opening it, raising its format, and setting it aside when it is damaged.
 
 use crate::keys::HistoryKeys;
-use crate::row::unsigned;
-use crate::store::{SCHEMA_VERSION, other_format};
+use crate::row::to_u64;
+use crate::store::{SCHEMA_VERSION, unknown_format_message};
 use passquorum_domain::ports::history::HistoryError;
 use rusqlite::{Connection, ErrorCode};
 use std::fs::{self, DirBuilder, OpenOptions};
@@ -56,26 +56,26 @@ pub(super) fn open(path: &Path, keys: &HistoryKeys) -> Result<Connection, Sqlite
         // SQLite gives its other files the mode of this one.
         OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
     }
-    prepare(Connection::open(path)?, &realm)
+    init_connection(Connection::open(path)?, &realm)
 }
 
-pub(super) fn in_memory(keys: &HistoryKeys) -> Result<Connection, SqliteError> {
-    prepare(Connection::open_in_memory()?, &keys.realm_mark()?)
+pub(super) fn open_in_memory(keys: &HistoryKeys) -> Result<Connection, SqliteError> {
+    init_connection(Connection::open_in_memory()?, &keys.realm_mark()?)
 }
 
-fn prepare(mut connection: Connection, realm: &[u8]) -> Result<Connection, SqliteError> {
+fn init_connection(mut connection: Connection, realm: &[u8]) -> Result<Connection, SqliteError> {
     connection.execute_batch(CONNECTION_PRAGMAS)?;
     match connection.query_row("PRAGMA user_version", [], |row| row.get(0))? {
         0 => {
-            let change = connection.transaction()?;
-            change.execute_batch(include_str!("schema.sql"))?;
-            change.execute("INSERT INTO store (realm) VALUES (?1)", [realm])?;
-            change.pragma_update(None, "user_version", SCHEMA_VERSION)?;
-            change.commit()?;
+            let transaction = connection.transaction()?;
+            transaction.execute_batch(include_str!("schema.sql"))?;
+            transaction.execute("INSERT INTO store (realm) VALUES (?1)", [realm])?;
+            transaction.pragma_update(None, "user_version", SCHEMA_VERSION)?;
+            transaction.commit()?;
             return Ok(connection);
         }
         SCHEMA_VERSION | SEQ_INDEX_FORMAT => {}
-        other => return Err(SqliteError::Other(other_format(other, SEQ_INDEX_FORMAT))),
+        other => return Err(SqliteError::Other(unknown_format_message(other, SEQ_INDEX_FORMAT))),
     }
     if !connection.prepare("SELECT 1 FROM store WHERE realm = ?1")?.exists([realm])? {
         return Err(SqliteError::Damaged("it belongs to another realm".to_owned()));
@@ -86,14 +86,14 @@ fn prepare(mut connection: Connection, realm: &[u8]) -> Result<Connection, Sqlit
 }
 
 /// A file of release 0.1.0 keeps its format. Its index is part of the table, and a copy of that could fill the disk.
-pub(super) fn raise_format(connection: &Connection) -> Result<(), SqliteError> {
+pub(super) fn upgrade_format(connection: &Connection) -> Result<(), SqliteError> {
     if connection.prepare_cached("SELECT 1 FROM sqlite_schema WHERE name = 'entries_hash'")?.exists([])? {
-        let change = connection.unchecked_transaction()?;
-        change.execute_batch(
+        let transaction = connection.unchecked_transaction()?;
+        transaction.execute_batch(
             "DROP INDEX entries_hash; CREATE UNIQUE INDEX entries_seq ON entries (seq, hash)",
         )?;
-        change.pragma_update(None, "user_version", SEQ_INDEX_FORMAT)?;
-        change.commit()?;
+        transaction.pragma_update(None, "user_version", SEQ_INDEX_FORMAT)?;
+        transaction.commit()?;
     }
     Ok(())
 }
@@ -103,31 +103,31 @@ pub(super) fn checkpoint(connection: &Connection) -> Result<(), SqliteError> {
     Ok(connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
 }
 
-fn beside(path: &Path, ending: &str) -> PathBuf {
+fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
-    name.push(ending);
+    name.push(suffix);
     name.into()
 }
 
-fn remove(path: &Path) -> io::Result<()> {
+fn remove_if_exists(path: &Path) -> io::Result<()> {
     fs::remove_file(path)
         .or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
 }
 
 /// Renames the closed file. It replaces one that was set aside before.
-pub(super) fn set_aside(path: &Path) -> io::Result<PathBuf> {
-    let aside = beside(path, ".damaged");
-    remove(&beside(path, "-wal"))?;
-    remove(&beside(path, "-shm"))?;
-    fs::rename(path, &aside).map(|()| aside)
+pub(super) fn quarantine(path: &Path) -> io::Result<PathBuf> {
+    let quarantine_path = with_suffix(path, ".damaged");
+    remove_if_exists(&with_suffix(path, "-wal"))?;
+    remove_if_exists(&with_suffix(path, "-shm"))?;
+    fs::rename(path, &quarantine_path).map(|()| quarantine_path)
 }
 
 /// Deletes a file that was set aside before an erasure, since it still has the notes.
-pub(super) fn remove_aside(path: &Path, erased_at: i64) -> io::Result<()> {
-    let aside = beside(path, ".damaged");
-    let erased = UNIX_EPOCH + Duration::from_millis(unsigned(erased_at));
-    match aside.metadata().and_then(|found| found.modified()) {
-        Ok(written) if written <= erased => remove(&aside),
+pub(super) fn remove_quarantined(path: &Path, erased_at: i64) -> io::Result<()> {
+    let quarantine_path = with_suffix(path, ".damaged");
+    let erased = UNIX_EPOCH + Duration::from_millis(to_u64(erased_at));
+    match quarantine_path.metadata().and_then(|metadata| metadata.modified()) {
+        Ok(modified) if modified <= erased => remove_if_exists(&quarantine_path),
         _ => Ok(()),
     }
 }

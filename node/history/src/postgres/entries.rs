@@ -2,7 +2,7 @@
 
 use super::session::PostgresError;
 use crate::keys::HistoryKeys;
-use crate::row::{EntryRow, FORK_EVENTS, MILLIS_PER_DAY, StoreHead, millis, signed, unsigned};
+use crate::row::{EntryRow, FORK_EVENTS, MILLIS_PER_DAY, StoreHead, to_i64, to_millis, to_u64};
 use crate::store::EXPIRY_BATCH_SIZE;
 use passquorum_domain::ports::history::HistoryFilter;
 use passquorum_domain::ports::history_admin::{ChainFindingKind, StoreExtent};
@@ -18,12 +18,12 @@ pub(super) type SqlParams<'a> = &'a [&'a (dyn ToSql + Sync)];
 pub(super) const LOCK_SQL: &str = "SELECT 1 FROM passquorum_store FOR UPDATE";
 const ENTRY_COLUMNS: &str = "place, seq, time, event, outcome, actor, actor_id, subject, text, note, previous, hash, note_digest, seal";
 
-pub(super) fn instant(at: i64) -> SystemTime {
-    UNIX_EPOCH + Duration::from_millis(unsigned(at))
+pub(super) fn to_system_time(at: i64) -> SystemTime {
+    UNIX_EPOCH + Duration::from_millis(to_u64(at))
 }
 
-pub(super) fn since_1970(instant: SystemTime) -> i64 {
-    instant.duration_since(UNIX_EPOCH).map_or(0, |since| signed(since.as_millis()))
+pub(super) fn to_unix_millis(time: SystemTime) -> i64 {
+    time.duration_since(UNIX_EPOCH).map_or(0, |since| to_i64(since.as_millis()))
 }
 
 /// One field of each item, as an array for `unnest`.
@@ -31,37 +31,41 @@ pub(super) fn column<'a, I, T>(items: &'a [I], field: impl Fn(&'a I) -> T) -> Ve
     items.iter().map(field).collect()
 }
 
-fn row(found: &tokio_postgres::Row) -> PostgresResult<EntryRow> {
+fn decode_row(row: &tokio_postgres::Row) -> PostgresResult<EntryRow> {
     Ok(EntryRow {
-        place: found.try_get(0)?,
-        seq: found.try_get(1)?,
-        at: since_1970(found.try_get(2)?),
-        event: found.try_get(3)?,
-        outcome: found.try_get(4)?,
-        actor: found.try_get(5)?,
-        actor_id: found.try_get(6)?,
-        subject: found.try_get(7)?,
-        text: found.try_get(8)?,
-        note: found.try_get(9)?,
-        previous: found.try_get(10)?,
-        hash: found.try_get(11)?,
-        note_digest: found.try_get(12)?,
-        seal: found.try_get(13)?,
+        offset: row.try_get(0)?,
+        seq: row.try_get(1)?,
+        at: to_unix_millis(row.try_get(2)?),
+        event: row.try_get(3)?,
+        outcome: row.try_get(4)?,
+        actor: row.try_get(5)?,
+        actor_id: row.try_get(6)?,
+        subject: row.try_get(7)?,
+        text: row.try_get(8)?,
+        note: row.try_get(9)?,
+        previous: row.try_get(10)?,
+        hash: row.try_get(11)?,
+        note_digest: row.try_get(12)?,
+        seal: row.try_get(13)?,
     })
 }
 
-async fn select(client: &Client, rest: &str, values: SqlParams<'_>) -> PostgresResult<Vec<EntryRow>> {
-    let query = format!("SELECT {ENTRY_COLUMNS} FROM passquorum_entries {rest}");
-    client.query(&query, values).await?.iter().map(row).collect()
+async fn select_entries(
+    client: &Client,
+    clauses: &str,
+    values: SqlParams<'_>,
+) -> PostgresResult<Vec<EntryRow>> {
+    let query = format!("SELECT {ENTRY_COLUMNS} FROM passquorum_entries {clauses}");
+    client.query(&query, values).await?.iter().map(decode_row).collect()
 }
 
 /// The number that a query finds, if any.
-async fn number(client: &Client, query: &str, values: SqlParams<'_>) -> PostgresResult<Option<i64>> {
+async fn query_i64(client: &Client, query: &str, values: SqlParams<'_>) -> PostgresResult<Option<i64>> {
     Ok(client.query_opt(query, values).await?.map(|row| row.try_get(0)).transpose()?.flatten())
 }
 
-pub(super) async fn last(client: &Client) -> PostgresResult<Option<EntryRow>> {
-    Ok(select(client, "ORDER BY place DESC LIMIT 1", &[]).await?.pop())
+pub(super) async fn last_row(client: &Client) -> PostgresResult<Option<EntryRow>> {
+    Ok(select_entries(client, "ORDER BY place DESC LIMIT 1", &[]).await?.pop())
 }
 
 pub(super) async fn append(
@@ -73,15 +77,15 @@ pub(super) async fn append(
     // A note that this batch erases is not sent, so that the server's journal never has it.
     let mut erased: Vec<String> = Vec::new();
     for row in rows.iter_mut().rev() {
-        erased.extend(row.erases().map(str::to_owned));
+        erased.extend(row.erased_subject().map(str::to_owned));
         if row.subject.iter().chain(&row.actor_id).any(|user| erased.contains(user)) {
             row.note = None;
         }
     }
     client.batch_execute(LOCK_SQL).await?;
-    let last = last(client).await?;
+    let last = last_row(client).await?;
     let is_expected = last.as_ref().map(EntryRow::head) == after;
-    if is_expected { insert(client, keys, last.map(|last| last.place), &rows).await } else { Ok(0) }
+    if is_expected { insert(client, keys, last.map(|last| last.offset), &rows).await } else { Ok(0) }
 }
 
 async fn insert(
@@ -100,11 +104,11 @@ async fn insert(
          $4::text[], $5::text[], $6::text[], $7::text[], $8::text[], $9::text[], $10::text[], $11::bytea[], $12::bytea[],
          $13::bytea[], $14::bytea[]) ON CONFLICT (hash) DO NOTHING"
     );
-    let places: Vec<i64> = (1..=signed(rows.len())).map(|place| end.saturating_add(place)).collect();
+    let offsets: Vec<i64> = (1..=to_i64(rows.len())).map(|offset| end.saturating_add(offset)).collect();
     let values: SqlParams<'_> = &[
-        &places,
+        &offsets,
         &column(rows, |row| row.seq),
-        &column(rows, |row| instant(row.at)),
+        &column(rows, |row| to_system_time(row.at)),
         &column(rows, |row| &row.event),
         &column(rows, |row| &row.outcome),
         &column(rows, |row| &row.actor),
@@ -117,51 +121,51 @@ async fn insert(
         &column(rows, |row| &row.note_digest),
         &column(rows, |row| &row.seal),
     ];
-    let taken = client.execute(&insert, values).await?;
+    let inserted = client.execute(&insert, values).await?;
     for row in rows {
-        let Some(subject) = row.erases() else { continue };
-        let place = "SELECT place FROM passquorum_entries WHERE hash = $1 AND place > $2";
-        let Some(place) = number(client, place, &[&row.hash, &end]).await? else { continue };
-        let notes = "UPDATE passquorum_entries SET note = NULL
+        let Some(subject) = row.erased_subject() else { continue };
+        let offset_sql = "SELECT place FROM passquorum_entries WHERE hash = $1 AND place > $2";
+        let Some(offset) = query_i64(client, offset_sql, &[&row.hash, &end]).await? else { continue };
+        let clear_notes_sql = "UPDATE passquorum_entries SET note = NULL
             WHERE (subject = $1 OR actor_id = $1) AND place <= $2 AND note IS NOT NULL";
-        client.execute(notes, &[&subject, &place]).await?;
+        client.execute(clear_notes_sql, &[&subject, &offset]).await?;
         client.execute("DELETE FROM passquorum_users WHERE subject = $1", &[&subject]).await?;
     }
     let days = "INSERT INTO passquorum_days SELECT floor(extract(epoch FROM time) / 86400), min(place), max(place)
         FROM passquorum_entries WHERE place > $1 GROUP BY 1 ON CONFLICT (day) DO UPDATE SET last_place = excluded.last_place";
     client.execute(days, &[&end]).await?;
-    Ok(taken)
+    Ok(inserted)
 }
 
-pub(super) async fn rows(client: &Client, after: i64, most: usize) -> PostgresResult<Vec<EntryRow>> {
-    select(client, "WHERE place > $1 ORDER BY place LIMIT $2", &[&after, &signed(most)]).await
+pub(super) async fn rows_after(client: &Client, after: i64, limit: usize) -> PostgresResult<Vec<EntryRow>> {
+    select_entries(client, "WHERE place > $1 ORDER BY place LIMIT $2", &[&after, &to_i64(limit)]).await
 }
 
-pub(super) async fn following(
+pub(super) async fn rows_after_head(
     client: &Client,
     head: Option<StoreHead>,
-    most: usize,
+    limit: usize,
 ) -> PostgresResult<Vec<EntryRow>> {
-    let Some(head) = head else { return rows(client, 0, most).await };
+    let Some(head) = head else { return rows_after(client, 0, limit).await };
     let mut after =
-        number(client, "SELECT place FROM passquorum_entries WHERE hash = $1", &[&head.hash]).await?;
+        query_i64(client, "SELECT place FROM passquorum_entries WHERE hash = $1", &[&head.hash]).await?;
     if after.is_none() {
-        let later = "SELECT place - 1 FROM passquorum_entries
+        let successor_sql = "SELECT place - 1 FROM passquorum_entries
             WHERE place >= (SELECT min(first_place) FROM passquorum_days WHERE day >= $1)
             AND (seq > $2 AND time > $3 OR event = ANY($4) AND time > $5) ORDER BY place LIMIT 1";
         let earliest = head.earliest_successor();
-        let at = instant(millis(head.at));
+        let at = to_system_time(to_millis(head.at));
         let values: SqlParams<'_> = &[
             &(earliest / MILLIS_PER_DAY),
-            &signed(head.seq),
-            &instant(earliest),
+            &to_i64(head.seq),
+            &to_system_time(earliest),
             &FORK_EVENTS.as_slice(),
             &at,
         ];
-        after = number(client, later, values).await?;
+        after = query_i64(client, successor_sql, values).await?;
     }
     match after {
-        Some(after) => rows(client, after, most).await,
+        Some(after) => rows_after(client, after, limit).await,
         None => Ok(Vec::new()),
     }
 }
@@ -170,43 +174,51 @@ pub(super) async fn start_mark(client: &Client) -> PostgresResult<Option<Vec<u8>
     Ok(client.query_one("SELECT start FROM passquorum_store", &[]).await?.try_get(0)?)
 }
 
-pub(super) async fn read(
+pub(super) async fn query_entries(
     client: &Client,
-    selection: &HistoryFilter,
+    filter: &HistoryFilter,
     before: i64,
-    most: usize,
+    limit: usize,
 ) -> PostgresResult<Vec<EntryRow>> {
-    let from = millis(selection.from);
-    let until = millis(selection.until);
+    let from = to_millis(filter.from);
+    let until = to_millis(filter.until);
     let days = "SELECT min(first_place), max(last_place) FROM passquorum_days WHERE day BETWEEN $1 AND $2";
     let days = client.query_one(days, &[&(from / MILLIS_PER_DAY), &(until / MILLIS_PER_DAY)]).await?;
     let first: Option<i64> = days.try_get(0)?;
     let last: Option<i64> = days.try_get(1)?;
     let Some((first, last)) = first.zip(last) else { return Ok(Vec::new()) };
-    let rest = "WHERE place BETWEEN $1 AND $2 AND time >= $3 AND time < $4
+    let clauses = "WHERE place BETWEEN $1 AND $2 AND time >= $3 AND time < $4
         AND (cardinality($5::text[]) = 0 OR event = ANY($5))
         AND ($6::text IS NULL OR subject = $6 OR actor_id = $6) ORDER BY place DESC LIMIT $7";
     let last = last.min(before - 1);
-    let person = selection.person.map(KeyedHash::to_hex);
-    select(
+    let person = filter.person.map(KeyedHash::to_hex);
+    select_entries(
         client,
-        rest,
-        &[&first, &last, &instant(from), &instant(until), &selection.events, &person, &signed(most)],
+        clauses,
+        &[
+            &first,
+            &last,
+            &to_system_time(from),
+            &to_system_time(until),
+            &filter.events,
+            &person,
+            &to_i64(limit),
+        ],
     )
     .await
 }
 
 pub(super) async fn expire(client: &Client, keys: &HistoryKeys, before: i64) -> PostgresResult<u64> {
-    let before = instant(before);
+    let before = to_system_time(before);
     client.batch_execute(LOCK_SQL).await?;
     client.execute("DELETE FROM passquorum_users WHERE seen < $1", &[&before]).await?;
     let last = "WHERE place < (SELECT place FROM passquorum_entries
         WHERE time >= $1 OR place = (SELECT max(place) FROM passquorum_entries)
         OR place >= (SELECT min(place) FROM passquorum_entries) + $2 ORDER BY place LIMIT 1) ORDER BY place DESC LIMIT 1";
     let mut removed = 0;
-    if let Some(last) = select(client, last, &[&before, &EXPIRY_BATCH_SIZE]).await?.pop() {
-        removed = client.execute("DELETE FROM passquorum_entries WHERE place <= $1", &[&last.place]).await?;
-        client.execute("DELETE FROM passquorum_days WHERE last_place <= $1", &[&last.place]).await?;
+    if let Some(last) = select_entries(client, last, &[&before, &EXPIRY_BATCH_SIZE]).await?.pop() {
+        removed = client.execute("DELETE FROM passquorum_entries WHERE place <= $1", &[&last.offset]).await?;
+        client.execute("DELETE FROM passquorum_days WHERE last_place <= $1", &[&last.offset]).await?;
         let mark = keys.expiry_mark(&last)?;
         client.execute("UPDATE passquorum_store SET start = coalesce($1, start)", &[&mark]).await?;
     }
@@ -215,16 +227,16 @@ pub(super) async fn expire(client: &Client, keys: &HistoryKeys, before: i64) -> 
 
 /// Removes some of the notes, and returns how many.
 pub(super) async fn remove_notes(client: &Client) -> PostgresResult<u64> {
-    let notes = "UPDATE passquorum_entries SET note = NULL
+    let clear_notes_sql = "UPDATE passquorum_entries SET note = NULL
         WHERE place IN (SELECT place FROM passquorum_entries WHERE note IS NOT NULL LIMIT 10000)";
-    Ok(client.execute(notes, &[]).await?)
+    Ok(client.execute(clear_notes_sql, &[]).await?)
 }
 
 pub(super) async fn extent(client: &Client) -> PostgresResult<StoreExtent> {
     Ok(StoreExtent {
-        entries: number(client, "SELECT count(*) FROM passquorum_entries", &[]).await?.map_or(0, unsigned),
-        users: number(client, "SELECT count(*) FROM passquorum_users", &[]).await?.map_or(0, unsigned),
-        first: rows(client, 0, 1).await?.first().map(EntryRow::mark),
-        last: last(client).await?.as_ref().map(EntryRow::mark),
+        entries: query_i64(client, "SELECT count(*) FROM passquorum_entries", &[]).await?.map_or(0, to_u64),
+        users: query_i64(client, "SELECT count(*) FROM passquorum_users", &[]).await?.map_or(0, to_u64),
+        first: rows_after(client, 0, 1).await?.first().map(EntryRow::mark),
+        last: last_row(client).await?.as_ref().map(EntryRow::mark),
     })
 }

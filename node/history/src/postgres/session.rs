@@ -1,7 +1,7 @@
 //! One connection to a PostgreSQL server. It creates the tables if they are missing.
 
 use crate::keys::HistoryKeys;
-use crate::store::{SCHEMA_VERSION, other_format};
+use crate::store::{SCHEMA_VERSION, unknown_format_message};
 use passquorum_domain::config::HistoryDatabase;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::ports::history::HistoryError;
@@ -26,7 +26,7 @@ pub(super) const BEGIN_SQL: &str =
 pub struct PostgresConnector {
     pub database: HistoryDatabase,
     /// The authorities that may sign the server's certificate.
-    pub trusted: RootCertStore,
+    pub roots: RootCertStore,
     /// It opens the password for each new connection.
     pub vault: Arc<dyn Vault>,
 }
@@ -38,7 +38,7 @@ impl From<tokio_postgres::Error> for PostgresError {
     fn from(error: tokio_postgres::Error) -> Self {
         // The detail of a server's error may quote a row, so only its message is used.
         Self(match (error.as_db_error(), error.source()) {
-            (Some(refusal), _) => refusal.message().to_owned(),
+            (Some(db_error), _) => db_error.message().to_owned(),
             (None, Some(cause)) => format!("{error}: {cause}"),
             (None, None) => error.to_string(),
         })
@@ -51,19 +51,19 @@ impl From<HistoryError> for PostgresError {
     }
 }
 
-fn trouble(why: impl ToString) -> PostgresError {
-    PostgresError(why.to_string())
+fn postgres_error(reason: impl ToString) -> PostgresError {
+    PostgresError(reason.to_string())
 }
 
 /// Dropping it closes the connection, and the server rolls back.
 pub(super) struct PostgresSession {
     pub(super) client: Client,
-    traffic: JoinHandle<()>,
+    connection_task: JoinHandle<()>,
 }
 
 impl Drop for PostgresSession {
     fn drop(&mut self) {
-        self.traffic.abort();
+        self.connection_task.abort();
     }
 }
 
@@ -71,17 +71,17 @@ impl PostgresConnector {
     fn config(&self) -> Result<Config, PostgresError> {
         let database = &self.database;
         if database.clear_text && !database.is_on_loopback() {
-            return Err(trouble("only a server at a loopback address may be used without TLS"));
+            return Err(postgres_error("only a server at a loopback address may be used without TLS"));
         }
         let (host, port) = database.address.as_str().rsplit_once(':').unwrap_or_default();
         let password = self.vault.open(KeyPurpose::ServiceSecret, &database.context(), &database.password);
         let mut config = Config::new();
         config
             .host(host.trim_matches(['[', ']']))
-            .port(port.parse().map_err(trouble)?)
+            .port(port.parse().map_err(postgres_error)?)
             .dbname(&database.name)
             .user(&database.user)
-            .password(password.map_err(trouble)?.as_slice())
+            .password(password.map_err(postgres_error)?.as_slice())
             .application_name("passquorum")
             .ssl_mode(if database.clear_text { SslMode::Disable } else { SslMode::Require })
             .keepalives_idle(Duration::from_secs(60));
@@ -91,8 +91,8 @@ impl PostgresConnector {
     pub(super) async fn connect(&self, keys: &HistoryKeys) -> Result<PostgresSession, PostgresError> {
         let tls = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
             .with_safe_default_protocol_versions()
-            .map_err(trouble)?
-            .with_root_certificates(self.trusted.clone())
+            .map_err(postgres_error)?
+            .with_root_certificates(self.roots.clone())
             .with_no_client_auth();
         let config = self.config()?;
         let connected =
@@ -102,15 +102,15 @@ impl PostgresConnector {
         })??;
         // The client's next call reports a broken connection.
         let session =
-            PostgresSession { client, traffic: tokio::spawn(async move { drop(connection.await) }) };
+            PostgresSession { client, connection_task: tokio::spawn(async move { drop(connection.await) }) };
         session.client.batch_execute(BEGIN_SQL).await?;
-        prepare(&session.client, &keys.realm_mark()?).await?;
+        ensure_schema(&session.client, &keys.realm_mark()?).await?;
         session.client.batch_execute("COMMIT").await?;
         Ok(session)
     }
 }
 
-async fn prepare(client: &Client, realm: &[u8]) -> Result<(), PostgresError> {
+async fn ensure_schema(client: &Client, realm: &[u8]) -> Result<(), PostgresError> {
     const TABLE_EXISTS_SQL: &str =
         "SELECT 1 FROM pg_tables WHERE tablename = 'passquorum_store' AND schemaname = current_schema()";
     // The table has no key. Without a replica identity, a publication of all tables would forbid its updates.
@@ -134,8 +134,8 @@ async fn prepare(client: &Client, realm: &[u8]) -> Result<(), PostgresError> {
     match (store.try_get(0)?, store.try_get::<_, &[u8]>(1)? == realm) {
         (SCHEMA_VERSION, true) => Ok(()),
         (SCHEMA_VERSION, false) => {
-            Err(trouble("it holds the history of another realm; use an empty database"))
+            Err(postgres_error("it holds the history of another realm; use an empty database"))
         }
-        (other, _) => Err(PostgresError(other_format(other, SCHEMA_VERSION))),
+        (other, _) => Err(PostgresError(unknown_format_message(other, SCHEMA_VERSION))),
     }
 }

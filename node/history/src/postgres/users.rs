@@ -1,8 +1,8 @@
 //! The SQL for the users in PostgreSQL.
 
-use super::entries::{LOCK_SQL, PostgresResult, SqlParams, column, instant, since_1970};
+use super::entries::{LOCK_SQL, PostgresResult, SqlParams, column, to_system_time, to_unix_millis};
 use super::session::PostgresError;
-use crate::row::{millis, storable, unsigned};
+use crate::row::{replace_nul, to_millis, to_u64};
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
@@ -14,7 +14,7 @@ use tokio_postgres::Client;
 const REGISTRATION_STATES: [CensusRegistration; 3] =
     [CensusRegistration::Missing, CensusRegistration::Outdated, CensusRegistration::Current];
 
-fn name_of(registration: CensusRegistration) -> &'static str {
+fn registration_name(registration: CensusRegistration) -> &'static str {
     match registration {
         CensusRegistration::Missing => "missing",
         CensusRegistration::Outdated => "outdated",
@@ -22,11 +22,15 @@ fn name_of(registration: CensusRegistration) -> &'static str {
     }
 }
 
-fn timestamp(instant: SystemTime) -> Timestamp {
-    Timestamp(unsigned(since_1970(instant)))
+fn to_timestamp(time: SystemTime) -> Timestamp {
+    Timestamp(to_u64(to_unix_millis(time)))
 }
 
-pub(super) async fn keep(client: &Client, users: &[CensusUser], shown: PersonalData) -> PostgresResult<()> {
+pub(super) async fn upsert(
+    client: &Client,
+    users: &[CensusUser],
+    personal_data: PersonalData,
+) -> PostgresResult<()> {
     let insert = "INSERT INTO passquorum_users AS kept
         SELECT DISTINCT ON (subject) subject, connection::uuid, name, unit, policy::uuid, registration, expires, seen
         FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::timestamptz[],
@@ -40,12 +44,12 @@ pub(super) async fn keep(client: &Client, users: &[CensusUser], shown: PersonalD
     let values: SqlParams<'_> = &[
         &column(users, |user| user.subject.to_hex()),
         &column(users, |user| user.connection.to_string()),
-        &column(users, |user| storable(&shown.account(&user.name))),
-        &column(users, |user| user.unit.as_ref().map(|unit| storable(unit.as_str()))),
+        &column(users, |user| replace_nul(&personal_data.account_name(&user.name))),
+        &column(users, |user| user.unit.as_ref().map(|unit| replace_nul(unit.as_str()))),
         &column(users, |user| user.policy.map(|policy| policy.to_string())),
-        &column(users, |user| name_of(user.registration)),
-        &column(users, |user| user.password_expires.map(|at| instant(millis(at)))),
-        &column(users, |user| instant(millis(user.seen))),
+        &column(users, |user| registration_name(user.registration)),
+        &column(users, |user| user.password_expires.map(|at| to_system_time(to_millis(at)))),
+        &column(users, |user| to_system_time(to_millis(user.seen))),
     ];
     client.batch_execute(LOCK_SQL).await?;
     client.execute(insert, values).await?;
@@ -54,39 +58,39 @@ pub(super) async fn keep(client: &Client, users: &[CensusUser], shown: PersonalD
 
 pub(super) async fn select(
     client: &Client,
-    rest: &str,
+    clauses: &str,
     values: SqlParams<'_>,
 ) -> PostgresResult<Vec<CensusUser>> {
     let query = format!(
         "SELECT subject, connection::text, name, unit, policy::text, registration, password_expires, seen
-         FROM passquorum_users {rest}"
+         FROM passquorum_users {clauses}"
     );
-    client.query(&query, values).await?.iter().map(user).collect()
+    client.query(&query, values).await?.iter().map(decode_user).collect()
 }
 
-fn user(row: &tokio_postgres::Row) -> PostgresResult<CensusUser> {
-    let changed = || {
+fn decode_user(row: &tokio_postgres::Row) -> PostgresResult<CensusUser> {
+    let tampered_error = || {
         PostgresError(
             "a row of passquorum_users was changed; delete it, and the next census adds it".to_owned(),
         )
     };
     let registration: &str = row.try_get(5)?;
     Ok(CensusUser {
-        subject: KeyedHash::from_hex(row.try_get(0)?).ok_or_else(changed)?,
-        connection: row.try_get::<_, &str>(1)?.parse().map_err(|_| changed())?,
+        subject: KeyedHash::from_hex(row.try_get(0)?).ok_or_else(tampered_error)?,
+        connection: row.try_get::<_, &str>(1)?.parse().map_err(|_| tampered_error())?,
         name: row.try_get(2)?,
         unit: row.try_get::<_, Option<&str>>(3)?.and_then(|unit| DistinguishedName::parse(unit).ok()),
         policy: row.try_get::<_, Option<&str>>(4)?.and_then(|policy| policy.parse().ok()),
         registration: REGISTRATION_STATES
             .into_iter()
-            .find(|one| name_of(*one) == registration)
-            .ok_or_else(changed)?,
-        password_expires: row.try_get::<_, Option<SystemTime>>(6)?.map(timestamp),
-        seen: timestamp(row.try_get(7)?),
+            .find(|candidate| registration_name(*candidate) == registration)
+            .ok_or_else(tampered_error)?,
+        password_expires: row.try_get::<_, Option<SystemTime>>(6)?.map(to_timestamp),
+        seen: to_timestamp(row.try_get(7)?),
     })
 }
 
-pub(super) async fn counted_at(client: &Client) -> PostgresResult<Option<Timestamp>> {
-    let found = client.query_one("SELECT max(seen) FROM passquorum_users", &[]).await?;
-    Ok(found.try_get::<_, Option<SystemTime>>(0)?.map(timestamp))
+pub(super) async fn last_census_at(client: &Client) -> PostgresResult<Option<Timestamp>> {
+    let row = client.query_one("SELECT max(seen) FROM passquorum_users", &[]).await?;
+    Ok(row.try_get::<_, Option<SystemTime>>(0)?.map(to_timestamp))
 }

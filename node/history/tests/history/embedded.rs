@@ -39,7 +39,7 @@ impl Folder {
 impl Bench for Folder {
     fn empty(&self) -> Box<dyn HistoryStore> {
         drop(std::fs::remove_dir_all(self.0.path().join("history")));
-        Box::new(EmbeddedStore::at(self.file(), keys()))
+        Box::new(EmbeddedStore::new(self.file(), keys()))
     }
 
     fn tamper(&self, sql: &str) {
@@ -58,8 +58,8 @@ struct RaisedFolder(Folder);
 impl Bench for RaisedFolder {
     fn empty(&self) -> Box<dyn HistoryStore> {
         drop(self.0.empty());
-        let store = EmbeddedStore::at(self.0.file(), keys());
-        tokio::task::block_in_place(|| Handle::current().block_on(store.raise_format())).unwrap();
+        let store = EmbeddedStore::new(self.0.file(), keys());
+        tokio::task::block_in_place(|| Handle::current().block_on(store.upgrade_format())).unwrap();
         Box::new(store)
     }
 
@@ -78,20 +78,20 @@ async fn only_a_raised_store_has_the_second_format_and_it_keeps_its_entries_once
     let folder = Folder::new();
     let store = folder.empty();
     append(&*store, entries(1..=5)).await;
-    let middle = store.rows(0, 3).await.unwrap();
+    let middle = store.rows_after(0, 3).await.unwrap();
     drop(store);
     // The statement of release 0.1.0.
     folder.tamper("INSERT INTO entries SELECT * FROM entries WHERE false ON CONFLICT (hash) DO NOTHING");
     assert_eq!(folder.format(), 1);
 
     for _ in 0..2 {
-        let store = EmbeddedStore::at(folder.file(), keys());
-        store.raise_format().await.unwrap();
+        let store = EmbeddedStore::new(folder.file(), keys());
+        store.upgrade_format().await.unwrap();
         assert_eq!(folder.format(), 2);
         assert_eq!(store.append(store.head().await.unwrap(), middle.clone()).await.unwrap(), 0);
         // With this time, only the index finds the head.
         let head = middle.last().map(|row| StoreHead { at: at(100_000), ..row.head() });
-        assert_eq!(store.following(head, 9).await.unwrap().len(), 2);
+        assert_eq!(store.rows_after_head(head, 9).await.unwrap().len(), 2);
         assert_eq!(all(&store).await, entries(1..=5));
     }
 }
@@ -107,8 +107,8 @@ async fn a_file_of_the_first_release_keeps_its_format() {
     folder.tamper(&format!(
         "ALTER TABLE entries RENAME TO later; {table}; INSERT INTO entries SELECT * FROM later; DROP TABLE later"
     ));
-    let store = EmbeddedStore::at(folder.file(), keys());
-    store.raise_format().await.unwrap();
+    let store = EmbeddedStore::new(folder.file(), keys());
+    store.upgrade_format().await.unwrap();
     assert_eq!(folder.format(), 1);
     append(&store, entries(3..=5)).await;
     assert_eq!(all(&store).await, entries(1..=5));
@@ -119,7 +119,7 @@ async fn the_files_are_private_hold_no_name_and_lose_an_erased_note() {
     let folder = Folder::new();
     let store = folder.empty();
     append(&*store, entries(1..=9)).await;
-    store.keep_users(vec![user(1, at(1))]).await.unwrap();
+    store.upsert_users(vec![user(1, at(1))]).await.unwrap();
     assert!(folder.holds(b"Password reset") && !folder.holds(b"person1"));
     assert!(folder.files().iter().all(|file| file.metadata().unwrap().permissions().mode() & 0o777 == 0o600));
     let inside = Connection::open(folder.file()).unwrap();
@@ -131,13 +131,13 @@ async fn the_files_are_private_hold_no_name_and_lose_an_erased_note() {
 }
 
 #[tokio::test]
-async fn a_damaged_file_or_one_of_another_realm_is_set_aside_until_an_erasure() {
+async fn damaged_or_foreign_file_is_quarantined_until_erasure() {
     let folder = Folder::new();
     append(&*folder.empty(), entries(1..=3)).await;
-    let foreign = EmbeddedStore::at(folder.file(), HistoryKeys::new(Arc::new(FixedVault(2))));
+    let foreign = EmbeddedStore::new(folder.file(), HistoryKeys::new(Arc::new(FixedVault(2))));
     assert!(foreign.head().await.unwrap_err().0.contains("another realm"));
     std::fs::write(folder.file(), [7; 8192]).unwrap();
-    let store = EmbeddedStore::at(folder.file(), keys());
+    let store = EmbeddedStore::new(folder.file(), keys());
     assert!(store.head().await.unwrap_err().0.contains("history.sqlite.damaged"));
     append(&store, entries(1..=2)).await;
     assert_eq!(all(&store).await, entries(1..=2));
@@ -153,7 +153,7 @@ async fn a_file_of_a_later_release_is_left_as_it_is() {
     let folder = Folder::new();
     append(&*folder.empty(), entries(1..=3)).await;
     folder.tamper("PRAGMA user_version = 3");
-    let store = EmbeddedStore::at(folder.file(), keys());
+    let store = EmbeddedStore::new(folder.file(), keys());
     assert!(store.head().await.unwrap_err().0.contains("format 3"));
     folder.tamper("PRAGMA user_version = 1");
     assert_eq!(all(&store).await, entries(1..=3));

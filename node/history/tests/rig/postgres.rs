@@ -14,8 +14,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 fn server(rig: &PostgresServer) -> PostgresConnector {
-    let mut trusted = RootCertStore::empty();
-    trusted.add(CertificateDer::from_pem_file(rig.authority()).unwrap()).unwrap();
+    let mut roots = RootCertStore::empty();
+    roots.add(CertificateDer::from_pem_file(rig.ca_file()).unwrap()).unwrap();
     let database = HistoryDatabase {
         address: rig.address().parse().unwrap(),
         name: "one".to_owned(),
@@ -24,7 +24,7 @@ fn server(rig: &PostgresServer) -> PostgresConnector {
         authorities: String::new(),
         clear_text: false,
     };
-    PostgresConnector { database, trusted, vault: Arc::new(FixedVault(1)) }
+    PostgresConnector { database, roots, vault: Arc::new(FixedVault(1)) }
 }
 
 impl Bench for PostgresServer {
@@ -57,16 +57,16 @@ async fn the_store_in_postgresql_conforms_and_guards_its_connection_and_personal
 async fn names_are_in_clear_only_while_they_are_shown(rig: &PostgresServer) {
     let shown = rig.empty();
     append(&*shown, entries(1..=1)).await;
-    shown.keep_users(vec![user(2, at(1))]).await.unwrap();
+    shown.upsert_users(vec![user(2, at(1))]).await.unwrap();
     let query = "SELECT event, actor, name, note FROM passquorum_entries JOIN passquorum_users USING (subject) ORDER BY place";
     let first = "attempt.check|user|CORP\\person2|CORP\\person2 from 192.0.2.1";
     assert_eq!(rig.sql("one", query).unwrap(), first);
     let hidden = PostgresStore::new(server(rig), PersonalData::DisplayName);
     append(&hidden, entries(2..=2)).await;
-    hidden.keep_users(vec![user(3, at(1))]).await.unwrap();
+    hidden.upsert_users(vec![user(3, at(1))]).await.unwrap();
     let second = "account.unlock|user|CORP\\p******|";
     assert_eq!(rig.sql("one", query).unwrap(), format!("{first}\n{second}"));
-    hidden.conceal().await.unwrap();
+    hidden.redact_personal_data().await.unwrap();
     assert_eq!(rig.sql("one", query).unwrap(), format!("attempt.check|user|CORP\\p******|\n{second}"));
     assert_eq!(findings(&hidden).await, []);
 }
@@ -77,7 +77,7 @@ async fn a_wrong_server_password_or_realm_is_refused(rig: &PostgresServer) {
         change(&mut server);
         PostgresStore::new(server, PersonalData::Shown).head().await.map_err(|error| error.0)
     };
-    let untrusted = head(&|server| server.trusted = RootCertStore::empty()).await.unwrap_err();
+    let untrusted = head(&|server| server.roots = RootCertStore::empty()).await.unwrap_err();
     assert!(untrusted.contains("certificate"), "{untrusted}");
     let wrong =
         head(&|server| server.database.password = Sealed(b"guess".as_slice().into())).await.unwrap_err();

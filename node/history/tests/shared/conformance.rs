@@ -49,7 +49,7 @@ fn restore() -> HistoryEntry {
 }
 
 pub(crate) async fn append(store: &dyn HistoryStore, entries: Vec<HistoryEntry>) -> u64 {
-    let rows = entries.into_iter().map(|entry| keys().row(entry).unwrap()).collect();
+    let rows = entries.into_iter().map(|entry| keys().seal_entry(entry).unwrap()).collect();
     store.append(store.head().await.unwrap(), rows).await.unwrap()
 }
 
@@ -58,13 +58,13 @@ fn everything() -> HistoryFilter {
 }
 
 /// Oldest first, read in pages of four.
-async fn selected(store: &dyn HistoryStore, selection: &HistoryFilter) -> Vec<HistoryEntry> {
+async fn selected(store: &dyn HistoryStore, filter: &HistoryFilter) -> Vec<HistoryEntry> {
     let mut all = Vec::new();
     let mut before = None;
     loop {
-        let page = store.read(selection, before, 4).await.unwrap();
-        let Some((place, _)) = page.last() else { return all.into_iter().rev().collect() };
-        before = Some(*place);
+        let page = store.read(filter, before, 4).await.unwrap();
+        let Some((offset, _)) = page.last() else { return all.into_iter().rev().collect() };
+        before = Some(*offset);
         all.extend(page.into_iter().map(|(_, entry)| entry));
     }
 }
@@ -119,7 +119,8 @@ async fn entries_come_back_by_period_event_and_person(bench: &impl Bench) {
 async fn two_writers_double_nothing(bench: &impl Bench) {
     let store = filled(bench, entries(1..=3)).await;
     let head = store.head().await.unwrap();
-    let rows = |numbers| entries(numbers).into_iter().map(|entry| keys().row(entry).unwrap()).collect();
+    let rows =
+        |numbers| entries(numbers).into_iter().map(|entry| keys().seal_entry(entry).unwrap()).collect();
     let (one, other) =
         tokio::join!(store.append(head.clone(), rows(4..=6)), store.append(head.clone(), rows(4..=6)));
     assert_eq!(one.unwrap() + other.unwrap(), 3);
@@ -146,30 +147,30 @@ async fn a_check_finds_what_was_changed_added_or_removed(bench: &impl Bench) {
 async fn an_erasure_destroys_earlier_notes_and_the_user_for_good(bench: &impl Bench) {
     let store = filled(bench, entries(1..=7)).await;
     let census = |seq| (0..3).map(|number| user(number, at(seq))).collect::<Vec<_>>();
-    store.keep_users(census(7)).await.unwrap();
+    store.upsert_users(census(7)).await.unwrap();
     append(&*store, [entries(8..=9), vec![erasure(10, 1), erasure(11, 0)], entries(12..=12)].concat()).await;
     append(&*store, entries(1..=9)).await;
-    store.keep_users(census(6)).await.unwrap();
+    store.upsert_users(census(6)).await.unwrap();
     let without_note = all(&*store).await.into_iter().filter(|entry| entry.note.is_none());
     assert_eq!(without_note.map(|entry| entry.seq).collect::<Vec<_>>(), [3, 5, 6, 9, 10, 11]);
-    assert_eq!(store.users(None, 9).await.unwrap(), [user(2, at(7))]);
+    assert_eq!(store.users_after(None, 9).await.unwrap(), [user(2, at(7))]);
     assert_eq!(findings(&*store).await, []);
-    store.keep_users(census(12)).await.unwrap();
+    store.upsert_users(census(12)).await.unwrap();
     assert_eq!(
-        store.user(subject(1)).await.unwrap(),
+        store.find_user(subject(1)).await.unwrap(),
         Some(user(1, at(12))),
         "the directory still has the user"
     );
-    assert_eq!(store.counted_at().await.unwrap(), Some(at(12)));
+    assert_eq!(store.last_census_at().await.unwrap(), Some(at(12)));
 }
 
 async fn expired_entries_are_no_gap_and_hide_none(bench: &impl Bench) {
     let store = filled(bench, entries(1..=20)).await;
-    store.keep_users(vec![user(1, at(5)), user(2, at(6))]).await.unwrap();
+    store.upsert_users(vec![user(1, at(5)), user(2, at(6))]).await.unwrap();
     assert_eq!(store.expire(at(6)).await.unwrap(), 5);
     assert_eq!(store.expire(at(6)).await.unwrap(), 0);
     assert_eq!(all(&*store).await, entries(6..=20));
-    assert_eq!(store.users(None, 9).await.unwrap(), [user(2, at(6))]);
+    assert_eq!(store.users_after(None, 9).await.unwrap(), [user(2, at(6))]);
     assert_eq!(findings(&*store).await, [(Expired, 6)]);
     bench.tamper("DELETE FROM ENTRIES WHERE seq = 7");
     store.expire(at(7)).await.unwrap();
@@ -180,7 +181,7 @@ async fn expired_entries_are_no_gap_and_hide_none(bench: &impl Bench) {
 
 async fn a_copy_goes_on_after_a_restore_and_crosses_a_gap_only_if_allowed(bench: &impl Bench) {
     let folder = tempfile::tempdir().unwrap();
-    let other = |name| EmbeddedStore::at(folder.path().join(name), keys());
+    let other = |name| EmbeddedStore::new(folder.path().join(name), keys());
     let lost = other("lost");
     let behind = other("behind");
     append(&lost, entries(1..=9)).await;
@@ -199,7 +200,7 @@ async fn a_copy_goes_on_after_a_restore_and_crosses_a_gap_only_if_allowed(bench:
 
     drop(store);
     let store = bench.empty();
-    lost.keep_users(vec![user(1, at(1))]).await.unwrap();
+    lost.upsert_users(vec![user(1, at(1))]).await.unwrap();
     copy(&lost, &*store, GapPolicy::Skip).await;
     copy_users(&lost, &*store).await.unwrap();
     assert_eq!(findings(&*store).await, [(Fork, 6)]);
@@ -209,12 +210,12 @@ async fn a_copy_goes_on_after_a_restore_and_crosses_a_gap_only_if_allowed(bench:
 
 async fn a_peer_gets_entries_and_users(bench: &impl Bench) {
     let store = filled(bench, entries(1..=3)).await;
-    store.keep_users(vec![user(1, at(1))]).await.unwrap();
+    store.upsert_users(vec![user(1, at(1))]).await.unwrap();
     let store = &*store;
-    let ask = |question: Vec<u8>| async move { peer::answer(store, &question).await };
-    let rows = peer::entries(Some(keys().row(entry(1)).unwrap().head()), ask).await.unwrap();
+    let ask = |question: Vec<u8>| async move { peer::handle_request(store, &question).await };
+    let rows = peer::fetch_entries(Some(keys().seal_entry(entry(1)).unwrap().head()), ask).await.unwrap();
     assert_eq!(rows.iter().map(|row| row.mark().seq).collect::<Vec<_>>(), [2, 3]);
-    assert_eq!(peer::users(None, ask).await.unwrap(), [user(1, at(1))]);
-    assert_eq!(peer::users(Some(subject(1)), ask).await.unwrap(), []);
+    assert_eq!(peer::fetch_users(None, ask).await.unwrap(), [user(1, at(1))]);
+    assert_eq!(peer::fetch_users(Some(subject(1)), ask).await.unwrap(), []);
     assert_eq!(ask(b"{".to_vec()).await, None);
 }

@@ -15,8 +15,8 @@ use zeroize::Zeroizing;
 pub(crate) struct FixedVault(pub(crate) u8);
 
 impl Vault for FixedVault {
-    fn seal(&self, _: KeyPurpose, _: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
-        Ok(Sealed(clear.into()))
+    fn seal(&self, _: KeyPurpose, _: &[u8], plaintext: &[u8]) -> Result<Sealed, VaultError> {
+        Ok(Sealed(plaintext.into()))
     }
 
     fn open(&self, _: KeyPurpose, _: &[u8], sealed: &Sealed) -> Result<Zeroizing<Vec<u8>>, VaultError> {

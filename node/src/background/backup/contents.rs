@@ -50,7 +50,7 @@ pub struct Backup {
     pub manifest: BackupManifest,
 }
 
-fn section(key: &CellKey) -> &'static str {
+fn section_name(key: &CellKey) -> &'static str {
     match key {
         CellKey::Realm => "realm",
         CellKey::Config => "configuration",
@@ -115,11 +115,11 @@ impl SectionHasher {
         }
     }
 
-    fn close(self) -> BTreeMap<String, SectionDigest> {
-        let closed = |(name, (section, digest)): (String, (SectionDigest, Sha256))| {
+    fn finish(self) -> BTreeMap<String, SectionDigest> {
+        let finalize = |(name, (section, digest)): (String, (SectionDigest, Sha256))| {
             (name, SectionDigest { sha256: digest.finalize().into(), ..section })
         };
-        self.0.into_iter().map(closed).collect()
+        self.0.into_iter().map(finalize).collect()
     }
 }
 
@@ -127,26 +127,29 @@ impl SectionHasher {
 ///
 /// # Errors
 /// The output cannot be written.
-pub(crate) fn write<W: Write>(
+pub(crate) fn write_backup<W: Write>(
     mut file: SealedFileWriter<W>,
     state: &RealmState,
     key: KeyWrap,
 ) -> io::Result<W> {
-    let mut tally = SectionHasher::default();
-    let record = put(&mut file, &BackupRecord::RealmKey(key))?;
-    tally.add(KEY_SECTION, &record);
+    let mut hasher = SectionHasher::default();
+    let record = write_record(&mut file, &BackupRecord::RealmKey(key))?;
+    hasher.add(KEY_SECTION, &record);
     for key in state.cell_keys() {
         let Some(cell) = state.cell(&key) else { continue };
-        let name = section(&key);
-        let record = put(&mut file, &BackupRecord::Cell(key, Box::new(cell)))?;
-        tally.add(name, &record);
+        let name = section_name(&key);
+        let record = write_record(&mut file, &BackupRecord::Cell(key, Box::new(cell)))?;
+        hasher.add(name, &record);
     }
     let realm_name = state.config().map(|config| config.general.organisation.clone()).unwrap_or_default();
-    put(&mut file, &BackupRecord::Manifest(BackupManifest { realm_name, sections: tally.close() }))?;
+    write_record(
+        &mut file,
+        &BackupRecord::Manifest(BackupManifest { realm_name, sections: hasher.finish() }),
+    )?;
     file.finish()
 }
 
-fn put(file: &mut impl Write, record: &BackupRecord) -> io::Result<Vec<u8>> {
+fn write_record(file: &mut impl Write, record: &BackupRecord) -> io::Result<Vec<u8>> {
     let record = codec::encode(RECORD_KIND, record).map_err(io::Error::other)?;
     let length = u32::try_from(record.len()).map_err(io::Error::other)?;
     file.write_all(&length.to_be_bytes())?;
@@ -154,7 +157,7 @@ fn put(file: &mut impl Write, record: &BackupRecord) -> io::Result<Vec<u8>> {
     Ok(record)
 }
 
-fn next<R: Read>(file: &mut PlaintextReader<R>) -> Result<Vec<u8>, SealedFileError> {
+fn read_record<R: Read>(file: &mut PlaintextReader<R>) -> Result<Vec<u8>, SealedFileError> {
     let mut length = [0; 4];
     file.read_exact(&mut length)?;
     let length = usize::try_from(u32::from_be_bytes(length)).unwrap_or(usize::MAX);
@@ -167,42 +170,42 @@ fn next<R: Read>(file: &mut PlaintextReader<R>) -> Result<Vec<u8>, SealedFileErr
 }
 
 impl Backup {
-    /// Reads a backup to its end with the key of [`SealedFile::key`].
+    /// Reads a backup to its end with the key of [`SealedFile::private_key`].
     ///
     /// # Errors
     /// The backup is damaged, comes from another release, or does not match its manifest.
     pub fn read<R: Read>(file: SealedFile<R>, key: &WrapKey) -> Result<Self, SealedFileError> {
-        Self::read_keeping(file, key, |_| true)
+        Self::read_filtered(file, key, |_| true)
     }
 
     /// Checks as much as [`Self::read`], but its state lacks the users' cells. So it needs little memory.
     ///
     /// # Errors
     /// As [`Self::read`].
-    pub fn check<R: Read>(file: SealedFile<R>, key: &WrapKey) -> Result<Self, SealedFileError> {
-        Self::read_keeping(file, key, |name| !name.is_of_a_user())
+    pub fn verify<R: Read>(file: SealedFile<R>, key: &WrapKey) -> Result<Self, SealedFileError> {
+        Self::read_filtered(file, key, |name| !name.is_user_cell())
     }
 
-    fn read_keeping<R: Read>(
+    fn read_filtered<R: Read>(
         file: SealedFile<R>,
         key: &WrapKey,
-        keeps: fn(&CellKey) -> bool,
+        filter: fn(&CellKey) -> bool,
     ) -> Result<Self, SealedFileError> {
         let header = file.header().clone();
         let mut file = file.open(key, SealedFileKind::Backup)?;
-        let mut tally = SectionHasher::default();
+        let mut hasher = SectionHasher::default();
         let mut state = RealmState::default();
         let mut key = None;
         let manifest = loop {
-            let record = next(&mut file)?;
+            let record = read_record(&mut file)?;
             let unreadable = |error: codec::CodecError| SealedFileError::Unreadable(error.to_string());
             match codec::decode(RECORD_KIND, &record).map_err(unreadable)? {
                 BackupRecord::RealmKey(wrap) => {
-                    tally.add(KEY_SECTION, &record);
+                    hasher.add(KEY_SECTION, &record);
                     key = Some(wrap);
                 }
                 BackupRecord::Cell(name, cell) => {
-                    tally.add(section(&name), &record);
+                    hasher.add(section_name(&name), &record);
                     // The level comes before everything that an older program may not be able to read.
                     if let StateCell::Level(level) = *cell
                         && level > FeatureLevel::CURRENT
@@ -211,16 +214,16 @@ impl Backup {
                     }
                     let restored = state.restore_cell(name.clone(), *cell);
                     restored.map_err(|error| SealedFileError::Inconsistent(error.to_string()))?;
-                    if !keeps(&name) {
+                    if !filter(&name) {
                         state.remove_user_cell(&name);
                     }
                 }
                 BackupRecord::Manifest(manifest) => break manifest,
             }
         };
-        file.end()?;
-        state.check_age()?;
-        agree(&tally.close(), &manifest.sections)?;
+        file.finish()?;
+        state.check_min_level()?;
+        check_manifest(&hasher.finish(), &manifest.sections)?;
         let key = key.ok_or_else(|| SealedFileError::Inconsistent("it lacks the realm key".to_owned()))?;
         if state.realm().is_none_or(|realm| realm.id != header.realm || realm.epoch != header.epoch) {
             return Err(SealedFileError::Inconsistent(
@@ -231,11 +234,11 @@ impl Backup {
     }
 }
 
-fn agree(
+fn check_manifest(
     found: &BTreeMap<String, SectionDigest>,
-    listed: &BTreeMap<String, SectionDigest>,
+    expected: &BTreeMap<String, SectionDigest>,
 ) -> Result<(), SealedFileError> {
-    let name = found.keys().chain(listed.keys()).find(|name| found.get(*name) != listed.get(*name));
+    let name = found.keys().chain(expected.keys()).find(|name| found.get(*name) != expected.get(*name));
     match name {
         None => Ok(()),
         Some(name) => Err(SealedFileError::Inconsistent(format!("the {name} do not match its manifest"))),

@@ -19,7 +19,10 @@ struct PortableExport<'a> {
 ///
 /// # Errors
 /// A password cannot be decrypted.
-pub(super) fn reveal(config: &RealmConfig, vault: &dyn Vault) -> Result<Zeroizing<Vec<u8>>, BackupError> {
+pub(super) fn export_with_secrets(
+    config: &RealmConfig,
+    vault: &dyn Vault,
+) -> Result<Zeroizing<Vec<u8>>, BackupError> {
     let mut opened: Vec<(ConnectionId, Zeroizing<Vec<u8>>)> = Vec::new();
     for connection in &config.connections {
         if let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint {

@@ -9,7 +9,7 @@ use crate::keys::sealed_file::{
 use async_trait::async_trait;
 use passquorum_domain::ports::{
     BackupError, BackupFile, BackupService, Clock, Consensus, Consistency, Entropy, Vault, VaultError,
-    fresh_uuid,
+    random_uuid,
 };
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
@@ -32,7 +32,7 @@ pub struct RealmBackups {
     clock: Arc<dyn Clock>,
     entropy: Arc<dyn Entropy>,
     /// Allows one backup at a time.
-    turn: Arc<Semaphore>,
+    semaphore: Arc<Semaphore>,
 }
 
 impl RealmBackups {
@@ -44,10 +44,10 @@ impl RealmBackups {
         clock: Arc<dyn Clock>,
         entropy: Arc<dyn Entropy>,
     ) -> Self {
-        Self { cluster, keyring, clock, entropy, turn: Arc::new(Semaphore::new(1)) }
+        Self { cluster, keyring, clock, entropy, semaphore: Arc::new(Semaphore::new(1)) }
     }
 
-    async fn record(
+    async fn record_audit(
         &self,
         actor: Actor,
         event: AuditEvent,
@@ -56,7 +56,7 @@ impl RealmBackups {
         let note = format!("sealed to {recipient}");
         let at = self.clock.now();
         let command = Command {
-            request: RequestId::internal(at, fresh_uuid(self.entropy.as_ref())),
+            request: RequestId::internal(at, random_uuid(self.entropy.as_ref())),
             at,
             actor,
             detail: Some(self.keyring.seal(KeyPurpose::AuditDetail, &[], note.as_bytes())?),
@@ -67,21 +67,25 @@ impl RealmBackups {
     }
 
     /// The state with everything that was acknowledged before this call, and its log position.
-    async fn progress(&self) -> Result<MemberProgress, BackupError> {
+    async fn read_progress(&self) -> Result<MemberProgress, BackupError> {
         self.cluster.read(Consistency::Linearizable).await?;
         Ok(self.cluster.progress())
     }
 
     /// The realm key that encrypts this state, wrapped for the recipient.
-    fn key(&self, progress: &MemberProgress, recipient: &Recipient) -> Result<KeyWrap, BackupError> {
+    fn wrap_realm_key(
+        &self,
+        progress: &MemberProgress,
+        recipient: &Recipient,
+    ) -> Result<KeyWrap, BackupError> {
         let key = match self.keyring.wrap_for(recipient.public_key()) {
             Err(VaultError::DoesNotOpen) => {
                 return Err(BackupError::BadRecipient("this is not an X25519 public key".to_owned()));
             }
             key => key?,
         };
-        let own = progress.state.wrap(self.cluster.node());
-        if own.is_none_or(|own| own.generation != key.generation) {
+        let node_wrap = progress.state.key_wrap(self.cluster.node_id());
+        if node_wrap.is_none_or(|node_wrap| node_wrap.generation != key.generation) {
             return Err(BackupError::Unavailable(
                 "this node is receiving a new realm key; try again in a moment",
             ));
@@ -89,7 +93,7 @@ impl RealmBackups {
         Ok(key)
     }
 
-    fn header(
+    fn build_header(
         &self,
         contents: SealedFileKind,
         progress: &MemberProgress,
@@ -112,41 +116,45 @@ impl RealmBackups {
 
 #[async_trait]
 impl BackupService for RealmBackups {
-    async fn begin(&self, actor: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {
-        let recipient = parse(recipient)?;
-        let turn = Arc::clone(&self.turn).try_acquire_owned();
-        let turn = turn.map_err(|_| BackupError::Unavailable("another backup is being made on this node"))?;
-        self.record(actor, AuditEvent::BackupBegun, &recipient).await?;
-        let progress = self.progress().await?;
-        let key = self.key(&progress, &recipient)?;
-        let header = self.header(SealedFileKind::Backup, &progress, recipient).ok_or_else(no_realm)?;
-        let (sender, pieces) = mpsc::channel(MAX_QUEUED_CHUNKS);
-        let work = BackupJob { progress, key, header, entropy: Arc::clone(&self.entropy), _turn: turn };
-        tokio::task::spawn_blocking(move || work.run(&sender));
-        Ok(Box::new(ChunkReceiver(pieces)))
+    async fn start_backup(&self, actor: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {
+        let recipient = parse_recipient(recipient)?;
+        let permit = Arc::clone(&self.semaphore).try_acquire_owned();
+        let permit =
+            permit.map_err(|_| BackupError::Unavailable("another backup is being made on this node"))?;
+        self.record_audit(actor, AuditEvent::BackupBegun, &recipient).await?;
+        let progress = self.read_progress().await?;
+        let key = self.wrap_realm_key(&progress, &recipient)?;
+        let header =
+            self.build_header(SealedFileKind::Backup, &progress, recipient).ok_or_else(no_realm_error)?;
+        let (sender, chunks) = mpsc::channel(MAX_QUEUED_CHUNKS);
+        let job = BackupJob { progress, key, header, entropy: Arc::clone(&self.entropy), _permit: permit };
+        tokio::task::spawn_blocking(move || job.run(&sender));
+        Ok(Box::new(ChunkReceiver(chunks)))
     }
 
-    async fn configuration(&self, actor: Actor, recipient: &str) -> Result<Vec<u8>, BackupError> {
-        let recipient = parse(recipient)?;
-        self.record(actor, AuditEvent::ConfigExported, &recipient).await?;
-        let progress = self.progress().await?;
-        let config = progress.state.config().ok_or_else(no_realm)?;
-        let clear = portable::reveal(config, self.keyring.as_ref())?;
-        let header = self.header(SealedFileKind::Configuration, &progress, recipient).ok_or_else(no_realm)?;
+    async fn export_config(&self, actor: Actor, recipient: &str) -> Result<Vec<u8>, BackupError> {
+        let recipient = parse_recipient(recipient)?;
+        self.record_audit(actor, AuditEvent::ConfigExported, &recipient).await?;
+        let progress = self.read_progress().await?;
+        let config = progress.state.config().ok_or_else(no_realm_error)?;
+        let plaintext = portable::export_with_secrets(config, self.keyring.as_ref())?;
+        let header = self
+            .build_header(SealedFileKind::Configuration, &progress, recipient)
+            .ok_or_else(no_realm_error)?;
         let sealed =
-            SealedFileWriter::begin(Vec::new(), &header, self.entropy.as_ref()).and_then(|mut file| {
-                file.write_all(&clear)?;
+            SealedFileWriter::new(Vec::new(), &header, self.entropy.as_ref()).and_then(|mut file| {
+                file.write_all(&plaintext)?;
                 file.finish()
             });
         sealed.map_err(|error| BackupError::Interrupted(error.to_string()))
     }
 }
 
-fn parse(recipient: &str) -> Result<Recipient, BackupError> {
+fn parse_recipient(recipient: &str) -> Result<Recipient, BackupError> {
     recipient.parse().map_err(|error: ParseRecipientError| BackupError::BadRecipient(error.to_string()))
 }
 
-fn no_realm() -> BackupError {
+fn no_realm_error() -> BackupError {
     BackupError::Interrupted("there is no realm yet".to_owned())
 }
 
@@ -155,16 +163,16 @@ struct BackupJob {
     key: KeyWrap,
     header: SealedFileHeader,
     entropy: Arc<dyn Entropy>,
-    _turn: OwnedSemaphorePermit,
+    _permit: OwnedSemaphorePermit,
 }
 
 type ChunkResult = Result<Vec<u8>, BackupError>;
 
 impl BackupJob {
     fn run(self, sender: &mpsc::Sender<ChunkResult>) {
-        let output = ChunkWriter { sender, piece: Vec::with_capacity(CHUNK_BYTES) };
-        let written = SealedFileWriter::begin(output, &self.header, self.entropy.as_ref())
-            .and_then(|file| super::write(file, &self.progress.state, self.key));
+        let output = ChunkWriter { sender, chunk: Vec::with_capacity(CHUNK_BYTES) };
+        let written = SealedFileWriter::new(output, &self.header, self.entropy.as_ref())
+            .and_then(|file| super::write_backup(file, &self.progress.state, self.key));
         if let Err(error) = written {
             tracing::warn!(%error, "a backup was interrupted");
             // The reader may have gone.
@@ -176,22 +184,22 @@ impl BackupJob {
 /// Collects the output into pieces for the reader.
 struct ChunkWriter<'a> {
     sender: &'a mpsc::Sender<ChunkResult>,
-    piece: Vec<u8>,
+    chunk: Vec<u8>,
 }
 
 impl Write for ChunkWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.piece.extend_from_slice(bytes);
-        if self.piece.len() >= CHUNK_BYTES {
+        self.chunk.extend_from_slice(bytes);
+        if self.chunk.len() >= CHUNK_BYTES {
             self.flush()?;
         }
         Ok(bytes.len())
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        let piece = std::mem::take(&mut self.piece);
-        let gone = |_| io::Error::new(io::ErrorKind::BrokenPipe, "the client closed the connection");
-        self.sender.blocking_send(Ok(piece)).map_err(gone)
+        let chunk = std::mem::take(&mut self.chunk);
+        let closed_error = |_| io::Error::new(io::ErrorKind::BrokenPipe, "the client closed the connection");
+        self.sender.blocking_send(Ok(chunk)).map_err(closed_error)
     }
 }
 
@@ -199,7 +207,7 @@ struct ChunkReceiver(mpsc::Receiver<ChunkResult>);
 
 #[async_trait]
 impl BackupFile for ChunkReceiver {
-    async fn next(&mut self) -> Option<ChunkResult> {
+    async fn next_chunk(&mut self) -> Option<ChunkResult> {
         self.0.recv().await
     }
 }

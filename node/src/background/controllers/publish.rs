@@ -7,11 +7,11 @@ use passquorum_rules::controller::published::{PublishedRules, RuleSet};
 pub(super) trait RulesSigner: Sync {
     fn sign(&self, text: &str) -> Result<Vec<u8>, String>;
 
-    fn has_signed(&self, text: &str, signature: &[u8]) -> bool;
+    fn verify(&self, text: &str, signature: &[u8]) -> bool;
 }
 
 /// The error with its remedy.
-pub(super) fn in_words(error: ContainerError) -> String {
+pub(super) fn describe_error(error: ContainerError) -> String {
     match error {
         ContainerError::Stale { .. } => format!(
             "{error}. If this lasts, as after a restore, delete the object: the leader creates it again"
@@ -24,25 +24,29 @@ pub(super) fn in_words(error: ContainerError) -> String {
 /// former leaders out. A new document is issued no earlier than `earliest`, and later than the one that it replaces.
 pub(super) async fn publish(
     container: &dyn StorageContainer,
-    own: Fence,
+    fence: Fence,
     rules: &RuleSet,
     earliest: u64,
     signer: &dyn RulesSigner,
 ) -> Result<PublishedRules, String> {
-    let held = container.read().await.map_err(in_words)?;
-    let seen = held.as_ref().map(|held| held.fence);
-    let is_signed = |text: &str, signature: &[u8]| signer.has_signed(text, signature);
-    let found = held.and_then(|held| PublishedRules::read(held.document.as_bytes(), is_signed).ok());
-    let issued = earliest.max(found.as_ref().map_or(0, |found| found.issued.saturating_add(1)));
-    if let Some(found) =
-        found.filter(|found| found.rules == *rules && seen.is_some_and(|seen| seen.term == own.term))
-    {
-        return Ok(found);
+    let stored = container.read().await.map_err(describe_error)?;
+    let stored_fence = stored.as_ref().map(|stored| stored.fence);
+    let is_signed = |text: &str, signature: &[u8]| signer.verify(text, signature);
+    let current = stored
+        .and_then(|stored| PublishedRules::verify_and_parse(stored.document.as_bytes(), is_signed).ok());
+    let issued = earliest.max(current.as_ref().map_or(0, |current| current.issued.saturating_add(1)));
+    if let Some(current) = current.filter(|current| {
+        current.rules == *rules && stored_fence.is_some_and(|stored_fence| stored_fence.term == fence.term)
+    }) {
+        return Ok(current);
     }
-    let document = rules.document(issued, |text| signer.sign(text))?;
-    container.swap(seen, own, &Blob::from(document.into_bytes())).await.map_err(in_words)?;
+    let document = rules.to_signed_document(issued, |text| signer.sign(text))?;
+    container
+        .compare_and_swap(stored_fence, fence, &Blob::from(document.into_bytes()))
+        .await
+        .map_err(describe_error)?;
     let version = rules.version();
-    tracing::info!(container = rules.container, %version, fence = %own, "wrote the password rules for the domain controllers");
+    tracing::info!(container = rules.container, %version, fence = %fence, "wrote the password rules for the domain controllers");
     Ok(PublishedRules { issued, version, rules: rules.clone() })
 }
 
@@ -50,7 +54,7 @@ pub(super) async fn publish(
 pub(super) mod tests {
     use super::*;
     use async_trait::async_trait;
-    use passquorum_domain::config::passwords::no_rules;
+    use passquorum_domain::config::passwords::empty_rule_set;
     use passquorum_domain::directory::DistinguishedName;
     use passquorum_domain::ports::ContainerContent;
     use passquorum_domain::types::ids::RealmId;
@@ -75,13 +79,13 @@ pub(super) mod tests {
             Ok(())
         }
 
-        async fn swap(
+        async fn compare_and_swap(
             &self,
-            seen: Option<Fence>,
+            stored_fence: Option<Fence>,
             fence: Fence,
             document: &Blob,
         ) -> Result<(), ContainerError> {
-            fence.may_replace(seen)?;
+            fence.check_not_stale(stored_fence)?;
             self.0.lock().unwrap().push(ContainerContent { fence, document: document.clone() });
             Ok(())
         }
@@ -94,7 +98,7 @@ pub(super) mod tests {
             Ok(Sha256::digest(text).to_vec())
         }
 
-        fn has_signed(&self, text: &str, signature: &[u8]) -> bool {
+        fn verify(&self, text: &str, signature: &[u8]) -> bool {
             self.sign(text).unwrap() == signature
         }
     }
@@ -103,7 +107,8 @@ pub(super) mod tests {
     async fn rules_are_written_when_they_change_or_are_damaged_and_in_a_new_term_but_not_by_a_former_leader()
     {
         let container = Written::default();
-        let open = no_rules(RealmId(uuid::Uuid::nil()), &DistinguishedName::parse("CN=rules,DC=x").unwrap());
+        let open =
+            empty_rule_set(RealmId(uuid::Uuid::nil()), &DistinguishedName::parse("CN=rules,DC=x").unwrap());
         let closed = RuleSet { on_failure: FailureMode::Closed, ..open.clone() };
         let issued = async |term, index, rules: &RuleSet, clock| {
             publish(&container, Fence { term, index }, rules, clock, &Checksum)

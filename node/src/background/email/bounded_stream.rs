@@ -20,14 +20,14 @@ const MAX_LINES: usize = 256;
 pub(super) struct BoundedStream {
     stream: BoxStream,
     peer: SocketAddr,
-    left: usize,
+    remaining_bytes: usize,
     /// Lines since the node last sent something.
     lines: usize,
 }
 
 impl BoundedStream {
     pub(super) fn new(stream: BoxStream, peer: SocketAddr) -> Self {
-        Self { stream, peer, left: MAX_BYTES, lines: 0 }
+        Self { stream, peer, remaining_bytes: MAX_BYTES, lines: 0 }
     }
 }
 
@@ -51,11 +51,11 @@ impl AsyncRead for BoundedStream {
     ) -> Poll<io::Result<()>> {
         let before = buffer.filled().len();
         ready!(Pin::new(&mut self.stream).poll_read(cx, buffer))?;
-        let read = buffer.filled().get(before..).unwrap_or_default();
-        self.lines = self.lines.saturating_add(read.iter().filter(|byte| **byte == b'\n').count());
-        let left = self.left.checked_sub(read.len()).filter(|_| self.lines <= MAX_LINES);
-        self.left =
-            left.ok_or_else(|| io::Error::other("the server sends more than a mail session needs"))?;
+        let received = buffer.filled().get(before..).unwrap_or_default();
+        self.lines = self.lines.saturating_add(received.iter().filter(|byte| **byte == b'\n').count());
+        let remaining = self.remaining_bytes.checked_sub(received.len()).filter(|_| self.lines <= MAX_LINES);
+        self.remaining_bytes =
+            remaining.ok_or_else(|| io::Error::other("the server sends more than a mail session needs"))?;
         Poll::Ready(Ok(()))
     }
 }

@@ -6,16 +6,16 @@
 
 use mail_builder::mime::MimePart;
 use passquorum_domain::config::{AccentColours, Branding, ImageFormat};
-use passquorum_domain::email::{EmailMessage, escaped};
+use passquorum_domain::email::{EmailMessage, escape_html};
 
 /// The id by which the HTML refers to the attached logo.
 const LOGO_CONTENT_ID: &str = "logo";
 
 /// The body of a mail, as plain text and as HTML with the logo.
-pub(super) fn body(mail: &EmailMessage, looks: &Branding) -> MimePart<'static> {
-    let logo = logo(looks);
-    let plain = MimePart::new("text/plain", text(mail, looks));
-    let html = MimePart::new("text/html", html(mail, looks, logo.is_some()));
+pub(super) fn render_body(email: &EmailMessage, branding: &Branding) -> MimePart<'static> {
+    let logo = logo_part(branding);
+    let plain = MimePart::new("text/plain", render_text(email, branding));
+    let html = MimePart::new("text/html", render_html(email, branding, logo.is_some()));
     let html = match logo {
         None => html,
         Some(logo) => MimePart::new("multipart/related", vec![html, logo]),
@@ -23,9 +23,9 @@ pub(super) fn body(mail: &EmailMessage, looks: &Branding) -> MimePart<'static> {
     MimePart::new("multipart/alternative", vec![plain, html])
 }
 
-fn logo(looks: &Branding) -> Option<MimePart<'static>> {
-    let logo = looks.logo.as_ref()?;
-    let kind = match logo.kind().ok()? {
+fn logo_part(branding: &Branding) -> Option<MimePart<'static>> {
+    let logo = branding.logo.as_ref()?;
+    let kind = match logo.detect_format().ok()? {
         ImageFormat::Png => "image/png",
         ImageFormat::Jpeg => "image/jpeg",
         ImageFormat::Svg => return None,
@@ -33,30 +33,30 @@ fn logo(looks: &Branding) -> Option<MimePart<'static>> {
     Some(MimePart::new(kind, logo.as_bytes().to_vec()).inline().cid(LOGO_CONTENT_ID))
 }
 
-fn text(mail: &EmailMessage, looks: &Branding) -> String {
-    match looks.footer.as_str() {
-        "" => mail.text.clone(),
-        footer => format!("{}\n\n{footer}\n", mail.text.trim_end()),
+fn render_text(email: &EmailMessage, branding: &Branding) -> String {
+    match branding.footer.as_str() {
+        "" => email.text.clone(),
+        footer => format!("{}\n\n{footer}\n", email.text.trim_end()),
     }
 }
 
 /// The texts are escaped, so each tag of the body occurs only once.
-fn html(mail: &EmailMessage, looks: &Branding, has_logo: bool) -> String {
-    let mut above = String::new();
+fn render_html(email: &EmailMessage, branding: &Branding, has_logo: bool) -> String {
+    let mut header_html = String::new();
     if has_logo {
-        let name = escaped(&looks.product);
-        above =
+        let name = escape_html(&branding.product);
+        header_html =
             format!("<p><img src=\"cid:{LOGO_CONTENT_ID}\" alt=\"{name}\" style=\"max-height:48px\"></p>\n");
     }
-    if let AccentColours { light: Some(colour), .. } = looks.accent {
-        above.insert_str(0, &format!("<hr style=\"border:0;border-top:4px solid {colour}\">\n"));
+    if let AccentColours { light: Some(colour), .. } = branding.accent {
+        header_html.insert_str(0, &format!("<hr style=\"border:0;border-top:4px solid {colour}\">\n"));
     }
-    let below = match looks.footer.as_str() {
+    let footer_html = match branding.footer.as_str() {
         "" => String::new(),
-        footer => format!("<p dir=\"auto\"><small>{}</small></p>\n", escaped(footer)),
+        footer => format!("<p dir=\"auto\"><small>{}</small></p>\n", escape_html(footer)),
     };
-    let begun = mail.html.replacen("<body>\n", &format!("<body>\n{above}"), 1);
-    begun.replacen("</body>", &format!("{below}</body>"), 1)
+    let with_header = email.html.replacen("<body>\n", &format!("<body>\n{header_html}"), 1);
+    with_header.replacen("</body>", &format!("{footer_html}</body>"), 1)
 }
 
 #[cfg(test)]
@@ -67,11 +67,11 @@ mod tests {
     use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate};
     use passquorum_domain::types::language::Language;
     use passquorum_domain::types::time::Timestamp;
-    use passquorum_sites_engine::locale::email::words;
+    use passquorum_sites_engine::locale::email::render_email;
 
     const PNG: &[u8] = b"\x89PNG\r\n\x1a\nand the rest";
 
-    fn sent(looks: &Branding) -> (EmailMessage, String) {
+    fn sent(branding: &Branding) -> (EmailMessage, String) {
         let settings = EmailSettings {
             servers: Vec::new(),
             sender: "realm@corp.example".parse().unwrap(),
@@ -80,45 +80,45 @@ mod tests {
             language: Language::english(),
             texts: Vec::new(),
         };
-        let said = words(
+        let content = render_email(
             &RealmConfig::empty().general,
             &settings,
             EmailTemplate::Test,
             None,
             &EmailParameters::examples("Corp", "https://a.example"),
         );
-        let mail = EmailMessage {
+        let email = EmailMessage {
             to: "alice@corp.example".parse().unwrap(),
             message_id: "1@corp.example".to_owned(),
             written_at: Timestamp(1_800_000_000_000),
-            language: said.language,
-            subject: said.subject,
-            text: said.text,
-            html: said.html,
+            language: content.language,
+            subject: content.subject,
+            text: content.text,
+            html: content.html,
         };
         let mut sent = Vec::new();
-        body(&mail, looks).write_part(&mut sent);
+        render_body(&email, branding).write_part(&mut sent);
         let body = String::from_utf8(sent).unwrap();
-        (mail, body.replace("=\r\n", "").replace("=3D", "="))
+        (email, body.replace("=\r\n", "").replace("=3D", "="))
     }
 
     #[test]
-    fn without_looks_of_ones_own_a_mail_is_what_it_says() {
-        let (mail, body) = sent(&Branding::default());
-        assert_eq!(html(&mail, &Branding::default(), false), mail.html);
+    fn email_without_branding_is_unchanged() {
+        let (email, body) = sent(&Branding::default());
+        assert_eq!(render_html(&email, &Branding::default(), false), email.html);
         assert!(body.contains("multipart/alternative") && !body.contains("multipart/related"), "{body}");
     }
 
     #[test]
-    fn logo_colour_and_foot_go_around_it_and_nothing_else_gets_in() {
-        let looks = Branding {
+    fn branding_adds_only_logo_colour_and_footer() {
+        let branding = Branding {
             product: "A \"good\" <place>".into(),
             logo: Some(Logo::from(PNG.to_vec())),
             accent: AccentColours { light: Some("#0f5c63".parse().unwrap()), dark: None },
             footer: "Rules </body><script>".into(),
             ..Branding::default()
         };
-        let (_, body) = sent(&looks);
+        let (_, body) = sent(&branding);
         for part in [
             "<body>\r\n<hr style=\"border:0;border-top:4px solid #0f5c63\">\r\n<p><img src=\"cid:logo\"",
             "alt=\"A &quot;good&quot; &lt;place&gt;\"",
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn a_logo_that_mail_programs_do_not_show_stays_away() {
+    fn logo_unsupported_by_email_clients_is_omitted() {
         let drawn = br#"<svg xmlns="http://www.w3.org/2000/svg"><rect width="9" height="9"/></svg>"#;
         let (_, body) = sent(&Branding { logo: Some(Logo::from(drawn.to_vec())), ..Branding::default() });
         assert!(!body.contains("cid:") && !body.contains("svg"), "{body}");

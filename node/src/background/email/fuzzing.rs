@@ -4,7 +4,7 @@
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
 use super::bounded_stream::BoundedStream;
-use super::smtp::{SmtpTransport, deliver, message};
+use super::smtp::{SmtpTransport, deliver, encode_email};
 use super::{DataSentFlag, SendOutcome, SmtpAccount};
 use passquorum_domain::config::Branding;
 use passquorum_domain::email::{EmailMessage, EmailSettings};
@@ -14,7 +14,7 @@ use secrecy::SecretString;
 use std::net::{Ipv4Addr, SocketAddr};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
-pub(crate) async fn answers(said: &[u8]) -> Result<(), SendOutcome> {
+pub(crate) async fn send_with_replies(replies: &[u8]) -> Result<(), SendOutcome> {
     let settings = EmailSettings {
         servers: Vec::new(),
         sender: "realm@corp.example".parse().expect("an address"),
@@ -23,7 +23,7 @@ pub(crate) async fn answers(said: &[u8]) -> Result<(), SendOutcome> {
         language: Language::english(),
         texts: Vec::new(),
     };
-    let mail = EmailMessage {
+    let email = EmailMessage {
         to: "alice@corp.example".parse().expect("an address"),
         message_id: "1@corp.example".to_owned(),
         written_at: Timestamp(1_800_000_000_000),
@@ -32,22 +32,23 @@ pub(crate) async fn answers(said: &[u8]) -> Result<(), SendOutcome> {
         text: "text".to_owned(),
         html: "<p>text</p>".to_owned(),
     };
-    let message = message(&settings, &Branding::default(), &mail).expect("a mail");
-    let (near, far) = tokio::io::duplex(1 << 16);
-    let (mut reads, mut writes) = tokio::io::split(far);
-    let said = said.to_vec();
+    let message = encode_email(&settings, &Branding::default(), &email).expect("a mail");
+    let (client, server) = tokio::io::duplex(1 << 16);
+    let (mut reader, mut writer) = tokio::io::split(server);
+    let replies = replies.to_vec();
     tokio::spawn(async move {
         // The node may have closed the connection.
-        let _ = writes.write_all(&said).await;
-        let _ = writes.shutdown().await;
+        let _ = writer.write_all(&replies).await;
+        let _ = writer.shutdown().await;
     });
     tokio::spawn(async move {
-        let mut heard = Vec::new();
-        let _ = reads.read_to_end(&mut heard).await;
+        let mut received = Vec::new();
+        let _ = reader.read_to_end(&mut received).await;
     });
-    let stream = BoundedStream::new(Box::new(near), SocketAddr::from((Ipv4Addr::LOCALHOST, 25)));
+    let stream = BoundedStream::new(Box::new(client), SocketAddr::from((Ipv4Addr::LOCALHOST, 25)));
     let account = SmtpAccount { user: "realm", password: SecretString::from("password"), oauth: None };
-    let connection =
-        SmtpTransport::new("node".to_owned(), Default::default()).greet(stream, None, Some(account)).await?;
+    let connection = SmtpTransport::new("node".to_owned(), Default::default())
+        .handshake(stream, None, Some(account))
+        .await?;
     deliver(connection, &message, &DataSentFlag::default()).await
 }

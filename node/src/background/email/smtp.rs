@@ -17,7 +17,7 @@ use mail_builder::MessageBuilder;
 use mail_builder::headers::address::Address as Mailbox;
 use mail_builder::headers::date::Date;
 use mail_builder::headers::text::Text;
-use passquorum_containment::{contain, contained};
+use passquorum_containment::{contain, contain_async};
 use passquorum_domain::config::Branding;
 use passquorum_domain::email::OauthClient;
 use passquorum_domain::email::{
@@ -58,7 +58,7 @@ impl SmtpTransport {
     }
 
     /// Greets the server, over TLS if it is configured so, and leaves. The reply to QUIT does not matter.
-    pub(crate) async fn reach(&self, server: &SmtpServer) -> Result<(), TransientError> {
+    pub(crate) async fn test_connection(&self, server: &SmtpServer) -> Result<(), TransientError> {
         let _ = timeout(QUIT_TIMEOUT, self.connect(server, None).await?.quit()).await;
         Ok(())
     }
@@ -71,28 +71,28 @@ impl EmailTransport for SmtpTransport {
         server: &SmtpServer,
         account: Option<SmtpAccount<'_>>,
         settings: &EmailSettings,
-        looks: &Branding,
-        mail: &email::EmailMessage,
-        delivery: &DataSentFlag,
+        branding: &Branding,
+        email: &email::EmailMessage,
+        data_sent: &DataSentFlag,
     ) -> SendOutcome {
-        let written = contain(|| message(settings, looks, mail)).map_err(|panicked| panicked.to_string());
-        let message = match written.flatten() {
+        let encoded = contain(|| encode_email(settings, branding, email)).map_err(|error| error.to_string());
+        let message = match encoded.flatten() {
             Ok(message) => message,
-            Err(why) => return TransientError::new(EmailDeliveryError::Unsendable, why).into(),
+            Err(reason) => return TransientError::new(EmailDeliveryError::Unsendable, reason).into(),
         };
         // The library parses whatever the server sends.
-        match contained(self.transmit(server, account, &message, delivery)).await {
+        match contain_async(self.connect_and_deliver(server, account, &message, data_sent)).await {
             Ok(Ok(())) => SendOutcome::Accepted,
-            Ok(Err(handed)) => handed,
-            Err(_) if delivery.was_made() => SendOutcome::NoResponse,
-            Err(panicked) => TransientError::new(EmailDeliveryError::Broken, panicked.to_string()).into(),
+            Ok(Err(outcome)) => outcome,
+            Err(_) if data_sent.is_sent() => SendOutcome::NoResponse,
+            Err(error) => TransientError::new(EmailDeliveryError::Broken, error.to_string()).into(),
         }
     }
 }
 
 /// Translates an error of the library that does not decide about the mail. The server's text may contain the
 /// account's name or the recipient's address, so only its code is reported.
-fn setback(error: &Error) -> TransientError {
+fn to_transient_error(error: &Error) -> TransientError {
     match error.status().map(u16::from) {
         Some(code) if AUTH_ERROR_CODES.contains(&code) => {
             TransientError::new(EmailDeliveryError::Account, format!("it answered {code}"))
@@ -108,39 +108,39 @@ fn setback(error: &Error) -> TransientError {
 
 /// Whether a refusal is about the sending node and not about the mail (RFC 3463). 5.7.x means security and policy,
 /// and Exchange Online answers 5.4.1 to nodes for which it does not relay. Another node may be allowed to send.
-fn is_about_sender(error: &Error) -> bool {
-    let said = error.source().map(ToString::to_string).unwrap_or_default();
-    said.starts_with("5.7.") || said.starts_with("5.4.1 ")
+fn is_relay_denied(error: &Error) -> bool {
+    let reply = error.source().map(ToString::to_string).unwrap_or_default();
+    reply.starts_with("5.7.") || reply.starts_with("5.4.1 ")
 }
 
 /// Whether an error decides about the mail. A problem with this node or its account does not.
-fn refusal(error: &Error) -> SendOutcome {
+fn classify_error(error: &Error) -> SendOutcome {
     let code =
         error.status().map(u16::from).filter(|code| error.is_permanent() && !AUTH_ERROR_CODES.contains(code));
-    if let Some(code) = code.filter(|_| is_about_sender(error)) {
+    if let Some(code) = code.filter(|_| is_relay_denied(error)) {
         return TransientError::new(
             EmailDeliveryError::Relay(code),
             format!("it refused this node with {code}"),
         )
         .into();
     }
-    let setback = || match setback(error) {
-        setback if error.status().is_some() => setback,
-        TransientError { trouble, .. } => TransientError::new(trouble, "the connection broke"),
+    let transient = || match to_transient_error(error) {
+        transient if error.status().is_some() => transient,
+        TransientError { kind, .. } => TransientError::new(kind, "the connection broke"),
     };
-    code.map_or_else(|| setback().into(), SendOutcome::Refused)
+    code.map_or_else(|| transient().into(), SendOutcome::Refused)
 }
 
 impl SmtpTransport {
-    async fn transmit(
+    async fn connect_and_deliver(
         &self,
         server: &SmtpServer,
         account: Option<SmtpAccount<'_>>,
         message: &EncodedEmail,
-        delivery: &DataSentFlag,
+        data_sent: &DataSentFlag,
     ) -> Result<(), SendOutcome> {
         let connection = self.connect(server, account).await?;
-        deliver(connection, message, delivery).await
+        deliver(connection, message, data_sent).await
     }
 
     async fn connect(
@@ -150,60 +150,61 @@ impl SmtpTransport {
     ) -> Result<AsyncSmtpConnection, TransientError> {
         let starttls = match server.security {
             SmtpSecurity::Starttls => Some(
-                starttls(server).map_err(|why| TransientError::new(EmailDeliveryError::Untrusted, why))?,
+                starttls_parameters(server)
+                    .map_err(|reason| TransientError::new(EmailDeliveryError::Untrusted, reason))?,
             ),
             SmtpSecurity::None | SmtpSecurity::Tls => None,
         };
-        self.greet(open(server).await?, starttls, account).await
+        self.handshake(open_stream(server).await?, starttls, account).await
     }
 
     /// Everything before the first mail.
-    pub(super) async fn greet(
+    pub(super) async fn handshake(
         &self,
         stream: BoundedStream,
         starttls: Option<TlsParameters>,
         account: Option<SmtpAccount<'_>>,
     ) -> Result<AsyncSmtpConnection, TransientError> {
-        let said = |error| setback(&error);
+        let map_error = |error| to_transient_error(&error);
         let hello = match self.host.trim_matches(['[', ']']).parse() {
             Ok(IpAddr::V4(address)) => ClientId::Ipv4(address),
             Ok(IpAddr::V6(address)) => ClientId::Ipv6(address),
             Err(_) => ClientId::Domain(self.host.clone()),
         };
         let mut connection =
-            AsyncSmtpConnection::connect_with_transport(Box::new(stream), &hello).await.map_err(said)?;
+            AsyncSmtpConnection::connect_with_transport(Box::new(stream), &hello).await.map_err(map_error)?;
         if let Some(tls) = starttls {
             if !connection.can_starttls() {
                 connection.abort().await;
                 return Err(TransientError::new(EmailDeliveryError::Untrusted, "it does not offer STARTTLS"));
             }
-            connection.starttls(tls, &hello).await.map_err(said)?;
+            connection.starttls(tls, &hello).await.map_err(map_error)?;
         }
         if let Some(account) = account {
-            self.sign_in(&mut connection, account).await?;
+            self.authenticate(&mut connection, account).await?;
         }
         Ok(connection)
     }
 
-    async fn sign_in(
+    async fn authenticate(
         &self,
         connection: &mut AsyncSmtpConnection,
         SmtpAccount { user, password, oauth }: SmtpAccount<'_>,
     ) -> Result<(), TransientError> {
         let secret = password.expose_secret();
         let credentials = |secret: &str| Credentials::new(user.into(), secret.into());
-        let Some(OauthClient { token_url, client, scope }) = oauth else {
+        let Some(OauthClient { token_url, client: client_id, scope }) = oauth else {
             let signed_in = connection.auth(&AUTH_MECHANISMS, &credentials(secret)).await;
-            return signed_in.map(drop).map_err(|error| setback(&error));
+            return signed_in.map(drop).map_err(|error| to_transient_error(&error));
         };
         let client =
-            &ClientCredentials { token_url, client, secret, scope, is_basic: false, authorities: "" };
+            &ClientCredentials { token_url, client_id, secret, scope, uses_basic_auth: false, ca_pem: "" };
         let token = self.tokens.get(&self.services, client, SystemClock.now()).await;
         let token =
             token.map_err(|error| TransientError::new(EmailDeliveryError::NoToken, error.to_string()))?;
         if let Err(error) = connection.auth(&[Mechanism::Xoauth2], &credentials(&token)).await {
-            self.tokens.forget(client).await;
-            return Err(setback(&error));
+            self.tokens.invalidate(client).await;
+            return Err(to_transient_error(&error));
         }
         Ok(())
     }
@@ -212,25 +213,25 @@ impl SmtpTransport {
 pub(super) async fn deliver(
     mut connection: AsyncSmtpConnection,
     message: &EncodedEmail,
-    delivery: &DataSentFlag,
+    data_sent: &DataSentFlag,
 ) -> Result<(), SendOutcome> {
-    let sent = transmit(&mut connection, message, delivery).await;
+    let sent = send_message(&mut connection, message, data_sent).await;
     // The server has decided; its reply to QUIT does not matter.
-    tokio::spawn(contained(async move { timeout(QUIT_TIMEOUT, connection.quit()).await.map(drop) }));
+    tokio::spawn(contain_async(async move { timeout(QUIT_TIMEOUT, connection.quit()).await.map(drop) }));
     sent
 }
 
 /// Does the same as the library's own `send`, and also reports when only the last answer is missing.
-async fn transmit(
+async fn send_message(
     connection: &mut AsyncSmtpConnection,
     message: &EncodedEmail,
-    delivery: &DataSentFlag,
+    data_sent: &DataSentFlag,
 ) -> Result<(), SendOutcome> {
-    let refused = |error| refusal(&error);
+    let to_outcome = |error| classify_error(&error);
     let EncodedEmail { sender, recipient, content } = message;
-    connection.command(Mail::new(Some(sender.clone()), Vec::new())).await.map_err(refused)?;
-    connection.command(Rcpt::new(recipient.clone(), Vec::new())).await.map_err(refused)?;
-    let ready = connection.command(Data).await.map_err(refused)?;
+    connection.command(Mail::new(Some(sender.clone()), Vec::new())).await.map_err(to_outcome)?;
+    connection.command(Rcpt::new(recipient.clone(), Vec::new())).await.map_err(to_outcome)?;
+    let ready = connection.command(Data).await.map_err(to_outcome)?;
     if ready.code().severity != Severity::PositiveIntermediate {
         return Err(TransientError::new(
             EmailDeliveryError::Broken,
@@ -238,52 +239,53 @@ async fn transmit(
         )
         .into());
     }
-    delivery.mark_sent();
+    data_sent.mark_sent();
     match connection.message(content).await {
-        Ok(answer) if answer.code().severity == Severity::PositiveCompletion => Ok(()),
-        Err(error) if error.status().is_some() => Err(refusal(&error)),
+        Ok(response) if response.code().severity == Severity::PositiveCompletion => Ok(()),
+        Err(error) if error.status().is_some() => Err(classify_error(&error)),
         Ok(_) | Err(_) => Err(SendOutcome::NoResponse),
     }
 }
 
 /// Connects, with TLS from the first byte if the server is configured so.
-async fn open(server: &SmtpServer) -> Result<BoundedStream, TransientError> {
-    let failed = |error: io::Error| {
+async fn open_stream(server: &SmtpServer) -> Result<BoundedStream, TransientError> {
+    let connect_error = |error: io::Error| {
         TransientError::new(EmailDeliveryError::Unreachable, format!("it cannot be reached: {error}"))
     };
-    let stream = client::dial(&server.host, server.port).await.map_err(failed)?;
-    let peer = stream.peer_addr().map_err(failed)?;
+    let stream = client::dial(&server.host, server.port).await.map_err(connect_error)?;
+    let peer = stream.peer_addr().map_err(connect_error)?;
     let stream: BoxStream = match server.security {
         SmtpSecurity::None | SmtpSecurity::Starttls => Box::new(stream),
         SmtpSecurity::Tls => {
-            let untrusted = |why: String| TransientError::new(EmailDeliveryError::Untrusted, why);
-            let (tls, name) = direct_tls(server).map_err(|error| untrusted(error.to_string()))?;
-            let trusted = tls.connect(name, stream).await;
-            Box::new(trusted.map_err(|error| untrusted(format!("it cannot be trusted: {error}")))?)
+            let untrusted = |reason: String| TransientError::new(EmailDeliveryError::Untrusted, reason);
+            let (tls, name) = implicit_tls_connector(server).map_err(|error| untrusted(error.to_string()))?;
+            let handshake = tls.connect(name, stream).await;
+            Box::new(handshake.map_err(|error| untrusted(format!("it cannot be trusted: {error}")))?)
         }
     };
     Ok(BoundedStream::new(stream, peer))
 }
 
-fn direct_tls(server: &SmtpServer) -> Result<(TlsConnector, ServerName<'static>), TrustError> {
+fn implicit_tls_connector(server: &SmtpServer) -> Result<(TlsConnector, ServerName<'static>), TrustError> {
     let roots = match server.authorities.trim() {
-        "" => client::host_authorities()?,
-        pem => client::authorities(pem.as_bytes())?,
+        "" => client::system_roots()?,
+        pem => client::parse_roots(pem.as_bytes())?,
     };
-    client::connector(&server.host, roots, None)
+    client::tls_connector(&server.host, roots, None)
 }
 
 /// The TLS settings for the library, which starts TLS itself after STARTTLS.
-fn starttls(server: &SmtpServer) -> Result<TlsParameters, String> {
+fn starttls_parameters(server: &SmtpServer) -> Result<TlsParameters, String> {
     let mut builder = TlsParameters::builder(server.host.clone());
     if !server.authorities.trim().is_empty() {
         // Only the configured authorities are trusted.
         builder = builder.certificate_store(CertificateStore::None);
         let unreadable =
             |error: &dyn std::fmt::Display| format!("its certificate authorities cannot be read: {error}");
-        let plain = passquorum_text::authorities(&server.authorities).map_err(|error| unreadable(&error))?;
-        let read = Certificate::from_pem(plain.as_bytes()).map_err(|error| unreadable(&error))?;
-        builder = builder.add_root_certificate(read);
+        let plain =
+            passquorum_text::normalize_ca_pem(&server.authorities).map_err(|error| unreadable(&error))?;
+        let certificate = Certificate::from_pem(plain.as_bytes()).map_err(|error| unreadable(&error))?;
+        builder = builder.add_root_certificate(certificate);
     }
     builder.build_rustls().map_err(|error| error.to_string())
 }
@@ -296,32 +298,32 @@ pub(super) struct EncodedEmail {
 }
 
 /// Replaces control characters, so that no text can end a header line.
-fn on_one_line(text: &str) -> String {
+fn sanitize_header(text: &str) -> String {
     text.chars().map(|character| if character.is_control() { ' ' } else { character }).collect()
 }
 
 /// Writes a mail. The library encodes text that is not ASCII.
-pub(super) fn message(
+pub(super) fn encode_email(
     settings: &EmailSettings,
-    looks: &Branding,
-    mail: &email::EmailMessage,
+    branding: &Branding,
+    email: &email::EmailMessage,
 ) -> Result<EncodedEmail, String> {
     let address = |address: &EmailAddress| {
         address.as_str().parse::<Address>().map_err(|_| "an address cannot be used with SMTP".to_owned())
     };
     let sender = address(&settings.sender)?;
-    let recipient = address(&mail.to)?;
-    let from = Mailbox::new_address(Some(on_one_line(&settings.sender_name)), settings.sender.as_str());
-    let written_at = i64::try_from(mail.written_at.0 / 1000).map_err(|error| error.to_string())?;
+    let recipient = address(&email.to)?;
+    let from = Mailbox::new_address(Some(sanitize_header(&settings.sender_name)), settings.sender.as_str());
+    let written_at = i64::try_from(email.written_at.0 / 1000).map_err(|error| error.to_string())?;
     let content = MessageBuilder::new()
-        .message_id(mail.message_id.as_str())
+        .message_id(email.message_id.as_str())
         .date(Date::new(written_at))
         .from(from)
-        .to(mail.to.as_str())
-        .subject(on_one_line(&mail.subject))
+        .to(email.to.as_str())
+        .subject(sanitize_header(&email.subject))
         .header("Auto-Submitted", Text::new("auto-generated"))
-        .header("Content-Language", Text::new(mail.language.as_str()))
-        .body(branding::body(mail, looks))
+        .header("Content-Language", Text::new(email.language.as_str()))
+        .body(branding::render_body(email, branding))
         .write_to_vec();
     Ok(EncodedEmail { sender, recipient, content: content.map_err(|error| error.to_string())? })
 }

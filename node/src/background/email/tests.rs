@@ -32,7 +32,7 @@ struct Reads(Arc<FakeConsensus>);
 #[async_trait]
 impl LeaderReads for Reads {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
-        Ok(LeaderRead { term: TERM, index: 1, state: self.0.local() })
+        Ok(LeaderRead { term: TERM, index: 1, state: self.0.local_state() })
     }
 }
 
@@ -43,7 +43,7 @@ struct Servers {
     /// The servers that answer late, and whether they have the whole mail by then.
     slow: Mutex<Vec<(&'static str, Duration, bool)>>,
     clock: Arc<Watch>,
-    asked: Mutex<Vec<(String, String)>>,
+    attempts: Mutex<Vec<(String, String)>>,
 }
 
 #[async_trait]
@@ -54,14 +54,14 @@ impl EmailTransport for Servers {
         _: Option<SmtpAccount<'_>>,
         _: &EmailSettings,
         _: &Branding,
-        mail: &EmailMessage,
-        delivery: &DataSentFlag,
+        email: &EmailMessage,
+        data_sent: &DataSentFlag,
     ) -> SendOutcome {
-        self.asked.lock().unwrap().push((server.host.clone(), mail.message_id.clone()));
+        self.attempts.lock().unwrap().push((server.host.clone(), email.message_id.clone()));
         let slow = self.slow.lock().unwrap().iter().copied().find(|(host, ..)| *host == server.host);
         if let Some((_, after, has_mail)) = slow {
             if has_mail {
-                delivery.mark_sent();
+                data_sent.mark_sent();
             }
             sleep(after).await;
             self.clock.0.fetch_add(after.as_secs() * 1000, Ordering::Relaxed);
@@ -86,7 +86,7 @@ impl World {
             name: "one".to_owned(),
             cluster_address: "10.0.0.1:7400".to_owned(),
             site_url: "https://one.example".to_owned(),
-            wrap_key: keys.wrap.public().to_bytes(),
+            wrap_key: keys.wrap.public_key().to_bytes(),
         };
         let mut config = RealmConfig::empty();
         let server = |host: &str| SmtpServer {
@@ -96,7 +96,7 @@ impl World {
             authorities: String::new(),
             login: None,
         };
-        config.general.mail = Some(Box::new(EmailSettings {
+        config.general.email = Some(Box::new(EmailSettings {
             servers: answers.iter().map(|(host, _)| server(host)).collect(),
             sender: "realm@corp.example".parse().unwrap(),
             sender_name: "Realm".to_owned(),
@@ -112,7 +112,7 @@ impl World {
         let answers = answers.iter().cloned().collect();
         let servers = Arc::new(Servers { answers, clock: Arc::clone(&clock), ..Servers::default() });
         let (leads, leadership) = watch::channel(Leadership { leader: Some(ONE), term: TERM });
-        let (_, states) = watch::channel(cluster.local());
+        let (_, states) = watch::channel(cluster.local_state());
         let postman = Arc::new(EmailSender {
             node: ONE,
             leadership,
@@ -129,7 +129,7 @@ impl World {
 
     async fn queue(&self, number: u128) -> EmailId {
         let id = EmailId(uuid::Uuid::from_u128(number));
-        let mail = EmailMessage {
+        let email = EmailMessage {
             to: "alice@corp.example".parse().unwrap(),
             message_id: format!("{number}@corp.example"),
             written_at: self.clock.now(),
@@ -138,7 +138,7 @@ impl World {
             text: "text".to_owned(),
             html: "html".to_owned(),
         };
-        let clear = serde_json::to_vec(&mail).unwrap();
+        let clear = serde_json::to_vec(&email).unwrap();
         let content = self.postman.keyring.seal(KeyPurpose::Mail, id.0.as_bytes(), &clear).unwrap();
         let not_after = self.clock.now().plus(Span::hours(1));
         self.postman.commit(Action::QueueMail { id, subject: None, content, not_after }).await.unwrap();
@@ -147,13 +147,13 @@ impl World {
 
     /// One attempt at a mail in its current state.
     async fn attempt(&self, id: EmailId) {
-        let state = self.cluster.local();
-        let place = Arc::new(Semaphore::new(1)).acquire_owned().await.unwrap();
-        self.postman.attempt(TERM, state.mail(id).unwrap(), state.config().unwrap(), place).await;
+        let state = self.cluster.local_state();
+        let permit = Arc::new(Semaphore::new(1)).acquire_owned().await.unwrap();
+        self.postman.attempt_delivery(TERM, state.email(id).unwrap(), state.config().unwrap(), permit).await;
     }
 
     fn result(&self, id: EmailId) -> Option<EmailResult> {
-        match &self.cluster.local().mail(id).unwrap().state {
+        match &self.cluster.local_state().email(id).unwrap().state {
             EmailState::Closed { result, .. } => Some(*result),
             EmailState::Waiting { .. } => None,
         }
@@ -165,16 +165,16 @@ impl World {
 
     /// Moves the clock on until the mail is due, and returns how many seconds that took.
     fn wait_for(&self, id: EmailId) -> u64 {
-        let state = self.cluster.local();
+        let state = self.cluster.local_state();
         let now = self.clock.now().0;
-        let is_due = |at: &u64| state.mail(id).unwrap().is_due(Timestamp(*at));
+        let is_due = |at: &u64| state.email(id).unwrap().is_due(Timestamp(*at));
         let due = (now..now + Span::hours(1).0).step_by(1000).find(is_due).unwrap();
         self.clock.0.store(due, Ordering::Relaxed);
         (due - now) / 1000
     }
 
-    fn asked(&self) -> Vec<String> {
-        self.servers.asked.lock().unwrap().iter().map(|(host, _)| host.clone()).collect()
+    fn attempted_hosts(&self) -> Vec<String> {
+        self.servers.attempts.lock().unwrap().iter().map(|(host, _)| host.clone()).collect()
     }
 }
 
@@ -183,29 +183,29 @@ fn later() -> SendOutcome {
 }
 
 #[tokio::test]
-async fn the_first_server_that_takes_a_mail_gets_it_once() {
+async fn first_accepting_server_gets_the_email_once() {
     let world =
         World::with(&[("a", later()), ("b", SendOutcome::Accepted), ("c", SendOutcome::Accepted)]).await;
     let id = world.queue(1).await;
     world.attempt(id).await;
     assert_eq!(world.result(id), Some(EmailResult::Sent));
-    assert_eq!(world.asked(), ["a", "b"]);
+    assert_eq!(world.attempted_hosts(), ["a", "b"]);
     world.attempt(id).await;
-    assert_eq!(world.asked().len(), 2, "a mail that is closed is not sent again");
+    assert_eq!(world.attempted_hosts().len(), 2, "a mail that is closed is not sent again");
 }
 
 #[tokio::test]
-async fn a_refusal_is_final_once_all_servers_refuse_and_what_the_mail_said_is_gone() {
+async fn refusal_by_all_servers_is_final() {
     let world = World::with(&[("a", SendOutcome::Refused(550)), ("b", SendOutcome::Refused(554))]).await;
     let id = world.queue(1).await;
     world.attempt(id).await;
     assert_eq!(world.result(id), Some(EmailResult::Refused { code: 550 }));
-    assert_eq!(world.asked(), ["a", "b"]);
-    assert_eq!(world.cluster.local().mail(id).unwrap().content(), None);
+    assert_eq!(world.attempted_hosts(), ["a", "b"]);
+    assert_eq!(world.cluster.local_state().email(id).unwrap().content(), None);
 }
 
 #[tokio::test]
-async fn what_one_server_refuses_another_may_take_now_or_later() {
+async fn refused_email_is_tried_on_the_next_server() {
     let gone = TransientError::new(EmailDeliveryError::Unreachable, "gone").into();
     let refused = Some(EmailResult::Refused { code: 550 });
     for (other, result) in
@@ -214,55 +214,58 @@ async fn what_one_server_refuses_another_may_take_now_or_later() {
         let world = World::with(&[("a", SendOutcome::Refused(550)), ("b", other)]).await;
         let id = world.queue(1).await;
         world.attempt(id).await;
-        assert_eq!((world.result(id), world.asked()), (result, vec!["a".to_owned(), "b".to_owned()]));
+        assert_eq!(
+            (world.result(id), world.attempted_hosts()),
+            (result, vec!["a".to_owned(), "b".to_owned()])
+        );
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_has_the_whole_mail_gets_ten_minutes_and_nobody_else_gets_it_meanwhile() {
+async fn server_gets_ten_minutes_to_acknowledge_an_email() {
     let world = World::with(&[("a", SendOutcome::Accepted), ("b", SendOutcome::Accepted)]).await;
     world.slow_down("a", Duration::from_secs(9 * 60), true);
     let id = world.queue(1).await;
     world.attempt(id).await;
-    assert_eq!((world.result(id), world.asked()), (Some(EmailResult::Sent), vec!["a".to_owned()]));
+    assert_eq!((world.result(id), world.attempted_hosts()), (Some(EmailResult::Sent), vec!["a".to_owned()]));
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_that_never_answers_for_a_whole_mail_gets_it_twice_and_then_it_is_set_aside() {
+async fn unacknowledged_email_is_suspended_after_two_attempts() {
     let world = World::with(&[("a", SendOutcome::Accepted), ("b", SendOutcome::Accepted)]).await;
     world.slow_down("a", Duration::from_secs(60 * 60), true);
     let id = world.queue(1).await;
     for unfinished in [1, 2] {
-        let begun = world.clock.now();
+        let started_at = world.clock.now();
         world.attempt(id).await;
-        let mail = world.cluster.local().mail(id).unwrap().clone();
+        let email = world.cluster.local_state().email(id).unwrap().clone();
         assert_eq!(
-            mail.tries,
-            DeliveryAttempts { unfinished, trouble: Some(EmailDeliveryError::Unanswered) }
+            email.tries,
+            DeliveryAttempts { unfinished, last_error: Some(EmailDeliveryError::Unanswered) }
         );
-        assert!(!mail.is_due(begun.plus(Span::minutes(30))), "it is not repeated soon");
-        world.clock.0.store(begun.plus(Span::minutes(41)).0, Ordering::Relaxed);
+        assert!(!email.is_due(started_at.plus(Span::minutes(30))), "it is not repeated soon");
+        world.clock.0.store(started_at.plus(Span::minutes(41)).0, Ordering::Relaxed);
     }
-    assert!(world.cluster.local().mail(id).unwrap().is_set_aside(world.clock.now()));
-    assert_eq!(world.asked(), ["a", "a"]);
+    assert!(world.cluster.local_state().email(id).unwrap().is_quarantined(world.clock.now()));
+    assert_eq!(world.attempted_hosts(), ["a", "a"]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_slow_server_gives_way_to_the_next_and_the_last_one_has_time() {
-    for (slow, asked) in [("a", vec!["a", "b"]), ("b", vec!["a", "b"])] {
+    for (slow, expected_hosts) in [("a", vec!["a", "b"]), ("b", vec!["a", "b"])] {
         let world = World::with(&[("a", later()), ("b", SendOutcome::Accepted)]).await;
         world.slow_down(slow, Duration::from_secs(4 * 60), false);
         let id = world.queue(1).await;
         world.attempt(id).await;
         assert_eq!(
-            (world.result(id), world.asked()),
-            (Some(EmailResult::Sent), asked.iter().map(ToString::to_string).collect())
+            (world.result(id), world.attempted_hosts()),
+            (Some(EmailResult::Sent), expected_hosts.iter().map(ToString::to_string).collect())
         );
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_mail_that_a_slow_server_puts_off_is_tried_again_after_the_usual_pause() {
+async fn slowly_deferred_email_is_retried_after_normal_backoff() {
     for has_mail in [false, true] {
         let world = World::with(&[("a", later())]).await;
         world.slow_down("a", Duration::from_secs(2 * 60), has_mail);
@@ -275,7 +278,7 @@ async fn a_mail_that_a_slow_server_puts_off_is_tried_again_after_the_usual_pause
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_other_servers_get_their_time_after_a_slow_one_has_put_a_whole_mail_off() {
+async fn slow_deferral_leaves_other_servers_their_timeout() {
     let answers = [("a", later()), ("b", SendOutcome::Accepted), ("c", SendOutcome::Accepted)];
     // The second server is quick; or it is slow too, and has the whole mail.
     for (seconds, has_mail) in [(1, false), (2 * 60, true)] {
@@ -285,41 +288,41 @@ async fn the_other_servers_get_their_time_after_a_slow_one_has_put_a_whole_mail_
         let id = world.queue(1).await;
         world.attempt(id).await;
         assert_eq!(world.result(id), Some(EmailResult::Sent), "the second takes {seconds} s");
-        assert_eq!(world.asked(), ["a", "b"], "the second takes {seconds} s");
+        assert_eq!(world.attempted_hosts(), ["a", "b"], "the second takes {seconds} s");
     }
 }
 
 #[tokio::test]
-async fn what_no_server_takes_is_tried_again_after_pauses_that_grow_until_it_expires() {
+async fn deferred_email_is_retried_with_backoff_until_expiry() {
     let world = World::with(&[("a", later())]).await;
     let id = world.queue(1).await;
-    let begun = world.clock.now();
+    let started_at = world.clock.now();
     let mut pauses = Vec::new();
     for _ in 0..3 {
         world.attempt(id).await;
         pauses.push(world.wait_for(id));
     }
     assert_eq!(pauses, [60, 120, 240]);
-    world.clock.0.store(begun.plus(Span::hours(1)).0, Ordering::Relaxed);
+    world.clock.0.store(started_at.plus(Span::hours(1)).0, Ordering::Relaxed);
     world.attempt(id).await;
-    assert_eq!(world.asked().len(), 3, "its time is over");
-    assert!(world.cluster.local().sweep_is_due(world.clock.now()));
+    assert_eq!(world.attempted_hosts().len(), 3, "its time is over");
+    assert!(world.cluster.local_state().is_sweep_due(world.clock.now()));
     world.postman.commit(Action::Sweep).await.unwrap();
     assert_eq!(world.result(id), Some(EmailResult::Expired));
 }
 
 #[tokio::test]
-async fn why_a_mail_waits_is_known_to_every_node() {
+async fn every_node_knows_why_an_email_is_delayed() {
     let silent = TransientError::new(EmailDeliveryError::Timeout, "no answer").into();
     let world = World::with(&[("a", later()), ("b", silent)]).await;
     let id = world.queue(1).await;
     world.attempt(id).await;
-    let tries = world.cluster.local().mail(id).unwrap().tries;
-    assert_eq!((tries.unfinished, tries.trouble), (0, Some(EmailDeliveryError::Timeout)));
+    let tries = world.cluster.local_state().email(id).unwrap().tries;
+    assert_eq!((tries.unfinished, tries.last_error), (0, Some(EmailDeliveryError::Timeout)));
 }
 
 #[tokio::test]
-async fn a_mail_over_which_a_leader_may_have_ended_is_tried_with_no_other_beside_it() {
+async fn email_suspected_of_crashing_a_leader_is_sent_alone() {
     let world = World::with(&[("a", SendOutcome::Accepted)]).await;
     let doubtful = world.queue(1).await;
     let until = world.clock.now().plus(QueuedEmail::ATTEMPT_TIMEOUT);
@@ -329,35 +332,39 @@ async fn a_mail_over_which_a_leader_may_have_ended_is_tried_with_no_other_beside
         .await
         .unwrap();
     world.clock.0.store(until.0, Ordering::Relaxed);
-    let places = Arc::new(Semaphore::new(MAX_CONCURRENT_SENDS as usize));
-    let other = Arc::clone(&places).acquire_owned().await.unwrap();
+    let semaphore = Arc::new(Semaphore::new(MAX_CONCURRENT_SENDS as usize));
+    let other = Arc::clone(&semaphore).acquire_owned().await.unwrap();
     let round = tokio::spawn({
         let postman = Arc::clone(&world.postman);
-        let places = Arc::clone(&places);
-        async move { postman.round(TERM, &places).await }
+        let semaphore = Arc::clone(&semaphore);
+        async move { postman.send_due(TERM, &semaphore).await }
     });
     // All places are taken now, so the attempt has to wait.
-    while places.available_permits() > 0 {
+    while semaphore.available_permits() > 0 {
         tokio::task::yield_now().await;
     }
-    assert_eq!(world.asked().len(), 0, "another mail is under way");
+    assert_eq!(world.attempted_hosts().len(), 0, "another mail is under way");
     drop(other);
     round.await.unwrap();
-    drop(places.acquire_many(MAX_CONCURRENT_SENDS).await.unwrap());
+    drop(semaphore.acquire_many(MAX_CONCURRENT_SENDS).await.unwrap());
     assert_eq!(world.result(doubtful), Some(EmailResult::Sent));
 }
 
 #[tokio::test]
-async fn nobody_else_tries_while_a_claim_holds_and_who_does_not_lead_sends_nothing() {
+async fn sending_requires_leadership_and_the_claim() {
     let world = World::with(&[("a", SendOutcome::Accepted)]).await;
     let id = world.queue(1).await;
     let until = world.clock.now().plus(QueuedEmail::ATTEMPT_TIMEOUT);
     let other = EmailClaim { term: TERM - 1, until };
     world.postman.commit(Action::ClaimMail { id, claim: other }).await.unwrap();
     world.attempt(id).await;
-    assert_eq!((world.asked().len(), world.result(id)), (0, None), "the leader before may be sending it");
+    assert_eq!(
+        (world.attempted_hosts().len(), world.result(id)),
+        (0, None),
+        "the leader before may be sending it"
+    );
     world.clock.0.store(until.0, Ordering::Relaxed);
     world.leads.send(Leadership { leader: Some(NodeId(2)), term: TERM + 1 }).unwrap();
     world.attempt(id).await;
-    assert_eq!((world.asked().len(), world.result(id)), (0, None), "another node leads");
+    assert_eq!((world.attempted_hosts().len(), world.result(id)), (0, None), "another node leads");
 }

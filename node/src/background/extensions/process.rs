@@ -12,9 +12,9 @@ use tokio::time::timeout;
 /// The limits of a process.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct ProcessLimits {
-    pub(super) deadline: Duration,
+    pub(super) timeout: Duration,
     /// The most output, in bytes.
-    pub(super) output: usize,
+    pub(super) max_output_bytes: usize,
 }
 
 /// How many bytes of standard error are kept: the last ones.
@@ -26,7 +26,7 @@ const STDERR_DRAIN_TIMEOUT: Duration = Duration::from_millis(200);
 #[derive(Debug)]
 pub(super) struct ProcessOutput {
     pub(super) status: ExitStatus,
-    pub(super) output: Vec<u8>,
+    pub(super) stdout: Vec<u8>,
 }
 
 /// Why a process did not end by itself.
@@ -46,11 +46,11 @@ pub(super) enum ProcessError {
 struct ProcessGroup(Option<Pid>);
 
 impl ProcessGroup {
-    fn of(child: &Child) -> Self {
+    fn for_child(child: &Child) -> Self {
         Self(child.id().and_then(|id| i32::try_from(id).ok()).and_then(Pid::from_raw))
     }
 
-    fn end(&self) {
+    fn kill(&self) {
         if let Some(group) = self.0 {
             // Usually the group is already empty.
             let _ = kill_process_group(group, Signal::KILL);
@@ -61,7 +61,7 @@ impl ProcessGroup {
 /// Also ends the group when the caller stops waiting.
 impl Drop for ProcessGroup {
     fn drop(&mut self) {
-        self.end();
+        self.kill();
     }
 }
 
@@ -69,36 +69,36 @@ impl Drop for ProcessGroup {
 pub(super) async fn run(
     command: Command,
     input: &[u8],
-    bounds: ProcessLimits,
+    limits: ProcessLimits,
 ) -> (Result<ProcessOutput, ProcessError>, String) {
-    let mut aside = Vec::new();
-    let ended = follow(command, input, bounds, &mut aside).await;
-    (ended, String::from_utf8_lossy(&aside).into_owned())
+    let mut stderr_tail = Vec::new();
+    let result = spawn_and_wait(command, input, limits, &mut stderr_tail).await;
+    (result, String::from_utf8_lossy(&stderr_tail).into_owned())
 }
 
 /// Reads standard error continuously, so that the process never blocks on a full pipe, and keeps the last bytes.
 /// Returns `false` at the end.
-async fn overhear(pipe: &mut Option<ChildStderr>, aside: &mut Vec<u8>) -> bool {
+async fn read_stderr(pipe: &mut Option<ChildStderr>, stderr_tail: &mut Vec<u8>) -> bool {
     let Some(pipe) = pipe else { return false };
-    aside.reserve(MAX_STDERR_BYTES);
-    let heard = pipe.read_buf(aside).await;
-    aside.drain(..aside.len().saturating_sub(MAX_STDERR_BYTES));
-    matches!(heard, Ok(1..))
+    stderr_tail.reserve(MAX_STDERR_BYTES);
+    let received = pipe.read_buf(stderr_tail).await;
+    stderr_tail.drain(..stderr_tail.len().saturating_sub(MAX_STDERR_BYTES));
+    matches!(received, Ok(1..))
 }
 
-async fn follow(
+async fn spawn_and_wait(
     mut command: Command,
     input: &[u8],
-    bounds: ProcessLimits,
-    aside: &mut Vec<u8>,
+    limits: ProcessLimits,
+    stderr_tail: &mut Vec<u8>,
 ) -> Result<ProcessOutput, ProcessError> {
     // The process gets only the variables that the caller set, and none of the node's environment.
-    let given = command.as_std().get_envs();
-    let given: Vec<_> =
-        given.filter_map(|(name, value)| Some((name.to_owned(), value?.to_owned()))).collect();
+    let variables = command.as_std().get_envs();
+    let variables: Vec<_> =
+        variables.filter_map(|(name, value)| Some((name.to_owned(), value?.to_owned()))).collect();
     command
         .env_clear()
-        .envs(given)
+        .envs(variables)
         .env("PATH", "/usr/local/bin:/usr/bin:/bin")
         .env("LANG", "C.UTF-8")
         .current_dir("/")
@@ -108,110 +108,115 @@ async fn follow(
         .process_group(0)
         .kill_on_drop(true);
     let mut child = command.spawn().map_err(ProcessError::Spawn)?;
-    let group = ProcessGroup::of(&child);
+    let group = ProcessGroup::for_child(&child);
     let stdin = child.stdin.take();
     let stdout = child.stdout.take();
     let mut stderr = child.stderr.take();
-    let tell = async move {
+    let write_input = async move {
         if let Some(mut stdin) = stdin {
             // A command may answer without reading its input.
             let _ = stdin.write_all(input).await;
         }
     };
-    let hear = async move {
-        let mut heard = Vec::new();
+    let read_output = async move {
+        let mut received = Vec::new();
         if let Some(stdout) = stdout {
-            let most = u64::try_from(bounds.output).unwrap_or(u64::MAX).saturating_add(1);
-            stdout.take(most).read_to_end(&mut heard).await?;
+            let limit = u64::try_from(limits.max_output_bytes).unwrap_or(u64::MAX).saturating_add(1);
+            stdout.take(limit).read_to_end(&mut received).await?;
         }
-        if heard.len() > bounds.output { Err(ProcessError::OutputTooLarge) } else { Ok(heard) }
+        if received.len() > limits.max_output_bytes {
+            Err(ProcessError::OutputTooLarge)
+        } else {
+            Ok(received)
+        }
     };
-    let end = async {
-        let mut hear = pin!(hear);
+    let wait_for_exit = async {
+        let mut read_output = pin!(read_output);
         tokio::select! {
-            heard = &mut hear => {
-                let output = heard?;
-                Ok(ProcessOutput { status: child.wait().await?, output })
+            received = &mut read_output => {
+                let stdout = received?;
+                Ok(ProcessOutput { status: child.wait().await?, stdout })
             }
             status = child.wait() => {
                 // Child processes may still hold the other end of its output.
-                group.end();
-                Ok(ProcessOutput { status: status?, output: hear.await? })
+                group.kill();
+                Ok(ProcessOutput { status: status?, stdout: read_output.await? })
             }
         }
     };
     let work = async {
-        let mut tell = pin!(tell);
-        let mut end = pin!(end);
+        let mut write_input = pin!(write_input);
+        let mut wait_for_exit = pin!(wait_for_exit);
         tokio::select! {
-            ended = &mut end => ended,
-            () = &mut tell => end.await,
+            result = &mut wait_for_exit => result,
+            () = &mut write_input => wait_for_exit.await,
         }
     };
-    let ended = {
-        let mut work = pin!(timeout(bounds.deadline, work));
+    let result = {
+        let mut work = pin!(timeout(limits.timeout, work));
         loop {
             tokio::select! {
-                ended = &mut work => break ended.unwrap_or(Err(ProcessError::Timeout)),
-                true = overhear(&mut stderr, aside) => {}
+                result = &mut work => break result.unwrap_or(Err(ProcessError::Timeout)),
+                true = read_stderr(&mut stderr, stderr_tail) => {}
             }
         }
     };
     drop(group);
-    let _ = timeout(STDERR_DRAIN_TIMEOUT, async { while overhear(&mut stderr, aside).await {} }).await;
-    ended
+    let _ =
+        timeout(STDERR_DRAIN_TIMEOUT, async { while read_stderr(&mut stderr, stderr_tail).await {} }).await;
+    result
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const PATIENT: ProcessLimits = ProcessLimits { deadline: Duration::from_secs(60), output: 1000 };
+    const PATIENT: ProcessLimits = ProcessLimits { timeout: Duration::from_secs(60), max_output_bytes: 1000 };
 
-    async fn run_shell(script: &str, bounds: ProcessLimits) -> (Result<ProcessOutput, ProcessError>, String) {
+    async fn run_shell(script: &str, limits: ProcessLimits) -> (Result<ProcessOutput, ProcessError>, String) {
         let mut command = Command::new("/bin/sh");
         command.args(["-c", script]);
-        run(command, b"told", bounds).await
+        run(command, b"told", limits).await
     }
 
-    async fn shell(script: &str, bounds: ProcessLimits) -> Result<ProcessOutput, ProcessError> {
-        run_shell(script, bounds).await.0
+    async fn shell(script: &str, limits: ProcessLimits) -> Result<ProcessOutput, ProcessError> {
+        run_shell(script, limits).await.0
     }
 
     #[tokio::test]
-    async fn a_process_is_told_and_answers_and_knows_nothing_else() {
-        let ended =
+    async fn process_receives_only_its_input_and_responds() {
+        let result =
             shell("cat; env | cut -d= -f1 | sort | tr '\\n' ' '; pwd; exit 3", PATIENT).await.unwrap();
-        assert_eq!(String::from_utf8(ended.output).unwrap(), "toldLANG PATH PWD /\n");
-        assert_eq!(ended.status.code(), Some(3));
+        assert_eq!(String::from_utf8(result.stdout).unwrap(), "toldLANG PATH PWD /\n");
+        assert_eq!(result.status.code(), Some(3));
     }
 
     #[tokio::test]
-    async fn one_that_never_answers_is_cut_off() {
-        let bounds = ProcessLimits { deadline: Duration::from_millis(50), ..PATIENT };
-        assert!(matches!(shell("sleep 600", bounds).await, Err(ProcessError::Timeout)));
-        assert!(matches!(shell("exec >&-; sleep 600", bounds).await, Err(ProcessError::Timeout)));
+    async fn unresponsive_process_times_out() {
+        let limits = ProcessLimits { timeout: Duration::from_millis(50), ..PATIENT };
+        assert!(matches!(shell("sleep 600", limits).await, Err(ProcessError::Timeout)));
+        assert!(matches!(shell("exec >&-; sleep 600", limits).await, Err(ProcessError::Timeout)));
     }
 
     #[tokio::test]
-    async fn one_that_floods_is_cut_off() {
+    async fn process_with_excessive_output_is_killed() {
         assert!(matches!(shell("yes", PATIENT).await, Err(ProcessError::OutputTooLarge)));
     }
 
     /// The child keeps the output open, so reading ends only when the child ends.
     #[tokio::test]
-    async fn what_a_process_leaves_behind_is_ended_with_it() {
-        let ended = shell("sleep 600 & echo done", PATIENT).await.unwrap();
-        assert_eq!(ended.output, b"done\n");
+    async fn child_processes_end_with_their_parent() {
+        let result = shell("sleep 600 & echo done", PATIENT).await.unwrap();
+        assert_eq!(result.stdout, b"done\n");
     }
 
     #[tokio::test]
-    async fn one_that_is_not_there_is_not_started() {
+    async fn missing_program_fails_to_start() {
         assert!(matches!(run(Command::new("/nowhere"), b"", PATIENT).await.0, Err(ProcessError::Spawn(_))));
     }
 
     #[tokio::test]
-    async fn what_it_writes_to_standard_error_is_told_however_it_ends() {
+    async fn stderr_is_captured_however_the_process_ends() {
         for script in ["echo why >&2; exit 3", "echo why >&2; yes"] {
             assert!(run_shell(script, PATIENT).await.1.starts_with("why\n"), "{script}");
         }
@@ -223,8 +228,8 @@ mod tests {
     #[tokio::test]
     async fn a_process_that_left_the_group_with_standard_error_is_not_waited_for() {
         let script = "echo $(setsid sh -c 'sleep 600 >&- & echo $!')";
-        let ended = shell(script, PATIENT).await.unwrap();
-        let left: i32 = String::from_utf8(ended.output).unwrap().trim().parse().unwrap();
+        let result = shell(script, PATIENT).await.unwrap();
+        let left: i32 = String::from_utf8(result.stdout).unwrap().trim().parse().unwrap();
         rustix::process::kill_process(Pid::from_raw(left).unwrap(), Signal::KILL).unwrap();
     }
 }

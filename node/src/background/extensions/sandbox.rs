@@ -39,16 +39,17 @@ const MAX_INPUT_BYTES: u64 = 1024 * 1024;
 pub(crate) struct SandboxInput<'a> {
     script: Cow<'a, str>,
     /// Missing when the script is only to be parsed.
-    told: Option<Cow<'a, ScriptInput>>,
+    #[serde(rename = "told")]
+    input: Option<Cow<'a, ScriptInput>>,
 }
 
 impl<'a> SandboxInput<'a> {
-    pub(super) fn reading(script: &'a str) -> Self {
-        Self { script: script.into(), told: None }
+    pub(super) fn parse_only(script: &'a str) -> Self {
+        Self { script: script.into(), input: None }
     }
 
-    pub(super) fn running(script: &'a str, told: &'a ScriptInput) -> Self {
-        Self { script: script.into(), told: Some(Cow::Borrowed(told)) }
+    pub(super) fn with_input(script: &'a str, input: &'a ScriptInput) -> Self {
+        Self { script: script.into(), input: Some(Cow::Borrowed(input)) }
     }
 }
 
@@ -60,71 +61,74 @@ pub(super) type SandboxOutput = (Result<ScriptOutput, ScriptError>, ScriptLog);
 /// # Errors
 /// Standard input or output fails.
 pub(crate) fn serve() -> io::Result<()> {
-    bound_memory();
+    limit_memory();
     let mut input = Vec::new();
     io::stdin().take(MAX_INPUT_BYTES).read_to_end(&mut input)?;
     let job: SandboxInput<'_> = serde_json::from_slice(&input)?;
-    let said = serde_json::to_vec(&said(&job.script, job.told.as_deref()))?;
-    io::stdout().write_all(&said)
+    let output = serde_json::to_vec(&run_script(&job.script, job.input.as_deref()))?;
+    io::stdout().write_all(&output)
 }
 
 /// If the host does not let a process limit itself, only the engine's own limits apply.
-fn bound_memory() {
-    let present = getrlimit(Resource::As);
-    let least = present.maximum.map_or(MAX_MEMORY_BYTES, |most| most.min(MAX_MEMORY_BYTES));
-    let _ = setrlimit(Resource::As, Rlimit { current: Some(least), maximum: Some(least) });
+fn limit_memory() {
+    let current = getrlimit(Resource::As);
+    let limit = current.maximum.map_or(MAX_MEMORY_BYTES, |max| max.min(MAX_MEMORY_BYTES));
+    let _ = setrlimit(Resource::As, Rlimit { current: Some(limit), maximum: Some(limit) });
 }
 
-fn said(script: &str, told: Option<&ScriptInput>) -> SandboxOutput {
-    let printed = Rc::default();
-    let answer = answer(script, told, &printed);
-    (answer, printed.take())
+fn run_script(script: &str, input: Option<&ScriptInput>) -> SandboxOutput {
+    let log = Rc::default();
+    let result = evaluate(script, input, &log);
+    (result, log.take())
 }
 
 /// Runs the script and returns its result. If it is only to be parsed, the result is empty.
-fn answer(
+fn evaluate(
     script: &str,
-    told: Option<&ScriptInput>,
-    printed: &Rc<RefCell<ScriptLog>>,
+    input: Option<&ScriptInput>,
+    log: &Rc<RefCell<ScriptLog>>,
 ) -> Result<ScriptOutput, ScriptError> {
-    let answered = Rc::new(RefCell::new(ScriptOutput::default()));
-    let mut engine = engine(&answered, told.map(|told| told.phase));
-    let_print(&mut engine, printed);
+    let output = Rc::new(RefCell::new(ScriptOutput::default()));
+    let mut engine = build_engine(&output, input.map(|input| input.phase));
+    register_print(&mut engine, log);
     let ast = engine.compile(script).map_err(|error| {
         let kind = error.err_type();
-        let place = error.position();
-        fault(place, kind.to_string())
+        let position = error.position();
+        script_error(position, kind.to_string())
     })?;
-    has_a_phase(&ast)?;
-    let Some(told) = told else { return Ok(ScriptOutput::default()) };
-    if !handles(&ast, told.phase) {
+    check_defines_phase(&ast)?;
+    let Some(input) = input else { return Ok(ScriptOutput::default()) };
+    if !defines_phase(&ast, input.phase) {
         return Ok(ScriptOutput::default());
     }
-    let run = rhai::serde::to_dynamic(told).map_err(|error| explain(&error))?;
-    let ended = engine.call_fn::<Dynamic>(&mut Scope::new(), &ast, told.phase.name(), (run,));
-    let answered = answered.take();
-    match ended {
-        Err(error) if answered.refuse.is_none() => Err(explain(&error)),
-        _ => Ok(answered),
+    let run = rhai::serde::to_dynamic(input).map_err(|error| to_script_error(&error))?;
+    let result = engine.call_fn::<Dynamic>(&mut Scope::new(), &ast, input.phase.name(), (run,));
+    let output = output.take();
+    match result {
+        Err(error) if output.refuse.is_none() => Err(to_script_error(&error)),
+        _ => Ok(output),
     }
 }
 
-fn handles(ast: &AST, phase: ScriptPhase) -> bool {
+fn defines_phase(ast: &AST, phase: ScriptPhase) -> bool {
     ast.iter_functions().any(|function| function.name == phase.name() && function.params.len() == 1)
 }
 
 /// Finds misspelt function names: such a script would never be called.
-fn has_a_phase(ast: &AST) -> Result<(), ScriptError> {
+fn check_defines_phase(ast: &AST) -> Result<(), ScriptError> {
     let phases = [ScriptPhase::PreLoad, ScriptPhase::PostLoad, ScriptPhase::PreExecuting];
-    if phases.into_iter().any(|phase| handles(ast, phase)) {
+    if phases.into_iter().any(|phase| defines_phase(ast, phase)) {
         return Ok(());
     }
     let names = phases.map(|phase| format!("{}(run)", phase.name())).join(", ");
-    Err(fault(Position::NONE, format!("it defines none of the functions that passquorum calls: {names}")))
+    Err(script_error(
+        Position::NONE,
+        format!("it defines none of the functions that passquorum calls: {names}"),
+    ))
 }
 
 /// An engine with only the functions that are registered here.
-fn engine(answered: &Rc<RefCell<ScriptOutput>>, phase: Option<ScriptPhase>) -> Engine {
+fn build_engine(output: &Rc<RefCell<ScriptOutput>>, phase: Option<ScriptPhase>) -> Engine {
     let mut engine = Engine::new_raw();
     engine.register_global_module(StandardPackage::new().as_shared_module());
     // A function called by a name from a value could reveal that value in an error message.
@@ -132,8 +136,8 @@ fn engine(answered: &Rc<RefCell<ScriptOutput>>, phase: Option<ScriptPhase>) -> E
         engine.disable_symbol(word);
     }
     // The package defines `sleep`; functions that are registered here take precedence.
-    engine.register_fn("sleep", |_: i64| misused("a script cannot sleep"));
-    engine.register_fn("sleep", |_: f64| misused("a script cannot sleep"));
+    engine.register_fn("sleep", |_: i64| usage_error("a script cannot sleep"));
+    engine.register_fn("sleep", |_: f64| usage_error("a script cannot sleep"));
     engine
         .set_strict_variables(true)
         .set_max_operations(MAX_OPERATIONS)
@@ -144,36 +148,40 @@ fn engine(answered: &Rc<RefCell<ScriptOutput>>, phase: Option<ScriptPhase>) -> E
         .set_max_string_size(MAX_STRING_LEN.max(CustomActivity::MAX_SCRIPT_LEN))
         .set_max_array_size(MAX_COLLECTION_LEN)
         .set_max_map_size(MAX_COLLECTION_LEN);
-    let own = Rc::clone(answered);
+    let shared = Rc::clone(output);
     engine.register_fn("show", move |text: ImmutableString| -> Result<(), Box<EvalAltResult>> {
         if phase != Some(ScriptPhase::PreLoad) {
-            return misused("the page is already displayed; call show in pre_load");
+            return usage_error("the page is already displayed; call show in pre_load");
         }
-        let answered = &mut own.borrow_mut();
-        answered.show.push(text.into());
-        if length(answered) > ScriptOutput::MAX_TEXT_BYTES { misused("it prints too much") } else { Ok(()) }
+        let output = &mut shared.borrow_mut();
+        output.show.push(text.into());
+        if text_len(output) > ScriptOutput::MAX_TEXT_BYTES {
+            usage_error("it prints too much")
+        } else {
+            Ok(())
+        }
     });
-    let own = Rc::clone(answered);
+    let shared = Rc::clone(output);
     engine.register_fn(
         "set",
         move |name: ImmutableString, value: Dynamic| -> Result<(), Box<EvalAltResult>> {
             if phase == Some(ScriptPhase::PreLoad) {
-                return misused(
+                return usage_error(
                     "no value can be set before the page is displayed; call set in post_load or later",
                 );
             }
             let Ok(name) = name.parse::<Identifier>() else {
-                return misused(
+                return usage_error(
                     "the name of a value may contain only lower-case letters, digits and underscores",
                 );
             };
-            own.borrow_mut().set.insert(name, value.to_string());
+            shared.borrow_mut().set.insert(name, value.to_string());
             Ok(())
         },
     );
-    let own = Rc::clone(answered);
-    engine.register_fn("refuse", move |why: ImmutableString| -> Result<(), Box<EvalAltResult>> {
-        own.borrow_mut().refuse = Some(why.into());
+    let shared = Rc::clone(output);
+    engine.register_fn("refuse", move |reason: ImmutableString| -> Result<(), Box<EvalAltResult>> {
+        shared.borrow_mut().refuse = Some(reason.into());
         Err(Box::new(EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE)))
     });
     engine
@@ -181,7 +189,7 @@ fn engine(answered: &Rc<RefCell<ScriptOutput>>, phase: Option<ScriptPhase>) -> E
 
 /// Records what a script prints, with the line number. The engine's own hook for `print` does not know the line. So
 /// `print` is registered for each type that the package covers, and [`Dynamic`] covers the rest.
-fn let_print(engine: &mut Engine, printed: &Rc<RefCell<ScriptLog>>) {
+fn register_print(engine: &mut Engine, log: &Rc<RefCell<ScriptLog>>) {
     for value in [
         TypeId::of::<ImmutableString>(),
         TypeId::of::<char>(),
@@ -192,52 +200,52 @@ fn let_print(engine: &mut Engine, printed: &Rc<RefCell<ScriptLog>>) {
         TypeId::of::<Map>(),
         TypeId::of::<Dynamic>(),
     ] {
-        let own = Rc::clone(printed);
+        let shared = Rc::clone(log);
         engine.register_raw_fn("print", [value], move |context, values| {
             let text: String = values.iter().map(ToString::to_string).collect();
-            own.borrow_mut().add(context.call_position().line().unwrap_or(0), &text);
+            shared.borrow_mut().add(context.call_position().line().unwrap_or(0), &text);
             Ok(())
         });
     }
-    let own = Rc::clone(printed);
-    engine.on_debug(move |text, _, place| own.borrow_mut().add(place.line().unwrap_or(0), text));
+    let shared = Rc::clone(log);
+    engine.on_debug(move |text, _, position| shared.borrow_mut().add(position.line().unwrap_or(0), text));
 }
 
-fn length(answered: &ScriptOutput) -> usize {
-    answered.show.iter().map(String::len).sum()
+fn text_len(output: &ScriptOutput) -> usize {
+    output.show.iter().map(String::len).sum()
 }
 
 /// Misuse of a function of this file. A script cannot create this value itself.
 #[derive(Clone)]
 struct ScriptUsageError(&'static str);
 
-fn misused(why: &'static str) -> Result<(), Box<EvalAltResult>> {
-    Err(Box::new(EvalAltResult::ErrorRuntime(Dynamic::from(ScriptUsageError(why)), Position::NONE)))
+fn usage_error(reason: &'static str) -> Result<(), Box<EvalAltResult>> {
+    Err(Box::new(EvalAltResult::ErrorRuntime(Dynamic::from(ScriptUsageError(reason)), Position::NONE)))
 }
 
-fn fault(place: Position, message: impl Into<String>) -> ScriptError {
-    let line = place.line().unwrap_or(0);
-    let column = place.position().unwrap_or(0);
+fn script_error(position: Position, message: impl Into<String>) -> ScriptError {
+    let line = position.line().unwrap_or(0);
+    let column = position.position().unwrap_or(0);
     ScriptError { line, column, message: message.into() }
 }
 
 /// Describes an error and its place without any value, so that no data of the user gets into a log.
-fn explain(error: &EvalAltResult) -> ScriptError {
+fn to_script_error(error: &EvalAltResult) -> ScriptError {
     let message = match error {
-        EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => return explain(inner),
+        EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => return to_script_error(inner),
         EvalAltResult::ErrorRuntime(value, _) => match value.clone().try_cast::<ScriptUsageError>() {
-            Some(ScriptUsageError(why)) => why,
+            Some(ScriptUsageError(reason)) => reason,
             None => "it raised an error",
         },
         EvalAltResult::ErrorTooManyOperations(_) => "it runs too long",
         EvalAltResult::ErrorStackOverflow(_) => "its function calls are nested too deeply",
         EvalAltResult::ErrorDataTooLarge(..) => "a text, a list or a map grows too large",
         EvalAltResult::ErrorTooManyVariables(_) => "there are too many variables",
-        EvalAltResult::ErrorFunctionNotFound(name, place) => {
-            return fault(*place, format!("there is no function {name}"));
+        EvalAltResult::ErrorFunctionNotFound(name, position) => {
+            return script_error(*position, format!("there is no function {name}"));
         }
-        EvalAltResult::ErrorVariableNotFound(name, place) => {
-            return fault(*place, format!("there is no variable {name}"));
+        EvalAltResult::ErrorVariableNotFound(name, position) => {
+            return script_error(*position, format!("there is no variable {name}"));
         }
         EvalAltResult::ErrorMismatchDataType(..) | EvalAltResult::ErrorMismatchOutputType(..) => {
             "a value has the wrong type"
@@ -248,7 +256,7 @@ fn explain(error: &EvalAltResult) -> ScriptError {
         }
         _ => "it raised an error",
     };
-    fault(error.position(), message)
+    script_error(error.position(), message)
 }
 
 #[cfg(test)]

@@ -17,31 +17,37 @@ use tokio::time::Instant;
 /// How long one step of a move copies entries.
 const MOVE_STEP_DURATION: Duration = Duration::from_secs(15);
 
-async fn status_of(store: &dyn HistoryStore, filled: Result<()>) -> StoreStatus {
+async fn store_status(store: &dyn HistoryStore, filled: Result<()>) -> StoreStatus {
     let extent = store.extent().await;
     let problem = filled.err().or_else(|| extent.clone().err()).map(|error| error.0);
     StoreStatus { location: store.location(), extent: extent.ok(), problem }
 }
 
-fn or_abandon(HistoryError(why): HistoryError) -> HistoryError {
+fn add_abandon_hint(HistoryError(reason): HistoryError) -> HistoryError {
     HistoryError(format!(
-        "{why}; to go on without the entries that only the current database has, add --abandon"
+        "{reason}; to go on without the entries that only the current database has, add --abandon"
     ))
 }
 
 impl NodeHistory {
     fn config(&self) -> Result<Arc<RealmConfig>> {
-        self.cluster.local().config().cloned().ok_or_else(|| HistoryError("there is no realm yet".to_owned()))
+        self.cluster
+            .local_state()
+            .config()
+            .cloned()
+            .ok_or_else(|| HistoryError("there is no realm yet".to_owned()))
     }
 
     /// An embedded store only appends, so it cannot take the older entries of a database.
-    async fn check_embedded_has_all_of(&self, database: &PostgresStore) -> Result<()> {
+    async fn check_embedded_covers(&self, database: &PostgresStore) -> Result<()> {
         self.expire(database).await?;
         match (database.extent().await?.first, self.embedded.extent().await?.first) {
-            (Some(there), Some(here)) if there.seq < here.seq => Err(HistoryError(format!(
-                "the database begins with record {}, and this node's embedded store with record {}",
-                there.seq, here.seq
-            ))),
+            (Some(database_first), Some(embedded_first)) if database_first.seq < embedded_first.seq => {
+                Err(HistoryError(format!(
+                    "the database begins with record {}, and this node's embedded store with record {}",
+                    database_first.seq, embedded_first.seq
+                )))
+            }
             _ => Ok(()),
         }
     }
@@ -51,25 +57,25 @@ impl NodeHistory {
 impl HistoryAdmin for NodeHistory {
     async fn status(&self) -> Result<HistoryStatus> {
         let config = self.config()?;
-        let last_record = self.cluster.local().totals().audit_seq;
-        let embedded = status_of(&*self.embedded, self.catch_up().await).await;
+        let last_record = self.cluster.local_state().totals().audit_seq;
+        let embedded = store_status(&*self.embedded, self.catch_up().await).await;
         let database = match self.database() {
-            Ok(Some(database)) => Some(status_of(&*database, self.catch_up_database(&database).await).await),
+            Ok(Some(database)) => {
+                Some(store_status(&*database, self.catch_up_database(&database).await).await)
+            }
             Ok(None) => None,
-            Err(HistoryError(why)) => config.general.history.database.as_ref().map(|database| StoreStatus {
-                location: database.label(),
-                extent: None,
-                problem: Some(why),
+            Err(HistoryError(reason)) => config.general.history.database.as_ref().map(|database| {
+                StoreStatus { location: database.label(), extent: None, problem: Some(reason) }
             }),
         };
         let retention_days = config.general.history.retention_days;
-        let copied = self.filler.copied();
+        let copied = self.filler.copied_count();
         Ok(HistoryStatus { retention_days, last_record, copied, embedded, database })
     }
 
     async fn verify(&self) -> Result<Vec<StoreVerification>> {
         let busy = |_| HistoryError("this node is checking its history already".to_owned());
-        let _alone = self.verifying.try_lock().map_err(busy)?;
+        let _guard = self.verify_lock.try_lock().map_err(busy)?;
         self.catch_up().await?;
         let mut stores = vec![verify(&*self.embedded, &self.keys).await?];
         if let Some(database) = self.database()? {
@@ -79,47 +85,47 @@ impl HistoryAdmin for NodeHistory {
         Ok(stores)
     }
 
-    async fn subjects_named(&self, name: &str) -> Result<Vec<KeyedHash>> {
-        let is_meant = |known: &str| {
-            let account = known.split_once('\\').map_or(known, |(_, account)| account);
-            passquorum_text::same(known, name) || passquorum_text::same(account, name)
+    async fn find_subjects(&self, name: &str) -> Result<Vec<KeyedHash>> {
+        let matches_name = |stored_name: &str| {
+            let account = stored_name.split_once('\\').map_or(stored_name, |(_, account)| account);
+            passquorum_text::eq_folded(stored_name, name) || passquorum_text::eq_folded(account, name)
         };
-        let users = self.embedded.users(None, usize::MAX).await?;
-        Ok(users.into_iter().filter(|user| is_meant(&user.name)).map(|user| user.subject).collect())
+        let users = self.embedded.users_after(None, usize::MAX).await?;
+        Ok(users.into_iter().filter(|user| matches_name(&user.name)).map(|user| user.subject).collect())
     }
 
-    async fn copy_to(&self, target: Option<&HistoryDatabase>, present: CurrentDatabase) -> Result<MoveStep> {
+    async fn copy_to(&self, target: Option<&HistoryDatabase>, current: CurrentDatabase) -> Result<MoveStep> {
         self.catch_up().await?;
-        let needs_all = matches!(present, CurrentDatabase::Needed);
-        let present = match present {
-            CurrentDatabase::Needed => self.database().map_err(or_abandon)?,
+        let needs_all = matches!(current, CurrentDatabase::Needed);
+        let current = match current {
+            CurrentDatabase::Needed => self.database().map_err(add_abandon_hint)?,
             CurrentDatabase::Abandoned => None,
         };
         let Some(target) = target else {
-            if let Some(present) = present {
-                self.check_embedded_has_all_of(&present).await.map_err(or_abandon)?;
+            if let Some(current) = current {
+                self.check_embedded_covers(&current).await.map_err(add_abandon_hint)?;
             }
             return Ok(MoveStep { copied: 0, done: true });
         };
-        if needs_all && present.is_none() {
-            self.filler.check_reach().await.map_err(or_abandon)?;
+        if needs_all && current.is_none() {
+            self.filler.check_has_oldest_entries().await.map_err(add_abandon_hint)?;
         }
         // A new password for the same database is a move too, and the old password may not work any more.
-        let present = present.filter(|present| present.location() != target.label());
-        let target = self.open(target, self.config()?.general.personal_data)?;
+        let current = current.filter(|current| current.location() != target.label());
+        let target = self.open_database(target, self.config()?.general.personal_data)?;
         let mut sources: Vec<&dyn HistoryStore> = Vec::new();
-        if let Some(present) = &present {
+        if let Some(current) = &current {
             // After a restore it has older entries than the embedded stores, so it comes first.
-            present.head().await.map_err(or_abandon)?;
-            sources.push(&**present);
+            current.head().await.map_err(add_abandon_hint)?;
+            sources.push(&**current);
         }
         sources.push(&*self.embedded);
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let mut copied = 0;
         for source in &sources {
-            while let Some(taken) = copy_entries(*source, &target, GapPolicy::Skip).await? {
-                copied += taken;
-                if begun.elapsed() > MOVE_STEP_DURATION {
+            while let Some(appended) = copy_entries(*source, &target, GapPolicy::Skip).await? {
+                copied += appended;
+                if started_at.elapsed() > MOVE_STEP_DURATION {
                     return Ok(MoveStep { copied, done: false });
                 }
             }

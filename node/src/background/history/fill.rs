@@ -41,8 +41,8 @@ pub struct HistoryFiller {
     vault: Arc<dyn Vault>,
     embedded: Arc<EmbeddedStore>,
     /// A folder on the disk of the store. None for a store in memory.
-    disk: Option<PathBuf>,
-    copying: Mutex<CopyState>,
+    data_dir: Option<PathBuf>,
+    copy_state: Mutex<CopyState>,
     copied: AtomicU64,
 }
 
@@ -61,7 +61,7 @@ enum ResumePoint {
     Gap,
 }
 
-fn next(state: &RealmState, head: Option<&StoreHead>) -> ResumePoint {
+fn resume_point(state: &RealmState, head: Option<&StoreHead>) -> ResumePoint {
     let Some(head) = head else { return ResumePoint::Gap };
     let is_linked = |record: &AuditRecord| head.hash == record.hash || head.hash == record.previous;
     if state.audit_after(head.seq.saturating_sub(1)).next().is_some_and(is_linked) {
@@ -80,7 +80,7 @@ fn next(state: &RealmState, head: Option<&StoreHead>) -> ResumePoint {
     }
 }
 
-fn users_of(record: &AuditRecord) -> impl Iterator<Item = KeyedHash> {
+fn involved_users(record: &AuditRecord) -> impl Iterator<Item = KeyedHash> {
     let actor = match record.actor {
         Actor::User(user) | Actor::Helpdesk(user) | Actor::Administrator(user) => Some(user),
         _ => None,
@@ -89,22 +89,28 @@ fn users_of(record: &AuditRecord) -> impl Iterator<Item = KeyedHash> {
 }
 
 /// The next rows of the window. The window keeps the details of an erased user, so they are left out here.
-fn rows(state: &RealmState, after: u64, vault: &dyn Vault, keys: &HistoryKeys) -> Result<Vec<EntryRow>> {
+fn build_rows(
+    state: &RealmState,
+    after: u64,
+    vault: &dyn Vault,
+    keys: &HistoryKeys,
+) -> Result<Vec<EntryRow>> {
     let erased = LazyCell::new(|| -> BTreeMap<KeyedHash, u64> {
         let erasures = state.audit().filter(|record| matches!(record.event, AuditEvent::PersonErased));
         erasures.filter_map(|record| Some((record.subject?, record.seq))).collect()
     });
-    let is_erased = |record: &AuditRecord| users_of(record).any(|user| erased.get(&user) > Some(&record.seq));
+    let is_erased =
+        |record: &AuditRecord| involved_users(record).any(|user| erased.get(&user) > Some(&record.seq));
     let row = |record| {
-        let flat = state.flat(record);
-        let mut entry = audit_text::entry(vault, &flat);
+        let flat = state.flatten_record(record);
+        let mut entry = audit_text::history_entry(vault, &flat);
         // A record without a detail gets the note of the record that it ends.
         if is_erased(record)
             || flat.opening.is_some_and(|opening| record.detail.is_none() && is_erased(opening))
         {
             entry.note = None;
         }
-        keys.row(entry)
+        keys.seal_entry(entry)
     };
     state.audit_after(after).take(BATCH_SIZE).map(row).collect()
 }
@@ -115,13 +121,20 @@ impl HistoryFiller {
         cluster: Arc<Cluster>,
         vault: Arc<dyn Vault>,
         embedded: Arc<EmbeddedStore>,
-        disk: Option<PathBuf>,
+        data_dir: Option<PathBuf>,
     ) -> Self {
-        Self { cluster, vault, embedded, disk, copying: Mutex::default(), copied: AtomicU64::default() }
+        Self {
+            cluster,
+            vault,
+            embedded,
+            data_dir,
+            copy_state: Mutex::default(),
+            copied: AtomicU64::default(),
+        }
     }
 
     /// The entries that came from voters.
-    pub(super) fn copied(&self) -> u64 {
+    pub(super) fn copied_count(&self) -> u64 {
         self.copied.load(Ordering::Relaxed)
     }
 
@@ -129,39 +142,39 @@ impl HistoryFiller {
     ///
     /// # Errors
     /// The store cannot be used, or its disk is nearly full.
-    pub async fn fill(&self) -> Result<FillProgress> {
-        let mut copying = self.copying.lock().await;
+    pub async fn fill_batch(&self) -> Result<FillProgress> {
+        let mut copy_state = self.copy_state.lock().await;
         let head = self.embedded.head().await?;
-        let state = self.cluster.local();
+        let state = self.cluster.local_state();
         let Some(first) = state.audit().next().map(|record| record.seq) else {
             return Ok(FillProgress::Done);
         };
-        let after = match next(&state, head.as_ref()) {
+        let after = match resume_point(&state, head.as_ref()) {
             ResumePoint::After(seq) if seq >= state.totals().audit_seq => return Ok(FillProgress::Done),
             ResumePoint::After(seq) => seq,
             ResumePoint::Gap => {
-                self.prepare(&state).await?;
-                match self.copy(&mut copying, head.as_ref(), first).await? {
+                self.prepare_store(&state).await?;
+                match self.copy_batch(&mut copy_state, head.as_ref(), first).await? {
                     FillProgress::Done => head.as_ref().map_or(0, |head| head.seq),
                     progress => return Ok(progress),
                 }
             }
         };
-        self.prepare(&state).await?;
-        *copying = CopyState::default();
+        self.prepare_store(&state).await?;
+        *copy_state = CopyState::default();
         let vault = Arc::clone(&self.vault);
-        let (made, taken) =
-            self.embedded.append_made(head, move |keys| rows(&state, after, &*vault, keys)).await?;
-        Ok(if made == BATCH_SIZE && taken > 0 { FillProgress::More } else { FillProgress::Done })
+        let (built, appended) =
+            self.embedded.append_with(head, move |keys| build_rows(&state, after, &*vault, keys)).await?;
+        Ok(if built == BATCH_SIZE && appended > 0 { FillProgress::More } else { FillProgress::Done })
     }
 
-    async fn prepare(&self, state: &RealmState) -> Result<()> {
-        self.check_room()?;
-        if state.level() >= FeatureLevel::EIGHTH { self.embedded.raise_format().await } else { Ok(()) }
+    async fn prepare_store(&self, state: &RealmState) -> Result<()> {
+        self.check_disk_space()?;
+        if state.level() >= FeatureLevel::EIGHTH { self.embedded.upgrade_format().await } else { Ok(()) }
     }
 
-    pub(super) fn check_room(&self) -> Result<()> {
-        let Some(folder) = &self.disk else { return Ok(()) };
+    pub(super) fn check_disk_space(&self) -> Result<()> {
+        let Some(folder) = &self.data_dir else { return Ok(()) };
         match rustix::fs::statvfs(folder) {
             Ok(disk) if disk.f_bavail.saturating_mul(disk.f_frsize) < RESERVED_DISK_BYTES => {
                 Err(HistoryError(format!(
@@ -174,16 +187,19 @@ impl HistoryFiller {
         }
     }
 
-    async fn entries_of(&self, voter: NodeId, head: Option<&StoreHead>) -> Option<Vec<EntryRow>> {
-        peer::entries(head.cloned(), |question| self.cluster.ask_history(voter, question)).await
+    async fn fetch_entries(&self, voter: NodeId, head: Option<&StoreHead>) -> Option<Vec<EntryRow>> {
+        peer::fetch_entries(head.cloned(), |request| self.cluster.request_history(voter, request)).await
     }
 
     /// Refuses if a voter's store reaches back further than this node's. Stores expire at different times, so a day does not count.
-    pub(super) async fn check_reach(&self) -> Result<()> {
-        let Some(own) = self.embedded.rows(0, 1).await?.first().map(EntryRow::mark) else { return Ok(()) };
+    pub(super) async fn check_has_oldest_entries(&self) -> Result<()> {
+        let Some(local_first) = self.embedded.rows_after(0, 1).await?.first().map(EntryRow::mark) else {
+            return Ok(());
+        };
         for voter in self.cluster.history_sources() {
-            let first = self.entries_of(voter, None).await.and_then(|rows| rows.first().map(EntryRow::mark));
-            if first.is_some_and(|first| own.at.since(first.at) > Span::days(1)) {
+            let first =
+                self.fetch_entries(voter, None).await.and_then(|rows| rows.first().map(EntryRow::mark));
+            if first.is_some_and(|first| local_first.at.since(first.at) > Span::days(1)) {
                 return Err(HistoryError(format!(
                     "node {voter} has older entries than this node; move the history there"
                 )));
@@ -194,32 +210,32 @@ impl HistoryFiller {
 
     /// Copies one batch from the voter whose store reaches back furthest. Returns `Done` if no voter can help.
     /// `first` is the first record of the window.
-    async fn copy(
+    async fn copy_batch(
         &self,
-        copying: &mut CopyState,
+        copy_state: &mut CopyState,
         head: Option<&StoreHead>,
         first: u64,
     ) -> Result<FillProgress> {
-        if let Some(source) = copying.source
-            && let Some(rows) = self.entries_of(source, head).await
+        if let Some(source) = copy_state.source
+            && let Some(rows) = self.fetch_entries(source, head).await
             && rows.first().is_some_and(|row| row.follows(head))
         {
-            return self.take(head, rows).await;
+            return self.append_copied(head, rows).await;
         }
         let voters = self.cluster.history_sources();
-        let answers = join_all(voters.iter().map(|voter| self.entries_of(*voter, head))).await;
-        let have_all_answered = answers.iter().all(Option::is_some);
-        let offers = voters.into_iter().zip(answers).filter_map(|(voter, rows)| {
+        let responses = join_all(voters.iter().map(|voter| self.fetch_entries(*voter, head))).await;
+        let all_responded = responses.iter().all(Option::is_some);
+        let candidates = voters.into_iter().zip(responses).filter_map(|(voter, rows)| {
             let rows = rows?;
-            let begin = rows.first().map(|row| (!row.follows(head), row.mark().seq))?;
-            Some((begin, voter, rows))
+            let rank = rows.first().map(|row| (!row.follows(head), row.mark().seq))?;
+            Some((rank, voter, rows))
         });
-        let best = offers.filter(|((_, seq), ..)| *seq <= first).min_by_key(|(begin, ..)| *begin);
-        let patience = if first == 1 { SHORT_VOTER_TIMEOUT } else { VOTER_TIMEOUT };
-        let is_whole = best.as_ref().is_some_and(|((has_gap, _), ..)| !has_gap);
-        if !is_whole
-            && !have_all_answered
-            && copying.waiting_since.get_or_insert_with(Instant::now).elapsed() < patience
+        let best = candidates.filter(|((_, seq), ..)| *seq <= first).min_by_key(|(rank, ..)| *rank);
+        let timeout = if first == 1 { SHORT_VOTER_TIMEOUT } else { VOTER_TIMEOUT };
+        let is_contiguous = best.as_ref().is_some_and(|((has_gap, _), ..)| !has_gap);
+        if !is_contiguous
+            && !all_responded
+            && copy_state.waiting_since.get_or_insert_with(Instant::now).elapsed() < timeout
         {
             return Ok(FillProgress::Waiting);
         }
@@ -234,24 +250,25 @@ impl HistoryFiller {
         };
         tracing::info!(%voter, "copying the history from a voter");
         self.copy_users(voter).await?;
-        copying.source = Some(voter);
-        self.take(head, rows).await
+        copy_state.source = Some(voter);
+        self.append_copied(head, rows).await
     }
 
-    async fn take(&self, head: Option<&StoreHead>, rows: Vec<EntryRow>) -> Result<FillProgress> {
-        let taken = self.embedded.append(head.cloned(), rows).await?;
-        self.copied.fetch_add(taken, Ordering::Relaxed);
-        Ok(if taken > 0 { FillProgress::More } else { FillProgress::Done })
+    async fn append_copied(&self, head: Option<&StoreHead>, rows: Vec<EntryRow>) -> Result<FillProgress> {
+        let appended = self.embedded.append(head.cloned(), rows).await?;
+        self.copied.fetch_add(appended, Ordering::Relaxed);
+        Ok(if appended > 0 { FillProgress::More } else { FillProgress::Done })
     }
 
     /// The voter knows the users who have left. If it stops answering, the next census brings the others.
     async fn copy_users(&self, voter: NodeId) -> Result<()> {
         let mut after = None;
-        while let Some(users) = peer::users(after, |question| self.cluster.ask_history(voter, question)).await
+        while let Some(users) =
+            peer::fetch_users(after, |request| self.cluster.request_history(voter, request)).await
             && let Some(last) = users.last()
         {
             after = Some(last.subject);
-            self.embedded.keep_users(users).await?;
+            self.embedded.upsert_users(users).await?;
         }
         Ok(())
     }

@@ -22,27 +22,27 @@ const EXPIRY_INTERVAL: Duration = Duration::from_secs(3_600);
 #[derive(Default)]
 struct MaintenanceState {
     /// The last record that the store got.
-    stored: Option<u64>,
-    expired: Option<Instant>,
-    trouble: Option<HistoryError>,
+    stored_seq: Option<u64>,
+    last_expiry: Option<Instant>,
+    last_error: Option<HistoryError>,
 }
 
 impl MaintenanceState {
     fn is_expiry_due(&self) -> bool {
-        self.expired.is_none_or(|last| last.elapsed() >= EXPIRY_INTERVAL)
+        self.last_expiry.is_none_or(|last| last.elapsed() >= EXPIRY_INTERVAL)
     }
 
     /// Logs a change between trouble and success, and waits for the next round.
-    async fn end(&mut self, round: Result<()>) {
-        match (&round, &self.trouble) {
-            (Err(error), known) if known.as_ref() != Some(error) => {
+    async fn finish_round(&mut self, result: Result<()>) {
+        match (&result, &self.last_error) {
+            (Err(error), last_error) if last_error.as_ref() != Some(error) => {
                 tracing::warn!(%error, "cannot fill the history")
             }
             (Ok(()), Some(_)) => tracing::info!("the history is being filled again"),
             _ => {}
         }
-        self.trouble = round.err();
-        sleep(if self.trouble.is_some() { RETRY_DELAY } else { POLL_INTERVAL }).await;
+        self.last_error = result.err();
+        sleep(if self.last_error.is_some() { RETRY_DELAY } else { POLL_INTERVAL }).await;
     }
 }
 
@@ -52,86 +52,91 @@ impl NodeHistory {
         while self.vault.keyed_hash(KeyPurpose::History, &[]).is_err() {
             sleep(POLL_INTERVAL).await;
         }
-        tokio::join!(self.keep_embedded(), self.keep_database());
+        tokio::join!(self.maintain_embedded(), self.maintain_database());
     }
 
-    async fn keep_embedded(&self) {
-        let mut rounds = MaintenanceState::default();
+    async fn maintain_embedded(&self) {
+        let mut maintenance = MaintenanceState::default();
         loop {
-            let round = self.embedded_round(&mut rounds).await;
+            let result = self.run_embedded_round(&mut maintenance).await;
             let mut states = self.cluster.states();
-            let has_failed = round.is_err();
-            let full = states.borrow().totals().audit_seq.saturating_add(BATCH_SIZE as u64);
+            let has_failed = result.is_err();
+            let batch_end = states.borrow().totals().audit_seq.saturating_add(BATCH_SIZE as u64);
             // Under load the window can drop records within one pause.
             tokio::select! {
                 biased;
-                () = rounds.end(round) => {}
-                true = async { states.wait_for(|state| state.totals().audit_seq >= full).await.is_ok() }, if !has_failed => {}
+                () = maintenance.finish_round(result) => {}
+                true = async { states.wait_for(|state| state.totals().audit_seq >= batch_end).await.is_ok() }, if !has_failed => {}
             }
         }
     }
 
-    async fn embedded_round(&self, rounds: &mut MaintenanceState) -> Result<()> {
+    async fn run_embedded_round(&self, maintenance: &mut MaintenanceState) -> Result<()> {
         // This also runs without new records: a reader may have found the file damaged.
         let filled = loop {
-            match self.filler.fill().await {
+            match self.filler.fill_batch().await {
                 Ok(FillProgress::More) => {}
-                ended => break ended.map(drop),
+                result => break result.map(drop),
             }
         };
         // A store that takes nothing more may only lack room.
-        if rounds.is_expiry_due() {
+        if maintenance.is_expiry_due() {
             self.expire(&*self.embedded).await?;
-            rounds.expired = Some(Instant::now());
+            maintenance.last_expiry = Some(Instant::now());
         }
         filled
     }
 
-    async fn keep_database(&self) {
-        let mut rounds = MaintenanceState::default();
-        let mut present = None;
+    async fn maintain_database(&self) {
+        let mut maintenance = MaintenanceState::default();
+        let mut current = None;
         loop {
-            let round = match self.leads().then(|| self.database()).transpose().map(Option::flatten) {
+            let result = match self.is_leader().then(|| self.database()).transpose().map(Option::flatten) {
                 Ok(Some(database)) => {
-                    let before = present.replace(Arc::clone(&database));
-                    if before.is_none_or(|before| !Arc::ptr_eq(&before, &database)) {
-                        rounds = MaintenanceState::default();
+                    let previous = current.replace(Arc::clone(&database));
+                    if previous.is_none_or(|previous| !Arc::ptr_eq(&previous, &database)) {
+                        maintenance = MaintenanceState::default();
                     }
-                    self.database_round(&database, &mut rounds).await
+                    self.run_database_round(&database, &mut maintenance).await
                 }
                 other => {
-                    present = None;
+                    current = None;
                     other.map(drop)
                 }
             };
-            rounds.end(round).await;
+            maintenance.finish_round(result).await;
         }
     }
 
-    async fn database_round(&self, database: &PostgresStore, rounds: &mut MaintenanceState) -> Result<()> {
+    async fn run_database_round(
+        &self,
+        database: &PostgresStore,
+        maintenance: &mut MaintenanceState,
+    ) -> Result<()> {
         // The other task reports trouble with the embedded store.
         let last = self.embedded.head().await.ok().flatten().map(|head| head.seq);
-        let passed = if rounds.stored == last { Ok(()) } else { self.pass_on(database).await };
-        if passed.is_ok() {
-            rounds.stored = last;
+        let copy_result =
+            if maintenance.stored_seq == last { Ok(()) } else { self.copy_to_database(database).await };
+        if copy_result.is_ok() {
+            maintenance.stored_seq = last;
         }
-        if rounds.is_expiry_due() {
-            database.conceal().await?;
+        if maintenance.is_expiry_due() {
+            database.redact_personal_data().await?;
             self.expire(database).await?;
-            rounds.expired = Some(Instant::now());
+            maintenance.last_expiry = Some(Instant::now());
         }
-        passed
+        copy_result
     }
 
     pub(super) async fn expire(&self, store: &dyn HistoryStore) -> Result<()> {
-        let Some(before) = self.expiry() else { return Ok(()) };
+        let Some(before) = self.expiry_cutoff() else { return Ok(()) };
         while store.expire(before).await? > 0 {}
         Ok(())
     }
 
     /// Both this node's clock and the realm's last record must be past the retention, so that one wrong clock removes nothing.
-    fn expiry(&self) -> Option<Timestamp> {
-        let state = self.cluster.local();
+    fn expiry_cutoff(&self) -> Option<Timestamp> {
+        let state = self.cluster.local_state();
         let now = self.clock.now().min(state.audit().next_back()?.at);
         Some(now.minus(state.config()?.general.history.retention()))
     }

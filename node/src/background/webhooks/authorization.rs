@@ -9,7 +9,7 @@ use passquorum_factors::oauth::{AccessTokenCache, ClientCredentials};
 use zeroize::Zeroizing;
 
 impl WebhookSender {
-    pub(super) async fn authorization(
+    pub(super) async fn authorization_header(
         &self,
         webhook: &Webhook,
         tokens: &AccessTokenCache,
@@ -19,11 +19,11 @@ impl WebhookSender {
         if let Some(token_url) = &webhook.token_url {
             let credentials = ClientCredentials {
                 token_url,
-                client: &webhook.token_client,
+                client_id: &webhook.token_client,
                 secret: std::str::from_utf8(&value).map_err(|_| WebhookSendError::Header)?,
                 scope: &webhook.token_scope,
-                is_basic: false,
-                authorities: &webhook.authorities,
+                uses_basic_auth: false,
+                ca_pem: &webhook.authorities,
             };
             let token = tokens.get(&self.services, &credentials, self.clock.now()).await?;
             value = Zeroizing::new([b"Bearer ", token.as_bytes()].concat());

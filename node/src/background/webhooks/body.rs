@@ -26,26 +26,26 @@ struct NativePayload<'a> {
 }
 
 impl WebhookSender {
-    pub(super) async fn body(
+    pub(super) async fn render_body(
         &self,
         state: &RealmState,
         webhook: &Webhook,
         batch: &WebhookBatch<'_>,
     ) -> WebhookBody {
         let missed = batch.missed;
-        let write: fn(&SiemRecord) -> String = match webhook.format {
+        let format_record: fn(&SiemRecord) -> String = match webhook.format {
             RecordFormat::Native => {
                 // JSON of records cannot fail: see `AuditRecord::expected_hash`.
                 let bytes = serde_json::to_vec(&NativePayload { missed, records: &batch.records })
                     .unwrap_or_default();
                 return WebhookBody { media_type: JSON_MEDIA_TYPE, bytes };
             }
-            RecordFormat::Flat => SiemRecord::line,
-            RecordFormat::Ocsf => ocsf::line,
-            RecordFormat::Cef => cef::line,
+            RecordFormat::Flat => SiemRecord::to_json_line,
+            RecordFormat::Ocsf => ocsf::format_line,
+            RecordFormat::Cef => cef::format_line,
         };
-        let records = self.flat(state, webhook, batch).await;
-        let joined = |between| records.iter().map(write).collect::<Vec<_>>().join(between);
+        let records = self.siem_records(state, webhook, batch).await;
+        let joined = |separator| records.iter().map(format_record).collect::<Vec<_>>().join(separator);
         let (media_type, text) = match webhook.format {
             _ if webhook.url.is_syslog() => {
                 let host = state.instance(self.node).map_or("", |instance| instance.name.as_str());
@@ -53,7 +53,9 @@ impl WebhookSender {
                     TEXT_MEDIA_TYPE,
                     records
                         .iter()
-                        .map(|record| syslog::frame(record, host, &write(record), webhook.line_feed))
+                        .map(|record| {
+                            syslog::format_frame(record, host, &format_record(record), webhook.line_feed)
+                        })
                         .collect(),
                 )
             }
@@ -67,14 +69,20 @@ impl WebhookSender {
     }
 
     /// The records of a batch, after one for the gap before them: most formats have no other place for it.
-    async fn flat(&self, state: &RealmState, webhook: &Webhook, batch: &WebhookBatch<'_>) -> Vec<SiemRecord> {
-        let names = self.names.of(siem::users_to_name(&batch.records, &webhook.details)).await;
+    async fn siem_records(
+        &self,
+        state: &RealmState,
+        webhook: &Webhook,
+        batch: &WebhookBatch<'_>,
+    ) -> Vec<SiemRecord> {
+        let names = self.names.resolve(siem::users_to_name(&batch.records, &webhook.details)).await;
         let disclosure = DisclosedData { details: webhook.details.clone(), names };
         let gap = (batch.missed > 0).then(|| {
             SiemRecord::gap(batch.after.saturating_add(batch.missed), batch.missed, self.clock.now())
         });
         let records = batch.records.iter();
-        let records = records.map(|record| SiemRecord::of(state, self.keyring.as_ref(), record, &disclosure));
+        let records =
+            records.map(|record| SiemRecord::from_audit(state, self.keyring.as_ref(), record, &disclosure));
         gap.into_iter().chain(records).collect()
     }
 }

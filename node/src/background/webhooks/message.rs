@@ -32,7 +32,7 @@ impl WebhookMessage {
         Self { id: format!("{}-{epoch}-{after}-{to}", webhook.id), body }
     }
 
-    pub(super) fn headers(
+    pub(super) fn signed_headers(
         &self,
         webhook: &Webhook,
         keyring: &Keyring,
@@ -41,7 +41,7 @@ impl WebhookMessage {
         let context = Webhook::context(webhook.id, &webhook.url);
         let key = keyring.open(KeyPurpose::Webhook, &context, &webhook.secret)?;
         let time = (now.0 / 1000).to_string();
-        let signature = signature(&key, &self.id, &time, &self.body.bytes);
+        let signature = sign(&key, &self.id, &time, &self.body.bytes);
         let mut headers = HeaderMap::new();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.body.media_type));
         for (name, value) in
@@ -60,7 +60,7 @@ impl WebhookMessage {
     }
 }
 
-fn signature(key: &[u8], id: &str, time: &str, body: &[u8]) -> String {
+fn sign(key: &[u8], id: &str, time: &str, body: &[u8]) -> String {
     // HMAC takes a key of any length.
     let mac = Hmac::<Sha256>::new_from_slice(key);
     let signed = mac.map(|mac| {
@@ -80,7 +80,7 @@ mod tests {
         let key = SigningKey::parse("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw").unwrap();
         let id = "msg_p5jXN8AQM9LWM0D4loKWxJek";
         let body = br#"{"test": 2432232314}"#;
-        let signed = signature(key.as_bytes(), id, "1614265330", body);
+        let signed = sign(key.as_bytes(), id, "1614265330", body);
         assert_eq!(signed, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
     }
 }

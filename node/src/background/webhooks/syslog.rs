@@ -6,7 +6,7 @@
 
 use super::WebhookSendError;
 use crate::http::client::{self, SendError};
-use passquorum_containment::contained;
+use passquorum_containment::contain_async;
 use rustls::RootCertStore;
 use rustls_pki_types::ServerName;
 use std::io;
@@ -27,24 +27,24 @@ pub(super) struct SyslogServer {
 }
 
 impl SyslogServer {
-    pub(super) fn new(host: &str, port: u16, trusted: RootCertStore) -> Result<Self, WebhookSendError> {
-        let (tls, name) = client::connector(host, trusted, None)?;
+    pub(super) fn new(host: &str, port: u16, roots: RootCertStore) -> Result<Self, WebhookSendError> {
+        let (tls, name) = client::tls_connector(host, roots, None)?;
         Ok(Self { host: host.to_owned(), port, tls, name })
     }
 
     /// Sends framed messages. The caller sets the deadline.
     pub(super) async fn send(&self, frames: &[u8]) -> Result<(), WebhookSendError> {
-        contained(self.connect_and_send(frames)).await.map_err(SendError::Panicked)?
+        contain_async(self.connect_and_send(frames)).await.map_err(SendError::Panicked)?
     }
 
     async fn connect_and_send(&self, frames: &[u8]) -> Result<(), WebhookSendError> {
         let stream = client::dial(&self.host, self.port).await.map_err(SendError::Unreachable)?;
         let stream = self.tls.connect(self.name.clone(), stream).await.map_err(SendError::Untrusted)?;
-        hand_over(stream, frames).await.map_err(WebhookSendError::Unconfirmed)
+        send_and_confirm(stream, frames).await.map_err(WebhookSendError::Unconfirmed)
     }
 }
 
-async fn hand_over(mut stream: impl AsyncRead + AsyncWrite + Unpin, frames: &[u8]) -> io::Result<()> {
+async fn send_and_confirm(mut stream: impl AsyncRead + AsyncWrite + Unpin, frames: &[u8]) -> io::Result<()> {
     stream.write_all(frames).await?;
     stream.flush().await?;
     let mut byte = [0];

@@ -56,7 +56,7 @@ struct Cluster {
 impl Consensus for Cluster {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         let outcome = self.alone.propose(command).await;
-        self.states.send_replace(self.alone.local());
+        self.states.send_replace(self.alone.local_state());
         outcome
     }
 
@@ -64,11 +64,11 @@ impl Consensus for Cluster {
         self.alone.read(consistency).await
     }
 
-    fn local(&self) -> Arc<RealmState> {
-        self.alone.local()
+    fn local_state(&self) -> Arc<RealmState> {
+        self.alone.local_state()
     }
 
-    fn node(&self) -> NodeId {
+    fn node_id(&self) -> NodeId {
         ONE
     }
 
@@ -85,7 +85,7 @@ impl LeaderReads for Cluster {
             self.refused.send_modify(|times| *times += 1);
             return Err(ReadError::NoQuorum);
         };
-        Ok(LeaderRead { term, index: 1, state: self.alone.local() })
+        Ok(LeaderRead { term, index: 1, state: self.alone.local_state() })
     }
 }
 
@@ -193,9 +193,9 @@ impl Siem {
     async fn records(&mut self, last: u64) -> Vec<AuditRecord> {
         let mut records: Vec<AuditRecord> = Vec::new();
         while records.last().is_none_or(|record| record.seq < last) {
-            let told = self.next().await.batch();
-            assert!(told.missed == 0 && told.records.len() <= 100);
-            records.extend(told.records);
+            let batch = self.next().await.batch();
+            assert!(batch.missed == 0 && batch.records.len() <= 100);
+            records.extend(batch.records);
         }
         records
     }
@@ -220,7 +220,7 @@ struct NoNames;
 
 #[async_trait]
 impl LogonNames for NoNames {
-    async fn of(&self, _: BTreeSet<KeyedHash>) -> NamesByHash {
+    async fn resolve(&self, _: BTreeSet<KeyedHash>) -> NamesByHash {
         NamesByHash::new()
     }
 }
@@ -240,7 +240,7 @@ impl World {
             name: "one".to_owned(),
             cluster_address: "10.0.0.1:7400".to_owned(),
             site_url: "https://one.example".to_owned(),
-            wrap_key: keys.wrap.public().to_bytes(),
+            wrap_key: keys.wrap.public_key().to_bytes(),
         };
         let bootstrap =
             RealmBootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy)
@@ -248,7 +248,7 @@ impl World {
         let alone = FakeConsensus::default();
         alone.propose(bootstrap.command).await.unwrap().unwrap();
         alone.upgrade().await;
-        let (states, seen) = watch::channel(alone.local());
+        let (states, seen) = watch::channel(alone.local_state());
         let confirmed = watch::Sender::new(Some(1));
         let refused = watch::Sender::new(0);
         let cluster = Arc::new(Cluster { alone, states, confirmed, refused });
@@ -286,24 +286,24 @@ impl World {
             names: Arc::new(NoNames),
             services: NetworkServices::default(),
             timing: WebhookTiming {
-                gathering: Duration::from_millis(1),
-                patience: SOON * 2,
-                first_pause: Duration::from_millis(1),
-                longest_pause: Duration::from_millis(2),
-                gone_pause: Duration::from_millis(2),
+                batch_delay: Duration::from_millis(1),
+                request_timeout: SOON * 2,
+                initial_backoff: Duration::from_millis(1),
+                max_backoff: Duration::from_millis(2),
+                gone_backoff: Duration::from_millis(2),
             },
         };
         let mut duty = JoinSet::new();
         duty.spawn(messenger.run());
         let world = Self { cluster, leads, _duty: duty };
-        let base = world.cluster.local().config().unwrap().revision;
+        let base = world.cluster.local_state().config().unwrap().revision;
         world.act(Action::change_config(base, ConfigChange::SetGeneral(general))).await;
         world
     }
 
     async fn act(&self, action: Action) {
         let at = SystemClock.now();
-        let request = RequestId::internal(at, fresh_uuid(&SystemEntropy));
+        let request = RequestId::internal(at, random_uuid(&SystemEntropy));
         let command = Command { request, at, actor: Actor::Realm, detail: None, action };
         self.cluster.propose(command).await.unwrap().unwrap();
     }
@@ -314,13 +314,14 @@ impl World {
             let event = AuditEvent::SignedIn(Site::SelfService);
             self.act(Action::Record { event, subject: None }).await;
         }
-        self.cluster.local().totals().audit_seq
+        self.cluster.local_state().totals().audit_seq
     }
 
     async fn progress(&self, of: &Siem, is_so: impl Fn(&WebhookProgress) -> bool) -> WebhookProgress {
         let mut states = self.cluster.states.subscribe();
-        let state = soon(states.wait_for(|state| is_so(state.webhook(of.webhook).unwrap()))).await.unwrap();
-        state.webhook(of.webhook).unwrap().clone()
+        let state =
+            soon(states.wait_for(|state| is_so(state.webhook_progress(of.webhook).unwrap()))).await.unwrap();
+        state.webhook_progress(of.webhook).unwrap().clone()
     }
 }
 
@@ -332,13 +333,13 @@ async fn every_record_comes_once_and_in_order_and_telling_adds_none() {
     let records = siem.records(last).await;
     assert!(matches!(records[0].event, AuditEvent::ConfigChanged(_)), "the change that made it comes first");
     assert_eq!((verify_chain(&records), records.len()), (Ok(()), 251));
-    let progress = world.progress(&siem, |progress| progress.place == last).await;
+    let progress = world.progress(&siem, |progress| progress.position == last).await;
     assert!(progress.delivered_at.is_some() && progress.failure.is_none());
-    assert_eq!(world.cluster.local().totals().audit_seq, last);
+    assert_eq!(world.cluster.local_state().totals().audit_seq, last);
 }
 
 #[tokio::test]
-async fn what_was_not_taken_comes_again_as_it_was_before_anything_else() {
+async fn rejected_batch_is_resent_first_and_unchanged() {
     let refusals = [503, 302, 500].map(Does::Answer);
     let mut siem = Siem::start(1, &refusals).await;
     let world = World::with_webhooks(&[&siem]).await;
@@ -352,26 +353,26 @@ async fn what_was_not_taken_comes_again_as_it_was_before_anything_else() {
     let taken = first.batch().records;
     let rest = rest.batch().records;
     assert_eq!(rest[0].seq, taken.last().unwrap().seq + 1);
-    let progress = world.progress(&siem, |progress| progress.place == last).await;
+    let progress = world.progress(&siem, |progress| progress.position == last).await;
     let failure = progress.failure.unwrap();
-    assert_eq!((failure.fault, failure.over_at.is_some()), (WebhookError::HttpStatus(500), true));
+    assert_eq!((failure.error, failure.over_at.is_some()), (WebhookError::HttpStatus(500), true));
 }
 
 #[test]
 fn a_receiver_is_left_alone_for_as_long_as_it_says() {
     let timing = WebhookTiming::default();
-    let after = |status, wanted| {
-        let why = WebhookSendError::Status(status, Some(Duration::from_secs(wanted)));
-        timing.pause(3, &why).as_secs()
+    let after = |status, expected| {
+        let error = WebhookSendError::Status(status, Some(Duration::from_secs(expected)));
+        timing.retry_delay(3, &error).as_secs()
     };
-    assert_eq!(timing.pause(3, &WebhookSendError::Timeout).as_secs(), 8);
+    assert_eq!(timing.retry_delay(3, &WebhookSendError::Timeout).as_secs(), 8);
     assert_eq!(after(StatusCode::SERVICE_UNAVAILABLE, 1), 8, "never sooner than without a Retry-After");
     assert_eq!(after(StatusCode::TOO_MANY_REQUESTS, 600), 600);
     assert_eq!(after(StatusCode::GONE, 1), 3600);
 }
 
 #[tokio::test]
-async fn one_that_hangs_holds_up_no_other() {
+async fn hanging_webhook_does_not_block_others() {
     let mut hanging = Siem::start(1, &[Does::Hang]).await;
     let mut siem = Siem::start(2, &[]).await;
     let world = World::with_webhooks(&[&hanging, &siem]).await;
@@ -382,7 +383,7 @@ async fn one_that_hangs_holds_up_no_other() {
 }
 
 #[tokio::test]
-async fn who_leads_no_more_breaks_off_and_who_leads_next_goes_on_from_the_same_place() {
+async fn next_leader_resumes_delivery_at_the_same_position() {
     let mut siem = Siem::start(1, &[Does::Hang]).await;
     let world = World::with_webhooks(&[&siem]).await;
     let first = siem.next().await;
@@ -412,17 +413,17 @@ async fn one_over_which_two_leaders_ended_is_left_alone_and_every_node_knows() {
         world.leads.send(Leadership { leader: Some(ONE), term }).unwrap();
     }
     let progress = world.progress(&siem, |progress| progress.failure.is_some()).await;
-    assert_eq!(progress.failure.unwrap().fault, WebhookError::Suspended);
+    assert_eq!(progress.failure.unwrap().error, WebhookError::Suspended);
     assert!(siem.received.try_recv().is_err());
 }
 
 #[tokio::test]
-async fn what_another_leader_told_meanwhile_is_not_told_again_and_the_rest_follows() {
+async fn records_delivered_by_another_leader_are_not_resent() {
     let mut siem = Siem::start(1, &[Does::Wait]).await;
     let world = World::with_webhooks(&[&siem]).await;
     siem.next().await;
     let theirs = world.record(5).await;
-    let from = world.cluster.local().webhook(siem.webhook).unwrap().place;
+    let from = world.cluster.local_state().webhook_progress(siem.webhook).unwrap().position;
     let step = WebhookStep::Delivered { to: theirs };
     world.act(Action::MoveWebhook { webhook: siem.webhook, from, step }).await;
     // The step of this node comes too late and is refused.
@@ -430,13 +431,13 @@ async fn what_another_leader_told_meanwhile_is_not_told_again_and_the_rest_follo
     let last = world.record(3).await;
     let records = siem.records(last).await;
     assert_eq!((verify_chain(&records), records[0].seq), (Ok(()), theirs + 1));
-    world.progress(&siem, |progress| progress.place == last).await;
+    world.progress(&siem, |progress| progress.position == last).await;
 }
 
 #[test]
-fn pauses_grow_up_to_the_longest() {
+fn backoff_grows_up_to_the_maximum() {
     let pauses = [1, 2, 3, 5, 6, 99]
-        .map(|failures| WebhookTiming::default().pause(failures, &WebhookSendError::Timeout).as_secs());
+        .map(|failures| WebhookTiming::default().retry_delay(failures, &WebhookSendError::Timeout).as_secs());
     assert_eq!(pauses, [2, 4, 8, 32, 60, 60]);
 }
 

@@ -1,7 +1,9 @@
 //! Reads lists of passwords, one on each line, some with a count. The first lines show which form a list has.
 
 use super::line_format::LineFormat;
-use super::{BreachFileWriter, BuildError, HashAlgorithm, HashSample, ListSource, ParsedList, hash_of};
+use super::{
+    BreachFileWriter, BuildError, HashAlgorithm, HashSample, ListSource, ParsedList, parse_hash_line,
+};
 use passquorum_domain::authentication::secret::Password;
 use std::path::Path;
 
@@ -21,9 +23,10 @@ const ENCODING_ERROR: &str =
 #[cfg(any(test, fuzzing))]
 pub(in crate::breaches) fn fuzz(text: &str) {
     let lines: Vec<_> = text.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect();
-    let (form, _) = LineFormat::of(&lines);
-    let read = lines.iter().filter(|line| form.password(line).is_some_and(|found| line.contains(found)));
-    assert!(read.count() * 2 >= lines.len());
+    let (format, _) = LineFormat::detect(&lines);
+    let matching =
+        lines.iter().filter(|line| format.extract_password(line).is_some_and(|found| line.contains(found)));
+    assert!(matching.count() * 2 >= lines.len());
 }
 
 #[derive(Default)]
@@ -31,86 +34,90 @@ struct WordListReader {
     keys: Vec<u64>,
     sample: HashSample,
     lines: usize,
-    unread: usize,
+    skipped_lines: usize,
     /// The first line that is not a password, and why.
-    odd: Option<(usize, &'static str)>,
-    reading: Option<&'static str>,
+    first_skipped: Option<(usize, &'static str)>,
+    format_note: Option<&'static str>,
 }
 
 impl WordListReader {
-    fn take(&mut self, line: &str, form: LineFormat) {
-        let password = form.password(line).unwrap_or(line);
+    fn add_line(&mut self, line: &str, format: LineFormat) {
+        let password = format.extract_password(line).unwrap_or(line);
         // Spaces at the ends may belong to the password or come from an editor, so both versions go on the list.
-        let plain = Some(password.trim()).filter(|plain| !plain.is_empty() && *plain != password);
-        let whole = Some(line).filter(|_| form == LineFormat::CountAfterSpace);
-        for password in plain.into_iter().chain(whole).chain([password]) {
-            let key = HashAlgorithm::Sha1.key(password);
+        let trimmed = Some(password.trim()).filter(|trimmed| !trimmed.is_empty() && *trimmed != password);
+        let whole_line = Some(line).filter(|_| format == LineFormat::CountAfterSpace);
+        for password in trimmed.into_iter().chain(whole_line).chain([password]) {
+            let key = HashAlgorithm::Sha1.hash_prefix(password);
             self.keys.push(key);
-            self.sample.offer(key);
+            self.sample.observe(key);
         }
     }
 
-    fn pass_over(&mut self, line: usize, why: &'static str) {
-        self.unread = self.unread.saturating_add(1);
-        self.odd.get_or_insert((line, why));
+    fn skip_line(&mut self, line: usize, reason: &'static str) {
+        self.skipped_lines = self.skipped_lines.saturating_add(1);
+        self.first_skipped.get_or_insert((line, reason));
     }
 }
 
-pub(super) fn read(source: &mut ListSource<'_>, to: &Path) -> Result<Option<ParsedList>, BuildError> {
+pub(super) fn read(source: &mut ListSource<'_>, output: &Path) -> Result<Option<ParsedList>, BuildError> {
     let mut reader = WordListReader::default();
-    let mut first = Vec::new();
-    let mut form = None;
-    while let Some(line) = source.next()? {
+    let mut first_lines = Vec::new();
+    let mut format = None;
+    while let Some(line) = source.next_line()? {
         let text = line.text();
         if text.as_deref() == Some("") {
             continue;
         }
         reader.lines = reader.lines.saturating_add(1);
-        match (text, form) {
-            (None, _) => reader.pass_over(source.lines.number(), ENCODING_ERROR),
+        match (text, format) {
+            (None, _) => reader.skip_line(source.lines.line_number(), ENCODING_ERROR),
             (Some(text), _) if text.chars().count() > Password::MAX_LEN => {
-                reader.pass_over(source.lines.number(), LINE_LENGTH_ERROR);
+                reader.skip_line(source.lines.line_number(), LINE_LENGTH_ERROR);
             }
-            (Some(text), Some(form)) => reader.take(&text, form),
-            (Some(text), None) => first.push(text.into_owned()),
+            (Some(text), Some(format)) => reader.add_line(&text, format),
+            (Some(text), None) => first_lines.push(text.into_owned()),
         }
-        if first.len() == FORMAT_DETECTION_LINES {
-            form = Some(begin(source, &mut reader, std::mem::take(&mut first))?);
+        if first_lines.len() == FORMAT_DETECTION_LINES {
+            format = Some(read_first_lines(source, &mut reader, std::mem::take(&mut first_lines))?);
         }
     }
-    if form.is_none() {
-        begin(source, &mut reader, first)?;
+    if format.is_none() {
+        read_first_lines(source, &mut reader, first_lines)?;
     }
-    if let Some((line, why)) =
-        reader.odd.filter(|_| reader.unread.saturating_mul(LINES_PER_INVALID_LINE) > reader.lines)
+    if let Some((line, reason)) = reader
+        .first_skipped
+        .filter(|_| reader.skipped_lines.saturating_mul(LINES_PER_INVALID_LINE) > reader.lines)
     {
-        return Err(source.wrong_at(line, why));
+        return Err(source.line_error_at(line, reason));
     }
-    let WordListReader { mut keys, sample, unread, reading, .. } = reader;
+    let WordListReader { mut keys, sample, skipped_lines, format_note, .. } = reader;
     if keys.is_empty() {
         return Ok(None);
     }
     keys.sort_unstable();
-    let mut writer = BreachFileWriter::create(to, HashAlgorithm::Sha1, keys.len() as u64)?;
-    keys.into_iter().try_for_each(|key| writer.put(key))?;
-    Ok(Some(ParsedList { writer, sample, unread: unread as u64, reading }))
+    let mut writer = BreachFileWriter::create(output, HashAlgorithm::Sha1, keys.len() as u64)?;
+    keys.into_iter().try_for_each(|key| writer.append(key))?;
+    Ok(Some(ParsedList { writer, sample, skipped_lines: skipped_lines as u64, format_note }))
 }
 
 /// Detects the form from the first lines, and reads them.
-fn begin(
+fn read_first_lines(
     source: &ListSource<'_>,
     reader: &mut WordListReader,
-    first: Vec<String>,
+    first_lines: Vec<String>,
 ) -> Result<LineFormat, BuildError> {
-    if first.iter().filter(|line| hash_of(line.as_bytes()).is_some()).count() * 2 > first.len() {
-        return Err(source.wrong_at(1, HASH_LIST_ERROR));
+    if first_lines.iter().filter(|line| parse_hash_line(line.as_bytes()).is_some()).count() * 2
+        > first_lines.len()
+    {
+        return Err(source.line_error_at(1, HASH_LIST_ERROR));
     }
-    let begins = first.first().map(|line| line.trim_start().to_ascii_lowercase()).unwrap_or_default();
-    if begins.starts_with("<!doctype") || begins.starts_with("<html") {
-        return Err(source.wrong_at(1, WEB_PAGE_ERROR));
+    let first_line =
+        first_lines.first().map(|line| line.trim_start().to_ascii_lowercase()).unwrap_or_default();
+    if first_line.starts_with("<!doctype") || first_line.starts_with("<html") {
+        return Err(source.line_error_at(1, WEB_PAGE_ERROR));
     }
-    let (form, reading) = LineFormat::of(&first);
-    reader.reading = reading;
-    first.iter().for_each(|line| reader.take(line, form));
-    Ok(form)
+    let (format, format_note) = LineFormat::detect(&first_lines);
+    reader.format_note = format_note;
+    first_lines.iter().for_each(|line| reader.add_line(line, format));
+    Ok(format)
 }

@@ -47,7 +47,7 @@ pub struct SealArgs {
 impl SealArgs {
     /// Whether anything was chosen.
     #[must_use]
-    pub fn is_given(&self) -> bool {
+    pub fn is_set(&self) -> bool {
         self.recipient.is_some() || self.passphrase_file.is_some()
     }
 }
@@ -66,7 +66,7 @@ pub struct OpenArgs {
 impl OpenArgs {
     /// Whether anything was chosen.
     #[must_use]
-    pub fn is_given(&self) -> bool {
+    pub fn is_set(&self) -> bool {
         self.key.is_some() || self.passphrase_file.is_some()
     }
 }

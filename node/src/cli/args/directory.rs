@@ -36,13 +36,13 @@ pub struct CheckArgs {
     #[arg(long)]
     pub alias: String,
     /// Check the rights on users below this OU; can be repeated [default: the OUs that the policies serve]
-    #[arg(long, value_name = "DN", value_parser = dn)]
+    #[arg(long, value_name = "DN", value_parser = parse_dn)]
     pub ou: Vec<DistinguishedName>,
     /// Check the rights on this user; can be repeated.
     #[arg(long, value_name = "NAME")]
     pub user: Vec<String>,
     /// The container of the service connection points, such as CN=One Identity,CN=System,DC=…; can be repeated.
-    #[arg(long, value_name = "DN", value_parser = dn)]
+    #[arg(long, value_name = "DN", value_parser = parse_dn)]
     pub container: Vec<DistinguishedName>,
 }
 
@@ -56,7 +56,7 @@ pub struct SelftestArgs {
     #[arg(long)]
     pub alias: String,
     /// The OU for the test's users and groups. The access account needs its usual rights there.
-    #[arg(long, value_name = "DN", value_parser = dn)]
+    #[arg(long, value_name = "DN", value_parser = parse_dn)]
     pub ou: DistinguishedName,
     /// An account that may create and delete users and groups in that OU: DN, UPN or DOMAIN\name.
     #[arg(long, value_name = "NAME")]
@@ -83,15 +83,15 @@ pub struct DelegateArgs {
     #[arg(long)]
     pub account: String,
     /// An OU whose users the realm serves; can be repeated.
-    #[arg(long, value_name = "DN", value_parser = dn, required = true)]
+    #[arg(long, value_name = "DN", value_parser = parse_dn, required = true)]
     pub ou: Vec<DistinguishedName>,
     /// The attribute that stores Q&A profiles. For openldap and 389 the default is carLicense.
-    #[arg(long, default_value = "comment", value_parser = attribute)]
-    #[arg(default_value_if("form", "openldap", DirectoryKind::Openldap.profile_attribute()))]
-    #[arg(default_value_if("form", "389", DirectoryKind::Ds389.profile_attribute()))]
+    #[arg(long, default_value = "comment", value_parser = parse_attribute)]
+    #[arg(default_value_if("form", "openldap", DirectoryKind::Openldap.default_profile_attribute()))]
+    #[arg(default_value_if("form", "389", DirectoryKind::Ds389.default_profile_attribute()))]
     pub attribute: String,
     /// An existing container for the mirror or the service connection points; can be repeated.
-    #[arg(long, value_name = "DN", value_parser = dn)]
+    #[arg(long, value_name = "DN", value_parser = parse_dn)]
     pub container: Vec<DistinguishedName>,
     /// Also grant the rights to push changes to AD sites (`connection set --push-site`).
     #[arg(long, value_name = "TO")]
@@ -123,7 +123,7 @@ pub enum DelegationFormat {
     AdLds,
 }
 
-fn attribute(text: &str) -> Result<String, String> {
+fn parse_attribute(text: &str) -> Result<String, String> {
     let is_name = text.starts_with(|c: char| c.is_ascii_alphabetic())
         && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     if is_name {
@@ -133,7 +133,7 @@ fn attribute(text: &str) -> Result<String, String> {
     }
 }
 
-fn dn(text: &str) -> Result<DistinguishedName, String> {
+fn parse_dn(text: &str) -> Result<DistinguishedName, String> {
     DistinguishedName::parse(text).map_err(|problem| problem.to_string())
 }
 

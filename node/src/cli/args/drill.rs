@@ -1,6 +1,6 @@
 //! The grammar of `drill`.
 
-use super::span;
+use super::parse_span;
 use clap::{Args, ValueEnum};
 use passquorum_domain::types::time::Span;
 use std::path::PathBuf;
@@ -12,7 +12,7 @@ pub struct DrillArgs {
     #[arg(value_enum)]
     pub drill: DrillName,
     /// The number of voters of the temporary cluster: 3 or 5.
-    #[arg(long, default_value = "3", value_parser = nodes, conflicts_with = "live")]
+    #[arg(long, default_value = "3", value_parser = parse_node_count, conflicts_with = "live")]
     pub nodes: u16,
     /// An empty or new directory for the cluster and report.json; it is kept [default: a temporary directory, kept only if the
     /// drill fails]. With --live: the data directory of this host's node [default: /var/lib/passquorum]
@@ -26,7 +26,7 @@ pub struct DrillArgs {
     #[arg(long, requires = "live")]
     pub yes: bool,
     /// With --live: stop the drill and undo it when no write has succeeded for this long.
-    #[arg(long, value_name = "SPAN", default_value = "5s", value_parser = span, requires = "live")]
+    #[arg(long, value_name = "SPAN", default_value = "5s", value_parser = parse_span, requires = "live")]
     pub abort_after: Span,
     /// For rolling-upgrade: the program of the earlier release, with which the cluster starts.
     #[arg(long, value_name = "PROGRAM", conflicts_with = "live")]
@@ -78,7 +78,7 @@ impl DrillName {
     }
 }
 
-fn nodes(text: &str) -> Result<u16, String> {
+fn parse_node_count(text: &str) -> Result<u16, String> {
     match text {
         "3" => Ok(3),
         "5" => Ok(5),

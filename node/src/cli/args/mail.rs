@@ -49,7 +49,7 @@ pub struct SetMailArgs {
     #[arg(long, value_name = "ID", requires = "oauth_token_url")]
     pub oauth_client: Option<String>,
     /// The OAuth scope of the tokens.
-    #[arg(long, value_name = "SCOPE", default_value_t = OauthClient::exchange_online())]
+    #[arg(long, value_name = "SCOPE", default_value_t = OauthClient::exchange_online_scope())]
     pub oauth_scope: String,
     /// The sender's address.
     #[arg(long)]

@@ -1,6 +1,6 @@
 //! The grammar of `node` and `replace`.
 
-use super::{OutputArgs, node_id, span};
+use super::{OutputArgs, parse_node_id, parse_span};
 use crate::config::{HostPort, SiteUrl};
 use clap::{Args, Subcommand};
 use passquorum_domain::types::ids::NodeId;
@@ -33,7 +33,7 @@ pub struct NodeArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The node's id.
-    #[arg(value_parser = node_id)]
+    #[arg(value_parser = parse_node_id)]
     pub node: NodeId,
 }
 
@@ -77,7 +77,7 @@ pub struct ReplaceArgs {
     #[command(flatten)]
     pub of: NodeArgs,
     /// How long the token is valid, such as 30m, 24h or 7d.
-    #[arg(long, value_parser = span, default_value = "24h")]
+    #[arg(long, value_parser = parse_span, default_value = "24h")]
     pub life: Span,
 }
 
@@ -88,6 +88,6 @@ pub struct TransferArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The next leader's id.
-    #[arg(long, value_parser = node_id)]
+    #[arg(long, value_parser = parse_node_id)]
     pub to: Option<NodeId>,
 }

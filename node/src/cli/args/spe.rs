@@ -1,6 +1,6 @@
 //! The grammar of `spe`.
 
-use super::span;
+use super::parse_span;
 use clap::{Args, Subcommand};
 use passquorum_domain::types::time::Span;
 use std::net::SocketAddr;
@@ -21,7 +21,7 @@ pub enum SpeCommand {
 pub struct DiagnoseArgs {
     /// Where to read service connection points: a domain controller, `ldaps://HOST[:PORT]`, or all that DNS lists,
     /// `dns://DOMAIN[/SITE]`; can be repeated.
-    #[arg(long = "server", value_parser = server, requires = "bind_name")]
+    #[arg(long = "server", value_parser = parse_server, requires = "bind_name")]
     pub servers: Vec<String>,
     /// With --server dns://: use these name servers instead of this host's own.
     #[arg(long = "name-server", value_name = "IP:PORT", requires = "servers")]
@@ -57,14 +57,14 @@ pub struct DiagnoseArgs {
     #[arg(long, value_name = "URL")]
     pub proxy_script: Option<String>,
     /// Ignore service connection points that were not refreshed for this long, such as 48h [default: 24h]
-    #[arg(long, value_parser = span)]
+    #[arg(long, value_parser = parse_span)]
     pub max_age: Option<Span>,
     /// Print one line of JSON.
     #[arg(long)]
     pub json: bool,
 }
 
-fn server(text: &str) -> Result<String, String> {
+fn parse_server(text: &str) -> Result<String, String> {
     match passquorum_ad_sync::client_view::check_server(text) {
         Ok(()) => Ok(text.to_owned()),
         Err(error) => Err(error.to_string()),

@@ -3,7 +3,7 @@
 //! The node encrypts the backup. The command writes it to a temporary name, reads it back if it has the key, and then
 //! renames it.
 
-use super::{CliError, CliExitCode, answer, data_dir, open_file};
+use super::{CliError, CliExitCode, data_dir, open_file, print_line};
 use crate::background::backup::Backup;
 use crate::cli::args::{BackupArgs, BackupCommand, KeygenArgs, SealArgs, VerifyArgs};
 use crate::cli::client::LocalClient;
@@ -23,32 +23,32 @@ pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
         Some(BackupCommand::Verify(args)) => verify(&args),
         Some(BackupCommand::Keygen(args)) => keygen(&args),
         None => match &args.file {
-            Some(file) => take(&args, file).await,
+            Some(file) => create_backup(&args, file).await,
             None => Err(CliError::usage("name a file")),
         },
     }
 }
 
-async fn take(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
-    let saved = save(&client, "/api/v1/backups", file, &args.seal).await?;
-    let checked = match &saved.key {
+async fn create_backup(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let saved = download_sealed(&client, "/api/v1/backups", file, &args.seal).await?;
+    let verified = match &saved.key {
         Some(key) => {
-            let written = SealedFile::read(BufReader::new(saved.file.reader()?));
-            let read = written.and_then(|written| Backup::check(written, key));
-            Some(read.map_err(|error| open_file::named(file, &error))?)
+            let sealed = SealedFile::read(BufReader::new(saved.file.reader()?));
+            let result = sealed.and_then(|sealed| Backup::verify(sealed, key));
+            Some(result.map_err(|error| open_file::file_error(file, &error))?)
         }
         None => None,
     };
-    saved.file.keep()?;
-    let described = describe(&saved.header, checked.as_ref());
+    saved.file.persist()?;
+    let summary = summary_json(&saved.header, verified.as_ref());
     if args.output.json {
-        return answer(&described.to_string());
+        return print_line(&summary.to_string());
     }
-    answer(&format!("written to {}: {}", file.display(), headline(&saved.header)))?;
-    match checked {
-        Some(_) => answer("the file was read back and is complete"),
-        None => answer("check the file on the host that has its key: passquorum backup verify"),
+    print_line(&format!("written to {}: {}", file.display(), format_header(&saved.header)))?;
+    match verified {
+        Some(_) => print_line("the file was read back and is complete"),
+        None => print_line("check the file on the host that has its key: passquorum backup verify"),
     }
 }
 
@@ -61,7 +61,7 @@ pub(super) struct DownloadedFile {
 }
 
 /// Requests a sealed file from the node and saves it.
-pub(super) async fn save(
+pub(super) async fn download_sealed(
     client: &LocalClient,
     path: &str,
     file: &Path,
@@ -70,28 +70,32 @@ pub(super) async fn save(
     if file.exists() {
         return Err(CliError::usage(format!("{} already exists; choose another name", file.display())));
     }
-    let open_file::SealTarget { recipient, key } = open_file::seal(seal)?;
-    let mut download = client.stream(path, &json!({ "recipient": recipient.to_string() })).await?;
+    let open_file::SealTarget { recipient, key } = open_file::choose_recipient(seal)?;
+    let mut download = client.stream_post(path, &json!({ "recipient": recipient.to_string() })).await?;
     let mut saved = NewSecretFile::create(file)?;
-    while let Some(piece) = download.piece().await? {
-        saved.write_all(&piece)?;
+    while let Some(chunk) = download.next_chunk().await? {
+        saved.write_all(&chunk)?;
     }
     let header = SealedFile::read(BufReader::new(saved.reader()?));
-    let header = header.map_err(|error| open_file::named(file, &error))?.header().clone();
+    let header = header.map_err(|error| open_file::file_error(file, &error))?.header().clone();
     Ok(DownloadedFile { file: saved, header, key })
 }
 
 fn verify(args: &VerifyArgs) -> Result<(), CliError> {
     let (file, key) = open_file::open(&args.file, &args.open)?;
-    let backup = Backup::check(file, &key).map_err(|error| open_file::named(&args.file, &error))?;
+    let backup = Backup::verify(file, &key).map_err(|error| open_file::file_error(&args.file, &error))?;
     let chain = verify_chain(backup.state.audit());
     if args.json {
-        answer(&describe(&backup.header, Some(&backup)).to_string())?;
+        print_line(&summary_json(&backup.header, Some(&backup)).to_string())?;
     } else {
-        answer(&format!("{} is complete: {}", args.file.display(), headline(&backup.header)))?;
-        answer(&format!("realm {}, {}", backup.header.realm, super::plain(&backup.manifest.realm_name)))?;
+        print_line(&format!("{} is complete: {}", args.file.display(), format_header(&backup.header)))?;
+        print_line(&format!(
+            "realm {}, {}",
+            backup.header.realm,
+            super::escape_controls(&backup.manifest.realm_name)
+        ))?;
         for (name, section) in &backup.manifest.sections {
-            answer(&format!("{:>10} {name}", section.records))?;
+            print_line(&format!("{:>10} {name}", section.records))?;
         }
     }
     chain.map_err(|record| CliError {
@@ -100,33 +104,33 @@ fn verify(args: &VerifyArgs) -> Result<(), CliError> {
     })
 }
 
-fn headline(header: &SealedFileHeader) -> String {
+fn format_header(header: &SealedFileHeader) -> String {
     let SealedFileHeader { contents, program, epoch, term, index, at, .. } = header;
     let at = utc::strftime(*at, "%Y-%m-%dT%H:%M:%S%.fZ").unwrap_or_else(|| "1970-01-01T00:00:00Z".to_owned());
     format!("{contents} of {at}, log index {index} in term {term}, epoch {epoch}, by passquorum {program}")
 }
 
-fn describe(header: &SealedFileHeader, backup: Option<&Backup>) -> Value {
-    let mut described = json!({
+fn summary_json(header: &SealedFileHeader, backup: Option<&Backup>) -> Value {
+    let mut summary = json!({
         "realm": header.realm,
         "epoch": header.epoch,
         "term": header.term,
         "index": header.index,
         "at_ms": header.at.0,
-        "program": super::plain(&header.program),
+        "program": super::escape_controls(&header.program),
         "recipient": header.recipient.to_string(),
         "read_back": backup.is_some(),
     });
-    if let (Some(backup), Some(described)) = (backup, described.as_object_mut()) {
+    if let (Some(backup), Some(summary)) = (backup, summary.as_object_mut()) {
         let sections = backup.manifest.sections.iter().map(|(name, section)| {
             let sha256 = HEXLOWER.encode(&section.sha256);
             let section = json!({ "records": section.records, "bytes": section.bytes, "sha256": sha256 });
             (name.clone(), section)
         });
-        described.insert("realm_name".to_owned(), json!(backup.manifest.realm_name));
-        described.insert("sections".to_owned(), Value::Object(sections.collect()));
+        summary.insert("realm_name".to_owned(), json!(backup.manifest.realm_name));
+        summary.insert("sections".to_owned(), Value::Object(sections.collect()));
     }
-    described
+    summary
 }
 
 fn keygen(args: &KeygenArgs) -> Result<(), CliError> {
@@ -135,5 +139,5 @@ fn keygen(args: &KeygenArgs) -> Result<(), CliError> {
     }
     let key = WrapKey::generate(&SystemEntropy);
     secret_file::write(&args.file, key_text(&key).as_bytes())?;
-    answer(&Recipient::of_key(&key).to_string())
+    print_line(&Recipient::from_key(&key).to_string())
 }

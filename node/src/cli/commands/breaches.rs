@@ -1,6 +1,6 @@
 //! `breaches`: builds and searches the file in which nodes look up breached passwords.
 
-use super::{CliError, CliExitCode, answer, log, plain, secret_input};
+use super::{CliError, CliExitCode, eprint_line, escape_controls, print_line, secret_input};
 use crate::breaches::{BreachFile, ListFormat, build, check_export};
 use crate::cli::args::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 use passquorum_domain::authentication::secret::Password;
@@ -13,57 +13,63 @@ const MIB: u64 = 1024 * 1024;
 
 pub(super) fn run(command: &BreachesCommand) -> Result<CliExitCode, CliError> {
     match command {
-        BreachesCommand::Build(args) => make(args),
-        BreachesCommand::Find(args) => find(args),
-        BreachesCommand::Check(args) => check(args),
+        BreachesCommand::Build(args) => build_list(args),
+        BreachesCommand::Find(args) => find_password(args),
+        BreachesCommand::Check(args) => check_hashes(args),
     }
 }
 
-fn make(args: &BuildArgs) -> Result<CliExitCode, CliError> {
-    let to = std::path::absolute(&args.to)?;
-    let form = if args.words { ListFormat::Words } else { ListFormat::Hashes };
-    let is_seen = stderr().is_terminal();
+fn build_list(args: &BuildArgs) -> Result<CliExitCode, CliError> {
+    let output = std::path::absolute(&args.to)?;
+    let format = if args.words { ListFormat::Words } else { ListFormat::Hashes };
+    let show_progress = stderr().is_terminal();
     // Standard error is closed, so this cannot be reported.
-    let mut show = |read: u64, of: u64| {
-        if is_seen {
-            let _ = write!(stderr(), "\r\x1b[K{} of {} MiB", read / MIB, of / MIB);
+    let mut on_progress = |read: u64, total: u64| {
+        if show_progress {
+            let _ = write!(stderr(), "\r\x1b[K{} of {} MiB", read / MIB, total / MIB);
         }
     };
-    let built = build(&args.list, form, &to, &mut show);
-    if is_seen {
+    let summary = build(&args.list, format, &output, &mut on_progress);
+    if show_progress {
         let _ = write!(stderr(), "\r\x1b[K");
     }
-    let built = built?;
-    built.reading.into_iter().for_each(log);
-    if built.unread > 0 {
-        log(&format!("{} lines are not passwords and were skipped", built.unread));
+    let summary = summary?;
+    summary.format_note.into_iter().for_each(eprint_line);
+    if summary.skipped_lines > 0 {
+        eprint_line(&format!("{} lines are not passwords and were skipped", summary.skipped_lines));
     }
-    if built.is_odd {
-        log(
+    if summary.lacks_common_passwords {
+        eprint_line(
             "the list lacks the most common passwords, such as 123456. Check that it holds passwords, or their \
              plain SHA-1 or NTLM hashes",
         );
     }
-    answer(&format!(
+    print_line(&format!(
         "{} passwords in {} ({} bytes). Copy it to every node that is not in the DMZ, and name it in their node.toml:\n\
          [site]\nbreached_passwords = {}",
-        built.passwords,
-        to.display(),
-        built.bytes,
-        toml::Value::String(to.display().to_string()),
+        summary.passwords,
+        output.display(),
+        summary.bytes,
+        toml::Value::String(output.display().to_string()),
     ))?;
     Ok(CliExitCode::Success)
 }
 
-fn find(args: &FindArgs) -> Result<CliExitCode, CliError> {
-    let typed = secret_input::line("The password, then Enter (it is not shown):")?;
-    let password = Password::parse(typed.expose_secret().to_owned())?;
-    let is_known = BreachFile(args.file.clone()).holds(&password)?;
-    answer(if is_known { "The password is on the list." } else { "The password is not on the list." })?;
+fn find_password(args: &FindArgs) -> Result<CliExitCode, CliError> {
+    let input = secret_input::read_line("The password, then Enter (it is not shown):")?;
+    let password = Password::parse(input.expose_secret().to_owned())?;
+    let is_breached = BreachFile(args.file.clone()).contains(&password)?;
+    print_line(if is_breached {
+        "The password is on the list."
+    } else {
+        "The password is not on the list."
+    })?;
     Ok(CliExitCode::Success)
 }
 
-fn check(CheckBreachesArgs { file, hashes, json }: &CheckBreachesArgs) -> Result<CliExitCode, CliError> {
+fn check_hashes(
+    CheckBreachesArgs { file, hashes, json }: &CheckBreachesArgs,
+) -> Result<CliExitCode, CliError> {
     let list = BreachFile(file.clone());
     let findings = if hashes.as_os_str() == "-" {
         check_export(&list, stdin().lock())?
@@ -73,10 +79,10 @@ fn check(CheckBreachesArgs { file, hashes, json }: &CheckBreachesArgs) -> Result
         check_export(&list, BufReader::new(export))?
     };
     if *json {
-        answer(&serde_json::to_string(&findings)?)?;
+        print_line(&serde_json::to_string(&findings)?)?;
     } else {
-        findings.breached.iter().try_for_each(|account| answer(&plain(account)))?;
-        log(&format!(
+        findings.breached.iter().try_for_each(|account| print_line(&escape_controls(account)))?;
+        eprint_line(&format!(
             "{} of {} users have a password that is on the list",
             findings.breached.len(),
             findings.checked

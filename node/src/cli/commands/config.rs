@@ -6,9 +6,9 @@ mod legacy;
 mod portable;
 mod tree;
 
-pub(super) use tree::readable;
+pub(super) use tree::format_differences;
 
-use super::{CliError, CliExitCode, answer, data_dir, input_file, plain, tell_warnings};
+use super::{CliError, CliExitCode, data_dir, escape_controls, input_file, print_line, print_warnings};
 use crate::cli::args::{ConfigCommand, DataDirArgs, ExportArgs, ImportArgs, ShowArgs};
 use crate::cli::client::LocalClient;
 use http::{Method, header};
@@ -18,15 +18,17 @@ pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError>
     const ONLY_PORTABLE: &str =
         "only a portable file is encrypted; remove the passphrase or key option, or use --portable";
     match command {
-        ConfigCommand::Export(ExportArgs { portable: None, seal, .. }) if seal.is_given() => {
+        ConfigCommand::Export(ExportArgs { portable: None, seal, .. }) if seal.is_set() => {
             Err(CliError::usage(ONLY_PORTABLE))
         }
-        ConfigCommand::Import(ImportArgs { portable: None, open, .. }) if open.is_given() => {
+        ConfigCommand::Import(ImportArgs { portable: None, open, .. }) if open.is_set() => {
             Err(CliError::usage(ONLY_PORTABLE))
         }
-        ConfigCommand::Show(ShowArgs { local, revision: None }) => answer(&present(&local).await?),
+        ConfigCommand::Show(ShowArgs { local, revision: None }) => {
+            print_line(&fetch_current_json(&local).await?)
+        }
         ConfigCommand::Show(ShowArgs { local, revision: Some(revision) }) => {
-            answer(&shown(&local, &format!("/api/v1/config/revisions/{revision}")).await?)
+            print_line(&fetch_pretty_json(&local, &format!("/api/v1/config/revisions/{revision}")).await?)
         }
         ConfigCommand::Export(ExportArgs { local, tree: Some(folder), .. }) => {
             tree::export(&local, &folder).await
@@ -50,24 +52,24 @@ pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError>
     .map(|()| CliExitCode::Success)
 }
 
-async fn present(local: &DataDirArgs) -> Result<String, CliError> {
-    shown(local, "/api/v1/config").await
+async fn fetch_current_json(local: &DataDirArgs) -> Result<String, CliError> {
+    fetch_pretty_json(local, "/api/v1/config").await
 }
 
-async fn shown(local: &DataDirArgs, path: &str) -> Result<String, CliError> {
-    let config: Value = LocalClient::of(data_dir(&local.dir)?).get(path).await?;
+async fn fetch_pretty_json(local: &DataDirArgs, path: &str) -> Result<String, CliError> {
+    let config: Value = LocalClient::new(data_dir(&local.dir)?).get(path).await?;
     Ok(serde_json::to_string_pretty(&config)?)
 }
 
 async fn export(local: &DataDirArgs, file: &std::path::Path) -> Result<(), CliError> {
-    let config = present(local).await?;
+    let config = fetch_current_json(local).await?;
     crate::host::secret_file::write(file, format!("{config}\n").as_bytes())?;
-    answer(&format!("written to {}", file.display()))
+    print_line(&format!("written to {}", file.display()))
 }
 
 async fn import(local: &DataDirArgs, file: &std::path::Path) -> Result<(), CliError> {
     let name = file.display();
-    let text = input_file::text(file)?;
+    let text = input_file::read_text(file)?;
     let config: Value = serde_json::from_str(&text)
         .map_err(|error| CliError::usage(format!("{name} is not an exported configuration: {error}")))?;
     let revision = config.get("revision").and_then(Value::as_u64);
@@ -75,19 +77,19 @@ async fn import(local: &DataDirArgs, file: &std::path::Path) -> Result<(), CliEr
         CliError::usage(format!("{name} has no revision; add the one that `passquorum config show` prints"))
     })?;
     let condition = format!("\"{revision}\"");
-    let client = LocalClient::of(data_dir(&local.dir)?);
-    let changed = client
+    let client = LocalClient::new(data_dir(&local.dir)?);
+    let response = client
         .send(Method::PUT, "/api/v1/config", &[(header::IF_MATCH, &condition)], text.into_bytes())
         .await?;
-    put_in_force(changed.body())
+    print_new_revision(response.body())
 }
 
 /// Prints the new revision of the configuration.
-fn put_in_force(changed: &[u8]) -> Result<(), CliError> {
-    let changed: Value = serde_json::from_slice(changed)?;
-    tell_warnings(&changed);
-    answer(&format!(
+fn print_new_revision(response: &[u8]) -> Result<(), CliError> {
+    let response: Value = serde_json::from_slice(response)?;
+    print_warnings(&response);
+    print_line(&format!(
         "the configuration is at revision {} now",
-        changed.get("revision").unwrap_or(&Value::Null)
+        response.get("revision").unwrap_or(&Value::Null)
     ))
 }

@@ -1,22 +1,22 @@
 //! Asks the operator to type a name before a command does something that cannot be undone.
 
-use super::{CliError, log, plain};
+use super::{CliError, eprint_line, escape_controls};
 use std::io::IsTerminal as _;
 
 /// Returns when the operator has typed the name at a terminal. `what` describes the name. `flag` is the option that
 /// confirms for a script.
-pub(super) fn by_name(what: &str, name: &str, flag: &str) -> Result<(), CliError> {
-    let refused = || {
+pub(super) fn require_name(description: &str, name: &str, flag: &str) -> Result<(), CliError> {
+    let unconfirmed_error = || {
         CliError::usage(format!(
-            "nothing was changed; confirm with {flag}, or by typing {what} at a terminal"
+            "nothing was changed; confirm with {flag}, or by typing {description} at a terminal"
         ))
     };
     let input = std::io::stdin();
     if !input.is_terminal() {
-        return Err(refused());
+        return Err(unconfirmed_error());
     }
-    log(&format!("Type {what} ({}) to continue:", plain(name)));
-    let mut typed = String::new();
-    input.read_line(&mut typed)?;
-    if typed.trim() == name.trim() && !name.trim().is_empty() { Ok(()) } else { Err(refused()) }
+    eprint_line(&format!("Type {description} ({}) to continue:", escape_controls(name)));
+    let mut line = String::new();
+    input.read_line(&mut line)?;
+    if line.trim() == name.trim() && !name.trim().is_empty() { Ok(()) } else { Err(unconfirmed_error()) }
 }

@@ -3,7 +3,7 @@
 
 mod lookup;
 
-use super::{CliError, answer, data_dir, doctor, first_steps, input_file, log, secret_input};
+use super::{CliError, data_dir, doctor, eprint_line, first_steps, input_file, print_line, secret_input};
 use crate::cli::args::{ConnectionArgs, ConnectionCommand};
 use crate::cli::client::LocalClient;
 use crate::config::file;
@@ -14,65 +14,72 @@ use passquorum_domain::config::{INVALID_BASE_MESSAGE, RealmConfig};
 use passquorum_domain::directory::{
     AdSite, ControllerAddress, DirectoryKind, DistinguishedName, ServerEntry,
 };
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::ids::ConnectionId;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
 pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Result<(), CliError> {
-    let authorities = input_file::authorities(&args.authorities)?;
-    check(&args)?;
-    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
+    let ca_pem = input_file::read_ca_certificates(&args.authorities)?;
+    validate_args(&args)?;
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     // The operator learns of a missing node before typing a password.
     client.send(Method::GET, "/live", &[], Vec::new()).await?;
     let password = read_password()?;
-    let present: Value = client.get("/api/v1/config").await?;
-    let revision = format!("\"{}\"", present.get("revision").and_then(Value::as_u64).unwrap_or_default());
-    let config: RealmConfig = serde_json::from_value(present)?;
-    let (id, mut args) = lookup::of(args, &config, || fresh_uuid(&SystemEntropy));
+    let current: Value = client.get("/api/v1/config").await?;
+    let revision = format!("\"{}\"", current.get("revision").and_then(Value::as_u64).unwrap_or_default());
+    let config: RealmConfig = serde_json::from_value(current)?;
+    let (id, mut args) = lookup::resolve_connection(args, &config, || random_uuid(&SystemEntropy));
     if args.kind.is_none() && config.connection(ConnectionId(id)).is_none() {
         args.kind = detect_kind(&args).await;
     }
-    let body = Zeroizing::new(body(&args, &authorities, password.expose_secret()).to_string());
+    let body = Zeroizing::new(request_body(&args, &ca_pem, password.expose_secret()).to_string());
     let path = format!("/api/v1/connections/{id}");
     let mut headers = vec![(header::IF_MATCH, revision.as_str())];
     if args.abandon_former_profiles {
         headers.push((HeaderName::from_static("passquorum-abandon-former-profiles"), "yes"));
     }
-    let changed = client.send(Method::PUT, &path, &headers, body.as_bytes().to_vec()).await?;
-    let changed: Value = serde_json::from_slice(changed.body())?;
-    super::tell_warnings(&changed);
-    let revision = changed.get("revision").unwrap_or(&Value::Null);
+    let response = client.send(Method::PUT, &path, &headers, body.as_bytes().to_vec()).await?;
+    let response: Value = serde_json::from_slice(response.body())?;
+    super::print_warnings(&response);
+    let revision = response.get("revision").unwrap_or(&Value::Null);
     if args.output.json {
-        return answer(&json!({ "connection": id, "revision": revision }).to_string());
+        return print_line(&json!({ "connection": id, "revision": revision }).to_string());
     }
-    answer(&format!("connection {id} is set; the configuration is at revision {revision} now"))?;
+    print_line(&format!("connection {id} is set; the configuration is at revision {revision} now"))?;
     // The connection stays as it is set: its controllers may be reachable later.
-    for check in doctor::directory::connection(&client, ConnectionId(id), &args.alias).await {
-        log(&check.in_words());
+    for check in doctor::directory::check_connection(&client, ConnectionId(id), &args.alias).await {
+        eprint_line(&check.to_text());
     }
-    first_steps::tell_next(&client).await;
+    first_steps::print_next_step(&client).await;
     Ok(())
 }
 
 /// Checks the options before it asks for a password, so that errors name the option. The node checks the rest, and
 /// accepts values that are already stored.
-fn check(args: &ConnectionArgs) -> Result<(), CliError> {
-    let base = DistinguishedName::parse(&args.base).ok().filter(|base| base.misspelling().is_none());
+fn validate_args(args: &ConnectionArgs) -> Result<(), CliError> {
+    let base = DistinguishedName::parse(&args.base).ok().filter(|base| base.syntax_error().is_none());
     let base = base.ok_or_else(|| CliError::usage(format!("--base: {INVALID_BASE_MESSAGE}")))?;
     for server in &args.servers {
-        ServerEntry::of_connection(server, &base)
-            .map_err(|why| CliError::usage(format!("--server {}: {why}", super::plain(server))))?;
+        ServerEntry::parse_with_base(server, &base).map_err(|error| {
+            CliError::usage(format!("--server {}: {error}", super::escape_controls(server)))
+        })?;
     }
     for group in args.protected_groups.iter().filter(|group| !group.is_empty()) {
         DistinguishedName::parse(group).map_err(|_| {
-            CliError::usage(format!("--protected-group {}: use the group's DN", super::plain(group)))
+            CliError::usage(format!(
+                "--protected-group {}: use the group's DN",
+                super::escape_controls(group)
+            ))
         })?;
     }
     for site in args.push_sites.iter().filter(|site| !site.is_empty()) {
-        AdSite::parse(site).map_err(|why| {
-            CliError::usage(format!("--push-site {}: use the name of an AD site: {why}", super::plain(site)))
+        AdSite::parse(site).map_err(|error| {
+            CliError::usage(format!(
+                "--push-site {}: use the name of an AD site: {error}",
+                super::escape_controls(site)
+            ))
         })?;
     }
     Ok(())
@@ -82,18 +89,18 @@ fn check(args: &ConnectionArgs) -> Result<(), CliError> {
 async fn detect_kind(args: &ConnectionArgs) -> Option<DirectoryKind> {
     let address = ControllerAddress::parse(args.servers.first()?).ok()?;
     let node = file::load(&data_dir(&args.output.local.dir).ok()?).ok()?;
-    let names = match node.name_servers.as_slice() {
-        [] => DnsResolver::of_host(),
-        servers => DnsResolver::of_servers(servers),
+    let resolver = match node.name_servers.as_slice() {
+        [] => DnsResolver::from_system(),
+        servers => DnsResolver::from_servers(servers),
     };
-    let kind = discovery::discover(&names, &address).await.ok()?.kind;
-    (!kind.is_usual()).then(|| {
-        log(&format!("{address} is {kind}"));
+    let kind = discovery::discover(&resolver, &address).await.ok()?.kind;
+    (!kind.is_default()).then(|| {
+        eprint_line(&format!("{address} is {kind}"));
         kind
     })
 }
 
-fn body(args: &ConnectionArgs, authorities: &str, password: &str) -> Value {
+fn request_body(args: &ConnectionArgs, ca_pem: &str, password: &str) -> Value {
     let ConnectionArgs { alias, servers, base, bind_name, profile_attribute, .. } = args;
     let former = &args.former_profile_attribute;
     let sites: Vec<_> = args.push_sites.iter().filter(|site| !site.is_empty()).collect();
@@ -104,13 +111,13 @@ fn body(args: &ConnectionArgs, authorities: &str, password: &str) -> Value {
     let mut ldaps = json!({
         "servers": servers,
         "base": base,
-        "authorities": authorities,
+        "authorities": ca_pem,
         "bind_name": bind_name,
         "bind_password": password,
         "push_sites": sites,
     });
     // A node of an earlier release refuses these fields, so they are sent only if given.
-    let given = [
+    let optional_fields = [
         ("kind", json!(args.kind)),
         ("passwords_only", json!(args.passwords_only)),
         ("protected_groups", json!(groups)),
@@ -118,19 +125,21 @@ fn body(args: &ConnectionArgs, authorities: &str, password: &str) -> Value {
     .into_iter();
     if let Some(fields) = ldaps.as_object_mut() {
         fields.extend(
-            given.filter(|(_, value)| !value.is_null()).map(|(name, value)| (name.to_owned(), value)),
+            optional_fields
+                .filter(|(_, value)| !value.is_null())
+                .map(|(name, value)| (name.to_owned(), value)),
         );
     }
     json!({
         "alias": alias,
-        "profile_attribute": profile_attribute.as_deref().unwrap_or(args.kind.unwrap_or_default().profile_attribute()),
+        "profile_attribute": profile_attribute.as_deref().unwrap_or(args.kind.unwrap_or_default().default_profile_attribute()),
         "former_profile_attribute": former,
         "endpoint": { "ldaps": ldaps },
     })
 }
 
 pub(super) fn read_password() -> Result<SecretString, CliError> {
-    let password = secret_input::line("The access account's password, then Enter (it is not shown):")?;
+    let password = secret_input::read_line("The access account's password, then Enter (it is not shown):")?;
     if password.expose_secret().is_empty() {
         return Err(CliError::usage("enter the access account's password on standard input"));
     }

@@ -9,7 +9,7 @@ mod rights;
 mod selftest;
 
 use super::connection::read_password;
-use super::{CliError, answer, connection_of, data_dir};
+use super::{CliError, data_dir, find_connection, print_line};
 use crate::cli::args::{AccountArgs, DelegateArgs, DelegationFormat, DirectoryCommand, PushTarget};
 use crate::cli::client::LocalClient;
 use http::{Method, header};
@@ -24,34 +24,34 @@ pub(super) async fn run(command: DirectoryCommand) -> Result<(), CliError> {
         DirectoryCommand::SetAccount(args) => set_account(args).await,
         DirectoryCommand::Check(args) => rights::check(args).await,
         DirectoryCommand::Selftest(args) => selftest::run(args).await,
-        DirectoryCommand::Delegate(args) => delegate(&args),
-        DirectoryCommand::Points(command) => legacy::points(command).await,
-        DirectoryCommand::Mirror(command) => legacy::mirror(command).await,
+        DirectoryCommand::Delegate(args) => print_delegation_script(&args),
+        DirectoryCommand::Points(command) => legacy::run_points(command).await,
+        DirectoryCommand::Mirror(command) => legacy::run_mirror(command).await,
     }
 }
 
-fn delegate(args: &DelegateArgs) -> Result<(), CliError> {
+fn print_delegation_script(args: &DelegateArgs) -> Result<(), CliError> {
     let script = match args.form {
-        DelegationFormat::SambaTool => in_domain(args).map(|rights| rights.samba_tool()),
-        DelegationFormat::Dsacls => in_domain(args).and_then(|rights| rights.dsacls()),
-        DelegationFormat::Openldap => on_server(args).map(|rights| rights.openldap()),
-        DelegationFormat::Ds389 => on_server(args).map(|rights| rights.ds389()),
-        DelegationFormat::AdLds => on_server(args).and_then(|rights| rights.ad_lds()),
+        DelegationFormat::SambaTool => domain_delegation(args).map(|rights| rights.samba_script()),
+        DelegationFormat::Dsacls => domain_delegation(args).and_then(|rights| rights.dsacls_script()),
+        DelegationFormat::Openldap => server_delegation(args).map(|rights| rights.openldap_script()),
+        DelegationFormat::Ds389 => server_delegation(args).map(|rights| rights.ds389_script()),
+        DelegationFormat::AdLds => server_delegation(args).and_then(|rights| rights.ad_lds_script()),
     };
-    answer(script.map_err(CliError::usage)?.trim_end())
+    print_line(script.map_err(CliError::usage)?.trim_end())
 }
 
-fn in_domain(args: &DelegateArgs) -> Result<DomainDelegation, String> {
+fn domain_delegation(args: &DelegateArgs) -> Result<DomainDelegation, String> {
     let DelegateArgs { account, ou, attribute, container, push, .. } = args.clone();
-    let push = push.map(|to| match to {
+    let push = push.map(|target| match target {
         PushTarget::Controllers => PushRights::Changes,
         PushTarget::ReadOnlyToo => PushRights::Passwords,
     });
-    let account = account.parse().map_err(|why| format!("--account: {why}"))?;
+    let account = account.parse().map_err(|error| format!("--account: {error}"))?;
     Ok(DomainDelegation { account, ous: ou, attribute, containers: container, push })
 }
 
-fn on_server(args: &DelegateArgs) -> Result<ServerDelegation, String> {
+fn server_delegation(args: &DelegateArgs) -> Result<ServerDelegation, String> {
     if args.push.is_some() || !args.container.is_empty() {
         return Err("--container and --push apply to Active Directory only; leave them out".to_owned());
     }
@@ -60,28 +60,28 @@ fn on_server(args: &DelegateArgs) -> Result<ServerDelegation, String> {
 
 async fn set_account(args: AccountArgs) -> Result<(), CliError> {
     let AccountArgs { output, alias, bind_name } = args;
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = connection_of(&config, &alias)?;
-    let DirectoryEndpoint::Ldaps(present) = &connection.endpoint else {
+    let connection = find_connection(&config, &alias)?;
+    let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else {
         return Err(CliError::usage(format!("the connection {alias} has no access account")));
     };
-    let bind_name = bind_name.unwrap_or_else(|| present.bind_name.clone());
+    let bind_name = bind_name.unwrap_or_else(|| ldaps.bind_name.clone());
     let password = read_password()?;
     let body = json!({ "bind_name": bind_name, "bind_password": password.expose_secret() });
     let body = Zeroizing::new(body.to_string());
     let path = format!("/api/v1/connections/{}/account", connection.id);
     let revision = format!("\"{}\"", config.revision);
     let headers = [(header::IF_MATCH, revision.as_str())];
-    let changed = client.send(Method::PUT, &path, &headers, body.as_bytes().to_vec()).await?;
-    let changed: Value = serde_json::from_slice(changed.body())?;
-    super::tell_warnings(&changed);
-    let revision = changed.get("revision").unwrap_or(&Value::Null);
+    let response = client.send(Method::PUT, &path, &headers, body.as_bytes().to_vec()).await?;
+    let response: Value = serde_json::from_slice(response.body())?;
+    super::print_warnings(&response);
+    let revision = response.get("revision").unwrap_or(&Value::Null);
     if output.json {
-        return answer(&json!({ "connection": connection.id, "revision": revision }).to_string());
+        return print_line(&json!({ "connection": connection.id, "revision": revision }).to_string());
     }
-    answer(&format!(
+    print_line(&format!(
         "{alias} now signs in as {}; a domain controller accepted this account. The configuration is at revision {revision}",
-        super::plain(&bind_name)
+        super::escape_controls(&bind_name)
     ))
 }

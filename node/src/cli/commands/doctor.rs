@@ -8,7 +8,7 @@ mod host;
 mod report;
 mod request;
 
-use super::{CliError, CliExitCode, answer, data_dir, log};
+use super::{CliError, CliExitCode, data_dir, eprint_line, print_line};
 use crate::cli::args::DoctorArgs;
 use passquorum_domain::types::error_code::ErrorCode;
 
@@ -17,22 +17,22 @@ pub(super) async fn run(args: &DoctorArgs) -> Result<CliExitCode, CliError> {
         return explain(args).map(|()| CliExitCode::Success);
     }
     let report = check::run(&data_dir(&args.local.dir)?).await;
-    answer(&if args.json { report.in_json().to_string() } else { report.in_words() })?;
-    Ok(report.exit())
+    print_line(&if args.json { report.to_json().to_string() } else { report.to_text() })?;
+    Ok(report.exit_code())
 }
 
 fn explain(args: &DoctorArgs) -> Result<(), CliError> {
-    let Some(wanted) = &args.explain else {
-        ErrorCode::ALL.iter().try_for_each(|code| answer(&format!("{code}: {}", code.meaning())))?;
-        log(
+    let Some(query) = &args.explain else {
+        ErrorCode::ALL.iter().try_for_each(|code| print_line(&format!("{code}: {}", code.meaning())))?;
+        eprint_line(
             "\nWhat to do about a code: passquorum doctor --explain CODE. What is wrong with the realm now: passquorum status; with \
              a domain: passquorum directory check --alias ALIAS",
         );
         return Ok(());
     };
-    let found = ErrorCode::ALL.iter().find(|code| code.as_str().eq_ignore_ascii_case(wanted.trim()));
+    let found = ErrorCode::ALL.iter().find(|code| code.as_str().eq_ignore_ascii_case(query.trim()));
     let code = found.ok_or_else(|| {
-        CliError::usage(format!("there is no code {wanted}; `passquorum doctor` lists them all"))
+        CliError::usage(format!("there is no code {query}; `passquorum doctor` lists them all"))
     })?;
-    answer(&format!("{code}\n{}\n{}", code.meaning(), code.remedy()))
+    print_line(&format!("{code}\n{}\n{}", code.meaning(), code.remedy()))
 }

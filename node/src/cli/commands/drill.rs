@@ -19,13 +19,13 @@ mod restore_check;
 mod rotation;
 mod upgrade;
 
-use super::{CliError, CliExitCode, answer, log};
+use super::{CliError, CliExitCode, eprint_line, print_line};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::host::env::SystemEntropy;
 use crate::host::secret_file;
 use crate::server::supervise;
 use cluster::DrillCluster;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use report::DrillReport;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
@@ -43,30 +43,30 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
         return live::run(args).await;
     }
     if args.drill == DrillName::FullDisk && !args.own_mounts {
-        return Err(full_disk::start_with_own_mounts());
+        return Err(full_disk::exec_in_mount_namespace());
     }
     let signal = supervise::stop_signal()?;
-    let dir = directory(args.dir.as_deref())?;
+    let dir = prepare_dir(args.dir.as_deref())?;
     if !args.json {
-        log(&format!("Starting a cluster in {} …", dir.display()));
+        eprint_line(&format!("Starting a cluster in {} …", dir.display()));
     }
-    let others = u16::from(args.drill == DrillName::PartitionDmz);
-    let mut cluster = DrillCluster::plan(&dir, args.nodes, others)?;
-    let done = tokio::select! {
-        done = perform(&mut cluster, &args) => done,
-        _ = signal => Err(CliError::not_now("the drill was stopped")),
+    let extra_nodes = u16::from(args.drill == DrillName::PartitionDmz);
+    let mut cluster = DrillCluster::plan(&dir, args.nodes, extra_nodes)?;
+    let result = tokio::select! {
+        result = run_drill(&mut cluster, &args) => result,
+        _ = signal => Err(CliError::unavailable("the drill was stopped")),
     };
     cluster.stop().await;
     if args.own_mounts {
-        full_disk::take_away(&dir);
+        full_disk::unmount(&dir);
     }
-    let report = done.map_err(|failure| CliError {
+    let report = result.map_err(|failure| CliError {
         message: format!("{}\nthe nodes' logs are in {}", failure.message, dir.display()),
         ..failure
     })?;
-    keep(&report, &dir.join("report.json"), &args)?;
-    if !report.ok() {
-        return Err(failed(format!("the drill failed; the nodes' logs are in {}", dir.display())));
+    save_report(&report, &dir.join("report.json"), &args)?;
+    if !report.is_ok() {
+        return Err(drill_error(format!("the drill failed; the nodes' logs are in {}", dir.display())));
     }
     if args.dir.is_none() {
         std::fs::remove_dir_all(&dir)?;
@@ -74,11 +74,11 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     Ok(())
 }
 
-fn keep(report: &DrillReport, file: &Path, args: &DrillArgs) -> Result<(), CliError> {
+fn save_report(report: &DrillReport, file: &Path, args: &DrillArgs) -> Result<(), CliError> {
     for file in std::iter::once(file).chain(args.report.as_deref()) {
-        secret_file::write(file, report.json().as_bytes())?;
+        secret_file::write(file, report.to_json().as_bytes())?;
     }
-    answer(&if args.json { report.json() } else { report.text() })
+    print_line(&if args.json { report.to_json() } else { report.to_text() })
 }
 
 /// The error text without its remedy.
@@ -86,15 +86,15 @@ fn first_line(error: &impl ToString) -> String {
     error.to_string().lines().next().unwrap_or_default().to_owned()
 }
 
-fn failed(message: String) -> CliError {
+fn drill_error(message: String) -> CliError {
     CliError { exit: CliExitCode::Failed, message }
 }
 
-fn directory(given: Option<&Path>) -> Result<PathBuf, CliError> {
-    let dir = match given {
+fn prepare_dir(requested: Option<&Path>) -> Result<PathBuf, CliError> {
+    let dir = match requested {
         Some(dir) => std::path::absolute(dir)?,
         None => {
-            let name = fresh_uuid(&SystemEntropy).simple().to_string();
+            let name = random_uuid(&SystemEntropy).simple().to_string();
             std::env::temp_dir().join(format!("passquorum-drill-{}", name.get(..8).unwrap_or(&name)))
         }
     };
@@ -108,7 +108,7 @@ fn directory(given: Option<&Path>) -> Result<PathBuf, CliError> {
     Ok(dir)
 }
 
-async fn perform(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<DrillReport, CliError> {
+async fn run_drill(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<DrillReport, CliError> {
     match args.drill {
         DrillName::KillLeader => destructive::kill_leader(cluster).await?,
         DrillName::LoseQuorum => destructive::lose_quorum(cluster).await?,
@@ -116,15 +116,15 @@ async fn perform(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<DrillRe
         DrillName::PartitionDmz => dmz::partition(cluster).await?,
         DrillName::FullDisk => full_disk::fill(cluster).await?,
         DrillName::RotateKeys => rotation::rotate(cluster).await?,
-        DrillName::RollingUpgrade => upgrade::roll(cluster, args.earlier.as_deref()).await?,
+        DrillName::RollingUpgrade => upgrade::rolling_upgrade(cluster, args.earlier.as_deref()).await?,
     }
-    cluster.serves_again().await?;
-    cluster.judge(args.drill).await
+    cluster.wait_until_writable().await?;
+    cluster.verify_and_report(args.drill).await
 }
 
 /// Runs a command of this program for the node in a data directory.
-async fn own_command(dir: &Path, arguments: &[&str]) -> Result<String, CliError> {
-    let ran = Command::new(std::env::current_exe()?)
+async fn run_cli_for_node(dir: &Path, arguments: &[&str]) -> Result<String, CliError> {
+    let output = Command::new(std::env::current_exe()?)
         .args(arguments)
         .arg("--dir")
         .arg(dir)
@@ -132,9 +132,9 @@ async fn own_command(dir: &Path, arguments: &[&str]) -> Result<String, CliError>
         .kill_on_drop(true)
         .output()
         .await?;
-    if ran.status.success() {
-        return Ok(String::from_utf8_lossy(&ran.stdout).trim().to_owned());
+    if output.status.success() {
+        return Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned());
     }
-    let said = String::from_utf8_lossy(&ran.stderr);
-    Err(failed(format!("passquorum {}: {said}", arguments.join(" "))))
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    Err(drill_error(format!("passquorum {}: {stderr}", arguments.join(" "))))
 }

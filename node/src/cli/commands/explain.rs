@@ -1,6 +1,6 @@
 //! `policy explain`: shows which policy serves a user and why, and whether they can reset their password.
 
-use super::{CliError, answer, data_dir, plain};
+use super::{CliError, data_dir, escape_controls, print_line};
 use crate::cli::args::ExplainArgs;
 use crate::cli::client::LocalClient;
 use serde::Deserialize;
@@ -36,31 +36,35 @@ struct ExplainedPolicy {
 
 pub(super) async fn run(args: &ExplainArgs) -> Result<(), CliError> {
     let ExplainArgs { output, user } = args;
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let body = json!({ "name": user });
-    let told: Value = client.post("/api/v1/users/explain", &body).await?;
+    let response: Value = client.post("/api/v1/users/explain", &body).await?;
     if output.json {
-        return answer(&told.to_string());
+        return print_line(&response.to_string());
     }
-    match serde_json::from_value(told)
-        .map_err(|error| CliError::not_now(format!("the node's answer cannot be read: {error}")))?
+    match serde_json::from_value(response)
+        .map_err(|error| CliError::unavailable(format!("the node's answer cannot be read: {error}")))?
     {
-        ExplainResult::NotFound => Err(CliError::not_now("no user of a domain has this name")),
-        ExplainResult::Several => Err(CliError::not_now(
+        ExplainResult::NotFound => Err(CliError::unavailable("no user of a domain has this name")),
+        ExplainResult::Several => Err(CliError::unavailable(
             "more than one user has this name; use DOMAIN\\name or the user principal name",
         )),
         ExplainResult::One { dn, domain, standing, policies, verdict } => {
-            answer(&format!("{} in {}", plain(&dn), plain(&domain)))?;
+            print_line(&format!("{} in {}", escape_controls(&dn), escape_controls(&domain)))?;
             if let Some(standing) = standing {
-                answer(&format!("standing: {}", plain(&standing.text)))?;
+                print_line(&format!("standing: {}", escape_controls(&standing.text)))?;
             }
-            for (place, policy) in (1..).zip(&policies) {
-                answer(&format!("{place}. {}: {}", plain(&policy.name), plain(&policy.why)))?;
+            for (position, policy) in (1..).zip(&policies) {
+                print_line(&format!(
+                    "{position}. {}: {}",
+                    escape_controls(&policy.name),
+                    escape_controls(&policy.why)
+                ))?;
             }
             if !policies.iter().any(|policy| policy.serves) {
-                answer("no policy serves this user")?;
+                print_line("no policy serves this user")?;
             }
-            verdict.map_or(Ok(()), |verdict| answer(&plain(&verdict.text)))
+            verdict.map_or(Ok(()), |verdict| print_line(&escape_controls(&verdict.text)))
         }
     }
 }

@@ -1,7 +1,7 @@
 //! `factors`: enters the secrets that a tree of files cannot hold, and prints templates of providers. A secret is sent only
 //! over the node's local socket. The node seals it before it proposes the change.
 
-use super::{CliError, answer, data_dir, plain, secret_input, tell_warnings};
+use super::{CliError, data_dir, escape_controls, print_line, print_warnings, secret_input};
 use crate::cli::args::{FactorsCommand, SetSecretArgs};
 use crate::cli::client::LocalClient;
 use crate::config_tree;
@@ -9,7 +9,7 @@ use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, MessageProvider, ProviderTemplate, RadiusSettings};
 use passquorum_sites_engine::configuration::service_secrets::{
-    SecretOwner, holders, pending, with_one_secret,
+    SecretOwner, owners, placeholder, with_one_secret,
 };
 use secrecy::ExposeSecret as _;
 use serde_json::Value;
@@ -22,95 +22,112 @@ password or key with `passquorum factors set-secret provider:NAME --from factors
 pub(super) async fn run(command: FactorsCommand) -> Result<(), CliError> {
     match command {
         FactorsCommand::SetSecret(args) => set_secret(&args).await,
-        FactorsCommand::Templates { name: Some(name) } => answer(template(&name)?.trim_end()),
-        FactorsCommand::Templates { name: None } => {
-            answer(&ProviderTemplate::ALL.map(|one| format!("{:<16} {}", one.key(), one.label())).join("\n"))
-        }
+        FactorsCommand::Templates { name: Some(name) } => print_line(render_template(&name)?.trim_end()),
+        FactorsCommand::Templates { name: None } => print_line(
+            &ProviderTemplate::ALL
+                .map(|candidate| format!("{:<16} {}", candidate.key(), candidate.label()))
+                .join("\n"),
+        ),
     }
 }
 
-fn template(name: &str) -> Result<String, CliError> {
-    let unknown =
-        || CliError::usage(format!("{}: no such template; see passquorum factors templates", plain(name)));
-    let template = ProviderTemplate::ALL.into_iter().find(|one| one.key() == name).ok_or_else(unknown)?;
+fn render_template(name: &str) -> Result<String, CliError> {
+    let unknown = || {
+        CliError::usage(format!(
+            "{}: no such template; see passquorum factors templates",
+            escape_controls(name)
+        ))
+    };
+    let template =
+        ProviderTemplate::ALL.into_iter().find(|candidate| candidate.key() == name).ok_or_else(unknown)?;
     let provider = MessageProvider {
         user: "ACCOUNT".to_owned(),
         sender_id: "SENDER".to_owned(),
-        password: Some(pending()),
-        ..template.provider(name.parse().map_err(|_| unknown())?)
+        password: Some(placeholder()),
+        ..template.to_provider(name.parse().map_err(|_| unknown())?)
     };
     let settings = FactorSettings { providers: vec![provider], ..FactorSettings::default() };
     Ok(config_tree::factors_to_text(TEMPLATE_HINT, &settings)?)
 }
 
 /// The service with this name, and the path of its secret.
-fn find<'s>(
+fn find_service<'s>(
     settings: &'s mut FactorSettings,
     name: &str,
-    place: &str,
+    source_name: &str,
 ) -> Result<(String, SecretOwner<'s>), CliError> {
     let mut others = Vec::new();
-    for (path, holder) in holders(settings) {
-        if holder.name().eq_ignore_ascii_case(name) {
-            return Ok((path, holder));
+    for (path, owner) in owners(settings) {
+        if owner.name().eq_ignore_ascii_case(name) {
+            return Ok((path, owner));
         }
-        others.push(holder.name());
+        others.push(owner.name());
     }
     let others = if others.is_empty() { "none".to_owned() } else { others.join(", ") };
-    Err(CliError::usage(plain(&format!(
-        "{place} has no service {name}; it has {others}. --from adds a new one from a file"
+    Err(CliError::usage(escape_controls(&format!(
+        "{source_name} has no service {name}; it has {others}. --from adds a new one from a file"
     ))))
 }
 
-fn put<T: Clone>(items: &mut Vec<T>, item: &T, is_same: impl Fn(&T) -> bool) {
-    match items.iter_mut().find(|present| is_same(present)) {
-        Some(present) => present.clone_from(item),
+fn upsert<T: Clone>(items: &mut Vec<T>, item: &T, is_same: impl Fn(&T) -> bool) {
+    match items.iter_mut().find(|existing| is_same(existing)) {
+        Some(existing) => existing.clone_from(item),
         None => items.push(item.clone()),
     }
 }
 
 /// Copies one service from the written settings. The first RADIUS server brings the settings that all servers share.
-fn take_over(settings: &mut FactorSettings, mut written: FactorSettings, name: &str) -> Result<(), CliError> {
+fn copy_service(
+    settings: &mut FactorSettings,
+    mut from_file: FactorSettings,
+    name: &str,
+) -> Result<(), CliError> {
     if settings.radius.is_none() && name.to_lowercase().starts_with("radius:") {
         settings.radius =
-            written.radius.clone().map(|radius| RadiusSettings { servers: Vec::new(), ..radius });
+            from_file.radius.clone().map(|radius| RadiusSettings { servers: Vec::new(), ..radius });
     }
-    match find(&mut written, name, "the file")?.1 {
-        SecretOwner::Provider(new) => put(&mut settings.providers, new, |one| one.name == new.name),
-        SecretOwner::Issuer(new) => put(&mut settings.issuers, new, |one| one.name == new.name),
+    match find_service(&mut from_file, name, "the file")?.1 {
+        SecretOwner::Provider(new) => {
+            upsert(&mut settings.providers, new, |existing| existing.name == new.name)
+        }
+        SecretOwner::Issuer(new) => upsert(&mut settings.issuers, new, |existing| existing.name == new.name),
         SecretOwner::Server(new) => {
             if let Some(radius) = &mut settings.radius {
-                put(&mut radius.servers, new, |one| one.context() == new.context());
+                upsert(&mut radius.servers, new, |existing| existing.context() == new.context());
             }
         }
     }
     Ok(())
 }
 
-fn read(file: &Path, present: &RealmConfig) -> Result<FactorSettings, CliError> {
-    Ok(config_tree::factors_from_text(&file.display().to_string(), super::input_file::text(file)?, present)?)
+fn read_settings(file: &Path, config: &RealmConfig) -> Result<FactorSettings, CliError> {
+    Ok(config_tree::factors_from_text(
+        &file.display().to_string(),
+        super::input_file::read_text(file)?,
+        config,
+    )?)
 }
 
 async fn set_secret(args: &SetSecretArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
-    let present: RealmConfig = client.get("/api/v1/config").await?;
-    let mut settings = present.general.factors.clone();
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let config: RealmConfig = client.get("/api/v1/config").await?;
+    let mut settings = config.general.factors.clone();
     if let Some(file) = &args.from {
-        take_over(&mut settings, read(file, &present)?, &args.service)?;
+        copy_service(&mut settings, read_settings(file, &config)?, &args.service)?;
     }
-    let (path, _) = find(&mut settings, &args.service, "the realm")?;
-    let secret = secret_input::from(&args.secret_file, "The secret, then Enter (it is not shown):")?;
+    let (path, _) = find_service(&mut settings, &args.service, "the realm")?;
+    let secret = secret_input::read_from(&args.secret_file, "The secret, then Enter (it is not shown):")?;
     let body = serde_json::to_vec(&with_one_secret(&settings, &path, secret.expose_secret()))?;
-    let revision = format!("\"{}\"", present.revision);
+    let revision = format!("\"{}\"", config.revision);
     let headers = [(header::IF_MATCH, revision.as_str())];
-    let changed = client.send(Method::PUT, "/api/v1/factors", &headers, body).await?;
-    let changed: Value = serde_json::from_slice(changed.body())?;
+    let response = client.send(Method::PUT, "/api/v1/factors", &headers, body).await?;
+    let response: Value = serde_json::from_slice(response.body())?;
     if args.output.json {
-        return answer(&changed.to_string());
+        return print_line(&response.to_string());
     }
-    tell_warnings(&changed);
-    let revision = changed.get("revision").unwrap_or(&Value::Null);
-    answer(&format!("the secret is set; the configuration is at revision {revision} now"))
+    print_warnings(&response);
+    let revision = response.get("revision").unwrap_or(&Value::Null);
+    print_line(&format!("the secret is set; the configuration is at revision {revision} now"))
 }
 
 #[cfg(test)]
@@ -121,11 +138,13 @@ mod tests {
     fn every_printed_template_can_be_added_to_a_realm() {
         for key in ProviderTemplate::ALL.map(ProviderTemplate::key) {
             let mut config = RealmConfig::empty();
-            let written = config_tree::factors_from_text("f", template(key).unwrap(), &config).unwrap();
+            let from_file =
+                config_tree::factors_from_text("f", render_template(key).unwrap(), &config).unwrap();
             for _ in 0..2 {
-                take_over(&mut config.general.factors, written.clone(), &format!("provider:{key}")).unwrap();
+                copy_service(&mut config.general.factors, from_file.clone(), &format!("provider:{key}"))
+                    .unwrap();
             }
-            assert_eq!(*config.general.factors, written, "a second time replaces it");
+            assert_eq!(*config.general.factors, from_file, "a second time replaces it");
             assert_eq!(config.problems(), [], "{key}");
         }
     }
@@ -133,8 +152,9 @@ mod tests {
     #[test]
     fn an_unknown_service_is_refused_with_the_known_ones() {
         let config = RealmConfig::empty();
-        let written = config_tree::factors_from_text("f", template("twilio_sms").unwrap(), &config).unwrap();
-        let refused = take_over(&mut FactorSettings::default(), written, "provider:sms").unwrap_err();
+        let from_file =
+            config_tree::factors_from_text("f", render_template("twilio_sms").unwrap(), &config).unwrap();
+        let refused = copy_service(&mut FactorSettings::default(), from_file, "provider:sms").unwrap_err();
         assert!(refused.message.contains("it has provider:twilio_sms"), "{}", refused.message);
     }
 }

@@ -1,7 +1,7 @@
 //! `policy add` and `access`: who may use the sites, which a new realm needs before an administrator can sign in to the Admin site.
 //! Everything else is done there. Other commands ask here which of these steps is next.
 
-use super::{CliError, answer, connection_of, data_dir, log, plain};
+use super::{CliError, data_dir, eprint_line, escape_controls, find_connection, print_line};
 use crate::cli::args::{AccessArgs, AccessCommand, AdminRoleName, PolicyArgs, SiteRole};
 use crate::cli::client::LocalClient;
 use crate::config::file;
@@ -20,44 +20,44 @@ pub(super) const LOCAL_CONFIG_PATH: &str = "/api/v1/config?consistency=local";
 
 /// What a realm still lacks, and the command that adds it.
 pub(super) struct NextStep {
-    pub(super) what: &'static str,
+    pub(super) description: &'static str,
     pub(super) command: String,
 }
 
 impl fmt::Display for NextStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "NEXT: {}\n    {}", self.what, self.command)
+        write!(f, "NEXT: {}\n    {}", self.description, self.command)
     }
 }
 
 /// The next step of a realm that is not set up.
-pub(super) fn next(config: &RealmConfig) -> Option<NextStep> {
+pub(super) fn next_step(config: &RealmConfig) -> Option<NextStep> {
     let Some(connection) = config.user_connections().next() else {
         let command = "passquorum connection set --alias NAME --server ldaps://HOST --base DN --authorities FILE \
                        --bind-name ACCOUNT";
         return Some(NextStep {
-            what: "The realm is not connected to a domain yet. passquorum access link prints a link to set it up in a browser. Or else:",
+            description: "The realm is not connected to a domain yet. passquorum access link prints a link to set it up in a browser. Or else:",
             command: command.to_owned(),
         });
     };
-    let alias = plain(&connection.alias);
+    let alias = escape_controls(&connection.alias);
     let alias = if alias.contains(' ') { format!("'{alias}'") } else { alias };
     if config.policies.is_empty() {
         let command =
             format!("passquorum policy add --name Everyone --alias {alias} --ou DN --preset standard");
-        return Some(NextStep { what: "The realm has no policy yet, so it serves no user.", command });
+        return Some(NextStep { description: "The realm has no policy yet, so it serves no user.", command });
     }
     config.administrators.is_empty().then(|| NextStep {
-        what: "No group may sign in to the Admin site yet.",
+        description: "No group may sign in to the Admin site yet.",
         command: format!("passquorum access set --site admin --alias {alias} --group DN"),
     })
 }
 
 /// Names the next step after a change, if one is left. The change is made, so a failure here is not reported.
-pub(super) async fn tell_next(client: &LocalClient) {
+pub(super) async fn print_next_step(client: &LocalClient) {
     let config = client.get("/api/v1/config").await.ok();
-    if let Some(step) = config.as_ref().and_then(next) {
-        log(&step.to_string());
+    if let Some(step) = config.as_ref().and_then(next_step) {
+        eprint_line(&step.to_string());
     }
 }
 
@@ -66,46 +66,47 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
     if ous.is_empty() && groups.is_empty() {
         return Err(CliError::usage("choose the users of the policy with --ou or --group"));
     }
-    let client = LocalClient::of(data_dir(&local.dir)?);
+    let client = LocalClient::new(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = connection_of(&config, &alias)?.id;
+    let connection = find_connection(&config, &alias)?.id;
     let scope = UserScope {
         connection,
-        allowed_groups: names("--group", &groups)?,
-        allowed_ous: names("--ou", &ous)?,
+        allowed_groups: parse_dn_list("--group", &groups)?,
+        allowed_ous: parse_dn_list("--ou", &ous)?,
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
-    let mut policy = default_policy::policy(&name, scope, &SystemEntropy);
-    let helpers = names("--helpdesk-group", &helpdesk_groups)?.into_iter();
-    policy.helpdesk.groups = helpers.map(|group| RoleScope { connection, group }).collect();
+    let mut policy = default_policy::build(&name, scope, &SystemEntropy);
+    let helpdesk_dns = parse_dn_list("--helpdesk-group", &helpdesk_groups)?.into_iter();
+    policy.helpdesk.groups = helpdesk_dns.map(|group| RoleScope { connection, group }).collect();
     let mut factors = (*config.general.factors).clone();
     if let Some(preset) = preset {
-        factors = default_policy::factors_at(&config, Some(file::load(&data_dir(&local.dir)?)?.site_url));
+        factors =
+            default_policy::factors_for_site(&config, Some(file::load(&data_dir(&local.dir)?)?.site_url));
         let has_passkeys = default_policy::has_passkeys(&factors);
         preset.apply(&mut policy, has_passkeys);
         if !has_passkeys && preset != PolicyPreset::Classic {
-            log(
+            eprint_line(
                 "Passkeys are left out, because they need a host name for the sites. Enter their address on the Factors page, then offer passkeys on the policy's Methods tab.",
             );
         }
     }
-    change(&client, &config, default_policy::change(&config, policy, factors, false)).await
+    submit_change(&client, &config, default_policy::change_to_save(&config, policy, factors, false)).await
 }
 
-pub(super) async fn access(command: AccessCommand) -> Result<(), CliError> {
+pub(super) async fn run_access(command: AccessCommand) -> Result<(), CliError> {
     match command {
         AccessCommand::Set(args) => set_access(args).await,
         AccessCommand::ForgetClaim { local, user } => {
-            let client = LocalClient::of(data_dir(&local.dir)?);
+            let client = LocalClient::new(data_dir(&local.dir)?);
             let body = json!({ "name": user }).to_string().into_bytes();
             client.send(http::Method::POST, "/api/v1/users/forget-claim", &[], body).await?;
-            answer(&format!("the claimed role of {} is forgotten", plain(&user)))
+            print_line(&format!("the claimed role of {} is forgotten", escape_controls(&user)))
         }
         AccessCommand::Link(local) => {
-            let made: Value =
-                LocalClient::of(data_dir(&local.dir)?).post("/api/v1/setup-link", &json!({})).await?;
-            answer(made.get("link").and_then(Value::as_str).unwrap_or_default())
+            let response: Value =
+                LocalClient::new(data_dir(&local.dir)?).post("/api/v1/setup-link", &json!({})).await?;
+            print_line(response.get("link").and_then(Value::as_str).unwrap_or_default())
         }
     }
 }
@@ -118,33 +119,34 @@ async fn set_access(args: AccessArgs) -> Result<(), CliError> {
     if role != AdminRoleName::PolicyAdministrator && !policies.is_empty() {
         return Err(CliError::usage("use --policy only with --role policy-administrator"));
     }
-    let client = LocalClient::of(data_dir(&local.dir)?);
+    let client = LocalClient::new(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = connection_of(&config, &alias)?.id;
-    let scopes = names("--group", &groups)?.into_iter().map(|group| RoleScope { connection, group });
-    let wanted = match site {
+    let connection = find_connection(&config, &alias)?.id;
+    let scopes = parse_dn_list("--group", &groups)?.into_iter().map(|group| RoleScope { connection, group });
+    let config_change = match site {
         SiteRole::Admin => {
             let role = admin_role(&config, role, &policies)?;
             let others = config.administrators.iter().filter(|group| group.role != role).cloned();
-            let own = scopes.map(|scope| AdministratorGroup { role: role.clone(), ..scope.into() });
-            ConfigChange::SetAdministrators(others.chain(own).collect())
+            let role_groups = scopes.map(|scope| AdministratorGroup { role: role.clone(), ..scope.into() });
+            ConfigChange::SetAdministrators(others.chain(role_groups).collect())
         }
         SiteRole::Helpdesk => ConfigChange::SetHelpdesk(scopes.collect()),
     };
-    change(&client, &config, wanted).await
+    submit_change(&client, &config, config_change).await
 }
 
 fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) -> Result<AdminRole, CliError> {
     let id = |name: &String| {
         let found = config.policies.iter().find(|policy| policy.name.eq_ignore_ascii_case(name));
         found.map(|policy| policy.id).ok_or_else(|| {
-            let known: Vec<_> = config.policies.iter().map(|policy| plain(&policy.name)).collect();
-            let known = if known.is_empty() {
+            let policy_names: Vec<_> =
+                config.policies.iter().map(|policy| escape_controls(&policy.name)).collect();
+            let policy_names = if policy_names.is_empty() {
                 "the realm has none yet; add one with passquorum policy add".to_owned()
             } else {
-                format!("there are: {}", known.join(", "))
+                format!("there are: {}", policy_names.join(", "))
             };
-            CliError::usage(format!("--policy {name}: there is no such policy; {known}"))
+            CliError::usage(format!("--policy {name}: there is no such policy; {policy_names}"))
         })
     };
     Ok(match role {
@@ -158,19 +160,23 @@ fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) ->
     })
 }
 
-fn names(option: &str, texts: &[String]) -> Result<Vec<DistinguishedName>, CliError> {
+fn parse_dn_list(option: &str, texts: &[String]) -> Result<Vec<DistinguishedName>, CliError> {
     let name = |text: &String| {
         DistinguishedName::parse(text).map_err(|error| CliError::usage(format!("{option} {text}: {error}")))
     };
     texts.iter().map(name).collect()
 }
 
-async fn change(client: &LocalClient, config: &RealmConfig, change: ConfigChange) -> Result<(), CliError> {
+async fn submit_change(
+    client: &LocalClient,
+    config: &RealmConfig,
+    change: ConfigChange,
+) -> Result<(), CliError> {
     let body = json!({ "base": config.revision, "change": change });
-    let changed: Value = client.post("/api/v1/config/changes", &body).await?;
-    super::tell_warnings(&changed);
-    let revision = changed.get("revision").unwrap_or(&Value::Null);
-    answer(&format!("the configuration is at revision {revision} now"))?;
-    tell_next(client).await;
+    let response: Value = client.post("/api/v1/config/changes", &body).await?;
+    super::print_warnings(&response);
+    let revision = response.get("revision").unwrap_or(&Value::Null);
+    print_line(&format!("the configuration is at revision {revision} now"))?;
+    print_next_step(client).await;
     Ok(())
 }

@@ -39,27 +39,27 @@ pub(super) struct DemoNode {
 
 impl DemoNode {
     /// Starts the node with another program from now on.
-    pub(super) fn run_with(&mut self, program: &Path) {
+    pub(super) fn set_program(&mut self, program: &Path) {
         program.clone_into(&mut self.program);
     }
 
     /// Whether the node was created earlier.
     pub(super) fn exists(&self) -> bool {
-        self.config.data.settings().exists()
+        self.config.data.config_file().exists()
     }
 
-    pub(super) fn restart(&self) -> Result<Vec<String>, CliError> {
+    pub(super) fn command_line(&self) -> Result<Vec<String>, CliError> {
         let program = self.program.to_string_lossy().into_owned();
         let dir = self.config.data.path().to_string_lossy().into_owned();
         Ok(vec![program, "run".to_owned(), "--dir".to_owned(), dir])
     }
 
     pub(super) fn pid(&self) -> Option<u32> {
-        pid_file::running(&self.config.data.pid())
+        pid_file::running_pid(&self.config.data.pid_file())
     }
 
     /// The last lines of the node's log, for an error text.
-    pub(super) fn last_words(&self) -> String {
+    pub(super) fn log_tail(&self) -> String {
         let log = std::fs::read_to_string(&self.log).unwrap_or_default();
         let lines: Vec<&str> = log.lines().rev().take(3).collect();
         lines.into_iter().rev().collect::<Vec<_>>().join("\n")
@@ -68,7 +68,7 @@ impl DemoNode {
 
 struct NodeProcess {
     pid: u32,
-    ended: JoinHandle<()>,
+    reaper: JoinHandle<()>,
 }
 
 /// All nodes, and the processes that this program started.
@@ -81,12 +81,12 @@ pub(super) struct NodeFleet {
 
 impl NodeFleet {
     /// Plans voters below a directory. Nodes that exist keep their settings.
-    pub(super) fn plan(dir: &Path, nodes: u16, base_port: u16) -> Result<Self, CliError> {
+    pub(super) fn plan(dir: &Path, node_count: u16, base_port: u16) -> Result<Self, CliError> {
         let directory = dir.join(DIRECTORY_FILE);
         let program = std::env::current_exe()?;
         let node = |number: u16| {
-            let data = DataDir::at(&dir.join(format!("node-{number}")));
-            let config = if data.settings().exists() {
+            let data = DataDir::new(&dir.join(format!("node-{number}")));
+            let config = if data.config_file().exists() {
                 file::load(&data)?
             } else {
                 let site = base_port.saturating_add(number - 1);
@@ -104,7 +104,7 @@ impl NodeFleet {
             let program = program.clone();
             Ok::<_, CliError>(DemoNode { id, config, role: NodeRole::Voter, program, log })
         };
-        let nodes = (1..=nodes).map(node).collect::<Result<Vec<_>, _>>()?;
+        let nodes = (1..=node_count).map(node).collect::<Result<Vec<_>, _>>()?;
         Ok(Self { nodes, children: BTreeMap::new(), directory })
     }
 
@@ -113,7 +113,7 @@ impl NodeFleet {
     }
 
     /// Changes the settings of a node that does not exist yet or is not running.
-    pub(super) fn alter(&mut self, id: u64, change: impl FnOnce(&mut DemoNode)) {
+    pub(super) fn update_node(&mut self, id: u64, change: impl FnOnce(&mut DemoNode)) {
         if let Some(node) = self.nodes.iter_mut().find(|node| node.id == id) {
             change(node);
         }
@@ -128,19 +128,19 @@ impl NodeFleet {
     /// Starts a node's process and writes its log to a file.
     pub(super) fn spawn(&mut self, node: &DemoNode) -> Result<(), CliError> {
         let log = File::options().create(true).append(true).open(&node.log)?;
-        let argv = node.restart()?;
+        let argv = node.command_line()?;
         let (program, arguments) =
-            argv.split_first().ok_or_else(|| CliError::not_now("the program has no name"))?;
+            argv.split_first().ok_or_else(|| CliError::unavailable("the program has no name"))?;
         let mut child = Command::new(program)
             .args(arguments)
             .stdin(Stdio::null())
             .stdout(log.try_clone()?)
             .stderr(log)
             .spawn()?;
-        let pid = child.id().ok_or_else(|| CliError::not_now("the node stopped at once"))?;
+        let pid = child.id().ok_or_else(|| CliError::unavailable("the node stopped at once"))?;
         // Waiting also reaps the process, so that a killed node leaves no zombie behind.
-        let ended = tokio::spawn(async move { drop(child.wait().await) });
-        self.children.insert(node.id, NodeProcess { pid, ended });
+        let reaper = tokio::spawn(async move { drop(child.wait().await) });
+        self.children.insert(node.id, NodeProcess { pid, reaper });
         Ok(())
     }
 
@@ -150,21 +150,29 @@ impl NodeFleet {
             self.spawn(node)?;
         }
         let failed = || {
-            CliError::not_now(format!("node {} did not start; its log is {}", node.id, node.log.display()))
+            CliError::unavailable(format!(
+                "node {} did not start; its log is {}",
+                node.id,
+                node.log.display()
+            ))
         };
-        until(STOP_TIMEOUT, || async { node.pid().map(drop) }).await.ok_or_else(failed)
+        poll_until(STOP_TIMEOUT, || async { node.pid().map(drop) }).await.ok_or_else(failed)
     }
 
-    pub(super) async fn wait_until_ready(&self, node: &DemoNode, deadline: Duration) -> Result<(), CliError> {
-        let client = LocalClient::of(node.config.data.clone());
+    pub(super) async fn wait_until_ready(
+        &self,
+        node: &DemoNode,
+        time_limit: Duration,
+    ) -> Result<(), CliError> {
+        let client = LocalClient::new(node.config.data.clone());
         let child = self.children.get(&node.id);
-        let failed = |what: &str| {
+        let failed = |reason: &str| {
             let id = node.id;
             let log = node.log.display();
-            CliError::not_now(format!("node {id} {what}; its log is {log}\n{}", node.last_words()))
+            CliError::unavailable(format!("node {id} {reason}; its log is {log}\n{}", node.log_tail()))
         };
-        let ready = until(deadline, || async {
-            if child.is_some_and(|child| child.ended.is_finished()) {
+        let ready = poll_until(time_limit, || async {
+            if child.is_some_and(|child| child.reaper.is_finished()) {
                 return Some(Err(failed("ended")));
             }
             client.send(Method::GET, "/ready", &[], Vec::new()).await.ok().map(|_| Ok(()))
@@ -175,28 +183,28 @@ impl NodeFleet {
     /// Kills a node, as a power failure would, and waits until it is gone.
     pub(super) async fn kill(&mut self, node: &DemoNode) {
         if let Some(child) = self.children.remove(&node.id) {
-            signal(child.pid, Signal::KILL);
-            drop(child.ended.await);
+            send_signal(child.pid, Signal::KILL);
+            drop(child.reaper.await);
         }
     }
 
     /// Stops a node in good order, as its supervisor would, and waits until it is gone.
-    pub(super) async fn end(&mut self, node: &DemoNode) {
+    pub(super) async fn stop_node(&mut self, node: &DemoNode) {
         let child = self.children.remove(&node.id);
-        stop(node.clone(), child).await;
+        terminate(node.clone(), child).await;
     }
 
-    pub(super) async fn ends(&self, node: &DemoNode, deadline: Duration) -> bool {
+    pub(super) async fn exits_within(&self, node: &DemoNode, time_limit: Duration) -> bool {
         let child = self.children.get(&node.id);
-        let ended = until(deadline, || async { child?.ended.is_finished().then_some(()) });
+        let ended = poll_until(time_limit, || async { child?.reaper.is_finished().then_some(()) });
         ended.await.is_some()
     }
 
     /// Stops every node, including those that another process started, and waits until all are gone.
-    pub(super) async fn stop(&mut self) {
+    pub(super) async fn stop_all(&mut self) {
         let stops = self.nodes().into_iter().map(|node| {
             let child = self.children.remove(&node.id);
-            tokio::spawn(stop(node, child))
+            tokio::spawn(terminate(node, child))
         });
         for stopped in stops.collect::<Vec<_>>() {
             drop(stopped.await);
@@ -204,29 +212,29 @@ impl NodeFleet {
     }
 }
 
-async fn stop(node: DemoNode, child: Option<NodeProcess>) {
-    let running = child.filter(|child| !child.ended.is_finished());
+async fn terminate(node: DemoNode, child: Option<NodeProcess>) {
+    let running = child.filter(|child| !child.reaper.is_finished());
     let pids = || node.pid().into_iter().chain(running.as_ref().map(|child| child.pid));
-    pids().for_each(|pid| signal(pid, Signal::TERM));
+    pids().for_each(|pid| send_signal(pid, Signal::TERM));
     // A suspended node handles the signal only after it continues.
-    pids().for_each(|pid| signal(pid, Signal::CONT));
-    if timeout(STOP_TIMEOUT, gone(&node)).await.is_err() {
-        pids().for_each(|pid| signal(pid, Signal::KILL));
-        gone(&node).await;
+    pids().for_each(|pid| send_signal(pid, Signal::CONT));
+    if timeout(STOP_TIMEOUT, wait_for_exit(&node)).await.is_err() {
+        pids().for_each(|pid| send_signal(pid, Signal::KILL));
+        wait_for_exit(&node).await;
     }
     if let Some(child) = running
-        && timeout(STOP_TIMEOUT, child.ended).await.is_err()
+        && timeout(STOP_TIMEOUT, child.reaper).await.is_err()
     {
-        signal(child.pid, Signal::KILL);
+        send_signal(child.pid, Signal::KILL);
     }
 }
 
-async fn gone(node: &DemoNode) {
-    let path = node.config.data.pid();
-    drop(tokio::task::spawn_blocking(move || pid_file::wait_until_ended(&path)).await);
+async fn wait_for_exit(node: &DemoNode) {
+    let path = node.config.data.pid_file();
+    drop(tokio::task::spawn_blocking(move || pid_file::wait_for_release(&path)).await);
 }
 
-fn signal(pid: u32, signal: Signal) {
+fn send_signal(pid: u32, signal: Signal) {
     let pid = i32::try_from(pid).ok().and_then(Pid::from_raw);
     if let Some(Err(error)) = pid.map(|pid| kill_process(pid, signal)) {
         tracing::debug!(%error, "could not send a signal to a process");
@@ -234,16 +242,16 @@ fn signal(pid: u32, signal: Signal) {
 }
 
 /// Repeats a request until it gives an answer. Returns `None` at the deadline.
-pub(super) async fn until<T, F: Future<Output = Option<T>>>(
-    deadline: Duration,
-    mut ask: impl FnMut() -> F,
+pub(super) async fn poll_until<T, F: Future<Output = Option<T>>>(
+    time_limit: Duration,
+    mut probe: impl FnMut() -> F,
 ) -> Option<T> {
-    let end = Instant::now().checked_add(deadline)?;
-    let mut pace = tokio::time::interval(Duration::from_millis(50));
-    while Instant::now() < end {
-        pace.tick().await;
-        if let Some(answer) = ask().await {
-            return Some(answer);
+    let deadline = Instant::now().checked_add(time_limit)?;
+    let mut ticks = tokio::time::interval(Duration::from_millis(50));
+    while Instant::now() < deadline {
+        ticks.tick().await;
+        if let Some(value) = probe().await {
+            return Some(value);
         }
     }
     None

@@ -1,7 +1,7 @@
 //! `history`: the stores that keep audit records beyond the window. A database's password is sent only over the node's
 //! local socket.
 
-use super::{CliError, confirm, data_dir, day, log, print, secret_input};
+use super::{CliError, confirm, data_dir, eprint_line, format_date, print_response, secret_input};
 use crate::cli::args::{EraseArgs, HistoryCommand, MoveHistoryArgs, OutputArgs};
 use crate::cli::client::LocalClient;
 use crate::host::bounded_file;
@@ -22,29 +22,31 @@ struct VerificationList {
 }
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
-    Ok(LocalClient::of(data_dir(&output.local.dir)?))
+    Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
 pub(super) async fn run(command: HistoryCommand) -> Result<(), CliError> {
     match command {
-        HistoryCommand::Status(output) => print(&output, client(&output)?.get(HISTORY_PATH).await?, status),
+        HistoryCommand::Status(output) => {
+            print_response(&output, client(&output)?.get(HISTORY_PATH).await?, format_status)
+        }
         HistoryCommand::Verify(output) => verify(&output).await,
         HistoryCommand::Erase(args) => erase(&args).await,
-        HistoryCommand::Move(args) => move_to(&args).await,
+        HistoryCommand::Move(args) => move_history(&args).await,
     }
 }
 
-fn status(status: HistoryStatus) -> Result<Vec<String>, CliError> {
+fn format_status(status: HistoryStatus) -> Result<Vec<String>, CliError> {
     let HistoryStatus { retention_days, last_record, copied, embedded, database } = status;
     let mut lines = vec![format!(
         "The history keeps entries for {retention_days} days. The last record is {last_record}."
     )];
-    lines.extend(store("embedded store", embedded));
+    lines.extend(format_store("embedded store", embedded));
     lines.extend(
         (copied > 0).then(|| format!("  {copied} entries were copied from voters since the node started")),
     );
     match database {
-        Some(database) => lines.extend(store("PostgreSQL", database)),
+        Some(database) => lines.extend(format_store("PostgreSQL", database)),
         None => lines.push(
             "No PostgreSQL database is used. To begin with one: passquorum history move --to HOST:PORT"
                 .to_owned(),
@@ -53,24 +55,27 @@ fn status(status: HistoryStatus) -> Result<Vec<String>, CliError> {
     Ok(lines)
 }
 
-fn store(kind: &str, StoreStatus { location, extent, problem }: StoreStatus) -> impl Iterator<Item = String> {
-    let held = extent.map(|StoreExtent { entries, users, first, last }| match first.zip(last) {
+fn format_store(
+    kind: &str,
+    StoreStatus { location, extent, problem }: StoreStatus,
+) -> impl Iterator<Item = String> {
+    let extent_line = extent.map(|StoreExtent { entries, users, first, last }| match first.zip(last) {
         Some((first, last)) => format!(
             "  {entries} entries, from record {} of {} to record {} of {}; {users} users",
             first.seq,
-            day(first.at),
+            format_date(first.at),
             last.seq,
-            day(last.at)
+            format_date(last.at)
         ),
         None => format!("  no entries; {users} users"),
     });
     [format!("{kind}: {location}")]
         .into_iter()
-        .chain(held)
-        .chain(problem.map(|why| format!("  WRONG: {why}")))
+        .chain(extent_line)
+        .chain(problem.map(|reason| format!("  WRONG: {reason}")))
 }
 
-fn finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
+fn format_finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
     match kind {
         ChainFindingKind::Started => format!("  the store began with record {seq}"),
         ChainFindingKind::Expired => format!("  the entries before record {seq} have expired"),
@@ -83,9 +88,9 @@ fn finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
 }
 
 async fn verify(output: &OutputArgs) -> Result<(), CliError> {
-    let answered: Value = client(output)?.post(&format!("{HISTORY_PATH}/verify"), &json!({})).await?;
-    let is_whole = VerificationList::deserialize(&answered)?.stores.iter().all(|store| store.faults == 0);
-    print(output, answered, |VerificationList { stores }| {
+    let response: Value = client(output)?.post(&format!("{HISTORY_PATH}/verify"), &json!({})).await?;
+    let is_intact = VerificationList::deserialize(&response)?.stores.iter().all(|store| store.faults == 0);
+    print_response(output, response, |VerificationList { stores }| {
         let lines = stores.iter().flat_map(|StoreVerification { location, entries, faults, findings }| {
             let verdict = match faults {
                 0 => "none was changed, added or removed".to_owned(),
@@ -93,43 +98,44 @@ async fn verify(output: &OutputArgs) -> Result<(), CliError> {
             };
             [format!("{location}: {entries} entries; {verdict}")]
                 .into_iter()
-                .chain(findings.iter().map(finding))
+                .chain(findings.iter().map(format_finding))
         });
         Ok(lines.collect())
     })?;
     let faulty =
         || CliError::failed("the history has faults; docs/history.md says how to fill a store again");
-    is_whole.then_some(()).ok_or_else(faulty)
+    is_intact.then_some(()).ok_or_else(faulty)
 }
 
 async fn erase(EraseArgs { output, user, yes }: &EraseArgs) -> Result<(), CliError> {
     if !yes {
-        confirm::by_name("the user's name", user, "--yes")?;
+        confirm::require_name("the user's name", user, "--yes")?;
     }
     let erased = client(output)?.post(&format!("{HISTORY_PATH}/erase"), &json!({ "name": user })).await?;
-    print(output, erased, |_: Value| {
+    print_response(output, erased, |_: Value| {
         Ok(vec![format!(
             "Each store now destroys the name of {user} and the notes about them. A stopped node does so when it starts."
         )])
     })
 }
 
-fn authorities(file: &Path) -> Result<String, CliError> {
-    let refused = |why: String| CliError::usage(format!("--authorities {}: {why}", file.display()));
-    let saved = bounded_file::read(file).map_err(|error| refused(error.to_string()))?;
-    Ok(CertificateFile::read(&saved).map_err(|error| refused(error.to_string()))?.to_pem())
+fn read_ca_certificates(file: &Path) -> Result<String, CliError> {
+    let usage_error = |reason: String| CliError::usage(format!("--authorities {}: {reason}", file.display()));
+    let bytes = bounded_file::read(file).map_err(|error| usage_error(error.to_string()))?;
+    Ok(CertificateFile::parse(&bytes).map_err(|error| usage_error(error.to_string()))?.to_pem())
 }
 
-async fn move_to(args: &MoveHistoryArgs) -> Result<(), CliError> {
+async fn move_history(args: &MoveHistoryArgs) -> Result<(), CliError> {
     let client = client(&args.output)?;
     let database = match &args.to {
         Some(address) => {
-            let authorities = args.authorities.as_deref().map(authorities).transpose()?.unwrap_or_default();
-            let question = "The password of the database user, then Enter (it is not shown):";
-            let password = secret_input::from(&args.password_file, question)?;
+            let ca_pem =
+                args.authorities.as_deref().map(read_ca_certificates).transpose()?.unwrap_or_default();
+            let prompt = "The password of the database user, then Enter (it is not shown):";
+            let password = secret_input::read_from(&args.password_file, prompt)?;
             json!({
                 "address": address, "name": args.database, "user": args.user, "password": password.expose_secret(),
-                "authorities": authorities, "clear_text": args.clear_text,
+                "authorities": ca_pem, "clear_text": args.clear_text,
             })
         }
         None => Value::Null,
@@ -142,9 +148,9 @@ async fn move_to(args: &MoveHistoryArgs) -> Result<(), CliError> {
         if step.done {
             break;
         }
-        log(&format!("{copied} entries are copied so far"));
+        eprint_line(&format!("{copied} entries are copied so far"));
     }
-    print(&args.output, json!({ "copied": copied, "done": true }), |_: Value| {
+    print_response(&args.output, json!({ "copied": copied, "done": true }), |_: Value| {
         Ok(vec![
             match &args.to {
                 Some(address) => {

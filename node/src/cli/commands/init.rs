@@ -1,6 +1,6 @@
 //! `init`: creates a new realm with this host as its first node.
 
-use super::{CliError, answer, input_file, join};
+use super::{CliError, input_file, join, print_line};
 use crate::cli::args::InitArgs;
 use crate::config::{NodeConfig, file};
 use crate::host::env::{NodeEnv, SystemClock};
@@ -11,7 +11,7 @@ use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, NewKeys};
 use crate::server::compose;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::ports::{Clock as _, Consensus as _, UpgradeAdmin as _, fresh_uuid};
+use passquorum_domain::ports::{Clock as _, Consensus as _, UpgradeAdmin as _, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::ids::RequestId;
@@ -21,73 +21,73 @@ use std::path::Path;
 use zeroize::Zeroizing;
 
 pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
-    let config = join::settings(&args.node)?;
-    let authority = args.authority_cert.as_deref().zip(args.authority_key.as_deref());
-    let authority = authority.map(|(certificate, key)| bring(certificate, key)).transpose()?;
-    let keyring = found(&config, RealmConfig::empty(), authority).await?;
+    let config = join::new_node_config(&args.node)?;
+    let ca = args.authority_cert.as_deref().zip(args.authority_key.as_deref());
+    let ca = ca.map(|(certificate, key)| load_ca(certificate, key)).transpose()?;
+    let keyring = create_realm(&config, RealmConfig::empty(), ca).await?;
     let link = setup::first_link(&keyring, config.site_url.as_str(), SystemClock.now())?;
     let start = config.data.start_command();
-    answer(&format!("the realm is created, and this host is its node 1; start it with: {start}"))?;
-    answer(&format!(
+    print_line(&format!("the realm is created, and this host is its node 1; start it with: {start}"))?;
+    print_line(&format!(
         "then set the realm up in a browser, with this link that works once and for a day: {link}"
     ))?;
-    answer("then create a token for each further node: passquorum token create --role voter")?;
-    answer("at any time, this names the next step: passquorum status")
+    print_line("then create a token for each further node: passquorum token create --role voter")?;
+    print_line("at any time, this names the next step: passquorum status")
 }
 
 /// Reads the files of the operator's own authority.
-fn bring(certificate: &Path, key: &Path) -> Result<NewCa, CliError> {
-    let certificate = input_file::authorities(certificate)?;
-    let key = passquorum_text::plain_pem(&secret_file::read(key)?)
+fn load_ca(certificate: &Path, key: &Path) -> Result<NewCa, CliError> {
+    let certificate = input_file::read_ca_certificates(certificate)?;
+    let key = passquorum_text::normalize_pem(&secret_file::read(key)?)
         .map_err(|error| CliError::usage(format!("--authority-key: {error}")))?;
-    NewCa::bring(&certificate, &Zeroizing::new(key), SystemClock.now())
+    NewCa::import(&certificate, &Zeroizing::new(key), SystemClock.now())
         .map_err(|error| CliError::usage(error.to_string()))
 }
 
 /// Creates the realm and writes everything that `run` needs. Returns the realm key, so that the caller can encrypt
 /// its first secrets.
-pub(super) async fn found(
+pub(super) async fn create_realm(
     config: &NodeConfig,
     realm: RealmConfig,
-    authority: Option<NewCa>,
+    ca: Option<NewCa>,
 ) -> Result<Keyring, CliError> {
-    found_with(&NodeEnv::real()?, config, realm, authority, async |_, _| Ok(())).await
+    create_realm_with(&NodeEnv::system()?, config, realm, ca, async |_, _| Ok(())).await
 }
 
 /// The same in this environment. `fill` may propose further commands before the cluster stops.
-pub(super) async fn found_with(
+pub(super) async fn create_realm_with(
     env: &NodeEnv,
     config: &NodeConfig,
     realm: RealmConfig,
-    authority: Option<NewCa>,
-    fill: impl AsyncFnOnce(&Cluster, &Keyring) -> Result<(), CliError>,
+    ca: Option<NewCa>,
+    populate: impl AsyncFnOnce(&Cluster, &Keyring) -> Result<(), CliError>,
 ) -> Result<Keyring, CliError> {
     config.data.create()?;
     let keys = NewKeys::generate(env.entropy.as_ref())?;
-    let first = join::introduce(config, &keys);
+    let first_node = join::describe_node(config, &keys);
     let bootstrap = RealmBootstrap::prepare(
         &keys,
-        authority,
-        first,
+        ca,
+        first_node,
         RealmConfig::empty(),
         env.clock.as_ref(),
         &env.entropy,
     )?;
-    let folder = KeyFolder { path: config.data.keys(), protection: env.protection.clone() };
-    let keys = keys.save(&folder, &bootstrap.certificate, &bootstrap.authority)?;
+    let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection.clone() };
+    let keys = keys.save(&folder, &bootstrap.certificate, &bootstrap.ca_certificate)?;
     let cluster = compose::start_cluster(config, compose::peer_tls(&keys)?, env).await?;
-    let made = async {
+    let result = async {
         cluster.initialize(config.cluster_address.as_str()).await?;
         cluster.propose(bootstrap.command).await??;
         cluster.propose(bootstrap.certify).await??;
         // A new realm never has to run an earlier program.
         cluster.finalise_upgrade(Actor::LocalOperator(FIRST_NODE)).await?;
         if realm != RealmConfig::empty() {
-            let base = cluster.local().config().map(|config| config.revision).unwrap_or_default();
+            let base = cluster.local_state().config().map(|config| config.revision).unwrap_or_default();
             let at = env.clock.now();
             cluster
                 .propose(Command {
-                    request: RequestId::internal(at, fresh_uuid(env.entropy.as_ref())),
+                    request: RequestId::internal(at, random_uuid(env.entropy.as_ref())),
                     at,
                     actor: Actor::LocalOperator(FIRST_NODE),
                     detail: None,
@@ -95,11 +95,11 @@ pub(super) async fn found_with(
                 })
                 .await??;
         }
-        fill(&cluster, &bootstrap.keyring).await
+        populate(&cluster, &bootstrap.keyring).await
     };
-    let made = made.await;
+    let result = result.await;
     cluster.stop().await;
-    made?;
-    secret_file::write(&config.data.settings(), file::render(config).as_bytes())?;
+    result?;
+    secret_file::write(&config.data.config_file(), file::render(config).as_bytes())?;
     Ok(bootstrap.keyring)
 }

@@ -1,7 +1,7 @@
 //! `join`: makes this host a node of a realm, with a single-use token.
 
-use super::ownership::own_data_dir;
-use super::{CliError, CliExitCode, answer, secret_input};
+use super::ownership::owned_data_dir;
+use super::{CliError, CliExitCode, print_line, secret_input};
 use crate::cli::args::{JoinArgs, NewNodeArgs};
 use crate::cli::discover;
 use crate::cli::join_client::{self, JoinError};
@@ -24,30 +24,30 @@ pub(super) async fn run(args: JoinArgs) -> Result<(), CliError> {
              which asks for it",
         )
     })?;
-    let config = settings(&args.node)?;
+    let config = new_node_config(&args.node)?;
     let text = match token.expose_secret() {
         "-" => Zeroizing::new(
-            secret_input::line("The token, then Enter (it is not shown):")?.expose_secret().to_owned(),
+            secret_input::read_line("The token, then Enter (it is not shown):")?.expose_secret().to_owned(),
         ),
         token => Zeroizing::new(token.to_owned()),
     };
     let servers = match &args.discover {
         Some(domain) => {
-            discover::sites(domain).await.map_err(|error| CliError::not_now(error.to_string()))?
+            discover::lookup_sites(domain).await.map_err(|error| CliError::unavailable(error.to_string()))?
         }
         None => args.server,
     };
     let grant = join(&config, &servers, &text).await?;
     let start = config.data.start_command();
-    answer(&format!(
+    print_line(&format!(
         "this host is now node {} ({}) of realm {}; start it with: {start}",
         grant.node, grant.role, grant.realm
     ))
 }
 
 /// The settings of a new node. Its directory must not contain a node yet.
-pub(super) fn settings(args: &NewNodeArgs) -> Result<NodeConfig, CliError> {
-    let data = own_data_dir(&args.local.dir)?;
+pub(super) fn new_node_config(args: &NewNodeArgs) -> Result<NodeConfig, CliError> {
+    let data = owned_data_dir(&args.local.dir)?;
     refuse_existing(&data)?;
     refuse_unwritable(&data)?;
     let name = args.name.trim();
@@ -56,7 +56,7 @@ pub(super) fn settings(args: &NewNodeArgs) -> Result<NodeConfig, CliError> {
     }
     let cluster = args.cluster_address.clone();
     let site = args.site_address.clone();
-    let cluster_listen = listen(&cluster, |host| {
+    let cluster_listen = listen_override(&cluster, |host| {
         let found = (host, 0).to_socket_addrs();
         found.map(|found| found.map(|address| address.ip()).collect()).unwrap_or_default()
     });
@@ -66,18 +66,18 @@ pub(super) fn settings(args: &NewNodeArgs) -> Result<NodeConfig, CliError> {
 
 /// Where to listen for peers if this host resolves its own name to loopback, where no peer could connect. Debian's
 /// installer writes such a line into `/etc/hosts`.
-fn listen(cluster: &HostPort, find: impl Fn(&str) -> Vec<IpAddr>) -> Option<HostPort> {
+fn listen_override(cluster: &HostPort, resolve: impl Fn(&str) -> Vec<IpAddr>) -> Option<HostPort> {
     let (host, port) = cluster.as_str().rsplit_once(':')?;
     if cluster.ip().is_some() || host.eq_ignore_ascii_case("localhost") {
         return None;
     }
-    let found = find(host);
+    let found = resolve(host);
     let is_loopback = !found.is_empty() && found.iter().all(IpAddr::is_loopback);
     is_loopback.then(|| format!("0.0.0.0:{port}").parse().ok()).flatten()
 }
 
 pub(super) fn refuse_existing(data: &DataDir) -> Result<(), CliError> {
-    if data.settings().exists() || data.keys().join("node.key").exists() || data.store().exists() {
+    if data.config_file().exists() || data.keys_dir().join("node.key").exists() || data.store_dir().exists() {
         let dir = data.path().display();
         let start = data.start_command();
         return Err(CliError::usage(format!(
@@ -98,12 +98,12 @@ fn refuse_unwritable(data: &DataDir) -> Result<(), CliError> {
     })
 }
 
-pub(super) fn introduce(config: &NodeConfig, keys: &NewKeys) -> NewNode {
+pub(super) fn describe_node(config: &NodeConfig, keys: &NewKeys) -> NewNode {
     NewNode {
         name: config.name.clone(),
         cluster_address: config.cluster_address.to_string(),
         site_url: config.site_url.to_string(),
-        wrap_key: keys.wrap.public().to_bytes(),
+        wrap_key: keys.wrap.public_key().to_bytes(),
     }
 }
 
@@ -114,50 +114,52 @@ pub(super) async fn join(
     token: &str,
 ) -> Result<JoinGrant, CliError> {
     let parsed = JoinTokenText::parse(token).map_err(|error| CliError::usage(error.to_string()))?;
-    let env = NodeEnv::real()?;
+    let env = NodeEnv::system()?;
     let keys = NewKeys::generate(env.entropy.as_ref())?;
-    let request =
-        JoinRequest { token: parsed.reveal(), node: introduce(config, &keys), csr: keys.signing_request()? };
-    let mut refusals = Vec::new();
+    let request = JoinRequest {
+        token: parsed.reveal(),
+        node: describe_node(config, &keys),
+        csr: keys.signing_request()?,
+    };
+    let mut errors = Vec::new();
     for server in servers {
-        let failed = match join_client::join(server, &parsed, &request, config.engine).await {
+        let failure = match join_client::join(server, &parsed, &request, config.engine).await {
             Ok(grant) => {
                 config.data.create()?;
-                let folder = KeyFolder { path: config.data.keys(), protection: env.protection };
+                let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection };
                 keys.save(&folder, &grant.certificate, &grant.authority)?;
-                crate::host::secret_file::write(&config.data.settings(), file::render(config).as_bytes())?;
+                crate::host::secret_file::write(&config.data.config_file(), file::render(config).as_bytes())?;
                 return Ok(grant);
             }
             // After an unknown outcome the token may be used up, and another server would then report a used token.
             Err(JoinError::Refused(problem))
                 if problem.is_temporary() && problem.code != ErrorCode::UnknownOutcome.as_str() =>
             {
-                CliError::not_now(format!("{server}: {problem}"))
+                CliError::unavailable(format!("{server}: {problem}"))
             }
             Err(JoinError::Refused(problem)) => {
-                refusals
-                    .push(CliError { exit: CliExitCode::Failed, message: format!("{server}: {problem}") });
+                errors.push(CliError { exit: CliExitCode::Failed, message: format!("{server}: {problem}") });
                 break;
             }
-            Err(error @ JoinError::Unreachable { .. }) => CliError::not_now(format!(
+            Err(error @ JoinError::Unreachable { .. }) => CliError::unavailable(format!(
                 "{error}; the token is not used up. --server takes the site address of a running voter, such as \
                  https://HOST:8443; see there: passquorum status"
             )),
             Err(error @ JoinError::Untrusted { .. }) => error.into(),
             Err(error) => {
-                refusals.push(error.into());
+                errors.push(error.into());
                 break;
             }
         };
-        refusals.push(failed);
+        errors.push(failure);
     }
-    Err(all_of(&refusals))
+    Err(combine_errors(&errors))
 }
 
 /// The answers of all servers that were tried. The last one decides the exit code.
-fn all_of(refusals: &[CliError]) -> CliError {
-    let Some(last) = refusals.last() else { return CliError::usage("--server: name a site of the realm") };
-    let messages: Vec<&str> = refusals.iter().map(|refusal| refusal.message.as_str()).collect();
+fn combine_errors(errors: &[CliError]) -> CliError {
+    let Some(last) = errors.last() else { return CliError::usage("--server: name a site of the realm") };
+    let messages: Vec<&str> = errors.iter().map(|error| error.message.as_str()).collect();
     CliError { exit: last.exit, message: messages.join("\n") }
 }
 
@@ -169,7 +171,7 @@ mod tests {
     fn a_host_that_finds_its_own_name_at_loopback_listens_where_others_can_connect() {
         let listens = |cluster: &str, found: &[&str]| {
             let found: Vec<IpAddr> = found.iter().map(|ip| ip.parse().unwrap()).collect();
-            listen(&cluster.parse().unwrap(), |_| found.clone()).map(|listen| listen.to_string())
+            listen_override(&cluster.parse().unwrap(), |_| found.clone()).map(|listen| listen.to_string())
         };
         let everywhere = Some("0.0.0.0:7400".to_owned());
         assert_eq!(listens("n1.corp.example:7400", &["127.0.1.1"]), everywhere);

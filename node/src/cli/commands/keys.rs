@@ -1,6 +1,6 @@
 //! `keys`: shows, replaces and deletes the realm's data keys.
 
-use super::{CliError, answer, data_dir};
+use super::{CliError, data_dir, print_line};
 use crate::cli::args::{KeysCommand, OutputArgs, RetireArgs};
 use crate::cli::client::LocalClient;
 use http::Method;
@@ -18,28 +18,28 @@ struct KeyListing {
 
 pub(super) async fn run(command: KeysCommand) -> Result<(), CliError> {
     match command {
-        KeysCommand::Status(output) => status(&output).await,
+        KeysCommand::Status(output) => show_status(&output).await,
         KeysCommand::Rotate(output) => rotate(&output).await,
         KeysCommand::Retire(args) => retire(&args).await,
     }
 }
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
-    Ok(LocalClient::of(data_dir(&output.local.dir)?))
+    Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
-async fn status(output: &OutputArgs) -> Result<(), CliError> {
+async fn show_status(output: &OutputArgs) -> Result<(), CliError> {
     let keys: KeyListing = client(output)?.get("/api/v1/keys").await?;
     if output.json {
-        return answer(&serde_json::to_string(&keys)?);
+        return print_line(&serde_json::to_string(&keys)?);
     }
-    answer(&render(&keys))
+    print_line(&render(&keys))
 }
 
 fn render(KeyListing { keys, uses }: &KeyListing) -> String {
-    let line = |generation: u32, what: &str| {
+    let line = |generation: u32, label: &str| {
         let KeyUseCounts { to_reseal, audit } = uses.get(&generation).copied().unwrap_or_default();
-        format!("\n{generation:>4}  {what:<24} {to_reseal:>8} {audit:>8}")
+        format!("\n{generation:>4}  {label:<24} {to_reseal:>8} {audit:>8}")
     };
     let mut out = format!("{:>4}  {:<24} {:>8} {:>8}", "key", "", "values", "audit");
     for older in &keys.older {
@@ -47,8 +47,8 @@ fn render(KeyListing { keys, uses }: &KeyListing) -> String {
     }
     out.push_str(&line(keys.sealing, "in use"));
     if let Some(next) = &keys.next {
-        let held = format!("sent to {} nodes so far", next.held_by.len());
-        out.push_str(&line(next.generation, &held));
+        let progress = format!("sent to {} nodes so far", next.held_by.len());
+        out.push_str(&line(next.generation, &progress));
     }
     if keys.due {
         out.push_str("\na node that held the newest key was removed; the leader is creating a new key");
@@ -57,19 +57,19 @@ fn render(KeyListing { keys, uses }: &KeyListing) -> String {
 }
 
 async fn rotate(output: &OutputArgs) -> Result<(), CliError> {
-    let begun: Value = client(output)?.post("/api/v1/keys/rotate", &json!({})).await?;
+    let response: Value = client(output)?.post("/api/v1/keys/rotate", &json!({})).await?;
     if output.json {
-        return answer(&begun.to_string());
+        return print_line(&response.to_string());
     }
-    let generation = begun.get("generation").unwrap_or(&Value::Null);
-    answer(&format!("the nodes are receiving data key {generation}; see passquorum keys status"))
+    let generation = response.get("generation").unwrap_or(&Value::Null);
+    print_line(&format!("the nodes are receiving data key {generation}; see passquorum keys status"))
 }
 
 async fn retire(args: &RetireArgs) -> Result<(), CliError> {
     let path = format!("/api/v1/keys/{}", args.generation);
     client(&args.output)?.send(Method::DELETE, &path, &[], Vec::new()).await?;
     if args.output.json {
-        return answer(&json!({ "generation": args.generation, "done": "retired" }).to_string());
+        return print_line(&json!({ "generation": args.generation, "done": "retired" }).to_string());
     }
-    answer(&format!("data key {} was deleted", args.generation))
+    print_line(&format!("data key {} was deleted", args.generation))
 }

@@ -1,7 +1,7 @@
 //! `mail`: the mail servers, a test mail, and the outbox. A password is read from standard input and sent only over
 //! the node's local socket. The node encrypts it before it proposes the change.
 
-use super::{CliError, answer, data_dir, input_file, secret_input};
+use super::{CliError, data_dir, input_file, print_line, secret_input};
 use crate::cli::args::{MailCommand, OutputArgs, RetryMailArgs, SetMailArgs, TestMailArgs};
 use crate::cli::client::LocalClient;
 use http::{Method, header};
@@ -18,40 +18,40 @@ use zeroize::Zeroizing;
 
 pub(super) async fn run(command: MailCommand) -> Result<(), CliError> {
     match command {
-        MailCommand::Servers(output) => servers(&output).await,
-        MailCommand::Set(args) => set(&args).await,
-        MailCommand::Test(args) => test(&args).await,
-        MailCommand::Queue(output) => queue(&output).await,
-        MailCommand::Retry(args) => retry(&args).await,
+        MailCommand::Servers(output) => list_servers(&output).await,
+        MailCommand::Set(args) => set_servers(&args).await,
+        MailCommand::Test(args) => send_test_email(&args).await,
+        MailCommand::Queue(output) => show_queue(&output).await,
+        MailCommand::Retry(args) => retry_email(&args).await,
     }
 }
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
-    Ok(LocalClient::of(data_dir(&output.local.dir)?))
+    Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
-async fn servers(output: &OutputArgs) -> Result<(), CliError> {
+async fn list_servers(output: &OutputArgs) -> Result<(), CliError> {
     let config: RealmConfig = client(output)?.get("/api/v1/config").await?;
-    let Some(mail) = config.general.mail else {
-        return answer(if output.json {
+    let Some(settings) = config.general.email else {
+        return print_line(if output.json {
             "null"
         } else {
             "no mail server is configured; see passquorum mail set"
         });
     };
     if output.json {
-        let servers = mail.servers.iter().map(|server| {
+        let servers = settings.servers.iter().map(|server| {
             let user = server.login.as_ref().map(|login| &login.user);
             json!({ "server": server.address(), "security": server.security, "user": user })
         });
         let servers: Vec<Value> = servers.collect();
-        let EmailSettings { sender, sender_name, administrators, language, .. } = &*mail;
-        let shown = json!({ "servers": servers, "sender": sender, "sender_name": sender_name,
+        let EmailSettings { sender, sender_name, administrators, language, .. } = &*settings;
+        let summary = json!({ "servers": servers, "sender": sender, "sender_name": sender_name,
             "administrators": administrators, "language": language });
-        return answer(&shown.to_string());
+        return print_line(&summary.to_string());
     }
-    let mut out = format!("from {} <{}>", mail.sender_name, mail.sender);
-    for server in &mail.servers {
+    let mut out = format!("from {} <{}>", settings.sender_name, settings.sender);
+    for server in &settings.servers {
         let security = match server.security {
             SmtpSecurity::Starttls => "STARTTLS, required",
             SmtpSecurity::Tls => "TLS",
@@ -60,39 +60,39 @@ async fn servers(output: &OutputArgs) -> Result<(), CliError> {
         let user = server.login.as_ref().map_or(String::new(), |login| format!(", as {}", login.user));
         out.push_str(&format!("\n{:<32} {security}{user}", server.address()));
     }
-    answer(&out)
+    print_line(&out)
 }
 
 /// Splits a server into host and port. An IPv6 address with a port has brackets.
-fn host_and_port(text: &str) -> Result<(String, u16), CliError> {
-    let bad = || CliError::usage(format!("{text}: use HOST or HOST:PORT"));
+fn parse_host_port(text: &str) -> Result<(String, u16), CliError> {
+    let invalid = || CliError::usage(format!("{text}: use HOST or HOST:PORT"));
     let inner = text.strip_prefix('[').and_then(|rest| rest.split_once(']'));
     let (host, port) = match inner {
         Some((host, rest)) => (host, rest.strip_prefix(':')),
         None if text.matches(':').count() > 1 => (text, None),
         None => text.split_once(':').map_or((text, None), |(host, port)| (host, Some(port))),
     };
-    let port = port.map_or(Ok(SmtpServer::usual_port()), |port| port.parse().map_err(|_| bad()))?;
+    let port = port.map_or(Ok(SmtpServer::default_port()), |port| port.parse().map_err(|_| invalid()))?;
     Ok((host.to_owned(), port))
 }
 
-fn oauth(args: &SetMailArgs) -> Option<OauthClient> {
+fn oauth_client(args: &SetMailArgs) -> Option<OauthClient> {
     let token_url = args.oauth_token_url.clone()?;
     let client = args.oauth_client.clone()?;
     Some(OauthClient { token_url, client, scope: args.oauth_scope.clone() })
 }
 
-async fn set(args: &SetMailArgs) -> Result<(), CliError> {
-    let authorities = match &args.authorities {
-        Some(path) => input_file::authorities(path)?,
+async fn set_servers(args: &SetMailArgs) -> Result<(), CliError> {
+    let ca_pem = match &args.authorities {
+        Some(path) => input_file::read_ca_certificates(path)?,
         None => String::new(),
     };
     let login = match &args.user {
         Some(user) => {
-            let password = secret_input::line("The account's password, then Enter (it is not shown):")?;
+            let password = secret_input::read_line("The account's password, then Enter (it is not shown):")?;
             let mut login = json!({ "user": user, "password": password.expose_secret() });
             // Nodes of the previous release refuse this field, so it is sent only when it is set.
-            if let (Some(client), Value::Object(fields)) = (oauth(args), &mut login) {
+            if let (Some(client), Value::Object(fields)) = (oauth_client(args), &mut login) {
                 fields.insert("oauth".to_owned(), serde_json::to_value(client)?);
             }
             login
@@ -101,9 +101,9 @@ async fn set(args: &SetMailArgs) -> Result<(), CliError> {
     };
     let mut servers = Vec::with_capacity(args.servers.len());
     for server in &args.servers {
-        let (host, port) = host_and_port(server)?;
+        let (host, port) = parse_host_port(server)?;
         let security = SmtpSecurity::from(args.security);
-        servers.push(json!({ "host": host, "port": port, "security": security, "authorities": authorities,
+        servers.push(json!({ "host": host, "port": port, "security": security, "authorities": ca_pem,
             "login": login }));
     }
     let SetMailArgs { sender, sender_name, administrators, language, .. } = args;
@@ -111,25 +111,25 @@ async fn set(args: &SetMailArgs) -> Result<(), CliError> {
         "administrators": administrators, "language": language });
     let body = Zeroizing::new(body.to_string());
     let client = client(&args.output)?;
-    let present: Value = client.get("/api/v1/config").await?;
-    let revision = format!("\"{}\"", present.get("revision").and_then(Value::as_u64).unwrap_or_default());
+    let config: Value = client.get("/api/v1/config").await?;
+    let revision = format!("\"{}\"", config.get("revision").and_then(Value::as_u64).unwrap_or_default());
     let headers = [(header::IF_MATCH, revision.as_str())];
-    let changed = client.send(Method::PUT, "/api/v1/mail", &headers, body.as_bytes().to_vec()).await?;
-    let changed: Value = serde_json::from_slice(changed.body())?;
+    let response = client.send(Method::PUT, "/api/v1/mail", &headers, body.as_bytes().to_vec()).await?;
+    let response: Value = serde_json::from_slice(response.body())?;
     if args.output.json {
-        return answer(&changed.to_string());
+        return print_line(&response.to_string());
     }
-    let revision = changed.get("revision").unwrap_or(&Value::Null);
-    answer(&format!("the mail servers are set; the configuration is at revision {revision} now"))
+    let revision = response.get("revision").unwrap_or(&Value::Null);
+    print_line(&format!("the mail servers are set; the configuration is at revision {revision} now"))
 }
 
-async fn test(args: &TestMailArgs) -> Result<(), CliError> {
+async fn send_test_email(args: &TestMailArgs) -> Result<(), CliError> {
     let queued: Value = client(&args.output)?.post("/api/v1/mail/test", &json!({ "to": args.to })).await?;
     if args.output.json {
-        return answer(&queued.to_string());
+        return print_line(&queued.to_string());
     }
     let id = queued.get("mail").and_then(Value::as_str).unwrap_or_default();
-    answer(&format!("email {id} is queued; passquorum mail queue shows whether it was sent"))
+    print_line(&format!("email {id} is queued; passquorum mail queue shows whether it was sent"))
 }
 
 #[derive(Deserialize)]
@@ -152,9 +152,10 @@ struct ListedEmail {
 enum ListedEmailStatus {
     Waiting {
         next_attempt: Option<Timestamp>,
-        trouble: Option<EmailDeliveryError>,
-        #[serde(default)]
-        set_aside: bool,
+        #[serde(rename = "trouble")]
+        last_error: Option<EmailDeliveryError>,
+        #[serde(rename = "set_aside", default)]
+        quarantined: bool,
     },
     Closed {
         result: EmailResult,
@@ -164,22 +165,22 @@ enum ListedEmailStatus {
 const QUARANTINED_HINT: &str = "set aside: the sending node stopped twice before it could record the outcome; passquorum \
                          mail retry ID sends the email again";
 
-async fn queue(output: &OutputArgs) -> Result<(), CliError> {
-    let shown: Value = client(output)?.get("/api/v1/mail/queue").await?;
+async fn show_queue(output: &OutputArgs) -> Result<(), CliError> {
+    let response: Value = client(output)?.get("/api/v1/mail/queue").await?;
     if output.json {
-        return answer(&shown.to_string());
+        return print_line(&response.to_string());
     }
-    let outbox: OutboxListing = serde_json::from_value(shown)?;
+    let outbox: OutboxListing = serde_json::from_value(response)?;
     let OutboxCount { waiting, bytes, closed } = outbox.count;
     let mut out = format!("{waiting} waiting ({bytes} bytes), {closed} recently finished");
-    for mail in &outbox.mails {
-        let status = match &mail.status {
-            ListedEmailStatus::Waiting { set_aside: true, .. } => QUARANTINED_HINT.to_owned(),
-            ListedEmailStatus::Waiting { next_attempt, trouble, .. } => {
-                let why = trouble.map_or(String::new(), |trouble| format!(": {trouble}"));
+    for email in &outbox.mails {
+        let status = match &email.status {
+            ListedEmailStatus::Waiting { quarantined: true, .. } => QUARANTINED_HINT.to_owned(),
+            ListedEmailStatus::Waiting { next_attempt, last_error, .. } => {
+                let reason = last_error.map_or(String::new(), |last_error| format!(": {last_error}"));
                 let next =
                     next_attempt.map_or(String::new(), |at| format!("; next attempt {}", utc::format(at)));
-                format!("waiting{why}{next}")
+                format!("waiting{reason}{next}")
             }
             ListedEmailStatus::Closed { result: EmailResult::Sent } => "sent".to_owned(),
             ListedEmailStatus::Closed { result: EmailResult::Refused { code } } => {
@@ -187,20 +188,20 @@ async fn queue(output: &OutputArgs) -> Result<(), CliError> {
             }
             ListedEmailStatus::Closed { result: EmailResult::Expired } => "not sent in time".to_owned(),
         };
-        let queued = utc::format(mail.queued_at);
-        let attempts = mail.attempts;
-        out.push_str(&format!("\n{} {queued} {attempts:>3} attempts  {status}", mail.id));
+        let queued = utc::format(email.queued_at);
+        let attempts = email.attempts;
+        out.push_str(&format!("\n{} {queued} {attempts:>3} attempts  {status}", email.id));
     }
-    answer(&out)
+    print_line(&out)
 }
 
-async fn retry(args: &RetryMailArgs) -> Result<(), CliError> {
+async fn retry_email(args: &RetryMailArgs) -> Result<(), CliError> {
     let path = format!("/api/v1/mail/queue/{}/retry", args.id);
     client(&args.output)?.send(Method::POST, &path, &[], Vec::new()).await?;
     if args.output.json {
-        return answer(&json!({ "mail": args.id }).to_string());
+        return print_line(&json!({ "mail": args.id }).to_string());
     }
-    answer(&format!("email {} is being sent now; passquorum mail queue shows the outcome", args.id))
+    print_line(&format!("email {} is being sent now; passquorum mail queue shows the outcome", args.id))
 }
 
 #[cfg(test)]
@@ -209,7 +210,7 @@ mod tests {
 
     #[test]
     fn servers_are_given_with_or_without_a_port() {
-        let read = |text| host_and_port(text).ok();
+        let read = |text| parse_host_port(text).ok();
         assert_eq!(read("mail.corp"), Some(("mail.corp".to_owned(), 25)));
         assert_eq!(read("mail.corp:587"), Some(("mail.corp".to_owned(), 587)));
         assert_eq!(read("fd00::1"), Some(("fd00::1".to_owned(), 25)));

@@ -1,6 +1,6 @@
 //! `node`: lists and changes the nodes of the realm.
 
-use super::{CliError, answer, data_dir, day};
+use super::{CliError, data_dir, format_date, print_line};
 use crate::cli::args::{MoveArgs, NodeArgs, NodeCommand, OutputArgs, RemoveArgs, SetUrlArgs};
 use crate::cli::client::LocalClient;
 use http::Method;
@@ -24,40 +24,40 @@ struct NodeListEntry {
 
 pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
     match command {
-        NodeCommand::List(output) => list(&output).await,
+        NodeCommand::List(output) => list_nodes(&output).await,
         NodeCommand::Promote(args) => {
             let path = format!("/api/v1/nodes/{}/promote", args.node);
-            change(&args, Method::POST, &path, Vec::new(), "promoted").await
+            change_node(&args, Method::POST, &path, Vec::new(), "promoted").await
         }
-        NodeCommand::SetUrl(SetUrlArgs { of, url }) => {
-            let path = format!("/api/v1/nodes/{}/site-url", of.node);
+        NodeCommand::SetUrl(SetUrlArgs { of: target, url }) => {
+            let path = format!("/api/v1/nodes/{}/site-url", target.node);
             let body = json!({ "url": url });
-            change(&of, Method::PUT, &path, body.to_string().into_bytes(), "given its URL").await
+            change_node(&target, Method::PUT, &path, body.to_string().into_bytes(), "given its URL").await
         }
-        NodeCommand::Remove(RemoveArgs { of, force }) => {
+        NodeCommand::Remove(RemoveArgs { of: target, force }) => {
             let query = if force { "?force=true" } else { "" };
-            let path = format!("/api/v1/nodes/{}{query}", of.node);
-            change(&of, Method::DELETE, &path, Vec::new(), "removed").await
+            let path = format!("/api/v1/nodes/{}{query}", target.node);
+            change_node(&target, Method::DELETE, &path, Vec::new(), "removed").await
         }
-        NodeCommand::Move(MoveArgs { of, cluster_address }) => {
+        NodeCommand::Move(MoveArgs { of: target, cluster_address }) => {
             let body = json!({ "cluster_address": cluster_address.to_string() }).to_string();
-            let path = format!("/api/v1/nodes/{}/address", of.node);
-            change(&of, Method::PUT, &path, body.into_bytes(), "moved").await
+            let path = format!("/api/v1/nodes/{}/address", target.node);
+            change_node(&target, Method::PUT, &path, body.into_bytes(), "moved").await
         }
-        NodeCommand::Renew(output) => renew(&output).await,
+        NodeCommand::Renew(output) => renew_certificate(&output).await,
         NodeCommand::TransferLeader(args) => {
             let body = args.to.map_or_else(|| json!({}), |to| json!({ "to": to }));
-            let moved: Value = client(&args.output)?.post("/api/v1/leader/transfer", &body).await?;
+            let response: Value = client(&args.output)?.post("/api/v1/leader/transfer", &body).await?;
             if args.output.json {
-                return answer(&moved.to_string());
+                return print_line(&response.to_string());
             }
-            answer(&format!("node {} is the leader now", moved.get("leader").unwrap_or(&Value::Null)))
+            print_line(&format!("node {} is the leader now", response.get("leader").unwrap_or(&Value::Null)))
         }
     }
 }
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
-    Ok(LocalClient::of(data_dir(&output.local.dir)?))
+    Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
 #[derive(Deserialize)]
@@ -65,24 +65,24 @@ struct RenewalResult {
     ends_at: Timestamp,
 }
 
-async fn renew(output: &OutputArgs) -> Result<(), CliError> {
-    let renewed: Value = client(output)?.post("/api/v1/certificate/renew", &json!({})).await?;
+async fn renew_certificate(output: &OutputArgs) -> Result<(), CliError> {
+    let response: Value = client(output)?.post("/api/v1/certificate/renew", &json!({})).await?;
     if output.json {
-        return answer(&renewed.to_string());
+        return print_line(&response.to_string());
     }
-    let RenewalResult { ends_at } = serde_json::from_value(renewed)?;
-    answer(&format!("the node has a new certificate, which expires on {}", day(ends_at)))
+    let RenewalResult { ends_at } = serde_json::from_value(response)?;
+    print_line(&format!("the node has a new certificate, which expires on {}", format_date(ends_at)))
 }
 
-async fn list(output: &OutputArgs) -> Result<(), CliError> {
+async fn list_nodes(output: &OutputArgs) -> Result<(), CliError> {
     let nodes: Value = client(output)?.get("/api/v1/nodes").await?;
     if output.json {
-        return answer(&nodes.to_string());
+        return print_line(&nodes.to_string());
     }
     let nodes: Vec<NodeListEntry> = serde_json::from_value(nodes)?;
-    answer(&format!("{:>4}  {:<20} {:<13} {:<22} {}", "node", "name", "role", "peers", "site"))?;
+    print_line(&format!("{:>4}  {:<20} {:<13} {:<22} {}", "node", "name", "role", "peers", "site"))?;
     nodes.iter().try_for_each(|node| {
-        let standing = match (node.removed_at, node.leaving_since) {
+        let suffix = match (node.removed_at, node.leaving_since) {
             (Some(_), _) => "  (removed)",
             (None, Some(_)) => "  (leaving)",
             (None, None) => "",
@@ -90,20 +90,20 @@ async fn list(output: &OutputArgs) -> Result<(), CliError> {
         let NodeListEntry { id, name, role, cluster_address, site_url, .. } = node;
         let id = id.0;
         let role = role.as_str();
-        answer(&format!("{id:>4}  {name:<20} {role:<13} {cluster_address:<22} {site_url}{standing}"))
+        print_line(&format!("{id:>4}  {name:<20} {role:<13} {cluster_address:<22} {site_url}{suffix}"))
     })
 }
 
-async fn change(
+async fn change_node(
     args: &NodeArgs,
     method: Method,
     path: &str,
     body: Vec<u8>,
-    done: &str,
+    outcome: &str,
 ) -> Result<(), CliError> {
     client(&args.output)?.send(method, path, &[], body).await?;
     if args.output.json {
-        return answer(&json!({ "node": args.node, "done": done }).to_string());
+        return print_line(&json!({ "node": args.node, "done": outcome }).to_string());
     }
-    answer(&format!("node {} was {done}", args.node))
+    print_line(&format!("node {} was {outcome}", args.node))
 }

@@ -1,6 +1,6 @@
 //! `computers` and `offline`: the computers that are enrolled for offline reset, and the realm's keys for it.
 
-use super::{CliError, data_dir, day, print};
+use super::{CliError, data_dir, format_date, print_response};
 use crate::cli::args::{ComputerArgs, ComputersCommand, OfflineCommand, OutputArgs, RetireOfflineKeyArgs};
 use crate::cli::client::LocalClient;
 use http::Method;
@@ -23,26 +23,28 @@ struct RotatedOfflineKey {
 }
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
-    Ok(LocalClient::of(data_dir(&output.local.dir)?))
+    Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
-pub(super) async fn computers(command: ComputersCommand) -> Result<(), CliError> {
+pub(super) async fn run_computers(command: ComputersCommand) -> Result<(), CliError> {
     match command {
-        ComputersCommand::List(output) => print(&output, client(&output)?.get(COMPUTERS_PATH).await?, table),
+        ComputersCommand::List(output) => {
+            print_response(&output, client(&output)?.get(COMPUTERS_PATH).await?, format_computers)
+        }
         ComputersCommand::Revoke(args) => set_revoked(&args, true).await,
         ComputersCommand::Reinstate(args) => set_revoked(&args, false).await,
     }
 }
 
-fn table(ComputerListing { computers }: ComputerListing) -> Result<Vec<String>, CliError> {
+fn format_computers(ComputerListing { computers }: ComputerListing) -> Result<Vec<String>, CliError> {
     if computers.is_empty() {
         return Ok(vec!["No computer is enrolled; see docs/offline-reset.md.".to_owned()]);
     }
-    let row = |[name, client, seen, made, key, readiness]: [&str; 6]| {
-        format!("{name:<16} {client:<15} {seen:<11} {made:<11} {key:<10} {readiness}")
+    let row = |[name, client, last_seen, key_created, key, readiness]: [&str; 6]| {
+        format!("{name:<16} {client:<15} {last_seen:<11} {key_created:<11} {key:<10} {readiness}")
     };
-    let rows = computers.iter().map(|one| {
-        let readiness = match one.readiness {
+    let rows = computers.iter().map(|computer| {
+        let readiness = match computer.readiness {
             ComputerReadiness::Ready => "ready",
             ComputerReadiness::OlderKey => "ready, with an older key of the realm",
             ComputerReadiness::UnknownKey => "no: the realm does not have this key",
@@ -50,7 +52,14 @@ fn table(ComputerListing { computers }: ComputerListing) -> Result<Vec<String>, 
             ComputerReadiness::Disabled => "no: its account is disabled",
             ComputerReadiness::Revoked => "no: revoked",
         };
-        row([one.name.as_str(), &one.client, &day(one.seen), &day(one.key_made), &one.realm_key, readiness])
+        row([
+            computer.name.as_str(),
+            &computer.client,
+            &format_date(computer.seen),
+            &format_date(computer.key_made),
+            &computer.realm_key,
+            readiness,
+        ])
     });
     let head = row(["computer", "client", "last seen", "key made", "realm key", "offline reset"]);
     Ok(std::iter::once(head).chain(rows).collect())
@@ -61,25 +70,27 @@ async fn set_revoked(ComputerArgs { output, name }: &ComputerArgs, revoked: bool
     let path = format!("{COMPUTERS_PATH}/revocation");
     client(output)?.send(Method::POST, &path, &[], change.to_string().into_bytes()).await?;
     let effect = if revoked { "is revoked: the realm gives no response for it" } else { "is not revoked" };
-    print(output, change, |_: Value| Ok(vec![format!("{name} {effect}.")]))
+    print_response(output, change, |_: Value| Ok(vec![format!("{name} {effect}.")]))
 }
 
 pub(super) async fn run(command: OfflineCommand) -> Result<(), CliError> {
     match command {
-        OfflineCommand::Status(output) => print(&output, client(&output)?.get(OFFLINE_PATH).await?, status),
+        OfflineCommand::Status(output) => {
+            print_response(&output, client(&output)?.get(OFFLINE_PATH).await?, format_status)
+        }
         OfflineCommand::Rotate(output) => {
-            let made = client(&output)?.post(&format!("{OFFLINE_PATH}/keys"), &json!({})).await?;
-            print(&output, made, |RotatedOfflineKey { fingerprint }| {
+            let response = client(&output)?.post(&format!("{OFFLINE_PATH}/keys"), &json!({})).await?;
+            print_response(&output, response, |RotatedOfflineKey { fingerprint }| {
                 Ok(vec![format!(
                     "The new key is {fingerprint}. passquorum computers list shows which computers have taken it."
                 )])
             })
         }
-        OfflineCommand::Retire(args) => retire(&args).await,
+        OfflineCommand::Retire(args) => retire_key(&args).await,
     }
 }
 
-fn status(
+fn format_status(
     OfflineStatus { is_on, keys, closed_until, answered }: OfflineStatus,
 ) -> Result<Vec<String>, CliError> {
     let mut lines = vec![if is_on {
@@ -93,12 +104,12 @@ fn status(
     }));
     lines.extend(keys.iter().zip((0..keys.len()).rev()).map(|(key, newer)| {
         let role = if newer == 0 { "newest" } else { "for computers that have not taken the newest yet" };
-        format!("key {}  made {}  {role}", key.fingerprint, day(key.made))
+        format!("key {}  made {}  {role}", key.fingerprint, format_date(key.made))
     }));
     Ok(lines)
 }
 
-async fn retire(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
+async fn retire_key(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
     let client = client(&args.output)?;
     let fingerprint = args.fingerprint.trim().to_ascii_lowercase();
     if fingerprint.is_empty() || !fingerprint.bytes().all(|digit| digit.is_ascii_hexdigit()) {
@@ -108,10 +119,10 @@ async fn retire(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
     }
     if !args.lose_computers {
         let ComputerListing { computers } = client.get(COMPUTERS_PATH).await?;
-        let using = computers
-            .iter()
-            .filter(|one| one.realm_key == fingerprint && one.readiness == ComputerReadiness::OlderKey);
-        if let count @ 1.. = using.count() {
+        let dependents = computers.iter().filter(|computer| {
+            computer.realm_key == fingerprint && computer.readiness == ComputerReadiness::OlderKey
+        });
+        if let count @ 1.. = dependents.count() {
             return Err(CliError::failed(format!(
                 "nothing was changed; computers that still use this key: {count}. passquorum computers list names them. \
                  Wait until they have reached the domain, or add --lose-computers"
@@ -119,6 +130,6 @@ async fn retire(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
         }
     }
     client.send(Method::DELETE, &format!("{OFFLINE_PATH}/keys/{fingerprint}"), &[], Vec::new()).await?;
-    let done = json!({ "fingerprint": fingerprint, "done": "retired" });
-    print(&args.output, done, |_: Value| Ok(vec![format!("The key {fingerprint} was deleted.")]))
+    let result = json!({ "fingerprint": fingerprint, "done": "retired" });
+    print_response(&args.output, result, |_: Value| Ok(vec![format!("The key {fingerprint} was deleted.")]))
 }

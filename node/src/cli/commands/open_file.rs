@@ -1,6 +1,6 @@
 //! Sealed files on the command line: chooses who can open a new one, and opens an existing one.
 
-use super::{CliError, log, secret_input};
+use super::{CliError, eprint_line, secret_input};
 use crate::cli::args::{OpenArgs, SealArgs};
 use crate::host::env::SystemEntropy;
 use crate::keys::keyring::WrapKey;
@@ -20,50 +20,53 @@ pub(super) struct SealTarget {
 }
 
 /// Chooses the recipient of a new file. A generated passphrase is printed once, on standard error.
-pub(super) fn seal(args: &SealArgs) -> Result<SealTarget, CliError> {
+pub(super) fn choose_recipient(args: &SealArgs) -> Result<SealTarget, CliError> {
     if let Some(recipient) = &args.recipient {
         return Ok(SealTarget { recipient: recipient.clone(), key: None });
     }
     let passphrase = match &args.passphrase_file {
-        Some(file) => secret_input::choose(file)?,
+        Some(file) => secret_input::read_new_passphrase(file)?,
         None => {
             let passphrase = generate_passphrase(&SystemEntropy);
-            log("The passphrase of this file. It is shown only once; keep it apart from the file:");
-            log(&format!("\n    {}\n", passphrase.expose_secret()));
+            eprint_line("The passphrase of this file. It is shown only once; keep it apart from the file:");
+            eprint_line(&format!("\n    {}\n", passphrase.expose_secret()));
             passphrase
         }
     };
-    let made = Recipient::of_passphrase(&passphrase, &SystemEntropy);
-    let (recipient, key) = made.map_err(|weak| CliError::usage(weak.to_string()))?;
+    let result = Recipient::from_passphrase(&passphrase, &SystemEntropy);
+    let (recipient, key) = result.map_err(|error| CliError::usage(error.to_string()))?;
     Ok(SealTarget { recipient, key: Some(key) })
 }
 
 /// Opens a file and returns it with its key.
 pub(super) fn open(path: &Path, args: &OpenArgs) -> Result<(SealedFile<BufReader<File>>, WrapKey), CliError> {
     let file = File::open(path).map_err(|error| CliError::usage(format!("{}: {error}", path.display())))?;
-    let file = SealedFile::read(BufReader::new(file)).map_err(|error| named(path, &error))?;
-    let mut opened = Err(SealedFileError::WrongPassphrase);
-    for secret in secrets(&file, args)? {
-        opened = file.key(secret);
-        if !matches!(opened, Err(SealedFileError::WrongPassphrase)) {
+    let file = SealedFile::read(BufReader::new(file)).map_err(|error| file_error(path, &error))?;
+    let mut result = Err(SealedFileError::WrongPassphrase);
+    for secret in candidate_secrets(&file, args)? {
+        result = file.private_key(secret);
+        if !matches!(result, Err(SealedFileError::WrongPassphrase)) {
             break;
         }
     }
-    let key = opened.map_err(|error| named(path, &error))?;
+    let key = result.map_err(|error| file_error(path, &error))?;
     Ok((file, key))
 }
 
 /// Adds the file's name to the error.
-pub(super) fn named(path: &Path, error: &SealedFileError) -> CliError {
+pub(super) fn file_error(path: &Path, error: &SealedFileError) -> CliError {
     CliError { exit: super::CliExitCode::Failed, message: format!("{}: {error}", path.display()) }
 }
 
 /// The secrets that may open the file, the most likely first.
-fn secrets(file: &SealedFile<BufReader<File>>, args: &OpenArgs) -> Result<Vec<RecipientSecret>, CliError> {
+fn candidate_secrets(
+    file: &SealedFile<BufReader<File>>,
+    args: &OpenArgs,
+) -> Result<Vec<RecipientSecret>, CliError> {
     if let Some(path) = &args.key {
         let content = crate::host::secret_file::read(path)?;
         let text = passquorum_text::decode(&content).map(|decoded| Zeroizing::new(decoded.text));
-        let key = text.ok().and_then(|text| RecipientSecret::of_key_text(&text));
+        let key = text.ok().and_then(|text| RecipientSecret::from_key_text(&text));
         return key.map(|key| vec![key]).ok_or_else(|| {
             CliError::usage(format!("{} is not a key file of `passquorum backup keygen`", path.display()))
         });
@@ -76,7 +79,7 @@ fn secrets(file: &SealedFile<BufReader<File>>, args: &OpenArgs) -> Result<Vec<Re
     }
     const PASSPHRASE_PROMPT: &str = "The passphrase of the file, then Enter (it is not shown):";
     let file = args.passphrase_file.as_deref().unwrap_or(Path::new("-"));
-    Ok(secret_input::readings(file, PASSPHRASE_PROMPT)?
+    Ok(secret_input::read_variants(file, PASSPHRASE_PROMPT)?
         .into_iter()
         .map(RecipientSecret::Passphrase)
         .collect())

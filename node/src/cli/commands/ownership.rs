@@ -6,7 +6,7 @@ use crate::host::data_dir::DataDir;
 use std::path::Path;
 
 /// The data directory. If it exists, it must belong to this user.
-pub(super) fn own_data_dir(dir: &Path) -> Result<DataDir, CliError> {
+pub(super) fn owned_data_dir(dir: &Path) -> Result<DataDir, CliError> {
     let data = data_dir(dir)?;
     if let Some(owner) = other_owner(&data)? {
         return Err(CliError::usage(format!(
@@ -24,9 +24,9 @@ pub(super) fn data_dir_to_run(dir: &Path) -> Result<DataDir, CliError> {
     let data = data_dir(dir)?;
     match other_owner(&data)? {
         Some(owner) if owner != "root" => {
-            let by_hand = format!("passquorum run --dir {}", data.path().display());
+            let run_command = format!("passquorum run --dir {}", data.path().display());
             let start = data.start_command();
-            let start = if start == by_hand { format!("sudo -u {owner} {by_hand}") } else { start };
+            let start = if start == run_command { format!("sudo -u {owner} {run_command}") } else { start };
             Err(CliError::failed(format!(
                 "{} belongs to the user {owner}, and its node must run as that user; nothing was changed. Start it with: {start}",
                 data.path().display()
@@ -52,7 +52,7 @@ mod tests {
     fn a_directory_of_this_user_or_none_at_all_is_taken() {
         let folder = tempfile::tempdir().unwrap();
         for dir in [folder.path(), &folder.path().join("new")] {
-            assert!(own_data_dir(dir).is_ok() && data_dir_to_run(dir).is_ok());
+            assert!(owned_data_dir(dir).is_ok() && data_dir_to_run(dir).is_ok());
         }
     }
 }

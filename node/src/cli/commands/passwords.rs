@@ -1,6 +1,6 @@
 //! `passwords`: explains the password rules, and shows and sets up their enforcement on domain controllers.
 
-use super::{CliError, answer, connection_of, data_dir, plain, print};
+use super::{CliError, data_dir, escape_controls, find_connection, print_line, print_response};
 use crate::cli::args::{AgentSettingsArgs, ExplainArgs, OutputArgs, PasswordsCommand, WhatIfArgs};
 use crate::cli::client::LocalClient;
 use crate::keys::ca::public_key_of_pem;
@@ -33,57 +33,63 @@ pub(super) async fn run(command: PasswordsCommand) -> Result<(), CliError> {
     match command {
         PasswordsCommand::Explain(args) => explain(&args).await,
         PasswordsCommand::WhatIf(args) => what_if(&args).await,
-        PasswordsCommand::Controllers(output) => controllers(&output).await,
-        PasswordsCommand::AgentSettings(args) => agent_settings(&args).await,
+        PasswordsCommand::Controllers(output) => list_controllers(&output).await,
+        PasswordsCommand::AgentSettings(args) => print_agent_settings(&args).await,
     }
 }
 
 async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
-    print(output, client.post("/api/v1/passwords/explain", &json!({ "name": user })).await?, |explained| {
-        match explained {
-            RulesExplanation::NotFound => Err(CliError::not_now("no user of a domain has this name")),
-            RulesExplanation::Several => Err(CliError::not_now(
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    print_response(
+        output,
+        client.post("/api/v1/passwords/explain", &json!({ "name": user })).await?,
+        |explanation| match explanation {
+            RulesExplanation::NotFound => Err(CliError::unavailable("no user of a domain has this name")),
+            RulesExplanation::Several => Err(CliError::unavailable(
                 "more than one user has this name; use DOMAIN\\name or the user principal name",
             )),
             RulesExplanation::One { dn, rules, shadow, remarks } => {
                 let rules = rules.into_iter().map(|rule| {
-                    let place = if rule.everywhere { "everywhere" } else { "at the sites only" };
+                    let scope = if rule.everywhere { "everywhere" } else { "at the sites only" };
                     let effect = if rule.decides { "" } else { "; another rule is as strict or stricter" };
-                    format!("  {} (from {}, {place}{effect})", rule.text, rule.from)
+                    format!("  {} (from {}, {scope}{effect})", rule.text, rule.from)
                 });
                 let shadow = shadow.map(|name| {
                     format!("The policy {name} is in shadow mode, and would take over if it were on.")
                 });
                 Ok(std::iter::once(dn).chain(rules).chain(shadow).chain(remarks).collect())
             }
-        }
-    })
+        },
+    )
 }
 
 async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), CliError> {
     let group =
         DistinguishedName::parse(group).map_err(|error| CliError::usage(format!("--group: {error}")))?;
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
-    let present: RealmConfig = client.get("/api/v1/config").await?;
-    let config = super::input_file::tree(tree)?.parse(&present)?.config;
-    let answered =
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    let current: RealmConfig = client.get("/api/v1/config").await?;
+    let config = super::input_file::read_tree(tree)?.parse(&current)?.config;
+    let response =
         client.post("/api/v1/passwords/what-if", &json!({ "group": group, "config": config })).await?;
-    print(output, answered, |WhatIfResult { effects }| {
+    print_response(output, response, |WhatIfResult { effects }| {
         let none = effects.is_empty().then(|| format!("{group} has no members."));
         Ok(effects.iter().map(ToString::to_string).chain(none).collect())
     })
 }
 
-async fn controllers(output: &OutputArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
-    print(output, client.get(CONTROLLERS_PATH).await?, |ControllerListing { domains, .. }| {
+async fn list_controllers(output: &OutputArgs) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    print_response(output, client.get(CONTROLLERS_PATH).await?, |ControllerListing { domains, .. }| {
         let mut lines = Vec::new();
         for domain in &domains {
             let version = domain.status.version.as_ref().map_or("none yet".to_owned(), ToString::to_string);
             lines.push(format!("{}: rules {version} in {}", domain.domain, domain.status.container));
             lines.extend(
-                domain.status.controllers.iter().map(|one| format!("  {} {}", one.name, one.enforcement)),
+                domain
+                    .status
+                    .controllers
+                    .iter()
+                    .map(|controller| format!("  {} {}", controller.name, controller.enforcement)),
             );
             lines.extend(domain.findings().map(|finding| format!("{} {}", finding.what, finding.remedy)));
         }
@@ -96,22 +102,24 @@ async fn controllers(output: &OutputArgs) -> Result<(), CliError> {
     })
 }
 
-async fn agent_settings(AgentSettingsArgs { local, alias }: &AgentSettingsArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&local.dir)?);
+async fn print_agent_settings(
+    AgentSettingsArgs { local, alias }: &AgentSettingsArgs,
+) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = connection_of(&config, alias)?.id;
+    let connection = find_connection(&config, alias)?.id;
     let mut domains = config.general.passwords.controllers.iter();
-    let domain = domains.find(|domain| config.is_one_domain(domain.connection, connection)).ok_or_else(|| {
+    let domain = domains.find(|domain| config.is_same_domain(domain.connection, connection)).ok_or_else(|| {
         CliError::usage(format!(
             "the controllers of {} do not get the rules yet; name their container under Passwords on the Admin site, or in passwords.toml",
-            plain(alias)
+            escape_controls(alias)
         ))
     })?;
     let ControllerListing { realm, authority, .. } = client.get(CONTROLLERS_PATH).await?;
     let [realm, key, container] =
         [realm.to_string(), STANDARD.encode(public_key_of_pem(&authority)?), domain.container.to_string()]
             .map(toml::Value::String);
-    answer(&format!(
+    print_line(&format!(
         "# The agent takes only rules that this realm has signed. The file holds no secret.\nrealm = {realm}\nrealm_key = {key}\ncontainer = {container}"
     ))
 }

@@ -1,6 +1,6 @@
 //! `policy audit`: shows the ways into the accounts of each policy.
 
-use super::{CliError, CliExitCode, answer, data_dir, plain};
+use super::{CliError, CliExitCode, data_dir, escape_controls, print_line};
 use crate::cli::args::PolicyAuditArgs;
 use crate::cli::client::LocalClient;
 use crate::host::env::SystemClock;
@@ -13,19 +13,22 @@ const STAFF_ADVICE: &str = ". For staff without a factor, other methods do not h
     factors.toml, list all their roles in second_factor_roles, choose second_factors, and set first_factor_needs_passcode = true";
 
 pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
     let mut analysis = AttackPathAnalysis::new(&config, level, SystemClock.now());
     let audits: Vec<_> = config.policies.iter().map(|policy| analysis.audit(policy)).collect();
     if output.json {
-        answer(&json!({ "policies": audits }).to_string())?;
+        print_line(&json!({ "policies": audits }).to_string())?;
     } else if audits.is_empty() {
-        answer("the realm has no policy")?;
+        print_line("the realm has no policy")?;
     } else {
         for audit in &audits {
-            answer(&plain(&audit.name))?;
-            audit.sentences().iter().try_for_each(|sentence| answer(&format!("  {}", plain(sentence))))?;
+            print_line(&escape_controls(&audit.name))?;
+            audit
+                .describe()
+                .iter()
+                .try_for_each(|sentence| print_line(&format!("  {}", escape_controls(sentence))))?;
         }
     }
     if *check { check_audits(&audits) } else { Ok(()) }
@@ -33,18 +36,21 @@ pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> 
 
 /// Unknown settings are notices, which change no exit code.
 fn check_audits(audits: &[PolicyAudit]) -> Result<(), CliError> {
-    let fails = |exit, is_it: fn(&PolicyAudit) -> bool, why: &str| {
-        let names: Vec<_> =
-            audits.iter().filter(|audit| is_it(audit)).map(|audit| plain(&audit.name)).collect();
+    let fail_if = |exit, predicate: fn(&PolicyAudit) -> bool, reason: &str| {
+        let names: Vec<_> = audits
+            .iter()
+            .filter(|audit| predicate(audit))
+            .map(|audit| escape_controls(&audit.name))
+            .collect();
         if names.is_empty() {
             Ok(())
         } else {
-            Err(CliError { exit, message: format!("{why}: {}", names.join(", ")) })
+            Err(CliError { exit, message: format!("{reason}: {}", names.join(", ")) })
         }
     };
-    fails(
+    fail_if(
         CliExitCode::Warning,
-        PolicyAudit::has_weak_way,
+        PolicyAudit::has_weak_path,
         "these policies have a weak way in; change their methods",
     )
     .map_err(|mut failure| {
@@ -53,7 +59,7 @@ fn check_audits(audits: &[PolicyAudit]) -> Result<(), CliError> {
         }
         failure
     })?;
-    fails(
+    fail_if(
         CliExitCode::Unknown,
         |audit| !audit.unknown.is_empty(),
         "these policies have scripts or commands; review them by hand",
@@ -62,7 +68,7 @@ fn check_audits(audits: &[PolicyAudit]) -> Result<(), CliError> {
 
 fn exposes_staff_without_factor(audit: &PolicyAudit) -> bool {
     let staff = audit.accounts.iter().filter(|entry| entry.account.staff && !entry.account.has_factor);
-    staff.flat_map(|entry| &entry.ways).any(|way| way.needs.iter().eq([&AttackAsset::Password]))
+    staff.flat_map(|entry| &entry.paths).any(|path| path.needs.iter().eq([&AttackAsset::Password]))
 }
 
 #[cfg(test)]
@@ -78,13 +84,13 @@ mod tests {
             (true, AttackAsset::Answers, false),
             (false, AttackAsset::Password, false),
         ] {
-            let way = AttackPath { needs: [asset].into(), steps: Vec::new(), weak: true, through: None };
+            let path = AttackPath { needs: [asset].into(), steps: Vec::new(), weak: true, through: None };
             let audit = PolicyAudit {
                 id: PolicyId(uuid::Uuid::nil()),
                 name: "Everyone".into(),
                 accounts: vec![AccountAttackPaths {
                     account: AccountKind { staff, has_factor: false },
-                    ways: vec![way],
+                    paths: vec![path],
                 }],
                 unknown: Vec::new(),
                 unknown_settings: Vec::new(),

@@ -9,7 +9,7 @@ pub(super) mod methods;
 pub(super) mod progress;
 mod workbook;
 
-use super::{CliError, answer, confirm, data_dir, log};
+use super::{CliError, confirm, data_dir, eprint_line, print_line};
 use crate::cli::args::{
     ImportProfilesArgs, MigrateArgs, OutputArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs,
     UsersArgs,
@@ -34,73 +34,78 @@ async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
         "dry_run": args.dry_run,
     });
     let mut bar = ProgressBar::new(None);
-    one(&args.output, "/api/v1/profiles/migrate", &body, &mut bar).await?;
-    conclude(&args.output, bar.total(), if args.dry_run { "would be migrated" } else { "migrated" })
+    run_task(&args.output, "/api/v1/profiles/migrate", &body, &mut bar).await?;
+    print_summary(&args.output, bar.total(), if args.dry_run { "would be migrated" } else { "migrated" })
 }
 
 async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
     let UserSelectionArgs { users, group, below } = &args.who;
-    let who = match (group, below) {
+    let selection = match (group, below) {
         (Some(group), _) => json!({ "group": group }),
         (_, Some(below)) => json!({ "below": below }),
         _ => json!({ "users": users }),
     };
-    let whom = match (group, below) {
+    let description = match (group, below) {
         (Some(dn), _) => format!("all members of {dn}"),
         (_, Some(dn)) => format!("all users below {dn}"),
         _ => users.join(", "),
     };
     if !args.dry_run && !args.yes {
         let alias = &args.alias;
-        log(&format!(
-            "This removes the Q&A profiles and methods of {whom} in {alias}. These users have to register again, with a passcode if they had a factor."
+        eprint_line(&format!(
+            "This removes the Q&A profiles and methods of {description} in {alias}. These users have to register again, with a passcode if they had a factor."
         ));
-        confirm::by_name("the domain's alias", alias, "--yes")?;
+        confirm::require_name("the domain's alias", alias, "--yes")?;
     }
     let body = json!({
         "domain": args.alias,
-        "who": who,
+        "who": selection,
         "unreadable": args.unreadable,
         "dry_run": args.dry_run,
     });
     let mut bar = ProgressBar::new(None);
-    one(&args.output, "/api/v1/profiles/unregister", &body, &mut bar).await?;
-    conclude(&args.output, bar.total(), if args.dry_run { "would be removed" } else { "removed" })
+    run_task(&args.output, "/api/v1/profiles/unregister", &body, &mut bar).await?;
+    print_summary(&args.output, bar.total(), if args.dry_run { "would be removed" } else { "removed" })
 }
 
 async fn import(args: &ImportProfilesArgs) -> Result<(), CliError> {
     let answers = answers_file::read(&args.file, args.encoding.as_deref())?;
-    answers.warnings.iter().for_each(|warning| log(&format!("warning: {warning}")));
-    answers.faults.iter().for_each(|fault| log(fault));
-    let mut bar = ProgressBar::new(Some(answers.people() as u64));
-    bar.leave_out(answers.left_out as u64);
-    for people in answers.batches {
-        let body = json!({ "people": people, "replace": args.replace, "dry_run": args.dry_run });
-        one(&args.output, "/api/v1/profiles/import", &body, &mut bar).await?;
+    answers.warnings.iter().for_each(|warning| eprint_line(&format!("warning: {warning}")));
+    answers.errors.iter().for_each(|error| eprint_line(error));
+    let mut bar = ProgressBar::new(Some(answers.user_count() as u64));
+    bar.add_skipped(answers.skipped_users as u64);
+    for batch in answers.batches {
+        let body = json!({ "people": batch, "replace": args.replace, "dry_run": args.dry_run });
+        run_task(&args.output, "/api/v1/profiles/import", &body, &mut bar).await?;
     }
-    conclude(&args.output, bar.total(), if args.dry_run { "would be imported" } else { "imported" })
+    print_summary(&args.output, bar.total(), if args.dry_run { "would be imported" } else { "imported" })
 }
 
 /// Starts one task on the node and follows it to its end.
-async fn one(output: &OutputArgs, path: &str, body: &Value, bar: &mut ProgressBar) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
-    let mut download = client.stream(path, body).await?;
+async fn run_task(
+    output: &OutputArgs,
+    path: &str,
+    body: &Value,
+    bar: &mut ProgressBar,
+) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    let mut download = client.stream_post(path, body).await?;
     let mut lines = progress::LineBuffer::default();
-    while let Some(piece) = download.piece().await? {
-        for progress in lines.take::<TaskProgress>(&piece)? {
+    while let Some(chunk) = download.next_chunk().await? {
+        for progress in lines.push_chunk::<TaskProgress>(&chunk)? {
             for problem in &progress.problems {
                 bar.clear();
-                log(&format!(
+                eprint_line(&format!(
                     "{}: {}: {}",
-                    super::plain(&problem.user),
+                    super::escape_controls(&problem.user),
                     problem.code,
-                    super::plain(&problem.why)
+                    super::escape_controls(&problem.why)
                 ));
             }
-            bar.show(progress);
+            bar.update(progress);
         }
     }
-    bar.end_of_one()
+    bar.finish_part()
 }
 
 /// The count so far.
@@ -151,76 +156,81 @@ struct PolicyUserCounts {
 
 pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Result<(), CliError> {
     let path = if *names { "/api/v1/users/count?names=true" } else { "/api/v1/users/count" };
-    let mut download = LocalClient::of(data_dir(&output.local.dir)?).stream_get(path).await?;
+    let mut download = LocalClient::new(data_dir(&output.local.dir)?).stream_get(path).await?;
     let mut lines = progress::LineBuffer::default();
     let mut last = None;
     let mut people = Vec::new();
-    while let Some(piece) = download.piece().await? {
-        for mut counted in lines.take::<UserCountProgress>(&piece)? {
-            people.append(&mut counted.people);
-            last = Some(counted);
+    while let Some(chunk) = download.next_chunk().await? {
+        for mut counts in lines.push_chunk::<UserCountProgress>(&chunk)? {
+            people.append(&mut counts.people);
+            last = Some(counts);
         }
     }
-    let Some(counted) = last.filter(|counted: &UserCountProgress| counted.done) else {
-        return Err(CliError::not_now("the connection to the node ended early; run the command again"));
+    let Some(counts) = last.filter(|counts: &UserCountProgress| counts.done) else {
+        return Err(CliError::unavailable("the connection to the node ended early; run the command again"));
     };
     if output.json {
-        let policies: Vec<_> = counted
+        let policies: Vec<_> = counts
             .policies
             .iter()
-            .map(|one| {
-                json!({ "id": one.id, "name": one.name, "users": one.users, "registered": one.registered,
-                    "can_reset": one.can_reset, "must_update": one.must_update, "locked": one.locked, "gone": one.gone })
+            .map(|policy| {
+                json!({ "id": policy.id, "name": policy.name, "users": policy.users, "registered": policy.registered,
+                    "can_reset": policy.can_reset, "must_update": policy.must_update, "locked": policy.locked, "gone": policy.gone })
             })
             .collect();
         let line = json!({
-            "users": counted.users, "unserved": counted.unserved, "policies": policies, "left_out": counted.left_out,
+            "users": counts.users, "unserved": counts.unserved, "policies": policies, "left_out": counts.left_out,
             "people": names.then_some(&people),
         });
-        answer(&line.to_string())?;
+        print_line(&line.to_string())?;
     } else {
         for UserToRegister { user, must, .. } in &people {
-            answer(&format!("{} must {must}", super::plain(user)))?;
+            print_line(&format!("{} must {must}", super::escape_controls(user)))?;
         }
-        for policy in &counted.policies {
-            let name = super::plain(&policy.name);
+        for policy in &counts.policies {
+            let name = super::escape_controls(&policy.name);
             let PolicyUserCounts { users, must_update, locked, .. } = policy;
             let registered = policy.can_reset.unwrap_or(policy.registered);
-            answer(&format!(
+            print_line(&format!(
                 "{name}: {users} users, {registered} registered, {must_update} must update, {locked} locked"
             ))?;
         }
-        let UserCountProgress { users, unserved, .. } = &counted;
-        answer(&format!("{users} users in all, {unserved} of them served by no policy"))?;
+        let UserCountProgress { users, unserved, .. } = &counts;
+        print_line(&format!("{users} users in all, {unserved} of them served by no policy"))?;
     }
-    for PolicyUserCounts { name, users, gone, .. } in &counted.policies {
-        let name = super::plain(name);
+    for PolicyUserCounts { name, users, gone, .. } in &counts.policies {
+        let name = super::escape_controls(name);
         if *users == 0 {
-            log(&format!("warning: the policy {name} serves no users"));
+            eprint_line(&format!("warning: the policy {name} serves no users"));
         }
         for gone in gone {
-            log(&format!(
+            eprint_line(&format!(
                 "warning: the policy {name} names {}, which does not exist in its domain; correct or remove it",
-                super::plain(gone)
+                super::escape_controls(gone)
             ));
         }
     }
-    for UncountedDomain { domain, code, why } in &counted.left_out {
-        log(&format!("{}: {}: {}", super::plain(domain), super::plain(code), super::plain(why)));
+    for UncountedDomain { domain, code, why } in &counts.left_out {
+        eprint_line(&format!(
+            "{}: {}: {}",
+            super::escape_controls(domain),
+            super::escape_controls(code),
+            super::escape_controls(why)
+        ));
     }
-    match counted.left_out.len() {
+    match counts.left_out.len() {
         0 => Ok(()),
         left_out => Err(CliError::failed(format!("{left_out} domains could not be counted completely"))),
     }
 }
 
-fn conclude(output: &OutputArgs, total: &TaskProgress, what: &str) -> Result<(), CliError> {
+fn print_summary(output: &OutputArgs, total: &TaskProgress, outcome: &str) -> Result<(), CliError> {
     let TaskProgress { seen, changed, unchanged, failed, .. } = total;
     if output.json {
         let line = json!({ "seen": seen, "changed": changed, "unchanged": unchanged, "failed": failed });
-        answer(&line.to_string())?;
+        print_line(&line.to_string())?;
     } else {
-        answer(&format!("{changed} profiles {what}, {unchanged} unchanged, {failed} failed"))?;
+        print_line(&format!("{changed} profiles {outcome}, {unchanged} unchanged, {failed} failed"))?;
     }
     match failed {
         0 => Ok(()),

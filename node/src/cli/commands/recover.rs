@@ -5,8 +5,8 @@
 //! recovery that was interrupted before that step leaves only a certificate that no node of the old epoch accepts,
 //! and can be started again.
 
-use super::ownership::own_data_dir;
-use super::{CliError, answer, confirm, data_dir, log};
+use super::ownership::owned_data_dir;
+use super::{CliError, confirm, data_dir, eprint_line, print_line};
 use crate::cli::args::RecoverArgs;
 use crate::host::data_dir::DataDir;
 use crate::host::env::NodeEnv;
@@ -20,7 +20,7 @@ use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::instance::Instance;
-use passquorum_raft::{LogEnd, RecoveredState, survey};
+use passquorum_raft::{LogEnd, RecoveredState, recover_state};
 use rustix::fs::{CWD, RenameFlags, renameat_with};
 use serde_json::json;
 use std::fs::{DirBuilder, File};
@@ -29,33 +29,34 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
-    let data = own_data_dir(&args.output.local.dir)?;
-    let claim = PidFile::claim(&data.pid())?;
-    let env = NodeEnv::real()?;
-    let folder = KeyFolder { path: data.keys(), protection: env.protection.clone() };
+    let data = owned_data_dir(&args.output.local.dir)?;
+    let claim = PidFile::acquire(&data.pid_file())?;
+    let env = NodeEnv::system()?;
+    let folder = KeyFolder { path: data.keys_dir(), protection: env.protection.clone() };
     let keys = NodeKeys::load(&folder)?;
-    let survivor = inspect(&data).await?;
-    compare(args, &data, &survivor).await?;
+    let survivor = load_survivor(&data).await?;
+    check_no_newer_survivor(args, &data, &survivor).await?;
     let node = keys.tls.identity.node;
-    let own = survivor.state.instance(node).cloned();
-    let own = own.ok_or_else(|| failed(format!("the state of node {node} does not list the node itself")))?;
-    show(&data, &survivor, &own);
+    let instance = survivor.state.instance(node).cloned();
+    let instance =
+        instance.ok_or_else(|| failed(format!("the state of node {node} does not list the node itself")))?;
+    print_plan(&data, &survivor, &instance);
     confirm_loss(args, &survivor.state)?;
-    let done = recover(&data, &keys, &folder, &env, survivor, &own).await?;
+    let summary = recover(&data, &keys, &folder, &env, survivor, &instance).await?;
     drop(claim);
     if args.output.json {
-        return answer(
-            &json!({ "node": node, "epoch": done.epoch, "index": done.index, "kept": done.kept }).to_string(),
+        return print_line(
+            &json!({ "node": node, "epoch": summary.epoch, "index": summary.index, "kept": summary.old_data_dir }).to_string(),
         );
     }
-    answer(&format!(
+    print_line(&format!(
         "node {node} is now the only node of the realm; it begins epoch {} at log index {}",
-        done.epoch, done.index
+        summary.epoch, summary.index
     ))?;
-    answer(&format!("the previous data is kept in {}", done.kept.display()))?;
-    answer(&format!("start it with: {}", data.start_command()))?;
-    answer("then let new nodes join: passquorum token create --role voter")?;
-    answer(
+    print_line(&format!("the previous data is kept in {}", summary.old_data_dir.display()))?;
+    print_line(&format!("start it with: {}", data.start_command()))?;
+    print_line("then let new nodes join: passquorum token create --role voter")?;
+    print_line(
         "before other surviving nodes join again, empty their data directories; the realm refuses nodes with old data",
     )
 }
@@ -64,68 +65,72 @@ fn failed(message: String) -> CliError {
     CliError { exit: super::CliExitCode::Failed, message }
 }
 
-async fn inspect(data: &DataDir) -> Result<RecoveredState, CliError> {
+async fn load_survivor(data: &DataDir) -> Result<RecoveredState, CliError> {
     // Opening a directory that does not exist would create it.
-    if !data.store().is_dir() {
+    if !data.store_dir().is_dir() {
         return Err(CliError::usage(format!("{} contains no node", data.path().display())));
     }
-    let survivor = survey(&data.store()).await?;
+    let survivor = recover_state(&data.store_dir()).await?;
     if survivor.state.realm().is_none() {
         return Err(failed(format!("{} contains no realm", data.path().display())));
     }
-    survivor.state.check_age().map_err(|error| failed(error.to_string()))?;
+    survivor.state.check_min_level().map_err(|error| failed(error.to_string()))?;
     Ok(survivor)
 }
 
 /// Fails if another surviving node has a more complete log.
-async fn compare(args: &RecoverArgs, data: &DataDir, own: &RecoveredState) -> Result<(), CliError> {
-    let mut best: (LogEnd, PathBuf) = (own.reached, data.path().to_owned());
+async fn check_no_newer_survivor(
+    args: &RecoverArgs,
+    data: &DataDir,
+    local: &RecoveredState,
+) -> Result<(), CliError> {
+    let mut best: (LogEnd, PathBuf) = (local.log_end, data.path().to_owned());
     for dir in &args.compare {
         let other_data = data_dir(dir)?;
-        let _claim = PidFile::claim(&other_data.pid())?;
-        let other = inspect(&other_data).await?;
-        if other.state.realm().map(|realm| realm.id) != own.state.realm().map(|realm| realm.id) {
+        let _claim = PidFile::acquire(&other_data.pid_file())?;
+        let other = load_survivor(&other_data).await?;
+        if other.state.realm().map(|realm| realm.id) != local.state.realm().map(|realm| realm.id) {
             return Err(CliError::usage(format!("{} belongs to another realm", dir.display())));
         }
-        log(&format!("{}: {}", dir.display(), words(other.reached)));
-        if other.reached > best.0 {
-            best = (other.reached, other_data.path().to_owned());
+        eprint_line(&format!("{}: {}", dir.display(), format_position(other.log_end)));
+        if other.log_end > best.0 {
+            best = (other.log_end, other_data.path().to_owned());
         }
     }
-    if best.0 == own.reached {
+    if best.0 == local.log_end {
         return Ok(());
     }
     Err(failed(format!(
         "{} has a more complete log ({}) than {} ({}); recover that node instead, or its newer data is lost",
         best.1.display(),
-        words(best.0),
+        format_position(best.0),
         data.path().display(),
-        words(own.reached)
+        format_position(local.log_end)
     )))
 }
 
-fn words(reached: LogEnd) -> String {
-    format!("log index {} in term {}", reached.index, reached.term)
+fn format_position(position: LogEnd) -> String {
+    format!("log index {} in term {}", position.index, position.term)
 }
 
-fn show(data: &DataDir, survivor: &RecoveredState, own: &Instance) {
+fn print_plan(data: &DataDir, survivor: &RecoveredState, instance: &Instance) {
     let epoch = survivor.state.realm().map_or(0, |realm| realm.epoch);
-    log(&format!(
+    eprint_line(&format!(
         "{} is node {} ({}, {}) of realm {:?}, epoch {epoch}. It has {}.",
         data.path().display(),
-        own.id,
-        super::plain(&own.name),
-        own.role,
+        instance.id,
+        super::escape_controls(&instance.name),
+        instance.role,
         realm_name(&survivor.state),
-        words(survivor.reached)
+        format_position(survivor.log_end)
     ));
-    let others = survivor.state.instances().filter(|other| !other.is_removed() && other.id != own.id);
+    let others = survivor.state.instances().filter(|other| !other.is_removed() && other.id != instance.id);
     let others: Vec<String> =
-        others.map(|other| format!("{} ({})", other.id, super::plain(&other.name))).collect();
+        others.map(|other| format!("{} ({})", other.id, super::escape_controls(&other.name))).collect();
     if !others.is_empty() {
-        log(&format!("To be removed: node {}.", others.join(", node ")));
+        eprint_line(&format!("To be removed: node {}.", others.join(", node ")));
     }
-    log(
+    eprint_line(
         "Do this only when a majority of the voters is lost for good. Data that only the lost nodes had is lost. If \
          a majority still runs somewhere, two realms will change the same accounts.",
     );
@@ -139,13 +144,13 @@ fn confirm_loss(args: &RecoverArgs, state: &RealmState) -> Result<(), CliError> 
     if args.yes_i_accept_data_loss {
         return Ok(());
     }
-    confirm::by_name("the realm's name", &realm_name(state), "--yes-i-accept-data-loss")
+    confirm::require_name("the realm's name", &realm_name(state), "--yes-i-accept-data-loss")
 }
 
 struct RecoverySummary {
     epoch: u32,
     index: u64,
-    kept: PathBuf,
+    old_data_dir: PathBuf,
 }
 
 async fn recover(
@@ -154,48 +159,50 @@ async fn recover(
     folder: &KeyFolder,
     env: &NodeEnv,
     survivor: RecoveredState,
-    own: &Instance,
+    instance: &Instance,
 ) -> Result<RecoverySummary, CliError> {
-    let RecoveredState { state, reached } = survivor;
+    let RecoveredState { state, log_end: position } = survivor;
     let mut state = RealmState::clone(&state);
-    let (realm, before) = state.realm().map(|realm| (realm.id, realm.epoch)).ok_or(VaultError::NoKey)?;
+    let (realm, old_epoch) = state.realm().map(|realm| (realm.id, realm.epoch)).ok_or(VaultError::NoKey)?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
     let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
-    keyring.unwrap_from(&keys.wrap, realm, state.wrap(own.id).ok_or(VaultError::NoKey)?, sealing)?;
+    keyring.load_wrap(&keys.wrap, realm, state.key_wrap(instance.id).ok_or(VaultError::NoKey)?, sealing)?;
     let at = env.clock.now();
-    let index = reached.index;
-    let number = epoch::number(before, at);
-    let founder = FirstNode::Recovered(own.id);
+    let index = position.index;
+    let number = epoch::next_number(old_epoch, at);
+    let founder = FirstNode::Recovered(instance.id);
     state.begin_epoch(NewEpoch { epoch: number, founder, at, index })?;
     let key = NewTlsKey::generate()?;
     let csr = key.signing_request()?;
-    let certified = epoch::certifier(keyring, env).sign(&state, &CertificateSubject::from(own), &csr)?;
-    state.certify_founder(own.id, certified.until, at)?;
-    let pair = key.certified(&certified.certificate, folder)?;
+    let certified =
+        epoch::certifier(keyring, env).sign_for(&state, &CertificateSubject::from(instance), &csr)?;
+    state.certify_founder(instance.id, certified.expires_at, at)?;
+    let pair = key.into_pair(&certified.certificate, folder)?;
 
-    let kept = data.before_recovery(number);
-    DirBuilder::new().mode(0o700).create(&kept)?;
-    secret_file::write(&kept.join("node.key"), &secret_file::read(&folder.tls_pair())?)?;
-    let new = kept.join("store");
-    passquorum_raft::found(&new, state, own.id, &own.cluster_address, reached).await?;
+    let old_data_dir = data.pre_recovery_dir(number);
+    DirBuilder::new().mode(0o700).create(&old_data_dir)?;
+    secret_file::write(&old_data_dir.join("node.key"), &secret_file::read(&folder.tls_pair_path())?)?;
+    let new_store = old_data_dir.join("store");
+    passquorum_raft::create_storage(&new_store, state, instance.id, &instance.cluster_address, position)
+        .await?;
     pair.save(folder)?;
-    change_places(&new, &data.store())?;
-    sync(&kept)?;
-    sync(data.path())?;
-    Ok(RecoverySummary { epoch: number, index, kept })
+    swap_dirs(&new_store, &data.store_dir())?;
+    sync_dir(&old_data_dir)?;
+    sync_dir(data.path())?;
+    Ok(RecoverySummary { epoch: number, index, old_data_dir })
 }
 
-fn change_places(new: &Path, old: &Path) -> Result<(), CliError> {
-    renameat_with(CWD, new, CWD, old, RenameFlags::EXCHANGE).map_err(|error| {
+fn swap_dirs(new_store: &Path, old: &Path) -> Result<(), CliError> {
+    renameat_with(CWD, new_store, CWD, old, RenameFlags::EXCHANGE).map_err(|error| {
         failed(format!(
             "cannot exchange {} and {} ({error}); copy the data directory to a local file system, such as ext4 or \
              xfs, and recover there",
-            new.display(),
+            new_store.display(),
             old.display()
         ))
     })
 }
 
-fn sync(folder: &Path) -> Result<(), CliError> {
+fn sync_dir(folder: &Path) -> Result<(), CliError> {
     Ok(File::open(folder)?.sync_all()?)
 }

@@ -1,7 +1,7 @@
 //! `restore`: makes a new cluster from a backup, with this host as its first node. The new epoch shuts out the nodes
 //! of the earlier cluster. Further nodes join as usual.
 
-use super::{CliError, answer, join, open_file};
+use super::{CliError, join, open_file, print_line};
 use crate::background::backup::Backup;
 use crate::cli::args::RestoreArgs;
 use crate::config::file;
@@ -18,60 +18,67 @@ use passquorum_raft::LogEnd;
 use std::sync::Arc;
 
 pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
-    let config = join::settings(&args.node)?;
+    let config = join::new_node_config(&args.node)?;
     let dir = config.data.path().display();
-    if config.data.path().read_dir().is_ok_and(|mut there| there.next().is_some()) {
+    if config.data.path().read_dir().is_ok_and(|mut entries| entries.next().is_some()) {
         return Err(CliError::usage(format!("{dir} is not empty; empty it, or choose another --dir")));
     }
-    let (sealed, opener) = open_file::open(&args.file, &args.open)?;
-    let backup = Backup::read(sealed, &opener).map_err(|error| open_file::named(&args.file, &error))?;
+    let (sealed, wrap_key) = open_file::open(&args.file, &args.open)?;
+    let backup =
+        Backup::read(sealed, &wrap_key).map_err(|error| open_file::file_error(&args.file, &error))?;
     let Backup { header, mut state, key, .. } = backup;
     let allowed = config.engine.map_or(Ok(()), |engine| engine.check(state.level()));
     allowed.map_err(|error| CliError::usage(error.to_string()))?;
 
-    let env = NodeEnv::real()?;
+    let env = NodeEnv::system()?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
     let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
-    keyring.unwrap_from(&opener, header.realm, &key, sealing)?;
+    keyring.load_wrap(&wrap_key, header.realm, &key, sealing)?;
     let keys = NewKeys::generate(env.entropy.as_ref())?;
-    let first = join::introduce(&config, &keys);
-    let wrap = keyring.wrap_for(&keys.wrap.public())?;
+    let first_node = join::describe_node(&config, &keys);
+    let wrap = keyring.wrap_for(&keys.wrap.public_key())?;
     let tokens = state.api_tokens().count();
     let api_tokens = if args.keep_api_tokens { ApiTokenHandling::Keep } else { ApiTokenHandling::Revoke };
-    let founder = FirstNode::Restored { node: first.clone(), wrap, api_tokens };
+    let founder = FirstNode::Restored { node: first_node.clone(), wrap, api_tokens };
     let at = env.clock.now();
-    let number = epoch::number(header.epoch, at);
+    let number = epoch::next_number(header.epoch, at);
     let node = state.begin_epoch(NewEpoch { epoch: number, founder, at, index: header.index })?;
     let csr = keys.signing_request()?;
-    let holder = CertificateSubject {
+    let subject = CertificateSubject {
         node,
         role: NodeRole::Voter,
-        cluster_address: &first.cluster_address,
-        site_url: &first.site_url,
+        cluster_address: &first_node.cluster_address,
+        site_url: &first_node.site_url,
     };
-    let certified = epoch::certifier(keyring, &env).sign(&state, &holder, &csr)?;
-    state.certify_founder(node, certified.until, at)?;
-    let authority = state.realm().map(|realm| realm.authority.clone()).ok_or(VaultError::NoKey)?;
+    let certified = epoch::certifier(keyring, &env).sign_for(&state, &subject, &csr)?;
+    state.certify_founder(node, certified.expires_at, at)?;
+    let ca = state.realm().map(|realm| realm.authority.clone()).ok_or(VaultError::NoKey)?;
 
     config.data.create()?;
-    let reached = LogEnd { term: header.term, index: header.index };
-    passquorum_raft::found(&config.data.store(), state, node, config.cluster_address.as_str(), reached)
-        .await?;
-    let folder = KeyFolder { path: config.data.keys(), protection: env.protection };
-    keys.save(&folder, &certified.certificate, &authority)?;
-    secret_file::write(&config.data.settings(), file::render(&config).as_bytes())?;
-    answer(&format!(
+    let position = LogEnd { term: header.term, index: header.index };
+    passquorum_raft::create_storage(
+        &config.data.store_dir(),
+        state,
+        node,
+        config.cluster_address.as_str(),
+        position,
+    )
+    .await?;
+    let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection };
+    keys.save(&folder, &certified.certificate, &ca)?;
+    secret_file::write(&config.data.config_file(), file::render(&config).as_bytes())?;
+    print_line(&format!(
         "realm {} is restored up to log index {}; this host is its node {node} and begins epoch {number}",
         header.realm, header.index
     ))?;
-    answer(&format!("start it with: {}", config.data.start_command()))?;
-    answer("then let new nodes join: passquorum token create --role voter")?;
+    print_line(&format!("start it with: {}", config.data.start_command()))?;
+    print_line("then let new nodes join: passquorum token create --role voter")?;
     match (tokens, api_tokens) {
         (0, _) => Ok(()),
-        (_, ApiTokenHandling::Keep) => answer(&format!(
+        (_, ApiTokenHandling::Keep) => print_line(&format!(
             "{tokens} API tokens of the backup are valid, even if they were revoked after the backup"
         )),
-        (_, ApiTokenHandling::Revoke) => answer(&format!(
+        (_, ApiTokenHandling::Revoke) => print_line(&format!(
             "{tokens} API tokens of the backup are revoked; create new ones: passquorum token create --api"
         )),
     }

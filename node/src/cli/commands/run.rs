@@ -15,15 +15,15 @@ use passquorum_sites::ManualPage;
 
 pub(super) async fn run(args: &DataDirArgs, manual: &'static [ManualPage]) -> Result<(), CliError> {
     let config = file::load(&data_dir_to_run(&args.dir)?)?;
-    let env = NodeEnv { manual, ..NodeEnv::real()?.with_clock_offset(config.drill_clock_offset_ms) };
-    let folder = KeyFolder { path: config.data.keys(), protection: env.protection.clone() };
+    let env = NodeEnv { manual, ..NodeEnv::system()?.with_clock_offset(config.drill_clock_offset_ms) };
+    let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection.clone() };
     let identity = NodeKeys::load(&folder)?.tls.identity;
     let (log, exporter) = log::install(&config, &identity)?;
-    let ended = serve(config, env, log).await;
+    let result = serve(config, env, log).await;
     if let Some(exporter) = exporter {
         exporter.finish().await;
     }
-    ended
+    result
 }
 
 async fn serve(config: NodeConfig, env: NodeEnv, log: LogControl) -> Result<(), CliError> {
@@ -32,8 +32,8 @@ async fn serve(config: NodeConfig, env: NodeEnv, log: LogControl) -> Result<(), 
         .await
         .inspect_err(|error| tracing::error!(%error, "the node could not start"))
         .map_err(with_remedy)?;
-    node.log_with(log);
-    node.tell_systemd()?;
+    node.attach_logging(log);
+    node.start_systemd_notifier()?;
     node.run_until(signal).await?;
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! `spe`: diagnoses what a legacy client at the logon screen would find.
 
-use super::{CliError, CliExitCode, answer, input_file, plain, secret_input};
+use super::{CliError, CliExitCode, escape_controls, input_file, print_line, secret_input};
 use crate::cli::args::{DiagnoseArgs, SpeCommand};
 use crate::cli::spe::diagnosis::{self, DiagnosisInput, DomainAccess};
 use crate::cli::spe::report::DiagnosisReport;
@@ -16,14 +16,14 @@ pub(super) async fn run(command: SpeCommand) -> Result<CliExitCode, CliError> {
 
 async fn diagnose(args: DiagnoseArgs) -> Result<CliExitCode, CliError> {
     let json = args.json;
-    let authorities = input_file::authorities(&args.authorities)?;
-    let settings = settings(&args)?;
+    let ca_pem = input_file::read_ca_certificates(&args.authorities)?;
+    let settings = client_settings(&args)?;
     let domain = match args.bind_name {
         Some(account) => Some(DomainAccess {
             servers: args.servers,
             name_servers: args.name_servers,
             account,
-            password: secret_input::from(
+            password: secret_input::read_from(
                 &args.password_file,
                 "The account's password, then Enter (it is not shown):",
             )?,
@@ -33,9 +33,9 @@ async fn diagnose(args: DiagnoseArgs) -> Result<CliExitCode, CliError> {
     let since = SystemTime::now().duration_since(UNIX_EPOCH)?;
     let now = Timestamp(u64::try_from(since.as_millis())?);
     let report =
-        diagnosis::walk(DiagnosisInput { settings, domain, authorities, max_age: args.max_age, now }).await?;
-    print(&report, json)?;
-    Ok(if report.is_good() {
+        diagnosis::diagnose(DiagnosisInput { settings, domain, ca_pem, max_age: args.max_age, now }).await?;
+    print_report(&report, json)?;
+    Ok(if report.is_ok() {
         CliExitCode::Success
     } else if report.is_temporary() {
         CliExitCode::Unavailable
@@ -44,46 +44,47 @@ async fn diagnose(args: DiagnoseArgs) -> Result<CliExitCode, CliError> {
     })
 }
 
-fn print(report: &DiagnosisReport, json: bool) -> Result<(), CliError> {
+fn print_report(report: &DiagnosisReport, json: bool) -> Result<(), CliError> {
     if json {
-        let line = serde_json::json!({ "good": report.is_good(), "url": report.url, "steps": report.steps });
-        return answer(&line.to_string());
+        let line = serde_json::json!({ "good": report.is_ok(), "url": report.url, "steps": report.steps });
+        return print_line(&line.to_string());
     }
     for step in &report.steps {
         // Removes control characters, which could come from the directory or a server. Line breaks are our own.
-        let lines = step.to_string().split('\n').map(plain).collect::<Vec<_>>().join("\n");
-        answer(&lines)?;
+        let lines = step.to_string().split('\n').map(escape_controls).collect::<Vec<_>>().join("\n");
+        print_line(&lines)?;
     }
-    match (&report.url, report.is_good()) {
-        (Some(url), true) => answer(&format!("a client reaches {}", plain(url))),
-        (Some(url), false) => {
-            answer(&format!("a client reaches {}, but there are problems on the way", plain(url)))
-        }
-        (None, _) => answer("a client does not reach the site"),
+    match (&report.url, report.is_ok()) {
+        (Some(url), true) => print_line(&format!("a client reaches {}", escape_controls(url))),
+        (Some(url), false) => print_line(&format!(
+            "a client reaches {}, but there are problems on the way",
+            escape_controls(url)
+        )),
+        (None, _) => print_line("a client does not reach the site"),
     }
 }
 
-fn settings(args: &DiagnoseArgs) -> Result<ClientSettings, CliError> {
+fn client_settings(args: &DiagnoseArgs) -> Result<ClientSettings, CliError> {
     let mut settings = match &args.settings {
-        Some(file) => ClientSettings::read_route(&input_file::text(file)?)
+        Some(file) => ClientSettings::parse_for_routing(&input_file::read_text(file)?)
             .map_err(|error: ClientSettingsError| CliError::usage(format!("{}: {error}", file.display())))?,
         None => ClientSettings::default(),
     };
-    let given = |option: &Option<String>, held: Option<String>| option.clone().or(held);
-    settings.url = given(&args.url, settings.url);
-    settings.override_url = given(&args.override_url, settings.override_url);
-    settings.affinity = given(&args.affinity, settings.affinity);
+    let override_with = |option: &Option<String>, current: Option<String>| option.clone().or(current);
+    settings.url = override_with(&args.url, settings.url);
+    settings.override_url = override_with(&args.override_url, settings.override_url);
+    settings.affinity = override_with(&args.affinity, settings.affinity);
     settings.attempts = args.attempts.unwrap_or(settings.attempts);
-    let place = match (&args.proxy, &args.proxy_script) {
+    let location = match (&args.proxy, &args.proxy_script) {
         (Some(server), _) => Some(ProxySource::Server(server.clone())),
         (None, Some(script)) => Some(ProxySource::Script(script.clone())),
         (None, None) => None,
     };
-    if let Some(place) = place {
-        let held = settings.proxy.take();
+    if let Some(location) = location {
+        let current = settings.proxy.take();
         let (bypass, direct_fallback) =
-            held.map_or_else(|| (Vec::new(), false), |held| (held.bypass, held.direct_fallback));
-        settings.proxy = Some(ProxySettings { place, bypass, direct_fallback });
+            current.map_or_else(|| (Vec::new(), false), |current| (current.bypass, current.direct_fallback));
+        settings.proxy = Some(ProxySettings { place: location, bypass, direct_fallback });
     }
     Ok(settings)
 }

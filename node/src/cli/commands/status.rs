@@ -2,7 +2,7 @@
 
 mod watch;
 
-use super::{CliError, CliExitCode, answer, data_dir, day, first_steps, plain};
+use super::{CliError, CliExitCode, data_dir, escape_controls, first_steps, format_date, print_line};
 use crate::cli::args::StatusArgs;
 use crate::cli::client::{ClientError, LocalClient};
 use crate::host::env::SystemClock;
@@ -24,56 +24,56 @@ use tokio::time::timeout;
 const NOTICES_TIMEOUT: Duration = Duration::from_secs(3);
 
 pub(super) async fn run(args: &StatusArgs) -> Result<CliExitCode, CliError> {
-    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     if args.watch {
         return watch::run(&client, args.output.json).await.map(|()| CliExitCode::Success);
     }
     if args.ready {
-        return ready(&client, args.output.json).await;
+        return check_ready(&client, args.output.json).await;
     }
-    let asked = client.get::<NodeStatus>("/status").await;
-    let status = asked.map_err(|error| if args.check { unchecked(error) } else { error.into() })?;
+    let result = client.get::<NodeStatus>("/status").await;
+    let status = result.map_err(|error| if args.check { check_error(error) } else { error.into() })?;
     let status = NodeStatus { notices: fetch_notices(&client).await, ..status };
-    answer(&if args.output.json { in_json(&status)? } else { render(&status) })?;
+    print_line(&if args.output.json { render_json(&status)? } else { render(&status) })?;
     if !args.output.json {
         // A node in the perimeter, or one that has just joined, has no configuration to show.
         let config = client.get(first_steps::LOCAL_CONFIG_PATH).await.ok();
-        if let Some(step) = config.as_ref().and_then(first_steps::next) {
-            answer(&step.to_string())?;
+        if let Some(step) = config.as_ref().and_then(first_steps::next_step) {
+            print_line(&step.to_string())?;
         }
     }
-    Ok(if args.check { checked(&all_findings(&status)) } else { CliExitCode::Success })
+    Ok(if args.check { check_exit_code(&all_findings(&status)) } else { CliExitCode::Success })
 }
 
 /// A DMZ node has none, nor has a program of feature level 8.
 pub(super) async fn fetch_notices(client: &LocalClient) -> Vec<Finding> {
     let response = timeout(NOTICES_TIMEOUT, client.get::<Vec<Finding>>("/api/v1/notices")).await;
     let notices = response.ok().and_then(Result::ok).unwrap_or_default();
-    notices.into_iter().map(|notice| Finding { what: plain(&notice.what), ..notice }).collect()
+    notices.into_iter().map(|notice| Finding { what: escape_controls(&notice.what), ..notice }).collect()
 }
 
 /// `--ready`. It fails with 1 only, since Docker reserves the exit code 2 of a health check.
-async fn ready(client: &LocalClient, in_json: bool) -> Result<CliExitCode, CliError> {
+async fn check_ready(client: &LocalClient, as_json: bool) -> Result<CliExitCode, CliError> {
     #[derive(Deserialize)]
     struct ReadinessResponse {
         reasons: Vec<String>,
     }
-    let asked = client.exchange(Method::GET, "/ready", &[], Vec::new()).await;
-    let answered = asked.map_err(|error| CliError::failed(error.to_string()))?;
-    let is_ready = answered.status().is_success();
-    answer(&if in_json {
-        String::from_utf8_lossy(answered.body()).into_owned()
+    let result = client.send_raw(Method::GET, "/ready", &[], Vec::new()).await;
+    let response = result.map_err(|error| CliError::failed(error.to_string()))?;
+    let is_ready = response.status().is_success();
+    print_line(&if as_json {
+        String::from_utf8_lossy(response.body()).into_owned()
     } else if is_ready {
         "ready".to_owned()
     } else {
-        let ReadinessResponse { reasons } = serde_json::from_slice(answered.body())?;
+        let ReadinessResponse { reasons } = serde_json::from_slice(response.body())?;
         format!("not ready: {}; for what to do, run: passquorum status", reasons.join("; "))
     })?;
     Ok(if is_ready { CliExitCode::Success } else { CliExitCode::Failed })
 }
 
 /// The exit code of `--check`, as monitoring plugins define it (Nagios, Icinga, Checkmk).
-fn checked(findings: &[Finding]) -> CliExitCode {
+fn check_exit_code(findings: &[Finding]) -> CliExitCode {
     match findings.iter().map(|finding| finding.severity).min() {
         Some(Severity::Bad) => CliExitCode::Critical,
         Some(Severity::Warning) => CliExitCode::Warning,
@@ -82,80 +82,85 @@ fn checked(findings: &[Finding]) -> CliExitCode {
 }
 
 /// The exit code when no status can be read: critical if the node does not run, unknown if the host has no node.
-fn unchecked(error: ClientError) -> CliError {
+fn check_error(error: ClientError) -> CliError {
     let exit = if error.is_outage() { CliExitCode::Critical } else { CliExitCode::Unknown };
     CliError { exit, message: error.to_string() }
 }
 
 /// The node's status as JSON, with the findings.
-fn in_json(told: &NodeStatus) -> Result<String, CliError> {
-    let mut status = serde_json::to_value(told)?;
+fn render_json(node_status: &NodeStatus) -> Result<String, CliError> {
+    let mut status = serde_json::to_value(node_status)?;
     if let Some(status) = status.as_object_mut() {
-        status.insert("findings".to_owned(), json!(all_findings(told)));
-        let shared = has_shared_names(&told.cluster).then(|| ROLE_PER_ZONE.map(PeerIdentity::shared_name));
+        status.insert("findings".to_owned(), json!(all_findings(node_status)));
+        let shared =
+            has_shared_names(&node_status.cluster).then(|| ROLE_PER_ZONE.map(PeerIdentity::shared_name));
         status.insert("load_balancer_names".to_owned(), json!(shared));
     }
     Ok(status.to_string())
 }
 
 /// All problems of the realm and of this node, the worst first.
-fn all_findings(told: &NodeStatus) -> Vec<Finding> {
-    let mut all = findings(&told.cluster);
-    all.extend(early_certificates(told, SystemClock.now()));
-    all.extend(expired_certificate(told, SystemClock.now()));
-    all.extend(told.controllers.iter().flat_map(|domain| domain.findings()));
-    all.extend(of_policies(told));
+fn all_findings(node_status: &NodeStatus) -> Vec<Finding> {
+    let mut all = findings(&node_status.cluster);
+    all.extend(early_certificate_findings(node_status, SystemClock.now()));
+    all.extend(expired_certificate_finding(node_status, SystemClock.now()));
+    all.extend(node_status.controllers.iter().flat_map(|domain| domain.findings()));
+    all.extend(policy_findings(node_status));
     all.sort_by_key(|finding| finding.severity);
     all
 }
 
 /// Policies that serve nobody or that this node cannot apply, factors that prove too little, and notices.
-pub(super) fn of_policies(told: &NodeStatus) -> Vec<Finding> {
-    let mut all: Vec<_> = told.idle_policies.iter().map(|policy| idle(policy)).collect();
-    all.extend(told.factors.iter().chain(&told.notices).cloned());
-    if let Some(BreachStatus::Missing(why)) = &told.breached_passwords {
+pub(super) fn policy_findings(node_status: &NodeStatus) -> Vec<Finding> {
+    let mut all: Vec<_> =
+        node_status.idle_policies.iter().map(|policy| idle_policy_finding(policy)).collect();
+    all.extend(node_status.factors.iter().chain(&node_status.notices).cloned());
+    if let Some(BreachStatus::Missing(reason)) = &node_status.breached_passwords {
         const BREACH_LIST_WARNING: &str = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
         all.push(Finding {
             severity: Severity::Bad,
             what: BREACH_LIST_WARNING.to_owned(),
-            remedy: why.clone(),
+            remedy: reason.clone(),
         });
     }
     all
 }
 
-fn idle(policy: &str) -> Finding {
+fn idle_policy_finding(policy: &str) -> Finding {
     Finding {
         severity: Severity::Note,
-        what: format!("The policy {} served no users at the last count.", plain(policy)),
+        what: format!("The policy {} served no users at the last count.", escape_controls(policy)),
         remedy: "Run passquorum policy users to count again and to see which groups and OUs do not exist."
             .to_owned(),
     }
 }
 
-fn expired_certificate(told: &NodeStatus, now: Timestamp) -> Option<Finding> {
-    let what = if told.site_certificate.is_some_and(|ends| ends < now) {
+fn expired_certificate_finding(node_status: &NodeStatus, now: Timestamp) -> Option<Finding> {
+    let what = if node_status.site_certificate.is_some_and(|expiry| expiry < now) {
         "The certificate that this node presents has expired. Browsers and load balancers refuse it."
     } else {
         let unused = "The certificate in site.certificate has expired or is not valid yet, so the node keeps the one before it until it restarts.";
-        told.site_certificate_unused.then_some(unused)?
+        node_status.site_certificate_unused.then_some(unused)?
     };
     let remedy = "Put a valid certificate into site.certificate, and check this node's clock.";
     Some(Finding { severity: Severity::Warning, what: what.to_owned(), remedy: remedy.to_owned() })
 }
 
 /// Certificates that are not valid yet.
-pub(super) fn early_certificates(told: &NodeStatus, now: Timestamp) -> impl Iterator<Item = Finding> {
+pub(super) fn early_certificate_findings(
+    node_status: &NodeStatus,
+    now: Timestamp,
+) -> impl Iterator<Item = Finding> {
     const CERTIFICATE_REMEDY: &str = "The node renews its own certificate as soon as the realm has a leader. If the certificate is your own, replace it.";
     const CA_REMEDY: &str = "Install keys/authority.crt of a voter there again. It is a newer certificate of the same CA and is already valid.";
     let certificates = [
-        (told.site_certificate_begins, "that this node presents", CERTIFICATE_REMEDY),
-        (told.authority_begins, "of the realm's CA", CA_REMEDY),
+        (node_status.site_certificate_valid_from, "that this node presents", CERTIFICATE_REMEDY),
+        (node_status.ca_valid_from, "of the realm's CA", CA_REMEDY),
     ];
-    certificates.into_iter().filter_map(move |(begins, which, remedy)| {
-        let begins = begins.filter(|begins| now < *begins).map(utc::format)?;
+    certificates.into_iter().filter_map(move |(valid_from, label, remedy)| {
+        let valid_from = valid_from.filter(|valid_from| now < *valid_from).map(utc::format)?;
         let what = format!(
-            "The certificate {which} is valid only from {begins}, because the clock was ahead when it was issued. Browsers and load balancers refuse it \
+            "The certificate {label} is valid only from {valid_from}, because the clock was ahead when it was issued. Browsers and load balancers refuse it \
              until then."
         );
         Some(Finding { severity: Severity::Warning, what, remedy: remedy.to_owned() })
@@ -165,7 +170,7 @@ pub(super) fn early_certificates(told: &NodeStatus, now: Timestamp) -> impl Iter
 /// One role on each side of the perimeter.
 const ROLE_PER_ZONE: [NodeRole; 2] = [NodeRole::Voter, NodeRole::DmzLearner];
 
-fn word(severity: Severity) -> &'static str {
+fn severity_label(severity: Severity) -> &'static str {
     match severity {
         Severity::Bad => "WRONG",
         Severity::Warning => "WARNING",
@@ -173,8 +178,10 @@ fn word(severity: Severity) -> &'static str {
     }
 }
 
-fn render(told: &NodeStatus) -> String {
-    let NodeStatus { cluster: status, mirror, points, certificates, site_certificate, lenders, .. } = told;
+fn render(node_status: &NodeStatus) -> String {
+    let NodeStatus {
+        cluster: status, mirror, points, certificates, site_certificate, connected_voters, ..
+    } = node_status;
     let leader = status.leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string());
     let quorum = if status.quorum { "yes" } else { "NO" };
     let term = status.term;
@@ -186,7 +193,7 @@ fn render(told: &NodeStatus) -> String {
          state checked to {checked}   mirror {mirror}   certificate for browsers ends {}\n\
          service connection points {points}\n\
          {:>4}  {:<20} {:<8} {:<15} {:>10} {:>8}  {:<11}  {:<7}  {}",
-        site_certificate.map_or_else(|| "?".to_owned(), day),
+        site_certificate.map_or_else(|| "?".to_owned(), format_date),
         "node",
         "name",
         "role",
@@ -206,55 +213,60 @@ fn render(told: &NodeStatus) -> String {
         let number = |value: Option<u64>| value.map_or_else(|| "?".to_owned(), |value| value.to_string());
         let applied = number(member.applied);
         let lag = number(member.lag);
-        let standing = MemberHealth::of(member, status).as_str();
-        let at = address(member, &status.members);
+        let health = MemberHealth::for_member(member, status).as_str();
+        let at = member_address(member, &status.members);
         let engine = member.engine.map_or_else(|| "?".to_owned(), |engine| engine.to_string());
         let id = member.id.0;
         let name = &member.name;
-        let ends = certificates.get(&member.id).map_or_else(|| "?".to_owned(), |end| day(*end));
+        let expiry = certificates.get(&member.id).map_or_else(|| "?".to_owned(), |end| format_date(*end));
         let _ = write!(
             out,
-            "\n{id:>4}  {name:<20} {role:<8} {standing:<15} {applied:>10} {lag:>8}  {ends:<11}  {engine:<7}  {at}"
+            "\n{id:>4}  {name:<20} {role:<8} {health:<15} {applied:>10} {lag:>8}  {expiry:<11}  {engine:<7}  {at}"
         );
     }
     if has_shared_names(status) {
-        let [inner, perimeter] = ROLE_PER_ZONE.map(PeerIdentity::shared_name);
+        let [inner, dmz] = ROLE_PER_ZONE.map(PeerIdentity::shared_name);
         let _ = write!(
             out,
-            "\nload balancers may check certificates for {inner}, in the DMZ for {perimeter} (ops/haproxy/haproxy.cfg)"
+            "\nload balancers may check certificates for {inner}, in the DMZ for {dmz} (ops/haproxy/haproxy.cfg)"
         );
     }
-    if let Some(lenders) = lenders {
-        let lenders: Vec<String> = lenders.iter().map(ToString::to_string).collect();
-        let lenders = if lenders.is_empty() { "NONE".to_owned() } else { lenders.join(", ") };
-        let _ = write!(out, "\nconnected voters: {lenders}");
+    if let Some(connected_voters) = connected_voters {
+        let connected_voters: Vec<String> = connected_voters.iter().map(ToString::to_string).collect();
+        let connected_voters =
+            if connected_voters.is_empty() { "NONE".to_owned() } else { connected_voters.join(", ") };
+        let _ = write!(out, "\nconnected voters: {connected_voters}");
     }
-    if let Some(authority) = told.authority {
-        let _ = write!(out, "\nthe realm's CA: {authority}");
+    if let Some(ca) = node_status.ca_fingerprint {
+        let _ = write!(out, "\nthe realm's CA: {ca}");
     }
-    if let Some(BreachStatus::Known(known)) = &told.breached_passwords {
-        let _ = write!(out, "\nbreached passwords known here: {known}");
+    if let Some(BreachStatus::Known(count)) = &node_status.breached_passwords {
+        let _ = write!(out, "\nbreached passwords known here: {count}");
     }
-    for domain in &told.controllers {
-        let all = &domain.status.controllers;
-        let enforcing = all.iter().filter(|one| one.enforcement == EnforcementStatus::Enforces).count();
+    for domain in &node_status.controllers {
+        let controllers = &domain.status.controllers;
+        let enforcing = controllers
+            .iter()
+            .filter(|controller| controller.enforcement == EnforcementStatus::Enforces)
+            .count();
         let _ = write!(
             out,
             "\ncontrollers of {} that enforce the password rules: {enforcing} of {}",
-            plain(&domain.domain),
-            all.len()
+            escape_controls(&domain.domain),
+            controllers.len()
         );
     }
-    for finding in all_findings(told) {
-        let _ = write!(out, "\n{}: {}\n    {}", word(finding.severity), finding.what, finding.remedy);
+    for finding in all_findings(node_status) {
+        let _ =
+            write!(out, "\n{}: {}\n    {}", severity_label(finding.severity), finding.what, finding.remedy);
     }
     out
 }
 
 /// The address that identifies a member: its site URL, or its host if all members share the URL of a load balancer.
 /// Nodes of the previous release report only the URL.
-fn address<'a>(member: &'a MemberStatus, all: &[MemberStatus]) -> &'a str {
-    let shared = all.iter().filter(|other| other.site_url == member.site_url).count() > 1;
+fn member_address<'a>(member: &'a MemberStatus, members: &[MemberStatus]) -> &'a str {
+    let shared = members.iter().filter(|other| other.site_url == member.site_url).count() > 1;
     if shared && !member.cluster_address.is_empty() { &member.cluster_address } else { &member.site_url }
 }
 
@@ -263,7 +275,7 @@ mod tests {
     use super::*;
 
     /// A node's status with these members and further fields.
-    fn told(members: &serde_json::Value, others: &serde_json::Value) -> NodeStatus {
+    fn node_status(members: &serde_json::Value, others: &serde_json::Value) -> NodeStatus {
         let mut answer = json!({
             "node": 1, "leader": 1, "term": 1, "revision": 0, "quorum": true, "checked": null, "clock_ahead_ms": null,
             "clock_fit": true, "takes_part": true, "level": 7, "members": members,
@@ -277,8 +289,10 @@ mod tests {
 
     #[test]
     fn an_expired_certificate_is_named_whether_or_not_it_is_in_use() {
-        let found =
-            |more| expired_certificate(&told(&json!([]), &more), Timestamp(1000)).map(|finding| finding.what);
+        let found = |more| {
+            expired_certificate_finding(&node_status(&json!([]), &more), Timestamp(1000))
+                .map(|finding| finding.what)
+        };
         assert_eq!(found(json!({ "site_certificate": 2000 })), None);
         assert!(found(json!({ "site_certificate": 999 })).unwrap().contains("presents has expired"));
         assert!(
@@ -290,11 +304,16 @@ mod tests {
 
     #[test]
     fn a_certificate_that_begins_later_is_named_with_its_cause() {
-        let told = |begins: [u64; 2]| {
-            told(&json!([]), &json!({ "site_certificate_begins": begins[0], "authority_begins": begins[1] }))
+        let render_with = |valid_from: [u64; 2]| {
+            node_status(
+                &json!([]),
+                &json!({ "site_certificate_begins": valid_from[0], "authority_begins": valid_from[1] }),
+            )
         };
-        let found = |begins| {
-            early_certificates(&told(begins), Timestamp(1000)).map(|finding| finding.what).collect::<Vec<_>>()
+        let found = |valid_from| {
+            early_certificate_findings(&render_with(valid_from), Timestamp(1000))
+                .map(|finding| finding.what)
+                .collect::<Vec<_>>()
         };
         assert_eq!(found([1000, 1000]), Vec::<String>::new());
         let found = found([2000, 3000]);
@@ -308,25 +327,25 @@ mod tests {
     }
 
     #[test]
-    fn a_script_is_told_by_the_exit_code_what_people_read() {
+    fn exit_code_matches_the_printed_status() {
         let member = |id: u64, answers: bool| {
             json!({ "id": id, "name": format!("n{id}"), "role": "voter", "leader": id == 1, "site_url": "https://pw.corp.example",
                     "applied": 9, "lag": 0, "answers": answers })
         };
-        let ends = |voters: &[bool], others| {
+        let expiry = |voters: &[bool], others| {
             let members: Vec<_> = (1..).zip(voters).map(|(id, answers)| member(id, *answers)).collect();
-            checked(&all_findings(&told(&json!(members), &others))).code()
+            check_exit_code(&all_findings(&node_status(&json!(members), &others))).code()
         };
         let well = json!({});
-        assert_eq!(ends(&[true, true, true], well.clone()), 0);
-        assert_eq!(ends(&[true], well.clone()), 0, "a note is no warning");
-        assert_eq!(ends(&[true, true, false], well), 1);
-        assert_eq!(ends(&[true, false, false], json!({ "quorum": false })), 2);
-        assert_eq!(ends(&[true, true, true], json!({ "breached_passwords": { "missing": "no file" } })), 2);
+        assert_eq!(expiry(&[true, true, true], well.clone()), 0);
+        assert_eq!(expiry(&[true], well.clone()), 0, "a note is no warning");
+        assert_eq!(expiry(&[true, true, false], well), 1);
+        assert_eq!(expiry(&[true, false, false], json!({ "quorum": false })), 2);
+        assert_eq!(expiry(&[true, true, true], json!({ "breached_passwords": { "missing": "no file" } })), 2);
     }
 
     #[test]
-    fn nodes_that_share_the_site_of_a_balancer_are_told_apart_by_their_hosts() {
+    fn nodes_behind_a_balancer_are_distinguished_by_host() {
         let member = |id: u64, url: &str| {
             json!({ "id": id, "name": "n", "role": "voter", "leader": false, "site_url": url, "applied": 9, "lag": 0,
                     "cluster_address": format!("n{id}.corp.example:7400") })
@@ -336,7 +355,7 @@ mod tests {
             member(2, "https://pw.corp.example"),
             member(3, "https://n3")
         ]);
-        let shown = render(&told(&shared, &json!({})));
+        let shown = render(&node_status(&shared, &json!({})));
         for address in ["n1.corp.example:7400", "n2.corp.example:7400", "https://n3"] {
             assert!(shown.contains(address), "{shown}");
         }

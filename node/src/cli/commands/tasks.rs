@@ -1,6 +1,6 @@
 //! `tasks`: shows and starts the daily tasks.
 
-use super::{CliError, answer, data_dir, plain};
+use super::{CliError, data_dir, escape_controls, print_line};
 use crate::cli::args::{OutputArgs, RunTaskArgs, TasksCommand};
 use crate::cli::client::LocalClient;
 use passquorum_domain::types::time::Timestamp;
@@ -20,19 +20,22 @@ struct TaskListing {
 struct ListedTask {
     task: String,
     domain: Option<String>,
-    asked: bool,
+    #[serde(rename = "asked")]
+    requested: bool,
     next: Option<Timestamp>,
     run: Option<ListedTaskRun>,
 }
 
 #[derive(Deserialize)]
 struct ListedTaskRun {
-    begun_at: Timestamp,
+    #[serde(rename = "begun_at")]
+    started_at: Timestamp,
     ended_at: Option<Timestamp>,
     people: u64,
     without_address: u64,
     failed: u64,
-    trouble: Option<String>,
+    #[serde(rename = "trouble")]
+    error_code: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -57,72 +60,72 @@ struct PolicyTotals {
 
 pub(super) async fn run(command: TasksCommand) -> Result<(), CliError> {
     match command {
-        TasksCommand::Show(output) => show(&output).await,
-        TasksCommand::Run(args) => ask(&args).await,
+        TasksCommand::Show(output) => list_tasks(&output).await,
+        TasksCommand::Run(args) => request_run(&args).await,
     }
 }
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
-    Ok(LocalClient::of(data_dir(&output.local.dir)?))
+    Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
-async fn show(output: &OutputArgs) -> Result<(), CliError> {
-    let shown: Value = client(output)?.get("/api/v1/tasks").await?;
+async fn list_tasks(output: &OutputArgs) -> Result<(), CliError> {
+    let response: Value = client(output)?.get("/api/v1/tasks").await?;
     if output.json {
-        return answer(&shown.to_string());
+        return print_line(&response.to_string());
     }
-    answer(&render(&serde_json::from_value(shown)?))
+    print_line(&render(&serde_json::from_value(response)?))
 }
 
 fn render(TaskListing { daily_at, tasks, statistics }: &TaskListing) -> String {
     let mut out = format!("daily at {daily_at}, except for tasks with their own days or time");
     for task in tasks {
-        let domain = task.domain.as_deref().map(plain).unwrap_or_default();
-        let standing = match &task.run {
+        let domain = task.domain.as_deref().map(escape_controls).unwrap_or_default();
+        let status = match &task.run {
             None => "never ran".to_owned(),
-            Some(run) => told(run),
+            Some(run) => format_run(run),
         };
         let next = match task.next {
-            _ if task.asked => "will run now".to_owned(),
+            _ if task.requested => "will run now".to_owned(),
             Some(next) => format!("next {}", utc::format(next)),
             None => "runs only on request".to_owned(),
         };
-        let _ = write!(out, "\n{:<16} {domain:<12} {standing}; {next}", task.task);
+        let _ = write!(out, "\n{:<16} {domain:<12} {status}; {next}", task.task);
     }
-    let Some(counted) = statistics else { return out };
-    let users = counted.users;
-    let unserved = counted.unserved;
-    let at = utc::format(counted.counted_at);
+    let Some(totals) = statistics else { return out };
+    let users = totals.users;
+    let unserved = totals.unserved;
+    let at = utc::format(totals.counted_at);
     let _ = write!(out, "\n{users} users on {at}, {unserved} of them served by no policy");
-    for PolicyTotals { name, users, registered, can_reset, must_update, locked } in &counted.policies {
+    for PolicyTotals { name, users, registered, can_reset, must_update, locked } in &totals.policies {
         let registered = can_reset.unwrap_or(*registered);
-        let name = plain(name);
+        let name = escape_controls(name);
         let _ = write!(
             out,
             "\n{name}: {users} users, {registered} registered, {must_update} must update, {locked} locked"
         );
     }
-    for domain in &counted.left_out {
-        let _ = write!(out, "\n{} could not be counted completely", plain(domain));
+    for domain in &totals.left_out {
+        let _ = write!(out, "\n{} could not be counted completely", escape_controls(domain));
     }
     out
 }
 
-fn told(run: &ListedTaskRun) -> String {
+fn format_run(run: &ListedTaskRun) -> String {
     let ListedTaskRun { people, without_address, failed, .. } = run;
-    let standing = match (run.ended_at, &run.trouble) {
+    let status = match (run.ended_at, &run.error_code) {
         (Some(end), _) => format!("done {}", utc::format(end)),
-        (None, Some(code)) => format!("waiting ({code}), started {}", utc::format(run.begun_at)),
-        (None, None) => format!("running since {}", utc::format(run.begun_at)),
+        (None, Some(code)) => format!("waiting ({code}), started {}", utc::format(run.started_at)),
+        (None, None) => format!("running since {}", utc::format(run.started_at)),
     };
-    format!("{standing}: {people} users, {without_address} without an email address, {failed} failed")
+    format!("{status}: {people} users, {without_address} without an email address, {failed} failed")
 }
 
-async fn ask(args: &RunTaskArgs) -> Result<(), CliError> {
+async fn request_run(args: &RunTaskArgs) -> Result<(), CliError> {
     let body = json!({ "task": args.task, "domain": args.domain });
-    let asked: Value = client(&args.output)?.post("/api/v1/tasks/run", &body).await?;
+    let response: Value = client(&args.output)?.post("/api/v1/tasks/run", &body).await?;
     if args.output.json {
-        return answer(&asked.to_string());
+        return print_line(&response.to_string());
     }
-    answer("the task starts within two minutes; passquorum tasks show reports its progress")
+    print_line("the task starts within two minutes; passquorum tasks show reports its progress")
 }

@@ -1,6 +1,6 @@
 //! `token`: creates, lists and revokes tokens. `replace` also creates one.
 
-use super::{CliError, answer, data_dir, log, plain};
+use super::{CliError, data_dir, eprint_line, escape_controls, print_line};
 use crate::cli::args::{OutputArgs, ReplaceArgs, RevokeTokenArgs, TokenArgs, TokenCommand};
 use crate::cli::client::{ClientError, LocalClient};
 use http::Method;
@@ -21,10 +21,10 @@ pub(super) async fn run(command: TokenCommand) -> Result<(), CliError> {
 }
 
 async fn create(args: &TokenArgs) -> Result<(), CliError> {
-    let (path, body) = request(args);
-    show(&args.output, path, &body).await?;
+    let (path, body) = creation_request(args);
+    create_and_print(&args.output, path, &body).await?;
     if args.api && args.life.is_none() {
-        log(
+        eprint_line(
             "This token never expires. Use --life 90d for one that does; revoke a token with passquorum token revoke.",
         );
     }
@@ -59,56 +59,67 @@ struct TokenEntryOrigin {
 }
 
 async fn list(output: &OutputArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let api: Value = client.get("/api/v1/api-tokens").await?;
     let join: Value = client.get("/api/v1/join-tokens").await?;
     if output.json {
-        return answer(&json!({ "api_tokens": api, "join_tokens": join }).to_string());
+        return print_line(&json!({ "api_tokens": api, "join_tokens": join }).to_string());
     }
     let api: Vec<ApiTokenEntry> = serde_json::from_value(api)?;
     let join: Vec<JoinTokenEntry> = serde_json::from_value(join)?;
     let mut rows =
         vec![["ID", "NAME OR ROLE", "MAY", "MADE BY", "MADE", "ENDS", "LAST USED"].map(str::to_owned)];
-    rows.extend(api.into_iter().map(ApiTokenEntry::row));
-    rows.extend(join.into_iter().map(JoinTokenEntry::row));
+    rows.extend(api.into_iter().map(ApiTokenEntry::into_row));
+    rows.extend(join.into_iter().map(JoinTokenEntry::into_row));
     if rows.len() == 1 {
-        return answer("there is no token");
+        return print_line("there is no token");
     }
-    answer(&table(&rows))
+    print_line(&format_table(&rows))
 }
 
 type TokenTableRow = [String; 7];
 
-fn at(at: Option<Timestamp>, else_: &str) -> String {
-    at.map_or_else(|| else_.to_owned(), utc::format)
+fn format_time(at: Option<Timestamp>, fallback: &str) -> String {
+    at.map_or_else(|| fallback.to_owned(), utc::format)
 }
 
 impl ApiTokenEntry {
-    fn row(self) -> TokenTableRow {
+    fn into_row(self) -> TokenTableRow {
         let Self { id, name, scopes, origin, expires_at, last_used_at } = self;
-        let [by, made] = origin.columns();
-        [id, plain(&name), scopes.join(","), by, made, at(expires_at, "never"), at(last_used_at, "-")]
+        let [creator, created] = origin.into_columns();
+        [
+            id,
+            escape_controls(&name),
+            scopes.join(","),
+            creator,
+            created,
+            format_time(expires_at, "never"),
+            format_time(last_used_at, "-"),
+        ]
     }
 }
 
 impl JoinTokenEntry {
-    fn row(self) -> TokenTableRow {
+    fn into_row(self) -> TokenTableRow {
         let Self { id, role, origin, expires_at, used_by } = self;
-        let [by, made] = origin.columns();
+        let [creator, created] = origin.into_columns();
         let used = used_by.map_or_else(|| "-".to_owned(), |node| format!("by node {node}"));
         let role = role.as_str().unwrap_or_default().to_owned();
-        [id, role, "join".to_owned(), by, made, utc::format(expires_at), used]
+        [id, role, "join".to_owned(), creator, created, utc::format(expires_at), used]
     }
 }
 
 impl TokenEntryOrigin {
-    fn columns(self) -> [String; 2] {
-        [self.made_by.map_or_else(|| "-".to_owned(), |by| plain(&by)), at(self.made_at, "-")]
+    fn into_columns(self) -> [String; 2] {
+        [
+            self.made_by.map_or_else(|| "-".to_owned(), |creator| escape_controls(&creator)),
+            format_time(self.made_at, "-"),
+        ]
     }
 }
 
 /// Formats rows with each column as wide as its widest cell.
-fn table(rows: &[TokenTableRow]) -> String {
+fn format_table(rows: &[TokenTableRow]) -> String {
     let mut widths = [0; 7];
     for row in rows {
         for (width, cell) in widths.iter_mut().zip(row) {
@@ -123,53 +134,56 @@ fn table(rows: &[TokenTableRow]) -> String {
 }
 
 async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&args.local.dir)?);
-    let end = async |kind: &str| {
+    let client = LocalClient::new(data_dir(&args.local.dir)?);
+    let delete = async |kind: &str| {
         client.send(Method::DELETE, &format!("/api/v1/{kind}/{}", args.id), &[], Vec::new()).await
     };
-    match end("api-tokens").await {
+    match delete("api-tokens").await {
         Err(ClientError::Refused(problem)) if problem.code == ErrorCode::NotFound.as_str() => {
-            end("join-tokens").await?;
+            delete("join-tokens").await?;
         }
-        ended => drop(ended?),
+        result => drop(result?),
     }
-    answer(&format!("token {} is revoked", args.id))
+    print_line(&format!("token {} is revoked", args.id))
 }
 
 /// Creates the token for a node that replaces another one.
-pub(super) async fn replace(args: &ReplaceArgs) -> Result<(), CliError> {
-    let ReplaceArgs { of, life } = args;
-    let body = json!({ "replaces": of.node, "life_seconds": life.0 / 1000 });
-    show(&of.output, "/api/v1/join-tokens", &body).await?;
-    if !of.output.json {
-        log(&format!(
+pub(super) async fn create_replacement_token(args: &ReplaceArgs) -> Result<(), CliError> {
+    let ReplaceArgs { of: target, life: lifetime } = args;
+    let body = json!({ "replaces": target.node, "life_seconds": lifetime.0 / 1000 });
+    create_and_print(&target.output, "/api/v1/join-tokens", &body).await?;
+    if !target.output.json {
+        eprint_line(&format!(
             "Give this token to `passquorum join` on the new host. Node {} is removed once the new node has taken over.",
-            of.node
+            target.node
         ));
     }
     Ok(())
 }
 
 /// Requests a token and prints it.
-async fn show(output: &OutputArgs, path: &str, body: &Value) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
+async fn create_and_print(output: &OutputArgs, path: &str, body: &Value) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let created: Value = client.post(path, body).await?;
     if output.json {
-        return answer(&created.to_string());
+        return print_line(&created.to_string());
     }
-    answer(created.get("token").and_then(Value::as_str).unwrap_or_default())
+    print_line(created.get("token").and_then(Value::as_str).unwrap_or_default())
 }
 
-fn request(args: &TokenArgs) -> (&'static str, Value) {
-    let seconds = |life: Span| life.0 / 1000;
+fn creation_request(args: &TokenArgs) -> (&'static str, Value) {
+    let seconds = |lifetime: Span| lifetime.0 / 1000;
     match args.role {
         Some(role) => {
-            let life = args.life.unwrap_or(JOIN_TOKEN_TTL);
-            ("/api/v1/join-tokens", json!({ "role": role, "life_seconds": seconds(life) }))
+            let lifetime = args.life.unwrap_or(JOIN_TOKEN_TTL);
+            ("/api/v1/join-tokens", json!({ "role": role, "life_seconds": seconds(lifetime) }))
         }
         None => {
-            let life = args.life.map(seconds);
-            ("/api/v1/api-tokens", json!({ "name": args.name, "scopes": args.scope, "life_seconds": life }))
+            let lifetime = args.life.map(seconds);
+            (
+                "/api/v1/api-tokens",
+                json!({ "name": args.name, "scopes": args.scope, "life_seconds": lifetime }),
+            )
         }
     }
 }
@@ -199,6 +213,6 @@ mod tests {
         };
         let expected = "a   ci\\u{1b}[2J  read,config  CORP\\rita  1970-01-01T00:00:00Z  never                 -\n\
                         bb  voter        join         CORP\\rita  1970-01-01T00:00:00Z  1970-01-01T00:00:01Z  by node 3";
-        assert_eq!(table(&[api.row(), join.row()]), expected);
+        assert_eq!(format_table(&[api.into_row(), join.into_row()]), expected);
     }
 }

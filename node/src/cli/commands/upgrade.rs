@@ -1,6 +1,6 @@
 //! `upgrade`: shows which release each node runs, and finishes a rolling upgrade.
 
-use super::{CliError, answer, data_dir};
+use super::{CliError, data_dir, print_line};
 use crate::cli::args::{OutputArgs, UpgradeCommand};
 use crate::cli::client::LocalClient;
 use passquorum_domain::ports::{LevelSupport, NodeSupport, UpgradeStatus};
@@ -9,25 +9,25 @@ use std::fmt::Write as _;
 
 pub(super) async fn run(command: UpgradeCommand) -> Result<(), CliError> {
     match command {
-        UpgradeCommand::Status(output) => status(&output).await,
+        UpgradeCommand::Status(output) => show_status(&output).await,
         UpgradeCommand::Finalise(output) => finalise(&output).await,
     }
 }
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
-    Ok(LocalClient::of(data_dir(&output.local.dir)?))
+    Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
-async fn status(output: &OutputArgs) -> Result<(), CliError> {
+async fn show_status(output: &OutputArgs) -> Result<(), CliError> {
     let status: UpgradeStatus = client(output)?.get("/api/v1/upgrade").await?;
     if output.json {
-        let mut told = serde_json::to_value(&status)?;
-        if let Some(told) = told.as_object_mut() {
-            told.insert("obstacles".to_owned(), json!(status.obstacles()));
+        let mut value = serde_json::to_value(&status)?;
+        if let Some(value) = value.as_object_mut() {
+            value.insert("obstacles".to_owned(), json!(status.blockers()));
         }
-        return answer(&told.to_string());
+        return print_line(&value.to_string());
     }
-    answer(&render(&status))
+    print_line(&render(&status))
 }
 
 fn render(status: &UpgradeStatus) -> String {
@@ -37,16 +37,16 @@ fn render(status: &UpgradeStatus) -> String {
         "node", "name", "role", "version", "supports"
     );
     for NodeSupport { node, name, role, supports } in nodes {
-        let (version, reaches) = match supports {
-            LevelSupport::Known { level, version } => (super::plain(version), level.to_string()),
+        let (version, max_level) = match supports {
+            LevelSupport::Known { level, version } => (super::escape_controls(version), level.to_string()),
             LevelSupport::Silent => ("?".to_owned(), "does not answer".to_owned()),
         };
         let id = node.0;
         let role = role.as_str();
-        let _ = write!(out, "\n{id:>4}  {name:<20} {role:<13} {version:<12} {reaches}");
+        let _ = write!(out, "\n{id:>4}  {name:<20} {role:<13} {version:<12} {max_level}");
     }
-    let obstacles = status.obstacles();
-    match status.next() {
+    let obstacles = status.blockers();
+    match status.next_level() {
         None => out.push_str("\nthere is no upgrade to finish"),
         Some(next) if obstacles.is_empty() => {
             let _ = write!(out, "\nready for feature level {next}: passquorum upgrade finalise");
@@ -60,12 +60,12 @@ fn render(status: &UpgradeStatus) -> String {
 }
 
 async fn finalise(output: &OutputArgs) -> Result<(), CliError> {
-    let raised: Value = client(output)?.post("/api/v1/upgrade/finalise", &json!({})).await?;
+    let response: Value = client(output)?.post("/api/v1/upgrade/finalise", &json!({})).await?;
     if output.json {
-        return answer(&raised.to_string());
+        return print_line(&response.to_string());
     }
-    let level = raised.get("level").unwrap_or(&Value::Null);
-    answer(&format!("the upgrade is finished: the realm runs at feature level {level}"))
+    let level = response.get("level").unwrap_or(&Value::Null);
+    print_line(&format!("the upgrade is finished: the realm runs at feature level {level}"))
 }
 
 #[cfg(test)]
@@ -89,11 +89,11 @@ mod tests {
             supported: FeatureLevel::CURRENT,
             nodes: vec![node(1, known()), node(2, LevelSupport::Silent)],
         };
-        let told = render(&status);
-        for wanted in ["9.9.9", "does not answer", "\nnode 2 (n2) "] {
-            assert!(told.contains(wanted), "{wanted}: {told}");
+        let output = render(&status);
+        for expected in ["9.9.9", "does not answer", "\nnode 2 (n2) "] {
+            assert!(output.contains(expected), "{expected}: {output}");
         }
-        assert!(!told.contains("ready for"), "{told}");
+        assert!(!output.contains("ready for"), "{output}");
         status.nodes.truncate(1);
         assert!(render(&status).contains("ready for"));
     }

@@ -1,8 +1,10 @@
 //! `workflows`: exports the workflows of a policy to a signed file, and imports such a file. The node signs and
 //! verifies. An import shows its changes like `config plan` and applies them like any other change.
 
-use super::config::readable;
-use super::{CliError, CliExitCode, answer, data_dir, input_file, log, plain, tell_warnings};
+use super::config::format_differences;
+use super::{
+    CliError, CliExitCode, data_dir, eprint_line, escape_controls, input_file, print_line, print_warnings,
+};
 use crate::cli::args::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 use crate::cli::client::LocalClient;
 use http::Method;
@@ -22,46 +24,47 @@ pub(super) async fn run(command: WorkflowsCommand) -> Result<CliExitCode, CliErr
 }
 
 async fn export(args: &ExportWorkflowsArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
-    let policy = policy(&client, &args.policy).await?;
-    let chosen: BTreeSet<WorkflowId> = if args.workflows.is_empty() {
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let policy = fetch_policy(&client, &args.policy).await?;
+    let workflow_ids: BTreeSet<WorkflowId> = if args.workflows.is_empty() {
         policy.workflows.iter().map(|workflow| workflow.id).collect()
     } else {
-        args.workflows.iter().map(|name| workflow(&policy, name)).collect::<Result<_, _>>()?
+        args.workflows.iter().map(|name| find_workflow(&policy, name)).collect::<Result<_, _>>()?
     };
-    let request = json!({ "policy": policy.id, "workflows": chosen }).to_string().into_bytes();
+    let request = json!({ "policy": policy.id, "workflows": workflow_ids }).to_string().into_bytes();
     let signed = client.send(Method::POST, "/api/v1/workflows/export", &[], request).await?;
     let file = args.out.display();
-    let count = chosen.len();
+    let count = workflow_ids.len();
     std::fs::write(&args.out, signed.body()).map_err(|error| CliError::failed(format!("{file}: {error}")))?;
     if args.output.json {
-        return answer(&json!({ "file": args.out, "workflows": chosen }).to_string());
+        return print_line(&json!({ "file": args.out, "workflows": workflow_ids }).to_string());
     }
-    answer(&format!("{count} workflows of {} are written to {file}", plain(&policy.name)))
+    print_line(&format!("{count} workflows of {} are written to {file}", escape_controls(&policy.name)))
 }
 
-async fn policy(client: &LocalClient, name: &str) -> Result<ManagementPolicy, CliError> {
+async fn fetch_policy(client: &LocalClient, name: &str) -> Result<ManagementPolicy, CliError> {
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let known: Vec<_> = config.policies.iter().map(|policy| plain(&policy.name)).collect();
+    let names: Vec<_> = config.policies.iter().map(|policy| escape_controls(&policy.name)).collect();
     let found = config.policies.into_iter().find(|policy| policy.name.eq_ignore_ascii_case(name));
     found.ok_or_else(|| {
-        CliError::usage(format!("--policy {name}: there is no such policy; there are: {}", known.join(", ")))
+        CliError::usage(format!("--policy {name}: there is no such policy; there are: {}", names.join(", ")))
     })
 }
 
-fn workflow(policy: &ManagementPolicy, name: &str) -> Result<WorkflowId, CliError> {
+fn find_workflow(policy: &ManagementPolicy, name: &str) -> Result<WorkflowId, CliError> {
     let mut found = policy.workflows.iter().filter(|workflow| {
         workflow.name.eq_ignore_ascii_case(name) || workflow.id.to_string().eq_ignore_ascii_case(name)
     });
     match (found.next(), found.next()) {
-        (Some(one), None) => Ok(one.id),
+        (Some(workflow), None) => Ok(workflow.id),
         (Some(_), Some(_)) => {
             Err(CliError::usage(format!("--workflow {name}: several workflows have this name; use an id")))
         }
         (None, _) => {
-            let known: Vec<_> = policy.workflows.iter().map(|workflow| plain(&workflow.name)).collect();
-            let known = known.join(", ");
-            Err(CliError::usage(format!("--workflow {name}: there is no such workflow; there are: {known}")))
+            let names: Vec<_> =
+                policy.workflows.iter().map(|workflow| escape_controls(&workflow.name)).collect();
+            let names = names.join(", ");
+            Err(CliError::usage(format!("--workflow {name}: there is no such workflow; there are: {names}")))
         }
     }
 }
@@ -77,37 +80,41 @@ struct WorkflowImportPlan {
 }
 
 async fn import(args: &ImportWorkflowsArgs) -> Result<CliExitCode, CliError> {
-    let text = input_file::text(&args.file)?;
-    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
-    let policy = policy(&client, &args.policy).await?;
+    let text = input_file::read_text(&args.file)?;
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let policy = fetch_policy(&client, &args.policy).await?;
     let request = json!({ "policy": policy.id, "bundle": text, "trust": args.trust });
     let plan: WorkflowImportPlan = client.post("/api/v1/workflows/plan", &request).await?;
     let WorkflowImportPlan { signer, base, change, differences, warnings } = plan;
-    warnings.iter().for_each(|warning| log(&plain(warning)));
+    warnings.iter().for_each(|warning| eprint_line(&escape_controls(warning)));
     let is_done = args.dry_run || differences.is_empty();
     let revision = if is_done {
         base
     } else {
         let comment = format!("workflows that the CA {} signed", signer.fingerprint);
         let request = json!({ "base": base, "change": change, "comment": comment });
-        let mut changed: Value = client.post("/api/v1/config/changes", &request).await?;
-        if let Some(Value::Array(after_saving)) = changed.get_mut("warnings") {
+        let mut response: Value = client.post("/api/v1/config/changes", &request).await?;
+        if let Some(Value::Array(after_saving)) = response.get_mut("warnings") {
             after_saving
                 .retain(|warning| warnings.iter().all(|printed| warning.as_str() != Some(printed.as_str())));
         }
-        tell_warnings(&changed);
-        serde_json::from_value(changed.get("revision").cloned().unwrap_or_default())?
+        print_warnings(&response);
+        serde_json::from_value(response.get("revision").cloned().unwrap_or_default())?
     };
     if args.output.json {
-        let told = json!({ "signer": signer, "revision": revision, "differences": differences, "warnings": warnings });
-        answer(&told.to_string())?;
+        let summary = json!({ "signer": signer, "revision": revision, "differences": differences, "warnings": warnings });
+        print_line(&summary.to_string())?;
     } else {
         let end = match (differences.is_empty(), args.dry_run) {
             (true, _) => format!("nothing to change; the configuration is at revision {revision}"),
             (false, true) => "nothing was changed yet".to_owned(),
             (false, false) => format!("the configuration is at revision {revision} now"),
         };
-        answer(&format!("signed by {}\n{}{end}", plain(&signer.to_string()), readable(&differences)))?;
+        print_line(&format!(
+            "signed by {}\n{}{end}",
+            escape_controls(&signer.to_string()),
+            format_differences(&differences)
+        ))?;
     }
     Ok(if args.dry_run && !differences.is_empty() { CliExitCode::Differs } else { CliExitCode::Success })
 }

@@ -62,18 +62,18 @@ const SETTING_KEYWORDS: [(&str, LegacyKeyword); 17] = [
 const SECRET_KEYWORDS: [&str; 9] =
     ["password", "passwd", "secret", "key", "token", "credential", "answer", "passcode", "hash"];
 
-fn plain(name: &str) -> String {
+fn normalize(name: &str) -> String {
     name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
-pub(super) fn meaning(name: &str) -> Option<LegacyKeyword> {
-    let name = plain(name);
+pub(super) fn lookup(name: &str) -> Option<LegacyKeyword> {
+    let name = normalize(name);
     SETTING_KEYWORDS.iter().find(|(word, _)| *word == name).map(|(_, meaning)| *meaning)
 }
 
 /// Whether a name is not recognised and suggests a secret.
 pub(super) fn hints_at_secret(name: &str) -> bool {
-    let name = plain(name);
+    let name = normalize(name);
     SECRET_KEYWORDS.iter().any(|hint| name.contains(hint))
 }
 
@@ -84,10 +84,10 @@ mod tests {
     #[test]
     fn a_word_is_known_however_it_is_spelled_and_only_whole() {
         for name in ["domainName", "Domain name", "DOMAIN_NAME"] {
-            assert_eq!(meaning(name), Some(LegacyKeyword::Domain), "{name}");
+            assert_eq!(lookup(name), Some(LegacyKeyword::Domain), "{name}");
         }
         for name in ["domain", "olddomainname", ""] {
-            assert_eq!(meaning(name), None, "{name}");
+            assert_eq!(lookup(name), None, "{name}");
         }
     }
 

@@ -48,12 +48,12 @@ pub struct ImportPlan {
 
 impl ImportPlan {
     /// Reads files, each given by name and content.
-    pub fn of(files: &[(String, Vec<u8>)]) -> Result<Self, (String, XmlReadError)> {
+    pub fn from_files(files: &[(String, Vec<u8>)]) -> Result<Self, (String, XmlReadError)> {
         let mut plan = Self::default();
         let mut attribute = None;
         for (file, bytes) in files {
-            let elements = reader::elements(bytes).map_err(|error| (file.clone(), error))?;
-            plan.add(file, &elements, &mut attribute);
+            let elements = reader::parse_elements(bytes).map_err(|error| (file.clone(), error))?;
+            plan.add_file(file, &elements, &mut attribute);
         }
         if let Some(attribute) = attribute {
             plan.connections
@@ -63,25 +63,25 @@ impl ImportPlan {
         Ok(plan)
     }
 
-    fn add(&mut self, file: &str, elements: &[XmlElement], attribute: &mut Option<String>) {
-        let mut ids: BTreeSet<_> = self.connections.iter().map(|known| known.id).collect();
+    fn add_file(&mut self, file: &str, elements: &[XmlElement], attribute: &mut Option<String>) {
+        let mut ids: BTreeSet<_> = self.connections.iter().map(|existing| existing.id).collect();
         let mut groups: BTreeMap<ParentIndex, LegacyConnection> = BTreeMap::new();
         // Domains come first, since the settings of a domain may precede its name.
         for element in elements {
             if let (Some(LegacyKeyword::Domain), Some(value)) =
-                (keywords::meaning(&element.name), &element.value)
+                (keywords::lookup(&element.name), &element.value)
                 && !groups.contains_key(&element.parent)
-                && let Some(connection) = connection(value)
+                && let Some(connection) = connection_for_domain(value)
                 && ids.insert(connection.id)
             {
                 groups.insert(element.parent, connection);
             }
         }
-        let mut said = BTreeSet::new();
-        for element in elements.iter().filter(|element| !element.is_bare) {
-            let beside = groups.get_mut(&element.parent);
-            let (verdict, note) = judged(element, beside, attribute, &mut said);
-            let value = if verdict == ImportDecision::Unknown { None } else { element.value.clone() };
+        let mut seen = BTreeSet::new();
+        for element in elements.iter().filter(|element| !element.is_container) {
+            let parent_connection = groups.get_mut(&element.parent);
+            let (decision, note) = import_element(element, parent_connection, attribute, &mut seen);
+            let value = if decision == ImportDecision::Unknown { None } else { element.value.clone() };
             let item = LegacySetting {
                 file: file.to_owned(),
                 path: element.path.clone(),
@@ -89,7 +89,7 @@ impl ImportPlan {
                 value,
                 note,
             };
-            match verdict {
+            match decision {
                 ImportDecision::Imported => self.inventory.taken.push(item),
                 ImportDecision::Manual => self.inventory.by_hand.push(item),
                 ImportDecision::Unknown => self.inventory.unknown.push(item),
@@ -107,16 +107,16 @@ enum ImportDecision {
 }
 
 /// Decides about one element, and stores what it takes over.
-fn judged(
+fn import_element(
     element: &XmlElement,
-    beside: Option<&mut LegacyConnection>,
+    parent_connection: Option<&mut LegacyConnection>,
     attribute: &mut Option<String>,
-    said: &mut BTreeSet<(ParentIndex, LegacyKeyword)>,
+    seen: &mut BTreeSet<(ParentIndex, LegacyKeyword)>,
 ) -> (ImportDecision, String) {
     let unknown = |note: &str| (ImportDecision::Unknown, note.to_owned());
-    let taken = |note: String| (ImportDecision::Imported, note);
-    let by_hand = |note: &str| (ImportDecision::Manual, note.to_owned());
-    let Some(word) = keywords::meaning(&element.name) else {
+    let imported = |note: String| (ImportDecision::Imported, note);
+    let manual = |note: &str| (ImportDecision::Manual, note.to_owned());
+    let Some(keyword) = keywords::lookup(&element.name) else {
         let secret = keywords::hints_at_secret(&element.name);
         return unknown(if secret {
             "not known: not taken over; its name hints at a secret"
@@ -127,38 +127,38 @@ fn judged(
     let Some(value) = element.value.as_deref().map(str::trim).filter(|value| !value.is_empty()) else {
         return unknown("it is empty");
     };
-    if let LegacyKeyword::Manual(what) = word {
-        return by_hand(what);
+    if let LegacyKeyword::Manual(advice) = keyword {
+        return manual(advice);
     }
-    let group = if word == LegacyKeyword::ProfileAttribute { None } else { element.parent };
-    if !said.insert((group, word)) && word != LegacyKeyword::Controllers {
-        return by_hand("this setting occurs more than once; the first one was used");
+    let group = if keyword == LegacyKeyword::ProfileAttribute { None } else { element.parent };
+    if !seen.insert((group, keyword)) && keyword != LegacyKeyword::Controllers {
+        return manual("this setting occurs more than once; the first one was used");
     }
-    match (word, beside) {
+    match (keyword, parent_connection) {
         (LegacyKeyword::ProfileAttribute, _) => {
             *attribute = Some(value.to_owned());
-            taken("the profile attribute of every connection".to_owned())
+            imported("the profile attribute of every connection".to_owned())
         }
-        (LegacyKeyword::Domain, Some(connection)) if connection.domain == domain(value) => {
-            taken(format!("a domain connection, users below {}", connection.base.as_str()))
+        (LegacyKeyword::Domain, Some(connection)) if connection.domain == normalize_domain(value) => {
+            imported(format!("a domain connection, users below {}", connection.base.as_str()))
         }
-        (LegacyKeyword::Domain, _) => by_hand("not a domain's DNS name, or a domain that occurred before"),
+        (LegacyKeyword::Domain, _) => manual("not a domain's DNS name, or a domain that occurred before"),
         (LegacyKeyword::Alias, Some(connection)) => {
             connection.alias = value.to_owned();
-            taken(format!("the alias of {}", connection.domain))
+            imported(format!("the alias of {}", connection.domain))
         }
         (LegacyKeyword::Account, Some(connection)) => {
             connection.account = Some(value.to_owned());
-            taken(format!("the access account of {}; enter its password by hand", connection.domain))
+            imported(format!("the access account of {}; enter its password by hand", connection.domain))
         }
         (LegacyKeyword::Controllers, Some(connection)) => {
             let split = value.split([',', ';', ' ', '\t', '\n', '\r']).filter(|part| !part.is_empty());
-            let Some(servers) = split.map(server).collect::<Option<Vec<_>>>() else {
-                return by_hand("not a list of host names; name the controllers with --server");
+            let Some(servers) = split.map(ldaps_url).collect::<Option<Vec<_>>>() else {
+                return manual("not a list of host names; name the controllers with --server");
             };
             connection.servers.retain(|server| server.starts_with("ldaps://"));
             connection.servers.extend(servers);
-            taken(format!("domain controllers of {}", connection.domain))
+            imported(format!("domain controllers of {}", connection.domain))
         }
         (
             LegacyKeyword::Alias
@@ -170,19 +170,19 @@ fn judged(
     }
 }
 
-fn server(host: &str) -> Option<String> {
+fn ldaps_url(host: &str) -> Option<String> {
     let host = host.trim_end_matches('.');
-    let plain = host.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.');
-    (plain && format!("{host}:636").parse::<HostPort>().is_ok()).then(|| format!("ldaps://{host}"))
+    let is_host_name = host.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.');
+    (is_host_name && format!("{host}:636").parse::<HostPort>().is_ok()).then(|| format!("ldaps://{host}"))
 }
 
-fn domain(text: &str) -> String {
+fn normalize_domain(text: &str) -> String {
     text.trim().trim_end_matches('.').to_ascii_lowercase()
 }
 
 /// The connection for a DNS name of a domain, with everything that follows from the name.
-fn connection(text: &str) -> Option<LegacyConnection> {
-    let domain = domain(text);
+fn connection_for_domain(text: &str) -> Option<LegacyConnection> {
+    let domain = normalize_domain(text);
     let is_label = |label: &str| {
         (1..=63).contains(&label.len()) && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
     };

@@ -43,10 +43,10 @@ pub(super) struct XmlElement {
     /// Its `value` attribute, or its text.
     pub(super) value: Option<String>,
     /// Whether it only contains other elements.
-    pub(super) is_bare: bool,
+    pub(super) is_container: bool,
 }
 
-pub(super) fn elements(bytes: &[u8]) -> Result<Vec<XmlElement>, XmlReadError> {
+pub(super) fn parse_elements(bytes: &[u8]) -> Result<Vec<XmlElement>, XmlReadError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(XmlReadError::TooLarge);
     }
@@ -54,11 +54,11 @@ pub(super) fn elements(bytes: &[u8]) -> Result<Vec<XmlElement>, XmlReadError> {
     let options = ParsingOptions { allow_dtd: false, nodes_limit: MAX_NODES, ..ParsingOptions::default() };
     let document = Document::parse_with_options(&text, options)
         .map_err(|error| XmlReadError::NotXml(error.to_string().escape_debug().to_string()))?;
-    let mut found = Vec::new();
+    let mut elements = Vec::new();
     // One entry for each open element: the node, its index in `found`, and a count of its children by tag.
     let mut open: Vec<(Node<'_, '_>, usize, BTreeMap<&str, usize>)> = Vec::new();
     for node in document.descendants().filter(Node::is_element) {
-        while open.last().is_some_and(|(above, ..)| node.parent() != Some(*above)) {
+        while open.last().is_some_and(|(ancestor, ..)| node.parent() != Some(*ancestor)) {
             open.pop();
         }
         if open.len() >= MAX_DEPTH {
@@ -71,24 +71,31 @@ pub(super) fn elements(bytes: &[u8]) -> Result<Vec<XmlElement>, XmlReadError> {
             *count += 1;
             *count
         });
-        let above = parent.and_then(|parent| found.get(parent)).map_or("", |above: &XmlElement| &above.path);
+        let ancestor =
+            parent.and_then(|parent| elements.get(parent)).map_or("", |ancestor: &XmlElement| &ancestor.path);
         let number = if count == 1 { String::new() } else { format!("[{count}]") };
-        let path = format!("{above}/{}{number}", cut(tag));
-        open.push((node, found.len(), BTreeMap::new()));
-        found.push(element(node, path, parent));
+        let path = format!("{ancestor}/{}{number}", truncate_name(tag));
+        open.push((node, elements.len(), BTreeMap::new()));
+        elements.push(convert_element(node, path, parent));
     }
-    Ok(found)
+    Ok(elements)
 }
 
-fn cut(name: &str) -> &str {
+fn truncate_name(name: &str) -> &str {
     name.char_indices().nth(MAX_NAME_LEN).and_then(|(end, _)| name.get(..end)).unwrap_or(name)
 }
 
-fn element(node: Node<'_, '_>, path: String, parent: Option<usize>) -> XmlElement {
-    let name = cut(node.attribute("name").unwrap_or(node.tag_name().name())).to_owned();
+fn convert_element(node: Node<'_, '_>, path: String, parent: Option<usize>) -> XmlElement {
+    let name = truncate_name(node.attribute("name").unwrap_or(node.tag_name().name())).to_owned();
     let text: String = node.children().filter(Node::is_text).filter_map(|text| text.text()).collect();
     let text = Some(text.trim().to_owned()).filter(|text| !text.is_empty());
-    let holds_others = node.children().any(|child| child.is_element());
-    let is_bare = holds_others && text.is_none() && node.attributes().len() == 0;
-    XmlElement { path, parent, name, value: node.attribute("value").map(str::to_owned).or(text), is_bare }
+    let has_children = node.children().any(|child| child.is_element());
+    let is_container = has_children && text.is_none() && node.attributes().len() == 0;
+    XmlElement {
+        path,
+        parent,
+        name,
+        value: node.attribute("value").map(str::to_owned).or(text),
+        is_container,
+    }
 }

@@ -2,10 +2,10 @@
 
 use super::report::{DiagnosisReport, DiagnosisStage, Fault};
 use passquorum_client::connection_point::DiscoveredPoint;
-use passquorum_client::site_selection::{PointFilter, PointUsability, instant};
+use passquorum_client::site_selection::{PointFilter, PointUsability, parse_timestamp};
 use std::time::Duration;
 
-fn age(span: Duration) -> String {
+fn format_age(span: Duration) -> String {
     match span.as_secs() / 60 {
         minutes @ 0..120 => format!("{minutes} minutes"),
         minutes @ 120..2_880 => format!("{} hours", minutes / 60),
@@ -13,84 +13,84 @@ fn age(span: Duration) -> String {
     }
 }
 
-fn described(point: &DiscoveredPoint, now: Duration) -> String {
-    let whose = match (&point.realm, &point.node) {
+fn describe_point(point: &DiscoveredPoint, now: Duration) -> String {
+    let owner = match (&point.realm, &point.node) {
         (Some(realm), Some(node)) => format!("realm {realm}, node {node}"),
         (Some(realm), None) => format!("realm {realm}"),
         (None, _) => "of another product".to_owned(),
     };
-    let written = match point.stamp.as_deref().map(|stamp| (stamp, instant(stamp))) {
-        Some((stamp, Some(at))) => format!("written {stamp}, {} ago", age(now.saturating_sub(at))),
+    let written = match point.timestamp.as_deref().map(|stamp| (stamp, parse_timestamp(stamp))) {
+        Some((stamp, Some(at))) => format!("written {stamp}, {} ago", format_age(now.saturating_sub(at))),
         Some((stamp, None)) => format!("written {stamp:?}, which is not a known time format"),
         None => "without a time stamp".to_owned(),
     };
     let version = point.version.as_deref().unwrap_or("not given");
-    format!("{whose}; product version {version}; {written}; {}", point.urls.join(" "))
+    format!("{owner}; product version {version}; {written}; {}", point.urls.join(" "))
 }
 
 /// The points that a client uses, in its order. The report names what is wrong with the others.
-pub(super) fn choose<'p>(
+pub(super) fn choose_points<'p>(
     points: &'p [DiscoveredPoint],
     rule: PointFilter<'_>,
     report: &mut DiagnosisReport,
 ) -> Vec<&'p DiscoveredPoint> {
     if points.is_empty() {
-        report.wrong(DiagnosisStage::Points, None, Fault::NoPoint, "there is no service connection point");
+        report.fail(DiagnosisStage::Points, None, Fault::NoPoint, "there is no service connection point");
         return Vec::new();
     }
     for point in points {
         let dn = Some(point.dn.as_str());
-        let saw = described(point, rule.now);
-        let (fault, saw) = match rule.judge(point) {
-            PointUsability::Usable => (None, saw),
-            PointUsability::OtherRealm => (None, format!("ignored because of the realm affinity: {saw}")),
+        let detail = describe_point(point, rule.now);
+        let (fault, detail) = match rule.usability(point) {
+            PointUsability::Usable => (None, detail),
+            PointUsability::OtherRealm => (None, format!("ignored because of the realm affinity: {detail}")),
             PointUsability::NoUrl => {
-                (Some(Fault::PointUnreadable), format!("ignored because it names no URL: {saw}"))
+                (Some(Fault::PointUnreadable), format!("ignored because it names no URL: {detail}"))
             }
             PointUsability::NoTimestamp => {
-                (Some(Fault::PointUnreadable), format!("ignored because its age is not known: {saw}"))
+                (Some(Fault::PointUnreadable), format!("ignored because its age is not known: {detail}"))
             }
             PointUsability::InFuture => (
                 Some(Fault::PointInFuture),
-                format!("{saw}; this time is in the future by the clock of this host"),
+                format!("{detail}; this time is in the future by the clock of this host"),
             ),
             PointUsability::Stale => (
                 Some(Fault::PointStale),
-                format!("ignored because it is older than {}: {saw}", age(rule.max_age)),
+                format!("ignored because it is older than {}: {detail}", format_age(rule.max_age)),
             ),
         };
         match fault {
-            None => report.good(DiagnosisStage::Points, dn, saw),
-            Some(fault) => report.doubtful(DiagnosisStage::Points, dn, fault, saw),
+            None => report.pass(DiagnosisStage::Points, dn, detail),
+            Some(fault) => report.warn(DiagnosisStage::Points, dn, fault, detail),
         }
     }
-    let taken = rule.choose(points);
-    match taken.first() {
-        None if points.iter().all(|point| rule.judge(point) == PointUsability::OtherRealm) => {
+    let usable = rule.select_usable(points);
+    match usable.first() {
+        None if points.iter().all(|point| rule.usability(point) == PointUsability::OtherRealm) => {
             let realm = rule.affinity.unwrap_or_default();
-            report.wrong(
+            report.fail(
                 DiagnosisStage::Choice,
                 None,
                 Fault::RealmUnknown,
                 format!("no point belongs to realm {realm}"),
             );
         }
-        None => report.wrong(DiagnosisStage::Choice, None, Fault::AllPointsUnfit, "no point can be used"),
+        None => report.fail(DiagnosisStage::Choice, None, Fault::AllPointsUnfit, "no point can be used"),
         Some(first) if first.realm.is_none() && points.iter().any(|point| point.realm.is_some()) => {
-            let saw =
+            let detail =
                 "this point is the newest but belongs to another product, although this realm has points here".to_owned();
-            report.wrong(DiagnosisStage::Choice, Some(&first.dn), Fault::ForeignPointNewer, saw);
+            report.fail(DiagnosisStage::Choice, Some(&first.dn), Fault::ForeignPointNewer, detail);
         }
         Some(first) => {
-            let why = if taken.len() > 1 {
+            let reason = if usable.len() > 1 {
                 "a client tries the newest point first"
             } else {
                 "it is the only point that can be used"
             };
-            report.good(DiagnosisStage::Choice, Some(&first.dn), why);
+            report.pass(DiagnosisStage::Choice, Some(&first.dn), reason);
         }
     }
-    taken
+    usable
 }
 
 #[cfg(test)]
@@ -100,7 +100,7 @@ mod tests {
     use passquorum_domain::projections::points::MAX_POINT_AGE;
 
     fn now() -> Duration {
-        instant("2026-11-25T23:00:00Z").unwrap()
+        parse_timestamp("2026-11-25T23:00:00Z").unwrap()
     }
 
     fn point(name: &str, stamp: &str, realm: Option<&str>) -> DiscoveredPoint {
@@ -108,7 +108,7 @@ mod tests {
             dn: format!("CN={name}"),
             name: name.to_owned(),
             urls: vec![format!("https://{name}/PMUser/")],
-            stamp: Some(stamp.to_owned()),
+            timestamp: Some(stamp.to_owned()),
             realm: realm.map(str::to_owned),
             ..DiscoveredPoint::default()
         }
@@ -116,8 +116,9 @@ mod tests {
 
     fn taken(points: &[DiscoveredPoint], affinity: Option<&str>) -> (Vec<String>, Vec<Fault>) {
         let mut report = DiagnosisReport::default();
-        let taken = choose(points, PointFilter { affinity, now: now(), max_age: MAX_AGE }, &mut report);
-        let names = taken.iter().map(|point| point.name.clone()).collect();
+        let usable =
+            choose_points(points, PointFilter { affinity, now: now(), max_age: MAX_AGE }, &mut report);
+        let names = usable.iter().map(|point| point.name.clone()).collect();
         (names, report.steps.iter().filter_map(|step| step.fault).collect())
     }
 
@@ -142,7 +143,7 @@ mod tests {
         assert_eq!(taken(&points[2..], None).1, [Fault::PointStale, Fault::AllPointsUnfit]);
         let wild = [
             point("w", "2027-11-25T20:00:00Z", Some("r")),
-            DiscoveredPoint { stamp: None, ..points[0].clone() },
+            DiscoveredPoint { timestamp: None, ..points[0].clone() },
         ];
         assert_eq!(
             taken(&wild, None),

@@ -2,7 +2,7 @@
 //! first step that fails returns its fault.
 
 use super::report::{DiagnosisStage, Fault};
-use crate::http::connection::ask;
+use crate::http::connection::send_request;
 use crate::http::tunnel;
 use bytes::Bytes;
 use http::{Request, Response};
@@ -35,11 +35,11 @@ pub(super) type StageNotes = Vec<(DiagnosisStage, String)>;
 pub(super) struct ConnectError {
     pub(super) stage: DiagnosisStage,
     pub(super) fault: Fault,
-    pub(super) saw: String,
+    pub(super) detail: String,
 }
 
-fn problem(stage: DiagnosisStage, fault: Fault, saw: impl Into<String>) -> ConnectError {
-    ConnectError { stage, fault, saw: saw.into() }
+fn connect_error(stage: DiagnosisStage, fault: Fault, detail: impl Into<String>) -> ConnectError {
+    ConnectError { stage, fault, detail: detail.into() }
 }
 
 trait AsyncStream: AsyncRead + AsyncWrite + Unpin + Send {}
@@ -52,11 +52,11 @@ pub(super) struct DiagnosisClient {
 
 impl DiagnosisClient {
     /// Takes the authorities that the client's machine trusts, as PEM.
-    pub(super) fn new(authorities: &str) -> Result<Self, String> {
+    pub(super) fn new(ca_pem: &str) -> Result<Self, String> {
         let mut roots = RootCertStore::empty();
-        let read = CertificateFile::read(authorities.as_bytes()).map_err(|error| error.to_string())?;
+        let certificates = CertificateFile::parse(ca_pem.as_bytes()).map_err(|error| error.to_string())?;
         // The system's collection contains some certificates that cannot be used. The others still can.
-        roots.add_parsable_certificates(read.der.into_iter().map(CertificateDer::from));
+        roots.add_parsable_certificates(certificates.der.into_iter().map(CertificateDer::from));
         let provider = Arc::new(ring::default_provider());
         let built = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider).build();
         built.map(|verifier| Self { verifier }).map_err(|error| error.to_string())
@@ -66,78 +66,87 @@ impl DiagnosisClient {
     pub(super) async fn get(
         &self,
         target: &TargetUrl,
-        way: &ProxyChoice,
+        route: &ProxyChoice,
         notes: &mut StageNotes,
     ) -> Result<Response<Bytes>, ConnectError> {
-        let stream = self.connect(target, way, notes).await?;
+        let stream = self.connect(target, route, notes).await?;
         let request = Request::get(&target.path)
             .header(http::header::HOST, target.authority())
             .header(http::header::USER_AGENT, concat!("passquorum-spe-diagnose/", env!("CARGO_PKG_VERSION")))
             .header(http::header::ACCEPT, "text/html, */*")
             .body(Full::new(Bytes::new()))
-            .map_err(|error| problem(DiagnosisStage::Page, Fault::UrlInvalid, error.to_string()))?;
-        match tokio::time::timeout(STEP_TIMEOUT, ask(stream, request)).await {
-            Ok(Ok(answer)) => Ok(answer),
-            Ok(Err(error)) => Err(problem(DiagnosisStage::Page, Fault::NoHttp, error.to_string())),
-            Err(_) => Err(problem(DiagnosisStage::Page, Fault::NoHttp, "no answer in time")),
+            .map_err(|error| connect_error(DiagnosisStage::Page, Fault::UrlInvalid, error.to_string()))?;
+        match tokio::time::timeout(STEP_TIMEOUT, send_request(stream, request)).await {
+            Ok(Ok(response)) => Ok(response),
+            Ok(Err(error)) => Err(connect_error(DiagnosisStage::Page, Fault::NoHttp, error.to_string())),
+            Err(_) => Err(connect_error(DiagnosisStage::Page, Fault::NoHttp, "no answer in time")),
         }
     }
 
     async fn connect(
         &self,
         target: &TargetUrl,
-        way: &ProxyChoice,
+        route: &ProxyChoice,
         notes: &mut StageNotes,
     ) -> Result<Box<dyn AsyncStream>, ConnectError> {
-        let tcp = match way {
+        let tcp = match route {
             ProxyChoice::Direct => {
-                let at = resolve(&target.host, target.port)
+                let addresses = resolve(&target.host, target.port)
                     .await
-                    .map_err(|why| problem(DiagnosisStage::Name, Fault::NameUnresolved, why))?;
-                notes
-                    .push((DiagnosisStage::Name, format!("{} has the address {}", target.host, listed(&at))));
-                let tcp = dial(&at)
-                    .await
-                    .map_err(|why| problem(DiagnosisStage::Connection, Fault::Unreachable, why))?;
+                    .map_err(|reason| connect_error(DiagnosisStage::Name, Fault::NameUnresolved, reason))?;
+                notes.push((
+                    DiagnosisStage::Name,
+                    format!("{} has the address {}", target.host, format_addresses(&addresses)),
+                ));
+                let tcp = dial(&addresses).await.map_err(|reason| {
+                    connect_error(DiagnosisStage::Connection, Fault::Unreachable, reason)
+                })?;
                 notes.push((DiagnosisStage::Connection, format!("port {} is open", target.port)));
                 tcp
             }
-            ProxyChoice::Proxy(host, port) => tunnel(host, *port, target, notes).await?,
+            ProxyChoice::Proxy(host, port) => open_tunnel(host, *port, target, notes).await?,
         };
-        if target.is_tls { Ok(Box::new(self.secure(tcp, target, notes).await?)) } else { Ok(Box::new(tcp)) }
+        if target.is_tls {
+            Ok(Box::new(self.tls_handshake(tcp, target, notes).await?))
+        } else {
+            Ok(Box::new(tcp))
+        }
     }
 
-    async fn secure(
+    async fn tls_handshake(
         &self,
         tcp: TcpStream,
         target: &TargetUrl,
         notes: &mut StageNotes,
     ) -> Result<tokio_rustls::client::TlsStream<TcpStream>, ConnectError> {
-        let failed = |fault, saw: String| problem(DiagnosisStage::Certificate, fault, saw);
+        let failed = |fault, detail: String| connect_error(DiagnosisStage::Certificate, fault, detail);
         let name = ServerName::try_from(target.host.clone())
             .map_err(|error| failed(Fault::UrlInvalid, error.to_string()))?;
-        let witness =
-            Arc::new(RecordingVerifier { inner: Arc::clone(&self.verifier), shown: Mutex::default() });
+        let recorder =
+            Arc::new(RecordingVerifier { inner: Arc::clone(&self.verifier), chain: Mutex::default() });
         let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_safe_default_protocol_versions()
             .map_err(|error| failed(Fault::TlsFailed, error.to_string()))?
             .dangerous()
-            .with_custom_certificate_verifier(Arc::<RecordingVerifier>::clone(&witness))
+            .with_custom_certificate_verifier(Arc::<RecordingVerifier>::clone(&recorder))
             .with_no_client_auth();
         let connecting = TlsConnector::from(Arc::new(config)).connect(name, tcp);
         let outcome = match tokio::time::timeout(STEP_TIMEOUT, connecting).await {
             Ok(outcome) => outcome,
-            Err(late) => Err(late.into()),
+            Err(elapsed) => Err(elapsed.into()),
         };
-        let shown = witness.describe();
+        let description = recorder.describe();
         match outcome {
             Ok(stream) => {
-                notes.push((DiagnosisStage::Certificate, shown));
+                notes.push((DiagnosisStage::Certificate, description));
                 Ok(stream)
             }
             Err(error) => {
-                let (fault, why) = why_not(&error);
-                Err(failed(fault, if shown.is_empty() { why } else { format!("{why}; {shown}") }))
+                let (fault, reason) = classify_tls_error(&error);
+                Err(failed(
+                    fault,
+                    if description.is_empty() { reason } else { format!("{reason}; {description}") },
+                ))
             }
         }
     }
@@ -153,45 +162,48 @@ pub(super) async fn resolve(host: &str, port: u16) -> Result<Vec<SocketAddr>, St
     if found.is_empty() { Err(format!("{host} has no address")) } else { Ok(found) }
 }
 
-fn listed(addresses: &[SocketAddr]) -> String {
-    addresses.iter().map(|at| at.ip().to_string()).collect::<Vec<_>>().join(", ")
+fn format_addresses(addresses: &[SocketAddr]) -> String {
+    addresses.iter().map(|address| address.ip().to_string()).collect::<Vec<_>>().join(", ")
 }
 
 async fn dial(addresses: &[SocketAddr]) -> Result<TcpStream, String> {
     match tokio::time::timeout(STEP_TIMEOUT, TcpStream::connect(addresses)).await {
         Ok(Ok(tcp)) => Ok(tcp),
-        Ok(Err(error)) => Err(format!("{}: {error}", listed(addresses))),
-        Err(_) => Err(format!("{}: no answer in time", listed(addresses))),
+        Ok(Err(error)) => Err(format!("{}: {error}", format_addresses(addresses))),
+        Err(_) => Err(format!("{}: no answer in time", format_addresses(addresses))),
     }
 }
 
 /// Sends `CONNECT` (RFC 9110, 9.3.6) without an account at the proxy.
-async fn tunnel(
+async fn open_tunnel(
     host: &str,
     port: u16,
     target: &TargetUrl,
     notes: &mut StageNotes,
 ) -> Result<TcpStream, ConnectError> {
-    let unreachable = |why: String| {
-        problem(DiagnosisStage::Proxy, Fault::ProxyUnreachable, format!("{host}:{port}: {why}"))
+    let unreachable = |reason: String| {
+        connect_error(DiagnosisStage::Proxy, Fault::ProxyUnreachable, format!("{host}:{port}: {reason}"))
     };
-    let at = resolve(host, port).await.map_err(unreachable)?;
-    let mut tcp = dial(&at).await.map_err(unreachable)?;
-    let to = target.authority();
-    let exchange = tunnel::connect(&mut tcp, &to, "");
-    let answer = match tokio::time::timeout(STEP_TIMEOUT, exchange).await {
-        Ok(answer) => answer.map_err(|error| unreachable(error.to_string()))?,
+    let addresses = resolve(host, port).await.map_err(unreachable)?;
+    let mut tcp = dial(&addresses).await.map_err(unreachable)?;
+    let destination = target.authority();
+    let exchange = tunnel::send_connect(&mut tcp, &destination, "");
+    let response = match tokio::time::timeout(STEP_TIMEOUT, exchange).await {
+        Ok(response) => response.map_err(|error| unreachable(error.to_string()))?,
         Err(_) => return Err(unreachable("no answer in time".to_owned())),
     };
-    if let Some((fault, saw)) = refusal(&answer, &format!("{host}:{port}"), &to) {
-        return Err(problem(DiagnosisStage::Proxy, fault, saw));
+    if let Some((fault, detail)) = parse_proxy_refusal(&response, &format!("{host}:{port}"), &destination) {
+        return Err(connect_error(DiagnosisStage::Proxy, fault, detail));
     }
-    notes.push((DiagnosisStage::Proxy, format!("{host}:{port} connects to {to} and resolves its name")));
+    notes.push((
+        DiagnosisStage::Proxy,
+        format!("{host}:{port} connects to {destination} and resolves its name"),
+    ));
     Ok(tcp)
 }
 
 /// Why the proxy does not connect, by the head of its answer.
-pub(crate) fn refusal(head: &str, proxy: &str, to: &str) -> Option<(Fault, String)> {
+pub(crate) fn parse_proxy_refusal(head: &str, proxy: &str, destination: &str) -> Option<(Fault, String)> {
     let mut lines = head.lines();
     let first = lines.next().unwrap_or_default();
     Some(match first.split_whitespace().nth(1) {
@@ -202,21 +214,22 @@ pub(crate) fn refusal(head: &str, proxy: &str, to: &str) -> Option<(Fault, Strin
                 .filter(|(name, _)| name.eq_ignore_ascii_case("proxy-authenticate"))
                 .filter_map(|(_, value)| value.split_whitespace().next())
                 .collect();
-            let asks = if schemes.is_empty() { String::new() } else { format!(" ({})", schemes.join(", ")) };
+            let scheme_list =
+                if schemes.is_empty() { String::new() } else { format!(" ({})", schemes.join(", ")) };
             (
                 Fault::ProxyAuthentication,
-                format!("{proxy} requires a sign-in{asks} before it connects to {to}"),
+                format!("{proxy} requires a sign-in{scheme_list} before it connects to {destination}"),
             )
         }
-        Some(_) => (Fault::ProxyRefused, format!("{proxy} answers {first:?} for {to}")),
+        Some(_) => (Fault::ProxyRefused, format!("{proxy} answers {first:?} for {destination}")),
         None => (Fault::ProxyUnreachable, format!("{proxy}: its answer is not that of a proxy")),
     })
 }
 
-fn why_not(error: &io::Error) -> (Fault, String) {
+fn classify_tls_error(error: &io::Error) -> (Fault, String) {
     let rustls = error.get_ref().and_then(|inner| inner.downcast_ref::<Error>());
     let fault = match rustls {
-        Some(Error::InvalidCertificate(why)) => match why {
+        Some(Error::InvalidCertificate(reason)) => match reason {
             CertificateError::Expired | CertificateError::ExpiredContext { .. } => Fault::CertificateExpired,
             CertificateError::NotValidYet | CertificateError::NotValidYetContext { .. } => {
                 Fault::CertificateNotYetValid
@@ -239,25 +252,25 @@ fn why_not(error: &io::Error) -> (Fault, String) {
 #[derive(Debug)]
 struct RecordingVerifier {
     inner: Arc<WebPkiServerVerifier>,
-    shown: Mutex<Vec<CertificateDer<'static>>>,
+    chain: Mutex<Vec<CertificateDer<'static>>>,
 }
 
 impl RecordingVerifier {
     fn describe(&self) -> String {
-        let shown = self.shown.lock().unwrap_or_else(PoisonError::into_inner);
-        let Some(Ok((_, first))) = shown.first().map(|der| X509Certificate::from_der(der)) else {
+        let chain = self.chain.lock().unwrap_or_else(PoisonError::into_inner);
+        let Some(Ok((_, first))) = chain.first().map(|der| X509Certificate::from_der(der)) else {
             return String::new();
         };
         let names = first.subject_alternative_name().ok().flatten().map(|extension| {
             let names = extension.value.general_names.iter().filter_map(|name| match name {
                 GeneralName::DNSName(name) => Some((*name).to_owned()),
-                GeneralName::IPAddress(bytes) => Some(address(bytes)),
+                GeneralName::IPAddress(bytes) => Some(format_ip(bytes)),
                 _ => None,
             });
             names.collect::<Vec<_>>().join(", ")
         });
         let validity = first.validity();
-        let rest = shown.len().saturating_sub(1);
+        let rest = chain.len().saturating_sub(1);
         format!(
             "the certificate names {}, is valid from {} to {}, was issued by {}, and the server sent {rest} more certificates",
             names.filter(|names| !names.is_empty()).unwrap_or_else(|| "no host".to_owned()),
@@ -268,9 +281,9 @@ impl RecordingVerifier {
     }
 }
 
-fn address(bytes: &[u8]) -> String {
-    if let Ok(four) = <[u8; 4]>::try_from(bytes) {
-        return std::net::Ipv4Addr::from(four).to_string();
+fn format_ip(bytes: &[u8]) -> String {
+    if let Ok(octets) = <[u8; 4]>::try_from(bytes) {
+        return std::net::Ipv4Addr::from(octets).to_string();
     }
     <[u8; 16]>::try_from(bytes)
         .map_or_else(|_| "?".to_owned(), |all| std::net::Ipv6Addr::from(all).to_string())
@@ -285,8 +298,10 @@ impl ServerCertVerifier for RecordingVerifier {
         ocsp_response: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        let all = std::iter::once(end_entity).chain(intermediates).map(|one| one.clone().into_owned());
-        *self.shown.lock().unwrap_or_else(PoisonError::into_inner) = all.collect();
+        let all = std::iter::once(end_entity)
+            .chain(intermediates)
+            .map(|certificate| certificate.clone().into_owned());
+        *self.chain.lock().unwrap_or_else(PoisonError::into_inner) = all.collect();
         self.inner.verify_server_cert(end_entity, intermediates, server_name, ocsp_response, now)
     }
 

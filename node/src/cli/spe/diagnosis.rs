@@ -23,7 +23,7 @@ pub struct DiagnosisInput {
     /// The domain to read, if any.
     pub domain: Option<DomainAccess>,
     /// The authorities that the client's machine trusts, as PEM.
-    pub authorities: String,
+    pub ca_pem: String,
     /// Older points are ignored [default: a day]
     pub max_age: Option<Span>,
     pub now: Timestamp,
@@ -48,23 +48,23 @@ pub struct DiagnosisCaError(String);
 ///
 /// # Errors
 /// The authorities cannot be used. Every other problem is in the report.
-pub async fn walk(start: DiagnosisInput) -> Result<DiagnosisReport, DiagnosisCaError> {
-    let DiagnosisInput { settings, domain, authorities, max_age, now } = start;
-    let net = DiagnosisClient::new(&authorities).map_err(DiagnosisCaError)?;
+pub async fn diagnose(input: DiagnosisInput) -> Result<DiagnosisReport, DiagnosisCaError> {
+    let DiagnosisInput { settings, domain, ca_pem, max_age, now } = input;
+    let client = DiagnosisClient::new(&ca_pem).map_err(DiagnosisCaError)?;
     let mut report = DiagnosisReport::default();
-    report.good(DiagnosisStage::Settings, None, summary(&settings));
+    report.pass(DiagnosisStage::Settings, None, summarize_settings(&settings));
     let affinity = settings.affinity.as_deref();
     let points = match &domain {
-        Some(domain) => inspect_points(domain, &authorities, affinity, &mut report).await?,
+        Some(domain) => inspect_points(domain, &ca_pem, affinity, &mut report).await?,
         None => {
-            report.skipped(DiagnosisStage::Points, "skipped because no domain controller was given");
+            report.skip(DiagnosisStage::Points, "skipped because no domain controller was given");
             None
         }
     };
-    let taken = match &points {
+    let usable = match &points {
         Some(points) => {
             let max_age = max_age.map_or(MAX_AGE, |span| Duration::from_millis(span.0));
-            choice::choose(
+            choice::choose_points(
                 points,
                 PointFilter { affinity, now: Duration::from_millis(now.0), max_age },
                 &mut report,
@@ -72,20 +72,20 @@ pub async fn walk(start: DiagnosisInput) -> Result<DiagnosisReport, DiagnosisCaE
         }
         None => Vec::new(),
     };
-    let urls = urls(&settings, &taken, &mut report);
-    for (url, left) in urls.iter().zip((0..settings.attempts).rev()) {
-        let nodes = nodes_of(url, &taken);
-        if site::walk(url, settings.proxy.as_ref(), &nodes, &net, &mut report).await {
+    let urls = candidate_urls(&settings, &usable, &mut report);
+    for (url, attempts_left) in urls.iter().zip((0..settings.attempts).rev()) {
+        let nodes = nodes_serving(url, &usable);
+        if site::check_url(url, settings.proxy.as_ref(), &nodes, &client, &mut report).await {
             break;
         }
-        if left == 0 {
-            report.skipped(DiagnosisStage::Choice, "the client has used all of its attempts");
+        if attempts_left == 0 {
+            report.skip(DiagnosisStage::Choice, "the client has used all of its attempts");
         }
     }
     Ok(report)
 }
 
-fn summary(settings: &ClientSettings) -> String {
+fn summarize_settings(settings: &ClientSettings) -> String {
     let text = |value: &Option<String>| value.clone().unwrap_or_else(|| "none".to_owned());
     format!(
         "override URL {}, URL {}, realm affinity {}, {} attempts, {}",
@@ -100,33 +100,33 @@ fn summary(settings: &ClientSettings) -> String {
 /// Reads the points of the domain. `None` when they cannot be read.
 async fn inspect_points(
     domain: &DomainAccess,
-    authorities: &str,
+    ca_pem: &str,
     affinity: Option<&str>,
     report: &mut DiagnosisReport,
 ) -> Result<Option<Vec<DiscoveredPoint>>, DiagnosisCaError> {
-    let names = match domain.name_servers.as_slice() {
-        [] => DnsResolver::of_host(),
-        servers => DnsResolver::of_servers(servers),
+    let resolver = match domain.name_servers.as_slice() {
+        [] => DnsResolver::from_system(),
+        servers => DnsResolver::from_servers(servers),
     };
-    let names = Arc::new(names);
-    let looker = BindSettings::new(Arc::clone(&names), authorities, &domain.account, domain.password.clone())
+    let resolver = Arc::new(resolver);
+    let bind = BindSettings::new(Arc::clone(&resolver), ca_pem, &domain.account, domain.password.clone())
         .map_err(|error| DiagnosisCaError(error.to_string()))?;
-    let Some(opened) = sign_in(domain, &names, &looker, report).await else { return Ok(None) };
-    match opened.registration(&domain.account, affinity).await {
+    let Some(connection) = sign_in(domain, &resolver, &bind, report).await else { return Ok(None) };
+    match connection.read_registration(&domain.account, affinity).await {
         Ok(registration) => {
-            report.good(DiagnosisStage::Registration, Some(&domain.account), registration.to_string())
+            report.pass(DiagnosisStage::Registration, Some(&domain.account), registration.to_string())
         }
-        Err(error) => report.skipped(DiagnosisStage::Registration, error.to_string()),
+        Err(error) => report.skip(DiagnosisStage::Registration, error.to_string()),
     }
-    match opened.points().await {
+    match connection.read_points().await {
         Ok(points) => {
-            let saw =
-                format!("{} below {},{}", points.len(), connection_point::CONTAINER_RDN, opened.domain());
-            report.good(DiagnosisStage::Points, None, saw);
+            let detail =
+                format!("{} below {},{}", points.len(), connection_point::CONTAINER_RDN, connection.domain());
+            report.pass(DiagnosisStage::Points, None, detail);
             Ok(Some(points))
         }
         Err(client_view::ReadPointsError::NoContainer(container)) => {
-            report.good(
+            report.pass(
                 DiagnosisStage::Points,
                 Some(&container),
                 "the container does not exist, or this account may not read it",
@@ -134,7 +134,7 @@ async fn inspect_points(
             Ok(Some(Vec::new()))
         }
         Err(error) => {
-            report.wrong(DiagnosisStage::Points, None, Fault::PointsUnreadable, error.to_string());
+            report.fail(DiagnosisStage::Points, None, Fault::PointsUnreadable, error.to_string());
             Ok(None)
         }
     }
@@ -142,15 +142,15 @@ async fn inspect_points(
 
 async fn sign_in(
     domain: &DomainAccess,
-    names: &DnsResolver,
-    looker: &BindSettings,
+    resolver: &DnsResolver,
+    bind: &BindSettings,
     report: &mut DiagnosisReport,
 ) -> Option<BoundConnection> {
     for server in &domain.servers {
-        let controllers = match client_view::controllers(names, server).await {
+        let controllers = match client_view::locate_controllers(resolver, server).await {
             Ok(controllers) => controllers,
             Err(error) => {
-                report.wrong(
+                report.fail(
                     DiagnosisStage::Controllers,
                     Some(server),
                     Fault::ControllersUnknown,
@@ -159,18 +159,18 @@ async fn sign_in(
                 continue;
             }
         };
-        let named: Vec<_> = controllers.iter().map(client_view::LocatedController::name).collect();
-        report.good(DiagnosisStage::Controllers, Some(server), named.join(", "));
+        let controller_names: Vec<_> = controllers.iter().map(client_view::LocatedController::name).collect();
+        report.pass(DiagnosisStage::Controllers, Some(server), controller_names.join(", "));
         for controller in controllers {
             let name = controller.name();
-            match controller.open(looker).await {
-                Ok(opened) => {
-                    report.good(
+            match controller.open(bind).await {
+                Ok(connection) => {
+                    report.pass(
                         DiagnosisStage::SignIn,
                         Some(&name),
-                        format!("the domain is {}", opened.domain()),
+                        format!("the domain is {}", connection.domain()),
                     );
-                    return Some(opened);
+                    return Some(connection);
                 }
                 Err(error) => {
                     let fault = match error {
@@ -178,7 +178,7 @@ async fn sign_in(
                         OpenControllerError::Untrusted(_) => Fault::ControllerUntrusted,
                         OpenControllerError::BindRefused(_) => Fault::SignInRefused,
                     };
-                    report.wrong(DiagnosisStage::SignIn, Some(&name), fault, error.to_string());
+                    report.fail(DiagnosisStage::SignIn, Some(&name), fault, error.to_string());
                     // Another controller would refuse the account too, and each refusal counts towards its lockout.
                     if fault == Fault::SignInRefused {
                         return None;
@@ -191,14 +191,19 @@ async fn sign_in(
 }
 
 /// The URLs that a client tries, in order.
-fn urls(settings: &ClientSettings, taken: &[&DiscoveredPoint], report: &mut DiagnosisReport) -> Vec<String> {
-    let of_points = passquorum_client::site_selection::urls_of(taken);
-    let Some((source, urls)) = passquorum_client::site_selection::urls(settings, &of_points) else {
-        let saw = "neither a service connection point nor group policy contains a URL";
-        report.wrong(DiagnosisStage::Choice, None, Fault::NoUrl, saw);
+fn candidate_urls(
+    settings: &ClientSettings,
+    usable: &[&DiscoveredPoint],
+    report: &mut DiagnosisReport,
+) -> Vec<String> {
+    let point_urls = passquorum_client::site_selection::unique_urls(usable);
+    let Some((source, urls)) = passquorum_client::site_selection::candidate_urls(settings, &point_urls)
+    else {
+        let detail = "neither a service connection point nor group policy contains a URL";
+        report.fail(DiagnosisStage::Choice, None, Fault::NoUrl, detail);
         return Vec::new();
     };
-    let saw = match source {
+    let detail = match source {
         UrlSource::Points => return urls,
         UrlSource::Override => {
             "clients prefer the override URL of group policy to every service connection point"
@@ -207,17 +212,20 @@ fn urls(settings: &ClientSettings, taken: &[&DiscoveredPoint], report: &mut Diag
             "clients use the URL of group policy because no service connection point can be used"
         }
     };
-    report.good(DiagnosisStage::Choice, urls.first().map(String::as_str), saw);
+    report.pass(DiagnosisStage::Choice, urls.first().map(String::as_str), detail);
     urls
 }
 
 /// The nodes of this product that should serve a URL, according to the points.
-fn nodes_of(url: &str, taken: &[&DiscoveredPoint]) -> BTreeSet<String> {
-    let place = |url: &str| TargetUrl::parse(url).map(|target| target.authority());
-    let same = |point: &&&DiscoveredPoint| {
-        point.urls.iter().any(|own| place(own).is_some() && place(own) == place(url))
+fn nodes_serving(url: &str, usable: &[&DiscoveredPoint]) -> BTreeSet<String> {
+    let host_port = |url: &str| TargetUrl::parse(url).map(|target| target.authority());
+    let serves_url = |point: &&&DiscoveredPoint| {
+        point
+            .urls
+            .iter()
+            .any(|point_url| host_port(point_url).is_some() && host_port(point_url) == host_port(url))
     };
-    taken.iter().filter(same).filter_map(|point| point.node.clone()).collect()
+    usable.iter().filter(serves_url).filter_map(|point| point.node.clone()).collect()
 }
 
 #[cfg(test)]
@@ -236,12 +244,12 @@ mod tests {
         let mut report = DiagnosisReport::default();
         let mut settings =
             ClientSettings { url: Some("https://gpo/".to_owned()), ..ClientSettings::default() };
-        assert_eq!(urls(&settings, &[&a, &a], &mut report), ["https://lb/PMUser/"]);
-        assert_eq!(urls(&settings, &[], &mut report), ["https://gpo/"]);
+        assert_eq!(candidate_urls(&settings, &[&a, &a], &mut report), ["https://lb/PMUser/"]);
+        assert_eq!(candidate_urls(&settings, &[], &mut report), ["https://gpo/"]);
         settings.override_url = Some("https://over/".to_owned());
-        assert_eq!(urls(&settings, &[&a], &mut report), ["https://over/"]);
-        assert!(urls(&ClientSettings::default(), &[], &mut report).is_empty());
+        assert_eq!(candidate_urls(&settings, &[&a], &mut report), ["https://over/"]);
+        assert!(candidate_urls(&ClientSettings::default(), &[], &mut report).is_empty());
         assert_eq!(report.steps.last().unwrap().fault, Some(Fault::NoUrl));
-        assert_eq!(nodes_of("https://lb/", &[&a, &b]).len(), 2);
+        assert_eq!(nodes_serving("https://lb/", &[&a, &b]).len(), 2);
     }
 }

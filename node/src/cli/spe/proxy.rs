@@ -10,69 +10,71 @@ use std::path::Path;
 
 /// The connections that a client tries for a host, in order. If the settings allow none, the result is empty and the
 /// report says why.
-pub(super) async fn ways(
+pub(super) async fn resolve_routes(
     settings: Option<&ProxySettings>,
     target: &TargetUrl,
-    net: &DiagnosisClient,
+    client: &DiagnosisClient,
     report: &mut DiagnosisReport,
 ) -> Vec<ProxyChoice> {
     let Some(settings) = settings else { return vec![ProxyChoice::Direct] };
-    let mut ways = match settings.route(target) {
+    let mut routes = match settings.route(target) {
         Ok(ProxyRoute::Bypassed) => {
-            report.good(DiagnosisStage::Proxy, None, format!("{} is reached without the proxy", target.host));
+            report.pass(DiagnosisStage::Proxy, None, format!("{} is reached without the proxy", target.host));
             return vec![ProxyChoice::Direct];
         }
         Ok(ProxyRoute::Server(host, port)) => vec![ProxyChoice::Proxy(host, port)],
-        Ok(ProxyRoute::Script(script)) => match read(script, net).await {
-            Ok(text) => of_script(script, &text, report),
-            Err(why) => {
-                report.wrong(DiagnosisStage::Proxy, Some(script), Fault::ProxyScriptUnreadable, why);
+        Ok(ProxyRoute::Script(script)) => match fetch_script(script, client).await {
+            Ok(text) => script_routes(script, &text, report),
+            Err(error) => {
+                report.fail(DiagnosisStage::Proxy, Some(script), Fault::ProxyScriptUnreadable, error);
                 Vec::new()
             }
         },
-        Err(why) => {
-            report.wrong(DiagnosisStage::Proxy, None, Fault::ProxySettingsWrong, why.to_string());
+        Err(error) => {
+            report.fail(DiagnosisStage::Proxy, None, Fault::ProxySettingsWrong, error.to_string());
             Vec::new()
         }
     };
-    if settings.direct_fallback && !ways.contains(&ProxyChoice::Direct) {
-        ways.push(ProxyChoice::Direct);
+    if settings.direct_fallback && !routes.contains(&ProxyChoice::Direct) {
+        routes.push(ProxyChoice::Direct);
     }
-    ways
+    routes
 }
 
-async fn read(script: &str, net: &DiagnosisClient) -> Result<String, String> {
+async fn fetch_script(script: &str, client: &DiagnosisClient) -> Result<String, String> {
     let Some(target) = TargetUrl::parse(script) else {
-        let saved = bounded_file::read(Path::new(script)).map_err(|error| error.to_string())?;
-        return passquorum_text::decode(&saved).map(|decoded| decoded.text).map_err(|why| why.to_string());
+        let bytes = bounded_file::read(Path::new(script)).map_err(|error| error.to_string())?;
+        return passquorum_text::decode(&bytes)
+            .map(|decoded| decoded.text)
+            .map_err(|error| error.to_string());
     };
-    let answer = net
+    let response = client
         .get(&target, &ProxyChoice::Direct, &mut StageNotes::new())
         .await
-        .map_err(|problem| problem.saw)?;
-    if !answer.status().is_success() {
-        return Err(format!("the server answered {}", answer.status()));
+        .map_err(|error| error.detail)?;
+    if !response.status().is_success() {
+        return Err(format!("the server answered {}", response.status()));
     }
-    Ok(String::from_utf8_lossy(answer.body()).into_owned())
+    Ok(String::from_utf8_lossy(response.body()).into_owned())
 }
 
-fn of_script(script: &str, text: &str, report: &mut DiagnosisReport) -> Vec<ProxyChoice> {
-    let Some(read) = ProxyScript::read(text) else {
-        let saw = "the script contains neither PROXY host:port nor DIRECT";
-        report.wrong(DiagnosisStage::Proxy, Some(script), Fault::ProxyScriptUnreadable, saw);
+fn script_routes(script: &str, text: &str, report: &mut DiagnosisReport) -> Vec<ProxyChoice> {
+    let Some(parsed) = ProxyScript::parse(text) else {
+        let detail = "the script contains neither PROXY host:port nor DIRECT";
+        report.fail(DiagnosisStage::Proxy, Some(script), Fault::ProxyScriptUnreadable, detail);
         return Vec::new();
     };
-    let ProxyScript { results, taken } = &read;
-    if results.iter().all(|result| result == taken) {
-        report.good(DiagnosisStage::Proxy, Some(script), format!("the script can only return {taken:?}"));
+    let ProxyScript { results, selected } = &parsed;
+    if results.iter().all(|result| result == selected) {
+        report.pass(DiagnosisStage::Proxy, Some(script), format!("the script can only return {selected:?}"));
     } else {
-        let saw = format!(
-            "the script can return {}; it is not run here, and {taken:?} is assumed",
+        let detail = format!(
+            "the script can return {}; it is not run here, and {selected:?} is assumed",
             results.iter().map(|result| format!("{result:?}")).collect::<Vec<_>>().join(", ")
         );
-        report.doubtful(DiagnosisStage::Proxy, Some(script), Fault::ProxyScriptAssumed, saw);
+        report.warn(DiagnosisStage::Proxy, Some(script), Fault::ProxyScriptAssumed, detail);
     }
-    read.ways()
+    parsed.choices()
 }
 
 #[cfg(test)]
@@ -87,12 +89,12 @@ mod tests {
     fn a_script_that_returns_one_thing_is_read_and_any_other_is_assumed() {
         let mut report = DiagnosisReport::default();
         let one = "function FindProxyForURL(url, host) { // \"DIRECT\"\n return \"PROXY p.example:8080; DIRECT\"; }";
-        assert_eq!(of_script("s", one, &mut report), [through("p.example", 8080), ProxyChoice::Direct]);
+        assert_eq!(script_routes("s", one, &mut report), [through("p.example", 8080), ProxyChoice::Direct]);
         assert_eq!(report.steps[0].fault, None);
         let two = "if (isPlainHostName(host)) return 'DIRECT'; /* 'PROXY x:1' */ return 'PROXY q:3128';";
-        assert_eq!(of_script("s", two, &mut report), [through("q", 3128)]);
+        assert_eq!(script_routes("s", two, &mut report), [through("q", 3128)]);
         assert_eq!(report.steps[1].fault, Some(Fault::ProxyScriptAssumed));
-        assert!(of_script("s", "return x;", &mut report).is_empty());
+        assert!(script_routes("s", "return x;", &mut report).is_empty());
         assert_eq!(report.steps[2].fault, Some(Fault::ProxyScriptUnreadable));
     }
 }

@@ -115,10 +115,11 @@ impl Fault {
 pub struct DiagnosisStep {
     pub stage: DiagnosisStage,
     /// The URL or the object that it is about.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
+    #[serde(rename = "about", skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
     pub verdict: StepVerdict,
-    pub saw: String,
+    #[serde(rename = "saw")]
+    pub detail: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fault: Option<Fault>,
     #[serde(rename = "mend", skip_serializing_if = "Option::is_none")]
@@ -133,67 +134,67 @@ pub struct DiagnosisReport {
 }
 
 impl DiagnosisReport {
-    fn add(
+    fn add_step(
         &mut self,
         stage: DiagnosisStage,
-        about: Option<&str>,
+        subject: Option<&str>,
         verdict: StepVerdict,
-        saw: String,
+        detail: String,
         fault: Option<Fault>,
     ) {
         let remedy = fault.map(Fault::remedy);
         self.steps.push(DiagnosisStep {
             stage,
-            about: about.map(str::to_owned),
+            subject: subject.map(str::to_owned),
             verdict,
-            saw,
+            detail,
             fault,
             remedy,
         });
     }
 
-    pub(super) fn good(&mut self, stage: DiagnosisStage, about: Option<&str>, saw: impl Into<String>) {
-        self.add(stage, about, StepVerdict::Good, saw.into(), None);
+    pub(super) fn pass(&mut self, stage: DiagnosisStage, subject: Option<&str>, detail: impl Into<String>) {
+        self.add_step(stage, subject, StepVerdict::Good, detail.into(), None);
     }
 
-    pub(super) fn skipped(&mut self, stage: DiagnosisStage, saw: impl Into<String>) {
-        self.add(stage, None, StepVerdict::Skipped, saw.into(), None);
+    pub(super) fn skip(&mut self, stage: DiagnosisStage, detail: impl Into<String>) {
+        self.add_step(stage, None, StepVerdict::Skipped, detail.into(), None);
     }
 
-    pub(super) fn doubtful(
+    pub(super) fn warn(
         &mut self,
         stage: DiagnosisStage,
-        about: Option<&str>,
+        subject: Option<&str>,
         fault: Fault,
-        saw: impl Into<String>,
+        detail: impl Into<String>,
     ) {
-        self.add(stage, about, StepVerdict::Doubtful, saw.into(), Some(fault));
+        self.add_step(stage, subject, StepVerdict::Doubtful, detail.into(), Some(fault));
     }
 
-    pub(super) fn wrong(
+    pub(super) fn fail(
         &mut self,
         stage: DiagnosisStage,
-        about: Option<&str>,
+        subject: Option<&str>,
         fault: Fault,
-        saw: impl Into<String>,
+        detail: impl Into<String>,
     ) {
-        self.add(stage, about, StepVerdict::Wrong, saw.into(), Some(fault));
+        self.add_step(stage, subject, StepVerdict::Wrong, detail.into(), Some(fault));
     }
 
-    fn wrongs(&self) -> impl Iterator<Item = Fault> {
+    fn failures(&self) -> impl Iterator<Item = Fault> {
         self.steps.iter().filter(|step| step.verdict == StepVerdict::Wrong).filter_map(|step| step.fault)
     }
 
     /// Whether a client reaches the page without any fault on its way.
     #[must_use]
-    pub fn is_good(&self) -> bool {
-        self.url.is_some() && self.wrongs().next().is_none()
+    pub fn is_ok(&self) -> bool {
+        self.url.is_some() && self.failures().next().is_none()
     }
 
     /// Whether a client fails now but may succeed later.
     #[must_use]
     pub fn is_temporary(&self) -> bool {
-        !self.is_good() && self.wrongs().next().is_some() && self.wrongs().all(Fault::is_temporary)
+        !self.is_ok() && self.failures().next().is_some() && self.failures().all(Fault::is_temporary)
     }
 }
 
@@ -226,10 +227,10 @@ impl fmt::Display for DiagnosisStep {
             StepVerdict::Skipped => "skipped",
         };
         write!(f, "{verdict:<8}  {:<11}  ", self.stage)?;
-        if let Some(about) = &self.about {
-            write!(f, "{about}: ")?;
+        if let Some(subject) = &self.subject {
+            write!(f, "{subject}: ")?;
         }
-        f.write_str(&self.saw)?;
+        f.write_str(&self.detail)?;
         if let (Some(fault), Some(remedy)) = (self.fault, self.remedy) {
             write!(f, "\n{:23}{}: {remedy}", "", fault.code())?;
         }
@@ -244,13 +245,13 @@ mod tests {
     #[test]
     fn the_result_depends_only_on_faults_with_the_verdict_wrong() {
         let mut report = DiagnosisReport { url: Some("https://a/".to_owned()), steps: Vec::new() };
-        report.good(DiagnosisStage::Page, None, "ours");
-        report.doubtful(DiagnosisStage::Points, Some("CN=x"), Fault::PointStale, "old");
-        assert!(report.is_good() && !report.is_temporary());
-        report.wrong(DiagnosisStage::Page, None, Fault::SiteNotReady, "503");
-        assert!(!report.is_good() && report.is_temporary());
-        report.wrong(DiagnosisStage::Name, None, Fault::NameUnresolved, "no such host");
-        assert!(!report.is_good() && !report.is_temporary());
+        report.pass(DiagnosisStage::Page, None, "ours");
+        report.warn(DiagnosisStage::Points, Some("CN=x"), Fault::PointStale, "old");
+        assert!(report.is_ok() && !report.is_temporary());
+        report.fail(DiagnosisStage::Page, None, Fault::SiteNotReady, "503");
+        assert!(!report.is_ok() && report.is_temporary());
+        report.fail(DiagnosisStage::Name, None, Fault::NameUnresolved, "no such host");
+        assert!(!report.is_ok() && !report.is_temporary());
         let json = serde_json::to_value(&report).unwrap();
         assert_eq!(json["steps"][3]["fault"], Fault::NameUnresolved.code());
         assert!(report.steps[1].to_string().contains("point-stale: Delete the object"));

@@ -25,19 +25,19 @@ const NO_NODE_CODE: &str = "PQ-NO-NODE";
 
 /// Follows a URL to the page and returns whether a client can use it. `nodes` are the nodes that should serve this
 /// URL.
-pub(super) async fn walk(
+pub(super) async fn check_url(
     url: &str,
     settings: Option<&ProxySettings>,
     nodes: &BTreeSet<String>,
-    net: &DiagnosisClient,
+    client: &DiagnosisClient,
     report: &mut DiagnosisReport,
 ) -> bool {
     let Some(target) = TargetUrl::parse(url) else {
-        report.wrong(DiagnosisStage::Choice, Some(url), Fault::UrlInvalid, "it is not the URL of a web site");
+        report.fail(DiagnosisStage::Choice, Some(url), Fault::UrlInvalid, "it is not the URL of a web site");
         return false;
     };
     if !target.is_tls {
-        report.doubtful(
+        report.warn(
             DiagnosisStage::Choice,
             Some(url),
             Fault::UrlInClear,
@@ -45,66 +45,70 @@ pub(super) async fn walk(
         );
     }
     let mut last = None;
-    for way in proxy::ways(settings, &target, net, report).await {
-        match arrive(&target, &way, net, report).await {
-            Ok((page, at)) => return judge(&page, &at, &way, nodes, net, report).await,
-            Err(problem) => {
+    for route in proxy::resolve_routes(settings, &target, client, report).await {
+        match follow_redirects(&target, &route, client, report).await {
+            Ok((page, page_url)) => return check_page(&page, &page_url, &route, nodes, client, report).await,
+            Err(error) => {
                 // A client tries the next connection only if the proxy itself cannot be reached.
-                let ends = problem.fault != Fault::ProxyUnreachable;
-                let ConnectError { stage, fault, saw } = problem;
-                if ends {
-                    report.wrong(stage, Some(url), fault, saw);
+                let is_fatal = error.fault != Fault::ProxyUnreachable;
+                let ConnectError { stage, fault, detail } = error;
+                if is_fatal {
+                    report.fail(stage, Some(url), fault, detail);
                     return false;
                 }
-                last = Some((stage, fault, saw));
+                last = Some((stage, fault, detail));
             }
         }
     }
-    if let Some((stage, fault, saw)) = last {
-        report.wrong(stage, Some(url), fault, saw);
+    if let Some((stage, fault, detail)) = last {
+        report.fail(stage, Some(url), fault, detail);
     }
     false
 }
 
 /// Follows redirects to a page.
-async fn arrive(
+async fn follow_redirects(
     target: &TargetUrl,
-    way: &ProxyChoice,
-    net: &DiagnosisClient,
+    route: &ProxyChoice,
+    client: &DiagnosisClient,
     report: &mut DiagnosisReport,
 ) -> Result<(Response<Bytes>, TargetUrl), ConnectError> {
-    let mut at = target.clone();
+    let mut page_url = target.clone();
     for hop in 0..=MAX_REDIRECTS {
-        let about = at.to_string();
+        let subject = page_url.to_string();
         let mut notes = StageNotes::new();
-        let answer = net.get(&at, way, &mut notes).await;
+        let response = client.get(&page_url, route, &mut notes).await;
         // Later hops use the same connection, so their notes would repeat.
-        if hop == 0 || answer.is_err() {
-            for (stage, saw) in notes {
-                report.good(stage, Some(&about), saw);
+        if hop == 0 || response.is_err() {
+            for (stage, detail) in notes {
+                report.pass(stage, Some(&subject), detail);
             }
         }
-        let answer = answer?;
-        if !answer.status().is_redirection() {
-            return Ok((answer, at));
+        let response = response?;
+        if !response.status().is_redirection() {
+            return Ok((response, page_url));
         }
-        let location = answer.headers().get(header::LOCATION).and_then(|value| value.to_str().ok());
-        let next = location.and_then(|location| resolve_redirect(&at, location));
-        let problem = |fault, saw| ConnectError { stage: DiagnosisStage::Redirects, fault, saw };
+        let location = response.headers().get(header::LOCATION).and_then(|value| value.to_str().ok());
+        let next = location.and_then(|location| resolve_redirect(&page_url, location));
+        let error = |fault, detail| ConnectError { stage: DiagnosisStage::Redirects, fault, detail };
         let Some(next) = next else {
-            return Err(problem(
+            return Err(error(
                 Fault::RedirectElsewhere,
-                format!("{} without a usable Location", answer.status()),
+                format!("{} without a usable Location", response.status()),
             ));
         };
-        if !at.is_same_host(&next) {
-            return Err(problem(Fault::RedirectElsewhere, format!("{} leads to {next}", answer.status())));
+        if !page_url.is_same_host(&next) {
+            return Err(error(Fault::RedirectElsewhere, format!("{} leads to {next}", response.status())));
         }
-        report.good(DiagnosisStage::Redirects, Some(&about), format!("{} leads to {next}", answer.status()));
-        at = next;
+        report.pass(
+            DiagnosisStage::Redirects,
+            Some(&subject),
+            format!("{} leads to {next}", response.status()),
+        );
+        page_url = next;
     }
-    let saw = format!("more than {MAX_REDIRECTS} redirects");
-    Err(ConnectError { stage: DiagnosisStage::Redirects, fault: Fault::RedirectLoop, saw })
+    let detail = format!("more than {MAX_REDIRECTS} redirects");
+    Err(ConnectError { stage: DiagnosisStage::Redirects, fault: Fault::RedirectLoop, detail })
 }
 
 /// What kind of page was found.
@@ -112,14 +116,14 @@ enum PageKind {
     /// Our page, from the node with this id.
     Passquorum {
         node: String,
-        offers: bool,
+        offers_reset: bool,
     },
     /// Our page or the load balancer's, saying that it cannot serve.
     Unavailable(Fault, String),
     Other(String),
 }
 
-fn kind(page: &Response<Bytes>) -> PageKind {
+fn classify_page(page: &Response<Bytes>) -> PageKind {
     let text = String::from_utf8_lossy(page.body());
     if text.contains(NO_NODE_CODE) {
         return PageKind::Unavailable(
@@ -128,49 +132,49 @@ fn kind(page: &Response<Bytes>) -> PageKind {
         );
     }
     if !text.contains(NODE_META_TAG) {
-        let title = between(&text, "<title>", "</title>").unwrap_or("no title");
+        let title = text_between(&text, "<title>", "</title>").unwrap_or("no title");
         return PageKind::Other(format!("{} {:?}: not a page of this product", page.status(), title.trim()));
     }
     if page.status() != StatusCode::OK {
-        let code = between(&text, "<code>", "</code>").unwrap_or("no code");
+        let code = text_between(&text, "<code>", "</code>").unwrap_or("no code");
         return PageKind::Unavailable(Fault::SiteNotReady, format!("{} with {code}", page.status()));
     }
-    let node = between(&text, NODE_META_TAG, "\"").unwrap_or("?").to_owned();
-    PageKind::Passquorum { node, offers: offers(&text) }
+    let node = text_between(&text, NODE_META_TAG, "\"").unwrap_or("?").to_owned();
+    PageKind::Passquorum { node, offers_reset: offers_reset(&text) }
 }
 
-fn offers(text: &str) -> bool {
-    text.split(TASK_PATH).skip(1).any(|behind| behind.starts_with(['"', '?']))
+fn offers_reset(text: &str) -> bool {
+    text.split(TASK_PATH).skip(1).any(|rest| rest.starts_with(['"', '?']))
 }
 
-fn between<'t>(text: &'t str, before: &str, after: &str) -> Option<&'t str> {
+fn text_between<'t>(text: &'t str, before: &str, after: &str) -> Option<&'t str> {
     Some(text.split_once(before)?.1.split_once(after)?.0)
 }
 
-async fn judge(
+async fn check_page(
     page: &Response<Bytes>,
-    at: &TargetUrl,
-    way: &ProxyChoice,
+    page_url: &TargetUrl,
+    route: &ProxyChoice,
     nodes: &BTreeSet<String>,
-    net: &DiagnosisClient,
+    client: &DiagnosisClient,
     report: &mut DiagnosisReport,
 ) -> bool {
-    let url = at.to_string();
-    let about = Some(url.as_str());
-    match kind(page) {
-        PageKind::Unavailable(fault, saw) => report.wrong(DiagnosisStage::Page, about, fault, saw),
-        PageKind::Other(saw) => report.wrong(DiagnosisStage::Page, about, Fault::Stranger, saw),
-        PageKind::Passquorum { offers: false, node } => {
-            let saw = format!("the page of node {node} does not offer Forgot My Password");
-            report.wrong(DiagnosisStage::Page, about, Fault::TaskMissing, saw);
+    let url = page_url.to_string();
+    let subject = Some(url.as_str());
+    match classify_page(page) {
+        PageKind::Unavailable(fault, detail) => report.fail(DiagnosisStage::Page, subject, fault, detail),
+        PageKind::Other(detail) => report.fail(DiagnosisStage::Page, subject, Fault::Stranger, detail),
+        PageKind::Passquorum { offers_reset: false, node } => {
+            let detail = format!("the page of node {node} does not offer Forgot My Password");
+            report.fail(DiagnosisStage::Page, subject, Fault::TaskMissing, detail);
         }
-        PageKind::Passquorum { offers: true, node } => {
-            report.good(
+        PageKind::Passquorum { offers_reset: true, node } => {
+            report.pass(
                 DiagnosisStage::Page,
-                about,
+                subject,
                 format!("the page of node {node} offers Forgot My Password"),
             );
-            ask_again(page, at, way, nodes, net, report).await;
+            probe_balancer(page, page_url, route, nodes, client, report).await;
             report.url = Some(url);
             return true;
         }
@@ -179,66 +183,65 @@ async fn judge(
 }
 
 /// Repeats the request, each time over a new connection, to see which nodes answer at this URL.
-async fn ask_again(
+async fn probe_balancer(
     first: &Response<Bytes>,
-    at: &TargetUrl,
-    way: &ProxyChoice,
+    page_url: &TargetUrl,
+    route: &ProxyChoice,
     nodes: &BTreeSet<String>,
-    net: &DiagnosisClient,
+    client: &DiagnosisClient,
     report: &mut DiagnosisReport,
 ) {
-    let url = at.to_string();
-    let about = Some(url.as_str());
-    let mut answered: BTreeMap<String, usize> = BTreeMap::new();
-    let mut failed = Vec::new();
+    let url = page_url.to_string();
+    let subject = Some(url.as_str());
+    let mut hits: BTreeMap<String, usize> = BTreeMap::new();
+    let mut failures = Vec::new();
     let rounds = nodes.len().saturating_mul(2).clamp(MIN_PROBES, MAX_PROBES);
     for _ in 0..rounds {
-        match net.get(at, way, &mut StageNotes::new()).await {
-            Ok(page) => match kind(&page) {
+        match client.get(page_url, route, &mut StageNotes::new()).await {
+            Ok(page) => match classify_page(&page) {
                 PageKind::Passquorum { node, .. } => {
-                    let count = answered.entry(node).or_default();
+                    let count = hits.entry(node).or_default();
                     *count = count.saturating_add(1);
                 }
-                PageKind::Unavailable(_, saw) | PageKind::Other(saw) => failed.push(saw),
+                PageKind::Unavailable(_, detail) | PageKind::Other(detail) => failures.push(detail),
             },
-            Err(problem) => failed.push(problem.saw),
+            Err(error) => failures.push(error.detail),
         }
     }
-    let who: Vec<_> = answered.iter().map(|(node, count)| format!("node {node} {count} times")).collect();
-    let mut saw = format!("{rounds} repeated requests: {}", who.join(", "));
+    let hit_counts: Vec<_> = hits.iter().map(|(node, count)| format!("node {node} {count} times")).collect();
+    let mut detail = format!("{rounds} repeated requests: {}", hit_counts.join(", "));
     let cookies = first.headers().get_all(header::SET_COOKIE).iter();
     let sticky: Vec<_> = cookies
         .filter_map(|cookie| Some(cookie.to_str().ok()?.split_once('=')?.0))
         .filter(|name| !name.starts_with("__Host-pq-"))
         .collect();
-    saw.push_str(match (sticky.is_empty(), answered.len()) {
+    detail.push_str(match (sticky.is_empty(), hits.len()) {
         (true, 0..=1) => "; there is one node, or the load balancer assigns clients to nodes by address",
         (true, _) => "; the load balancer is not sticky, as recommended",
         (false, _) => "; a cookie of the load balancer keeps a client on one node, which is not needed",
     });
-    if let Some(why) = failed.first() {
-        let count = failed.len();
-        report.wrong(
+    if let Some(reason) = failures.first() {
+        let count = failures.len();
+        report.fail(
             DiagnosisStage::Balancer,
-            about,
+            subject,
             Fault::Uneven,
-            format!("{saw}; {count} requests failed: {why}"),
+            format!("{detail}; {count} requests failed: {reason}"),
         );
         return;
     }
-    let missing: Vec<_> =
-        nodes.iter().filter(|node| !answered.contains_key(*node)).map(String::as_str).collect();
+    let missing: Vec<_> = nodes.iter().filter(|node| !hits.contains_key(*node)).map(String::as_str).collect();
     if missing.is_empty() {
-        report.good(DiagnosisStage::Balancer, about, saw);
-    } else if answered.len() > 1 || nodes.len() > 1 {
-        let saw = format!(
-            "{saw}; according to a service connection point, node {} also serves this URL",
+        report.pass(DiagnosisStage::Balancer, subject, detail);
+    } else if hits.len() > 1 || nodes.len() > 1 {
+        let detail = format!(
+            "{detail}; according to a service connection point, node {} also serves this URL",
             missing.join(", ")
         );
-        report.wrong(DiagnosisStage::Balancer, about, Fault::NodeMissing, saw);
+        report.fail(DiagnosisStage::Balancer, subject, Fault::NodeMissing, detail);
     } else {
-        let saw = format!("{saw}; the service connection point names node {}", missing.join(", "));
-        report.doubtful(DiagnosisStage::Balancer, about, Fault::NodeMissing, saw);
+        let detail = format!("{detail}; the service connection point names node {}", missing.join(", "));
+        report.warn(DiagnosisStage::Balancer, subject, Fault::NodeMissing, detail);
     }
 }
 
@@ -264,8 +267,8 @@ mod tests {
 
     #[test]
     fn a_link_with_a_query_also_offers_the_task() {
-        assert!(offers(r#"<a href="/start/forgot-password">"#));
-        assert!(offers(r#"<a href="/self-service/start/forgot-password?dc=dc1.corp.example">"#));
-        assert!(!offers(r#"<a href="/start/forgot-password-x"> <a href="/start/register">"#));
+        assert!(offers_reset(r#"<a href="/start/forgot-password">"#));
+        assert!(offers_reset(r#"<a href="/self-service/start/forgot-password?dc=dc1.corp.example">"#));
+        assert!(!offers_reset(r#"<a href="/start/forgot-password-x"> <a href="/start/register">"#));
     }
 }

@@ -1,7 +1,7 @@
 //! Reads and writes `[commands]` of `node.toml`: the programs that custom activities may run on this host, each with
 //! a name and its arguments.
 
-use super::{ConfigReader, path};
+use super::{ConfigReader, parse_absolute_path};
 use crate::config::AllowedCommand;
 use passquorum_domain::policy::workflow::Identifier;
 use std::collections::BTreeMap;
@@ -10,24 +10,24 @@ use toml::Value;
 const KEY_PREFIX: &str = "commands.";
 
 impl ConfigReader {
-    pub(super) fn commands(&mut self) -> BTreeMap<Identifier, AllowedCommand> {
+    pub(super) fn read_commands(&mut self) -> BTreeMap<Identifier, AllowedCommand> {
         let keys: Vec<_> = self.values.keys().filter(|key| key.starts_with(KEY_PREFIX)).cloned().collect();
         let mut commands = BTreeMap::new();
         for key in keys {
             let name = key.trim_start_matches(KEY_PREFIX).parse::<Identifier>();
             if let Err(problem) = &name {
-                self.problem(&key, problem.to_string());
+                self.add_problem(&key, problem.to_string());
             }
-            let words = self.list(&key, |word| Ok(word.to_owned()));
-            let command = match words.split_first() {
-                Some((program, arguments)) => path(program)
+            let argv = self.read_list(&key, |word| Ok(word.to_owned()));
+            let command = match argv.split_first() {
+                Some((program, arguments)) => parse_absolute_path(program)
                     .map(|program| AllowedCommand { program, arguments: arguments.to_vec() })
                     .map_err(|problem| format!("{problem} for the program")),
                 None => Err("name the program by its absolute path, then its arguments".to_owned()),
             };
             match (name, command) {
                 (Ok(name), Ok(command)) => drop(commands.insert(name, command)),
-                (_, Err(problem)) => self.problem(&key, problem),
+                (_, Err(problem)) => self.add_problem(&key, problem),
                 (Err(_), Ok(_)) => {}
             }
         }
@@ -35,21 +35,24 @@ impl ConfigReader {
     }
 }
 
-pub(super) fn render(commands: &BTreeMap<Identifier, AllowedCommand>, line: &mut impl FnMut(&str, String)) {
+pub(super) fn render(
+    commands: &BTreeMap<Identifier, AllowedCommand>,
+    write_line: &mut impl FnMut(&str, String),
+) {
     if commands.is_empty() {
         return;
     }
-    line("commands", String::new());
+    write_line("commands", String::new());
     for (name, AllowedCommand { program, arguments }) in commands {
         let program = program.to_string_lossy();
-        let words = std::iter::once(&*program).chain(arguments.iter().map(String::as_str));
-        let words: Vec<_> = words.map(|word| Value::String(word.to_owned()).to_string()).collect();
-        line(name.as_str(), format!("[{}]", words.join(", ")));
+        let argv = std::iter::once(&*program).chain(arguments.iter().map(String::as_str));
+        let argv: Vec<_> = argv.map(|word| Value::String(word.to_owned()).to_string()).collect();
+        write_line(name.as_str(), format!("[{}]", argv.join(", ")));
     }
 }
 
 #[cfg(test)]
-pub(super) fn full() -> BTreeMap<Identifier, AllowedCommand> {
+pub(super) fn sample() -> BTreeMap<Identifier, AllowedCommand> {
     let arguments = vec!["-File".to_owned(), "/etc/a \"quoted\" one.ps1".to_owned()];
     BTreeMap::from([
         ("badge".parse().unwrap(), AllowedCommand { program: "/usr/bin/pwsh".into(), arguments }),
@@ -65,7 +68,7 @@ mod tests {
     fn a_command_has_a_name_and_a_whole_path() {
         let problems = |text: &str| {
             let mut reader = ConfigReader::new(format!("[commands]\n{text}").parse().unwrap());
-            let commands = reader.commands();
+            let commands = reader.read_commands();
             (commands.len(), reader.finish().len())
         };
         assert_eq!(problems("badge = ['/bin/badge', 'one']"), (1, 0));

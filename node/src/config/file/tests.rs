@@ -5,7 +5,7 @@ use crate::config::{OutgoingProxy, ProxyAccount};
 
 fn full() -> NodeConfig {
     let mut config = NodeConfig::new(
-        DataDir::at(Path::new("data")),
+        DataDir::new(Path::new("data")),
         "one \"quoted\"".to_owned(),
         "127.0.0.1:7400".parse().unwrap(),
         "127.0.0.1:8443".parse().unwrap(),
@@ -20,29 +20,29 @@ fn full() -> NodeConfig {
     config.trusted_proxies = vec!["10.0.0.1".parse().unwrap()];
     config.plain_address = Some("10.0.0.11:8080".parse().unwrap());
     config.proxy_protocol_from = vec!["10.0.1.0/24".parse().unwrap()];
-    config.serves = vec![ServedSite::Helpdesk];
+    config.served_sites = vec![ServedSite::Helpdesk];
     config.proxy = Some(OutgoingProxy {
         address: "proxy.example:3128".parse().unwrap(),
         account: Some(ProxyAccount { user: "CORP\\svc".to_owned(), password_file: "/p".into() }),
-        except: vec!["corp.example".parse().unwrap(), "10.0.0.0/8".parse().unwrap()],
+        exceptions: vec!["corp.example".parse().unwrap(), "10.0.0.0/8".parse().unwrap()],
     });
     config.site_locales = Some("/locales".into());
     config.breached_passwords = Some("/breached".into());
-    config.site_connections = SiteConnectionLimits { in_all: 100, per_source: 10 };
+    config.site_connections = SiteConnectionLimits { total: 100, per_source: 10 };
     config.engine = "Sled".parse().ok();
     config.drain = Duration::from_secs(5);
     config.voters = VoterPolicy {
         stabilisation: Duration::ZERO,
         dead_voter_after: Some(DAYS_90),
         dead_learner_after: Some(MINUTE),
-        fewest: 5,
+        min_voters: 5,
     };
     config.log.format = LogFormat::Json;
-    config.log.file = Some(LogFileSettings { path: "/log".into(), most_bytes: 3 * MIB, keep: 7 });
-    config.otlp = Some(otlp::full());
+    config.log.file = Some(LogFileSettings { path: "/log".into(), max_bytes: 3 * MIB, max_old_files: 7 });
+    config.otlp = Some(otlp::sample());
     config.name_servers = vec!["10.0.0.10:53".parse().unwrap(), "[::1]:5353".parse().unwrap()];
     config.directory_site = Some(AdSite::parse("Berlin").unwrap());
-    config.commands = commands::full();
+    config.commands = commands::sample();
     config.local_storage = Some("/Local.storage".into());
     config.demo_directory = Some("/demo.json".into());
     config.drill_clock_offset_ms = -90_000;
@@ -79,7 +79,7 @@ fn numbers_may_be_in_quotation_marks_and_words_have_no_case() {
 #[test]
 fn settings_are_read_in_every_encoding_and_what_is_no_text_is_no_missing_node() {
     let folder = tempfile::tempdir().unwrap();
-    let data = DataDir::at(folder.path());
+    let data = DataDir::new(folder.path());
     let config = NodeConfig { data: data.clone(), name: "Büro".to_owned(), ..full() };
     assert!(load(&data).unwrap_err().to_string().contains("create a node"));
     let text = format!("\u{feff}{}", render(&config).replace('\n', "\r\n"));
@@ -87,10 +87,10 @@ fn settings_are_read_in_every_encoding_and_what_is_no_text_is_no_missing_node() 
     let windows = render(&config).replace('ü', "\u{1}").into_bytes();
     let windows = windows.into_iter().map(|byte| if byte == 1 { 0xfc } else { byte }).collect();
     for saved in [text.into_bytes(), utf16, windows] {
-        std::fs::write(data.settings(), saved).unwrap();
+        std::fs::write(data.config_file(), saved).unwrap();
         assert_eq!(load(&data).unwrap(), config);
     }
-    std::fs::write(data.settings(), b"PK\x03\x04").unwrap();
+    std::fs::write(data.config_file(), b"PK\x03\x04").unwrap();
     let error = load(&data).unwrap_err().to_string();
     assert!(error.contains("ZIP") && !error.contains("create a node"), "{error}");
 }

@@ -13,104 +13,104 @@ pub fn render(config: &NodeConfig) -> String {
     let file = |path: &Path| text(&path.to_string_lossy());
     let seconds = |span: Duration| text(&format!("{}s", span.as_secs()));
     let mut out = String::from("# Settings of this host only. The realm's configuration is replicated.\n");
-    let mut line = |key: &str, value: String| {
+    let mut write_line = |key: &str, value: String| {
         let _ = if value.is_empty() { writeln!(out, "\n[{key}]") } else { writeln!(out, "{key} = {value}") };
     };
-    line("name", text(&config.name));
-    line("cluster", String::new());
-    line("address", text(config.cluster_address.as_str()));
+    write_line("name", text(&config.name));
+    write_line("cluster", String::new());
+    write_line("address", text(config.cluster_address.as_str()));
     if let Some(listen) = &config.cluster_listen {
-        line("listen", text(listen.as_str()));
+        write_line("listen", text(listen.as_str()));
     }
-    let VoterPolicy { stabilisation, dead_voter_after, dead_learner_after, fewest } = config.voters;
-    line("stabilisation", seconds(stabilisation));
+    let VoterPolicy { stabilisation, dead_voter_after, dead_learner_after, min_voters } = config.voters;
+    write_line("stabilisation", seconds(stabilisation));
     if let Some(span) = dead_voter_after {
-        line("dead_voter_after", seconds(span));
+        write_line("dead_voter_after", seconds(span));
     }
     if let Some(span) = dead_learner_after {
-        line("dead_learner_after", seconds(span));
+        write_line("dead_learner_after", seconds(span));
     }
-    line("fewest_voters", fewest.to_string());
-    line("site", String::new());
-    line("address", text(config.site_address.as_str()));
-    line("url", text(config.site_url.as_str()));
+    write_line("fewest_voters", min_voters.to_string());
+    write_line("site", String::new());
+    write_line("address", text(config.site_address.as_str()));
+    write_line("url", text(config.site_url.as_str()));
     if let Some(site) = &config.site_certificate {
-        line("certificate", file(&site.certificate));
-        line("key", file(&site.key));
+        write_line("certificate", file(&site.certificate));
+        write_line("key", file(&site.key));
         if let Some(password) = &site.key_password_file {
-            line("key_password_file", file(password));
+            write_line("key_password_file", file(password));
         }
     }
-    line("trusted_proxies", list(&config.trusted_proxies));
+    write_line("trusted_proxies", toml_array(&config.trusted_proxies));
     if let Some(address) = &config.plain_address {
-        line("plain_address", text(address.as_str()));
+        write_line("plain_address", text(address.as_str()));
     }
     if !config.proxy_protocol_from.is_empty() {
-        line("proxy_protocol_from", list(&config.proxy_protocol_from));
+        write_line("proxy_protocol_from", toml_array(&config.proxy_protocol_from));
     }
-    if config.serves != ServedSite::ALL {
-        line("serves", list(&config.serves));
+    if config.served_sites != ServedSite::ALL {
+        write_line("serves", toml_array(&config.served_sites));
     }
     if let Some(locales) = &config.site_locales {
-        line("locales", file(locales));
+        write_line("locales", file(locales));
     }
     if let Some(list) = &config.breached_passwords {
-        line("breached_passwords", file(list));
+        write_line("breached_passwords", file(list));
     }
-    line("connections", config.site_connections.in_all.to_string());
-    line("connections_per_source", config.site_connections.per_source.to_string());
-    line("drain", seconds(config.drain));
-    line("raft", String::new());
-    line("heartbeat_ms", config.timing.heartbeat.as_millis().to_string());
-    line("election_min_ms", config.timing.election_min.as_millis().to_string());
-    line("election_max_ms", config.timing.election_max.as_millis().to_string());
+    write_line("connections", config.site_connections.total.to_string());
+    write_line("connections_per_source", config.site_connections.per_source.to_string());
+    write_line("drain", seconds(config.drain));
+    write_line("raft", String::new());
+    write_line("heartbeat_ms", config.timing.heartbeat.as_millis().to_string());
+    write_line("election_min_ms", config.timing.election_min.as_millis().to_string());
+    write_line("election_max_ms", config.timing.election_max.as_millis().to_string());
     if let Some(engine) = config.engine {
-        line("storage", String::new());
-        line("engine", text(&engine.to_string()));
+        write_line("storage", String::new());
+        write_line("engine", text(&engine.to_string()));
     }
-    line("log", String::new());
-    line("format", text(if config.log.format == LogFormat::Json { "json" } else { "text" }));
-    line("filter", text(&config.log.filter));
+    write_line("log", String::new());
+    write_line("format", text(if config.log.format == LogFormat::Json { "json" } else { "text" }));
+    write_line("filter", text(&config.log.filter));
     if let Some(log) = &config.log.file {
-        line("file", file(&log.path));
-        line("file_mib", (log.most_bytes / MIB).to_string());
-        line("files_kept", log.keep.to_string());
+        write_line("file", file(&log.path));
+        write_line("file_mib", (log.max_bytes / MIB).to_string());
+        write_line("files_kept", log.max_old_files.to_string());
     }
     if let Some(settings) = &config.otlp {
-        otlp::render(settings, &mut line);
+        otlp::render(settings, &mut write_line);
     }
     if !config.name_servers.is_empty() || config.directory_site.is_some() {
-        line("directory", String::new());
-        line("name_servers", list(&config.name_servers));
+        write_line("directory", String::new());
+        write_line("name_servers", toml_array(&config.name_servers));
     }
     if let Some(site) = &config.directory_site {
-        line("site", text(site.as_str()));
+        write_line("site", text(site.as_str()));
     }
     if let Some(proxy) = &config.proxy {
-        line("proxy", String::new());
-        line("url", text(&format!("http://{}", proxy.address)));
+        write_line("proxy", String::new());
+        write_line("url", text(&format!("http://{}", proxy.address)));
         if let Some(account) = &proxy.account {
-            line("user", text(&account.user));
-            line("password_file", file(&account.password_file));
+            write_line("user", text(&account.user));
+            write_line("password_file", file(&account.password_file));
         }
-        line("except", list(&proxy.except));
+        write_line("except", toml_array(&proxy.exceptions));
     }
-    commands::render(&config.commands, &mut line);
+    commands::render(&config.commands, &mut write_line);
     if let Some(path) = &config.local_storage {
-        line("legacy", String::new());
-        line("local_storage", file(path));
+        write_line("legacy", String::new());
+        write_line("local_storage", file(path));
     }
     if let Some(directory) = &config.demo_directory {
-        line("demo", String::new());
-        line("directory", file(directory));
+        write_line("demo", String::new());
+        write_line("directory", file(directory));
     }
     if config.drill_clock_offset_ms != 0 {
-        line("drill", String::new());
-        line("clock_offset_ms", config.drill_clock_offset_ms.to_string());
+        write_line("drill", String::new());
+        write_line("clock_offset_ms", config.drill_clock_offset_ms.to_string());
     }
     out
 }
 
-fn list(items: &[impl ToString]) -> String {
+fn toml_array(items: &[impl ToString]) -> String {
     Value::Array(items.iter().map(|item| item.to_string().into()).collect()).to_string()
 }

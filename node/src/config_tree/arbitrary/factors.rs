@@ -41,8 +41,8 @@ fn radius() -> impl Strategy<Value = RadiusSettings> {
 
 fn providers() -> impl Strategy<Value = Vec<MessageProvider>> {
     let template = prop::sample::select(ProviderTemplate::ALL.to_vec());
-    let one = (template, text(), sealed(), proptest::option::of(1_u16..99), 1_000_u64..=20_000);
-    btree_map("[a-z][a-z0-9_]{0,6}", one, 0..3).prop_map(|all| {
+    let entry = (template, text(), sealed(), proptest::option::of(1_u16..99), 1_000_u64..=20_000);
+    btree_map("[a-z][a-z0-9_]{0,6}", entry, 0..3).prop_map(|entries| {
         let provider = |(name, (template, label, password, country_code, timeout)): (
             String,
             (ProviderTemplate, _, _, _, _),
@@ -54,9 +54,9 @@ fn providers() -> impl Strategy<Value = Vec<MessageProvider>> {
             country_code,
             allowed_prefixes: vec!["+49".to_owned()],
             timeout: Span(timeout),
-            ..template.provider(name.parse().unwrap())
+            ..template.to_provider(name.parse().unwrap())
         };
-        all.into_iter().map(provider).collect()
+        entries.into_iter().map(provider).collect()
     })
 }
 
@@ -91,11 +91,11 @@ fn use_factors(
     groups: &[RoleScope],
     flags: [bool; 4],
 ) {
-    let [has_privileged, questions_fade, another_way, asks_nothing] = flags;
+    let [has_privileged, questions_fade, another_way, has_no_questions] = flags;
     policy.helpdesk.another_way = another_way;
     policy.helpdesk.offline = questions_fade;
     policy.helpdesk.caller_factors = vec![Factor::App];
-    if let Some(verification) = policy.helpdesk.verification.as_mut().filter(|_| asks_nothing) {
+    if let Some(verification) = policy.helpdesk.verification.as_mut().filter(|_| has_no_questions) {
         verification.questions = 0;
     }
     for workflow in &mut policy.workflows {
@@ -104,7 +104,9 @@ fn use_factors(
                 reset.offline = another_way;
             }
             let Activity::AuthenticationMethods(methods) = activity else { continue };
-            methods.offered.extend(settings.available().into_iter().map(AuthenticationMethod::Factor));
+            methods
+                .offered
+                .extend(settings.available_factors().into_iter().map(AuthenticationMethod::Factor));
             methods.needs = ProofRequirement { strong: 1, ..ProofRequirement::any(2) };
             let needs = ProofRequirement { strong: 2, phishing_resistant: true, ..ProofRequirement::any(3) };
             methods.privileged =
@@ -113,12 +115,12 @@ fn use_factors(
         }
         let proof = Activity::AuthenticateWithFactor(FactorAuthentication { factor: Factor::Passkey });
         workflow.activities.insert(1, proof);
-        workflow.activities.push(Activity::RegisterMethods(RegisterMethods::usual()));
+        workflow.activities.push(Activity::RegisterMethods(RegisterMethods::with_defaults()));
     }
 }
 
 /// These configurations, half of them with factors.
-pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Value = RealmConfig> {
+pub(super) fn with_factors(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Value = RealmConfig> {
     use StaffRole::{Auditor, Full, Helpdesk, PolicyAdministrator, ReadOnly, Responder};
     let roles = prop::sample::select(vec![Full, ReadOnly, Auditor, PolicyAdministrator, Helpdesk, Responder]);
     let staff = (btree_set(roles, 0..3), any::<[bool; 2]>(), 60_000_u64..=3_600_000);
@@ -127,9 +129,9 @@ pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Valu
         providers(),
         proptest::option::of((text(), proptest::option::of(sealed()))),
     );
-    let drawn = proptest::option::of((services, staff, vec(dn(), 0..3), any::<[bool; 4]>())).boxed();
-    (config, drawn).prop_map(|(mut config, drawn)| {
-        let Some(((radius, providers, client), staff, groups, flags)) = drawn else { return config };
+    let sample = proptest::option::of((services, staff, vec(dn(), 0..3), any::<[bool; 4]>())).boxed();
+    (config, sample).prop_map(|(mut config, sample)| {
+        let Some(((radius, providers, client), staff, groups, flags)) = sample else { return config };
         let (second_factor_roles, [passkeys, is_strict], fresh_for) = staff;
         let connection = config.connections[0].id;
         let scope = |group: DistinguishedName| RoleScope { connection, group };

@@ -16,7 +16,7 @@ use proptest::collection::{btree_map, btree_set, vec};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) fn mail() -> impl Strategy<Value = EmailSettings> {
+pub(super) fn email() -> impl Strategy<Value = EmailSettings> {
     let security = prop_oneof![Just(SmtpSecurity::Starttls), Just(SmtpSecurity::Tls)];
     let login = proptest::option::of(("[a-z]{1,8}", any::<[u8; 4]>(), any::<bool>())).prop_map(|login| {
         login.map(|(user, password, is_oauth)| SmtpLogin {
@@ -25,20 +25,26 @@ pub(super) fn mail() -> impl Strategy<Value = EmailSettings> {
             oauth: is_oauth.then(|| OauthClient {
                 token_url: "https://login.example/token".parse().unwrap(),
                 client: "client".to_owned(),
-                scope: OauthClient::exchange_online(),
+                scope: OauthClient::exchange_online_scope(),
             }),
         })
     });
-    let authorities = prop_oneof![Just(String::new()), Just("-----BEGIN CERTIFICATE-----\nx\n".to_owned())];
-    let server = ("[a-z]{1,8}\\.example", 1_u16..=65535, security, authorities, login).prop_map(
-        |(host, port, security, authorities, login)| SmtpServer { host, port, security, authorities, login },
+    let ca_pem = prop_oneof![Just(String::new()), Just("-----BEGIN CERTIFICATE-----\nx\n".to_owned())];
+    let server = ("[a-z]{1,8}\\.example", 1_u16..=65535, security, ca_pem, login).prop_map(
+        |(host, port, security, ca_pem, login)| SmtpServer {
+            host,
+            port,
+            security,
+            authorities: ca_pem,
+            login,
+        },
     );
     let language = || "[a-z]{2}(-[a-z]{2})?".prop_map(|tag| tag.parse().unwrap());
     let address = || "[a-z]{1,8}@[a-z]{1,8}\\.example".prop_map(|address| address.parse().unwrap());
     let template = (0..EmailTemplate::ALL.len()).prop_map(|index| EmailTemplate::ALL[index]);
-    let mail_text = (template, language(), text(), "[a-zäöü .\n]{1,40}x")
+    let email_text = (template, language(), text(), "[a-zäöü .\n]{1,40}x")
         .prop_map(|(template, language, subject, body)| EmailText { template, language, subject, body });
-    (vec(server, 1..3), address(), text(), vec(address(), 0..3), language(), vec(mail_text, 0..3)).prop_map(
+    (vec(server, 1..3), address(), text(), vec(address(), 0..3), language(), vec(email_text, 0..3)).prop_map(
         |(mut servers, sender, sender_name, administrators, language, texts)| {
             // One account at one host has one password.
             let mut seen = BTreeSet::new();
@@ -48,7 +54,7 @@ pub(super) fn mail() -> impl Strategy<Value = EmailSettings> {
     )
 }
 
-pub(super) fn looks() -> impl Strategy<Value = Branding> {
+pub(super) fn branding() -> impl Strategy<Value = Branding> {
     let line = || prop_oneof![Just(String::new()), text()];
     let accent = (prop::bool::ANY, prop::bool::ANY).prop_map(|(light, dark)| AccentColours {
         light: light.then(|| "#7a1f5c".parse().unwrap()),
@@ -72,15 +78,15 @@ pub(super) fn looks() -> impl Strategy<Value = Branding> {
 
 pub(super) fn webhooks() -> impl Strategy<Value = Vec<Webhook>> {
     let events = btree_set(prop::sample::select(EventGroup::ALL.to_vec()), 1..4);
-    let authorities = prop_oneof![Just(String::new()), Just("-----BEGIN CERTIFICATE-----\nx\n".to_owned())];
+    let ca_pem = prop_oneof![Just(String::new()), Just("-----BEGIN CERTIFICATE-----\nx\n".to_owned())];
     let url = "(https://[a-z]{1,8}\\.example|http://127\\.0\\.0\\.1)(:[1-9][0-9]{0,3})?(/[a-z?=&]{0,8})?";
     let flat = prop::sample::select(vec![RecordFormat::Flat, RecordFormat::Ocsf, RecordFormat::Cef]);
     let details = btree_set(prop::sample::select(RecordDetail::ALL.to_vec()), 0..3);
     let any_url = prop_oneof![url, "syslog\\+tls://[a-z]{1,8}\\.example(:[1-9][0-9]{0,3})?"];
     let native = (url, Just(RecordFormat::Native), Just(BTreeSet::<RecordDetail>::new()));
     let receiver = prop_oneof![native, (any_url, flat, details)];
-    let webhook = (uuid(), text(), receiver, events, authorities, any::<[u8; 4]>()).prop_map(
-        |(id, name, (url, format, details), events, authorities, secret)| {
+    let webhook = (uuid(), text(), receiver, events, ca_pem, any::<[u8; 4]>()).prop_map(
+        |(id, name, (url, format, details), events, ca_pem, secret)| {
             let url: ReceiverUrl = url.parse().unwrap();
             let secret = Sealed(Blob::from(if url.is_syslog() { &secret[..0] } else { &secret[..] }));
             let line_feed = url.is_syslog() && id.as_u128() % 2 == 0;
@@ -92,7 +98,7 @@ pub(super) fn webhooks() -> impl Strategy<Value = Vec<Webhook>> {
             Webhook {
                 secret,
                 events,
-                authorities,
+                authorities: ca_pem,
                 format,
                 details,
                 credential,

@@ -1,6 +1,6 @@
 //! What policies say of their helpdesks.
 
-use super::{custom, text, texts, uuid};
+use super::{custom_activity, text, translations, uuid};
 use passquorum_domain::policy::helpdesk::{
     CallerCheck, CallerQuestions, CallerVerification, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow,
     MustChangeMode, TaskOrder,
@@ -11,10 +11,11 @@ use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 
 fn workflow() -> impl Strategy<Value = HelpdeskWorkflow> {
-    let tasks = prop::sample::subsequence(Vec::from_iter(HelpdeskTask::in_workflows()), 1..=7).prop_shuffle();
+    let tasks =
+        prop::sample::subsequence(Vec::from_iter(HelpdeskTask::workflow_tasks()), 1..=7).prop_shuffle();
     let tasks = tasks.prop_filter_map("in no order", |tasks| TaskOrder::try_from(tasks).ok());
-    let first = proptest::option::of(custom());
-    (uuid(), text(), texts(), "\\PC{0,30}", texts(), any::<bool>(), (tasks, first)).prop_map(
+    let first = proptest::option::of(custom_activity());
+    (uuid(), text(), translations(), "\\PC{0,30}", translations(), any::<bool>(), (tasks, first)).prop_map(
         |(id, name, names, description, descriptions, enabled, (tasks, first))| HelpdeskWorkflow {
             id: WorkflowId(id),
             name,
@@ -41,8 +42,8 @@ pub(super) fn helpdesk() -> impl Strategy<Value = HelpdeskPolicy> {
         Just(CallerCheck::OperatorSees),
         (1_u32..=8).prop_map(CallerCheck::Characters),
     ];
-    let verification = (verification, from, how).prop_map(|(valid_for, from, how)| {
-        valid_for.map(|valid_for| CallerVerification { questions: 1, valid_for, from, how })
+    let verification = (verification, from, how).prop_map(|(valid_for, from, check)| {
+        valid_for.map(|valid_for| CallerVerification { questions: 1, valid_for, from, check })
     });
     let tasks = btree_set(prop::sample::select(HelpdeskTask::ALL.to_vec()), 0..8);
     (tasks, vec(workflow(), 0..3), must_change, verification).prop_map(

@@ -20,15 +20,15 @@ use proptest::prelude::*;
 use serde_json::json;
 
 /// These configurations, half of them with a password policy.
-pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Value = RealmConfig> {
-    let Corpus { lists, groups, .. } = Corpus::read().unwrap();
+pub(super) fn with_password_policy(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Value = RealmConfig> {
+    let Corpus { lists, groups, .. } = Corpus::load().unwrap();
     let by_length = vec![AgeByLength { length: 16, days: 365 }];
-    let age = Rule::Age(AgeRule { least_days: None, most_days: Some(90), by_length });
+    let age = Rule::Age(AgeRule { min_days: None, max_days: Some(90), by_length });
     let all: Vec<_> = groups.into_iter().flat_map(|group| group.rules).chain([age]).collect();
     let mode = prop::sample::select(vec![PolicyMode::Off, PolicyMode::Shadow, PolicyMode::On]);
-    let drawn = (prop::sample::subsequence(all, 0..5), mode, text(), vec(dn(), 0..3), any::<bool>());
-    (config, proptest::option::of(drawn).boxed()).prop_map(move |(mut config, drawn)| {
-        let Some((rules, mode, name, ous, has_texts)) = drawn else { return config };
+    let sample = (prop::sample::subsequence(all, 0..5), mode, text(), vec(dn(), 0..3), any::<bool>());
+    (config, proptest::option::of(sample).boxed()).prop_map(move |(mut config, sample)| {
+        let Some((rules, mode, name, ous, has_texts)) = sample else { return config };
         let texts = || [(Language::german(), name.as_str())].into();
         let with_texts = |rule| PolicyRule { rule, sites_only: true, text: name.clone(), texts: texts() };
         let policy = PasswordPolicy {
@@ -58,9 +58,9 @@ pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Valu
 /// These configurations, half of them with a SCIM service and a directory that only gets passwords.
 pub(super) fn with_systems(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Value = RealmConfig> {
     let kind = prop::sample::select(DirectoryKind::ALL.to_vec());
-    let drawn = (kind, text(), vec(dn(), 0..3), any::<[u8; 4]>());
-    (config, proptest::option::of(drawn).boxed()).prop_map(|(mut config, drawn)| {
-        let Some((kind, label, groups, token)) = drawn else { return config };
+    let sample = (kind, text(), vec(dn(), 0..3), any::<[u8; 4]>());
+    (config, proptest::option::of(sample).boxed()).prop_map(|(mut config, sample)| {
+        let Some((kind, label, groups, token)) = sample else { return config };
         let id = uuid::Uuid::from_u128(0x5157);
         let sealed = Sealed(Blob::from(&token[..]));
         let ldaps = json!({
@@ -91,17 +91,11 @@ pub(super) fn rule() -> impl Strategy<Value = PasswordRule> {
         (1_u8..=4, any::<bool>()).prop_map(|(min_kinds, forbid_names)| {
             PasswordRule::Complexity(ComplexityRule { min_kinds, forbid_names })
         }),
-        (1_u32..9, proptest::option::of(1_u32..9), any::<bool>()).prop_map(
-            |(most, other, case_sensitive)| {
-                PasswordRule::Repetition(RepetitionRule {
-                    in_a_row: Some(most),
-                    anywhere: other,
-                    case_sensitive,
-                })
-            }
-        ),
-        (2_u32..9, any::<bool>()).prop_map(|(longest, case_sensitive)| {
-            PasswordRule::Sequence(SequenceRule { longest, case_sensitive })
+        (1_u32..9, proptest::option::of(1_u32..9), any::<bool>()).prop_map(|(max, other, case_sensitive)| {
+            PasswordRule::Repetition(RepetitionRule { in_a_row: Some(max), anywhere: other, case_sensitive })
+        }),
+        (2_u32..9, any::<bool>()).prop_map(|(max_len, case_sensitive)| {
+            PasswordRule::Sequence(SequenceRule { max_len, case_sensitive })
         }),
         (proptest::option::of(1_u32..9), proptest::option::of(1_u32..9)).prop_map(|(ends, part)| {
             PasswordRule::Symmetry(SymmetryRule { refuse_whole: true, ends, part, case_sensitive: false })
@@ -110,7 +104,10 @@ pub(super) fn rule() -> impl Strategy<Value = PasswordRule> {
             PasswordRule::Dictionary(LegacyDictionaryRule { words, anywhere })
         }),
         (btree_set(prop::sample::select(UserProperty::ALL.to_vec()), 1..4), 1_u32..9).prop_map(
-            |(properties, shortest)| PasswordRule::Properties(LegacyPropertiesRule { properties, shortest })
+            |(properties, min_len)| PasswordRule::Properties(LegacyPropertiesRule {
+                properties,
+                shortest: min_len
+            })
         ),
         Just(PasswordRule::Breached(BreachedRule {})),
     ]

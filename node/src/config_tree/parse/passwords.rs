@@ -6,15 +6,15 @@ use passquorum_domain::config::passwords::PasswordSettings;
 
 impl TreeParser<'_> {
     /// The settings for passwords; nothing when they cannot be read.
-    pub(super) fn passwords(&mut self) -> Option<Box<PasswordSettings>> {
+    pub(super) fn read_passwords(&mut self) -> Option<Box<PasswordSettings>> {
         if !self.tree.0.contains_key(PASSWORDS_FILE) {
             return Some(Box::default());
         }
         let mut passwords: Box<PasswordSettings> =
-            self.noted(PASSWORDS_FILE, "it is there", &notation::PASSWORDS_NOTATION)?;
+            self.read_file(PASSWORDS_FILE, "it is there", &notation::PASSWORDS_NOTATION)?;
         for (index, system) in passwords.connected_systems.iter_mut().enumerate() {
             let Some(scim) = system.scim_mut() else { continue };
-            if let Some(token) = scim.kept_token(&self.present.general.passwords.connected_systems) {
+            if let Some(token) = scim.stored_token(&self.current.general.passwords.connected_systems) {
                 scim.token = token;
                 continue;
             }
@@ -23,7 +23,7 @@ impl TreeParser<'_> {
                 "{field}: the realm keeps no token for this URL; enter it with `passquorum connected-system set {}`, then export again",
                 system.name
             );
-            self.refuse(PASSWORDS_FILE, self.line(PASSWORDS_FILE, &field), message);
+            self.add_problem(PASSWORDS_FILE, self.field_line(PASSWORDS_FILE, &field), message);
         }
         Some(passwords)
     }

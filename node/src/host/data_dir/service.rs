@@ -23,12 +23,14 @@ pub(super) fn start_command(root: &Path, dir: &Path) -> String {
 fn is_run_by_service(root: &Path, dir: &Path) -> bool {
     let unit =
         UNIT_DIRS.iter().find_map(|units| std::fs::read_to_string(root.join(units).join(UNIT_NAME)).ok());
-    let Some((unit, owner)) = unit.zip(dir.metadata().ok().map(|found| found.uid())) else { return false };
+    let Some((unit, owner)) = unit.zip(dir.metadata().ok().map(|metadata| metadata.uid())) else {
+        return false;
+    };
     let setting =
         |name: &str| unit.lines().find_map(|line| line.trim().strip_prefix(name)?.strip_prefix('='));
     let runs_in = |command: &str| {
         let mut words = command.split_whitespace();
-        words.any(|word| word == "--dir") && words.next().is_some_and(|named| Path::new(named) == dir)
+        words.any(|word| word == "--dir") && words.next().is_some_and(|argument| Path::new(argument) == dir)
     };
     let is_owner = |user: &str| user.parse::<u32>() == Ok(owner) || user == user_name(root, owner);
     setting("ExecStart").is_some_and(runs_in) && setting("User").is_some_and(is_owner)

@@ -29,7 +29,7 @@ const TRUSTED: [u8; 4] = [127, 0, 0, 3];
 struct Issued {
     chain: String,
     key: String,
-    authority: String,
+    ca_pem: String,
 }
 
 fn issue(hosts: &[&str]) -> Issued {
@@ -43,18 +43,18 @@ fn issue(hosts: &[&str]) -> Issued {
     let hosts: Vec<String> = hosts.iter().map(|host| (*host).to_owned()).collect();
     let csr = signing_request(&key).unwrap();
     let chain = authority
-        .sign(&csr, &identity, &hosts, [1; 16], ValidityPeriod::lasting(now, Span::hours(24)))
+        .sign(&csr, &identity, &hosts, [1; 16], ValidityPeriod::with_lifetime(now, Span::hours(24)))
         .unwrap();
-    Issued { chain, key: key.serialize_pem(), authority: new.certificate }
+    Issued { chain, key: key.serialize_pem(), ca_pem: new.certificate }
 }
 
 fn tls(config: Arc<rustls::ServerConfig>) -> PortProtocol {
     PortProtocol::Tls { config, proxy_protocol_from: [IpAddr::from(BALANCER).into()].into() }
 }
 
-fn limiter(most: SiteConnectionLimits) -> ConnectionLimiter {
+fn limiter(limits: SiteConnectionLimits) -> ConnectionLimiter {
     ConnectionLimiter::new(
-        most,
+        limits,
         vec![IpAddr::from(TRUSTED).into()],
         RefusalCounters::new(Arc::new(SystemClock)),
     )
@@ -82,7 +82,7 @@ async fn get_over(tcp: TcpStream, name: &'static str, authority: &str) -> Option
 }
 
 #[tokio::test]
-async fn browsers_get_the_site_certificate_joining_nodes_the_nodes_and_a_silent_peer_holds_up_nobody() {
+async fn browsers_and_joining_nodes_get_their_respective_certificates() {
     let folder = tempfile::tempdir().unwrap();
     let node = issue(&[JOIN_SERVER_NAME]);
     let site = issue(&["pw.example.com"]);
@@ -94,7 +94,7 @@ async fn browsers_get_the_site_certificate_joining_nodes_the_nodes_and_a_silent_
     secret_file::write(&files.certificate, site.chain.as_bytes()).unwrap();
     secret_file::write(&files.key, site.key.as_bytes()).unwrap();
     let certificates = SiteTls::open(&node.chain, &node.key, Some(&files)).unwrap();
-    let config = certificates.config().unwrap();
+    let config = certificates.server_config().unwrap();
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let show = |Extension(PeerAddress(ip)): Extension<PeerAddress>| async move { ip.to_string() };
@@ -104,10 +104,10 @@ async fn browsers_get_the_site_certificate_joining_nodes_the_nodes_and_a_silent_
         tokio::spawn(serve(listener, limiter, tls(config), Router::new().route("/", get(show)), stop));
     let silent = TcpStream::connect(address).await.unwrap();
 
-    let browser = get_from(address, "pw.example.com", &site.authority).await.unwrap();
+    let browser = get_from(address, "pw.example.com", &site.ca_pem).await.unwrap();
     assert!(browser.starts_with("HTTP/1.1 200 OK") && browser.ends_with("127.0.0.1"), "{browser}");
-    assert!(get_from(address, JOIN_SERVER_NAME, &node.authority).await.is_some());
-    assert_eq!(get_from(address, "pw.example.com", &node.authority).await, None);
+    assert!(get_from(address, JOIN_SERVER_NAME, &node.ca_pem).await.is_some());
+    assert_eq!(get_from(address, "pw.example.com", &node.ca_pem).await, None);
 
     stopper.stop();
     served.await.unwrap();
@@ -115,8 +115,8 @@ async fn browsers_get_the_site_certificate_joining_nodes_the_nodes_and_a_silent_
 }
 
 #[test]
-fn a_name_that_stands_for_this_host_alone_is_told_of() {
-    let found = |address: &str, ip: [u8; 4]| is_hidden(&address.parse().unwrap(), ip.into());
+fn hostname_resolving_to_loopback_is_detected() {
+    let found = |address: &str, ip: [u8; 4]| is_name_for_loopback(&address.parse().unwrap(), ip.into());
     assert!(found("n1.example:7400", [127, 0, 1, 1]));
     assert!(!found("n1.example:7400", [10, 0, 0, 1]));
     assert!(!found("localhost:7400", [127, 0, 0, 1]), "as it says");
@@ -124,10 +124,10 @@ fn a_name_that_stands_for_this_host_alone_is_told_of() {
 }
 
 /// A connection from an address of this host that sends nothing.
-async fn silent_from(address: [u8; 4], to: std::net::SocketAddr) -> TcpStream {
+async fn silent_from(address: [u8; 4], target: std::net::SocketAddr) -> TcpStream {
     let socket = tokio::net::TcpSocket::new_v4().unwrap();
     socket.bind((address, 0).into()).unwrap();
-    socket.connect(to).await.unwrap()
+    socket.connect(target).await.unwrap()
 }
 
 /// Waits until the other side closes a silent connection.
@@ -138,10 +138,10 @@ async fn is_closed(stream: &mut TcpStream) {
 #[tokio::test]
 async fn one_address_gets_its_share_of_connections_and_a_trusted_proxy_more() {
     let node = issue(&["pw.example.com"]);
-    let config = SiteTls::open(&node.chain, &node.key, None).unwrap().config().unwrap();
+    let config = SiteTls::open(&node.chain, &node.key, None).unwrap().server_config().unwrap();
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
-    let limiter = limiter(SiteConnectionLimits { in_all: 100, per_source: 2 });
+    let limiter = limiter(SiteConnectionLimits { total: 100, per_source: 2 });
     let refusals = limiter.refusals();
     let (stopper, stop) = shutdown::channel();
     let router = Router::new().route("/", get(|| async { "here" }));
@@ -157,7 +157,7 @@ async fn one_address_gets_its_share_of_connections_and_a_trusted_proxy_more() {
     for _ in 0..3 {
         trusted.push(silent_from(TRUSTED, address).await);
     }
-    assert!(get_from(address, "pw.example.com", &node.authority).await.is_some(), "another address");
+    assert!(get_from(address, "pw.example.com", &node.ca_pem).await.is_some(), "another address");
     assert_eq!(refusals.count(LimitKind::SourceConnections), 1);
 
     stopper.stop();
@@ -172,16 +172,16 @@ fn peer_page() -> Router {
 #[tokio::test]
 async fn only_a_listed_balancer_names_its_clients_and_each_has_its_own_share() {
     let node = issue(&["pw.example.com"]);
-    let config = SiteTls::open(&node.chain, &node.key, None).unwrap().config().unwrap();
+    let config = SiteTls::open(&node.chain, &node.key, None).unwrap().server_config().unwrap();
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let (stopper, stop) = shutdown::channel();
-    let limiter = limiter(SiteConnectionLimits { in_all: 100, per_source: 1 });
+    let limiter = limiter(SiteConnectionLimits { total: 100, per_source: 1 });
     let served = tokio::spawn(serve(listener, limiter, tls(config), peer_page(), stop));
     let ask = async |from, header: &str| {
         let mut tcp = silent_from(from, address).await;
         tcp.write_all(header.as_bytes()).await.unwrap();
-        get_over(tcp, "pw.example.com", &node.authority).await
+        get_over(tcp, "pw.example.com", &node.ca_pem).await
     };
     let header = "PROXY TCP4 192.0.2.7 10.0.0.1 5000 443\r\n";
     let _of_another_client = silent_from(BALANCER, address).await;
@@ -211,19 +211,19 @@ async fn plain_http_is_served_to_trusted_proxies_only() {
 }
 
 #[tokio::test]
-async fn when_every_place_is_taken_a_connection_waits_for_one_and_that_is_counted() {
+async fn connection_over_the_limit_waits_and_is_counted() {
     let node = issue(&["pw.example.com"]);
-    let config = SiteTls::open(&node.chain, &node.key, None).unwrap().config().unwrap();
+    let config = SiteTls::open(&node.chain, &node.key, None).unwrap().server_config().unwrap();
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
-    let limiter = limiter(SiteConnectionLimits { in_all: 1, per_source: 1 });
+    let limiter = limiter(SiteConnectionLimits { total: 1, per_source: 1 });
     let refusals = limiter.refusals();
     let (stopper, stop) = shutdown::channel();
     let router = Router::new().route("/", get(|| async { "here" }));
     let served = tokio::spawn(serve(listener, limiter, tls(config), router, stop));
 
     let first = silent_from([127, 0, 0, 2], address).await;
-    let waiting = tokio::spawn(async move { get_from(address, "pw.example.com", &node.authority).await });
+    let waiting = tokio::spawn(async move { get_from(address, "pw.example.com", &node.ca_pem).await });
     let counted = async {
         while refusals.count(LimitKind::Connections) == 0 {
             tokio::task::yield_now().await;

@@ -28,27 +28,27 @@ use x509_parser::prelude::{FromDer as _, X509Certificate};
 const ISSUER_FIELD_INDEX: usize = 3;
 
 /// Inserts this issuer into a certificate and signs it with the issuer's key.
-pub(super) fn issued_by(
+pub(super) fn sign_with_issuer(
     issuer: &[u8],
     key: &KeyPair,
     certificate: &[u8],
 ) -> Result<CertificateDer<'static>, CaError> {
-    let whole = content(certificate)?;
-    let (signed, rest) = first(&whole)?;
-    let (algorithm, _) = first(rest)?;
-    let signed = content(signed)?;
+    let fields = decode_sequence(certificate)?;
+    let (signed, rest) = split_first_element(&fields)?;
+    let (algorithm, _) = split_first_element(rest)?;
+    let signed = decode_sequence(signed)?;
     let mut rest = &*signed;
     let mut parts = Vec::new();
     for _ in 0..ISSUER_FIELD_INDEX {
-        let (part, next) = first(rest)?;
+        let (part, next) = split_first_element(rest)?;
         parts.push(part);
         rest = next;
     }
-    let (_, after) = first(rest)?;
+    let (_, after) = split_first_element(rest)?;
     parts.extend([issuer, after]);
-    let signed = sequence(parts.concat())?;
-    let signature = BitString::new(0, &key.sign(&signed)?).to_der_vec().map_err(unwritten)?;
-    Ok(sequence([&*signed, algorithm, &signature].concat())?.into())
+    let signed = encode_sequence(parts.concat())?;
+    let signature = BitString::new(0, &key.sign(&signed)?).to_der_vec().map_err(encode_error)?;
+    Ok(encode_sequence([&*signed, algorithm, &signature].concat())?.into())
 }
 
 /// The identifier by which a certificate names its own key.
@@ -59,40 +59,40 @@ pub(super) fn key_id(certificate: &X509Certificate<'_>) -> Option<Vec<u8>> {
     })
 }
 
-fn unwritten(_: SerializeError) -> CaError {
+fn encode_error(_: SerializeError) -> CaError {
     CaError::Damaged
 }
 
-fn unread(_: asn1_rs::Err<asn1_rs::Error>) -> CaError {
+fn decode_error(_: asn1_rs::Err<asn1_rs::Error>) -> CaError {
     CaError::Damaged
 }
 
 /// The contents of a sequence.
-fn content(der: &[u8]) -> Result<Vec<u8>, CaError> {
-    let (_, sequence) = Sequence::from_der(der).map_err(unread)?;
+fn decode_sequence(der: &[u8]) -> Result<Vec<u8>, CaError> {
+    let (_, sequence) = Sequence::from_der(der).map_err(decode_error)?;
     Ok(sequence.content.into_owned())
 }
 
-fn sequence(content: Vec<u8>) -> Result<Vec<u8>, CaError> {
-    Sequence::new(content.into()).to_der_vec().map_err(unwritten)
+fn encode_sequence(content: Vec<u8>) -> Result<Vec<u8>, CaError> {
+    Sequence::new(content.into()).to_der_vec().map_err(encode_error)
 }
 
 /// The encoding of the first element, and the bytes after it.
-fn first(der: &[u8]) -> Result<(&[u8], &[u8]), CaError> {
-    let (rest, _) = Any::from_der(der).map_err(unread)?;
+fn split_first_element(der: &[u8]) -> Result<(&[u8], &[u8]), CaError> {
+    let (rest, _) = Any::from_der(der).map_err(decode_error)?;
     der.split_at_checked(der.len().saturating_sub(rest.len())).ok_or(CaError::Damaged)
 }
 
 /// Verifies that clients which trust the authority accept the certificate for this node. Both are PEM.
-pub fn verify(certificate: &str, authority: &str, now: Timestamp) -> Result<(), CaError> {
+pub fn verify(certificate: &str, ca: &str, now: Timestamp) -> Result<(), CaError> {
     let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).map_err(|_| CaError::Damaged);
     let certificate = der(certificate)?;
-    let authority = der(authority)?;
+    let ca = der(ca)?;
     let refused = |error: &dyn fmt::Display| CaError::Refused(error.to_string());
-    let identity = PeerIdentity::of_certificate(&certificate).map_err(|error| refused(&error))?;
+    let identity = PeerIdentity::from_certificate(&certificate).map_err(|error| refused(&error))?;
     let name = ServerName::try_from(identity.dns_name()).map_err(|error| refused(&error))?;
     let mut roots = RootCertStore::empty();
-    roots.add(authority).map_err(|error| refused(&error))?;
+    roots.add(ca).map_err(|error| refused(&error))?;
     let provider = Arc::new(ring::default_provider());
     let verifier = WebPkiServerVerifier::builder_with_provider(roots.into(), provider).build();
     let verifier = verifier.map_err(|error| refused(&error))?;
@@ -104,7 +104,7 @@ pub fn verify(certificate: &str, authority: &str, now: Timestamp) -> Result<(), 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::keys::ca::{CertificateAuthority, NewCa, pem_of, signing_request};
+    use crate::keys::ca::{CertificateAuthority, NewCa, signing_request, to_pem};
     use passquorum_domain::state::instance::NodeRole;
     use passquorum_domain::types::ids::{NodeId, RealmId};
     use passquorum_domain::types::time::Span;
@@ -131,21 +131,21 @@ mod tests {
 
     /// Changes the name in an authority's certificate. Clients do not verify the signature of a certificate that they
     /// trust directly.
-    fn renamed(authority: &str, name: &[u8]) -> String {
-        let der = CertificateDer::from_pem_slice(authority.as_bytes()).unwrap();
+    fn renamed(ca: &str, name: &[u8]) -> String {
+        let der = CertificateDer::from_pem_slice(ca.as_bytes()).unwrap();
         let (_, parsed) = X509Certificate::from_der(&der).unwrap();
         let old = parsed.subject().as_raw();
-        let whole = content(&der).unwrap();
-        let signed = content(parsed.tbs_certificate.as_ref()).unwrap();
+        let fields = decode_sequence(&der).unwrap();
+        let signed = decode_sequence(parsed.tbs_certificate.as_ref()).unwrap();
         // The authority is its own issuer, and the issuer precedes the subject.
         let at = signed.windows(old.len()).rposition(|bytes| bytes == old).unwrap();
-        let signed = sequence([&signed[..at], name, &signed[at + old.len()..]].concat()).unwrap();
-        let (_, rest) = first(&whole).unwrap();
-        pem_of(&sequence([&signed, rest].concat()).unwrap().into())
+        let signed = encode_sequence([&signed[..at], name, &signed[at + old.len()..]].concat()).unwrap();
+        let (_, rest) = split_first_element(&fields).unwrap();
+        to_pem(&encode_sequence([&signed, rest].concat()).unwrap().into())
     }
 
     #[test]
-    fn a_certificate_names_its_authority_byte_for_byte_whatever_that_is_called() {
+    fn issuer_matches_the_ca_subject_byte_for_byte() {
         let domain: &[u8] = &[0x09, 0x92, 0x26, 0x89, 0x93, 0xf2, 0x2c, 0x64, 0x01, 0x19];
         let common: &[u8] = &[0x55, 4, 3];
         let unit: &[u8] = &[0x55, 4, 11];
@@ -168,9 +168,9 @@ mod tests {
         for parts in names {
             let name = element(0x30, &parts.concat());
             let certificate = renamed(&new.certificate, &name);
-            let authority = CertificateAuthority::open(&certificate, &new.key).unwrap();
-            let valid = authority.validity(NOW, Span::hours(24));
-            let signed = authority.sign(&csr, &IDENTITY, &[], [5; 16], valid).unwrap();
+            let ca = CertificateAuthority::open(&certificate, &new.key).unwrap();
+            let validity = ca.validity(NOW, Span::hours(24));
+            let signed = ca.sign(&csr, &IDENTITY, &[], [5; 16], validity).unwrap();
             let der = CertificateDer::from_pem_slice(signed.as_bytes()).unwrap();
             let (_, parsed) = X509Certificate::from_der(&der).unwrap();
             assert_eq!(parsed.issuer().as_raw(), name);

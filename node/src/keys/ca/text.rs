@@ -58,7 +58,7 @@ mod tests {
     use passquorum_domain::types::time::Timestamp;
 
     #[test]
-    fn a_signature_is_good_for_its_text_its_purpose_and_its_authority_alone() {
+    fn signature_is_bound_to_text_purpose_and_ca() {
         let create = |realm| {
             let realm = RealmId(uuid::Uuid::from_u128(realm));
             let new = NewCa::create(realm, Timestamp(1_800_000_000_000)).unwrap();

@@ -21,14 +21,14 @@ impl WrapPublicKey {
         info: &[u8],
         entropy: &dyn Entropy,
     ) -> Result<([u8; 32], SealStream), VaultError> {
-        let begun = setup_sender::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256, _>(
+        let result = setup_sender::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256, _>(
             &OpModeS::Base,
             &self.0,
             info,
             &mut EntropyRng(entropy),
         );
         // This fails only for a public key of small order, which gives an all-zero shared secret.
-        let (encapped, context) = begun.map_err(|_| VaultError::DoesNotOpen)?;
+        let (encapped, context) = result.map_err(|_| VaultError::DoesNotOpen)?;
         Ok((encapped.to_bytes().into(), SealStream(context)))
     }
 }
@@ -43,17 +43,13 @@ impl WrapKey {
 }
 
 impl SealStream {
-    pub(crate) fn seal(&mut self, clear: &[u8], associated: &[u8]) -> Result<Vec<u8>, VaultError> {
-        self.0.seal(clear, associated).map_err(|_| VaultError::DoesNotOpen)
+    pub(crate) fn seal(&mut self, plaintext: &[u8], aad: &[u8]) -> Result<Vec<u8>, VaultError> {
+        self.0.seal(plaintext, aad).map_err(|_| VaultError::DoesNotOpen)
     }
 }
 
 impl OpenStream {
-    pub(crate) fn open(
-        &mut self,
-        sealed: &[u8],
-        associated: &[u8],
-    ) -> Result<Zeroizing<Vec<u8>>, VaultError> {
-        self.0.open(sealed, associated).map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
+    pub(crate) fn open(&mut self, sealed: &[u8], aad: &[u8]) -> Result<Zeroizing<Vec<u8>>, VaultError> {
+        self.0.open(sealed, aad).map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
     }
 }

@@ -57,7 +57,7 @@ impl WrapKey {
     }
 
     #[must_use]
-    pub fn public(&self) -> WrapPublicKey {
+    pub fn public_key(&self) -> WrapPublicKey {
         WrapPublicKey(X25519HkdfSha256::sk_to_pk(&self.0))
     }
 
@@ -65,15 +65,15 @@ impl WrapKey {
         let bytes = wrap.wrapped.as_bytes();
         let (encapped, ciphertext) = bytes.split_at_checked(32).ok_or(VaultError::DoesNotOpen)?;
         let encapped = KemEncappedKey::from_bytes(encapped).map_err(|_| VaultError::DoesNotOpen)?;
-        let clear = single_shot_open::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256>(
+        let plaintext = single_shot_open::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256>(
             &OpModeR::Base,
             &self.0,
             &encapped,
-            &info(realm),
+            &hpke_info(realm),
             ciphertext,
             &wrap.generation.to_be_bytes(),
         );
-        clear.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
+        plaintext.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
     }
 }
 
@@ -99,7 +99,7 @@ impl WrapPublicKey {
         let sealed = single_shot_seal::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256, _>(
             &OpModeS::Base,
             &self.0,
-            &info(realm),
+            &hpke_info(realm),
             keys,
             &generation.to_be_bytes(),
             &mut EntropyRng(entropy),
@@ -112,7 +112,7 @@ impl WrapPublicKey {
     }
 }
 
-fn info(realm: RealmId) -> Vec<u8> {
+fn hpke_info(realm: RealmId) -> Vec<u8> {
     [b"passquorum/1/realm-key/".as_slice(), realm.0.as_bytes()].concat()
 }
 

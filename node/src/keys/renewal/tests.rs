@@ -31,10 +31,10 @@ impl Clock for SetClock {
 
 /// Signs for 90 days from `now`, and counts the requests.
 struct Source {
-    authority: CertificateAuthority,
+    ca: CertificateAuthority,
     /// The host's time when the test began. TLS reads the host's clock itself, so this cannot be any time.
     now: Timestamp,
-    asked: watch::Sender<u32>,
+    requests: watch::Sender<u32>,
     has_quorum: AtomicBool,
     clock_is_fit: AtomicBool,
 }
@@ -42,9 +42,9 @@ struct Source {
 impl Source {
     fn of(authority: &NewCa) -> Arc<Self> {
         Arc::new(Self {
-            authority: CertificateAuthority::open(&authority.certificate, &authority.key).unwrap(),
+            ca: CertificateAuthority::open(&authority.certificate, &authority.key).unwrap(),
             now: SystemClock.now(),
-            asked: watch::Sender::new(0),
+            requests: watch::Sender::new(0),
             has_quorum: AtomicBool::new(true),
             clock_is_fit: AtomicBool::new(true),
         })
@@ -54,27 +54,27 @@ impl Source {
 #[async_trait]
 impl CertificateSource for Source {
     async fn renew_certificate(&self, csr: String, _: Actor) -> Result<String, MembershipError> {
-        self.asked.send_modify(|asked| *asked += 1);
+        self.requests.send_modify(|requests| *requests += 1);
         if !self.has_quorum.load(Ordering::SeqCst) {
             return Err(ProposeError::NoQuorum.into());
         }
-        self.certify_itself(&csr)
+        self.sign_locally(&csr)
     }
 
-    fn certify_itself(&self, csr: &str) -> Result<String, MembershipError> {
-        let valid = ValidityPeriod::lasting(self.now, Span::hours(24 * 90));
-        Ok(self.authority.sign(csr, &IDENTITY, &[], [7; 16], valid).unwrap())
+    fn sign_locally(&self, csr: &str) -> Result<String, MembershipError> {
+        let validity = ValidityPeriod::with_lifetime(self.now, Span::hours(24 * 90));
+        Ok(self.ca.sign(csr, &IDENTITY, &[], [7; 16], validity).unwrap())
     }
 
-    fn redate_authority(&self) -> Result<String, MembershipError> {
-        Ok(self.authority.redated(IDENTITY.realm, self.now, [9; 16]).unwrap())
+    fn reissue_ca(&self) -> Result<String, MembershipError> {
+        Ok(self.ca.reissue(IDENTITY.realm, self.now, [9; 16]).unwrap())
     }
 
     fn leadership(&self) -> Leadership {
         Leadership { leader: Some(NodeId(1)), term: 1 }
     }
 
-    fn clock_is_fit(&self) -> bool {
+    fn is_clock_in_sync(&self) -> bool {
         self.clock_is_fit.load(Ordering::SeqCst)
     }
 }
@@ -98,27 +98,28 @@ fn world_since(made: Timestamp) -> World {
     let kept = tempfile::tempdir().unwrap();
     let folder = KeyFolder {
         path: kept.path().to_owned(),
-        protection: KeyProtection::by_mode_only(Arc::new(SystemEntropy)),
+        protection: KeyProtection::unencrypted(Arc::new(SystemEntropy)),
     };
     let new = NewCa::create(IDENTITY.realm, made).unwrap();
     let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
     let keys = NewKeys::generate(&SystemEntropy).unwrap();
-    let valid = ValidityPeriod { from: now.minus(Span(70 * DAY.0)), until: now.plus(Span(20 * DAY.0)) };
+    let validity = ValidityPeriod { from: now.minus(Span(70 * DAY.0)), until: now.plus(Span(20 * DAY.0)) };
     let csr = keys.signing_request().unwrap();
-    let certificate = authority.sign(&csr, &IDENTITY, &[], [1; 16], valid).unwrap();
+    let certificate = authority.sign(&csr, &IDENTITY, &[], [1; 16], validity).unwrap();
     let keys = keys.save(&folder, &certificate, &new.certificate).unwrap();
-    let chain = keys.tls.chain(&keys.authority);
-    let peers = PeerTls::new(&chain, &keys.tls.key, &keys.authority, IDENTITY.realm, IDENTITY.epoch).unwrap();
+    let chain = keys.tls.chain(&keys.ca_certificate);
+    let peers =
+        PeerTls::new(&chain, &keys.tls.key, &keys.ca_certificate, IDENTITY.realm, IDENTITY.epoch).unwrap();
     let source = Source::of(&new);
     let clock = Arc::new(SetClock(AtomicU64::new(now.minus(Span(30 * DAY.0)).0)));
     let renewal = Arc::new(CertificateRenewer {
         folder: folder.clone(),
-        authority: keys.authority,
+        ca_certificate: keys.ca_certificate,
         source: Arc::clone(&source) as _,
         peers: Arc::new(peers),
         site: SiteTls::open(&chain, &keys.tls.key, None).unwrap(),
         clock: Arc::clone(&clock) as _,
-        plan: Mutex::new(RenewalPlan::of(keys.tls.valid, &SystemEntropy)),
+        plan: Mutex::new(RenewalPlan::new(keys.tls.validity, &SystemEntropy)),
     });
     World { _kept: kept, folder, renewal, source, clock }
 }
@@ -133,48 +134,48 @@ impl World {
 async fn a_certificate_is_renewed_when_two_thirds_of_its_life_are_over_and_not_before() {
     let world = world();
     let before = world.on_disk();
-    let mut asked = world.source.asked.subscribe();
+    let mut requests = world.source.requests.subscribe();
     let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
     tokio::time::sleep(CHECK_INTERVAL * 20).await;
-    assert_eq!(*asked.borrow(), 0, "40 of 90 days are over");
+    assert_eq!(*requests.borrow(), 0, "40 of 90 days are over");
 
     world.source.has_quorum.store(false, Ordering::SeqCst);
     world.clock.0.store(world.source.now.0, Ordering::SeqCst);
-    asked.wait_for(|asked| *asked == 2).await.unwrap();
+    requests.wait_for(|requests| *requests == 2).await.unwrap();
     assert_eq!(world.on_disk().tls.certificate, before.tls.certificate, "a failure changes nothing");
-    assert_eq!(world.renewal.site.ends_at(), Some(before.tls.valid.until));
+    assert_eq!(world.renewal.site.expires_at(), Some(before.tls.validity.until));
 
     world.source.has_quorum.store(true, Ordering::SeqCst);
-    asked.wait_for(|asked| *asked == 3).await.unwrap();
+    requests.wait_for(|requests| *requests == 3).await.unwrap();
     tokio::time::sleep(CHECK_INTERVAL * 100).await;
-    assert_eq!(*asked.borrow(), 3, "the new one is valid for long");
+    assert_eq!(*requests.borrow(), 3, "the new one is valid for long");
     let after = world.on_disk();
     assert_ne!(after.tls.certificate, before.tls.certificate);
     assert_ne!(after.tls.key, before.tls.key, "the key is new too");
-    assert!(after.tls.valid.until > before.tls.valid.until);
-    assert_eq!(world.renewal.site.ends_at(), Some(after.tls.valid.until));
+    assert!(after.tls.validity.until > before.tls.validity.until);
+    assert_eq!(world.renewal.site.expires_at(), Some(after.tls.validity.until));
     stopper.stop();
     running.await.unwrap();
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_certificate_that_ended_while_nobody_led_has_a_stand_in_until_somebody_does() {
+async fn temporary_certificate_covers_expiry_without_a_leader() {
     let world = world();
     let before = world.on_disk();
     world.source.has_quorum.store(false, Ordering::SeqCst);
-    world.clock.0.store(before.tls.valid.until.0, Ordering::SeqCst);
-    let mut asked = world.source.asked.subscribe();
+    world.clock.0.store(before.tls.validity.until.0, Ordering::SeqCst);
+    let mut requests = world.source.requests.subscribe();
     let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
-    asked.wait_for(|asked| *asked == 2).await.unwrap();
-    assert!(world.renewal.site.ends_at() > Some(before.tls.valid.until), "peers accept it again");
+    requests.wait_for(|requests| *requests == 2).await.unwrap();
+    assert!(world.renewal.site.expires_at() > Some(before.tls.validity.until), "peers accept it again");
     assert_eq!(world.on_disk().tls.certificate, before.tls.certificate, "the realm knows of no other");
 
     world.source.has_quorum.store(true, Ordering::SeqCst);
-    asked.wait_for(|asked| *asked == 3).await.unwrap();
+    requests.wait_for(|requests| *requests == 3).await.unwrap();
     tokio::time::sleep(CHECK_INTERVAL * 100).await;
-    assert_eq!(*asked.borrow(), 3, "the realm's own is valid for long");
+    assert_eq!(*requests.borrow(), 3, "the realm's own is valid for long");
     assert_ne!(world.on_disk().tls.certificate, before.tls.certificate);
     stopper.stop();
     running.await.unwrap();
@@ -184,50 +185,50 @@ async fn a_certificate_that_ended_while_nobody_led_has_a_stand_in_until_somebody
 async fn a_certificate_that_is_not_valid_yet_is_replaced_unless_this_clock_is_the_wrong_one() {
     let world = world();
     let before = world.on_disk();
-    world.clock.0.store(before.tls.valid.from.minus(Span(30 * DAY.0)).0, Ordering::SeqCst);
+    world.clock.0.store(before.tls.validity.from.minus(Span(30 * DAY.0)).0, Ordering::SeqCst);
     world.source.clock_is_fit.store(false, Ordering::SeqCst);
-    let mut asked = world.source.asked.subscribe();
+    let mut requests = world.source.requests.subscribe();
     let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
     tokio::time::sleep(CHECK_INTERVAL * 20).await;
-    assert_eq!(*asked.borrow(), 0, "the other nodes have the right time");
+    assert_eq!(*requests.borrow(), 0, "the other nodes have the right time");
     world.source.clock_is_fit.store(true, Ordering::SeqCst);
-    asked.wait_for(|asked| *asked == 1).await.unwrap();
+    requests.wait_for(|requests| *requests == 1).await.unwrap();
     stopper.stop();
     running.await.unwrap();
     assert_ne!(world.on_disk().tls.certificate, before.tls.certificate);
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_authority_that_is_not_valid_yet_gets_a_certificate_that_is_and_vouches_for_the_same_nodes() {
+async fn not_yet_valid_ca_is_reissued_compatibly() {
     let world = world_since(SystemClock.now().plus(Span::hours(24 * 365 * 11)));
     let now = world.source.now;
     world.clock.0.store(now.0, Ordering::SeqCst);
-    let dates = |keys: &NodeKeys| validity_of_pem(&keys.authority).unwrap();
+    let dates = |keys: &NodeKeys| validity_of_pem(&keys.ca_certificate).unwrap();
     let before = world.on_disk();
     assert!(now < dates(&before).from);
-    let mut asked = world.source.asked.subscribe();
+    let mut requests = world.source.requests.subscribe();
     let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
-    asked.wait_for(|asked| *asked == 1).await.unwrap();
+    requests.wait_for(|requests| *requests == 1).await.unwrap();
     stopper.stop();
     running.await.unwrap();
     let after = world.on_disk();
     assert!(dates(&after).from < now && now < dates(&after).until);
     for keys in [&before, &after] {
-        verify(&keys.tls.certificate, &after.authority, now).unwrap();
+        verify(&keys.tls.certificate, &after.ca_certificate, now).unwrap();
     }
 }
 
 #[test]
-fn each_leader_is_asked_once_for_a_certificate_with_the_shared_name() {
+fn shared_name_certificate_is_requested_once_per_leader() {
     let under = |leader, term| Leadership { leader, term };
-    let nobody = under(None, 4);
+    let no_leader = under(None, 4);
     let first = under(Some(NodeId(1)), 4);
     let second = under(Some(NodeId(2)), 5);
-    assert!(!can_be_another(nobody, Leadership::default()));
-    assert!(can_be_another(first, Leadership::default()) && !can_be_another(first, first));
-    assert!(can_be_another(second, first));
+    assert!(!has_new_leader(no_leader, Leadership::default()));
+    assert!(has_new_leader(first, Leadership::default()) && !has_new_leader(first, first));
+    assert!(has_new_leader(second, first));
 }
 
 #[tokio::test]
@@ -235,7 +236,7 @@ async fn an_operator_gets_a_new_certificate_at_once_and_never_one_that_peers_wou
     let world = world();
     let before = world.on_disk();
     let until = world.renewal.renew(&SystemEntropy, Actor::Realm).await.unwrap();
-    assert_eq!(world.on_disk().tls.valid.until, until);
+    assert_eq!(world.on_disk().tls.validity.until, until);
     let renewed = world.on_disk().tls.certificate.clone();
     assert_ne!(renewed, before.tls.certificate);
 
@@ -243,7 +244,7 @@ async fn an_operator_gets_a_new_certificate_at_once_and_never_one_that_peers_wou
     let source = Source::of(&other);
     let misled = CertificateRenewer {
         folder: world.folder.clone(),
-        authority: world.renewal.authority.clone(),
+        ca_certificate: world.renewal.ca_certificate.clone(),
         source,
         peers: Arc::clone(&world.renewal.peers),
         site: Arc::clone(&world.renewal.site),
@@ -263,8 +264,8 @@ fn a_plan_falls_between_seventeen_thirtieths_and_two_thirds_of_the_life() {
             buffer.fill(self.0);
         }
     }
-    let valid = ValidityPeriod { from: Timestamp(0), until: Timestamp(90 * DAY.0) };
-    assert_eq!(RenewalPlan::of(valid, &All(0)).due, Timestamp(60 * DAY.0));
-    let earliest = RenewalPlan::of(valid, &All(255)).due;
+    let validity = ValidityPeriod { from: Timestamp(0), until: Timestamp(90 * DAY.0) };
+    assert_eq!(RenewalPlan::new(validity, &All(0)).due_at, Timestamp(60 * DAY.0));
+    let earliest = RenewalPlan::new(validity, &All(255)).due_at;
     assert!(earliest > Timestamp(51 * DAY.0) && earliest < Timestamp(51 * DAY.0 + 60_000 * 60));
 }

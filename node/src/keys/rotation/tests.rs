@@ -34,14 +34,14 @@ impl World {
             name: "one".to_owned(),
             cluster_address: "10.0.0.1:7400".to_owned(),
             site_url: "https://one.example".to_owned(),
-            wrap_key: keys.wrap.public().to_bytes(),
+            wrap_key: keys.wrap.public_key().to_bytes(),
         };
         let bootstrap =
             RealmBootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy)
                 .unwrap();
         let cluster = Arc::new(FakeConsensus::default());
         cluster.propose(bootstrap.command).await.unwrap().unwrap();
-        let realm = cluster.local().realm().unwrap().id;
+        let realm = cluster.local_state().realm().unwrap().id;
         let world = Self::on(cluster, Arc::new(bootstrap.keyring), realm, keys.wrap);
         for number in 1..=count {
             world.enter(number).await;
@@ -49,20 +49,20 @@ impl World {
         world
     }
 
-    fn on(cluster: Arc<FakeConsensus>, keyring: Arc<Keyring>, realm: RealmId, own: WrapKey) -> Self {
+    fn on(cluster: Arc<FakeConsensus>, keyring: Arc<Keyring>, realm: RealmId, wrap_key: WrapKey) -> Self {
         let care = KeyRotation {
             consensus: Arc::clone(&cluster) as _,
             keyring: Arc::clone(&keyring),
             clock: Arc::new(SystemClock),
             entropy: Arc::new(SystemEntropy),
         };
-        Self { care, arrival: KeyReceiver { realm, own, keyring }, cluster }
+        Self { care, arrival: KeyReceiver { realm, wrap_key, keyring }, cluster }
     }
 
     /// The same node after a crash. It knows only what the state contains.
     fn restarted(self) -> Self {
         let keyring = Arc::new(Keyring::empty(Arc::new(SystemEntropy)));
-        let world = Self::on(self.cluster, keyring, self.arrival.realm, self.arrival.own);
+        let world = Self::on(self.cluster, keyring, self.arrival.realm, self.arrival.wrap_key);
         world.follow();
         world
     }
@@ -89,16 +89,16 @@ impl World {
             profile_attribute: "comment".to_owned(),
             former_profile_attribute: None,
         };
-        let base = self.cluster.local().config().unwrap().revision;
+        let base = self.cluster.local_state().config().unwrap().revision;
         let change = ConfigChange::PutConnection(Box::new(connection));
         self.care.commit(Actor::Realm, Action::change_config(base, change)).await.unwrap();
     }
 
     /// Runs one round of the task that follows the state.
     fn follow(&self) -> Option<u32> {
-        let state = self.cluster.local();
-        self.arrival.take(self.arrival.brought(&state, ONE).as_ref());
-        self.arrival.unconfirmed(&state, ONE)
+        let state = self.cluster.local_state();
+        self.arrival.load_keys(self.arrival.current_wrap(&state, ONE).as_ref());
+        self.arrival.unconfirmed_generation(&state, ONE)
     }
 
     async fn confirm(&self) {
@@ -108,16 +108,16 @@ impl World {
     }
 
     fn generations(&self) -> BTreeSet<Option<u32>> {
-        self.cluster.local().sealed_values().map(|value| value.sealed.generation()).collect()
+        self.cluster.local_state().sealed_values().map(|value| value.sealed.generation()).collect()
     }
 
     fn everything_opens(&self) {
-        let state = self.cluster.local();
+        let state = self.cluster.local_state();
         for value in state.sealed_values() {
-            let clear = self.care.keyring.open(value.purpose, &value.context, value.sealed).unwrap();
+            let plaintext = self.care.keyring.open(value.purpose, &value.context, value.sealed).unwrap();
             if value.purpose == KeyPurpose::ServiceAccount {
                 let number = u128::from_be_bytes(value.context.as_slice().try_into().unwrap());
-                assert_eq!(clear.as_slice(), password(number).as_bytes());
+                assert_eq!(plaintext.as_slice(), password(number).as_bytes());
             }
         }
     }
@@ -132,13 +132,13 @@ async fn a_rotation_that_is_broken_off_anywhere_is_finished_by_whoever_comes_nex
     let mut world = World::with_passwords(3).await;
     assert_eq!(world.care.rotate(Actor::Realm).await.unwrap(), 2);
     assert!(
-        !world.care.step(&mut KeyedHash([0; 32])).await.unwrap(),
+        !world.care.run_next_step(&mut KeyedHash([0; 32])).await.unwrap(),
         "nothing is encrypted with a key that is still being distributed"
     );
     world = world.restarted();
     world.confirm().await;
     let mut steps = 0;
-    while world.care.step(&mut KeyedHash([0; 32])).await.unwrap() {
+    while world.care.run_next_step(&mut KeyedHash([0; 32])).await.unwrap() {
         steps += 1;
         world.everything_opens();
         world = world.restarted();
@@ -146,8 +146,8 @@ async fn a_rotation_that_is_broken_off_anywhere_is_finished_by_whoever_comes_nex
     assert_eq!(steps, 4, "the authority's key and three passwords, each of them once");
     assert_eq!(world.generations(), BTreeSet::from([Some(2)]));
     world.everything_opens();
-    let state = world.cluster.local();
-    assert_eq!(state.uses_of_keys().keys().copied().collect::<Vec<_>>(), [2]);
+    let state = world.cluster.local_state();
+    assert_eq!(state.key_use_counts().keys().copied().collect::<Vec<_>>(), [2]);
 }
 
 #[tokio::test]
@@ -156,9 +156,9 @@ async fn a_password_that_is_entered_while_the_realm_is_sealed_anew_stays_as_it_w
     world.care.rotate(Actor::Realm).await.unwrap();
     world.enter(3).await;
     world.confirm().await;
-    assert!(world.care.step(&mut KeyedHash([0; 32])).await.unwrap());
+    assert!(world.care.run_next_step(&mut KeyedHash([0; 32])).await.unwrap());
     world.enter(4).await;
-    while world.care.step(&mut KeyedHash([0; 32])).await.unwrap() {}
+    while world.care.run_next_step(&mut KeyedHash([0; 32])).await.unwrap() {}
     assert_eq!(world.generations(), BTreeSet::from([Some(2)]));
     world.everything_opens();
 }
@@ -167,7 +167,7 @@ async fn a_password_that_is_entered_while_the_realm_is_sealed_anew_stays_as_it_w
 fn a_new_key_comes_before_anything_is_sealed_anew() {
     let mut state = RealmState::default();
     assert_eq!(next_step(&state, KeyedHash([0; 32])), RotationStep::Nothing);
-    let due = RealmKeys { due: true, ..RealmKeys::first(1, Timestamp(0)) };
+    let due = RealmKeys { due: true, ..RealmKeys::new(1, Timestamp(0)) };
     state.restore_cell(CellKey::Keys, StateCell::Keys(due)).unwrap();
     assert_eq!(next_step(&state, KeyedHash([0; 32])), RotationStep::Rotate);
 }
@@ -177,12 +177,12 @@ async fn where_no_more_keys_may_be_kept_a_new_one_is_refused_and_the_rest_is_sti
     let mut world = World::with_passwords(1).await;
     world.care.rotate(Actor::Realm).await.unwrap();
     world.confirm().await;
-    let mut state = RealmState::clone(&world.cluster.local());
+    let mut state = RealmState::clone(&world.cluster.local_state());
     let older = vec![OlderKey { generation: 1, until: Timestamp(0) }; RealmKeys::MAX_OLDER_KEYS];
     let keys = RealmKeys { older, due: true, ..state.keys().unwrap().clone() };
     state.restore_cell(CellKey::Keys, StateCell::Keys(keys)).unwrap();
-    assert!(is_held_up(&state));
+    assert!(is_blocked(&state));
     assert!(matches!(next_step(&state, KeyedHash([0; 32])), RotationStep::Reseal(_, 2)));
-    world.care.consensus = Arc::new(FakeConsensus::with(state));
+    world.care.consensus = Arc::new(FakeConsensus::with_state(state));
     assert!(matches!(world.care.rotate(Actor::Realm).await, Err(RotationStepError::TooManyKeys)));
 }

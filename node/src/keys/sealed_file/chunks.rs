@@ -1,6 +1,6 @@
 //! Writes and reads the encrypted chunks of a sealed file.
 
-use super::{SealedFileError, SealedFileHeader, exactly, preamble};
+use super::{SealedFileError, SealedFileHeader, encode_preamble, read_exact_or};
 use crate::keys::keyring::{OpenStream, SealStream};
 use passquorum_domain::ports::Entropy;
 use std::io::{self, Read, Write};
@@ -24,8 +24,8 @@ impl<W: Write> SealedFileWriter<W> {
     ///
     /// # Errors
     /// The output cannot be written, or the header or its recipient cannot be used.
-    pub fn begin(mut output: W, header: &SealedFileHeader, entropy: &dyn Entropy) -> io::Result<Self> {
-        let preamble = preamble(header).map_err(io::Error::other)?;
+    pub fn new(mut output: W, header: &SealedFileHeader, entropy: &dyn Entropy) -> io::Result<Self> {
+        let preamble = encode_preamble(header).map_err(io::Error::other)?;
         let (encapped, stream) =
             header.recipient.public_key().begin_stream(&preamble, entropy).map_err(io::Error::other)?;
         output.write_all(&preamble)?;
@@ -38,16 +38,16 @@ impl<W: Write> SealedFileWriter<W> {
     /// # Errors
     /// The output cannot be written.
     pub fn finish(mut self) -> io::Result<W> {
-        self.seal(FLAG_LAST)?;
+        self.write_chunk(FLAG_LAST)?;
         self.output.flush()?;
         Ok(self.output)
     }
 
-    fn seal(&mut self, kind: u8) -> io::Result<()> {
-        let sealed = self.stream.seal(&self.chunk, &[kind]).map_err(io::Error::other)?;
+    fn write_chunk(&mut self, flag: u8) -> io::Result<()> {
+        let sealed = self.stream.seal(&self.chunk, &[flag]).map_err(io::Error::other)?;
         self.chunk.clear();
         let length = u32::try_from(sealed.len()).map_err(io::Error::other)?;
-        self.output.write_all(&[kind])?;
+        self.output.write_all(&[flag])?;
         self.output.write_all(&length.to_be_bytes())?;
         self.output.write_all(&sealed)
     }
@@ -57,12 +57,12 @@ impl<W: Write> Write for SealedFileWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         // A full chunk waits until more data arrives, since it may be the last one.
         if self.chunk.len() == MAX_CHUNK_BYTES {
-            self.seal(FLAG_MORE)?;
+            self.write_chunk(FLAG_MORE)?;
         }
-        let room = MAX_CHUNK_BYTES.saturating_sub(self.chunk.len()).min(bytes.len());
-        let (taken, _) = bytes.split_at_checked(room).unwrap_or((bytes, &[]));
-        self.chunk.extend_from_slice(taken);
-        Ok(taken.len())
+        let free = MAX_CHUNK_BYTES.saturating_sub(self.chunk.len()).min(bytes.len());
+        let (accepted, _) = bytes.split_at_checked(free).unwrap_or((bytes, &[]));
+        self.chunk.extend_from_slice(accepted);
+        Ok(accepted.len())
     }
 
     fn flush(&mut self) -> io::Result<()> {
@@ -70,20 +70,20 @@ impl<W: Write> Write for SealedFileWriter<W> {
     }
 }
 
-/// The clear text of a file. Callers may use what they read only after [`PlaintextReader::end`] has confirmed that the file is
+/// The clear text of a file. Callers may use what they read only after [`PlaintextReader::finish`] has confirmed that the file is
 /// complete.
 pub struct PlaintextReader<R> {
     input: R,
     stream: OpenStream,
     chunk: Zeroizing<Vec<u8>>,
-    used: usize,
-    chunks: u64,
-    last: bool,
+    offset: usize,
+    chunk_count: u64,
+    is_last: bool,
 }
 
 impl<R: Read> PlaintextReader<R> {
     pub(super) fn new(input: R, stream: OpenStream) -> Self {
-        Self { input, stream, chunk: Zeroizing::default(), used: 0, chunks: 0, last: false }
+        Self { input, stream, chunk: Zeroizing::default(), offset: 0, chunk_count: 0, is_last: false }
     }
 
     /// Fills the buffer with the next bytes.
@@ -92,9 +92,9 @@ impl<R: Read> PlaintextReader<R> {
     /// The file is damaged, or has fewer bytes.
     pub fn read_exact(&mut self, mut buffer: &mut [u8]) -> Result<(), SealedFileError> {
         while !buffer.is_empty() {
-            let ready = self.chunk.get(self.used..).unwrap_or_default();
-            if ready.is_empty() {
-                if self.last {
+            let available = self.chunk.get(self.offset..).unwrap_or_default();
+            if available.is_empty() {
+                if self.is_last {
                     return Err(SealedFileError::Inconsistent(
                         "it ends in the middle of a record".to_owned(),
                     ));
@@ -102,11 +102,11 @@ impl<R: Read> PlaintextReader<R> {
                 self.next_chunk()?;
                 continue;
             }
-            let length = ready.len().min(buffer.len());
-            let (to, rest) = buffer.split_at_mut(length);
-            to.copy_from_slice(ready.get(..length).unwrap_or_default());
+            let length = available.len().min(buffer.len());
+            let (destination, rest) = buffer.split_at_mut(length);
+            destination.copy_from_slice(available.get(..length).unwrap_or_default());
             buffer = rest;
-            self.used = self.used.saturating_add(length);
+            self.offset = self.offset.saturating_add(length);
         }
         Ok(())
     }
@@ -115,17 +115,17 @@ impl<R: Read> PlaintextReader<R> {
     ///
     /// # Errors
     /// The file is damaged, or has more than `limit` bytes left.
-    pub fn read_all(mut self, limit: usize) -> Result<Zeroizing<Vec<u8>>, SealedFileError> {
-        let mut all = Zeroizing::new(Vec::new());
+    pub fn read_all(mut self, max_len: usize) -> Result<Zeroizing<Vec<u8>>, SealedFileError> {
+        let mut plaintext = Zeroizing::new(Vec::new());
         loop {
-            all.extend_from_slice(self.chunk.get(self.used..).unwrap_or_default());
-            if all.len() > limit {
-                return Err(SealedFileError::Inconsistent(format!("it holds more than {limit} bytes")));
+            plaintext.extend_from_slice(self.chunk.get(self.offset..).unwrap_or_default());
+            if plaintext.len() > max_len {
+                return Err(SealedFileError::Inconsistent(format!("it holds more than {max_len} bytes")));
             }
-            self.used = self.chunk.len();
-            if self.last {
-                self.end()?;
-                return Ok(all);
+            self.offset = self.chunk.len();
+            if self.is_last {
+                self.finish()?;
+                return Ok(plaintext);
             }
             self.next_chunk()?;
         }
@@ -135,13 +135,13 @@ impl<R: Read> PlaintextReader<R> {
     ///
     /// # Errors
     /// More data follows, or the end is missing.
-    pub fn end(mut self) -> Result<(), SealedFileError> {
-        if self.used < self.chunk.len() {
+    pub fn finish(mut self) -> Result<(), SealedFileError> {
+        if self.offset < self.chunk.len() {
             return Err(SealedFileError::TrailingBytes);
         }
-        if !self.last {
+        if !self.is_last {
             self.next_chunk()?;
-            if !self.last || !self.chunk.is_empty() {
+            if !self.is_last || !self.chunk.is_empty() {
                 return Err(SealedFileError::TrailingBytes);
             }
         }
@@ -152,21 +152,21 @@ impl<R: Read> PlaintextReader<R> {
     }
 
     fn next_chunk(&mut self) -> Result<(), SealedFileError> {
-        self.chunks = self.chunks.saturating_add(1);
-        let number = self.chunks;
+        self.chunk_count = self.chunk_count.saturating_add(1);
+        let number = self.chunk_count;
         let mut head = [0; 5];
-        exactly(&mut self.input, &mut head, SealedFileError::Truncated(number))?;
-        let [kind, l0, l1, l2, l3] = head;
+        read_exact_or(&mut self.input, &mut head, SealedFileError::Truncated(number))?;
+        let [flag, l0, l1, l2, l3] = head;
         let length = usize::try_from(u32::from_be_bytes([l0, l1, l2, l3])).unwrap_or(usize::MAX);
-        if kind > FLAG_LAST || !(TAG_LEN..=MAX_CHUNK_BYTES + TAG_LEN).contains(&length) {
+        if flag > FLAG_LAST || !(TAG_LEN..=MAX_CHUNK_BYTES + TAG_LEN).contains(&length) {
             return Err(SealedFileError::Damaged(number));
         }
         let mut sealed = vec![0; length];
-        exactly(&mut self.input, &mut sealed, SealedFileError::Truncated(number))?;
-        let opened = self.stream.open(&sealed, &[kind]);
+        read_exact_or(&mut self.input, &mut sealed, SealedFileError::Truncated(number))?;
+        let opened = self.stream.open(&sealed, &[flag]);
         self.chunk = opened.map_err(|_| SealedFileError::Damaged(number))?;
-        self.used = 0;
-        self.last = kind == FLAG_LAST;
+        self.offset = 0;
+        self.is_last = flag == FLAG_LAST;
         Ok(())
     }
 }

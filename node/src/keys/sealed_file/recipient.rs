@@ -40,7 +40,8 @@ const GENERATED_PASSPHRASE_LEN: usize = 30;
 #[serde(try_from = "String", into = "String")]
 pub struct Recipient {
     public: WrapPublicKey,
-    stretch: Option<KdfParams>,
+    #[serde(rename = "stretch")]
+    kdf: Option<KdfParams>,
 }
 
 /// The parameters for deriving a key from a passphrase.
@@ -78,15 +79,15 @@ pub struct WeakPassphraseError;
 impl Recipient {
     /// A recipient with this private key.
     #[must_use]
-    pub fn of_key(key: &WrapKey) -> Self {
-        Self { public: key.public(), stretch: None }
+    pub fn from_key(key: &WrapKey) -> Self {
+        Self { public: key.public_key(), kdf: None }
     }
 
     /// Anyone who knows this passphrase. This takes a moment.
     ///
     /// # Errors
     /// Returns [`WeakPassphraseError`].
-    pub fn of_passphrase(
+    pub fn from_passphrase(
         passphrase: &SecretString,
         entropy: &dyn Entropy,
     ) -> Result<(Self, WrapKey), WeakPassphraseError> {
@@ -95,11 +96,11 @@ impl Recipient {
         }
         let mut salt = [0; 16];
         entropy.fill(&mut salt);
-        let stretch =
+        let kdf =
             KdfParams { salt, memory_kib: ARGON2_MEMORY_KIB, passes: ARGON2_PASSES, lanes: ARGON2_LANES };
         // Argon2 accepts these costs and any passphrase below 4 GiB.
-        let key = stretch.key(passphrase).ok_or(WeakPassphraseError)?;
-        Ok((Self { public: key.public(), stretch: Some(stretch) }, key))
+        let key = kdf.derive_key(passphrase).ok_or(WeakPassphraseError)?;
+        Ok((Self { public: key.public_key(), kdf: Some(kdf) }, key))
     }
 
     /// The public key that files are sealed for.
@@ -111,25 +112,25 @@ impl Recipient {
     /// Whether a passphrase opens files for this recipient.
     #[must_use]
     pub fn is_passphrase(&self) -> bool {
-        self.stretch.is_some()
+        self.kdf.is_some()
     }
 
-    pub(super) fn key(&self, secret: RecipientSecret) -> Result<WrapKey, SealedFileError> {
-        let (key, wrong) = match (secret, &self.stretch) {
-            (RecipientSecret::Passphrase(passphrase), Some(stretch)) => {
-                let key = stretch.key(&passphrase).ok_or(SealedFileError::WrongPassphrase)?;
+    pub(super) fn private_key(&self, secret: RecipientSecret) -> Result<WrapKey, SealedFileError> {
+        let (key, mismatch) = match (secret, &self.kdf) {
+            (RecipientSecret::Passphrase(passphrase), Some(kdf)) => {
+                let key = kdf.derive_key(&passphrase).ok_or(SealedFileError::WrongPassphrase)?;
                 (key, SealedFileError::WrongPassphrase)
             }
             (RecipientSecret::Key(key), None) => (key, SealedFileError::WrongKey(self.clone())),
             (RecipientSecret::Passphrase(_), None) => return Err(SealedFileError::NeedsKey(self.clone())),
             (RecipientSecret::Key(_), Some(_)) => return Err(SealedFileError::NeedsPassphrase),
         };
-        if key.public() == self.public { Ok(key) } else { Err(wrong) }
+        if key.public_key() == self.public { Ok(key) } else { Err(mismatch) }
     }
 }
 
 impl KdfParams {
-    fn key(&self, passphrase: &SecretString) -> Option<WrapKey> {
+    fn derive_key(&self, passphrase: &SecretString) -> Option<WrapKey> {
         let params = Params::new(self.memory_kib, self.passes, self.lanes, Some(32)).ok()?;
         let mut material = Zeroizing::new([0; 32]);
         Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
@@ -142,7 +143,7 @@ impl KdfParams {
 impl fmt::Display for Recipient {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let public = URL_SAFE_NO_PAD.encode(self.public.to_bytes());
-        match &self.stretch {
+        match &self.kdf {
             None => write!(f, "pqr1.{public}"),
             Some(KdfParams { salt, memory_kib, passes, lanes }) => {
                 let salt = URL_SAFE_NO_PAD.encode(salt);
@@ -171,30 +172,31 @@ impl FromStr for Recipient {
 
     fn from_str(text: &str) -> Result<Self, ParseRecipientError> {
         let parts: Vec<&str> = text.split('.').collect();
-        let (public, stretch) = match parts.as_slice() {
+        let (public, kdf) = match parts.as_slice() {
             ["pqr1", public] => (public, None),
             ["pqp1", public, salt, memory, passes, lanes] => {
-                let stretch = KdfParams {
-                    salt: bytes(salt)?,
-                    memory_kib: number(memory, &MEMORY_KIB_ALLOWED)?,
-                    passes: number(passes, &PASSES_ALLOWED)?,
-                    lanes: number(lanes, &LANES_ALLOWED)?,
+                let kdf = KdfParams {
+                    salt: decode_bytes(salt)?,
+                    memory_kib: parse_cost(memory, &MEMORY_KIB_ALLOWED)?,
+                    passes: parse_cost(passes, &PASSES_ALLOWED)?,
+                    lanes: parse_cost(lanes, &LANES_ALLOWED)?,
                 };
-                (public, Some(stretch))
+                (public, Some(kdf))
             }
             _ => return Err(ParseRecipientError::Malformed),
         };
-        let public = WrapPublicKey::from_bytes(&bytes(public)?).ok_or(ParseRecipientError::Malformed)?;
-        Ok(Self { public, stretch })
+        let public =
+            WrapPublicKey::from_bytes(&decode_bytes(public)?).ok_or(ParseRecipientError::Malformed)?;
+        Ok(Self { public, kdf })
     }
 }
 
-fn bytes<const N: usize>(text: &str) -> Result<[u8; N], ParseRecipientError> {
+fn decode_bytes<const N: usize>(text: &str) -> Result<[u8; N], ParseRecipientError> {
     let bytes = URL_SAFE_NO_PAD.decode(text).map_err(|_| ParseRecipientError::Malformed)?;
     bytes.try_into().map_err(|_| ParseRecipientError::Malformed)
 }
 
-fn number(text: &str, allowed: &RangeInclusive<u32>) -> Result<u32, ParseRecipientError> {
+fn parse_cost(text: &str, allowed: &RangeInclusive<u32>) -> Result<u32, ParseRecipientError> {
     let number = text.parse().map_err(|_| ParseRecipientError::Malformed)?;
     if allowed.contains(&number) { Ok(number) } else { Err(ParseRecipientError::Costs) }
 }
@@ -207,7 +209,7 @@ pub fn key_text(key: &WrapKey) -> Zeroizing<String> {
 
 impl RecipientSecret {
     #[must_use]
-    pub fn of_key_text(text: &str) -> Option<Self> {
+    pub fn from_key_text(text: &str) -> Option<Self> {
         let encoded = text.trim().strip_prefix("pqk1.")?;
         let bytes = Zeroizing::new(URL_SAFE_NO_PAD.decode(encoded).ok()?);
         WrapKey::from_bytes(&bytes).map(Self::Key)
@@ -220,8 +222,8 @@ pub fn generate_passphrase(entropy: &dyn Entropy) -> SecretString {
     let mut random = Zeroizing::new([0; GENERATED_PASSPHRASE_LEN]);
     entropy.fill(random.as_mut_slice());
     let mut text = Zeroizing::new(String::with_capacity(GENERATED_PASSPHRASE_LEN + 5));
-    for (place, byte) in random.iter().enumerate() {
-        if place > 0 && place % 5 == 0 {
+    for (index, byte) in random.iter().enumerate() {
+        if index > 0 && index % 5 == 0 {
             text.push('-');
         }
         text.extend(PASSPHRASE_ALPHABET.get(usize::from(byte % 32)).copied().map(char::from));

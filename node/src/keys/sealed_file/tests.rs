@@ -24,13 +24,13 @@ fn header(recipient: Recipient) -> SealedFileHeader {
 }
 
 fn sealed(recipient: Recipient, clear: &[u8]) -> Vec<u8> {
-    let mut file = SealedFileWriter::begin(Vec::new(), &header(recipient), &SystemEntropy).unwrap();
+    let mut file = SealedFileWriter::new(Vec::new(), &header(recipient), &SystemEntropy).unwrap();
     file.write_all(clear).unwrap();
     file.finish().unwrap()
 }
 
 fn to_key(clear: &[u8]) -> Vec<u8> {
-    sealed(Recipient::of_key(&KEY), clear)
+    sealed(Recipient::from_key(&KEY), clear)
 }
 
 fn same(key: &WrapKey) -> WrapKey {
@@ -39,8 +39,8 @@ fn same(key: &WrapKey) -> WrapKey {
 
 fn opened(bytes: &[u8]) -> Result<Vec<u8>, SealedFileError> {
     let file = SealedFile::read(bytes)?;
-    let key = file.key(RecipientSecret::Key(same(&KEY)))?;
-    file.open(&key, SealedFileKind::Backup)?.read_all(1 << 24).map(|clear| clear.to_vec())
+    let key = file.private_key(RecipientSecret::Key(same(&KEY)))?;
+    file.open(&key, SealedFileKind::Backup)?.read_all(1 << 24).map(|plaintext| plaintext.to_vec())
 }
 
 fn clear_bytes(length: usize) -> Vec<u8> {
@@ -48,7 +48,7 @@ fn clear_bytes(length: usize) -> Vec<u8> {
 }
 
 #[test]
-fn what_was_sealed_comes_back_whatever_its_length() {
+fn sealed_data_of_any_length_is_recovered() {
     for length in [0, 1, 65_535, 65_536, 65_537, 200_000] {
         let clear = clear_bytes(length);
         let bytes = to_key(&clear);
@@ -58,13 +58,13 @@ fn what_was_sealed_comes_back_whatever_its_length() {
 }
 
 #[test]
-fn what_is_read_in_parts_ends_where_it_was_ended() {
+fn streamed_read_must_consume_the_exact_length() {
     let bytes = to_key(&clear_bytes(70_000));
     let read = |length: usize| {
         let file = SealedFile::read(bytes.as_slice()).unwrap();
         let mut clear = file.open(&KEY, SealedFileKind::Backup).unwrap();
         clear.read_exact(&mut vec![0; length])?;
-        clear.end()
+        clear.finish()
     };
     read(70_000).unwrap();
     assert!(matches!(read(69_999), Err(SealedFileError::TrailingBytes)));
@@ -90,7 +90,7 @@ fn a_file_that_is_cut_anywhere_is_refused_as_cut() {
 }
 
 #[test]
-fn chunks_keep_their_place_and_their_file() {
+fn chunks_are_bound_to_position_and_file() {
     let one = to_key(&clear_bytes(150_000));
     let other = to_key(&clear_bytes(150_000));
     let begin = SealedFile::read(one.as_slice()).unwrap().preamble.len() + 32;
@@ -131,19 +131,19 @@ fn another_format_another_file_and_other_contents_are_named() {
 #[test]
 fn only_the_right_passphrase_or_key_opens_a_file_and_the_error_says_which_is_needed() {
     let passphrase = SecretString::from("correct horse battery staple");
-    let (recipient, _) = Recipient::of_passphrase(&passphrase, &SystemEntropy).unwrap();
+    let (recipient, _) = Recipient::from_passphrase(&passphrase, &SystemEntropy).unwrap();
     let bytes = sealed(recipient, b"clear");
-    let key = |secret: RecipientSecret| SealedFile::read(bytes.as_slice()).unwrap().key(secret);
+    let key = |secret: RecipientSecret| SealedFile::read(bytes.as_slice()).unwrap().private_key(secret);
     let right = key(RecipientSecret::Passphrase(passphrase)).unwrap();
     let file = SealedFile::read(bytes.as_slice()).unwrap();
-    let clear = file.open(&right, SealedFileKind::Backup).unwrap().read_all(10).unwrap();
-    assert_eq!(clear.as_slice(), b"clear");
+    let plaintext = file.open(&right, SealedFileKind::Backup).unwrap().read_all(10).unwrap();
+    assert_eq!(plaintext.as_slice(), b"clear");
     let wrong = RecipientSecret::Passphrase(SecretString::from("correct horse battery stable"));
     assert!(matches!(key(wrong), Err(SealedFileError::WrongPassphrase)));
     assert!(matches!(key(RecipientSecret::Key(same(&KEY))), Err(SealedFileError::NeedsPassphrase)));
 
     let bytes = to_key(b"clear");
-    let key = |secret: RecipientSecret| SealedFile::read(bytes.as_slice()).unwrap().key(secret);
+    let key = |secret: RecipientSecret| SealedFile::read(bytes.as_slice()).unwrap().private_key(secret);
     assert!(matches!(
         key(RecipientSecret::Key(WrapKey::generate(&SystemEntropy))),
         Err(SealedFileError::WrongKey(_))
@@ -154,11 +154,11 @@ fn only_the_right_passphrase_or_key_opens_a_file_and_the_error_says_which_is_nee
 
 #[test]
 fn recipients_and_keys_read_back_and_costs_are_bounded() {
-    let recipient = Recipient::of_key(&KEY);
+    let recipient = Recipient::from_key(&KEY);
     assert_eq!(recipient.to_string().parse(), Ok(recipient.clone()));
     let text = key_text(&KEY);
-    let Some(RecipientSecret::Key(key)) = RecipientSecret::of_key_text(&text) else { panic!("no key") };
-    assert_eq!(Recipient::of_key(&key), recipient);
+    let Some(RecipientSecret::Key(key)) = RecipientSecret::from_key_text(&text) else { panic!("no key") };
+    assert_eq!(Recipient::from_key(&key), recipient);
     let public = recipient.to_string().replace("pqr1.", "");
     let salt = "AAAAAAAAAAAAAAAAAAAAAA";
     let stretched: Recipient = format!("pqp1.{public}.{salt}.65536.3.4").parse().unwrap();
@@ -180,7 +180,7 @@ fn a_generated_passphrase_is_long_and_never_the_same_and_a_chosen_one_not_short(
     assert_eq!(one.expose_secret().len(), 35);
     assert_ne!(one.expose_secret(), two.expose_secret());
     let short = SecretString::from("elevenchars");
-    assert!(Recipient::of_passphrase(&short, &SystemEntropy).is_err());
+    assert!(Recipient::from_passphrase(&short, &SystemEntropy).is_err());
 }
 
 proptest! {

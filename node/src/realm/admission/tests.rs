@@ -44,7 +44,7 @@ fn node(wrap: &WrapKey) -> NewNode {
         name: "two".to_owned(),
         cluster_address: "10.0.0.2:7400".to_owned(),
         site_url: "https://two.example:8443".to_owned(),
-        wrap_key: wrap.public().to_bytes(),
+        wrap_key: wrap.public_key().to_bytes(),
     }
 }
 
@@ -86,30 +86,30 @@ async fn token(world: &World, role: NodeRole) -> String {
 }
 
 #[tokio::test]
-async fn what_an_api_token_is_stands_in_the_audit() {
+async fn api_token_details_are_audited() {
     let world = world().await;
     let actor = Actor::LocalOperator(NodeId(1));
     let scopes = [ApiScope::Read].into();
     world.admission.create_api_token(actor, "ci", scopes, None).await.unwrap();
-    let state = world.cluster.local();
+    let state = world.cluster.local_state();
     let made = state.audit().next_back().unwrap().detail.as_ref().unwrap();
     let note = world.admission.keyring.open(KeyPurpose::AuditDetail, &[], made).unwrap();
     assert_eq!(note.as_slice(), b"ci; scopes: read; never ends");
 }
 
 #[tokio::test]
-async fn a_replacement_has_the_role_of_the_node_whose_place_it_takes() {
+async fn replacement_inherits_the_replaced_nodes_role() {
     let world = world().await;
     let actor = || Actor::LocalOperator(NodeId(1));
-    let life = Span::hours(1);
-    let token = world.admission.create_replacement_token(actor(), NodeId(1), life).await.unwrap();
+    let lifetime = Span::hours(1);
+    let token = world.admission.create_replacement_token(actor(), NodeId(1), lifetime).await.unwrap();
     let grant = world.admission.admit(request(&token).0, FeatureLevel::CURRENT).await.unwrap();
     assert_eq!((grant.node, grant.role), (NodeId(2), NodeRole::Voter));
-    let replacements: Vec<_> = world.cluster.local().replacements().collect();
+    let replacements: Vec<_> = world.cluster.local_state().replacements().collect();
     let id = JoinTokenText::parse(&token).unwrap().id;
     assert_eq!(replacements, [(NodeId(1), id, Some(NodeId(2)))]);
-    let nobody = world.admission.create_replacement_token(actor(), NodeId(9), life).await;
-    assert_eq!(nobody, Err(MembershipError::NoSuchNode(NodeId(9)).into()));
+    let unknown_node = world.admission.create_replacement_token(actor(), NodeId(9), lifetime).await;
+    assert_eq!(unknown_node, Err(MembershipError::NoSuchNode(NodeId(9)).into()));
 }
 
 #[tokio::test]
@@ -120,13 +120,13 @@ async fn a_token_admits_one_node_which_can_then_open_what_the_realm_seals() {
     let grant = world.admission.admit(request.clone(), FeatureLevel::CURRENT).await.unwrap();
     assert_eq!((grant.node, grant.role), (NodeId(2), NodeRole::Voter));
     let certificate = CertificateDer::from_pem_slice(grant.certificate.as_bytes()).unwrap();
-    let identity = PeerIdentity::of_certificate(&certificate).unwrap();
+    let identity = PeerIdentity::from_certificate(&certificate).unwrap();
     assert_eq!((identity.realm, identity.node, identity.role), (grant.realm, NodeId(2), NodeRole::Voter));
-    let state = world.cluster.local();
+    let state = world.cluster.local_state();
     let until = crate::keys::ca::validity_of(&certificate).unwrap().until;
-    assert_eq!(state.certificate_end(NodeId(2)), Some(until));
+    assert_eq!(state.certificate_expiry(NodeId(2)), Some(until));
     let joined = Keyring::empty(Arc::new(SystemEntropy));
-    joined.unwrap_from(&keys.wrap, grant.realm, state.wrap(NodeId(2)).unwrap(), 1).unwrap();
+    joined.load_wrap(&keys.wrap, grant.realm, state.key_wrap(NodeId(2)).unwrap(), 1).unwrap();
     let sealed = world.admission.keyring.seal(KeyPurpose::Profile, b"", b"clear").unwrap();
     assert_eq!(joined.open(KeyPurpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
     assert_eq!(
@@ -150,15 +150,15 @@ async fn a_node_that_comes_in_the_middle_of_a_rotation_waits_for_the_new_keys() 
     let behind = world.admission.admit(request.clone(), FeatureLevel::CURRENT).await;
     assert_eq!(behind.unwrap_err(), ProposeError::Busy.into(), "the keys do not arrive");
 
-    let state = world.cluster.local();
+    let state = world.cluster.local_state();
     let realm = state.realm().unwrap().id;
-    let wrap = state.wrap(NodeId(1)).unwrap();
+    let wrap = state.key_wrap(NodeId(1)).unwrap();
     let keyring = &world.admission.keyring;
-    let arrival = async { keyring.unwrap_from(&world.own, realm, wrap, 1) };
+    let arrival = async { keyring.load_wrap(&world.own, realm, wrap, 1) };
     let (admitted, arrived) = tokio::join!(world.admission.admit(request, FeatureLevel::CURRENT), arrival);
     arrived.unwrap();
     let grant = admitted.unwrap();
-    assert_eq!(world.cluster.local().wrap(grant.node).unwrap().generation, 2);
+    assert_eq!(world.cluster.local_state().key_wrap(grant.node).unwrap().generation, 2);
 }
 
 #[tokio::test]
@@ -166,7 +166,7 @@ async fn a_dmz_learner_gets_no_key() {
     let world = world().await;
     let token = token(&world, NodeRole::DmzLearner).await;
     let grant = world.admission.admit(request(&token).0, FeatureLevel::CURRENT).await.unwrap();
-    assert_eq!(world.cluster.local().wrap(grant.node), None);
+    assert_eq!(world.cluster.local_state().key_wrap(grant.node), None);
 }
 
 #[tokio::test]
@@ -174,7 +174,7 @@ async fn expired_foreign_and_malformed_tokens_are_refused_alike() {
     let world = world().await;
     let good = token(&world, NodeRole::Voter).await;
     let mut other_secret = JoinTokenText::parse(&good).unwrap();
-    other_secret.secret = TokenSecret::draw(&SystemEntropy);
+    other_secret.secret = TokenSecret::generate(&SystemEntropy);
     let mut unknown = JoinTokenText::parse(&good).unwrap();
     unknown.id = JoinTokenId(uuid::Uuid::from_u128(1));
     for bad in ["", "pq1.x", &other_secret.reveal(), &unknown.reveal()] {
@@ -195,13 +195,13 @@ async fn a_program_that_is_too_old_for_the_realm_is_refused_and_its_token_stays_
     let world = world().await;
     let token = token(&world, NodeRole::SiteLearner).await;
     let from = FeatureLevel::START;
-    let asked = vec![NodeId(1)];
-    let raise = Action::RaiseLevel { from, to: from.next(), asked };
+    let polled_nodes = vec![NodeId(1)];
+    let raise = Action::RaiseLevel { from, to: from.next(), confirmed_nodes: polled_nodes };
     world.admission.propose(Actor::Realm, raise).await.unwrap().unwrap();
     let refused = world.admission.admit(request(&token).0, FeatureLevel::START).await.unwrap_err();
     assert_eq!(refused.code().as_str(), "PQ-PROGRAM-TOO-OLD");
-    let stranger = world.admission.admit(request("x").0, FeatureLevel::START).await.unwrap_err();
-    assert_eq!(stranger, AdmissionError::TokenInvalid, "without a token the caller learns nothing");
+    let unknown_token = world.admission.admit(request("x").0, FeatureLevel::START).await.unwrap_err();
+    assert_eq!(unknown_token, AdmissionError::TokenInvalid, "without a token the caller learns nothing");
     world.admission.admit(request(&token).0, FeatureLevel::CURRENT).await.unwrap();
 }
 

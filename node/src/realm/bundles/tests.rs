@@ -13,14 +13,14 @@ use uuid::Uuid;
 
 struct Realm {
     certificate: String,
-    authority: CertificateAuthority,
+    ca: CertificateAuthority,
 }
 
 impl Realm {
     fn new(id: u128) -> Self {
         let new = NewCa::create(RealmId(Uuid::from_u128(id)), Timestamp(1_800_000_000_000)).unwrap();
-        let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
-        Self { certificate: new.certificate, authority }
+        let ca = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
+        Self { certificate: new.certificate, ca }
     }
 
     fn fingerprint(&self) -> CaFingerprint {
@@ -32,19 +32,19 @@ impl Realm {
     }
 
     fn write_all(&self, contents: &BundledWorkflows) -> String {
-        let sign = |text: &str| Ok(self.authority.sign_text(SIGNATURE_PURPOSE, text).unwrap());
-        write(contents, &self.certificate, sign).unwrap()
+        let sign = |text: &str| Ok(self.ca.sign_text(SIGNATURE_PURPOSE, text).unwrap());
+        write_bundle(contents, &self.certificate, sign).unwrap()
     }
 
     /// Signs any text as if it contained workflows.
     fn sign(&self, contents: &str, purpose: &str) -> String {
-        let value = STANDARD.encode(self.authority.sign_text(purpose, contents).unwrap());
+        let value = STANDARD.encode(self.ca.sign_text(purpose, contents).unwrap());
         let signature = BundleSignature { certificate: self.certificate.clone(), value };
         [contents, &to_text("", &SignatureFile { signature }).unwrap()].concat()
     }
 
     fn read(&self, text: &str) -> Result<SignedBundle, BundleError> {
-        read(text, |signer| signer.fingerprint == self.fingerprint())
+        read_bundle(text, |signer| signer.fingerprint == self.fingerprint())
     }
 }
 
@@ -119,7 +119,7 @@ fn people_can_read_and_compare_it() {
 }
 
 #[test]
-fn each_way_to_pass_something_else_off_is_told() {
+fn each_kind_of_tampering_is_reported() {
     let text = TEST.write(&workflows());
     let why = |text: &str| TEST.read(text).unwrap_err();
     assert_eq!(why(&text.replace("new_badge", "old_badge")), BundleError::BadSignature);
@@ -147,7 +147,7 @@ fn each_way_to_pass_something_else_off_is_told() {
 }
 
 #[test]
-fn what_is_signed_and_cannot_be_read_is_named_with_its_line() {
+fn signed_unparsable_bundle_reports_the_cause() {
     let text = TEST.write(&workflows());
     let contents = &text[..=text.rfind(SIGNATURE_MARKER).unwrap()];
     let why = |contents: &str| TEST.read(&TEST.sign(contents, SIGNATURE_PURPOSE)).unwrap_err().to_string();

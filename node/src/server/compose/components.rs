@@ -51,7 +51,7 @@ pub(super) struct NodeComponents<'a> {
     pub(super) keyring: &'a Arc<Keyring>,
     pub(super) certifier: &'a Arc<RealmCertifier>,
     pub(super) renewal: &'a Arc<CertificateRenewer>,
-    pub(super) key_admin: &'a Arc<KeyRotation>,
+    pub(super) key_rotation: &'a Arc<KeyRotation>,
     pub(super) env: &'a NodeEnv,
     pub(super) locales: &'a Locales,
     pub(super) breaches: &'a Arc<dyn BreachList>,
@@ -102,7 +102,7 @@ impl NodeComponents<'_> {
             )),
             key_admin: Arc::new(NodeKeyAdmin {
                 renewal: Arc::clone(self.renewal),
-                keys: Arc::clone(self.key_admin),
+                keys: Arc::clone(self.key_rotation),
                 entropy: Arc::clone(&env.entropy),
             }),
             upgrades: Arc::clone(self.cluster) as _,
@@ -119,7 +119,7 @@ impl NodeComponents<'_> {
         NetworkServices { proxy: self.config.proxy.clone() }
     }
 
-    fn settings(&self) -> SiteSettings {
+    fn site_settings(&self) -> SiteSettings {
         let mut settings = SiteSettings::new(self.config.name.clone());
         settings.locales = self.locales.clone();
         settings.trusted_proxies = self.config.trusted_proxies.clone();
@@ -128,31 +128,31 @@ impl NodeComponents<'_> {
         settings
     }
 
-    fn scraped(&self, health: &Arc<HealthChecker>) -> MonitoringState {
-        let around = ScrapeContext { data: self.config.data.clone(), started: self.env.clock.now() };
-        MonitoringState { health: Arc::clone(health), metrics: Arc::clone(self.metrics), around }
+    fn monitoring_state(&self, health: &Arc<HealthChecker>) -> MonitoringState {
+        let context = ScrapeContext { data: self.config.data.clone(), started_at: self.env.clock.now() };
+        MonitoringState { health: Arc::clone(health), metrics: Arc::clone(self.metrics), context }
     }
 
     /// For a node that holds the realm key: all sites, the API, and the leader's duties.
-    pub(super) fn inner(
+    pub(super) fn build_internal(
         &self,
         health: Arc<HealthChecker>,
-        told: [watch::Sender<MirrorStatus>; 2],
+        status_senders: [watch::Sender<MirrorStatus>; 2],
     ) -> (NodeRouters, LeaderTasks) {
-        let [status, points] = told;
+        let [status, points_status] = status_senders;
         let cluster = self.cluster;
-        let names = match self.config.name_servers.as_slice() {
-            [] => DnsResolver::of_host(),
-            servers => DnsResolver::of_servers(servers),
+        let resolver = match self.config.name_servers.as_slice() {
+            [] => DnsResolver::from_system(),
+            servers => DnsResolver::from_servers(servers),
         };
         let directories = Arc::new(RealmDirectories::new(
             Arc::clone(cluster) as _,
             Arc::clone(self.keyring) as _,
             self.config.demo_directory.clone(),
-            names.in_site(self.config.directory_site.clone()),
+            resolver.with_site(self.config.directory_site.clone()),
         ));
         let mirror = MirrorTask {
-            node: cluster.node(),
+            node: cluster.node_id(),
             leadership: cluster.leadership(),
             states: cluster.states(),
             reads: Arc::clone(cluster) as _,
@@ -160,20 +160,20 @@ impl NodeComponents<'_> {
             timing: MirrorTiming::default(),
             clock: Arc::clone(&self.env.clock),
             status,
-            points,
+            points_status,
         };
-        let controllers = self.controller_watch(Arc::clone(&directories));
+        let controllers = self.controller_monitor(Arc::clone(&directories));
         let vault = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
         let history = NodeHistory::new(Arc::clone(cluster), vault, clock, &self.config.data);
         let ports = self.ports(directories, Arc::clone(self.extensions) as _, Arc::clone(&history));
         let local = crate::realm::controller_check::router(Arc::clone(&ports.directories));
-        let messenger = self.messenger(&ports);
-        let sites = Sites::new(ports, self.settings());
+        let webhook_sender = self.webhook_sender(&ports);
+        let sites = Sites::new(ports, self.site_settings());
         let keyring = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
-        let stopping = Arc::clone(&health);
-        let can_serve = move || keyring.holds_key() && !stopping.is_draining();
+        let gateway_health = Arc::clone(&health);
+        let can_serve = move || keyring.has_keys() && !gateway_health.is_draining();
         cluster.open_gateway(Arc::new(GatewayServer::new(
             sites.self_service(),
             can_serve,
@@ -181,36 +181,48 @@ impl NodeComponents<'_> {
             cluster.refusals(),
         )));
         let daily = sites.daily_tasks(cluster.leadership(), Arc::clone(cluster) as _);
-        let router = |served: &[ServedSite]| {
-            let monitoring = monitoring::router(self.scraped(&health));
-            sites.router_with(served, monitoring).merge(health::probes(Arc::clone(&health)))
+        let router = |served_sites: &[ServedSite]| {
+            let monitoring = monitoring::router(self.monitoring_state(&health));
+            sites
+                .router_with_monitoring(served_sites, monitoring)
+                .merge(health::probe_router(Arc::clone(&health)))
         };
         let all = router(&ServedSite::ALL);
-        let public =
-            if self.config.serves == ServedSite::ALL { all.clone() } else { router(&self.config.serves) };
-        let duties = LeaderTasks { mirror, daily, postman: self.postman(), messenger, controllers, history };
-        (NodeRouters { health, public, local: all.merge(local) }, duties)
+        let public = if self.config.served_sites == ServedSite::ALL {
+            all.clone()
+        } else {
+            router(&self.config.served_sites)
+        };
+        let leader_tasks = LeaderTasks {
+            mirror,
+            daily,
+            email_sender: self.email_sender(),
+            webhook_sender,
+            controllers,
+            history,
+        };
+        (NodeRouters { health, public, local: all.merge(local) }, leader_tasks)
     }
 
     /// For a node in the perimeter: the Self-Service site, whose work the voters do, and the health checks. Only the
     /// host's operator can read its status and metrics.
-    pub(super) fn perimeter(&self, health: Arc<HealthChecker>) -> NodeRouters {
+    pub(super) fn build_dmz(&self, health: Arc<HealthChecker>) -> NodeRouters {
         let ports = self.ports(Arc::new(NoDirectories), Arc::new(NoExtensions), Arc::new(NoHistory));
-        let work = Arc::new(GatewayClient(Arc::clone(self.cluster)));
-        let local = monitoring::router(self.scraped(&health))
-            .merge(health::probes(Arc::clone(&health)))
-            .merge(passquorum_sites::perimeter_api(&ports));
-        let mut public = health::probes(Arc::clone(&health));
-        if self.config.serves.contains(&ServedSite::SelfService) {
-            let site = passquorum_sites::perimeter_router(ports, self.settings(), work);
-            public = site.layer(from_fn(part_after_a_form)).merge(public);
+        let gateway = Arc::new(GatewayClient(Arc::clone(self.cluster)));
+        let local = monitoring::router(self.monitoring_state(&health))
+            .merge(health::probe_router(Arc::clone(&health)))
+            .merge(passquorum_sites::dmz_api_router(&ports));
+        let mut public = health::probe_router(Arc::clone(&health));
+        if self.config.served_sites.contains(&ServedSite::SelfService) {
+            let site = passquorum_sites::dmz_router(ports, self.site_settings(), gateway);
+            public = site.layer(from_fn(close_after_post)).merge(public);
         }
         NodeRouters { health, public, local }
     }
 }
 
 /// Closes the connection after a form, so that the buffers that held it are freed and overwritten.
-async fn part_after_a_form(request: Request, next: Next) -> Response {
+async fn close_after_post(request: Request, next: Next) -> Response {
     let is_form = request.method() == Method::POST;
     let mut response = next.run(request).await;
     if is_form {
@@ -220,13 +232,13 @@ async fn part_after_a_form(request: Request, next: Next) -> Response {
 }
 
 impl NodeComponents<'_> {
-    fn postman(&self) -> EmailSender {
+    fn email_sender(&self) -> EmailSender {
         let cluster = self.cluster;
         let env = self.env;
         let site = self.config.site_url.as_str().parse::<http::Uri>().ok();
         let host = site.as_ref().and_then(http::Uri::host).unwrap_or("localhost").to_owned();
         EmailSender {
-            node: cluster.node(),
+            node: cluster.node_id(),
             leadership: cluster.leadership(),
             states: cluster.states(),
             reads: Arc::clone(cluster) as _,
@@ -238,11 +250,11 @@ impl NodeComponents<'_> {
         }
     }
 
-    fn controller_watch(&self, directories: Arc<RealmDirectories>) -> ControllerMonitor {
+    fn controller_monitor(&self, directories: Arc<RealmDirectories>) -> ControllerMonitor {
         let cluster = self.cluster;
         let env = self.env;
         ControllerMonitor {
-            node: cluster.node(),
+            node: cluster.node_id(),
             leadership: cluster.leadership(),
             states: cluster.states(),
             reads: Arc::clone(cluster) as _,
@@ -255,11 +267,11 @@ impl NodeComponents<'_> {
         }
     }
 
-    fn messenger(&self, ports: &Ports) -> WebhookSender {
+    fn webhook_sender(&self, ports: &Ports) -> WebhookSender {
         let cluster = self.cluster;
         let env = self.env;
         WebhookSender {
-            node: cluster.node(),
+            node: cluster.node_id(),
             leadership: cluster.leadership(),
             states: cluster.states(),
             reads: Arc::clone(cluster) as _,

@@ -1,7 +1,7 @@
 //! The duties of the leading node for the whole realm, apart from the cluster's own. Every node that holds the realm
 //! key runs these tasks, and each task waits until the node leads.
 
-use super::{named, until_stop};
+use super::{named_task, run_until_stopped};
 use crate::background::controllers::ControllerMonitor;
 use crate::background::email::EmailSender;
 use crate::background::history::NodeHistory;
@@ -15,8 +15,8 @@ use tokio::task::JoinSet;
 pub(super) struct LeaderTasks {
     pub(super) mirror: MirrorTask,
     pub(super) daily: DailyTasks,
-    pub(super) postman: EmailSender,
-    pub(super) messenger: WebhookSender,
+    pub(super) email_sender: EmailSender,
+    pub(super) webhook_sender: WebhookSender,
     pub(super) controllers: ControllerMonitor,
     /// Its embedded store is filled whether or not the node leads.
     pub(super) history: Arc<NodeHistory>,
@@ -24,13 +24,13 @@ pub(super) struct LeaderTasks {
 
 impl LeaderTasks {
     /// Runs the duties until the signal to stop.
-    pub(super) fn begin(self, tasks: &mut JoinSet<&'static str>, stop: &ShutdownSignal) {
-        let Self { mirror, daily, postman, messenger, controllers, history } = self;
-        tasks.spawn(named("the mirror", until_stop(mirror.run(), stop.clone())));
-        tasks.spawn(named("the daily tasks", until_stop(daily.run(), stop.clone())));
-        tasks.spawn(named("the mail", until_stop(postman.run(), stop.clone())));
-        tasks.spawn(named("the webhooks", until_stop(messenger.run(), stop.clone())));
-        tasks.spawn(named("the domain controllers", until_stop(controllers.run(), stop.clone())));
-        tasks.spawn(named("the history", until_stop(history.run(), stop.clone())));
+    pub(super) fn spawn(self, tasks: &mut JoinSet<&'static str>, stop: &ShutdownSignal) {
+        let Self { mirror, daily, email_sender, webhook_sender, controllers, history } = self;
+        tasks.spawn(named_task("the mirror", run_until_stopped(mirror.run(), stop.clone())));
+        tasks.spawn(named_task("the daily tasks", run_until_stopped(daily.run(), stop.clone())));
+        tasks.spawn(named_task("the mail", run_until_stopped(email_sender.run(), stop.clone())));
+        tasks.spawn(named_task("the webhooks", run_until_stopped(webhook_sender.run(), stop.clone())));
+        tasks.spawn(named_task("the domain controllers", run_until_stopped(controllers.run(), stop.clone())));
+        tasks.spawn(named_task("the history", run_until_stopped(history.run(), stop.clone())));
     }
 }

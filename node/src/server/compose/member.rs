@@ -21,7 +21,7 @@ pub async fn start_cluster(
         Some(StorageEngine::Sled) => EngineKind::Sled,
         Some(StorageEngine::Journal) | None => EngineKind::Journal,
     };
-    let store = MemberStore::open(&config.data.store(), engine)?;
+    let store = MemberStore::open(&config.data.store_dir(), engine)?;
     check_age(&store)?;
     let settings = ClusterSettings {
         node: identity.node,
@@ -30,15 +30,17 @@ pub async fn start_cluster(
             heartbeat: config.timing.heartbeat,
             election_min: config.timing.election_min,
             election_max: config.timing.election_max,
-            patience: RaftTuning::default().patience.max(config.timing.election_max.saturating_mul(3)),
+            request_timeout: RaftTuning::default()
+                .request_timeout
+                .max(config.timing.election_max.saturating_mul(3)),
             stabilisation: config.voters.stabilisation,
             dead_voter_after: config.voters.dead_voter_after,
             dead_learner_after: config.voters.dead_learner_after,
-            fewest_voters: config.voters.fewest,
+            min_voters: config.voters.min_voters,
             ..RaftTuning::default()
         },
         address: config.cluster_address.clone(),
-        elections: identity.role == NodeRole::Voter,
+        can_campaign: identity.role == NodeRole::Voter,
     };
     let clock = Arc::clone(&env.clock);
     Ok(Cluster::start(settings, store, Arc::clone(&env.net), tls, clock).await?)
@@ -52,5 +54,5 @@ fn check_age(store: &MemberStore) -> Result<(), RealmTooOldError> {
     if store.log.last_log_id() > published.last_applied {
         return Ok(());
     }
-    published.machine.state().check_age()
+    published.machine.state().check_min_level()
 }

@@ -5,9 +5,9 @@
 //! others, and logs everything that the filter does not mention at the default level.
 
 use crate::config::LogSettings;
-use crate::telemetry::component::target;
+use crate::telemetry::component::log_target;
 use crate::telemetry::otlp;
-use passquorum_domain::config::log_rule::{LogComponent, LogRule, level_of};
+use passquorum_domain::config::log_rule::{LogComponent, LogRule, effective_level};
 use passquorum_domain::types::ids::NodeId;
 use tracing::level_filters::LevelFilter;
 use tracing_subscriber::EnvFilter;
@@ -30,17 +30,18 @@ pub(crate) struct LogFilter {
 
 impl LogFilter {
     /// Parses a filter as far as possible.
-    pub(crate) fn read(written: &str) -> Self {
+    pub(crate) fn parse(input: &str) -> Self {
         let mut problems = Vec::new();
         let mut directives: Vec<String> = Vec::new();
         let mut general = None;
         let mut openraft = None;
-        for word in words(written) {
-            let read = match word.rsplit_once('=').filter(|_| !word.contains('[')) {
-                Some((of, how_much)) => part(of, how_much, &word, &mut problems),
-                None => alone(&word, &mut problems),
+        for word in split_directives(input) {
+            let normalized = match word.rsplit_once('=').filter(|_| !word.contains('[')) {
+                Some((name, level_text)) => parse_target_directive(name, level_text, &word, &mut problems),
+                None => parse_bare_directive(&word, &mut problems),
             };
-            let Some(directive) = read.filter(|directive| directive.parse::<Directive>().is_ok()) else {
+            let Some(directive) = normalized.filter(|directive| directive.parse::<Directive>().is_ok())
+            else {
                 problems.push(format!("`{word}` is unknown and was ignored"));
                 continue;
             };
@@ -68,8 +69,8 @@ impl LogFilter {
         let mut openraft = self.openraft;
         let mut text = self.text.clone();
         for component in LogComponent::ALL {
-            if let Some(level) = level_of(rules, node, component).map(|level| level.as_str()) {
-                text.push_str(&format!(",{}={level}", target(component)));
+            if let Some(level) = effective_level(rules, node, component).map(|level| level.as_str()) {
+                text.push_str(&format!(",{}={level}", log_target(component)));
                 if component == LogComponent::Openraft {
                     openraft = level.parse().unwrap_or(openraft);
                 }
@@ -85,15 +86,15 @@ impl LogFilter {
 }
 
 /// Splits a filter into directives, whatever separates them. A directive about spans may contain any character.
-fn words(written: &str) -> Vec<String> {
-    let has_span = written.contains('[');
-    let is_between = |c: char| c == ',' || !has_span && (c.is_whitespace() || matches!(c, ';' | '|'));
-    let joined = written.split('=').map(str::trim).collect::<Vec<_>>().join("=");
-    joined.split(is_between).map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+fn split_directives(input: &str) -> Vec<String> {
+    let has_span = input.contains('[');
+    let is_separator = |c: char| c == ',' || !has_span && (c.is_whitespace() || matches!(c, ';' | '|'));
+    let joined = input.split('=').map(str::trim).collect::<Vec<_>>().join("=");
+    joined.split(is_separator).map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
 /// A log level, by its name in this or another program.
-fn level(word: &str) -> Option<&'static str> {
+fn parse_level(word: &str) -> Option<&'static str> {
     Some(match word.to_lowercase().as_str() {
         "off" | "none" | "0" => "off",
         "error" | "err" | "errors" | "fatal" | "critical" | "1" => "error",
@@ -106,14 +107,14 @@ fn level(word: &str) -> Option<&'static str> {
 }
 
 /// Parses a word without `=`: a level, or a target of which everything is logged.
-fn alone(word: &str, problems: &mut Vec<String>) -> Option<String> {
-    if let Some(level) = level(word) {
+fn parse_bare_directive(word: &str, problems: &mut Vec<String>) -> Option<String> {
+    if let Some(level) = parse_level(word) {
         if word.parse::<LevelFilter>().is_err() {
             problems.push(format!("`{word}` is read as `{level}`"));
         }
         return Some(level.to_owned());
     }
-    if !word.contains('[') && !is_own(word) {
+    if !word.contains('[') && !is_component_target(word) {
         problems.push(format!(
             "`{word}` is not a level; to log everything from a library of this name, write `{word}=trace`"
         ));
@@ -122,24 +123,33 @@ fn alone(word: &str, problems: &mut Vec<String>) -> Option<String> {
 }
 
 /// Whether a target belongs to a component of this program, or several of them begin with it.
-fn is_own(name: &str) -> bool {
-    LogComponent::ALL.map(target).iter().any(|own| own.starts_with(name) || name.starts_with(own))
+fn is_component_target(name: &str) -> bool {
+    LogComponent::ALL
+        .map(log_target)
+        .iter()
+        .any(|component_target| component_target.starts_with(name) || name.starts_with(component_target))
 }
 
 /// Parses a target with its level.
-fn part(of: &str, how_much: &str, word: &str, problems: &mut Vec<String>) -> Option<String> {
-    let level = level(how_much)?;
-    let own = LogComponent::ALL.into_iter().find(|component| component.as_str() == of).map(target);
-    let of = own.map_or_else(|| of.replace('-', "_"), str::to_owned);
-    if of.starts_with("passquorum") && !is_own(&of) {
-        let known = LogComponent::ALL.map(target).join(", ");
-        problems.push(format!("`{word}`: there is no component {of}; the components are: {known}"));
+fn parse_target_directive(
+    name: &str,
+    level_text: &str,
+    word: &str,
+    problems: &mut Vec<String>,
+) -> Option<String> {
+    let level = parse_level(level_text)?;
+    let component_target =
+        LogComponent::ALL.into_iter().find(|component| component.as_str() == name).map(log_target);
+    let name = component_target.map_or_else(|| name.replace('-', "_"), str::to_owned);
+    if name.starts_with("passquorum") && !is_component_target(&name) {
+        let components = LogComponent::ALL.map(log_target).join(", ");
+        problems.push(format!("`{word}`: there is no component {name}; the components are: {components}"));
     }
-    let read = format!("{of}={level}");
-    if how_much.parse::<LevelFilter>().is_err() {
-        problems.push(format!("`{word}` is read as `{read}`"));
+    let normalized = format!("{name}={level}");
+    if level_text.parse::<LevelFilter>().is_err() {
+        problems.push(format!("`{word}` is read as `{normalized}`"));
     }
-    Some(read)
+    Some(normalized)
 }
 
 #[cfg(test)]
@@ -150,8 +160,8 @@ mod tests {
     use tracing_subscriber::layer::SubscriberExt as _;
 
     /// The levels that pass for Raft, for the sites, and for the library that tries to reach nodes.
-    fn lets(written: &str) -> [Option<Level>; 3] {
-        let filter = LogFilter::read(written).with_rules(&[], NodeId(1), false);
+    fn lets(input: &str) -> [Option<Level>; 3] {
+        let filter = LogFilter::parse(input).with_rules(&[], NodeId(1), false);
         tracing::subscriber::with_default(Registry::default().with(filter), || {
             macro_rules! most {
                 ($target:literal) => {{
@@ -174,9 +184,9 @@ mod tests {
     }
 
     #[test]
-    fn a_filter_as_other_programs_have_it_means_what_it_says_and_is_told() {
+    fn nonstandard_filter_is_interpreted_and_reported() {
         use Level as L;
-        for (written, raft, sites) in [
+        for (input, raft, sites) in [
             ("warning", L::WARN, L::WARN),
             ("Information", L::INFO, L::INFO),
             ("WARNING,raft=verbose", L::DEBUG, L::WARN),
@@ -186,16 +196,16 @@ mod tests {
             ("größer als", L::INFO, L::INFO),
             ("=", L::INFO, L::INFO),
         ] {
-            let [of_raft, of_sites, _] = lets(written);
-            assert_eq!((of_raft, of_sites), (Some(raft), Some(sites)), "{written}");
-            assert_ne!(LogFilter::read(written).problems, Vec::<String>::new(), "{written}");
+            let [of_raft, of_sites, _] = lets(input);
+            assert_eq!((of_raft, of_sites), (Some(raft), Some(sites)), "{input}");
+            assert_ne!(LogFilter::parse(input).problems, Vec::<String>::new(), "{input}");
         }
     }
 
     #[test]
     fn a_filter_that_is_clear_holds_without_a_word() {
         use Level as L;
-        for (written, raft, sites) in [
+        for (input, raft, sites) in [
             ("", Some(L::INFO), Some(L::INFO)),
             ("info passquorum_raft=debug", Some(L::DEBUG), Some(L::INFO)),
             (" info ; passquorum_raft = debug ", Some(L::DEBUG), Some(L::INFO)),
@@ -208,9 +218,9 @@ mod tests {
             ("info,passquorum_raft", Some(L::TRACE), Some(L::INFO)),
             ("off", None, None),
         ] {
-            let [of_raft, of_sites, _] = lets(written);
-            assert_eq!((of_raft, of_sites), (raft, sites), "{written}");
-            assert_eq!(LogFilter::read(written).problems, Vec::<String>::new(), "{written}");
+            let [of_raft, of_sites, _] = lets(input);
+            assert_eq!((of_raft, of_sites), (raft, sites), "{input}");
+            assert_eq!(LogFilter::parse(input).problems, Vec::<String>::new(), "{input}");
         }
     }
 
@@ -230,7 +240,7 @@ mod tests {
             assert_eq!(lets(all)[2], Some(level), "{all}");
         }
         let rule: [LogRule; 1] = ["openraft=debug".parse().unwrap()];
-        let filter = LogFilter::read("info").with_rules(&rule, NodeId(1), false);
+        let filter = LogFilter::parse("info").with_rules(&rule, NodeId(1), false);
         assert!(!filter.to_string().contains("openraft::replication=off"), "{filter}");
     }
 }

@@ -92,19 +92,23 @@ const GAUGE_HELP: [(&str, &str); 44] = [
 pub(crate) struct ScrapeContext {
     pub(crate) data: DataDir,
     /// When the node started.
-    pub(crate) started: Timestamp,
+    pub(crate) started_at: Timestamp,
 }
 
 /// All metrics in the text format of Prometheus.
-pub(crate) fn render(metrics: &Metrics, health: &HealthChecker, around: &ScrapeContext) -> String {
+pub(crate) fn render(metrics: &Metrics, health: &HealthChecker, context: &ScrapeContext) -> String {
     for limit in LimitKind::ALL {
         metrics.set_counter("pq_refused_total", &[("limit", limit.as_str())], health.refusals().count(limit));
     }
     metrics.set_counter("pq_log_lines_lost_total", &[], log_file::lines_lost());
     for signal in OtlpSignal::ALL {
         let labels = [("signal", signal.as_str())];
-        metrics.set_counter("pq_otlp_sent_total", &labels, otlp::count(signal, ExportOutcome::Sent));
-        metrics.set_counter("pq_otlp_dropped_total", &labels, otlp::count(signal, ExportOutcome::Dropped));
+        metrics.set_counter("pq_otlp_sent_total", &labels, otlp::export_count(signal, ExportOutcome::Sent));
+        metrics.set_counter(
+            "pq_otlp_dropped_total",
+            &labels,
+            otlp::export_count(signal, ExportOutcome::Dropped),
+        );
     }
     let recorder = PrometheusBuilder::new().build_recorder();
     with_local_recorder(&recorder, || {
@@ -113,89 +117,93 @@ pub(crate) fn render(metrics: &Metrics, health: &HealthChecker, around: &ScrapeC
             "pq_audit_records_total",
             "Audit records since the realm was created; equal on all nodes that have applied the same entries."
         );
-        consensus(health);
-        host(around);
+        record_consensus(health);
+        record_host(context);
     });
     format!("{}{}", metrics.render(), recorder.handle().render())
 }
 
-fn consensus(health: &HealthChecker) {
-    let seen = health.status();
-    let status = &seen.cluster;
-    let own = status.members.iter().find(|member| member.id == status.node);
-    set("pq_ready", u64::from(health.readiness().is_ready()));
-    set("pq_raft_term", status.term);
-    set("pq_raft_has_leader", u64::from(status.leader.is_some() && status.quorum));
-    set("pq_raft_is_leader", u64::from(status.leader == Some(status.node)));
-    set("pq_raft_members", status.members.len() as u64);
+fn record_consensus(health: &HealthChecker) {
+    let node_status = health.status();
+    let status = &node_status.cluster;
+    let local = status.members.iter().find(|member| member.id == status.node);
+    set_gauge("pq_ready", u64::from(health.readiness().is_ready()));
+    set_gauge("pq_raft_term", status.term);
+    set_gauge("pq_raft_has_leader", u64::from(status.leader.is_some() && status.quorum));
+    set_gauge("pq_raft_is_leader", u64::from(status.leader == Some(status.node)));
+    set_gauge("pq_raft_members", status.members.len() as u64);
     let voters = status.members.iter().filter(|member| member.role == MemberRole::Voter).count();
-    set("pq_raft_voters", voters as u64);
-    let applied = own.and_then(|own| own.applied).unwrap_or(0);
-    set("pq_raft_log_index", status.log.last);
-    set("pq_raft_durable_index", status.log.durable);
-    set("pq_raft_applied_index", applied);
-    set("pq_raft_snapshot_index", status.log.snapshot);
-    set("pq_raft_purged_index", status.log.purged);
-    set("pq_raft_lag_entries", own.and_then(|own| own.lag).unwrap_or(0));
-    set("pq_raft_apply_lag_entries", status.log.last.saturating_sub(applied));
+    set_gauge("pq_raft_voters", voters as u64);
+    let applied = local.and_then(|local| local.applied).unwrap_or(0);
+    set_gauge("pq_raft_log_index", status.log.last);
+    set_gauge("pq_raft_durable_index", status.log.durable);
+    set_gauge("pq_raft_applied_index", applied);
+    set_gauge("pq_raft_snapshot_index", status.log.snapshot);
+    set_gauge("pq_raft_purged_index", status.log.purged);
+    set_gauge("pq_raft_lag_entries", local.and_then(|local| local.lag).unwrap_or(0));
+    set_gauge("pq_raft_apply_lag_entries", status.log.last.saturating_sub(applied));
     for member in &status.members {
         let id = member.id.to_string();
         if let Some(lag) = member.lag {
             gauge!("pq_raft_member_lag_entries", "member" => id.clone()).set(as_gauge(lag));
         }
-        if let Some(answers) = member.answers {
+        if let Some(answers) = member.is_responsive {
             gauge!("pq_raft_member_answers", "member" => id).set(as_gauge(u64::from(answers)));
         }
     }
-    set("pq_state_bytes", status.state_bytes);
-    set("pq_config_revision", status.revision);
+    set_gauge("pq_state_bytes", status.state_bytes);
+    set_gauge("pq_config_revision", status.revision);
     let ahead = i32::try_from(status.clock_ahead_ms.unwrap_or(0)).unwrap_or(i32::MAX);
     gauge!("pq_clock_ahead_seconds").set(f64::from(ahead) / 1000.0);
-    set("pq_clock_fit", u64::from(status.clock_fit));
-    set("pq_state_checked_index", status.checked.unwrap_or(0));
-    set("pq_mirror_failing", u64::from(matches!(seen.mirror, MirrorStatus::Failing { .. })));
-    set("pq_points_failing", u64::from(matches!(seen.points, MirrorStatus::Failing { .. })));
-    let ends = [("node", seen.certificates.get(&status.node).copied()), ("site", seen.site_certificate)];
-    for (certificate, end) in ends {
+    set_gauge("pq_clock_fit", u64::from(status.clock_fit));
+    set_gauge("pq_state_checked_index", status.checked.unwrap_or(0));
+    set_gauge("pq_mirror_failing", u64::from(matches!(node_status.mirror, MirrorStatus::Failing { .. })));
+    set_gauge("pq_points_failing", u64::from(matches!(node_status.points, MirrorStatus::Failing { .. })));
+    let expiries = [
+        ("node", node_status.certificates.get(&status.node).copied()),
+        ("site", node_status.site_certificate),
+    ];
+    for (certificate, end) in expiries {
         if let Some(end) = end {
             gauge!("pq_certificate_expiry_timestamp_seconds", "certificate" => certificate)
                 .set(as_seconds(end));
         }
     }
-    if let Some(lenders) = &seen.lenders {
-        set("pq_perimeter_voters", lenders.len() as u64);
+    if let Some(connected_voters) = &node_status.connected_voters {
+        set_gauge("pq_perimeter_voters", connected_voters.len() as u64);
     }
-    let state = health.consensus.local();
+    let state = health.consensus.local_state();
     if let Some(keys) = state.keys() {
-        set("pq_data_key_generation", u64::from(keys.sealing));
+        set_gauge("pq_data_key_generation", u64::from(keys.sealing));
     }
-    let waiting = state.outbox().filter(|mail| mail.content().is_some());
-    let most = waiting.map(|mail| mail.attempts).max().unwrap_or(0);
-    set("pq_mail_waiting", state.outbox_count().waiting as u64);
-    set("pq_mail_most_attempts", u64::from(most));
-    webhooks(&state);
-    seen.controllers.iter().for_each(controllers);
-    users(&state);
+    let waiting = state.outbox().filter(|email| email.content().is_some());
+    let max = waiting.map(|email| email.attempts).max().unwrap_or(0);
+    set_gauge("pq_mail_waiting", state.outbox_count().waiting as u64);
+    set_gauge("pq_mail_most_attempts", u64::from(max));
+    record_webhooks(&state);
+    node_status.controllers.iter().for_each(record_controllers);
+    record_users(&state);
     counter!("pq_audit_records_total").absolute(state.totals().audit_seq);
 }
 
-fn controllers(DomainControllers { domain, status }: &DomainControllers) {
-    gauge!("pq_controller_rules_failing", "domain" => domain.clone()).set(u8::from(status.trouble.is_some()));
+fn record_controllers(DomainControllers { domain, status }: &DomainControllers) {
+    gauge!("pq_controller_rules_failing", "domain" => domain.clone())
+        .set(u8::from(status.last_error.is_some()));
     for controller in &status.controllers {
         let name = || controller.name.clone();
         gauge!("pq_controller_agent_runs", "controller" => name()).set(u8::from(controller.agent_runs));
         for state in EnforcementStatus::ALL {
-            let is_in_it = u8::from(state == controller.enforcement);
-            gauge!("pq_controller_state", "controller" => name(), "state" => state.name()).set(is_in_it);
+            let is_current = u8::from(state == controller.enforcement);
+            gauge!("pq_controller_state", "controller" => name(), "state" => state.name()).set(is_current);
         }
     }
 }
 
-fn webhooks(state: &RealmState) {
+fn record_webhooks(state: &RealmState) {
     for WebhookStatus { webhook, progress, waiting } in state.webhooks() {
         let name = || webhook.name.clone();
         gauge!("pq_webhook_waiting", "webhook" => name()).set(as_gauge(waiting as u64));
-        let is_failing = u64::from(waiting > 0 && progress.trouble().is_some());
+        let is_failing = u64::from(waiting > 0 && progress.current_failure().is_some());
         gauge!("pq_webhook_failing", "webhook" => name()).set(as_gauge(is_failing));
         if let Some(at) = progress.delivered_at {
             gauge!("pq_webhook_delivered_timestamp_seconds", "webhook" => name()).set(as_seconds(at));
@@ -204,50 +212,50 @@ fn webhooks(state: &RealmState) {
 }
 
 /// The last count of users, and when each daily task last finished.
-fn users(state: &RealmState) {
-    let mut ended: BTreeMap<&'static str, Timestamp> = BTreeMap::new();
+fn record_users(state: &RealmState) {
+    let mut finished_at: BTreeMap<&'static str, Timestamp> = BTreeMap::new();
     for (task, record) in state.tasks() {
         if let Some(end) = record.run.as_ref().and_then(|run| run.ended_at) {
-            ended.entry(task.name()).and_modify(|first| *first = end.min(*first)).or_insert(end);
+            finished_at.entry(task.name()).and_modify(|first| *first = end.min(*first)).or_insert(end);
         }
     }
-    for (task, end) in ended {
+    for (task, end) in finished_at {
         gauge!("pq_daily_task_timestamp_seconds", "task" => task).set(as_seconds(end));
     }
-    let (Some(counted), Some(config)) = (state.statistics(), state.config()) else { return };
-    gauge!("pq_users_counted_timestamp_seconds").set(as_seconds(counted.counted_at));
-    for of in &counted.policies {
-        let Some(policy) = config.policy(of.policy) else { continue };
-        let standings = [
-            ("registered", of.registered),
-            ("unregistered", of.users.saturating_sub(of.registered)),
-            ("must-update", of.must_update),
-            ("locked", of.locked),
+    let (Some(statistics), Some(config)) = (state.statistics(), state.config()) else { return };
+    gauge!("pq_users_counted_timestamp_seconds").set(as_seconds(statistics.counted_at));
+    for counts in &statistics.policies {
+        let Some(policy) = config.policy(counts.policy) else { continue };
+        let by_status = [
+            ("registered", counts.registered),
+            ("unregistered", counts.users.saturating_sub(counts.registered)),
+            ("must-update", counts.must_update),
+            ("locked", counts.locked),
         ];
-        gauge!("pq_users_can_reset", "policy" => policy.name.clone()).set(as_gauge(of.ready()));
-        for (standing, users) in standings {
-            gauge!("pq_users", "policy" => policy.name.clone(), "standing" => standing).set(as_gauge(users));
+        gauge!("pq_users_can_reset", "policy" => policy.name.clone()).set(as_gauge(counts.ready_users()));
+        for (status, users) in by_status {
+            gauge!("pq_users", "policy" => policy.name.clone(), "standing" => status).set(as_gauge(users));
         }
     }
 }
 
-fn host(around: &ScrapeContext) {
+fn record_host(context: &ScrapeContext) {
     gauge!("pq_build_info", "version" => env!("CARGO_PKG_VERSION")).set(1.0);
-    gauge!("process_start_time_seconds").set(as_seconds(around.started));
-    if let Some((free, all)) = process::disk(around.data.path()) {
-        set("pq_data_free_bytes", free);
-        set("pq_data_size_bytes", all);
+    gauge!("process_start_time_seconds").set(as_seconds(context.started_at));
+    if let Some((free, total)) = process::disk_space(context.data.path()) {
+        set_gauge("pq_data_free_bytes", free);
+        set_gauge("pq_data_size_bytes", total);
     }
     if let Some(bytes) = process::resident_bytes() {
-        set("process_resident_memory_bytes", bytes);
+        set_gauge("process_resident_memory_bytes", bytes);
     }
-    if let Some((open, most)) = process::descriptors() {
-        set("process_open_fds", open);
-        set("process_max_fds", most);
+    if let Some((open, max)) = process::file_descriptors() {
+        set_gauge("process_open_fds", open);
+        set_gauge("process_max_fds", max);
     }
 }
 
-fn set(name: &'static str, value: u64) {
+fn set_gauge(name: &'static str, value: u64) {
     gauge!(name).set(as_gauge(value));
 }
 

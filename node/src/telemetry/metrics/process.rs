@@ -12,7 +12,7 @@ pub(super) fn resident_bytes() -> Option<u64> {
 }
 
 /// The number of open file descriptors, and the limit.
-pub(super) fn descriptors() -> Option<(u64, u64)> {
+pub(super) fn file_descriptors() -> Option<(u64, u64)> {
     let open = fs::read_dir("/proc/self/fd").ok()?.count() as u64;
     let limits = fs::read_to_string("/proc/self/limits").ok()?;
     let line = limits.lines().find_map(|line| line.strip_prefix("Max open files"))?;
@@ -20,7 +20,7 @@ pub(super) fn descriptors() -> Option<(u64, u64)> {
 }
 
 /// The free bytes of a directory's disk for an unprivileged process, and the disk's size.
-pub(super) fn disk(path: &std::path::Path) -> Option<(u64, u64)> {
+pub(super) fn disk_space(path: &std::path::Path) -> Option<(u64, u64)> {
     let disk = rustix::fs::statvfs(path).ok()?;
     Some((disk.f_bavail.checked_mul(disk.f_frsize)?, disk.f_blocks.checked_mul(disk.f_frsize)?))
 }
@@ -32,9 +32,9 @@ mod tests {
     #[test]
     fn the_numbers_are_there_and_make_sense() {
         assert!(resident_bytes().unwrap() > 1 << 20);
-        let (open, most) = descriptors().unwrap();
-        assert!(open > 0 && open < most);
-        let (free, all) = disk(std::path::Path::new("/")).unwrap();
+        let (open, limit) = file_descriptors().unwrap();
+        assert!(open > 0 && open < limit);
+        let (free, all) = disk_space(std::path::Path::new("/")).unwrap();
         assert!(free <= all && all > 0);
     }
 }

@@ -28,16 +28,16 @@ pub enum CollectorError {
     #[error("otlp.headers: {0}")]
     HeadersFile(#[from] SecretFileError),
     /// A line of the file is not a header. The error does not quote it, because it may contain a secret.
-    #[error("otlp.headers: {path}, line {line}: {why}")]
+    #[error("otlp.headers: {path}, line {line}: {reason}")]
     Header {
         path: PathBuf,
         /// The line, counted from 1.
         line: usize,
         /// What the line should look like.
-        why: &'static str,
+        reason: &'static str,
     },
-    #[error("otlp.ca: {path}: {why}")]
-    CaFile { path: PathBuf, why: String },
+    #[error("otlp.ca: {path}: {reason}")]
+    CaFile { path: PathBuf, reason: String },
     /// The host has no certificate authorities.
     #[error(
         "otlp.endpoint: this host has no certificate authorities to check the server's certificate ({0}); name a file in otlp.ca"
@@ -68,14 +68,14 @@ pub(super) enum PostError {
 
 impl PostError {
     /// Whether the collector may accept the same batch later.
-    pub(super) fn may_pass(&self) -> bool {
+    pub(super) fn is_temporary(&self) -> bool {
         !matches!(self, Self::Refused(_))
     }
 
     /// How long the collector asks the node to wait, if it does.
-    pub(super) fn wanted_pause(&self) -> Option<Duration> {
+    pub(super) fn retry_after(&self) -> Option<Duration> {
         match self {
-            Self::Busy(_, wanted) => *wanted,
+            Self::Busy(_, delay) => *delay,
             _ => None,
         }
     }
@@ -91,9 +91,9 @@ impl CollectorClient {
     /// Reads the files in the settings.
     pub(super) fn new(settings: &OtlpSettings) -> Result<Self, CollectorError> {
         let headers = settings.headers.as_deref().map(read_headers).transpose()?.unwrap_or_default();
-        let trusted = settings.endpoint.is_secure().then(|| trusted(settings)).transpose()?;
+        let roots = settings.endpoint.is_secure().then(|| load_roots(settings)).transpose()?;
         let (host, port) = settings.endpoint.address();
-        let server = HttpEndpoint::new(host, port, trusted);
+        let server = HttpEndpoint::new(host, port, roots);
         let server = server.map_err(|error| CollectorError::Tls(error.to_string()))?;
         Ok(Self { settings: settings.clone(), headers, server })
     }
@@ -104,33 +104,35 @@ impl CollectorClient {
 
     /// Sends a batch and returns the collector's answer in protobuf.
     pub(super) async fn post(&self, signal: OtlpSignal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {
-        tokio::time::timeout(REQUEST_TIMEOUT, self.ask(signal, batch))
+        tokio::time::timeout(REQUEST_TIMEOUT, self.send_batch(signal, batch))
             .await
             .unwrap_or(Err(PostError::Timeout))
     }
 
-    async fn ask(&self, signal: OtlpSignal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {
-        let (host, path) = self.settings.endpoint.parts(&format!("/v1/{}", signal.as_str()));
+    async fn send_batch(&self, signal: OtlpSignal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {
+        let (host, path) = self.settings.endpoint.host_and_path(&format!("/v1/{}", signal.as_str()));
         let mut headers = self.headers.clone();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/x-protobuf"));
-        let answer = self.server.post(&host, &path, headers, batch).await?;
-        match answer.status() {
-            status if status.is_success() => Ok(start_of(answer).await.map_err(SendError::from)?),
+        let response = self.server.post(&host, &path, headers, batch).await?;
+        match response.status() {
+            status if status.is_success() => {
+                Ok(read_limited_body(response).await.map_err(SendError::from)?)
+            }
             // The protocol requires another attempt for these statuses. For all others, the same batch would get the
             // same answer.
             status @ (StatusCode::TOO_MANY_REQUESTS
             | StatusCode::BAD_GATEWAY
             | StatusCode::SERVICE_UNAVAILABLE
-            | StatusCode::GATEWAY_TIMEOUT) => Err(PostError::Busy(status, answer.retry_after())),
+            | StatusCode::GATEWAY_TIMEOUT) => Err(PostError::Busy(status, response.retry_after())),
             status => Err(PostError::Refused(status)),
         }
     }
 }
 
-async fn start_of(mut answer: StreamingResponse) -> Result<Vec<u8>, HttpRequestError> {
+async fn read_limited_body(mut response: StreamingResponse) -> Result<Vec<u8>, HttpRequestError> {
     let mut body = Vec::new();
-    while let Some(piece) = answer.piece().await? {
-        body.extend(piece);
+    while let Some(chunk) = response.next_chunk().await? {
+        body.extend(chunk);
         if body.len() > MAX_RESPONSE_BYTES {
             break;
         }
@@ -139,13 +141,16 @@ async fn start_of(mut answer: StreamingResponse) -> Result<Vec<u8>, HttpRequestE
 }
 
 fn read_headers(path: &Path) -> Result<HeaderMap, CollectorError> {
-    headers_in(&secret_file::read(path)?, path)
+    parse_headers(&secret_file::read(path)?, path)
 }
 
 /// Reads `Name: value` from each line. Empty lines and lines that begin with `#` are ignored.
-pub(crate) fn headers_in(content: &[u8], path: &Path) -> Result<HeaderMap, CollectorError> {
-    let no_text =
-        |_| CollectorError::Header { path: path.to_owned(), line: 1, why: "save the file as text in UTF-8" };
+pub(crate) fn parse_headers(content: &[u8], path: &Path) -> Result<HeaderMap, CollectorError> {
+    let no_text = |_| CollectorError::Header {
+        path: path.to_owned(),
+        line: 1,
+        reason: "save the file as text in UTF-8",
+    };
     let content = Zeroizing::new(passquorum_text::decode(content).map_err(no_text)?.text);
     let mut headers = HeaderMap::new();
     for (index, line) in content.split('\n').enumerate() {
@@ -153,20 +158,20 @@ pub(crate) fn headers_in(content: &[u8], path: &Path) -> Result<HeaderMap, Colle
         if line.is_empty() || line.starts_with(b"#") {
             continue;
         }
-        let wrong = |why| CollectorError::Header { path: path.to_owned(), line: index + 1, why };
-        let (name, value) = header_of(line).map_err(wrong)?;
-        headers.try_append(name, value).map_err(|_| wrong("no request can have so many headers"))?;
+        let header_error = |reason| CollectorError::Header { path: path.to_owned(), line: index + 1, reason };
+        let (name, value) = parse_header(line).map_err(header_error)?;
+        headers.try_append(name, value).map_err(|_| header_error("no request can have so many headers"))?;
     }
     Ok(headers)
 }
 
-fn header_of(line: &[u8]) -> Result<(HeaderName, HeaderValue), &'static str> {
-    let usual = "write it as NAME: VALUE, such as Authorization: Bearer …";
-    let colon = line.iter().position(|byte| *byte == b':').ok_or(usual)?;
-    let (name, value) = line.split_at_checked(colon).ok_or(usual)?;
-    let name = HeaderName::from_bytes(name.trim_ascii()).map_err(|_| usual)?;
+fn parse_header(line: &[u8]) -> Result<(HeaderName, HeaderValue), &'static str> {
+    let hint = "write it as NAME: VALUE, such as Authorization: Bearer …";
+    let colon = line.iter().position(|byte| *byte == b':').ok_or(hint)?;
+    let (name, value) = line.split_at_checked(colon).ok_or(hint)?;
+    let name = HeaderName::from_bytes(name.trim_ascii()).map_err(|_| hint)?;
     let value = value.strip_prefix(b":").unwrap_or(value).trim_ascii();
-    let mut value = HeaderValue::from_bytes(value).map_err(|_| usual)?;
+    let mut value = HeaderValue::from_bytes(value).map_err(|_| hint)?;
     if RESERVED_HEADERS.contains(&name) {
         return Err("the node sets this header itself");
     }
@@ -175,16 +180,16 @@ fn header_of(line: &[u8]) -> Result<(HeaderName, HeaderValue), &'static str> {
 }
 
 /// The authorities that may sign the collector's certificate.
-fn trusted(settings: &OtlpSettings) -> Result<RootCertStore, CollectorError> {
+fn load_roots(settings: &OtlpSettings) -> Result<RootCertStore, CollectorError> {
     let Some(path) = &settings.ca else {
-        return client::host_authorities().map_err(|error| match error {
-            TrustError::NoSystemRoots(why) => CollectorError::NoSystemRoots(why),
+        return client::system_roots().map_err(|error| match error {
+            TrustError::NoSystemRoots(reason) => CollectorError::NoSystemRoots(reason),
             other => CollectorError::Tls(other.to_string()),
         });
     };
-    let bad = |why: String| CollectorError::CaFile { path: path.clone(), why };
-    let pem = bounded_file::read(path).map_err(|error| bad(error.to_string()))?;
-    client::authorities(&pem).map_err(|error| bad(error.to_string()))
+    let to_error = |reason: String| CollectorError::CaFile { path: path.clone(), reason };
+    let pem = bounded_file::read(path).map_err(|error| to_error(error.to_string()))?;
+    client::parse_roots(&pem).map_err(|error| to_error(error.to_string()))
 }
 
 #[cfg(test)]
@@ -202,7 +207,7 @@ mod tests {
             endpoint: endpoint.parse().unwrap(),
             ca: None,
             headers: None,
-            send: OtlpSignals::default(),
+            signals: OtlpSignals::default(),
         }
     }
 
@@ -233,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_of_authorities_without_one_is_refused() {
+    fn ca_file_without_certificates_is_rejected() {
         let folder = tempfile::tempdir().unwrap();
         let mut settings = settings("https://collector");
         settings.ca = file(folder.path(), "ca.pem", 0o644, "no certificate");
@@ -243,24 +248,24 @@ mod tests {
     }
 
     /// Answers one request over TLS, if the client trusts the certificate, and returns the request.
-    async fn answer_once(listener: TcpListener, tls: TlsAcceptor, answer: &'static str) -> Option<String> {
+    async fn answer_once(listener: TcpListener, tls: TlsAcceptor, response: &'static str) -> Option<String> {
         let (stream, _) = listener.accept().await.unwrap();
         let mut stream = tls.accept(stream).await.ok()?;
-        let mut asked = Vec::new();
-        while !asked.ends_with(b"the batch") {
-            stream.read_buf(&mut asked).await.unwrap();
+        let mut request = Vec::new();
+        while !request.ends_with(b"the batch") {
+            stream.read_buf(&mut request).await.unwrap();
         }
-        stream.write_all(answer.as_bytes()).await.unwrap();
-        Some(String::from_utf8(asked).unwrap())
+        stream.write_all(response.as_bytes()).await.unwrap();
+        Some(String::from_utf8(request).unwrap())
     }
 
     /// Sends a batch to a server on this host whose certificate is for `name`. Returns the result and the received
     /// request.
-    async fn post(name: &str, answer: &'static str) -> (Result<Vec<u8>, PostError>, Option<String>) {
+    async fn post(name: &str, response: &'static str) -> (Result<Vec<u8>, PostError>, Option<String>) {
         let (tls, certificate) = server_of(name);
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let port = listener.local_addr().unwrap().port();
-        let served = tokio::spawn(answer_once(listener, tls, answer));
+        let served = tokio::spawn(answer_once(listener, tls, response));
         let folder = tempfile::tempdir().unwrap();
         let mut settings = settings(&format!("https://127.0.0.1:{port}/base"));
         settings.ca = file(folder.path(), "ca.pem", 0o644, &certificate);
@@ -271,19 +276,19 @@ mod tests {
 
     #[tokio::test]
     async fn a_collector_is_sent_to_over_tls_if_its_certificate_is_right() {
-        let (answered, asked) = post("127.0.0.1", "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok").await;
+        let (answered, request) = post("127.0.0.1", "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok").await;
         assert_eq!(answered.unwrap(), b"ok");
-        let asked = asked.unwrap().to_lowercase();
-        assert!(asked.starts_with("post /base/v1/traces http/1.1\r\n"), "{asked}");
-        assert!(asked.contains("content-type: application/x-protobuf\r\n"), "{asked}");
-        let (answered, asked) = post("another.example", "").await;
+        let request = request.unwrap().to_lowercase();
+        assert!(request.starts_with("post /base/v1/traces http/1.1\r\n"), "{request}");
+        assert!(request.contains("content-type: application/x-protobuf\r\n"), "{request}");
+        let (answered, request) = post("another.example", "").await;
         assert!(matches!(answered, Err(PostError::Send(SendError::Untrusted(_)))), "{answered:?}");
-        assert_eq!(asked, None, "nothing was sent");
+        assert_eq!(request, None, "nothing was sent");
     }
 
     #[tokio::test]
-    async fn what_the_answer_means_decides_whether_a_batch_is_sent_again() {
-        for (answer, again) in [
+    async fn response_status_decides_whether_to_retry() {
+        for (response, again) in [
             ("HTTP/1.1 500 Broken\r\nContent-Length: 0\r\n\r\n", false),
             ("HTTP/1.1 503 Busy\r\nContent-Length: 0\r\n\r\n", true),
             ("HTTP/1.1 429 Slow Down\r\nContent-Length: 0\r\n\r\n", true),
@@ -293,15 +298,16 @@ mod tests {
             ("nonsense\r\n\r\n", true),
             ("", true),
         ] {
-            let (answered, _) = post("127.0.0.1", answer).await;
-            assert_eq!(answered.unwrap_err().may_pass(), again, "{answer}");
+            let (answered, _) = post("127.0.0.1", response).await;
+            assert_eq!(answered.unwrap_err().is_temporary(), again, "{response}");
         }
     }
 
     #[test]
     fn more_headers_than_a_request_can_have_are_refused() {
         let lines: Vec<_> = (0..40_000).map(|number| format!("x-{number}: a")).collect();
-        let refusal = headers_in(lines.join("\n").as_bytes(), Path::new("headers")).unwrap_err().to_string();
+        let refusal =
+            parse_headers(lines.join("\n").as_bytes(), Path::new("headers")).unwrap_err().to_string();
         assert!(refusal.ends_with("no request can have so many headers"), "{refusal}");
     }
 
@@ -309,6 +315,6 @@ mod tests {
     async fn a_collector_says_how_long_it_is_to_be_left_alone() {
         let busy = "HTTP/1.1 503 Busy\r\nRetry-After: 120\r\nContent-Length: 0\r\n\r\n";
         let (answered, _) = post("127.0.0.1", busy).await;
-        assert_eq!(answered.unwrap_err().wanted_pause(), Some(Duration::from_secs(120)));
+        assert_eq!(answered.unwrap_err().retry_after(), Some(Duration::from_secs(120)));
     }
 }

@@ -14,15 +14,15 @@ const MESSAGE_FIELD: &str = "message";
 
 #[derive(Debug)]
 pub(super) struct FieldVisitor {
-    room: usize,
-    pub(super) text: Option<String>,
+    remaining: usize,
+    pub(super) message: Option<String>,
     pub(super) attributes: Vec<KeyValue>,
-    pub(super) left_out: u32,
+    pub(super) dropped: u32,
 }
 
 impl Default for FieldVisitor {
     fn default() -> Self {
-        Self { room: MAX_RECORD_BYTES, text: None, attributes: Vec::new(), left_out: 0 }
+        Self { remaining: MAX_RECORD_BYTES, message: None, attributes: Vec::new(), dropped: 0 }
     }
 }
 
@@ -32,86 +32,86 @@ pub(super) fn attribute(key: &str, value: Value) -> KeyValue {
 
 impl FieldVisitor {
     /// Adds a field. If it exists, it gets the new value.
-    pub(super) fn put(&mut self, key: &str, value: Value) {
+    pub(super) fn insert(&mut self, key: &str, value: Value) {
         let new = attribute(key, value);
         if let Some(old) = self.attributes.iter_mut().find(|old| old.key == key) {
             *old = new;
-        } else if self.attributes.len() < MAX_FIELDS && self.room > 0 {
-            self.room = self.room.saturating_sub(key.len());
+        } else if self.attributes.len() < MAX_FIELDS && self.remaining > 0 {
+            self.remaining = self.remaining.saturating_sub(key.len());
             self.attributes.push(new);
         } else {
-            self.left_out += 1;
+            self.dropped += 1;
         }
     }
 
     /// Removes a text field that describes the span itself and returns it.
-    pub(super) fn take(&mut self, key: &str) -> Option<String> {
-        let place = self.attributes.iter().position(|one| one.key == key)?;
-        match self.attributes.remove(place).value?.value? {
+    pub(super) fn take_text(&mut self, key: &str) -> Option<String> {
+        let index = self.attributes.iter().position(|entry| entry.key == key)?;
+        match self.attributes.remove(index).value?.value? {
             Value::StringValue(text) => Some(text),
             _ => None,
         }
     }
 
-    fn put_text(&mut self, field: &Field, value: fmt::Arguments<'_>) {
-        if self.room == 0 {
-            self.left_out += 1;
+    fn insert_text(&mut self, field: &Field, value: fmt::Arguments<'_>) {
+        if self.remaining == 0 {
+            self.dropped += 1;
             return;
         }
-        let mut text = TruncatingWriter { text: String::new(), room: self.room };
+        let mut text = TruncatingWriter { text: String::new(), remaining: self.remaining };
         // Only a full buffer makes this fail, and then the text is cut.
         let _ = text.write_fmt(value);
         if field.name() == MESSAGE_FIELD {
-            self.text = Some(text.text);
+            self.message = Some(text.text);
         } else {
-            self.put(field.name(), Value::StringValue(text.text));
+            self.insert(field.name(), Value::StringValue(text.text));
         }
-        self.room = self.room.min(text.room);
+        self.remaining = self.remaining.min(text.remaining);
     }
 }
 
 impl Visit for FieldVisitor {
     fn record_i64(&mut self, field: &Field, value: i64) {
-        self.put(field.name(), Value::IntValue(value));
+        self.insert(field.name(), Value::IntValue(value));
     }
 
     fn record_u64(&mut self, field: &Field, value: u64) {
         match i64::try_from(value) {
-            Ok(value) => self.put(field.name(), Value::IntValue(value)),
-            Err(_) => self.put_text(field, format_args!("{value}")),
+            Ok(value) => self.insert(field.name(), Value::IntValue(value)),
+            Err(_) => self.insert_text(field, format_args!("{value}")),
         }
     }
 
     fn record_f64(&mut self, field: &Field, value: f64) {
-        self.put(field.name(), Value::DoubleValue(value));
+        self.insert(field.name(), Value::DoubleValue(value));
     }
 
     fn record_bool(&mut self, field: &Field, value: bool) {
-        self.put(field.name(), Value::BoolValue(value));
+        self.insert(field.name(), Value::BoolValue(value));
     }
 
     fn record_str(&mut self, field: &Field, value: &str) {
-        self.put_text(field, format_args!("{value}"));
+        self.insert_text(field, format_args!("{value}"));
     }
 
     fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
-        self.put_text(field, format_args!("{value:?}"));
+        self.insert_text(field, format_args!("{value:?}"));
     }
 }
 
 /// Accepts text until its space is used up, without splitting a character.
 struct TruncatingWriter {
     text: String,
-    room: usize,
+    remaining: usize,
 }
 
 impl fmt::Write for TruncatingWriter {
-    fn write_str(&mut self, more: &str) -> fmt::Result {
-        let fits = more.floor_char_boundary(self.room);
-        self.text.push_str(more.get(..fits).unwrap_or_default());
-        let whole = fits == more.len();
-        self.room = if whole { self.room - fits } else { 0 };
-        if whole { Ok(()) } else { Err(fmt::Error) }
+    fn write_str(&mut self, input: &str) -> fmt::Result {
+        let len = input.floor_char_boundary(self.remaining);
+        self.text.push_str(input.get(..len).unwrap_or_default());
+        let is_complete = len == input.len();
+        self.remaining = if is_complete { self.remaining - len } else { 0 };
+        if is_complete { Ok(()) } else { Err(fmt::Error) }
     }
 }
 
@@ -148,7 +148,7 @@ mod tests {
     }
 
     fn value<'a>(fields: &'a FieldVisitor, key: &str) -> &'a Value {
-        let found = fields.attributes.iter().find(|one| one.key == key).unwrap();
+        let found = fields.attributes.iter().find(|entry| entry.key == key).unwrap();
         found.value.as_ref().unwrap().value.as_ref().unwrap()
     }
 
@@ -166,7 +166,7 @@ mod tests {
                 1
             );
         });
-        assert_eq!(fields.text.as_deref(), Some("said 1"));
+        assert_eq!(fields.message.as_deref(), Some("said 1"));
         assert_eq!(fields.attributes.len(), 6);
         assert_eq!(value(&fields, "count"), &Value::IntValue(7));
         assert_eq!(value(&fields, "huge"), &Value::StringValue(u64::MAX.to_string()));
@@ -182,6 +182,6 @@ mod tests {
         let fields = read(|| tracing::info!(long, more = 1, "text"));
         let Value::StringValue(kept) = value(&fields, "long") else { panic!("no text") };
         assert!(kept.len() <= MAX_RECORD_BYTES && kept.len() > MAX_RECORD_BYTES - 100, "{}", kept.len());
-        assert_eq!((fields.left_out, fields.attributes.len()), (1, 1));
+        assert_eq!((fields.dropped, fields.attributes.len()), (1, 1));
     }
 }

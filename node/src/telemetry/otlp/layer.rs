@@ -29,7 +29,7 @@ thread_local! {
 }
 
 /// Excludes the log lines of this thread from the collector.
-pub(super) fn leave_this_thread_out() {
+pub(super) fn exclude_current_thread() {
     LEFT_OUT.set(true);
 }
 
@@ -37,12 +37,12 @@ pub(super) fn leave_this_thread_out() {
 #[derive(Debug)]
 pub(crate) struct OtlpLayer {
     outbox: QueueSenders,
-    send: OtlpSignals,
+    signals: OtlpSignals,
 }
 
 impl OtlpLayer {
-    pub(super) fn new(outbox: QueueSenders, send: OtlpSignals) -> Self {
-        Self { outbox, send }
+    pub(super) fn new(outbox: QueueSenders, signals: OtlpSignals) -> Self {
+        Self { outbox, signals }
     }
 }
 
@@ -52,7 +52,7 @@ struct OpenSpan {
     fields: FieldVisitor,
 }
 
-fn now() -> u64 {
+fn now_nanos() -> u64 {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     u64::try_from(since.as_nanos()).unwrap_or(u64::MAX)
 }
@@ -70,7 +70,7 @@ fn severity(level: Level) -> SeverityNumber {
 impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
     fn on_new_span(&self, attributes: &Attributes<'_>, id: &Id, context: Context<'_, S>) {
         let Some(span) =
-            context.span(id).filter(|span| self.send.traces && span.metadata().target() == TRACE_TARGET)
+            context.span(id).filter(|span| self.signals.traces && span.metadata().target() == TRACE_TARGET)
         else {
             return;
         };
@@ -79,11 +79,11 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
         let mut new = Span {
             span_id: rand::random::<[u8; 8]>().to_vec(),
             name: span.name().to_owned(),
-            start_time_unix_nano: now(),
+            start_time_unix_nano: now_nanos(),
             ..Span::default()
         };
-        let parent = span.scope().skip(1).find_map(|around| {
-            let extensions = around.extensions();
+        let parent = span.scope().skip(1).find_map(|ancestor| {
+            let extensions = ancestor.extensions();
             extensions.get::<OpenSpan>().map(|open| (open.span.trace_id.clone(), open.span.span_id.clone()))
         });
         (new.trace_id, new.parent_span_id) =
@@ -104,39 +104,39 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
             return;
         };
         let OpenSpan { mut span, mut fields } = open;
-        span.kind = match fields.take(KIND_FIELD).as_deref() {
+        span.kind = match fields.take_text(KIND_FIELD).as_deref() {
             Some("server") => SpanKind::Server,
             Some("client") => SpanKind::Client,
             _ => SpanKind::Internal,
         } as i32;
         span.status =
-            fields.take(ERROR_FIELD).map(|message| Status { message, code: StatusCode::Error as i32 });
-        span.end_time_unix_nano = now();
+            fields.take_text(ERROR_FIELD).map(|message| Status { message, code: StatusCode::Error as i32 });
+        span.end_time_unix_nano = now_nanos();
         span.attributes = fields.attributes;
-        span.dropped_attributes_count = fields.left_out;
-        self.outbox.put(OtlpRecord::Span(span));
+        span.dropped_attributes_count = fields.dropped;
+        self.outbox.enqueue(OtlpRecord::Span(span));
     }
 
     fn on_event(&self, event: &Event<'_>, context: Context<'_, S>) {
-        if !self.send.logs || LEFT_OUT.get() {
+        if !self.signals.logs || LEFT_OUT.get() {
             return;
         }
         let mut fields = FieldVisitor::default();
         event.record(&mut fields);
         let metadata = event.metadata();
         if let Some(component) = component_of(metadata.target()) {
-            fields.put("component", Value::StringValue(component.as_str().to_owned()));
+            fields.insert("component", Value::StringValue(component.as_str().to_owned()));
         }
-        fields.put("target", Value::StringValue(metadata.target().to_owned()));
-        let time = now();
+        fields.insert("target", Value::StringValue(metadata.target().to_owned()));
+        let time = now_nanos();
         let mut record = LogRecord {
             time_unix_nano: time,
             observed_time_unix_nano: time,
             severity_number: severity(*metadata.level()) as i32,
             severity_text: metadata.level().to_string(),
-            body: fields.text.map(|text| AnyValue { value: Some(Value::StringValue(text)) }),
+            body: fields.message.map(|text| AnyValue { value: Some(Value::StringValue(text)) }),
             attributes: fields.attributes,
-            dropped_attributes_count: fields.left_out,
+            dropped_attributes_count: fields.dropped,
             ..LogRecord::default()
         };
         for span in context.event_scope(event).into_iter().flatten() {
@@ -146,7 +146,7 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
                 break;
             }
         }
-        self.outbox.put(OtlpRecord::Log(record));
+        self.outbox.enqueue(OtlpRecord::Log(record));
     }
 }
 
@@ -213,13 +213,13 @@ mod tests {
     }
 
     #[test]
-    fn only_what_was_asked_for_is_handed_over_and_nothing_of_the_thread_that_sends() {
+    fn only_enabled_signals_from_other_threads_are_exported() {
         let logs = heard(OtlpSignals { logs: true, traces: false }, act);
         assert!(matches!(logs.as_slice(), [OtlpRecord::Log(_), OtlpRecord::Log(_)]), "{logs:?}");
         let traces = heard(OtlpSignals { logs: false, traces: true }, act);
         assert!(matches!(traces.as_slice(), [OtlpRecord::Span(_), OtlpRecord::Span(_)]), "{traces:?}");
         let sending = std::thread::spawn(|| {
-            leave_this_thread_out();
+            exclude_current_thread();
             heard(OtlpSignals { logs: true, traces: false }, act).len()
         });
         assert_eq!(sending.join().unwrap(), 0);

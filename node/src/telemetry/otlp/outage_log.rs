@@ -7,44 +7,48 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 /// What was already logged.
 struct OutageState {
-    of_trouble: bool,
+    is_reported: bool,
     /// Whether the last batch of each kind failed.
     is_failing: [bool; 2],
     /// The number of dropped records before the outage.
-    before: u64,
+    dropped_before_outage: u64,
     /// The number of dropped records at the last batch.
-    lately: u64,
+    dropped_at_last_batch: u64,
 }
 
 /// Shared by the senders of both kinds.
 pub(super) struct OutageLog {
     counts: Arc<ExportCounters>,
-    told: Mutex<OutageState>,
+    state: Mutex<OutageState>,
 }
 
 impl OutageLog {
     pub(super) fn new(counts: Arc<ExportCounters>) -> Self {
         let dropped = counts.dropped();
-        let told =
-            OutageState { of_trouble: false, is_failing: [false; 2], before: dropped, lately: dropped };
-        Self { counts, told: Mutex::new(told) }
+        let state = OutageState {
+            is_reported: false,
+            is_failing: [false; 2],
+            dropped_before_outage: dropped,
+            dropped_at_last_batch: dropped,
+        };
+        Self { counts, state: Mutex::new(state) }
     }
 
     /// Records the result of a batch, and logs a change.
     pub(super) fn record(&self, signal: OtlpSignal, result: &Result<(), PostError>, collector: &str) {
         let dropped = self.counts.dropped();
-        let mut told = self.told.lock().unwrap_or_else(PoisonError::into_inner);
-        let was_failing = told.is_failing.contains(&true);
-        let [logs, traces] = &mut told.is_failing;
+        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        let was_failing = state.is_failing.contains(&true);
+        let [logs, traces] = &mut state.is_failing;
         match signal {
             OtlpSignal::Logs => *logs = result.is_err(),
             OtlpSignal::Traces => *traces = result.is_err(),
         }
-        let is_failing = told.is_failing.contains(&true);
-        let goes_on = dropped > std::mem::replace(&mut told.lately, dropped);
+        let is_failing = state.is_failing.contains(&true);
+        let is_dropping = dropped > std::mem::replace(&mut state.dropped_at_last_batch, dropped);
         match result {
-            Err(error) if !told.of_trouble => {
-                told.of_trouble = true;
+            Err(error) if !state.is_reported => {
+                state.is_reported = true;
                 tracing::warn!(
                     collector,
                     kind = signal.as_str(),
@@ -52,13 +56,13 @@ impl OutageLog {
                     "the OTLP collector does not accept records; the node keeps running, and drops records once its buffer is full"
                 );
             }
-            Ok(()) if told.of_trouble && !is_failing && (was_failing || !goes_on) => {
-                told.of_trouble = false;
-                let dropped = dropped - std::mem::replace(&mut told.before, dropped);
+            Ok(()) if state.is_reported && !is_failing && (was_failing || !is_dropping) => {
+                state.is_reported = false;
+                let dropped = dropped - std::mem::replace(&mut state.dropped_before_outage, dropped);
                 tracing::info!(dropped, "the OTLP collector accepts records again");
             }
-            Ok(()) if !told.of_trouble && goes_on => {
-                told.of_trouble = true;
+            Ok(()) if !state.is_reported && is_dropping => {
+                state.is_reported = true;
                 tracing::warn!("dropping records for the OTLP collector: it is too slow, or refuses some");
             }
             Err(_) | Ok(()) => {}
@@ -77,28 +81,31 @@ mod tests {
     }
 
     /// Whether the last log line reported an outage, after each of these steps.
-    fn told(trouble: &OutageLog, steps: Vec<(OtlpSignal, Result<(), PostError>, u64)>) -> Vec<bool> {
+    fn logged_steps(
+        outage_log: &OutageLog,
+        steps: Vec<(OtlpSignal, Result<(), PostError>, u64)>,
+    ) -> Vec<bool> {
         let step = |(signal, result, dropped)| {
-            trouble.counts.add(signal, ExportOutcome::Dropped, dropped);
-            trouble.record(signal, &result, "x");
-            trouble.told.lock().unwrap().of_trouble
+            outage_log.counts.add(signal, ExportOutcome::Dropped, dropped);
+            outage_log.record(signal, &result, "x");
+            outage_log.state.lock().unwrap().is_reported
         };
         steps.into_iter().map(step).collect()
     }
 
     #[test]
-    fn trouble_is_told_when_it_begins_and_when_it_is_over() {
-        let trouble = OutageLog::new(Arc::default());
+    fn outage_start_and_end_are_logged() {
+        let outage_log = OutageLog::new(Arc::default());
         let steps =
             [(Ok(()), 0), (Ok(()), 5), (Ok(()), 5), (Ok(()), 0), (busy(), 0), (busy(), 5), (Ok(()), 4)];
         let steps = steps.into_iter().map(|(result, dropped)| (OtlpSignal::Logs, result, dropped)).collect();
-        assert_eq!(told(&trouble, steps), [false, true, true, false, true, true, false]);
-        assert_eq!(trouble.told.lock().unwrap().before, 19);
+        assert_eq!(logged_steps(&outage_log, steps), [false, true, true, false, true, true, false]);
+        assert_eq!(outage_log.state.lock().unwrap().dropped_before_outage, 19);
     }
 
     #[test]
-    fn it_is_over_when_it_is_over_for_every_kind() {
-        let trouble = OutageLog::new(Arc::default());
+    fn outage_ends_when_every_signal_recovers() {
+        let outage_log = OutageLog::new(Arc::default());
         let logs = OtlpSignal::Logs;
         let traces = OtlpSignal::Traces;
         let steps = vec![
@@ -108,6 +115,6 @@ mod tests {
             (logs, Ok(()), 0),
             (traces, Ok(()), 0),
         ];
-        assert_eq!(told(&trouble, steps), [true, true, true, true, false]);
+        assert_eq!(logged_steps(&outage_log, steps), [true, true, true, true, false]);
     }
 }

@@ -44,29 +44,29 @@ pub(crate) enum ExportOutcome {
 pub(super) struct ExportCounters([[AtomicU64; 2]; 2]);
 
 impl ExportCounters {
-    fn of(&self, signal: OtlpSignal, count: ExportOutcome) -> &AtomicU64 {
+    fn counter(&self, signal: OtlpSignal, outcome: ExportOutcome) -> &AtomicU64 {
         let [logs, traces] = &self.0;
         let [sent, dropped] = match signal {
             OtlpSignal::Logs => logs,
             OtlpSignal::Traces => traces,
         };
-        match count {
+        match outcome {
             ExportOutcome::Sent => sent,
             ExportOutcome::Dropped => dropped,
         }
     }
 
-    pub(super) fn add(&self, signal: OtlpSignal, count: ExportOutcome, more: u64) {
-        self.of(signal, count).fetch_add(more, Ordering::Relaxed);
+    pub(super) fn add(&self, signal: OtlpSignal, outcome: ExportOutcome, amount: u64) {
+        self.counter(signal, outcome).fetch_add(amount, Ordering::Relaxed);
     }
 
-    pub(super) fn read(&self, signal: OtlpSignal, count: ExportOutcome) -> u64 {
-        self.of(signal, count).load(Ordering::Relaxed)
+    pub(super) fn get(&self, signal: OtlpSignal, outcome: ExportOutcome) -> u64 {
+        self.counter(signal, outcome).load(Ordering::Relaxed)
     }
 
     /// The dropped records of both kinds.
     pub(super) fn dropped(&self) -> u64 {
-        OtlpSignal::ALL.into_iter().map(|signal| self.read(signal, ExportOutcome::Dropped)).sum()
+        OtlpSignal::ALL.into_iter().map(|signal| self.get(signal, ExportOutcome::Dropped)).sum()
     }
 }
 
@@ -77,11 +77,11 @@ pub(super) enum OtlpRecord {
 }
 
 impl OtlpRecord {
-    pub(super) fn log(&self) -> Option<&LogRecord> {
+    pub(super) fn as_log(&self) -> Option<&LogRecord> {
         if let Self::Log(record) = self { Some(record) } else { None }
     }
 
-    pub(super) fn span(&self) -> Option<&Span> {
+    pub(super) fn as_span(&self) -> Option<&Span> {
         if let Self::Span(span) = self { Some(span) } else { None }
     }
 
@@ -103,7 +103,7 @@ pub(super) struct QueueSenders {
 
 impl QueueSenders {
     /// Never waits. If the queue is full, the record is dropped and counted.
-    pub(super) fn put(&self, item: OtlpRecord) {
+    pub(super) fn enqueue(&self, item: OtlpRecord) {
         let signal = item.signal();
         let queue = match signal {
             OtlpSignal::Logs => &self.logs,
@@ -133,18 +133,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_finds_no_room_or_nobody_is_dropped_and_counted_by_kind() {
+    fn dropped_records_are_counted_by_signal() {
         let counts = Arc::new(ExportCounters::default());
         let (outbox, inboxes) = channel(Arc::clone(&counts));
-        let dropped = || OtlpSignal::ALL.map(|signal| counts.read(signal, ExportOutcome::Dropped));
-        (0..QUEUE_CAPACITY).for_each(|_| outbox.put(OtlpRecord::Log(LogRecord::default())));
+        let dropped = || OtlpSignal::ALL.map(|signal| counts.get(signal, ExportOutcome::Dropped));
+        (0..QUEUE_CAPACITY).for_each(|_| outbox.enqueue(OtlpRecord::Log(LogRecord::default())));
         assert_eq!(dropped(), [0, 0]);
-        outbox.put(OtlpRecord::Log(LogRecord::default()));
-        outbox.put(OtlpRecord::Span(Span::default()));
+        outbox.enqueue(OtlpRecord::Log(LogRecord::default()));
+        outbox.enqueue(OtlpRecord::Span(Span::default()));
         assert_eq!(dropped(), [1, 0], "there is room for the other kind");
         drop(inboxes);
-        outbox.put(OtlpRecord::Span(Span::default()));
-        outbox.put(OtlpRecord::Span(Span::default()));
+        outbox.enqueue(OtlpRecord::Span(Span::default()));
+        outbox.enqueue(OtlpRecord::Span(Span::default()));
         assert_eq!(dropped(), [1, 2]);
     }
 }

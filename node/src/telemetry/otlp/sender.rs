@@ -34,7 +34,7 @@ pub(super) struct BatchSender {
     collector: Arc<CollectorClient>,
     resource: Resource,
     counts: Arc<ExportCounters>,
-    trouble: Arc<OutageLog>,
+    outage_log: Arc<OutageLog>,
 }
 
 impl BatchSender {
@@ -44,42 +44,42 @@ impl BatchSender {
         collector: Arc<CollectorClient>,
         resource: Resource,
         counts: Arc<ExportCounters>,
-        trouble: Arc<OutageLog>,
+        outage_log: Arc<OutageLog>,
     ) -> Self {
-        Self { signal, inbox, batch: Vec::new(), collector, resource, counts, trouble }
+        Self { signal, inbox, batch: Vec::new(), collector, resource, counts, outage_log }
     }
 
     /// Runs until the signal to stop, then sends the remaining records for a short time. If the signal's sender was
     /// dropped, nothing more is sent.
-    pub(super) async fn run(mut self, mut stop: oneshot::Receiver<()>, farewell: Duration) {
-        let in_order = tokio::select! {
-            word = &mut stop => word.is_ok(),
-            () = self.send_on() => true,
+    pub(super) async fn run(mut self, mut stop: oneshot::Receiver<()>, flush_timeout: Duration) {
+        let is_graceful = tokio::select! {
+            result = &mut stop => result.is_ok(),
+            () = self.send_loop() => true,
         };
-        if in_order && timeout(farewell, self.flush()).await.is_err() {
+        if is_graceful && timeout(flush_timeout, self.flush()).await.is_err() {
             tracing::warn!("the last records were not sent: the OTLP collector is too slow");
         }
     }
 
     /// The current batch is a field, so this can be cancelled at any point.
-    async fn send_on(&mut self) {
-        let mut pause = INITIAL_BACKOFF;
-        while self.gather().await {
-            match self.deliver().await {
-                Err(error) if error.may_pass() => {
-                    tokio::time::sleep(error.wanted_pause().unwrap_or_default().max(pause)).await;
-                    pause = (pause * 2).min(MAX_BACKOFF);
+    async fn send_loop(&mut self) {
+        let mut backoff = INITIAL_BACKOFF;
+        while self.fill_batch().await {
+            match self.send_batch().await {
+                Err(error) if error.is_temporary() => {
+                    tokio::time::sleep(error.retry_after().unwrap_or_default().max(backoff)).await;
+                    backoff = (backoff * 2).min(MAX_BACKOFF);
                 }
                 // After a refusal the batch is gone, so there is no reason for a longer pause.
-                Ok(()) | Err(_) => pause = INITIAL_BACKOFF,
+                Ok(()) | Err(_) => backoff = INITIAL_BACKOFF,
             }
         }
     }
 
     async fn flush(&mut self) {
         self.inbox.close();
-        while self.gather().await {
-            if self.deliver().await.is_err_and(|error| error.may_pass()) {
+        while self.fill_batch().await {
+            if self.send_batch().await.is_err_and(|error| error.is_temporary()) {
                 tracing::warn!("the last records were not sent: the OTLP collector does not accept them");
                 return;
             }
@@ -87,16 +87,16 @@ impl BatchSender {
     }
 
     /// Fills the batch. Returns `false` when the queue is closed and empty.
-    async fn gather(&mut self) -> bool {
+    async fn fill_batch(&mut self) -> bool {
         if self.batch.is_empty() {
             match self.inbox.recv().await {
                 Some(item) => self.batch.push(item),
                 None => return false,
             }
         }
-        let end = Instant::now() + BATCH_DELAY;
+        let deadline = Instant::now() + BATCH_DELAY;
         while self.batch.len() < MAX_BATCH_SIZE {
-            match timeout_at(end, self.inbox.recv()).await {
+            match timeout_at(deadline, self.inbox.recv()).await {
                 Ok(Some(item)) => self.batch.push(item),
                 Ok(None) | Err(_) => break,
             }
@@ -105,29 +105,29 @@ impl BatchSender {
     }
 
     /// Sends the batch. After a temporary failure it is kept, after a refusal it is dropped.
-    async fn deliver(&mut self) -> Result<(), PostError> {
+    async fn send_batch(&mut self) -> Result<(), PostError> {
         if self.batch.is_empty() {
             return Ok(());
         }
-        let answer = self.collector.post(self.signal, self.request()).await;
+        let response = self.collector.post(self.signal, self.encode_request()).await;
         // An answer that cannot be parsed counts as full acceptance.
-        let refused = |answer: Vec<u8>| contain(|| refused(self.signal, &answer)).ok().flatten();
-        let result = self.settle(answer.map(refused));
-        self.trouble.record(self.signal, &result, self.collector.url());
+        let refused = |response: Vec<u8>| contain(|| rejected_count(self.signal, &response)).ok().flatten();
+        let result = self.record_outcome(response.map(refused));
+        self.outage_log.record(self.signal, &result, self.collector.url());
         result
     }
 
-    fn request(&self) -> Vec<u8> {
+    fn encode_request(&self) -> Vec<u8> {
         let resource = Some(self.resource.clone());
         match self.signal {
             OtlpSignal::Logs => {
-                let log_records = self.batch.iter().filter_map(OtlpRecord::log).cloned().collect();
+                let log_records = self.batch.iter().filter_map(OtlpRecord::as_log).cloned().collect();
                 let scope_logs = vec![ScopeLogs { scope: scope(), log_records, ..ScopeLogs::default() }];
                 let logs = ResourceLogs { resource, scope_logs, ..ResourceLogs::default() };
                 ExportLogsServiceRequest { resource_logs: vec![logs] }.encode_to_vec()
             }
             OtlpSignal::Traces => {
-                let spans = self.batch.iter().filter_map(OtlpRecord::span).cloned().collect();
+                let spans = self.batch.iter().filter_map(OtlpRecord::as_span).cloned().collect();
                 let scope_spans = vec![ScopeSpans { scope: scope(), spans, ..ScopeSpans::default() }];
                 let spans = ResourceSpans { resource, scope_spans, ..ResourceSpans::default() };
                 ExportTraceServiceRequest { resource_spans: vec![spans] }.encode_to_vec()
@@ -136,11 +136,11 @@ impl BatchSender {
     }
 
     /// Counts the outcome of a batch. A collector may accept a batch but refuse some of its records.
-    fn settle(&mut self, answer: Result<Option<i64>, PostError>) -> Result<(), PostError> {
+    fn record_outcome(&mut self, response: Result<Option<i64>, PostError>) -> Result<(), PostError> {
         let count = self.batch.len() as u64;
-        let (refused, result) = match answer {
+        let (refused, result) = match response {
             Ok(refused) => (u64::try_from(refused.unwrap_or(0)).unwrap_or(0).min(count), Ok(())),
-            Err(error) if error.may_pass() => return Err(error),
+            Err(error) if error.is_temporary() => return Err(error),
             Err(error) => (count, Err(error)),
         };
         self.counts.add(self.signal, ExportOutcome::Dropped, refused);
@@ -151,13 +151,13 @@ impl BatchSender {
 }
 
 /// How many records of an accepted batch were refused.
-pub(crate) fn refused(signal: OtlpSignal, answer: &[u8]) -> Option<i64> {
+pub(crate) fn rejected_count(signal: OtlpSignal, response: &[u8]) -> Option<i64> {
     match signal {
         OtlpSignal::Logs => {
-            Some(ExportLogsServiceResponse::decode(answer).ok()?.partial_success?.rejected_log_records)
+            Some(ExportLogsServiceResponse::decode(response).ok()?.partial_success?.rejected_log_records)
         }
         OtlpSignal::Traces => {
-            Some(ExportTraceServiceResponse::decode(answer).ok()?.partial_success?.rejected_spans)
+            Some(ExportTraceServiceResponse::decode(response).ok()?.partial_success?.rejected_spans)
         }
     }
 }

@@ -45,23 +45,23 @@ impl Node {
         let dir = folder.join("node");
         std::fs::write(dir.join("node.toml"), settings).unwrap();
         let node = Self { _process: start_node(&dir), dir };
-        until("the node answers", || node.ask(Method::GET, "config", String::new())).await;
+        until("the node answers", || node.request(Method::GET, "config", String::new())).await;
         node
     }
 
-    async fn ask(&self, method: Method, path: &str, body: String) -> Option<String> {
-        let client = LocalClient::of(DataDir::at(&self.dir));
+    async fn request(&self, method: Method, path: &str, body: String) -> Option<String> {
+        let client = LocalClient::new(DataDir::new(&self.dir));
         let path = format!("/api/v1/{path}");
-        let answer = client.send(method, &path, &[], body.into_bytes()).await.ok()?;
-        String::from_utf8(answer.body().to_vec()).ok()
+        let response = client.send(method, &path, &[], body.into_bytes()).await.ok()?;
+        String::from_utf8(response.body().to_vec()).ok()
     }
 
     async fn get(&self, path: &str) -> String {
-        self.ask(Method::GET, path, String::new()).await.unwrap()
+        self.request(Method::GET, path, String::new()).await.unwrap()
     }
 
     async fn post(&self, path: &str, body: Value) -> Value {
-        serde_json::from_str(&self.ask(Method::POST, path, body.to_string()).await.unwrap()).unwrap()
+        serde_json::from_str(&self.request(Method::POST, path, body.to_string()).await.unwrap()).unwrap()
     }
 
     fn run(&self, words: &str) -> Value {
@@ -188,7 +188,7 @@ async fn a_data_directory_of_the_sixth_level_opens_whole_and_again_after_its_log
     let node = Node::start(folder.path(), &held).await;
     node.assert_config_and_audit(&held).await;
     node.run("upgrade finalise --json");
-    node.ask(Method::PUT, "labels/later", "three".into()).await.unwrap();
+    node.request(Method::PUT, "labels/later", "three".into()).await.unwrap();
     assert!(!node.dir.join("store/raft").exists());
     drop(node);
     let node = Node::start(folder.path(), &held).await;

@@ -25,8 +25,8 @@ const REALM: RealmId = RealmId(Uuid::from_u128(1));
 fn written(config: &RealmConfig) -> BTreeSet<String> {
     let domain = &config.general.passwords.controllers[0];
     let mut rules = config.rule_set(REALM, domain);
-    rules.breaches = Some(BreachListId::of(&b"list"[..]).unwrap());
-    let document = rules.document(7, |_| Ok::<_, ()>(b"signature".to_vec())).unwrap();
+    rules.breaches = Some(BreachListId::from_reader(&b"list"[..]).unwrap());
+    let document = rules.to_signed_document(7, |_| Ok::<_, ()>(b"signature".to_vec())).unwrap();
     let mut lines: BTreeSet<_> = document.lines().map(|line| format!("document {line}")).collect();
     lines.insert(format!("signed {}", signed_bytes(SIGNATURE_PURPOSE, "text").escape_ascii()));
     lines.insert(format!("breaches {}", breaches_container(&rules.container)));
@@ -43,8 +43,10 @@ fn written(config: &RealmConfig) -> BTreeSet<String> {
         format!("passquorum.offline-key={}A", "B".repeat(42)),
         "passquorum.offline-url=https://pw.example".into(),
     ];
-    let offer =
-        passquorum_client::connection_point::DiscoveredPoint::read(offered.iter().map(String::as_str)).offer;
+    let offer = passquorum_client::connection_point::DiscoveredPoint::from_keywords(
+        offered.iter().map(String::as_str),
+    )
+    .offer;
     let point =
         ConnectionPoint { realm: REALM, node: NodeId(2), url: "https://n2.example/PMUser/".into(), offer };
     let keywords = point.keywords(Timestamp(1_800_000_000_000));
@@ -64,7 +66,7 @@ fn record(folder: &Path, config: &RealmConfig) {
         policy.scope = PolicyScope::Both { ous: Vec::new(), groups: Vec::new() };
         policy.rules.retain(|rule| !matches!(rule, Rule::Breached(_)));
     }
-    let document = rules.document(7, |text| authority.sign_text(SIGNATURE_PURPOSE, text)).unwrap();
+    let document = rules.to_signed_document(7, |text| authority.sign_text(SIGNATURE_PURPOSE, text)).unwrap();
     let key = STANDARD.encode(public_key_of_pem(&new.certificate).unwrap());
     let settings =
         format!("realm = {:?}\nrealm_key = {key:?}\ncontainer = {:?}\n", rules.realm, rules.container);

@@ -7,7 +7,7 @@ use crate::program::run;
 use crate::realm::until;
 use http::Method;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::{Consensus as _, fresh_uuid};
+use passquorum_domain::ports::{Consensus as _, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
 use passquorum_domain::types::ids::RequestId;
@@ -26,7 +26,7 @@ const SOURCES: [&str; 2] = [
     include_str!("../../../src/telemetry/metrics.rs"),
     include_str!("../../../src/telemetry/metrics/gauges.rs"),
 ];
-const ONLY_IN_PERIMETER: &str = "pq_perimeter_voters";
+const DMZ_ONLY_METRIC: &str = "pq_perimeter_voters";
 
 /// Each metric with its labels.
 fn parse(text: &str) -> BTreeSet<String> {
@@ -44,12 +44,12 @@ fn parse(text: &str) -> BTreeSet<String> {
 
 async fn scrape(dir: &Path) -> String {
     let response =
-        LocalClient::of(DataDir::at(dir)).send(Method::GET, "/metrics", &[], Vec::new()).await.unwrap();
+        LocalClient::new(DataDir::new(dir)).send(Method::GET, "/metrics", &[], Vec::new()).await.unwrap();
     String::from_utf8(response.body().to_vec()).unwrap()
 }
 
 /// Compares the metrics of a node in the perimeter. Only its local socket shows them.
-pub(crate) async fn hold_perimeter_metrics(dir: &Path) {
+pub(crate) async fn check_dmz_metrics(dir: &Path) {
     hold("perimeter-metrics.txt", &parse(&scrape(dir).await));
 }
 
@@ -66,7 +66,7 @@ pub(super) async fn hold_metrics(scraped: String) {
     {
         assert!(names.remove(name), "Add the file that names {name} to SOURCES in {}.", file!());
     }
-    assert_eq!(Vec::from_iter(names), [ONLY_IN_PERIMETER], "Let a node of this test show each metric.");
+    assert_eq!(Vec::from_iter(names), [DMZ_ONLY_METRIC], "Let a node of this test show each metric.");
     hold("metrics.txt", &parse(&text));
 }
 
@@ -93,20 +93,21 @@ async fn scrape_with_controller() -> String {
         json!({ "EditConfig": { "base": 0, "change": { "Replace": config } } }),
         json!({ "RecordControllers": { "connection": ANY, "status": status } }),
     ];
-    let env = NodeEnv::real().unwrap();
-    commit(&DataDir::at(&dir), &env, &actions).await;
+    let env = NodeEnv::system().unwrap();
+    commit(&DataDir::new(&dir), &env, &actions).await;
     let _node = Node::start(folder.path(), &json!({ "written": env.clock.now() })).await;
     scrape(&dir).await
 }
 
 /// Commits actions in the data directory of a stopped node.
 async fn commit(data: &DataDir, env: &NodeEnv, actions: &[Value]) {
-    let keys = NodeKeys::load(&KeyFolder { path: data.keys(), protection: env.protection.clone() }).unwrap();
+    let keys =
+        NodeKeys::load(&KeyFolder { path: data.keys_dir(), protection: env.protection.clone() }).unwrap();
     let tls = compose::peer_tls(&keys).unwrap();
     let cluster = compose::start_cluster(&file::load(data).unwrap(), tls, env).await.unwrap();
     for action in actions {
         let at = env.clock.now();
-        let request = RequestId::internal(at, fresh_uuid(&*env.entropy));
+        let request = RequestId::internal(at, random_uuid(&*env.entropy));
         let action = serde_json::from_value(action.clone()).unwrap();
         let command = Command { request, at, actor: Actor::Realm, detail: None, action };
         until("the node leads", || async { cluster.propose(command.clone()).await.ok() }).await.unwrap();

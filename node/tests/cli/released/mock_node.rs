@@ -39,7 +39,7 @@ impl MockNode {
         support["oneOf"][1]["properties"]["answer"] = json!({ "const": "silent" });
 
         let node = Arc::new(Self { document, variant: 0.into(), variant_count: 0.into() });
-        let listener = UnixListener::bind(DataDir::at(dir).socket()).unwrap();
+        let listener = UnixListener::bind(DataDir::new(dir).socket_path()).unwrap();
         let router = Router::new().fallback(respond).with_state(Arc::clone(&node));
         tokio::spawn(async move { axum::serve(listener, router).await });
         node

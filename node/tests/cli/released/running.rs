@@ -177,7 +177,7 @@ async fn message(realm: &Realm, client: &Client) -> BTreeSet<String> {
     let served =
         tokio::spawn(async move { axum::serve(listener, Router::new().route("/in", post(take))).await });
 
-    let (_, config) = realm.ask(Method::GET, 1, "/api/v1/config", "").await;
+    let (_, config) = realm.request(Method::GET, 1, "/api/v1/config", "").await;
     let revision = &serde_json::from_str::<Value>(&config).unwrap()["revision"];
     let secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
     let body = json!({ "name": "SIEM", "url": url, "secret": secret, "events": ["everything"] });
@@ -206,14 +206,13 @@ async fn a_running_node_answers_as_each_release_did() {
     let folder = tempfile::tempdir().unwrap();
     let realm = Realm::start_with(&folder.path().join("d"), &["--nodes", "1"]).await;
     let authority = std::fs::read(realm.line["authority"].as_str().unwrap()).unwrap();
-    let client =
-        https::builder(Trust::Authority(&authority)).unwrap().redirect(Policy::none()).build().unwrap();
+    let client = https::builder(Trust::Ca(&authority)).unwrap().redirect(Policy::none()).build().unwrap();
     let base = &realm.node(1).health;
 
     let webhook = message(&realm, &client).await;
     let pages = pages(base, &client).await;
     until("the mirror is written and the state is checked", || async {
-        let (_, status) = realm.ask(Method::GET, 1, "/status", "").await;
+        let (_, status) = realm.request(Method::GET, 1, "/status", "").await;
         (status.contains(r#""mirror":{"state":"current""#) && !status.contains(r#""checked":null"#))
             .then_some(())
     })
@@ -233,7 +232,7 @@ async fn a_running_node_answers_as_each_release_did() {
     }
     fields("demo:", &line, &mut answers);
     let counted = until("the users are counted", || async {
-        let (_, text) = realm.ask(Method::GET, 1, "/metrics", "").await;
+        let (_, text) = realm.request(Method::GET, 1, "/metrics", "").await;
         (text.contains("pq_users{") && text.contains("pq_webhook_delivered")).then_some(text)
     });
     let metrics = counted.await;

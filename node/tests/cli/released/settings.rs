@@ -19,22 +19,22 @@ fn missing(file: &str, released: &str, now: &str) -> BTreeSet<String> {
     lines
 }
 
-fn compare(place: &str, released: &Value, now: &Value, lines: &mut BTreeSet<String>) {
+fn compare(path: &str, released: &Value, now: &Value, lines: &mut BTreeSet<String>) {
     match (released, now) {
         (Value::Table(released), Value::Table(now)) => {
             for (key, value) in released {
-                let place = format!("{place} {key}");
+                let path = format!("{path} {key}");
                 match now.get(key) {
-                    Some(now) => compare(&place, value, now, lines),
-                    None => drop(lines.insert(place)),
+                    Some(now) => compare(&path, value, now, lines),
+                    None => drop(lines.insert(path)),
                 }
             }
         }
         (Value::Array(released), Value::Array(now)) if released.len() == now.len() => {
-            released.iter().zip(now).for_each(|(released, now)| compare(place, released, now, lines));
+            released.iter().zip(now).for_each(|(released, now)| compare(path, released, now, lines));
         }
         _ if released == now => {}
-        _ => drop(lines.insert(format!("{place} = {released}"))),
+        _ => drop(lines.insert(format!("{path} = {released}"))),
     }
 }
 
@@ -42,7 +42,7 @@ fn compare(place: &str, released: &Value, now: &Value, lines: &mut BTreeSet<Stri
 fn each_released_setting_of_a_node_is_read_and_written_as_before() {
     for release in releases() {
         let folder = golden().join(&release).join("node");
-        let of = |name: &str| DataDir::at(&folder.join(name));
+        let of = |name: &str| DataDir::new(&folder.join(name));
         let refused = |name: &str| match file::load(&of(name)) {
             Ok(_) => Vec::new(),
             Err(ConfigFileError::Keys { problems, .. }) => problems,
@@ -56,13 +56,13 @@ fn each_released_setting_of_a_node_is_read_and_written_as_before() {
         );
         let full = of("full");
         let written = file::render(&file::load(&full).unwrap());
-        let released = std::fs::read_to_string(full.settings()).unwrap();
+        let released = std::fs::read_to_string(full.config_file()).unwrap();
         report(&release, "node/full", missing("node.toml", &released, &written));
     }
 }
 
 fn write_tree(folder: &Path, config: &RealmConfig) {
-    for (file, text) in ConfigTree::of(config).unwrap().0 {
+    for (file, text) in ConfigTree::from_config(config).unwrap().0 {
         let path = folder.join(file);
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         std::fs::write(path, text).unwrap();
@@ -72,22 +72,22 @@ fn write_tree(folder: &Path, config: &RealmConfig) {
 #[test]
 fn each_released_configuration_is_read_and_written_as_before() {
     for release in releases() {
-        let place = golden().join(&release).join("config");
-        let exported = std::fs::read_to_string(place.join("config.json")).unwrap();
+        let path = golden().join(&release).join("config");
+        let exported = std::fs::read_to_string(path.join("config.json")).unwrap();
         let config: RealmConfig = serde_json::from_str(&exported).unwrap_or_else(|error| {
             panic!("The configuration that release {release} exported can no longer be imported: {error}")
         });
         if std::env::var("PASSQUORUM_RELEASE").is_ok_and(|new| new == release) {
-            write_tree(&place.join("full"), &config);
+            write_tree(&path.join("full"), &config);
         }
-        let trees = ["full", "least"].map(|name| folder::read(&place.join(name), drop).unwrap());
+        let trees = ["full", "least"].map(|name| folder::read(&path.join(name), drop).unwrap());
         let problems =
             trees.iter().filter_map(|tree| tree.parse(&config).err()).flat_map(|problems| problems.0);
         report(&release, "config", problems.map(|problem| problem.to_string()).collect());
 
         let [full, _] = trees;
         assert_eq!(full.parse(&config).unwrap().config, config);
-        let now = ConfigTree::of(&config).unwrap().0;
+        let now = ConfigTree::from_config(&config).unwrap().0;
         let of_file =
             |(file, text): (&String, &String)| missing(file, text, now.get(file).map_or("", String::as_str));
         report(&release, "config/full", full.0.iter().flat_map(of_file).collect());
@@ -113,9 +113,9 @@ fn an_operators_catalogue_of_each_release_is_accepted() {
             std::fs::write(folder.path().join("fr.ftl"), texts.join("\n")).unwrap();
             match Locales::with_directory(folder.path()) {
                 Ok(_) => break,
-                Err(LocaleError::InvalidCatalogue { mistake, .. }) => {
-                    texts[mistake.line - 1] = "";
-                    refused.insert(mistake.why);
+                Err(LocaleError::InvalidCatalogue { error, .. }) => {
+                    texts[error.line - 1] = "";
+                    refused.insert(error.reason);
                 }
                 Err(error) => panic!("{error}"),
             }

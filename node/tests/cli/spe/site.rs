@@ -196,7 +196,7 @@ async fn pass(mut client: TcpStream, to: u16, wants: Option<&'static str>, serve
     let Some(head) = head(&mut client).await else { return };
     let shown = head.lines().find_map(|line| line.strip_prefix("Proxy-Authorization: "));
     let refusal = match wants {
-        Some(wanted) if shown != Some(wanted) => {
+        Some(expected) if shown != Some(expected) => {
             "HTTP/1.1 407 Proxy Authentication Required\r\nProxy-Authenticate: Basic realm=\"x\"\r\n\r\n"
         }
         _ if !head.starts_with(&format!("CONNECT localhost:{to} ")) => "HTTP/1.1 403 Forbidden\r\n\r\n",

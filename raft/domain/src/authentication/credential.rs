@@ -30,7 +30,7 @@ impl CredentialKind {
 
     /// How many of this kind a user may have. Each further app gives a guessed code another chance.
     #[must_use]
-    pub fn most(self) -> usize {
+    pub fn max_per_user(self) -> usize {
         match self {
             Self::App => 3,
             Self::Passkey => 10,
@@ -101,13 +101,13 @@ impl Credential {
     /// Whether this recovery code is left. Compares in constant time.
     #[must_use]
     pub fn has_code(&self, code: KeyedHash) -> bool {
-        self.codes.iter().fold(false, |found, left| found | bool::from(left.0.ct_eq(&code.0)))
+        self.codes.iter().fold(false, |found, stored| found | bool::from(stored.0.ct_eq(&code.0)))
     }
 
     /// The credential after a use. `None` if that code or signature was used before, or belongs to another kind.
-    pub(crate) fn after(&self, used: CredentialUse, at: Timestamp) -> Option<Self> {
+    pub(crate) fn after_use(&self, usage: CredentialUse, at: Timestamp) -> Option<Self> {
         let mut next = Self { last_used: Some(at), ..self.clone() };
-        match (self.kind, used) {
+        match (self.kind, usage) {
             (CredentialKind::App, CredentialUse::TimeStep { step, drift }) if step > self.counter => {
                 (next.counter, next.drift) = (step, drift);
             }
@@ -117,7 +117,7 @@ impl Credential {
                 next.counter = counter.into();
             }
             (CredentialKind::RecoveryCodes, CredentialUse::RecoveryCode(code)) if self.has_code(code) => {
-                next.codes.retain(|left| *left != code);
+                next.codes.retain(|stored| *stored != code);
             }
             (CredentialKind::Phone, CredentialUse::Message) => {}
             _ => return None,

@@ -72,40 +72,42 @@ impl EmailCode {
 
     /// Returns the record after a new code is issued. If the rate limit refuses the code, the error is the time at
     /// which the next one is allowed.
-    pub(crate) fn after(
-        before: Option<&Self>,
+    pub(crate) fn issue(
+        previous: Option<&Self>,
         secret: KeyedHash,
-        life: Span,
+        lifetime: Span,
         at: Timestamp,
     ) -> Result<Self, Timestamp> {
-        let until = at.plus(life.min(Self::MAX_LIFETIME));
+        let until = at.plus(lifetime.min(Self::MAX_LIFETIME));
         let fresh = Self { secret: Some(secret), until, made_at: at, first_at: at, count: 1, wrong: 0 };
-        let Some(before) = before.filter(|before| at.since(before.first_at) < Self::RATE_WINDOW) else {
+        let Some(previous) = previous.filter(|previous| at.since(previous.first_at) < Self::RATE_WINDOW)
+        else {
             return Ok(fresh);
         };
-        if before.count >= Self::MAX_SENT {
-            return Err(before.first_at.plus(Self::RATE_WINDOW));
+        if previous.count >= Self::MAX_SENT {
+            return Err(previous.first_at.plus(Self::RATE_WINDOW));
         }
-        if at.since(before.made_at) < Self::RESEND_INTERVAL {
-            return Err(before.made_at.plus(Self::RESEND_INTERVAL));
+        if at.since(previous.made_at) < Self::RESEND_INTERVAL {
+            return Err(previous.made_at.plus(Self::RESEND_INTERVAL));
         }
-        Ok(Self { first_at: before.first_at, count: before.count.saturating_add(1), ..fresh })
+        Ok(Self { first_at: previous.first_at, count: previous.count.saturating_add(1), ..fresh })
     }
 
     /// Whether `secret` matches and the code is still valid at `at`. Compares in constant time.
-    pub(crate) fn is(&self, secret: &KeyedHash, at: Timestamp) -> bool {
-        let same = |kept: &KeyedHash| bool::from(subtle::ConstantTimeEq::ct_eq(&kept.0[..], &secret.0[..]));
+    pub(crate) fn matches(&self, secret: &KeyedHash, at: Timestamp) -> bool {
+        let same =
+            |stored: &KeyedHash| bool::from(subtle::ConstantTimeEq::ct_eq(&stored.0[..], &secret.0[..]));
         self.secret.as_ref().is_some_and(same) && at < self.until
     }
 
     /// Counts a wrong guess. The last allowed one invalidates the code.
-    pub(crate) fn missed(self) -> Self {
+    pub(crate) fn after_failure(self) -> Self {
         let wrong = self.wrong.saturating_add(1);
         Self { wrong, secret: self.secret.filter(|_| wrong < Self::MAX_FAILURES), ..self }
     }
 
     /// Marks the code as used.
-    pub(crate) fn used(self) -> Self {
+    pub(crate) fn after_use(self) -> Self {
         Self { secret: None, ..self }
     }
 
@@ -121,7 +123,7 @@ impl EmailCode {
     }
 
     /// Whether both the code and the rate-limit window have expired.
-    pub(crate) fn is_past(&self, at: Timestamp) -> bool {
+    pub(crate) fn is_expired(&self, at: Timestamp) -> bool {
         at >= self.until && at.since(self.first_at) >= Self::RATE_WINDOW
     }
 }
@@ -133,12 +135,12 @@ pub struct EmailCodeText(SecretString);
 impl EmailCodeText {
     /// Digits from random bytes. All values are practically equally likely: 2^128 is much more than 10^10.
     #[must_use]
-    pub fn made_of(random: [u8; 16], digits: u8) -> Self {
-        let mut left = u128::from_be_bytes(random);
+    pub fn from_random(random: [u8; 16], digits: u8) -> Self {
+        let mut remaining = u128::from_be_bytes(random);
         let mut text = Zeroizing::new(String::with_capacity(usize::from(digits)));
         for _ in 0..digits {
-            text.extend(char::from_digit(u32::try_from(left % 10).unwrap_or_default(), 10));
-            left /= 10;
+            text.extend(char::from_digit(u32::try_from(remaining % 10).unwrap_or_default(), 10));
+            remaining /= 10;
         }
         Self(SecretString::from(text.as_str()))
     }
@@ -146,14 +148,14 @@ impl EmailCodeText {
     /// Reads typed digits of any script. Blanks and hyphens do not matter. `None` if the number of digits is
     /// wrong.
     #[must_use]
-    pub fn parse(typed: &str, digits: u8) -> Option<Self> {
+    pub fn parse(input: &str, digits: u8) -> Option<Self> {
         let mut text = Zeroizing::new(String::with_capacity(usize::from(digits)));
-        let typed = Zeroizing::new(passquorum_text::folded(typed));
-        for letter in typed.chars().filter(|letter| !letter.is_whitespace() && *letter != '-') {
-            if !letter.is_ascii_digit() || text.len() >= usize::from(digits) {
+        let input = Zeroizing::new(passquorum_text::fold_case(input));
+        for character in input.chars().filter(|character| !character.is_whitespace() && *character != '-') {
+            if !character.is_ascii_digit() || text.len() >= usize::from(digits) {
                 return None;
             }
-            text.push(letter);
+            text.push(character);
         }
         (text.len() == usize::from(digits)).then(|| Self(SecretString::from(text.as_str())))
     }
@@ -172,55 +174,58 @@ mod tests {
 
     const SECRET: KeyedHash = KeyedHash([1; 32]);
 
-    fn after(before: Option<&EmailCode>, at: u64) -> Result<EmailCode, Timestamp> {
-        EmailCode::after(before, SECRET, Span::minutes(10), Timestamp(at))
+    fn issue(previous: Option<&EmailCode>, at: u64) -> Result<EmailCode, Timestamp> {
+        EmailCode::issue(previous, SECRET, Span::minutes(10), Timestamp(at))
     }
 
     #[test]
     fn codes_follow_one_another_slowly_and_only_so_many_within_an_hour() {
-        let mut code = after(None, 0).unwrap();
-        assert_eq!(after(Some(&code), 29_999), Err(Timestamp(30_000)));
+        let mut code = issue(None, 0).unwrap();
+        assert_eq!(issue(Some(&code), 29_999), Err(Timestamp(30_000)));
         for number in 1..5 {
-            code = after(Some(&code), number * 30_000).unwrap();
+            code = issue(Some(&code), number * 30_000).unwrap();
         }
         let hour = 3_600_000;
-        assert_eq!(after(Some(&code), hour - 1), Err(Timestamp(hour)));
-        assert!(!code.is_past(Timestamp(hour - 1)) && code.is_past(Timestamp(hour)));
-        assert_eq!(after(Some(&code), hour).unwrap(), after(None, hour).unwrap());
+        assert_eq!(issue(Some(&code), hour - 1), Err(Timestamp(hour)));
+        assert!(!code.is_expired(Timestamp(hour - 1)) && code.is_expired(Timestamp(hour)));
+        assert_eq!(issue(Some(&code), hour).unwrap(), issue(None, hour).unwrap());
     }
 
     #[test]
     fn a_code_is_good_until_its_end_or_until_it_is_used() {
-        let code = EmailCode::after(None, SECRET, Span::hours(9), Timestamp(0)).unwrap();
-        assert!(code.is(&SECRET, Timestamp(1_799_999)) && !code.is(&SECRET, Timestamp(1_800_000)));
-        assert!(!code.is(&KeyedHash([2; 32]), Timestamp(0)));
-        assert!(!code.clone().used().is(&SECRET, Timestamp(0)));
-        let tried = (1..EmailCode::MAX_FAILURES).fold(code, |code, _| code.missed());
-        assert!(tried.is(&SECRET, Timestamp(0)));
-        assert!(!tried.missed().is(&SECRET, Timestamp(0)), "it takes so many wrong tries and no more");
+        let code = EmailCode::issue(None, SECRET, Span::hours(9), Timestamp(0)).unwrap();
+        assert!(code.matches(&SECRET, Timestamp(1_799_999)) && !code.matches(&SECRET, Timestamp(1_800_000)));
+        assert!(!code.matches(&KeyedHash([2; 32]), Timestamp(0)));
+        assert!(!code.clone().after_use().matches(&SECRET, Timestamp(0)));
+        let tried = (1..EmailCode::MAX_FAILURES).fold(code, |code, _| code.after_failure());
+        assert!(tried.matches(&SECRET, Timestamp(0)));
+        assert!(
+            !tried.after_failure().matches(&SECRET, Timestamp(0)),
+            "it takes so many wrong tries and no more"
+        );
     }
 
     #[test]
     fn digits_of_another_script_and_a_pasted_dash_are_read() {
-        for typed in [
+        for input in [
             "\u{661}\u{662}\u{663}\u{2013}\u{664}\u{665}\u{666}",
             "\u{ff11}\u{ff12}\u{ff13}456",
             "\u{200e}123\u{a0}456",
         ] {
-            assert_eq!(EmailCodeText::parse(typed, 6).unwrap().expose(), "123456", "{typed:?}");
+            assert_eq!(EmailCodeText::parse(input, 6).unwrap().expose(), "123456", "{input:?}");
         }
     }
 
     proptest! {
         #[test]
         fn what_was_made_is_read_however_it_is_typed(random: [u8; 16], digits in 6_u8..=10) {
-            let text = EmailCodeText::made_of(random, digits);
+            let text = EmailCodeText::from_random(random, digits);
             let (first, rest) = text.expose().split_at(3);
-            let typed = format!(" {first} - {rest}");
-            let read = EmailCodeText::parse(&typed, digits).unwrap();
+            let input = format!(" {first} - {rest}");
+            let read = EmailCodeText::parse(&input, digits).unwrap();
             prop_assert_eq!(read.expose(), text.expose());
-            prop_assert!(EmailCodeText::parse(&typed, digits + 1).is_none());
-            prop_assert!(EmailCodeText::parse(&typed, digits - 1).is_none());
+            prop_assert!(EmailCodeText::parse(&input, digits + 1).is_none());
+            prop_assert!(EmailCodeText::parse(&input, digits - 1).is_none());
         }
     }
 }

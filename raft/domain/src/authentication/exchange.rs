@@ -41,7 +41,8 @@ impl fmt::Display for ExchangeKind {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Exchange {
     pub kind: ExchangeKind,
-    pub begun: Timestamp,
+    #[serde(rename = "begun")]
+    pub started_at: Timestamp,
     /// When the realm forgets it.
     pub until: Timestamp,
     /// Sealed under [`crate::types::sealed::KeyPurpose::Exchange`] with the exchange's id. It is never sealed again,
@@ -61,23 +62,24 @@ impl Exchange {
     pub const RESEND_INTERVAL: Span = Span::seconds(30);
 
     /// When a user with these exchanges may get the next message of this kind, if not at once.
-    pub(crate) fn next_message<'e>(
+    pub(crate) fn next_message_at<'e>(
         earlier: impl Iterator<Item = &'e Self>,
         kind: ExchangeKind,
         at: Timestamp,
     ) -> Option<Timestamp> {
-        let is_recent = |exchange: &&Self| at < exchange.begun.plus(Self::RATE_WINDOW);
+        let is_recent = |exchange: &&Self| at < exchange.started_at.plus(Self::RATE_WINDOW);
         let messages = earlier.filter(|exchange| exchange.kind == kind).filter(is_recent);
-        let mut begun: Vec<_> = messages.map(|exchange| exchange.begun).collect();
-        begun.sort_unstable_by(|one, other| other.cmp(one));
-        let after_pause = begun.first().map(|latest| latest.plus(Self::RESEND_INTERVAL));
-        let after_window = begun.get(Self::MAX_MESSAGES - 1).map(|oldest| oldest.plus(Self::RATE_WINDOW));
+        let mut start_times: Vec<_> = messages.map(|exchange| exchange.started_at).collect();
+        start_times.sort_unstable_by(|one, other| other.cmp(one));
+        let after_pause = start_times.first().map(|latest| latest.plus(Self::RESEND_INTERVAL));
+        let after_window =
+            start_times.get(Self::MAX_MESSAGES - 1).map(|oldest| oldest.plus(Self::RATE_WINDOW));
         after_pause.max(after_window).filter(|next| at < *next)
     }
 
     /// Returns the exchange shifted back to `at`, if a fast clock dated it in the future.
     pub(crate) fn clamped_to(&self, at: Timestamp) -> Option<Self> {
-        let until = self.until.minus(self.begun.since(at));
-        (self.begun > at).then(|| Self { begun: at, until, ..self.clone() })
+        let until = self.until.minus(self.started_at.since(at));
+        (self.started_at > at).then(|| Self { started_at: at, until, ..self.clone() })
     }
 }

@@ -73,13 +73,13 @@ pub enum AttemptVerdict {
 impl AttemptCounter {
     /// When the lock ends, if the target is locked at `at`.
     #[must_use]
-    pub fn locked_at(&self, at: Timestamp) -> Option<Timestamp> {
+    pub fn lock_end(&self, at: Timestamp) -> Option<Timestamp> {
         self.locked_until.filter(|until| *until > at)
     }
 
     /// Counts an attempt. The one that reaches the threshold is still checked; only its success lifts the lock.
     pub fn count(&mut self, attempt: AttemptId, at: Timestamp, settings: &LockoutSettings) -> AttemptVerdict {
-        if let Some(until) = self.locked_at(at) {
+        if let Some(until) = self.lock_end(at) {
             return AttemptVerdict::Locked { until };
         }
         let lock_is_over = self.locked_until.is_some();
@@ -97,7 +97,7 @@ impl AttemptCounter {
     }
 
     /// Like [`Self::count`], but does not delay the reset of earlier failures, since this attempt may turn out right.
-    pub fn count_apart(
+    pub fn count_provisionally(
         &mut self,
         attempt: AttemptId,
         at: Timestamp,
@@ -136,36 +136,36 @@ impl AttemptCounter {
     }
 
     /// Sets or lifts the lock as these settings would have, for a counter that has several thresholds.
-    pub(crate) fn judge_by(&mut self, settings: &LockoutSettings) {
+    pub(crate) fn reevaluate_lock(&mut self, settings: &LockoutSettings) {
         let until = self.locked_until.unwrap_or(self.last_attempt.plus(settings.duration));
         self.locked_until = (self.failures >= settings.threshold).then_some(until);
     }
 
     /// When the lock of an administrator ends, if there is one. Only such a lock has no failures.
     #[must_use]
-    pub fn imposed_lock(&self, at: Timestamp) -> Option<Timestamp> {
-        self.locked_at(at).filter(|_| self.failures == 0)
+    pub fn admin_lock_end(&self, at: Timestamp) -> Option<Timestamp> {
+        self.lock_end(at).filter(|_| self.failures == 0)
     }
 
     /// Uncounts an attempt that turned out right. Other failures still count. Returns false if the attempt is not among
     /// the undecided ones.
-    pub fn take_back(&mut self, attempt: AttemptId) -> bool {
-        let known = self.undecided.remove(&attempt);
-        if known {
+    pub fn refund(&mut self, attempt: AttemptId) -> bool {
+        let was_pending = self.undecided.remove(&attempt);
+        if was_pending {
             self.failures = self.failures.saturating_sub(1);
             // Counting stops at the threshold, so without this attempt the counter is below it.
             self.locked_until = None;
         }
-        known
+        was_pending
     }
 
-    /// Records that an attempt counted by [`Self::count_apart`] was wrong.
+    /// Records that an attempt counted by [`Self::count_provisionally`] was wrong.
     pub fn fail_at(&mut self, attempt: AttemptId, at: Timestamp) -> bool {
-        let known = self.fail(attempt);
-        if known {
+        let was_pending = self.fail(attempt);
+        if was_pending {
             self.last_attempt = self.last_attempt.max(at);
         }
-        known
+        was_pending
     }
 
     /// Reports that an attempt was wrong: it stays counted.
@@ -217,25 +217,25 @@ mod tests {
     fn failures_are_forgotten_though_right_attempts_come_after_them() {
         let mut counter = AttemptCounter::default();
         let at = |minutes| Timestamp(0).plus(Span::minutes(minutes));
-        counter.count_apart(id(1), at(1), &SETTINGS);
+        counter.count_provisionally(id(1), at(1), &SETTINGS);
         assert!(counter.fail_at(id(1), at(1)));
         for (number, minutes) in (2..).zip([3, 5]) {
-            counter.count_apart(id(number), at(minutes), &SETTINGS);
-            assert!(counter.take_back(id(number)));
+            counter.count_provisionally(id(number), at(minutes), &SETTINGS);
+            assert!(counter.refund(id(number)));
         }
         assert_eq!(counter.failures, 1);
-        let verdict = counter.count_apart(id(9), at(6), &SETTINGS);
+        let verdict = counter.count_provisionally(id(9), at(6), &SETTINGS);
         assert_eq!(verdict, AttemptVerdict::Counted { remaining: 2 }, "the first one is five minutes old");
-        counter.count_apart(id(10), at(7), &SETTINGS);
+        counter.count_provisionally(id(10), at(7), &SETTINGS);
         assert!(counter.fail_at(id(10), at(7)));
         assert_eq!(counter.last_attempt, at(7));
         assert!(counter.fail_at(id(9), at(7)));
 
         let mut counter = AttemptCounter::default();
-        counter.count_apart(id(1), at(1), &SETTINGS);
+        counter.count_provisionally(id(1), at(1), &SETTINGS);
         assert!(counter.fail_at(id(1), at(1)));
-        counter.count_apart(id(2), at(5), &SETTINGS);
-        let verdict = counter.count_apart(id(3), at(6), &SETTINGS);
+        counter.count_provisionally(id(2), at(5), &SETTINGS);
+        let verdict = counter.count_provisionally(id(3), at(6), &SETTINGS);
         assert_eq!(verdict, AttemptVerdict::Counted { remaining: 1 }, "the second one is being checked");
     }
 
@@ -246,9 +246,9 @@ mod tests {
             counter.count(id(n), Timestamp(1), &SETTINGS);
         }
         assert!(counter.fail(id(0)) && counter.fail(id(1)));
-        assert!(!counter.take_back(id(1)), "it was decided");
-        assert!(counter.take_back(id(2)));
-        assert_eq!((counter.failures, counter.locked_at(Timestamp(2))), (2, None));
+        assert!(!counter.refund(id(1)), "it was decided");
+        assert!(counter.refund(id(2)));
+        assert_eq!((counter.failures, counter.lock_end(Timestamp(2))), (2, None));
         assert_eq!(counter.count(id(3), Timestamp(2), &SETTINGS), AttemptVerdict::Counted { remaining: 0 });
     }
 

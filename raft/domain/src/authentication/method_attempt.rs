@@ -51,7 +51,7 @@ impl GuessRules {
 
     /// Whether one of them applies. Then the realm remembers browsers.
     #[must_use]
-    pub fn are_on(self) -> bool {
+    pub fn is_enabled(self) -> bool {
         self != Self::default()
     }
 }
@@ -65,7 +65,8 @@ pub struct MethodAttempt {
     pub counter: KeyedHash,
     /// The policy whose lockout applies.
     pub policy: Option<PolicyId>,
-    pub place: AttemptOrigin,
+    #[serde(rename = "place")]
+    pub origin: AttemptOrigin,
     /// `None` for a method that cannot be guessed, such as a passkey.
     pub method: Option<GuessableMethod>,
     /// Keyed hash of the run or sign-in.
@@ -79,7 +80,8 @@ pub struct MethodAttempt {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct StreakKey {
     pub subject: KeyedHash,
-    pub place: AttemptOrigin,
+    #[serde(rename = "place")]
+    pub origin: AttemptOrigin,
     pub method: GuessableMethod,
 }
 
@@ -134,13 +136,13 @@ impl SuccessfulAttempts {
         }
     }
 
-    pub(crate) fn with_one_more(self, at: Timestamp) -> Self {
+    pub(crate) fn incremented(self, at: Timestamp) -> Self {
         let now = self.as_of(at);
         Self { present: now.present.saturating_add(1), ..now }
     }
 
     /// Those of at least the last [`Self::PERIOD`].
-    pub(crate) fn recent(self, at: Timestamp) -> u32 {
+    pub(crate) fn recent_count(self, at: Timestamp) -> u32 {
         let now = self.as_of(at);
         now.present.saturating_add(now.before)
     }

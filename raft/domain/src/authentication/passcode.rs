@@ -54,13 +54,13 @@ impl Passcode {
 
     /// Whether the user still has the password that they had at the assignment.
     #[must_use]
-    pub fn survives(&self, present: PasswordDate) -> bool {
-        !self.password.is_some_and(|then| then.is_replaced_by(present))
+    pub fn is_valid_for(&self, current: PasswordDate) -> bool {
+        !self.password.is_some_and(|recorded| recorded.is_replaced_by(current))
     }
 
     /// Whether `secret` matches and the passcode is still valid at `at`. Compares in constant time.
     #[must_use]
-    pub fn is(&self, secret: &KeyedHash, at: Timestamp) -> bool {
+    pub fn matches(&self, secret: &KeyedHash, at: Timestamp) -> bool {
         let same: bool = subtle::ConstantTimeEq::ct_eq(&self.secret.0[..], &secret.0[..]).into();
         same && at < self.until && self.link.is_none_or(|link| link.from <= at)
     }
@@ -87,28 +87,29 @@ impl PasscodeText {
 
     /// A passcode from random bytes, one character for each. The length is brought within the bounds.
     #[must_use]
-    pub fn made_of(random: &[u8; Self::MAX_LENGTH], length: usize) -> Self {
+    pub fn from_random(random: &[u8; Self::MAX_LENGTH], length: usize) -> Self {
         let length = length.clamp(Self::MIN_LENGTH, Self::MAX_LENGTH);
-        let draw = |byte: &u8| CROCKFORD_ALPHABET.get(usize::from(byte % 32)).copied().map(char::from);
-        let text: Zeroizing<String> = Zeroizing::new(random.iter().take(length).filter_map(draw).collect());
+        let to_char = |byte: &u8| CROCKFORD_ALPHABET.get(usize::from(byte % 32)).copied().map(char::from);
+        let text: Zeroizing<String> =
+            Zeroizing::new(random.iter().take(length).filter_map(to_char).collect());
         Self(SecretString::from(text.as_str()))
     }
 
     /// Parses a typed passcode, ignoring case, spaces and hyphens. `O` is read as 0, `I` and `L` as 1.
-    pub fn parse(typed: &str) -> Result<Self, ParsePasscodeError> {
+    pub fn parse(input: &str) -> Result<Self, ParsePasscodeError> {
         let mut text = Zeroizing::new(String::with_capacity(Self::MAX_LENGTH.saturating_add(1)));
-        let typed = Zeroizing::new(passquorum_text::folded(typed));
-        for letter in typed.chars().filter(|letter| !letter.is_whitespace() && *letter != '-') {
-            let letter = match letter.to_ascii_uppercase() {
+        let input = Zeroizing::new(passquorum_text::fold_case(input));
+        for character in input.chars().filter(|character| !character.is_whitespace() && *character != '-') {
+            let character = match character.to_ascii_uppercase() {
                 'O' => '0',
                 'I' | 'L' => '1',
                 other => other,
             };
-            let known = u8::try_from(letter).is_ok_and(|byte| CROCKFORD_ALPHABET.contains(&byte));
-            if !known || text.len() >= Self::MAX_LENGTH {
+            let is_valid = u8::try_from(character).is_ok_and(|byte| CROCKFORD_ALPHABET.contains(&byte));
+            if !is_valid || text.len() >= Self::MAX_LENGTH {
                 return Err(ParsePasscodeError);
             }
-            text.push(letter);
+            text.push(character);
         }
         if text.len() < Self::MIN_LENGTH {
             Err(ParsePasscodeError)
@@ -125,19 +126,19 @@ impl PasscodeText {
 
     /// From the default length on, 50 bits, the limit for each address is enough against guesses.
     #[must_use]
-    pub fn guessable_as(&self) -> Option<GuessableMethod> {
+    pub fn guessable_method(&self) -> Option<GuessableMethod> {
         (self.expose().len() < Self::DEFAULT_LENGTH).then_some(GuessableMethod::ShortPasscode)
     }
 
     /// In groups of five, to be read aloud.
     #[must_use]
-    pub fn grouped(&self) -> Zeroizing<String> {
+    pub fn format_grouped(&self) -> Zeroizing<String> {
         let mut out = Zeroizing::new(String::with_capacity(Self::MAX_LENGTH.saturating_mul(2)));
-        for (place, letter) in self.expose().chars().enumerate() {
-            if place > 0 && place % 5 == 0 {
+        for (index, character) in self.expose().chars().enumerate() {
+            if index > 0 && index % 5 == 0 {
                 out.push('-');
             }
-            out.push(letter);
+            out.push(character);
         }
         out
     }
@@ -149,16 +150,16 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn what_is_read_out_is_taken_however_it_is_typed() {
-        let made = PasscodeText::made_of(
+    fn passcode_parsing_tolerates_typing_variants() {
+        let made = PasscodeText::from_random(
             &[
                 0, 1, 31, 10, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
                 0, 0,
             ],
             10,
         );
-        assert_eq!(made.grouped().as_str(), "01ZA4-56789");
-        for typed in [
+        assert_eq!(made.format_grouped().as_str(), "01ZA4-56789");
+        for input in [
             "01ZA4-56789",
             "o1za4 56789",
             " OLZA456789 ",
@@ -166,32 +167,32 @@ mod tests {
             "01ZA4\u{2013}\u{665}\u{666}\u{667}\u{668}\u{669}",
             "\u{ff10}1za4\u{a0}56789",
         ] {
-            assert_eq!(PasscodeText::parse(typed).unwrap().expose(), made.expose(), "{typed}");
+            assert_eq!(PasscodeText::parse(input).unwrap().expose(), made.expose(), "{input}");
         }
         assert!(!format!("{made:?}").contains("01ZA4"));
     }
 
     #[test]
-    fn what_cannot_be_one_is_refused() {
-        for typed in ["", "0123456", "0123456u", "01234567\u{1f511}", &"0".repeat(33)] {
-            assert_eq!(PasscodeText::parse(typed).unwrap_err(), ParsePasscodeError, "{typed}");
+    fn malformed_passcode_is_rejected() {
+        for input in ["", "0123456", "0123456u", "01234567\u{1f511}", &"0".repeat(33)] {
+            assert_eq!(PasscodeText::parse(input).unwrap_err(), ParsePasscodeError, "{input}");
         }
     }
 
     #[test]
-    fn it_is_taken_until_its_end_and_no_other_is() {
+    fn only_the_matching_unexpired_passcode_is_accepted() {
         let passcode =
             Passcode { secret: KeyedHash([1; 32]), until: Timestamp(10), password: None, link: None };
-        assert!(passcode.is(&KeyedHash([1; 32]), Timestamp(9)));
-        assert!(!passcode.is(&KeyedHash([1; 32]), Timestamp(10)));
-        assert!(!passcode.is(&KeyedHash([2; 32]), Timestamp(9)));
+        assert!(passcode.matches(&KeyedHash([1; 32]), Timestamp(9)));
+        assert!(!passcode.matches(&KeyedHash([1; 32]), Timestamp(10)));
+        assert!(!passcode.matches(&KeyedHash([2; 32]), Timestamp(9)));
     }
 
     proptest! {
         #[test]
         fn every_one_that_is_made_is_read_back(random: [u8; 32], length in 0_usize..40) {
-            let made = PasscodeText::made_of(&random, length);
-            let read = PasscodeText::parse(&made.grouped()).unwrap();
+            let made = PasscodeText::from_random(&random, length);
+            let read = PasscodeText::parse(&made.format_grouped()).unwrap();
             prop_assert_eq!(read.expose(), made.expose());
             prop_assert!((PasscodeText::MIN_LENGTH..=PasscodeText::MAX_LENGTH).contains(&read.expose().len()));
         }

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PasswordRecord {
-    /// Keyed hashes of the [`stretched`] passwords, the latest first.
+    /// Keyed hashes of the [`stretch_password`] passwords, the latest first.
     pub latest: Vec<KeyedHash>,
     /// Set if the latest password was long enough for a longer age.
     pub long: Option<LongPassword>,
@@ -30,22 +30,22 @@ impl PasswordRecord {
 
     /// How many passwords ago the user had this one: 1 is the latest.
     #[must_use]
-    pub fn used_before(&self, password: KeyedHash) -> Option<u32> {
-        let is_it = |earlier: &KeyedHash| bool::from(earlier.0.ct_eq(&password.0));
-        (1..).zip(&self.latest).filter(|(_, earlier)| is_it(earlier)).map(|(ago, _)| ago).min()
+    pub fn history_position(&self, password: KeyedHash) -> Option<u32> {
+        let is_match = |earlier: &KeyedHash| bool::from(earlier.0.ct_eq(&password.0));
+        (1..).zip(&self.latest).filter(|(_, earlier)| is_match(earlier)).map(|(position, _)| position).min()
     }
 
     /// The length that the password set at this time is known to have.
     #[must_use]
-    pub fn length_of(&self, set: Timestamp) -> Option<u32> {
-        self.long.filter(|long| long.set == set).map(|long| long.at_least)
+    pub fn known_min_length(&self, set_at: Timestamp) -> Option<u32> {
+        self.long.filter(|long| long.set == set_at).map(|long| long.at_least)
     }
 }
 
 /// Argon2id of a password, salted with its user, so that even a holder of the realm's key guesses slowly. `None` if
 /// memory is short. Other parameters would make every remembered password unknown.
 #[must_use]
-pub fn stretched(password: &Password, user: KeyedHash) -> Option<Zeroizing<[u8; 32]>> {
+pub fn stretch_password(password: &Password, user: KeyedHash) -> Option<Zeroizing<[u8; 32]>> {
     let argon2 = Argon2::new(Algorithm::Argon2id, Version::V0x13, Params::new(19 * 1024, 2, 1, None).ok()?);
     let mut hash = Zeroizing::new([0; 32]);
     argon2.hash_password_into(password.expose().as_bytes(), &user.0, &mut *hash).ok()?;

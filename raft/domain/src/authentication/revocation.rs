@@ -23,19 +23,19 @@ pub struct Revocation {
 
 impl Revocation {
     /// The revocation after this one. `by` is the run that causes it.
-    pub(crate) fn followed(self, at: Timestamp, by: Option<SessionId>) -> Self {
+    pub(crate) fn next(self, at: Timestamp, causing_run: Option<SessionId>) -> Self {
         let mark = RevocationMark(at.0.max(self.mark.0.saturating_add(1)));
-        Self { mark, spared: by.map(|run| (run, self.mark_for(by))) }
+        Self { mark, spared: causing_run.map(|run| (run, self.mark_for(causing_run))) }
     }
 
     /// Whether it ends a proof that began at this mark. `run` names the proof if it is a run.
     #[must_use]
-    pub fn ends(&self, began_at: RevocationMark, run: Option<SessionId>) -> bool {
-        began_at < self.mark_for(run)
+    pub fn revokes(&self, start_mark: RevocationMark, run: Option<SessionId>) -> bool {
+        start_mark < self.mark_for(run)
     }
 
     /// Whether every session that began before it has expired.
-    pub(crate) fn is_past(&self, at: Timestamp) -> bool {
+    pub(crate) fn is_expired(&self, at: Timestamp) -> bool {
         at >= Timestamp(self.mark.0).plus(SessionId::MAX_LIFETIME)
     }
 
@@ -74,16 +74,16 @@ mod tests {
     #[test]
     fn a_run_outlives_its_own_revocations_and_no_other() {
         let began = Revocation::default();
-        let own = began.followed(AT, RUN).followed(AT, RUN);
-        assert_eq!([RUN, OTHER, None].map(|run| own.ends(began.mark, run)), [false, true, true]);
-        assert!(!own.ends(own.mark, OTHER), "a run that begins afterwards");
-        assert!(own.followed(AT, None).followed(AT, RUN).ends(began.mark, RUN));
+        let own = began.next(AT, RUN).next(AT, RUN);
+        assert_eq!([RUN, OTHER, None].map(|run| own.revokes(began.mark, run)), [false, true, true]);
+        assert!(!own.revokes(own.mark, OTHER), "a run that begins afterwards");
+        assert!(own.next(AT, None).next(AT, RUN).revokes(began.mark, RUN));
     }
 
     #[test]
     fn a_mark_rises_although_the_clock_went_back() {
-        let first = Revocation::default().followed(AT, None);
-        assert!(first.followed(Timestamp(5), None).ends(first.mark, None));
+        let first = Revocation::default().next(AT, None);
+        assert!(first.next(Timestamp(5), None).revokes(first.mark, None));
     }
 
     #[test]

@@ -18,7 +18,7 @@ pub enum SecretError {
     ControlCharacter,
 }
 
-fn bounded(text: String, max: usize) -> Result<SecretString, SecretError> {
+fn parse_secret(text: String, max: usize) -> Result<SecretString, SecretError> {
     let text = Zeroizing::new(text);
     if text.is_empty() {
         return Err(SecretError::Empty);
@@ -42,7 +42,7 @@ impl Password {
 
     /// Accepts the text as typed: spaces count.
     pub fn parse(text: String) -> Result<Self, SecretError> {
-        bounded(text, Self::MAX_LEN).map(Self)
+        parse_secret(text, Self::MAX_LEN).map(Self)
     }
 
     /// The clear text, for the directory call and the rule check only.
@@ -63,7 +63,7 @@ impl SecurityAnswer {
     /// Accepts the text as typed, without surrounding white space.
     pub fn parse(text: String) -> Result<Self, SecretError> {
         let text = Zeroizing::new(text);
-        bounded(text.trim().to_owned(), Self::MAX_LEN).map(Self)
+        parse_secret(text.trim().to_owned(), Self::MAX_LEN).map(Self)
     }
 
     /// The answer as it was typed, for sealing and for the page of an operator who may see it.
@@ -75,18 +75,18 @@ impl SecurityAnswer {
     /// The answer as it is compared, whatever keyboard or word processor it came from.
     #[must_use]
     pub fn normalized(&self) -> Zeroizing<String> {
-        Zeroizing::new(passquorum_text::folded(self.0.expose_secret()))
+        Zeroizing::new(passquorum_text::fold_case(self.0.expose_secret()))
     }
 
     /// The normalisation of feature level 7. Each letter stays one letter, as a caller counts them.
     #[must_use]
     pub fn lowercased(&self) -> Zeroizing<String> {
-        Zeroizing::new(passquorum_text::lowercased(self.0.expose_secret()))
+        Zeroizing::new(passquorum_text::fold_lowercase(self.0.expose_secret()))
     }
 
     /// The normalisation used below feature level 7: NFKC, lower case, runs of white space as one space.
     #[must_use]
-    pub fn formerly_normalized(&self) -> Zeroizing<String> {
+    pub fn legacy_normalized(&self) -> Zeroizing<String> {
         let folded = Zeroizing::new(self.0.expose_secret().nfkc().collect::<String>().to_lowercase());
         let mut out = Zeroizing::new(String::with_capacity(folded.len()));
         for word in folded.split_whitespace() {
@@ -107,7 +107,7 @@ mod tests {
     fn answers_compare_without_case_width_or_spacing() {
         let typed = SecurityAnswer::parse("  Ｓaint   PAUL ".into()).unwrap();
         assert_eq!(typed.normalized().as_str(), "saint paul");
-        assert_eq!(typed.formerly_normalized().as_str(), "saint paul");
+        assert_eq!(typed.legacy_normalized().as_str(), "saint paul");
     }
 
     #[test]
@@ -116,7 +116,7 @@ mod tests {
         let typed = answer("St. John's");
         let pasted = answer("St. John\u{2019}s");
         assert_eq!(typed.normalized(), pasted.normalized());
-        assert_ne!(typed.formerly_normalized(), pasted.formerly_normalized());
+        assert_ne!(typed.legacy_normalized(), pasted.legacy_normalized());
     }
 
     #[test]

@@ -51,9 +51,9 @@ impl From<RoleScope> for AdministratorGroup {
 
 impl AdministratorGroup {
     /// The lowest feature level that allows these groups.
-    pub(super) fn all_need(groups: &[Self]) -> FeatureLevel {
-        let is_later = groups.iter().any(|group| group.role == AdminRole::Responder);
-        if is_later { FeatureLevel::SEVENTH } else { FeatureLevel::START }
+    pub(super) fn required_level(groups: &[Self]) -> FeatureLevel {
+        let has_responder = groups.iter().any(|group| group.role == AdminRole::Responder);
+        if has_responder { FeatureLevel::SEVENTH } else { FeatureLevel::START }
     }
 
     /// The group's members.

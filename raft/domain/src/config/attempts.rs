@@ -27,7 +27,7 @@ impl AttemptSettings {
     };
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }

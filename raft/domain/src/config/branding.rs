@@ -24,7 +24,7 @@ pub struct Branding {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dark_logo: Option<Logo>,
     /// The colour of links, buttons and marks.
-    #[serde(default, skip_serializing_if = "AccentColours::is_usual")]
+    #[serde(default, skip_serializing_if = "AccentColours::is_default")]
     pub accent: AccentColours,
     /// Where the link for help leads.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -42,48 +42,48 @@ const HELP_URL_SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
 
 impl Branding {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
     /// The lowest feature level that allows this branding.
-    pub(super) fn needs(&self) -> FeatureLevel {
+    pub(super) fn required_level(&self) -> FeatureLevel {
         let phone = (!self.phone.is_empty()).then_some(FeatureLevel::SEVENTH);
         let dark_logo = self.dark_logo.as_ref().map(|_| FeatureLevel::EIGHTH);
-        [phone, self.logo.as_ref().map(Logo::needs), dark_logo]
+        [phone, self.logo.as_ref().map(Logo::required_level), dark_logo]
             .into_iter()
             .flatten()
             .fold(FeatureLevel::START, Ord::max)
     }
 
-    pub(super) fn problems(&self, level: FeatureLevel) -> Vec<InvalidField> {
+    pub(super) fn validate(&self, level: FeatureLevel) -> Vec<InvalidField> {
         let mut problems = Vec::new();
-        let mut add = |field: &str, fault| {
-            problems.push(InvalidField { field: format!("general.looks.{field}"), fault });
+        let mut add = |field: &str, error| {
+            problems.push(InvalidField { field: format!("general.looks.{field}"), error });
         };
         let lines =
             [("product", &self.product, 60), ("phone", &self.phone, 40), ("footer", &self.footer, 200)];
-        for (field, text, most) in lines {
-            if text.chars().count() > most || text.chars().any(char::is_control) {
-                add(field, ValidationError::OptionalLine { most });
+        for (field, text, max_len) in lines {
+            if text.chars().count() > max_len || text.chars().any(char::is_control) {
+                add(field, ValidationError::OptionalLine { max: max_len });
             }
         }
         for (field, logo) in [("logo", &self.logo), ("dark_logo", &self.dark_logo)] {
-            if let Some(fault) = logo.as_ref().and_then(|logo| logo.fault(level)) {
-                add(field, ValidationError::Logo(fault));
+            if let Some(error) = logo.as_ref().and_then(|logo| logo.validation_error(level)) {
+                add(field, ValidationError::Logo(error));
             }
         }
-        for (mode, colour) in self.accent.colours() {
-            if let Err(fault) = mode.check(colour) {
-                add(&format!("accent.{}", mode.name()), ValidationError::LowContrast(fault));
+        for (scheme, colour) in self.accent.colours() {
+            if let Err(error) = scheme.check_contrast(colour) {
+                add(&format!("accent.{}", scheme.name()), ValidationError::LowContrast(error));
             }
         }
         let is_link = HELP_URL_SCHEMES.iter().any(|scheme| {
             self.help.strip_prefix(scheme).is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/'))
         });
         let is_plain = self.help.len() <= 500 && self.help.bytes().all(|byte| byte.is_ascii_graphic());
-        let is_taken = self.help.is_empty() || (is_link && is_plain);
-        if !is_taken {
+        let is_valid = self.help.is_empty() || (is_link && is_plain);
+        if !is_valid {
             add("help", ValidationError::HelpAddress);
         }
         problems
@@ -96,7 +96,7 @@ mod tests {
 
     #[test]
     fn each_part_is_checked_and_named() {
-        let looks = Branding {
+        let branding = Branding {
             product: "x".repeat(61),
             logo: Some(Logo::from(b"GIF89a".to_vec())),
             dark_logo: Some(Logo::from(Vec::new())),
@@ -106,19 +106,19 @@ mod tests {
             footer: "two\nlines".into(),
         };
         let fields: Vec<_> =
-            looks.problems(FeatureLevel::CURRENT).into_iter().map(|problem| problem.field).collect();
+            branding.validate(FeatureLevel::CURRENT).into_iter().map(|problem| problem.field).collect();
         let named = ["product", "phone", "footer", "logo", "dark_logo", "accent.light", "help"];
         assert_eq!(fields, named.map(|name| format!("general.looks.{name}")));
-        assert_eq!(Branding::default().problems(FeatureLevel::CURRENT), []);
+        assert_eq!(Branding::default().validate(FeatureLevel::CURRENT), []);
     }
 
     #[test]
-    fn help_is_a_page_or_a_mail_address() {
-        let is_taken = |help: &str| {
-            Branding { help: help.into(), ..Branding::default() }.problems(FeatureLevel::CURRENT).is_empty()
+    fn help_is_a_url_or_email_address() {
+        let is_valid = |help: &str| {
+            Branding { help: help.into(), ..Branding::default() }.validate(FeatureLevel::CURRENT).is_empty()
         };
         for good in ["https://help.corp.example/reset?a=1", "http://intranet/", "mailto:help@corp.example"] {
-            assert!(is_taken(good), "{good}");
+            assert!(is_valid(good), "{good}");
         }
         for bad in [
             "//help",
@@ -130,7 +130,7 @@ mod tests {
             "HTTPS",
             "https://a/\u{202e}",
         ] {
-            assert!(!is_taken(bad), "{bad}");
+            assert!(!is_valid(bad), "{bad}");
         }
     }
 }

@@ -5,7 +5,7 @@
 //! keeps working.
 
 use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig};
-use passquorum_text::{authorities, holds_key};
+use passquorum_text::{contains_private_key, normalize_ca_pem};
 use std::collections::BTreeSet;
 
 /// Validation of the configuration refuses a text without this marker anyway.
@@ -16,47 +16,48 @@ impl RealmConfig {
     ///
     /// # Errors
     /// One problem for each new list that has an incomplete certificate.
-    pub fn with_plain_authorities(
+    pub fn normalize_change_cas(
         &self,
         mut change: ConfigChange,
     ) -> Result<(ConfigChange, bool), Vec<ConfigProblem>> {
-        let found = match &mut change {
+        let fields = match &mut change {
             ConfigChange::PutConnection(connection) => {
-                let place = self.connections.iter().position(|present| present.id == connection.id);
-                of_connection(place.unwrap_or(self.connections.len()), connection).into_iter().collect()
+                let index = self.connections.iter().position(|current| current.id == connection.id);
+                connection_ca_field(index.unwrap_or(self.connections.len()), connection).into_iter().collect()
             }
-            ConfigChange::SetGeneral(general) => of_general(general),
-            ConfigChange::Replace(config) => of_config(config),
+            ConfigChange::SetGeneral(general) => general_ca_fields(general),
+            ConfigChange::Replace(config) => config_ca_fields(config),
             _ => Vec::new(),
         };
-        let had_key = self.make_plain(found)?;
+        let had_key = self.normalize_ca_fields(fields)?;
         Ok((change, had_key))
     }
 
-    /// Like [`Self::with_plain_authorities`], for a whole configuration that replaces this one.
+    /// Like [`Self::normalize_change_cas`], for a whole configuration that replaces this one.
     ///
     /// # Errors
     /// One problem for each new list that has an incomplete certificate.
-    pub fn plain_successor(&self, mut next: Self) -> Result<Self, Vec<ConfigProblem>> {
-        self.make_plain(of_config(&mut next))?;
+    pub fn normalize_config_cas(&self, mut next: Self) -> Result<Self, Vec<ConfigProblem>> {
+        self.normalize_ca_fields(config_ca_fields(&mut next))?;
         Ok(next)
     }
 
-    fn make_plain(&self, found: CaFields<'_>) -> Result<bool, Vec<ConfigProblem>> {
-        let mut present = self.clone();
-        let kept: BTreeSet<&String> = of_config(&mut present).into_iter().map(|(_, text)| &*text).collect();
+    fn normalize_ca_fields(&self, fields: CaFields<'_>) -> Result<bool, Vec<ConfigProblem>> {
+        let mut current = self.clone();
+        let stored: BTreeSet<&String> =
+            config_ca_fields(&mut current).into_iter().map(|(_, text)| &*text).collect();
         let mut problems = Vec::new();
         let mut had_key = false;
-        for (field, text) in found {
-            let has_key = holds_key(text);
-            if text.trim().is_empty() || (kept.contains(text) && !has_key) {
+        for (field, text) in fields {
+            let has_key = contains_private_key(text);
+            if text.trim().is_empty() || (stored.contains(text) && !has_key) {
                 continue;
             }
             had_key |= has_key;
-            match authorities(text) {
-                Ok(plain) => *text = plain,
-                Err(why) if text.contains(PEM_BEGIN) && !kept.contains(text) => {
-                    problems.push(ConfigProblem { field, message: why.to_string() });
+            match normalize_ca_pem(text) {
+                Ok(pem) => *text = pem,
+                Err(error) if text.contains(PEM_BEGIN) && !stored.contains(text) => {
+                    problems.push(ConfigProblem { field, message: error.to_string() });
                 }
                 Err(_) => {}
             }
@@ -67,56 +68,56 @@ impl RealmConfig {
     /// Returns a copy without any private keys that were saved among the authorities.
     #[must_use]
     pub fn without_private_keys(&self) -> Self {
-        let mut shown = self.clone();
-        for (_, text) in of_config(&mut shown) {
-            if holds_key(text)
-                && let Ok(plain) = authorities(text)
+        let mut redacted = self.clone();
+        for (_, text) in config_ca_fields(&mut redacted) {
+            if contains_private_key(text)
+                && let Ok(pem) = normalize_ca_pem(text)
             {
-                *text = plain;
+                *text = pem;
             }
         }
-        shown
+        redacted
     }
 }
 
 type CaFields<'a> = Vec<(String, &'a mut String)>;
 
-fn of_config(config: &mut RealmConfig) -> CaFields<'_> {
+fn config_ca_fields(config: &mut RealmConfig) -> CaFields<'_> {
     let connections = config.connections.iter_mut().enumerate();
-    let connections = connections.filter_map(|(place, connection)| of_connection(place, connection));
-    connections.chain(of_general(&mut config.general)).collect()
+    let connections = connections.filter_map(|(index, connection)| connection_ca_field(index, connection));
+    connections.chain(general_ca_fields(&mut config.general)).collect()
 }
 
-fn of_connection(place: usize, connection: &mut DomainConnection) -> Option<(String, &mut String)> {
+fn connection_ca_field(index: usize, connection: &mut DomainConnection) -> Option<(String, &mut String)> {
     match &mut connection.endpoint {
         DirectoryEndpoint::Ldaps(ldaps) => {
-            Some((format!("connections[{place}].authorities"), &mut ldaps.authorities))
+            Some((format!("connections[{index}].authorities"), &mut ldaps.authorities))
         }
         DirectoryEndpoint::Embedded => None,
     }
 }
 
-fn of_general(general: &mut GeneralSettings) -> CaFields<'_> {
-    let servers = general.mail.iter_mut().flat_map(|mail| &mut mail.servers).enumerate();
-    let servers = servers.map(|(place, server)| {
-        (format!("general.mail.servers[{place}].authorities"), &mut server.authorities)
+fn general_ca_fields(general: &mut GeneralSettings) -> CaFields<'_> {
+    let servers = general.email.iter_mut().flat_map(|email| &mut email.servers).enumerate();
+    let servers = servers.map(|(index, server)| {
+        (format!("general.mail.servers[{index}].authorities"), &mut server.authorities)
     });
     let webhooks = general.webhooks.iter_mut().enumerate();
     let webhooks = webhooks
-        .map(|(place, webhook)| (format!("general.webhooks[{place}].authorities"), &mut webhook.authorities));
+        .map(|(index, webhook)| (format!("general.webhooks[{index}].authorities"), &mut webhook.authorities));
     let factors = &mut *general.factors;
-    let providers = factors.providers.iter_mut().enumerate().map(|(place, provider)| {
-        (format!("general.factors.providers[{place}].authorities"), &mut provider.authorities)
+    let providers = factors.providers.iter_mut().enumerate().map(|(index, provider)| {
+        (format!("general.factors.providers[{index}].authorities"), &mut provider.authorities)
     });
-    let issuers = factors.issuers.iter_mut().enumerate().map(|(place, issuer)| {
-        (format!("general.factors.issuers[{place}].authorities"), &mut issuer.authorities)
+    let issuers = factors.issuers.iter_mut().enumerate().map(|(index, issuer)| {
+        (format!("general.factors.issuers[{index}].authorities"), &mut issuer.authorities)
     });
     let database = general.history.database.iter_mut();
-    let database =
-        database.map(|one| ("general.history.database.authorities".to_owned(), &mut one.authorities));
-    let systems = general.passwords.connected_systems.iter_mut().enumerate().filter_map(|(place, system)| {
+    let database = database
+        .map(|database| ("general.history.database.authorities".to_owned(), &mut database.authorities));
+    let systems = general.passwords.connected_systems.iter_mut().enumerate().filter_map(|(index, system)| {
         Some((
-            format!("general.passwords.connected_systems[{place}].target.scim.authorities"),
+            format!("general.passwords.connected_systems[{index}].target.scim.authorities"),
             &mut system.scim_mut()?.authorities,
         ))
     });
@@ -163,19 +164,19 @@ mod tests {
     }
 
     /// What is stored when an administrator saves the authorities `next` over `present`.
-    fn saved(present: &str, next: &str) -> Result<String, Vec<ConfigProblem>> {
+    fn saved(current: &str, next: &str) -> Result<String, Vec<ConfigProblem>> {
         let change = ConfigChange::PutConnection(Box::new(connection(next)));
-        match holding(present).with_plain_authorities(change)? {
+        match holding(current).normalize_change_cas(change)? {
             (ConfigChange::PutConnection(mut connection), had_key) => {
-                assert_eq!(had_key, holds_key(next));
-                Ok(of_connection(0, &mut connection).unwrap().1.clone())
+                assert_eq!(had_key, contains_private_key(next));
+                Ok(connection_ca_field(0, &mut connection).unwrap().1.clone())
             }
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
-    fn authorities_are_saved_as_plain_certificates_and_private_keys_never() {
+    fn cas_are_saved_without_private_keys() {
         let joined = WHOLE.replace('\n', "");
         for next in [WHOLE, &joined, &format!("{KEY}{WHOLE}"), &format!("\u{feff}{WHOLE}")] {
             assert_eq!(saved("", next).unwrap(), WHOLE);
@@ -196,7 +197,7 @@ mod tests {
         assert!(problems[0].message.contains("line 1"), "{problems:?}");
         assert_eq!(saved(CUT_OFF, CUT_OFF).unwrap(), CUT_OFF);
         let whole = ConfigChange::Replace(Box::new(holding(CUT_OFF)));
-        assert!(holding(WHOLE).with_plain_authorities(whole.clone()).is_err());
-        assert_eq!(holding(CUT_OFF).with_plain_authorities(whole.clone()), Ok((whole, false)));
+        assert!(holding(WHOLE).normalize_change_cas(whole.clone()).is_err());
+        assert_eq!(holding(CUT_OFF).normalize_change_cas(whole.clone()), Ok((whole, false)));
     }
 }

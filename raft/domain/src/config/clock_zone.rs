@@ -28,7 +28,7 @@ impl ZoneName {
 impl ClockZone {
     pub const UTC: Self = Self::Offset(0);
 
-    pub(super) fn named(name: &str) -> Option<Self> {
+    pub(super) fn from_name(name: &str) -> Option<Self> {
         if name.eq_ignore_ascii_case("UTC") {
             return Some(Self::UTC);
         }
@@ -44,10 +44,10 @@ impl ClockZone {
     /// Whether this program's database has it. One that it lacks counts as UTC.
     #[must_use]
     pub fn is_known(self) -> bool {
-        self.rules().is_some()
+        self.time_zone().is_some()
     }
 
-    fn rules(self) -> Option<TimeZone> {
+    fn time_zone(self) -> Option<TimeZone> {
         match self {
             Self::Offset(minutes) => Offset::from_seconds(minutes * 60).ok().map(TimeZone::fixed),
             Self::Named(name) => TimeZone::get(name.as_str()).ok().filter(|zone| !zone.is_unknown()),
@@ -56,20 +56,20 @@ impl ClockZone {
 
     /// The instant at which a clock on UTC shows what this one shows at `at`.
     #[must_use]
-    pub fn local(self, at: Timestamp) -> Timestamp {
-        let offset = self.rules().zip(of_jiff(at)).map_or(Offset::UTC, |(rules, at)| rules.to_offset(at));
+    pub fn to_local(self, at: Timestamp) -> Timestamp {
+        let offset = self.time_zone().zip(to_jiff(at)).map_or(Offset::UTC, |(zone, at)| zone.to_offset(at));
         Timestamp(at.0.saturating_add_signed(i64::from(offset.seconds()) * 1000))
     }
 
-    /// The inverse of [`Self::local`]. Of a time that the clock shows twice it is the first, and one that it skips comes that much later.
+    /// The inverse of [`Self::to_local`]. Of a time that the clock shows twice it is the first, and one that it skips comes that much later.
     #[must_use]
-    pub fn instant(self, local: Timestamp) -> Timestamp {
-        let found = || self.rules()?.to_timestamp(Offset::UTC.to_datetime(of_jiff(local)?)).ok();
-        found().map_or(local, |at| Timestamp(u64::try_from(at.as_millisecond()).unwrap_or(0)))
+    pub fn to_utc(self, local: Timestamp) -> Timestamp {
+        let convert = || self.time_zone()?.to_timestamp(Offset::UTC.to_datetime(to_jiff(local)?)).ok();
+        convert().map_or(local, |at| Timestamp(u64::try_from(at.as_millisecond()).unwrap_or(0)))
     }
 }
 
-fn of_jiff(at: Timestamp) -> Option<jiff::Timestamp> {
+fn to_jiff(at: Timestamp) -> Option<jiff::Timestamp> {
     jiff::Timestamp::from_millisecond(i64::try_from(at.0).ok()?).ok()
 }
 

@@ -113,9 +113,9 @@ impl ScimTarget {
 
     /// The stored token that was entered for the same URL.
     #[must_use]
-    pub fn kept_token(&self, stored: &[ConnectedSystem]) -> Option<Sealed> {
+    pub fn stored_token(&self, stored: &[ConnectedSystem]) -> Option<Sealed> {
         let mut services = stored.iter().filter_map(ConnectedSystem::scim);
-        Some(services.find(|one| one.context() == self.context())?.token.clone())
+        Some(services.find(|service| service.context() == self.context())?.token.clone())
     }
 }
 
@@ -157,63 +157,66 @@ impl RealmConfig {
     pub fn connected_systems_of<'c>(
         &'c self,
         policy: &'c ManagementPolicy,
-        own: ConnectionId,
+        user_connection: ConnectionId,
     ) -> impl Iterator<Item = &'c ConnectedSystem> {
-        let named = policy.connected_systems.iter().filter_map(|name| self.connected_system(name));
-        named.filter(move |system| system.connection() != Some(own))
+        let systems = policy.connected_systems.iter().filter_map(|name| self.connected_system(name));
+        systems.filter(move |system| system.connection() != Some(user_connection))
     }
 }
 
 pub(super) const FIELD_PATH: &str = "general.passwords.connected_systems";
 
 impl ConfigValidator {
-    pub(super) fn connected_systems(&mut self, config: &RealmConfig) {
+    pub(super) fn check_connected_systems(&mut self, config: &RealmConfig) {
         let systems = &config.general.passwords.connected_systems;
         let mut names = BTreeSet::new();
         if systems.len() > ConnectedSystem::MAX_PER_REALM {
-            self.add(
+            self.add_error(
                 FIELD_PATH.to_owned(),
-                ValidationError::OverLimit { most: ConnectedSystem::MAX_PER_REALM, of: LimitUnit::Entries },
+                ValidationError::OverLimit { max: ConnectedSystem::MAX_PER_REALM, unit: LimitUnit::Entries },
             );
         }
         for (index, system) in systems.iter().enumerate() {
-            let at = format!("{FIELD_PATH}[{index}]");
+            let path = format!("{FIELD_PATH}[{index}]");
             if !names.insert(&system.name) {
-                self.add(format!("{at}.name"), ValidationError::RepeatedSystem);
+                self.add_error(format!("{path}.name"), ValidationError::RepeatedSystem);
             }
-            self.text(&format!("{at}.label"), &system.label, 1..=100);
-            self.system_target(&at, &system.target);
+            self.check_text(&format!("{path}.label"), &system.label, 1..=100);
+            self.check_system_target(&path, &system.target);
         }
         for (index, policy) in config.policies.iter().enumerate() {
-            let mut named = BTreeSet::new();
+            let mut seen = BTreeSet::new();
             for name in &policy.connected_systems {
-                let at = format!("policies[{index}].connected_systems");
+                let path = format!("policies[{index}].connected_systems");
                 if !names.contains(name) {
-                    self.add(at, ValidationError::UnknownSystem(name.to_string()));
-                } else if !named.insert(name) {
-                    self.add(at, ValidationError::RepeatedSystem);
+                    self.add_error(path, ValidationError::UnknownSystem(name.to_string()));
+                } else if !seen.insert(name) {
+                    self.add_error(path, ValidationError::RepeatedSystem);
                 }
             }
         }
     }
 
-    fn system_target(&mut self, at: &str, target: &SystemTarget) {
+    fn check_system_target(&mut self, path: &str, target: &SystemTarget) {
         match target {
             SystemTarget::Ldap(LdapTarget { connection, excluded_groups, .. }) => {
-                if !self.known.contains_key(connection) {
-                    self.add(format!("{at}.target.ldap.connection"), ValidationError::UnknownConnection);
+                if !self.connections.contains_key(connection) {
+                    self.add_error(
+                        format!("{path}.target.ldap.connection"),
+                        ValidationError::UnknownConnection,
+                    );
                 }
-                let at = format!("{at}.target.ldap.excluded_groups");
-                self.at_most_100(&at, excluded_groups.len());
-                self.names(&at, excluded_groups);
+                let path = format!("{path}.target.ldap.excluded_groups");
+                self.check_list_len(&path, excluded_groups.len());
+                self.check_dn_quotes(&path, excluded_groups);
             }
             SystemTarget::Scim(ScimTarget { url, excluded_groups, .. }) => {
                 if url.as_str().contains('?') {
-                    self.add(format!("{at}.target.scim.url"), ValidationError::ScimAddress);
+                    self.add_error(format!("{path}.target.scim.url"), ValidationError::ScimAddress);
                 }
-                let at = format!("{at}.target.scim.excluded_groups");
-                self.at_most_100(&at, excluded_groups.len());
-                excluded_groups.iter().for_each(|group| self.text(&at, group, 1..=255));
+                let path = format!("{path}.target.scim.excluded_groups");
+                self.check_list_len(&path, excluded_groups.len());
+                excluded_groups.iter().for_each(|group| self.check_text(&path, group, 1..=255));
             }
         }
     }

@@ -57,7 +57,7 @@ pub struct LdapsSettings {
     /// The AD sites whose controllers receive a change of a user at once.
     #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
     pub push_sites: Vec<AdSite>,
-    #[serde(default, with = "document::only", skip_serializing_if = "DirectoryKind::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "DirectoryKind::is_default")]
     pub kind: DirectoryKind,
     /// It serves only as a connected system: no user is looked up there by a typed name.
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
@@ -71,21 +71,21 @@ pub struct LdapsSettings {
 pub(super) const DNS_SCHEME: &str = "dns://";
 
 /// Whether an entry stands for controllers of the connection's own domain.
-pub(super) fn is_of_own_domain(server: &str) -> bool {
+pub(super) fn is_controller_keyword(server: &str) -> bool {
     [CLIENT_CONTROLLER, DEFAULT_CONTROLLER].contains(&server)
 }
 
 impl LdapsSettings {
-    fn needs(&self) -> FeatureLevel {
-        let of_servers =
+    fn required_level(&self) -> FeatureLevel {
+        let dns_entries =
             self.servers.iter().filter_map(|server| server.strip_prefix(DNS_SCHEME)?.split_once('/'));
-        let named = of_servers.filter_map(|(_, site)| AdSite::parse(site.trim_end_matches('/')).ok());
+        let sites = dns_entries.filter_map(|(_, site)| AdSite::parse(site.trim_end_matches('/')).ok());
         let starts_tls = self.servers.iter().any(|server| server.starts_with(START_TLS_SCHEME));
         if !self.protected_groups.is_empty() {
             FeatureLevel::NINTH
-        } else if starts_tls || self.passwords_only || !self.kind.is_usual() {
+        } else if starts_tls || self.passwords_only || !self.kind.is_default() {
             FeatureLevel::EIGHTH
-        } else if !self.push_sites.iter().chain(&named.collect::<Vec<_>>()).all(AdSite::is_plain) {
+        } else if !self.push_sites.iter().chain(&sites.collect::<Vec<_>>()).all(AdSite::is_plain_ascii) {
             FeatureLevel::SEVENTH
         } else {
             FeatureLevel::START
@@ -115,9 +115,9 @@ impl DomainConnection {
     }
 
     /// The lowest feature level that allows this connection.
-    pub(super) fn needs(&self) -> FeatureLevel {
+    pub(super) fn required_level(&self) -> FeatureLevel {
         match &self.endpoint {
-            DirectoryEndpoint::Ldaps(ldaps) => ldaps.needs(),
+            DirectoryEndpoint::Ldaps(ldaps) => ldaps.required_level(),
             DirectoryEndpoint::Embedded => FeatureLevel::START,
         }
     }
@@ -137,31 +137,33 @@ impl RealmConfig {
 
 impl ConfigValidator {
     /// Refuses what only a Windows domain has, for connections of other kinds.
-    pub(super) fn windows_domains(&mut self, config: &RealmConfig) {
+    pub(super) fn check_windows_domains(&mut self, config: &RealmConfig) {
         let general = &config.general;
-        let mut needed = Vec::from_iter(
+        let mut windows_only = Vec::from_iter(
             general.mirror.iter().map(|mirror| ("general.mirror.connection".to_owned(), mirror.connection)),
         );
         for (index, domain) in general.passwords.controllers.iter().enumerate() {
-            needed.push((format!("general.passwords.controllers[{index}].connection"), domain.connection));
+            windows_only
+                .push((format!("general.passwords.controllers[{index}].connection"), domain.connection));
         }
         for (index, domain) in general.factors.staff.kerberos.iter().enumerate() {
-            needed.push((format!("general.factors.staff.kerberos[{index}].connection"), domain.connection));
+            windows_only
+                .push((format!("general.factors.staff.kerberos[{index}].connection"), domain.connection));
         }
         for (index, connection) in config.connections.iter().enumerate() {
             let Some(ldaps) = connection.ldaps() else { continue };
             let servers = ldaps.servers.iter().enumerate();
             let located =
-                servers.filter(|(_, server)| server.starts_with(DNS_SCHEME) || is_of_own_domain(server));
-            let fields = located.map(|(place, _)| format!("servers[{place}]"));
+                servers.filter(|(_, server)| server.starts_with(DNS_SCHEME) || is_controller_keyword(server));
+            let fields = located.map(|(server_index, _)| format!("servers[{server_index}]"));
             let fields = fields.chain(ldaps.push_sites.first().map(|_| "push_sites".to_owned()));
-            needed.extend(fields.map(|field| (format!("connections[{index}].{field}"), connection.id)));
+            windows_only.extend(fields.map(|field| (format!("connections[{index}].{field}"), connection.id)));
         }
-        for (field, id) in needed {
+        for (field, id) in windows_only {
             if let Some(kind) =
                 config.connection(id).map(DomainConnection::kind).filter(|kind| !kind.is_windows_domain())
             {
-                self.add(field, ValidationError::OnlyActiveDirectory(kind));
+                self.add_error(field, ValidationError::OnlyActiveDirectory(kind));
             }
         }
     }

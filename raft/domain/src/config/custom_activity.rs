@@ -1,38 +1,38 @@
 //! Checks the translated texts of a custom activity: the rules are those of the original texts.
 
 use super::{ConfigValidator, LimitUnit, ValidationError};
-use crate::policy::workflow::{ControlKind, CustomActivity, FormControl, can_be_told_apart};
+use crate::policy::workflow::{ControlKind, CustomActivity, FormControl, are_valid_options};
 
 impl ConfigValidator {
-    pub(super) fn custom_activity(&mut self, at: &str, activity: &CustomActivity) {
-        self.translations(&format!("{at}.names"), &activity.names, 1..=100);
-        self.languages(&format!("{at}.instructions"), &activity.instructions);
+    pub(super) fn check_custom_activity(&mut self, path: &str, activity: &CustomActivity) {
+        self.check_translations(&format!("{path}.names"), &activity.names, 1..=100);
+        self.check_language_count(&format!("{path}.instructions"), &activity.instructions);
         for (language, text) in &activity.instructions.0 {
             if text.chars().nth(CustomActivity::MAX_INSTRUCTION_LEN).is_some() {
-                let most = CustomActivity::MAX_INSTRUCTION_LEN;
-                self.add(
-                    format!("{at}.instructions.{language}"),
-                    ValidationError::OverLimit { most, of: LimitUnit::Characters },
+                let max = CustomActivity::MAX_INSTRUCTION_LEN;
+                self.add_error(
+                    format!("{path}.instructions.{language}"),
+                    ValidationError::OverLimit { max, unit: LimitUnit::Characters },
                 );
             }
         }
         for (index, control) in activity.controls.iter().enumerate() {
-            let at = format!("{at}.controls[{index}]");
-            self.translations(&format!("{at}.labels"), &control.labels, 1..=300);
-            self.options(&format!("{at}.options"), control);
+            let path = format!("{path}.controls[{index}]");
+            self.check_translations(&format!("{path}.labels"), &control.labels, 1..=300);
+            self.check_options(&format!("{path}.options"), control);
         }
     }
 
-    fn options(&mut self, at: &str, control: &FormControl) {
-        self.languages(at, &control.options);
-        let written = match &control.kind {
+    fn check_options(&mut self, path: &str, control: &FormControl) {
+        self.check_language_count(path, &control.options);
+        let option_count = match &control.kind {
             ControlKind::Choice(options) => options.len(),
             _ if control.options.is_empty() => return,
-            _ => return self.add(at.to_owned(), ValidationError::NothingToChoose),
+            _ => return self.add_error(path.to_owned(), ValidationError::NothingToChoose),
         };
         for (language, options) in &control.options.0 {
-            if options.len() != written || !can_be_told_apart(options) {
-                self.add(format!("{at}.{language}"), ValidationError::OtherChoice(written));
+            if options.len() != option_count || !are_valid_options(options) {
+                self.add_error(format!("{path}.{language}"), ValidationError::OtherChoice(option_count));
             }
         }
     }
@@ -45,15 +45,15 @@ mod tests {
     use crate::types::translations::Translations;
 
     fn problems(activity: &CustomActivity) -> Vec<String> {
-        let mut check = ConfigValidator {
+        let mut validator = ConfigValidator {
             level: crate::types::feature_level::FeatureLevel::CURRENT,
-            known: Default::default(),
-            sends_mail: false,
+            connections: Default::default(),
+            sends_email: false,
             factors: Box::default(),
             problems: Vec::new(),
         };
-        check.custom_activity("a", activity);
-        check.problems.into_iter().map(|problem| problem.field).collect()
+        validator.check_custom_activity("a", activity);
+        validator.problems.into_iter().map(|problem| problem.field).collect()
     }
 
     fn german<T>(text: T) -> Translations<T> {

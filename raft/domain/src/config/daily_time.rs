@@ -26,7 +26,7 @@ impl Default for DailyTime {
 
 impl DailyTime {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
@@ -35,33 +35,33 @@ impl DailyTime {
         self.zone
     }
 
-    pub(super) fn needs(self) -> FeatureLevel {
+    pub(super) fn required_level(self) -> FeatureLevel {
         if matches!(self.zone, ClockZone::Named(_)) { FeatureLevel::EIGHTH } else { FeatureLevel::START }
     }
 
     /// The latest occurrence of this time of day, up to `now`.
     #[must_use]
-    pub fn last(self, now: Timestamp) -> Timestamp {
-        self.around(now).rfind(|at| *at <= now).unwrap_or(now)
+    pub fn last_occurrence(self, now: Timestamp) -> Timestamp {
+        self.occurrences_near(now).rfind(|at| *at <= now).unwrap_or(now)
     }
 
     /// Its occurrences from two days before the day of `now` until eight days after it.
-    pub(super) fn around(self, now: Timestamp) -> impl DoubleEndedIterator<Item = Timestamp> {
-        let first = utc::Date::of(self.zone.local(now)).start().minus(Span::days(2));
+    pub(super) fn occurrences_near(self, now: Timestamp) -> impl DoubleEndedIterator<Item = Timestamp> {
+        let first = utc::Date::from_timestamp(self.zone.to_local(now)).start().minus(Span::days(2));
         let first = first.plus(Span::minutes(self.minute.unsigned_abs().into()));
-        (0..=10).map(move |days| self.zone.instant(first.plus(Span::days(days))))
+        (0..=10).map(move |days| self.zone.to_utc(first.plus(Span::days(days))))
     }
 
     /// When a day begins on its clock.
     #[must_use]
-    pub fn start_of(self, day: utc::Date) -> Timestamp {
-        self.zone.instant(day.start())
+    pub fn start_of_day(self, day: utc::Date) -> Timestamp {
+        self.zone.to_utc(day.start())
     }
 
     /// The day of the week on its clock, from 1 for Monday to 7 for Sunday.
     #[must_use]
     pub fn weekday(self, at: Timestamp) -> i64 {
-        utc::weekday(self.zone.local(at))
+        utc::weekday(self.zone.to_local(at))
     }
 }
 
@@ -88,25 +88,26 @@ impl FromStr for DailyTime {
         let (time, zone) = text.split_at(text.find(['+', '-', ' ']).unwrap_or(text.len()));
         let zone = match zone.split_at_checked(1) {
             None => Some(ClockZone::UTC),
-            Some((" ", name)) => ClockZone::named(name.trim_start()),
-            Some(("-", distance)) => minutes(distance, 15).map(|minutes| ClockZone::Offset(-minutes)),
-            Some((_, distance)) => minutes(distance, 15).map(ClockZone::Offset),
+            Some((" ", name)) => ClockZone::from_name(name.trim_start()),
+            Some(("-", offset)) => parse_minutes(offset, 15).map(|minutes| ClockZone::Offset(-minutes)),
+            Some((_, offset)) => parse_minutes(offset, 15).map(ClockZone::Offset),
         };
         Ok(Self {
-            minute: minutes(time, 24).ok_or(ParseDailyTimeError)?,
+            minute: parse_minutes(time, 24).ok_or(ParseDailyTimeError)?,
             zone: zone.ok_or(ParseDailyTimeError)?,
         })
     }
 }
 
 /// Parses `HH:MM` into minutes. The hour must be less than `hours`.
-fn minutes(text: &str, hours: i32) -> Option<i32> {
+fn parse_minutes(text: &str, hour_limit: i32) -> Option<i32> {
     let (hour, minute) = text.split_once(':')?;
-    let number = |digits: &str, shortest: usize, less_than: i32| {
-        let fits = (shortest..=2).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit());
-        digits.parse().ok().filter(|number: &i32| fits && *number < less_than)
+    let number = |digits: &str, min_digits: usize, less_than: i32| {
+        let is_well_formed =
+            (min_digits..=2).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit());
+        digits.parse().ok().filter(|number: &i32| is_well_formed && *number < less_than)
     };
-    Some(number(hour, 1, hours)? * 60 + number(minute, 2, 60)?)
+    Some(number(hour, 1, hour_limit)? * 60 + number(minute, 2, 60)?)
 }
 
 impl TryFrom<String> for DailyTime {
@@ -144,7 +145,7 @@ mod tests {
     fn the_last_moment_is_that_of_the_configured_clock() {
         let last = |time: &str, now| {
             let now = utc::parse(now).unwrap();
-            utc::format(time.parse::<DailyTime>().unwrap().last(now))
+            utc::format(time.parse::<DailyTime>().unwrap().last_occurrence(now))
         };
         assert_eq!(last("03:00", "2026-12-18T02:59:59Z"), "2026-12-17T03:00:00Z");
         assert_eq!(last("03:00", "2026-12-18T03:00:00Z"), "2026-12-18T03:00:00Z");
@@ -155,7 +156,7 @@ mod tests {
     #[test]
     fn a_named_zone_follows_summer_time_and_a_time_comes_once_on_the_days_of_the_change() {
         let time: DailyTime = "02:30 Europe/Berlin".parse().unwrap();
-        let last = |now| utc::format(time.last(utc::parse(now).unwrap()));
+        let last = |now| utc::format(time.last_occurrence(utc::parse(now).unwrap()));
         assert_eq!(last("2027-01-15T12:00:00Z"), "2027-01-15T01:30:00Z");
         assert_eq!(last("2027-07-15T12:00:00Z"), "2027-07-15T00:30:00Z");
         // The clock skips 02:30 in March, and shows it twice in October.
@@ -168,9 +169,9 @@ mod tests {
         #[test]
         fn it_comes_once_in_any_day(minute in 0..24 * 60, ahead in -899..900, now in 2_000_000_000_000_u64..3_000_000_000_000) {
             let time = DailyTime { minute, zone: ClockZone::Offset(ahead) };
-            let last = time.last(Timestamp(now));
+            let last = time.last_occurrence(Timestamp(now));
             prop_assert!(last.0 <= now && now - last.0 < Span::hours(24).0);
-            prop_assert_eq!(time.last(last), last);
+            prop_assert_eq!(time.last_occurrence(last), last);
             prop_assert_eq!(time.to_string().parse(), Ok(time));
         }
     }

@@ -12,11 +12,15 @@ impl LdapsSettings {
     /// The fields that would send the password to a destination that `known` does not have. A field that only removes
     /// destinations is not returned.
     #[must_use]
-    pub fn leads_beyond(&self, known: &Self) -> Vec<&'static str> {
+    pub fn new_destinations(&self, current: &Self) -> Vec<&'static str> {
         let fields = [
-            ("servers", self.reached().is_subset(&known.reached())),
-            ("authorities", trusted(&self.authorities).is_subset(&trusted(&known.authorities))),
-            ("bind_name", self.bind_name == known.bind_name),
+            ("servers", self.destinations().is_subset(&current.destinations())),
+            (
+                "authorities",
+                trusted_certificates(&self.authorities)
+                    .is_subset(&trusted_certificates(&current.authorities)),
+            ),
+            ("bind_name", self.bind_name == current.bind_name),
         ];
         fields.into_iter().filter(|(_, is_known)| !is_known).map(|(field, _)| field).collect()
     }
@@ -24,8 +28,8 @@ impl LdapsSettings {
     /// The destinations: controllers named by address, and domains whose controllers are looked up. A looked-up
     /// controller must present a certificate for its domain. So an address never counts as part of a domain, whatever
     /// its suffix.
-    fn reached(&self) -> BTreeSet<String> {
-        let one = |server: &String| match server.as_str() {
+    fn destinations(&self) -> BTreeSet<String> {
+        let destination = |server: &String| match server.as_str() {
             CLIENT_CONTROLLER | DEFAULT_CONTROLLER => {
                 format!("dns://{}", self.base.dns_domain().unwrap_or_default())
             }
@@ -34,16 +38,16 @@ impl LdapsSettings {
                 None => other.trim_end_matches('/').trim_end_matches(":636").to_lowercase(),
             },
         };
-        self.servers.iter().map(one).collect()
+        self.servers.iter().map(destination).collect()
     }
 }
 
-fn trusted(authorities: &str) -> BTreeSet<String> {
+fn trusted_certificates(ca_pem: &str) -> BTreeSet<String> {
     // The same certificates may have been saved in another form before.
-    let plain = passquorum_text::CertificateFile::read(authorities.as_bytes()).map(|found| found.to_pem());
-    let authorities = plain.as_deref().unwrap_or(authorities);
+    let normalized = passquorum_text::CertificateFile::parse(ca_pem.as_bytes()).map(|found| found.to_pem());
+    let ca_pem = normalized.as_deref().unwrap_or(ca_pem);
     let text = |part: &str| part.split_whitespace().collect::<String>();
-    authorities.split(PEM_END).map(text).filter(|part| !part.is_empty()).collect()
+    ca_pem.split(PEM_END).map(text).filter(|part| !part.is_empty()).collect()
 }
 
 #[cfg(test)]
@@ -53,11 +57,11 @@ mod tests {
     use crate::types::blob::Blob;
     use crate::types::sealed::Sealed;
 
-    fn settings(servers: &[&str], base: &str, authorities: &str, bind_name: &str) -> LdapsSettings {
+    fn settings(servers: &[&str], base: &str, ca_pem: &str, bind_name: &str) -> LdapsSettings {
         LdapsSettings {
             servers: servers.iter().map(ToString::to_string).collect(),
             base: DistinguishedName::parse(base).unwrap(),
-            authorities: authorities.to_owned(),
+            authorities: ca_pem.to_owned(),
             bind_name: bind_name.to_owned(),
             bind_password: Sealed(Blob::from(Vec::new())),
             push_sites: Vec::new(),
@@ -67,20 +71,20 @@ mod tests {
         }
     }
 
-    fn authority(names: &[&str]) -> String {
-        let one = |name: &&str| format!("-----BEGIN CERTIFICATE-----\n{name}\n{PEM_END}\n");
-        names.iter().map(one).collect()
+    fn ca_pem(names: &[&str]) -> String {
+        let destination = |name: &&str| format!("-----BEGIN CERTIFICATE-----\n{name}\n{PEM_END}\n");
+        names.iter().map(destination).collect()
     }
 
     #[test]
-    fn a_server_a_domain_an_authority_or_a_name_that_was_not_there_leads_elsewhere() {
+    fn new_server_domain_ca_or_name_changes_the_destination() {
         let base = "OU=People,DC=corp,DC=example";
-        let authorities = authority(&["A", "B"]);
-        let known =
+        let authorities = ca_pem(&["A", "B"]);
+        let current =
             ["ldaps://dc1.corp.example", "ldaps://dc2.corp.example:3269", "dns://corp.example/Berlin"];
-        let known = settings(&known, base, &authorities, "svc");
+        let current = settings(&current, base, &authorities, "svc");
         let beyond = |servers: &[&str], base: &str, authorities: &[&str], name: &str| {
-            settings(servers, base, &authority(authorities), name).leads_beyond(&known)
+            settings(servers, base, &ca_pem(authorities), name).new_destinations(&current)
         };
         for server in [
             "ldaps://DC1.corp.example:636/",

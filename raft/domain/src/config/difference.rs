@@ -85,7 +85,7 @@ pub enum PathPart {
 impl ObjectDifference {
     /// The full path of a field in the configuration.
     #[must_use]
-    pub fn place_of(&self, field: &FieldDifference) -> String {
+    pub fn field_path(&self, field: &FieldDifference) -> String {
         let dot = if field.field.starts_with('[') { "" } else { "." };
         format!("{}{dot}{}", self.object, field.field)
     }
@@ -93,34 +93,36 @@ impl ObjectDifference {
 
 /// Returns the objects that differ, sorted by path. Ignores the revision.
 #[must_use]
-pub fn differences(before: &RealmConfig, after: &RealmConfig) -> Vec<ObjectDifference> {
-    let before = ConfigObjects::of(before);
-    let after = ConfigObjects::of(after);
-    let mut keys: Vec<&String> = before.found.keys().chain(after.found.keys()).collect();
+pub fn diff_configs(before: &RealmConfig, after: &RealmConfig) -> Vec<ObjectDifference> {
+    let before = ConfigObjects::from_config(before);
+    let after = ConfigObjects::from_config(after);
+    let mut keys: Vec<&String> = before.by_key.keys().chain(after.by_key.keys()).collect();
     keys.sort_unstable();
     keys.dedup();
-    let mut found: Vec<_> =
-        keys.into_iter().filter_map(|key| difference(before.found.get(key), after.found.get(key))).collect();
-    found.sort_by(|one, other| one.object.cmp(&other.object));
-    found
+    let mut changes: Vec<_> = keys
+        .into_iter()
+        .filter_map(|key| diff_object(before.by_key.get(key), after.by_key.get(key)))
+        .collect();
+    changes.sort_by(|one, other| one.object.cmp(&other.object));
+    changes
 }
 
 /// Summarises the differences for the audit: one line, without values.
 #[must_use]
-pub fn summary(differences: &[ObjectDifference]) -> String {
-    let mut named: Vec<String> = Vec::new();
+pub fn summarize(differences: &[ObjectDifference]) -> String {
+    let mut names: Vec<String> = Vec::new();
     for difference in differences {
         match difference.change {
-            ObjectChange::Added => named.push(format!("{} (added)", difference.object)),
-            ObjectChange::Removed => named.push(format!("{} (removed)", difference.object)),
+            ObjectChange::Added => names.push(format!("{} (added)", difference.object)),
+            ObjectChange::Removed => names.push(format!("{} (removed)", difference.object)),
             ObjectChange::Changed => {
-                named.extend(difference.fields.iter().map(|field| difference.place_of(field)));
+                names.extend(difference.fields.iter().map(|field| difference.field_path(field)));
             }
         }
     }
-    let more = named.len().saturating_sub(MAX_SUMMARY_FIELDS);
-    named.truncate(MAX_SUMMARY_FIELDS);
-    let mut text = named.join(", ");
+    let more = names.len().saturating_sub(MAX_SUMMARY_FIELDS);
+    names.truncate(MAX_SUMMARY_FIELDS);
+    let mut text = names.join(", ");
     if let Some((end, _)) = text.char_indices().nth(MAX_SUMMARY_LEN) {
         text.truncate(end);
         text.push('…');
@@ -132,7 +134,7 @@ pub fn summary(differences: &[ObjectDifference]) -> String {
     }
 }
 
-fn difference(before: Option<&ConfigObject>, after: Option<&ConfigObject>) -> Option<ObjectDifference> {
+fn diff_object(before: Option<&ConfigObject>, after: Option<&ConfigObject>) -> Option<ObjectDifference> {
     let change = match (before, after) {
         (None, _) => ObjectChange::Added,
         (_, None) => ObjectChange::Removed,
@@ -144,12 +146,12 @@ fn difference(before: Option<&ConfigObject>, after: Option<&ConfigObject>) -> Op
     keys.dedup();
     let leaf = |object: Option<&ConfigObject>, key| object.and_then(|object| object.leaves.get(key).cloned());
     let fields: Vec<_> =
-        keys.into_iter().filter_map(|key| compared(leaf(before, key), leaf(after, key))).collect();
+        keys.into_iter().filter_map(|key| diff_field(leaf(before, key), leaf(after, key))).collect();
     let ItemName { label: object, path, .. } = before.or(after)?.name.clone();
     (!fields.is_empty()).then_some(ObjectDifference { object, path, change, fields })
 }
 
-fn compared(before: Option<LeafField>, after: Option<LeafField>) -> Option<FieldDifference> {
+fn diff_field(before: Option<LeafField>, after: Option<LeafField>) -> Option<FieldDifference> {
     let ItemName { label: field, path, .. } = before.as_ref().or(after.as_ref())?.name.clone();
     let before = before.map(|leaf| leaf.content);
     let after = after.map(|leaf| leaf.content);
@@ -158,25 +160,27 @@ fn compared(before: Option<LeafField>, after: Option<LeafField>) -> Option<Field
     }
     let (before, after) = match (before, after) {
         (Some(LeafContent::Order(one)), Some(LeafContent::Order(other))) => {
-            let (one, other) = (in_common(&one, &other), in_common(&other, &one));
+            let (one, other) = (common_items(&one, &other), common_items(&other, &one));
             if one == other {
                 return None;
             }
-            (Some(labels(&one)), Some(labels(&other)))
+            (Some(join_labels(&one)), Some(join_labels(&other)))
         }
         // Added and removed items are differences of their own.
         (Some(LeafContent::Order(_)), None) | (None, Some(LeafContent::Order(_))) => return None,
-        (before, after) => (before.map(|one| one.shown(&field)), after.map(|one| one.shown(&field))),
+        (before, after) => {
+            (before.map(|one| one.display_value(&field)), after.map(|one| one.display_value(&field)))
+        }
     };
     Some(FieldDifference { field, path, before, after })
 }
 
 /// The items that another list has too, in this list's order.
-fn in_common(items: &[ItemName], other: &[ItemName]) -> Vec<ItemName> {
+fn common_items(items: &[ItemName], other: &[ItemName]) -> Vec<ItemName> {
     items.iter().filter(|item| other.iter().any(|one| one.key == item.key)).cloned().collect()
 }
 
-fn labels(items: &[ItemName]) -> String {
+fn join_labels(items: &[ItemName]) -> String {
     items.iter().map(|item| item.label.as_str()).collect::<Vec<_>>().join(", ")
 }
 
@@ -228,13 +232,13 @@ enum LeafContent {
 }
 
 impl LeafContent {
-    fn shown(&self, field: &str) -> String {
+    fn display_value(&self, field: &str) -> String {
         match self {
             Self::Value(_) if SEALED_FIELDS.iter().any(|sealed| field.ends_with(sealed)) => {
                 "(sealed)".to_owned()
             }
-            Self::Value(picture) if field.ends_with("looks.logo") || field.ends_with("looks.dark_logo") => {
-                match Logo::deserialize(picture) {
+            Self::Value(image) if field.ends_with("looks.logo") || field.ends_with("looks.dark_logo") => {
+                match Logo::deserialize(image) {
                     Ok(logo) => format!("a picture of {} bytes ({:.8})", logo.as_bytes().len(), logo.hash()),
                     Err(_) => "no picture".to_owned(),
                 }
@@ -250,30 +254,30 @@ impl LeafContent {
                 length.as_u64().map_or_else(|| length.to_string(), |length| Span(length).to_string())
             }
             Self::Value(other) => other.to_string(),
-            Self::Order(items) => labels(items),
+            Self::Order(items) => join_labels(items),
         }
     }
 }
 
 /// The objects of one version. Their keys use ids where there are any.
 struct ConfigObjects {
-    found: BTreeMap<String, ConfigObject>,
+    by_key: BTreeMap<String, ConfigObject>,
     /// The names of the policies, for places that have only their ids.
     policies: BTreeMap<String, String>,
 }
 
 impl ConfigObjects {
-    fn of(config: &RealmConfig) -> Self {
+    fn from_config(config: &RealmConfig) -> Self {
         // A configuration has string keys only, so that it always has a JSON form; without one nothing is shown.
         let mut root = serde_json::to_value(config).unwrap_or_default();
         // Defaults, such as a group's full role or the helpdesk's tasks, are not serialised. Fill them in, so that a
         // change shows both values.
-        let usual = [
+        let defaults = [
             ("administrators", "role", "full".into()),
             ("policies", "helpdesk", serde_json::to_value(HelpdeskPolicy::default()).unwrap_or_default()),
             ("policies", "notices", serde_json::to_value(NoticeRecipients::default()).unwrap_or_default()),
         ];
-        for (list, field, value) in usual {
+        for (list, field, value) in defaults {
             for item in root.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten() {
                 if let Some(item) = item.as_object_mut() {
                     item.entry(field).or_insert_with(|| value.clone());
@@ -281,7 +285,7 @@ impl ConfigObjects {
             }
         }
         let policies = config.policies.iter().map(|policy| (policy.id.to_string(), policy.name.clone()));
-        let mut objects = Self { found: BTreeMap::new(), policies: policies.collect() };
+        let mut objects = Self { by_key: BTreeMap::new(), policies: policies.collect() };
         for (name, value) in root.as_object().into_iter().flatten().filter(|(name, _)| *name != "revision") {
             objects.collect(value, &ItemName::default().member(name), &ItemName::default());
         }
@@ -291,26 +295,26 @@ impl ConfigObjects {
     fn collect(&mut self, value: &Value, object: &ItemName, field: &ItemName) {
         match value {
             // An empty object still counts as present, such as a rule without days.
-            Value::Object(members) if !members.values().all(is_nothing) => {
+            Value::Object(members) if !members.values().all(is_unset) => {
                 for (name, member) in members {
-                    let at = field.member(name);
+                    let path = field.member(name);
                     match member {
-                        Value::Array(items) => self.list(items, object, &at, name),
-                        _ => self.collect(member, object, &at),
+                        Value::Array(items) => self.collect_list(items, object, &path, name),
+                        _ => self.collect(member, object, &path),
                     }
                 }
             }
-            Value::Array(items) => self.list(items, object, field, &object.key),
+            Value::Array(items) => self.collect_list(items, object, field, &object.key),
             // An unset option does not count as a field.
             Value::Null => {}
-            _ => self.leaf(object, field, LeafContent::Value(value.clone())),
+            _ => self.add_leaf(object, field, LeafContent::Value(value.clone())),
         }
     }
 
-    fn list(&mut self, items: &[Value], object: &ItemName, field: &ItemName, name: &str) {
-        let named = names(items, &self.policies);
+    fn collect_list(&mut self, items: &[Value], object: &ItemName, field: &ItemName, name: &str) {
+        let names = item_names(items, &self.policies);
         let holds_objects = OBJECT_LISTS.contains(&name);
-        for (item, name) in items.iter().zip(&named) {
+        for (item, name) in items.iter().zip(&names) {
             if holds_objects {
                 let list = if field.key.is_empty() { object.clone() } else { object.member(&field.key) };
                 self.collect(item, &list.item(name), &ItemName::default());
@@ -318,45 +322,45 @@ impl ConfigObjects {
                 self.collect(item, object, &field.item(name));
             }
         }
-        if !named.is_empty() {
-            self.leaf(object, &field.member("order"), LeafContent::Order(named));
+        if !names.is_empty() {
+            self.add_leaf(object, &field.member("order"), LeafContent::Order(names));
         }
     }
 
-    fn leaf(&mut self, object: &ItemName, field: &ItemName, content: LeafContent) {
-        let present = self
-            .found
+    fn add_leaf(&mut self, object: &ItemName, field: &ItemName, content: LeafContent) {
+        let entry = self
+            .by_key
             .entry(object.key.clone())
             .or_insert_with(|| ConfigObject { name: object.clone(), leaves: BTreeMap::new() });
-        present.leaves.insert(field.key.clone(), LeafField { name: field.clone(), content });
+        entry.leaves.insert(field.key.clone(), LeafField { name: field.clone(), content });
     }
 }
 
-fn is_nothing(value: &Value) -> bool {
+fn is_unset(value: &Value) -> bool {
     value.is_null() || value.as_array().is_some_and(Vec::is_empty)
 }
 
 /// The names of a list's items: by id, group, name or address, by text, or else by place. A name that occurs twice
 /// gets a number.
-fn names(items: &[Value], policies: &BTreeMap<String, String>) -> Vec<ItemName> {
+fn item_names(items: &[Value], policies: &BTreeMap<String, String>) -> Vec<ItemName> {
     let mut seen: BTreeMap<String, usize> = BTreeMap::new();
-    let mut named = Vec::with_capacity(items.len());
+    let mut names = Vec::with_capacity(items.len());
     for (index, item) in items.iter().enumerate() {
         let text = |name: &str| item.get(name).and_then(Value::as_str);
         let key = ["id", "group", "name", "address"].into_iter().find_map(text).or(item.as_str());
         let key = key.map_or_else(|| index.to_string(), str::to_owned);
-        let called = ["name", "alias", "text"].into_iter().find_map(text);
-        let label = called.or(policies.get(&key).map(String::as_str)).unwrap_or(&key).to_owned();
-        let times = seen.entry(key.clone()).or_default();
-        *times = times.saturating_add(1);
-        let twice = if *times > 1 { format!("#{times}") } else { String::new() };
-        named.push(ItemName {
-            key: format!("{key}{twice}"),
-            label: format!("{label}{twice}"),
+        let display_name = ["name", "alias", "text"].into_iter().find_map(text);
+        let label = display_name.or(policies.get(&key).map(String::as_str)).unwrap_or(&key).to_owned();
+        let count = seen.entry(key.clone()).or_default();
+        *count = count.saturating_add(1);
+        let suffix = if *count > 1 { format!("#{count}") } else { String::new() };
+        names.push(ItemName {
+            key: format!("{key}{suffix}"),
+            label: format!("{label}{suffix}"),
             path: Vec::new(),
         });
     }
-    named
+    names
 }
 
 #[cfg(test)]

@@ -8,27 +8,27 @@ impl RealmConfig {
     /// Resolves the domain in `DOMAIN\name`. Tries the alias, then the DNS name, then the first label of the DNS name,
     /// which is a domain's default NetBIOS name. Among aliases that count as equal the exact one wins, and each connection's id works too.
     #[must_use]
-    pub fn connections_called(&self, domain: &str) -> Vec<&DomainConnection> {
+    pub fn resolve_domain(&self, domain: &str) -> Vec<&DomainConnection> {
         let domain = domain.to_lowercase();
-        let that = |is_meant: &dyn Fn(&DomainConnection) -> bool| {
-            self.user_connections().filter(|connection| is_meant(connection)).collect::<Vec<_>>()
+        let select = |predicate: &dyn Fn(&DomainConnection) -> bool| {
+            self.user_connections().filter(|connection| predicate(connection)).collect::<Vec<_>>()
         };
-        let exact = that(&|connection| {
+        let exact = select(&|connection| {
             connection.alias.to_lowercase() == domain || connection.id.to_string() == domain
         });
         if !exact.is_empty() {
             return exact;
         }
-        let by_alias = that(&|connection| passquorum_text::same(&connection.alias, &domain));
+        let by_alias = select(&|connection| passquorum_text::eq_folded(&connection.alias, &domain));
         if !by_alias.is_empty() {
             return by_alias;
         }
-        let by_dns = that(&|connection| connection.dns_domain().is_some_and(|own| own == domain));
+        let by_dns = select(&|connection| connection.dns_domain().is_some_and(|name| name == domain));
         if !by_dns.is_empty() {
             return by_dns;
         }
-        that(&|connection| {
-            connection.dns_domain().is_some_and(|own| own.split('.').next() == Some(domain.as_str()))
+        select(&|connection| {
+            connection.dns_domain().is_some_and(|name| name.split('.').next() == Some(domain.as_str()))
         })
     }
 
@@ -36,7 +36,7 @@ impl RealmConfig {
     #[must_use]
     pub fn logon_name(&self, connection: ConnectionId, account: &str) -> String {
         let alias = self.connection(connection).map_or("", |connection| connection.alias.as_str());
-        let found = self.connections_called(passquorum_text::visible(alias).trim_start());
+        let found = self.resolve_domain(passquorum_text::strip_invisible(alias).trim_start());
         if found.iter().all(|found| found.id == connection) {
             format!("{alias}\\{account}")
         } else {
@@ -48,20 +48,20 @@ impl RealmConfig {
     #[must_use]
     pub fn may_serve_users_of(&self, connection: &DomainConnection) -> bool {
         let scopes = self.policies.iter().flat_map(|policy| &policy.scope);
-        let mut named = scopes.filter_map(|scope| self.connection(scope.connection));
-        named.any(|named| named.id == connection.id || named.may_share_users(connection))
+        let mut in_scope = scopes.filter_map(|scope| self.connection(scope.connection));
+        in_scope.any(|in_scope| in_scope.id == connection.id || in_scope.may_share_users(connection))
     }
 
     /// Whether one logon name can belong to two accounts.
     #[must_use]
     pub fn has_several_domains(&self) -> bool {
         let next = self.user_connections().skip(1);
-        self.user_connections().zip(next).any(|(one, other)| !self.is_one_domain(one.id, other.id))
+        self.user_connections().zip(next).any(|(one, other)| !self.is_same_domain(one.id, other.id))
     }
 
     /// Whether two connections lead to the same domain.
     #[must_use]
-    pub fn is_one_domain(&self, one: ConnectionId, other: ConnectionId) -> bool {
+    pub fn is_same_domain(&self, one: ConnectionId, other: ConnectionId) -> bool {
         let domain = |id| self.connection(id).and_then(|one| Some((one.kind(), one.dns_domain()?)));
         one == other || domain(one).is_some_and(|name| Some(name) == domain(other))
     }
@@ -78,16 +78,16 @@ impl DomainConnection {
 
     /// Whether the user is this connection's access account, in whatever notation that is configured.
     #[must_use]
-    pub fn signs_in_as(&self, user: &UserRecord) -> bool {
+    pub fn is_access_account(&self, user: &UserRecord) -> bool {
         match &self.endpoint {
-            DirectoryEndpoint::Ldaps(ldaps) => ldaps.signs_in_as(user),
+            DirectoryEndpoint::Ldaps(ldaps) => ldaps.is_access_account(user),
             DirectoryEndpoint::Embedded => false,
         }
     }
 }
 
 impl LdapsSettings {
-    fn signs_in_as(&self, user: &UserRecord) -> bool {
+    fn is_access_account(&self, user: &UserRecord) -> bool {
         let same = |one: &str, other: &str| one.to_lowercase() == other.to_lowercase();
         if DistinguishedName::parse(&self.bind_name).is_ok_and(|name| name.is_same(&user.dn)) {
             return true;
@@ -98,7 +98,7 @@ impl LdapsSettings {
                 [user.upn.as_deref(), implicit.as_deref()]
                     .into_iter()
                     .flatten()
-                    .any(|own| same(own, &address))
+                    .any(|name| same(name, &address))
             }
             Ok(LoginName::Account { account, .. }) => {
                 same(&account, &user.account) && self.base.dns_domain() == user.dn.dns_domain()
@@ -145,7 +145,7 @@ mod tests {
             connection("Bonn", "DC=Corp,DC=test", "svc"),
         ];
         let called = |name: &str| {
-            config.connections_called(name).into_iter().map(|one| one.alias.as_str()).collect::<Vec<_>>()
+            config.resolve_domain(name).into_iter().map(|one| one.alias.as_str()).collect::<Vec<_>>()
         };
         assert_eq!(called("BERLIN"), ["Berlin"]);
         assert_eq!(called("Corp.Example"), ["Berlin"]);
@@ -166,11 +166,12 @@ mod tests {
             account: "svc-sspr".to_owned(),
             upn: Some("sspr@mail.example".to_owned()),
             display_name: "svc-sspr".to_owned(),
-            mail: None,
+            email: None,
             status: AccountStatus::default(),
             password_set: None,
         };
-        let is_it = |bind_name: &str| connection("A", "DC=corp,DC=example", bind_name).signs_in_as(&user);
+        let is_it =
+            |bind_name: &str| connection("A", "DC=corp,DC=example", bind_name).is_access_account(&user);
         for name in [
             "cn=svc sspr, ou=svc, dc=corp, dc=example",
             "SSPR@mail.example",
@@ -184,6 +185,9 @@ mod tests {
         for name in ["svc", "svc-sspr@mail.example", "CN=svc-sspr,DC=corp,DC=example", "CORP\\sspr", ""] {
             assert!(!is_it(name), "{name}");
         }
-        assert!(!connection("B", "DC=other,DC=example", "svc-sspr").signs_in_as(&user), "another domain's");
+        assert!(
+            !connection("B", "DC=other,DC=example", "svc-sspr").is_access_account(&user),
+            "another domain's"
+        );
     }
 }

@@ -1,73 +1,76 @@
 //! Checks the settings for mail.
 
 use super::{ConfigValidator, LimitUnit, ValidationError};
-use crate::email::{EmailSettings, EmailText, SmtpSecurity, SmtpServer, check};
+use crate::email::{EmailSettings, EmailText, SmtpSecurity, SmtpServer, check_template};
 use std::collections::BTreeSet;
 
 /// The most characters of a mail's own text.
 const MAX_BODY_LEN: usize = 4_000;
 
 impl ConfigValidator {
-    pub(super) fn mail(&mut self, at: &str, mail: &EmailSettings) {
-        if mail.servers.is_empty() || mail.servers.len() > 10 {
-            self.add(format!("{at}.servers"), ValidationError::MailServers);
+    pub(super) fn check_email(&mut self, path: &str, settings: &EmailSettings) {
+        if settings.servers.is_empty() || settings.servers.len() > 10 {
+            self.add_error(format!("{path}.servers"), ValidationError::MailServers);
         }
-        for (index, server) in mail.servers.iter().enumerate() {
-            self.mail_server(&format!("{at}.servers[{index}]"), server);
+        for (index, server) in settings.servers.iter().enumerate() {
+            self.check_smtp_server(&format!("{path}.servers[{index}]"), server);
         }
-        self.text(&format!("{at}.sender_name"), &mail.sender_name, 1..=100);
-        self.at_most_100(&format!("{at}.administrators"), mail.administrators.len());
-        if mail.texts.len() > 500 {
-            self.add(format!("{at}.texts"), ValidationError::OverLimit { most: 500, of: LimitUnit::Texts });
+        self.check_text(&format!("{path}.sender_name"), &settings.sender_name, 1..=100);
+        self.check_list_len(&format!("{path}.administrators"), settings.administrators.len());
+        if settings.texts.len() > 500 {
+            self.add_error(
+                format!("{path}.texts"),
+                ValidationError::OverLimit { max: 500, unit: LimitUnit::Texts },
+            );
         }
         let mut seen = BTreeSet::new();
-        for (index, text) in mail.texts.iter().enumerate() {
-            let at = format!("{at}.texts[{index}]");
-            self.mail_text(&at, text);
+        for (index, text) in settings.texts.iter().enumerate() {
+            let path = format!("{path}.texts[{index}]");
+            self.check_email_text(&path, text);
             if !seen.insert((text.template, &text.language)) {
-                self.add(format!("{at}.language"), ValidationError::RepeatedText);
+                self.add_error(format!("{path}.language"), ValidationError::RepeatedText);
             }
         }
     }
 
-    fn mail_server(&mut self, at: &str, server: &SmtpServer) {
+    fn check_smtp_server(&mut self, path: &str, server: &SmtpServer) {
         let is_name = server.host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-'));
         let is_host = is_name || server.host.parse::<std::net::Ipv6Addr>().is_ok();
         if !(1..=253).contains(&server.host.len()) || !is_host {
-            self.add(format!("{at}.host"), ValidationError::HostName);
+            self.add_error(format!("{path}.host"), ValidationError::HostName);
         }
         if server.port == 0 {
-            self.add(format!("{at}.port"), ValidationError::Port);
+            self.add_error(format!("{path}.port"), ValidationError::Port);
         }
         if !server.authorities.trim().is_empty()
             && !server.authorities.contains("-----BEGIN CERTIFICATE-----")
         {
-            self.add(format!("{at}.authorities"), ValidationError::NotAnAuthority);
+            self.add_error(format!("{path}.authorities"), ValidationError::NotAnAuthority);
         }
         if let Some(login) = &server.login {
-            self.text(&format!("{at}.login.user"), &login.user, 1..=255);
+            self.check_text(&format!("{path}.login.user"), &login.user, 1..=255);
             if let Some(oauth) = &login.oauth {
-                self.text(&format!("{at}.login.oauth.client"), &oauth.client, 1..=255);
-                self.text(&format!("{at}.login.oauth.scope"), &oauth.scope, 1..=500);
+                self.check_text(&format!("{path}.login.oauth.client"), &oauth.client, 1..=255);
+                self.check_text(&format!("{path}.login.oauth.scope"), &oauth.scope, 1..=500);
             }
             if server.security == SmtpSecurity::None {
-                self.add(format!("{at}.login"), ValidationError::PasswordInClear);
+                self.add_error(format!("{path}.login"), ValidationError::PasswordInClear);
             }
         }
     }
 
-    fn mail_text(&mut self, at: &str, text: &EmailText) {
-        self.text(&format!("{at}.subject"), &text.subject, 1..=200);
-        let breaks = |c: char| c.is_control() && !matches!(c, '\n' | '\r');
+    fn check_email_text(&mut self, path: &str, text: &EmailText) {
+        self.check_text(&format!("{path}.subject"), &text.subject, 1..=200);
+        let is_forbidden = |c: char| c.is_control() && !matches!(c, '\n' | '\r');
         if text.body.trim().is_empty()
             || text.body.chars().count() > MAX_BODY_LEN
-            || text.body.chars().any(breaks)
+            || text.body.chars().any(is_forbidden)
         {
-            self.add(format!("{at}.body"), ValidationError::Line { least: 1, most: 4000 });
+            self.add_error(format!("{path}.body"), ValidationError::Line { min: 1, max: 4000 });
         }
-        for (field, written) in [("subject", &text.subject), ("body", &text.body)] {
-            if let Err(problem) = check(text.template, written) {
-                self.add(format!("{at}.{field}"), ValidationError::Template(problem));
+        for (field, content) in [("subject", &text.subject), ("body", &text.body)] {
+            if let Err(problem) = check_template(text.template, content) {
+                self.add_error(format!("{path}.{field}"), ValidationError::Template(problem));
             }
         }
     }
@@ -102,12 +105,12 @@ mod tests {
 
     fn fields(settings: EmailSettings) -> Vec<String> {
         let mut config = RealmConfig::empty();
-        config.general.mail = Some(Box::new(settings));
+        config.general.email = Some(Box::new(settings));
         config.problems().into_iter().map(|problem| problem.field).collect()
     }
 
     #[test]
-    fn each_thing_that_is_wrong_is_named_by_its_place() {
+    fn each_invalid_setting_is_reported_by_field() {
         assert_eq!(fields(settings()), Vec::<String>::new());
         let mut wrong = settings();
         wrong.servers[0] = SmtpServer {
@@ -144,15 +147,15 @@ mod tests {
     }
 
     #[test]
-    fn mail_and_notices_have_no_place_in_the_compact_form() {
+    fn compact_encoding_omits_email_and_notices() {
         let plain = RealmConfig::empty();
         let mut general = plain.general.clone();
-        general.mail = Some(Box::new(settings()));
+        general.email = Some(Box::new(settings()));
         let all = RealmConfig { general, ..plain.clone() };
         let compact = |config: &RealmConfig| {
             bincode::serde::encode_to_vec(config, bincode::config::standard()).unwrap()
         };
         assert_eq!(compact(&all), compact(&plain));
-        assert!(!NoticeRecipients { user: false, administrators: false }.is_usual());
+        assert!(!NoticeRecipients { user: false, administrators: false }.is_default());
     }
 }

@@ -4,29 +4,32 @@ use super::{ConfigValidator, ValidationError};
 use crate::policy::enforcement::{EnforcementRules, ReminderRule};
 
 impl ConfigValidator {
-    pub(super) fn enforcement(&mut self, at: &str, rules: &EnforcementRules) {
+    pub(super) fn check_enforcement(&mut self, path: &str, rules: &EnforcementRules) {
         if let Some(rule) = &rules.registration {
-            self.reminders(&format!("{at}.registration"), rule);
+            self.check_reminders(&format!("{path}.registration"), rule);
         }
         if let Some(rule) = &rules.password_expiry {
-            let at = format!("{at}.password_expiry");
-            self.reminders(&at, rule);
+            let path = format!("{path}.password_expiry");
+            self.check_reminders(&path, rule);
             if rule.days.is_empty() {
-                self.add(format!("{at}.days"), ValidationError::NoDay);
+                self.add_error(format!("{path}.days"), ValidationError::NoDay);
             }
         }
     }
 
-    fn reminders(&mut self, at: &str, rule: &ReminderRule) {
-        let most = ReminderRule::MAX_REMINDERS;
-        let longest = ReminderRule::MAX_DAYS;
-        if rule.days.len() > most || rule.days.iter().any(|days| !(1..=longest).contains(days)) {
-            self.add(format!("{at}.days"), ValidationError::Days { most, longest });
+    fn check_reminders(&mut self, path: &str, rule: &ReminderRule) {
+        let max_count = ReminderRule::MAX_REMINDERS;
+        let max_days = ReminderRule::MAX_DAYS;
+        if rule.days.len() > max_count || rule.days.iter().any(|days| !(1..=max_days).contains(days)) {
+            self.add_error(format!("{path}.days"), ValidationError::Days { max: max_count, max_days });
         }
-        self.at_most_100(&format!("{at}.except"), rule.except.len());
+        self.check_list_len(&format!("{path}.except"), rule.except.len());
         for (index, group) in rule.except.iter().enumerate() {
-            self.connection_id(format!("{at}.except[{index}].connection"), group.connection);
-            self.names(&format!("{at}.except[{index}].group"), std::slice::from_ref(&group.group));
+            self.check_connection_id(format!("{path}.except[{index}].connection"), group.connection);
+            self.check_dn_quotes(
+                &format!("{path}.except[{index}].group"),
+                std::slice::from_ref(&group.group),
+            );
         }
     }
 }

@@ -38,7 +38,7 @@ pub struct FactorSettings {
     pub providers: Vec<MessageProvider>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub issuers: Vec<OidcIssuer>,
-    #[serde(skip_serializing_if = "StaffSignIn::is_usual")]
+    #[serde(skip_serializing_if = "StaffSignIn::is_default")]
     pub staff: StaffSignIn,
 }
 
@@ -47,8 +47,8 @@ impl RealmConfig {
     pub fn unassured_issuers(&self) -> impl Iterator<Item = &OidcIssuer> {
         let settings = &self.general.factors;
         settings.issuers.iter().filter(|issuer| issuer.lacks_assurance()).filter(|issuer| {
-            let of_policies = self.policies.iter().flat_map(ManagementPolicy::factors);
-            let mut used = of_policies.chain(&settings.staff.second_factors);
+            let policy_factors = self.policies.iter().flat_map(ManagementPolicy::factors);
+            let mut used = policy_factors.chain(&settings.staff.second_factors);
             used.any(|factor| matches!(factor, Factor::Identity(name) if *name == issuer.name))
         })
     }
@@ -68,21 +68,24 @@ impl FactorSettings {
     pub const MAX_ENTRIES: usize = 8;
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
     /// The lowest feature level that allows these settings.
-    pub(super) fn needs(&self) -> FeatureLevel {
-        let least = match self.staff.first_factor_needs_passcode {
+    pub(super) fn required_level(&self) -> FeatureLevel {
+        let base_level = match self.staff.first_factor_needs_passcode {
             true => FeatureLevel::EIGHTH,
-            false if self.is_usual() => FeatureLevel::START,
+            false if self.is_default() => FeatureLevel::START,
             false => FeatureLevel::SEVENTH,
         };
-        let parts =
-            self.sites.iter().map(SiteUrl::needs).chain(self.radius.iter().map(RadiusSettings::needs));
-        let parts = parts.chain(self.providers.iter().map(MessageProvider::needs));
-        parts.chain(self.issuers.iter().map(OidcIssuer::needs)).fold(least, Ord::max)
+        let levels = self
+            .sites
+            .iter()
+            .map(SiteUrl::required_level)
+            .chain(self.radius.iter().map(RadiusSettings::required_level));
+        let levels = levels.chain(self.providers.iter().map(MessageProvider::required_level));
+        levels.chain(self.issuers.iter().map(OidcIssuer::required_level)).fold(base_level, Ord::max)
     }
 
     #[must_use]
@@ -96,27 +99,27 @@ impl FactorSettings {
     }
 
     /// The providers that reach a number which the user has registered.
-    pub fn for_registered_numbers(&self) -> impl Iterator<Item = &MessageProvider> {
-        self.providers.iter().filter(|provider| provider.takes_registered_numbers())
+    pub fn phone_providers(&self) -> impl Iterator<Item = &MessageProvider> {
+        self.providers.iter().filter(|provider| provider.uses_registered_numbers())
     }
 
     /// Every factor that these settings allow.
     #[must_use]
-    pub fn available(&self) -> Vec<Factor> {
+    pub fn available_factors(&self) -> Vec<Factor> {
         let providers = self.providers.iter().map(|provider| Factor::Provider(provider.name.clone()));
         let issuers = self.issuers.iter().map(|issuer| Factor::Identity(issuer.name.clone()));
         Factor::UNNAMED
             .into_iter()
             .chain(providers)
             .chain(issuers)
-            .filter(|factor| self.lacks(factor).is_none())
+            .filter(|factor| self.setup_error(factor).is_none())
             .collect()
     }
 
     /// What administrators call a factor.
     #[must_use]
     pub fn label(&self, factor: &Factor) -> String {
-        let own = match factor {
+        let custom_label = match factor {
             Factor::App => return "Authenticator app".to_owned(),
             Factor::Passkey => return "Passkey".to_owned(),
             Factor::RecoveryCode => return "Recovery code".to_owned(),
@@ -124,11 +127,11 @@ impl FactorSettings {
             Factor::Provider(name) => self.provider(name).map(|provider| &provider.label),
             Factor::Identity(name) => self.issuer(name).map(|issuer| &issuer.label),
         };
-        own.map_or_else(|| factor.to_string(), |label| format!("{label} ({factor})"))
+        custom_label.map_or_else(|| factor.to_string(), |label| format!("{label} ({factor})"))
     }
 
     /// What these settings lack for a factor.
-    fn lacks(&self, factor: &Factor) -> Option<FactorConfigError> {
+    fn setup_error(&self, factor: &Factor) -> Option<FactorConfigError> {
         let is_set_up = match factor {
             Factor::App | Factor::RecoveryCode | Factor::Passkey => true,
             Factor::Radius => self.radius.is_some(),
@@ -146,7 +149,7 @@ impl FactorSettings {
         {
             return Some(FactorConfigError::SignInOnly(factor.clone()));
         }
-        let domain = self.relying_party().filter(|_| *factor == Factor::Passkey)?;
+        let domain = self.relying_party_id().filter(|_| *factor == Factor::Passkey)?;
         let is_inside = |host: String| host == domain || host.ends_with(&format!(".{domain}"));
         if domain.parse::<IpAddr>().is_ok() {
             Some(FactorConfigError::PasskeyAtAddress)
@@ -159,7 +162,7 @@ impl FactorSettings {
 
     /// The relying party id of passkeys.
     #[must_use]
-    pub fn relying_party(&self) -> Option<String> {
+    pub fn relying_party_id(&self) -> Option<String> {
         let first = || self.sites.first().map(SiteUrl::host);
         self.passkey_domain.as_ref().map(|domain| domain.to_lowercase()).or_else(first)
     }
@@ -169,7 +172,7 @@ impl FactorSettings {
     pub fn shared_passkey_domain(&self) -> Option<String> {
         let is_above =
             |domain: &String| self.sites.iter().any(|site| site.host().ends_with(&format!(".{domain}")));
-        self.relying_party().filter(is_above)
+        self.relying_party_id().filter(is_above)
     }
 
     pub fn secrets(&self) -> impl Iterator<Item = ServiceSecret<'_>> {

@@ -47,23 +47,28 @@ pub struct GeneralSettings {
     #[serde(default)]
     pub logging: Vec<LogRule>,
     /// How long the certificates of nodes are valid. Each node renews its own at about two thirds of that.
-    #[serde(default = "certificate_life")]
+    #[serde(default = "default_certificate_life")]
     pub certificate_life: Span,
     /// How the realm sends mail; not at all by default.
-    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub mail: Option<Box<EmailSettings>>,
+    #[serde(rename = "mail", default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub email: Option<Box<EmailSettings>>,
     /// When the leader runs the daily tasks, unless `schedules` overrides it.
-    #[serde(default, with = "document::only", skip_serializing_if = "DailyTime::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "DailyTime::is_default")]
     pub daily_tasks: DailyTime,
     /// What the pages show of the user whom they are about.
-    #[serde(default, with = "document::only", skip_serializing_if = "PersonalData::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "PersonalData::is_default")]
     pub personal_data: PersonalData,
     /// How users identify themselves on the Self-Service site.
-    #[serde(default, with = "document::only", skip_serializing_if = "LogonSettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "LogonSettings::is_default")]
     pub logon: LogonSettings,
     /// The organisation's branding.
-    #[serde(default, with = "document::only", skip_serializing_if = "Branding::is_usual")]
-    pub looks: Branding,
+    #[serde(
+        rename = "looks",
+        default,
+        with = "document::only",
+        skip_serializing_if = "Branding::is_default"
+    )]
+    pub branding: Branding,
     /// The systems that receive audit records by HTTP; at most [`Webhook::MAX_PER_REALM`].
     #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
     pub webhooks: Vec<Webhook>,
@@ -74,27 +79,27 @@ pub struct GeneralSettings {
     #[serde(default, with = "document::only", skip_serializing_if = "BTreeMap::is_empty")]
     pub schedules: BTreeMap<TaskKind, Schedule>,
     /// The services behind factors, and how staff sign in.
-    #[serde(default, with = "document::only", skip_serializing_if = "FactorSettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "FactorSettings::is_default")]
     pub factors: Box<FactorSettings>,
     /// Password policies, and the domains whose controllers enforce them.
-    #[serde(default, with = "document::only", skip_serializing_if = "PasswordSettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "PasswordSettings::is_default")]
     pub passwords: Box<PasswordSettings>,
     /// Which computers may take a new password while they are away from the network.
-    #[serde(default, with = "document::only", skip_serializing_if = "OfflineSettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "OfflineSettings::is_default")]
     pub offline: Box<OfflineSettings>,
     /// Which reports are mailed, and the allowance of users.
-    #[serde(default, with = "document::only", skip_serializing_if = "ReportSettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "ReportSettings::is_default")]
     pub reports: Box<ReportSettings>,
     /// How long the history keeps its entries, and the company's database for it.
-    #[serde(default, with = "document::only", skip_serializing_if = "HistorySettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "HistorySettings::is_default")]
     pub history: Box<HistorySettings>,
-    #[serde(default, with = "document::only", skip_serializing_if = "AttemptSettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "AttemptSettings::is_default")]
     pub attempts: AttemptSettings,
-    #[serde(default, with = "document::only", skip_serializing_if = "LanguageSettings::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "LanguageSettings::is_default")]
     pub languages: Box<LanguageSettings>,
 }
 
-fn certificate_life() -> Span {
+fn default_certificate_life() -> Span {
     Span::hours(24 * 90)
 }
 
@@ -122,12 +127,12 @@ impl GeneralSettings {
             mirror: None,
             monitors: Vec::new(),
             logging: Vec::new(),
-            certificate_life: certificate_life(),
-            mail: None,
+            certificate_life: default_certificate_life(),
+            email: None,
             daily_tasks: DailyTime::default(),
             personal_data: PersonalData::default(),
             logon: LogonSettings::default(),
-            looks: Branding::default(),
+            branding: Branding::default(),
             webhooks: Vec::new(),
             leavers: Vec::new(),
             schedules: BTreeMap::new(),
@@ -143,48 +148,48 @@ impl GeneralSettings {
 
     /// When the tasks of a kind start.
     #[must_use]
-    pub fn times_of(&self, kind: TaskKind) -> RunTimes {
-        self.schedules.get(&kind).copied().unwrap_or_default().or(self.daily_tasks)
+    pub fn run_times(&self, kind: TaskKind) -> RunTimes {
+        self.schedules.get(&kind).copied().unwrap_or_default().with_default_time(self.daily_tasks)
     }
 
     /// Each time of day in these settings, with its path below them.
     pub(super) fn daily_times(&self) -> impl Iterator<Item = (String, DailyTime)> {
-        let own = self.schedules.iter();
-        let own = own.filter_map(|(kind, schedule)| {
-            Some((format!("schedules.{}", kind.name()), schedule.own_time()?))
+        let overrides = self.schedules.iter();
+        let overrides = overrides.filter_map(|(kind, schedule)| {
+            Some((format!("schedules.{}", kind.name()), schedule.time_override()?))
         });
-        own.chain([("daily_tasks".to_owned(), self.daily_tasks)])
+        overrides.chain([("daily_tasks".to_owned(), self.daily_tasks)])
     }
 
     /// The lowest feature level that allows these settings.
-    pub(super) fn needs(&self) -> FeatureLevel {
-        let is_of_first_release = self.passwords.is_usual()
-            && self.offline.is_usual()
-            && self.reports.is_usual()
+    pub(super) fn required_level(&self) -> FeatureLevel {
+        let fits_start_level = self.passwords.is_default()
+            && self.offline.is_default()
+            && self.reports.is_default()
             && !self.schedules.contains_key(&TaskKind::Reports)
-            && self.history.is_usual()
+            && self.history.is_default()
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
-        let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
+        let base_level = if fits_start_level { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         let refuses_common = self.passwords.policies.iter().any(|policy| policy.refuses_common());
-        let is_of_eighth = refuses_common
+        let needs_eighth = refuses_common
             || !self.passwords.connected_systems.is_empty()
-            || !self.attempts.is_usual()
-            || !self.languages.is_usual()
-            || self.reports.mails_report_of_eighth();
-        let later = if is_of_eighth { FeatureLevel::EIGHTH } else { later };
-        let parts = [self.factors.needs(), self.looks.needs()].into_iter();
-        let parts = parts.chain(self.mail.iter().map(|mail| mail.needs()));
-        let parts = parts.chain(self.daily_times().map(|(_, time)| time.needs()));
-        let parts = parts.chain(self.offline.address.iter().map(SiteUrl::needs));
-        parts.chain(self.webhooks.iter().map(Webhook::needs)).fold(later, Ord::max)
+            || !self.attempts.is_default()
+            || !self.languages.is_default()
+            || self.reports.needs_eighth_level();
+        let base_level = if needs_eighth { FeatureLevel::EIGHTH } else { base_level };
+        let levels = [self.factors.required_level(), self.branding.required_level()].into_iter();
+        let levels = levels.chain(self.email.iter().map(|email| email.required_level()));
+        let levels = levels.chain(self.daily_times().map(|(_, time)| time.required_level()));
+        let levels = levels.chain(self.offline.address.iter().map(SiteUrl::required_level));
+        levels.chain(self.webhooks.iter().map(Webhook::required_level)).fold(base_level, Ord::max)
     }
 }
 
 impl ConfigValidator {
-    pub(super) fn mirror(&mut self, at: &str, mirror: &MirrorSettings) {
-        self.connection_id(format!("{at}.connection"), mirror.connection);
+    pub(super) fn check_mirror(&mut self, path: &str, mirror: &MirrorSettings) {
+        self.check_connection_id(format!("{path}.connection"), mirror.connection);
         if !mirror.container.as_str().to_lowercase().starts_with("cn=") {
-            self.add(format!("{at}.container"), ValidationError::ContainerName);
+            self.add_error(format!("{path}.container"), ValidationError::ContainerName);
         }
     }
 }
@@ -198,11 +203,11 @@ impl GeneralSettings {
 }
 
 impl ConfigValidator {
-    pub(super) fn offline(&mut self, general: &GeneralSettings) {
+    pub(super) fn check_offline(&mut self, general: &GeneralSettings) {
         const COMPUTERS_PATH: &str = "general.offline.computers";
-        self.at_most_100(COMPUTERS_PATH, general.offline.computers.len());
+        self.check_list_len(COMPUTERS_PATH, general.offline.computers.len());
         if !general.offline.computers.is_empty() && general.mirror.is_none() {
-            self.add(COMPUTERS_PATH.to_owned(), ValidationError::OfflineWithoutMirror);
+            self.add_error(COMPUTERS_PATH.to_owned(), ValidationError::OfflineWithoutMirror);
         }
     }
 }
@@ -210,7 +215,7 @@ impl ConfigValidator {
 impl GeneralSettings {
     /// The secrets of factors and of connected systems, with their paths below the configuration.
     pub fn service_secrets(&self) -> impl Iterator<Item = ServiceSecret<'_>> {
-        let of_factors = self
+        let factor_secrets = self
             .factors
             .secrets()
             .map(|secret| ServiceSecret { field: format!("general.factors.{}", secret.field), ..secret });
@@ -219,7 +224,7 @@ impl GeneralSettings {
             let scim = system.scim()?;
             Some(ServiceSecret { field, context: scim.context(), sealed: &scim.token })
         });
-        of_factors.chain(tokens)
+        factor_secrets.chain(tokens)
     }
 
     pub(crate) fn service_secrets_mut(&mut self) -> impl Iterator<Item = &mut Sealed> {

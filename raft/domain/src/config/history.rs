@@ -40,7 +40,7 @@ impl Default for HistorySettings {
 
 impl HistorySettings {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
@@ -51,8 +51,11 @@ impl HistorySettings {
 
     /// The stored password, if it was entered for this server and user.
     #[must_use]
-    pub fn kept_password(&self, wanted: &HistoryDatabase) -> Option<&Sealed> {
-        self.database.as_ref().filter(|kept| kept.context() == wanted.context()).map(|kept| &kept.password)
+    pub fn stored_password(&self, database: &HistoryDatabase) -> Option<&Sealed> {
+        self.database
+            .as_ref()
+            .filter(|stored| stored.context() == database.context())
+            .map(|stored| &stored.password)
     }
 }
 
@@ -80,20 +83,20 @@ impl HistoryDatabase {
 }
 
 impl ConfigValidator {
-    pub(super) fn history(&mut self, history: &HistorySettings) {
+    pub(super) fn check_history(&mut self, history: &HistorySettings) {
         const FIELD_PATH: &str = "general.history.database";
         if !(1..=3660).contains(&history.retention_days) {
-            self.add("general.history.retention_days".to_owned(), ValidationError::Retention);
+            self.add_error("general.history.retention_days".to_owned(), ValidationError::Retention);
         }
         let Some(database) = &history.database else { return };
-        self.text(&format!("{FIELD_PATH}.name"), &database.name, 1..=63);
-        self.text(&format!("{FIELD_PATH}.user"), &database.user, 1..=63);
-        let authorities = database.authorities.trim();
-        if !authorities.is_empty() && !authorities.contains("-----BEGIN CERTIFICATE-----") {
-            self.add(format!("{FIELD_PATH}.authorities"), ValidationError::NotAnAuthority);
+        self.check_text(&format!("{FIELD_PATH}.name"), &database.name, 1..=63);
+        self.check_text(&format!("{FIELD_PATH}.user"), &database.user, 1..=63);
+        let ca_pem = database.authorities.trim();
+        if !ca_pem.is_empty() && !ca_pem.contains("-----BEGIN CERTIFICATE-----") {
+            self.add_error(format!("{FIELD_PATH}.authorities"), ValidationError::NotAnAuthority);
         }
         if database.clear_text && !database.is_on_loopback() {
-            self.add(format!("{FIELD_PATH}.clear_text"), ValidationError::DatabaseInClear);
+            self.add_error(format!("{FIELD_PATH}.clear_text"), ValidationError::DatabaseInClear);
         }
     }
 }

@@ -20,16 +20,16 @@ pub struct LanguageSettings {
 
 impl LanguageSettings {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         self.offered.is_empty() && self.texts.is_empty()
     }
 
     /// English is always offered, since every other language falls back to it.
     #[must_use]
     pub fn offers(&self, language: &Language) -> bool {
-        let is_first = || [Language::german(), Language::arabic()].contains(language);
+        let is_default_language = || [Language::german(), Language::arabic()].contains(language);
         *language == Language::english()
             || self.offered.contains(language)
-            || (self.offered.is_empty() && is_first())
+            || (self.offered.is_empty() && is_default_language())
     }
 }

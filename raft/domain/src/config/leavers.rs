@@ -6,16 +6,16 @@ use crate::policy::scope::UserScope;
 use std::collections::BTreeSet;
 
 impl ConfigValidator {
-    pub(super) fn leavers(&mut self, at: &str, leavers: &[UserScope]) {
+    pub(super) fn check_leavers(&mut self, path: &str, leavers: &[UserScope]) {
         let mut seen = BTreeSet::new();
         for (index, scope) in leavers.iter().enumerate() {
-            let at = format!("{at}[{index}]");
-            self.scope(&at, scope);
+            let path = format!("{path}[{index}]");
+            self.check_scope(&path, scope);
             if !seen.insert(scope.connection) {
-                self.add(format!("{at}.connection"), ValidationError::RepeatedDomain);
+                self.add_error(format!("{path}.connection"), ValidationError::RepeatedDomain);
             }
             if scope.allowed_groups.is_empty() && scope.allowed_ous.is_empty() {
-                self.add(format!("{at}.allowed_ous"), ValidationError::EmptyLeaverScope);
+                self.add_error(format!("{path}.allowed_ous"), ValidationError::EmptyLeaverScope);
             }
         }
     }
@@ -40,14 +40,14 @@ mod tests {
             former_profile_attribute: None,
         });
         let ou = DistinguishedName::parse("OU=Left,DC=x").unwrap();
-        let left = UserScope { allowed_ous: vec![ou.clone()], ..UserScope::of(connection) };
-        let nobody = UserScope { denied_ous: vec![ou], ..UserScope::of(connection) };
+        let left = UserScope { allowed_ous: vec![ou.clone()], ..UserScope::empty(connection) };
+        let empty_scope = UserScope { denied_ous: vec![ou], ..UserScope::empty(connection) };
         let mut fields = |leavers: Vec<UserScope>| -> Vec<String> {
             config.general.leavers = leavers;
             config.problems().into_iter().map(|problem| problem.field).collect()
         };
         assert_eq!(fields(vec![left.clone()]), Vec::<String>::new());
         let expected = ["connection", "allowed_ous"].map(|field| format!("general.leavers[1].{field}"));
-        assert_eq!(fields(vec![left, nobody]), expected);
+        assert_eq!(fields(vec![left, empty_scope]), expected);
     }
 }

@@ -85,17 +85,17 @@ pub struct LogRule {
 }
 
 impl LogRule {
-    fn fits(&self, node: NodeId, component: LogComponent) -> bool {
-        let component_fits =
-            self.component.map_or(component != LogComponent::Openraft, |own| own == component);
-        self.node.is_none_or(|own| own == node) && component_fits
+    fn matches(&self, node: NodeId, component: LogComponent) -> bool {
+        let component_matches =
+            self.component.map_or(component != LogComponent::Openraft, |target| target == component);
+        self.node.is_none_or(|target| target == node) && component_matches
     }
 }
 
 /// The level of the last rule that matches this node and component.
 #[must_use]
-pub fn level_of(rules: &[LogRule], node: NodeId, component: LogComponent) -> Option<LogLevel> {
-    rules.iter().rev().find(|rule| rule.fits(node, component)).map(|rule| rule.level)
+pub fn effective_level(rules: &[LogRule], node: NodeId, component: LogComponent) -> Option<LogLevel> {
+    rules.iter().rev().find(|rule| rule.matches(node, component)).map(|rule| rule.level)
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -132,8 +132,10 @@ impl FromStr for LogRule {
             }
             None => (None, rest),
         };
-        let level =
-            LogLevel::ALL.into_iter().find(|known| known.as_str() == level).ok_or(ParseLogRuleError)?;
+        let level = LogLevel::ALL
+            .into_iter()
+            .find(|candidate| candidate.as_str() == level)
+            .ok_or(ParseLogRuleError)?;
         Ok(Self { node, component, level })
     }
 }
@@ -184,12 +186,12 @@ mod tests {
     #[test]
     fn the_last_rule_that_fits_counts() {
         let rules = rules(&["warn", "raft=debug", "2:trace", "2:raft=info"]);
-        let of = |node, component| level_of(&rules, NodeId(node), component);
+        let of = |node, component| effective_level(&rules, NodeId(node), component);
         assert_eq!(of(1, LogComponent::Sites), Some(LogLevel::Warn));
         assert_eq!(of(1, LogComponent::Raft), Some(LogLevel::Debug));
         assert_eq!(of(2, LogComponent::Sites), Some(LogLevel::Trace));
         assert_eq!(of(2, LogComponent::Raft), Some(LogLevel::Info));
         assert_eq!(of(2, LogComponent::Openraft), None, "the library is as loud as it is told by name");
-        assert_eq!(level_of(&[], NodeId(1), LogComponent::Node), None);
+        assert_eq!(effective_level(&[], NodeId(1), LogComponent::Node), None);
     }
 }

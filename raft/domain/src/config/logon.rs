@@ -24,10 +24,11 @@ pub struct LogonSettings {
 #[serde(deny_unknown_fields)]
 pub struct PersonSearch {
     /// The most users that one search shows; at most [`PersonSearch::MAX_USERS`].
-    pub most: u32,
+    #[serde(rename = "most")]
+    pub max_results: u32,
     /// What is shown of each besides the display name.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub shown: BTreeSet<VisibleAttribute>,
+    #[serde(rename = "shown", default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub attributes: BTreeSet<VisibleAttribute>,
 }
 
 /// The attributes that anonymous visitors may see: just enough to distinguish two users of the same name.
@@ -77,7 +78,7 @@ pub struct LogonIdentifier {
 
 impl LogonSettings {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
@@ -86,8 +87,12 @@ impl LogonSettings {
     ///
     /// # Errors
     /// As [`LoginName::parse`].
-    pub fn name(&self, typed: &str, chosen: Option<&str>) -> Result<LoginName, NameError> {
-        let name = match (LoginName::parse(typed)?, &self.identifier) {
+    pub fn parse_login_name(
+        &self,
+        input: &str,
+        selected_domain: Option<&str>,
+    ) -> Result<LoginName, NameError> {
+        let name = match (LoginName::parse(input)?, &self.identifier) {
             (name, None) => name,
             (LoginName::Account { domain, account: value }, Some(LogonIdentifier { attribute, .. })) => {
                 LoginName::Value { domain, attribute: attribute.clone(), value }
@@ -96,8 +101,8 @@ impl LogonSettings {
                 LoginName::Value { domain: None, attribute: attribute.clone(), value: other.to_string() }
             }
         };
-        Ok(match chosen {
-            Some(domain) if self.list_domains => name.or_in(domain),
+        Ok(match selected_domain {
+            Some(domain) if self.list_domains => name.with_default_domain(domain),
             _ => name,
         })
     }
@@ -113,29 +118,30 @@ mod tests {
     }
 
     #[test]
-    fn an_attribute_takes_the_place_of_every_kind_of_name() {
+    fn attribute_replaces_every_kind_of_login_name() {
         let value = |domain: Option<&str>, value: &str| LoginName::Value {
             domain: domain.map(str::to_owned),
             attribute: "employeeID".into(),
             value: value.into(),
         };
-        let named = |typed| by("employeeID", false).name(typed, Some("SALES")).unwrap();
+        let named = |input| by("employeeID", false).parse_login_name(input, Some("SALES")).unwrap();
         assert_eq!(named(" 1207 "), value(None, "1207"));
         assert_eq!(named("CORP\\1207"), value(Some("CORP"), "1207"));
         assert_eq!(named("a@b.c"), value(None, "a@b.c"));
-        assert!(by("employeeID", false).name("", None).is_err());
+        assert!(by("employeeID", false).parse_login_name("", None).is_err());
     }
 
     #[test]
     fn a_chosen_domain_counts_where_none_was_typed_and_a_list_is_offered() {
         let listed = LogonSettings { list_domains: true, ..LogonSettings::default() };
-        let named =
-            |settings: &LogonSettings, typed| settings.name(typed, Some("SALES")).unwrap().to_string();
+        let named = |settings: &LogonSettings, input| {
+            settings.parse_login_name(input, Some("SALES")).unwrap().to_string()
+        };
         assert_eq!(named(&listed, "alice"), "SALES\\alice");
         assert_eq!(named(&listed, "CORP\\alice"), "CORP\\alice");
         assert_eq!(named(&listed, "alice@corp.example"), "alice@corp.example");
         assert_eq!(named(&by("mail", true), "alice@corp.example"), "SALES\\alice@corp.example");
         assert_eq!(named(&LogonSettings::default(), "alice"), "alice");
-        assert_eq!(listed.name("alice", None).unwrap().to_string(), "alice");
+        assert_eq!(listed.parse_login_name("alice", None).unwrap().to_string(), "alice");
     }
 }

@@ -16,7 +16,7 @@ impl RealmConfig {
     /// The activities that a workflow's users go through. Only the offered methods depend on the time, never the number
     /// of steps: a run keeps its position.
     #[must_use]
-    pub fn activities(
+    pub fn expand_activities(
         &self,
         policy: &ManagementPolicy,
         workflow: &Workflow,
@@ -25,9 +25,9 @@ impl RealmConfig {
         let (Some(list), Some(choice)) = (&policy.methods, policy.method_choice()) else {
             return workflow.activities.clone();
         };
-        let offered = registrable(list, &self.general.factors);
+        let offered = registrable_methods(list, &self.general.factors);
         let register = |goal| {
-            let settings = RegisterMethods { offered: offered.clone(), least: 0, goal };
+            let settings = RegisterMethods { offered: offered.clone(), min_count: 0, goal };
             (!offered.is_empty()).then_some(Activity::RegisterMethods(settings))
         };
         let may_need_more =
@@ -42,7 +42,7 @@ impl RealmConfig {
             }
             match activity {
                 Activity::AuthenticateWithPolicyMethods(_) => {
-                    steps.push(proof(list, choice.clone(), now));
+                    steps.push(proof_activity(list, choice.clone(), now));
                     is_check_due = may_need_more;
                 }
                 _ if !registers => steps.push(activity.clone()),
@@ -56,68 +56,74 @@ impl RealmConfig {
     }
 }
 
-fn proof(list: &MethodList, mut choice: AuthenticationMethods, now: Timestamp) -> Activity {
+fn proof_activity(list: &MethodList, mut choice: AuthenticationMethods, now: Timestamp) -> Activity {
     if list.questions_until.is_some_and(|last| !last.is_past(now)) {
         // They come last, so that the other methods keep their places in a run that outlasts the date.
-        choice.offered.push(ListedMethod::Questions.with_settings());
+        choice.offered.push(ListedMethod::Questions.to_authentication_method());
         (choice.questions_fade, choice.questions_suffice) = (true, true);
     }
     match choice.offered.as_slice() {
-        [only] => only.activity(),
+        [only] => only.to_activity(),
         _ => Activity::AuthenticationMethods(choice),
     }
 }
 
-fn registrable(list: &MethodList, factors: &FactorSettings) -> BTreeSet<RegistrableMethod> {
-    let of = |method: &ListedMethod| match method {
+fn registrable_methods(list: &MethodList, factors: &FactorSettings) -> BTreeSet<RegistrableMethod> {
+    let to_registrable = |method: &ListedMethod| match method {
         ListedMethod::Questions => Some(RegistrableMethod::Questions),
         ListedMethod::EmailCode => Some(RegistrableMethod::PrivateAddress),
         ListedMethod::Factor(Factor::Passkey) => Some(RegistrableMethod::Passkey),
         ListedMethod::Factor(Factor::App) => Some(RegistrableMethod::App),
         ListedMethod::Factor(Factor::RecoveryCode) => Some(RegistrableMethod::RecoveryCodes),
         ListedMethod::Factor(Factor::Provider(name)) => factors
-            .for_registered_numbers()
+            .phone_providers()
             .any(|provider| provider.name == *name)
             .then_some(RegistrableMethod::Phone),
         ListedMethod::Factor(Factor::Radius | Factor::Identity(_)) => None,
     };
-    list.offered.iter().filter_map(of).collect()
+    list.offered.iter().filter_map(to_registrable).collect()
 }
 
 impl ConfigValidator {
-    pub(super) fn method_list(&mut self, at: &str, policy: &ManagementPolicy) {
-        self.groups(&format!("{at}.safeguards.protected_groups"), &policy.safeguards.protected_groups);
+    pub(super) fn check_method_list(&mut self, path: &str, policy: &ManagementPolicy) {
+        self.check_groups(
+            &format!("{path}.safeguards.protected_groups"),
+            &policy.safeguards.protected_groups,
+        );
         let (Some(list), Some(choice)) = (&policy.methods, policy.method_choice()) else {
             for (index, workflow) in policy.workflows.iter().enumerate() {
                 if workflow.activities.iter().any(Activity::follows_policy_methods) {
-                    self.add(format!("{at}.workflows[{index}].activities"), ValidationError::NoMethodList);
+                    self.add_error(
+                        format!("{path}.workflows[{index}].activities"),
+                        ValidationError::NoMethodList,
+                    );
                 }
             }
             return;
         };
-        let offered = format!("{at}.methods.offered");
-        let different: BTreeSet<_> = list.offered.iter().map(ToString::to_string).collect();
-        if different.len() != list.offered.len() || different.len() > MethodList::MAX_METHODS {
-            self.add(offered.clone(), ValidationError::RepeatedMethod);
+        let offered_path = format!("{path}.methods.offered");
+        let distinct: BTreeSet<_> = list.offered.iter().map(ToString::to_string).collect();
+        if distinct.len() != list.offered.len() || distinct.len() > MethodList::MAX_METHODS {
+            self.add_error(offered_path.clone(), ValidationError::RepeatedMethod);
         } else if !choice.is_attainable() {
-            self.add(format!("{at}.methods.needs.methods"), ValidationError::TooFewMethods);
+            self.add_error(format!("{path}.methods.needs.methods"), ValidationError::TooFewMethods);
         }
-        list.factors().for_each(|factor| self.factor(&offered, factor));
-        if list.offered.contains(&ListedMethod::EmailCode) && !self.sends_mail {
-            self.add(offered, ValidationError::NoMailServer);
+        list.factors().for_each(|factor| self.check_factor(&offered_path, factor));
+        if list.offered.contains(&ListedMethod::EmailCode) && !self.sends_email {
+            self.add_error(offered_path, ValidationError::NoMailServer);
         }
         if list.offers_questions() && list.questions_until.is_some() {
-            self.add(format!("{at}.methods.questions_until"), ValidationError::QuestionsOffered);
+            self.add_error(format!("{path}.methods.questions_until"), ValidationError::QuestionsOffered);
         }
         if let Some(privileged) = &list.privileged {
-            self.groups(&format!("{at}.methods.privileged.groups"), &privileged.groups);
+            self.check_groups(&format!("{path}.methods.privileged.groups"), &privileged.groups);
         }
     }
 
-    pub(super) fn groups(&mut self, at: &str, groups: &[RoleScope]) {
-        self.at_most_100(at, groups.len());
+    pub(super) fn check_groups(&mut self, path: &str, groups: &[RoleScope]) {
+        self.check_list_len(path, groups.len());
         for (index, group) in groups.iter().enumerate() {
-            self.connection_id(format!("{at}[{index}].connection"), group.connection);
+            self.check_connection_id(format!("{path}[{index}].connection"), group.connection);
         }
     }
 }

@@ -17,7 +17,7 @@ pub struct OfflineSettings {
 
 impl OfflineSettings {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }

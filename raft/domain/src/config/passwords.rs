@@ -50,7 +50,7 @@ impl PasswordSettings {
     pub const MAX_LIST_BYTES: usize = 500_000;
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         self.controllers.is_empty()
             && self.policies.is_empty()
             && self.word_lists.is_empty()
@@ -58,14 +58,15 @@ impl PasswordSettings {
     }
 
     /// The policies that are not off.
-    pub fn active(&self) -> impl Iterator<Item = &PasswordPolicy> {
+    pub fn active_policies(&self) -> impl Iterator<Item = &PasswordPolicy> {
         self.policies.iter().filter(|policy| policy.mode != PolicyMode::Off)
     }
 
     /// Whether any policy, even one that is off, needs to know about earlier passwords.
     pub(crate) fn needs_records(&self) -> bool {
-        let has_lengths = |policy: &PasswordPolicy| policy.age().is_some_and(|age| !age.by_length.is_empty());
-        self.policies.iter().any(|policy| policy.remembered() > 0 || has_lengths(policy))
+        let has_lengths =
+            |policy: &PasswordPolicy| policy.age_rule().is_some_and(|age| !age.by_length.is_empty());
+        self.policies.iter().any(|policy| policy.history_len() > 0 || has_lengths(policy))
     }
 }
 
@@ -74,7 +75,7 @@ impl RealmConfig {
     #[must_use]
     pub fn refuses_breached(&self) -> bool {
         self.policies.iter().any(|policy| policy.refuses_breached())
-            || self.general.passwords.active().any(PasswordPolicy::refuses_breached)
+            || self.general.passwords.active_policies().any(PasswordPolicy::refuses_breached)
     }
 
     /// The password policies that are not off, each with its scopes in the domain of a connection. A scope counts for
@@ -83,9 +84,9 @@ impl RealmConfig {
         &self,
         connection: ConnectionId,
     ) -> impl Iterator<Item = (&PasswordPolicy, &PasswordScope)> {
-        let all = self.general.passwords.active();
+        let all = self.general.passwords.active_policies();
         let scoped = all.flat_map(|policy| policy.scope.iter().map(move |scope| (policy, scope)));
-        scoped.filter(move |(_, scope)| self.is_one_domain(scope.connection, connection))
+        scoped.filter(move |(_, scope)| self.is_same_domain(scope.connection, connection))
     }
 
     /// The password policies of a user who belongs to these groups and OUs. If none is enforced, the rules of the
@@ -94,11 +95,12 @@ impl RealmConfig {
     pub fn password_policies_of(
         &self,
         connection: ConnectionId,
-        belongs_to: &[DistinguishedName],
+        memberships: &[DistinguishedName],
     ) -> SelectedPolicies<&PasswordPolicy> {
         let scopes = self.password_scopes(connection);
-        let including = scopes.filter(|(_, scope)| scope.names().includes(|name| belongs_to.contains(name)));
-        SelectedPolicies::among(including.map(|(policy, _)| policy), |policy| {
+        let matching =
+            scopes.filter(|(_, scope)| scope.to_policy_scope().includes(|name| memberships.contains(name)));
+        SelectedPolicies::select(matching.map(|(policy, _)| policy), |policy| {
             policy.mode == PolicyMode::Shadow
         })
     }
@@ -106,35 +108,38 @@ impl RealmConfig {
     /// What the controllers of a domain get. The caller adds the list of breached passwords.
     #[must_use]
     pub fn rule_set(&self, realm: RealmId, domain: &ControllerSettings) -> RuleSet {
-        let text = |names: &[DistinguishedName]| names.iter().map(ToString::to_string).collect();
-        let own = self.password_scopes(domain.connection).map(|(policy, scope)| {
-            for_controllers(policy, PolicyScope::Both { ous: text(&scope.ous), groups: text(&scope.groups) })
+        let to_strings = |names: &[DistinguishedName]| names.iter().map(ToString::to_string).collect();
+        let dedicated = self.password_scopes(domain.connection).map(|(policy, scope)| {
+            to_published_policy(
+                policy,
+                PolicyScope::Both { ous: to_strings(&scope.ous), groups: to_strings(&scope.groups) },
+            )
         });
         let either = |scope: &UserScope| PolicyScope::Either {
-            ous: text(&scope.allowed_ous),
-            groups: text(&scope.allowed_groups),
-            denied_ous: text(&scope.denied_ous),
-            denied_groups: text(&scope.denied_groups),
+            ous: to_strings(&scope.allowed_ous),
+            groups: to_strings(&scope.allowed_groups),
+            denied_ous: to_strings(&scope.denied_ous),
+            denied_groups: to_strings(&scope.denied_groups),
         };
-        let carried = self.policies.iter().flat_map(|policy| {
-            let here =
-                policy.scope.iter().filter(|scope| self.is_one_domain(scope.connection, domain.connection));
-            here.map(|scope| for_controllers(&policy.password_policy(), either(scope)))
+        let from_management = self.policies.iter().flat_map(|policy| {
+            let scopes =
+                policy.scope.iter().filter(|scope| self.is_same_domain(scope.connection, domain.connection));
+            scopes.map(|scope| to_published_policy(&policy.password_policy(), either(scope)))
         });
-        let policies: Vec<_> = own.chain(carried).collect();
+        let policies: Vec<_> = dedicated.chain(from_management).collect();
         let is_named = |name: &String| {
             let mut rules = policies.iter().flat_map(|policy| &policy.rules);
             rules.any(|rule| matches!(rule, Rule::Dictionary(rule) if rule.lists.contains(name)))
         };
         let mut lists = self.general.passwords.word_lists.clone();
         lists.retain(|name, _| is_named(name));
-        RuleSet { on_failure: domain.on_failure, policies, lists, ..no_rules(realm, &domain.container) }
+        RuleSet { on_failure: domain.on_failure, policies, lists, ..empty_rule_set(realm, &domain.container) }
     }
 }
 
 /// What controllers get when they are to enforce nothing any more.
 #[must_use]
-pub fn no_rules(realm: RealmId, container: &DistinguishedName) -> RuleSet {
+pub fn empty_rule_set(realm: RealmId, container: &DistinguishedName) -> RuleSet {
     RuleSet {
         realm: realm.to_string(),
         container: container.to_string(),
@@ -145,8 +150,8 @@ pub fn no_rules(realm: RealmId, container: &DistinguishedName) -> RuleSet {
     }
 }
 
-fn for_controllers(policy: &PasswordPolicy, scope: PolicyScope) -> published::PublishedPolicy {
-    let everywhere = policy.rules.iter().filter(|rule| rule.holds_everywhere());
+fn to_published_policy(policy: &PasswordPolicy, scope: PolicyScope) -> published::PublishedPolicy {
+    let everywhere = policy.rules.iter().filter(|rule| rule.applies_on_controllers());
     let rules = everywhere.map(|rule| rule.rule.clone()).collect();
     published::PublishedPolicy {
         name: policy.name.clone(),

@@ -11,15 +11,15 @@ pub enum PersonalData {
     /// The name as typed, and all other details of a page.
     #[default]
     Shown,
-    /// Show the display name, and mask account names with [`masked`].
+    /// Show the display name, and mask account names with [`mask_name`].
     DisplayName,
-    /// Mask every name with [`masked`].
+    /// Mask every name with [`mask_name`].
     Hidden,
 }
 
 impl PersonalData {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
@@ -28,16 +28,16 @@ impl PersonalData {
     pub fn display_name(self, name: &str) -> Cow<'_, str> {
         match self {
             Self::Shown | Self::DisplayName => name.into(),
-            Self::Hidden => masked(name).into(),
+            Self::Hidden => mask_name(name).into(),
         }
     }
 
     /// A name in the form that a page shows: an account name, or what a visitor typed to identify themselves.
     #[must_use]
-    pub fn account(self, name: &str) -> Cow<'_, str> {
+    pub fn account_name(self, name: &str) -> Cow<'_, str> {
         match self {
             Self::Shown => name.into(),
-            Self::DisplayName | Self::Hidden => masked(name).into(),
+            Self::DisplayName | Self::Hidden => mask_name(name).into(),
         }
     }
 }
@@ -47,29 +47,29 @@ impl PersonalData {
 ///
 /// A letter is a grapheme cluster, so combining marks stay with their base letter.
 #[must_use]
-pub fn masked(name: &str) -> String {
-    name.split_inclusive(ends_word)
-        .map(|piece| {
-            let word = piece.trim_end_matches(ends_word);
-            let gap = piece.strip_prefix(word).unwrap_or_default();
-            let (domain, own) = word.split_once('\\').unwrap_or(("", word));
-            let backslash = if own.len() < word.len() { "\\" } else { "" };
-            let (own, at, suffix) = match own.rsplit_once('@') {
-                Some((own, suffix)) => (own, "@", suffix),
-                None => (own, "", ""),
+pub fn mask_name(name: &str) -> String {
+    name.split_inclusive(is_word_separator)
+        .map(|chunk| {
+            let word = chunk.trim_end_matches(is_word_separator);
+            let separator = chunk.strip_prefix(word).unwrap_or_default();
+            let (domain, account) = word.split_once('\\').unwrap_or(("", word));
+            let backslash = if account.len() < word.len() { "\\" } else { "" };
+            let (account, at, suffix) = match account.rsplit_once('@') {
+                Some((account, suffix)) => (account, "@", suffix),
+                None => (account, "", ""),
             };
-            format!("{domain}{backslash}{}{at}{suffix}{gap}", masked_word(own))
+            format!("{domain}{backslash}{}{at}{suffix}{separator}", mask_word(account))
         })
         .collect()
 }
 
-fn ends_word(c: char) -> bool {
+fn is_word_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, '(' | ')')
 }
 
-fn masked_word(word: &str) -> String {
-    let mut letters = word.graphemes(true);
-    letters.next().into_iter().chain(letters.map(|_| "*")).collect()
+fn mask_word(word: &str) -> String {
+    let mut graphemes = word.graphemes(true);
+    graphemes.next().into_iter().chain(graphemes.map(|_| "*")).collect()
 }
 
 #[cfg(test)]
@@ -94,13 +94,13 @@ mod tests {
             ("", ""),
             ("x", "x"),
         ] {
-            assert_eq!(masked(name), hidden, "{name}");
+            assert_eq!(mask_name(name), hidden, "{name}");
         }
     }
 
     #[test]
     fn each_setting_hides_what_it_says() {
-        let shown = |data: PersonalData| (data.display_name("Sam Smith"), data.account("dom\\SSmith"));
+        let shown = |data: PersonalData| (data.display_name("Sam Smith"), data.account_name("dom\\SSmith"));
         assert_eq!(shown(PersonalData::Shown), ("Sam Smith".into(), "dom\\SSmith".into()));
         assert_eq!(shown(PersonalData::DisplayName), ("Sam Smith".into(), "dom\\S*****".into()));
         assert_eq!(shown(PersonalData::Hidden), ("S** S****".into(), "dom\\S*****".into()));
@@ -109,14 +109,14 @@ mod tests {
     /// Words of letters with marks, of several scripts and directions.
     fn words() -> impl Strategy<Value = Vec<String>> {
         let letter = "[a-zA-ZäöüßéÅčőα-ωа-яא-תء-ي가-힣ぁ-ん一-龥][\u{300}-\u{36f}]{0,2}";
-        let word = prop::collection::vec(letter, 1..12).prop_map(|letters| letters.concat());
+        let word = prop::collection::vec(letter, 1..12).prop_map(|graphemes| graphemes.concat());
         prop::collection::vec(word, 1..5)
     }
 
     proptest! {
         #[test]
         fn of_each_word_only_the_first_letter_is_left(words in words()) {
-            let hidden = masked(&words.join(" "));
+            let hidden = mask_name(&words.join(" "));
             let hidden: Vec<&str> = hidden.split(' ').collect();
             prop_assert_eq!(hidden.len(), words.len());
             for (hidden, word) in hidden.iter().zip(&words) {
@@ -131,14 +131,14 @@ mod tests {
         fn a_name_looks_the_same_however_its_marks_are_written(words in words()) {
             let name = words.join(" ");
             let composed: String = name.nfc().collect();
-            let hidden: String = masked(&name).nfc().collect();
-            prop_assert_eq!(masked(&composed), hidden);
+            let hidden: String = mask_name(&name).nfc().collect();
+            prop_assert_eq!(mask_name(&composed), hidden);
         }
 
         #[test]
         fn what_is_hidden_stays_as_it_is(name in "\\PC{0,40}") {
-            let hidden = masked(&name);
-            prop_assert_eq!(masked(&hidden), hidden);
+            let hidden = mask_name(&name);
+            prop_assert_eq!(mask_name(&hidden), hidden);
         }
     }
 }

@@ -71,7 +71,7 @@ impl ReportKind {
 
     /// What it answers.
     #[must_use]
-    pub const fn about(self) -> &'static str {
+    pub const fn description(self) -> &'static str {
         match self {
             Self::Policies => "How many users each policy serves, and how many of them have registered.",
             Self::ServedUsers => "Each user by name, with the policy that serves them.",
@@ -164,11 +164,11 @@ impl ReportSettings {
     const MAX_RECIPIENTS: usize = 10;
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
-    pub(super) fn mails_report_of_eighth(&self) -> bool {
+    pub(super) fn needs_eighth_level(&self) -> bool {
         [ReportKind::Resets, ReportKind::UserMethods, ReportKind::Audit]
             .iter()
             .any(|kind| self.mailed.contains(kind))
@@ -176,19 +176,22 @@ impl ReportSettings {
 }
 
 impl ConfigValidator {
-    pub(super) fn reports(&mut self, reports: &ReportSettings) {
-        let at = |field| format!("general.reports.{field}");
+    pub(super) fn check_reports(&mut self, reports: &ReportSettings) {
+        let path = |field| format!("general.reports.{field}");
         if reports.recipients.len() > ReportSettings::MAX_RECIPIENTS {
-            self.add(
-                at("recipients"),
-                ValidationError::OverLimit { most: ReportSettings::MAX_RECIPIENTS, of: LimitUnit::Entries },
+            self.add_error(
+                path("recipients"),
+                ValidationError::OverLimit { max: ReportSettings::MAX_RECIPIENTS, unit: LimitUnit::Entries },
             );
         }
         if reports.recipients.is_empty() && !reports.mailed.is_empty() {
-            self.add(at("recipients"), ValidationError::ReportsWithoutRecipient);
+            self.add_error(path("recipients"), ValidationError::ReportsWithoutRecipient);
         }
         if !(1..=366).contains(&reports.days) {
-            self.add(at("days"), ValidationError::Between { least: 1, most: 366, of: LimitUnit::Days });
+            self.add_error(
+                path("days"),
+                ValidationError::Between { min: 1, max: 366, unit: LimitUnit::Days },
+            );
         }
     }
 }

@@ -5,7 +5,7 @@
 //! that asks for less. So they may not add users to the policy, hide what is done, or make anybody an operator.
 //! docs/roles.md has the reasons.
 
-use super::{ConfigValidator, ObjectDifference, RealmConfig, ValidationError, differences};
+use super::{ConfigValidator, ObjectDifference, RealmConfig, ValidationError, diff_configs};
 use crate::config::admin_role::AdminRole;
 use crate::policy::ManagementPolicy;
 use crate::policy::helpdesk::{HelpdeskPolicy, HelpdeskWorkflow};
@@ -30,21 +30,21 @@ impl RealmConfig {
 
     /// The changes in `next` that the administrators of these policies may not make.
     #[must_use]
-    pub fn beyond_policies(&self, policies: &BTreeSet<PolicyId>, next: &Self) -> Vec<ObjectDifference> {
+    pub fn forbidden_changes(&self, policies: &BTreeSet<PolicyId>, next: &Self) -> Vec<ObjectDifference> {
         let mut permitted = self.clone();
         for policy in permitted.policies.iter_mut().filter(|policy| policies.contains(&policy.id)) {
             if let Some(next) = next.policy(policy.id) {
-                *policy = policy.edited_as(next);
+                *policy = policy.with_delegated_edits(next);
             }
         }
-        differences(&permitted, next)
+        diff_configs(&permitted, next)
     }
 }
 
 impl ManagementPolicy {
     /// Copies from `next` the fields that a policy administrator may edit. Every field is listed, so a new one does not
     /// compile until you decide who may edit it.
-    fn edited_as(&self, next: &Self) -> Self {
+    fn with_delegated_edits(&self, next: &Self) -> Self {
         let Self {
             id,
             name,
@@ -75,17 +75,20 @@ impl ManagementPolicy {
         } = self;
         let workflows = if self.has_commands_of(next) { &next.workflows } else { &self.workflows };
         let reserved = |workflow: &Workflow| {
-            let mut present = self.workflows.iter().filter(|present| is_reserved(present));
-            present.find(|present| present.id == workflow.id)
+            let mut current = self.workflows.iter().filter(|current| is_reserved(current));
+            current.find(|current| current.id == workflow.id)
         };
         let workflows = workflows.iter().map(|workflow| match reserved(workflow) {
-            Some(present) => present.clone(),
+            Some(current) => current.clone(),
             None => Workflow { notices: None, ..workflow.clone() },
         });
         let workflows = workflows.collect();
         // A reserved workflow was approved with the methods that it follows.
-        let mut approved =
-            self.workflows.iter().filter(|present| is_reserved(present)).flat_map(|one| &one.activities);
+        let mut approved = self
+            .workflows
+            .iter()
+            .filter(|current| is_reserved(current))
+            .flat_map(|existing| &existing.activities);
         let methods =
             if approved.any(Activity::follows_policy_methods) { &self.methods } else { &next.methods };
         Self {
@@ -101,7 +104,7 @@ impl ManagementPolicy {
             helpdesk: HelpdeskPolicy {
                 groups: groups.clone(),
                 denied: denied.clone(),
-                workflows: self.helpdesk_workflows_as(next).to_vec(),
+                workflows: self.permitted_helpdesk_workflows(next).to_vec(),
                 ..next.helpdesk.clone()
             },
             ..next.clone()
@@ -118,7 +121,7 @@ fn is_reserved(workflow: &Workflow) -> bool {
 impl ManagementPolicy {
     /// Whether a policy administrator may add this activity to this workflow.
     #[must_use]
-    pub fn is_open_to(&self, activity: &Activity, workflow: &Workflow) -> bool {
+    pub fn can_delegate_add(&self, activity: &Activity, workflow: &Workflow) -> bool {
         !is_reserved(workflow) && self.has_command_of(activity)
     }
 
@@ -130,50 +133,51 @@ impl ManagementPolicy {
 
     /// Returns the helpdesk workflows of `next`, or the present ones if `next` adds or changes a step that runs a node
     /// command.
-    fn helpdesk_workflows_as<'p>(&'p self, next: &'p Self) -> &'p [HelpdeskWorkflow] {
-        let present = &self.helpdesk.workflows;
+    fn permitted_helpdesk_workflows<'p>(&'p self, next: &'p Self) -> &'p [HelpdeskWorkflow] {
+        let current = &self.helpdesk.workflows;
         let next = &next.helpdesk.workflows;
-        let mut asking = next.iter().filter(|workflow| workflow.command().is_some());
-        let is_there = asking.all(|workflow| present.iter().any(|one| one.first == workflow.first));
-        if is_there { next } else { present }
+        let mut with_command = next.iter().filter(|workflow| workflow.command().is_some());
+        let are_unchanged =
+            with_command.all(|workflow| current.iter().any(|existing| existing.first == workflow.first));
+        if are_unchanged { next } else { current }
     }
 
     /// Whether an activity runs no command of the nodes, or is in this policy unchanged.
     fn has_command_of(&self, activity: &Activity) -> bool {
         /// A custom activity, or the additions around a built-in one.
-        fn own(activity: &Activity) -> (Option<&CustomActivity>, Option<&ActivityHooks>) {
+        fn custom_parts(activity: &Activity) -> (Option<&CustomActivity>, Option<&ActivityHooks>) {
             match activity {
                 Activity::Custom(custom) => (Some(&**custom), None),
-                built_in => (None, built_in.around()),
+                built_in => (None, built_in.hooks()),
             }
         }
-        let mut present = self.workflows.iter().flat_map(|workflow| &workflow.activities);
-        activity.command().is_none() || present.any(|present| own(present) == own(activity))
+        let mut current = self.workflows.iter().flat_map(|workflow| &workflow.activities);
+        activity.command().is_none() || current.any(|current| custom_parts(current) == custom_parts(activity))
     }
 }
 
 impl ConfigValidator {
-    pub(super) fn administrators(&mut self, config: &RealmConfig) {
+    pub(super) fn check_administrators(&mut self, config: &RealmConfig) {
         for (index, group) in config.administrators.iter().enumerate() {
-            self.connection_id(format!("administrators[{index}].connection"), group.connection);
+            self.check_connection_id(format!("administrators[{index}].connection"), group.connection);
             let AdminRole::PolicyAdministrator(policies) = &group.role else { continue };
-            let at = format!("administrators[{index}].role");
+            let path = format!("administrators[{index}].role");
             if policies.is_empty() {
-                self.add(at, ValidationError::NoPolicy);
+                self.add_error(path, ValidationError::NoPolicy);
             } else if policies.iter().any(|id| config.policy(*id).is_none()) {
-                self.add(at, ValidationError::UnknownPolicy);
+                self.add_error(path, ValidationError::UnknownPolicy);
             }
         }
         if !config.administrators.is_empty() && !config.has_full_role() {
-            self.add("administrators".to_owned(), ValidationError::NoFullRole);
+            self.add_error("administrators".to_owned(), ValidationError::NoFullRole);
         }
     }
 
     /// The last group with the full role cannot be removed.
-    pub(super) fn keeps_full_role(&mut self, before: &RealmConfig, after: &RealmConfig) {
-        let is_gone = before.has_full_role() && after.administrators.is_empty();
-        if is_gone {
-            self.add("administrators".to_owned(), ValidationError::NoFullRole);
+    pub(super) fn check_full_role_remains(&mut self, before: &RealmConfig, after: &RealmConfig) {
+        let is_removed = before.has_full_role() && after.administrators.is_empty();
+        if is_removed {
+            self.add_error("administrators".to_owned(), ValidationError::NoFullRole);
         }
     }
 }
@@ -183,7 +187,7 @@ mod tests {
     use super::*;
     use crate::authentication::lockout::LockoutSettings;
     use crate::config::admin_role::AdministratorGroup;
-    use crate::config::{ConfigChange, DirectoryEndpoint, DomainConnection, summary};
+    use crate::config::{ConfigChange, DirectoryEndpoint, DomainConnection, summarize};
     use crate::directory::DistinguishedName;
     use crate::email::NoticeRecipients;
     use crate::policy::enforcement::EnforcementRules;
@@ -215,7 +219,7 @@ mod tests {
             id,
             name: name.to_owned(),
             scope: Vec::new(),
-            qa: QaPolicy::proposed(fresh),
+            qa: QaPolicy::with_default_questions(fresh),
             lockout: LockoutSettings::DEFAULT,
             password_rules: Vec::new(),
             workflows: Vec::new(),
@@ -250,12 +254,15 @@ mod tests {
         let realm = realm();
         for left in [Vec::new(), vec![group("Others", AdminRole::Auditor)]] {
             let change = ConfigChange::SetAdministrators(left);
-            let refused = realm.with(change).unwrap_err();
+            let refused = realm.with_change(change).unwrap_err();
             assert_eq!((refused.len(), refused[0].field.as_str()), (1, "administrators"));
             assert!(refused[0].message.contains("at least one group with the full role"));
         }
         let none = RealmConfig { administrators: Vec::new(), ..realm };
-        assert!(none.with(ConfigChange::RemovePolicy(OTHER)).is_ok(), "a realm of before stays editable");
+        assert!(
+            none.with_change(ConfigChange::RemovePolicy(OTHER)).is_ok(),
+            "a realm of before stays editable"
+        );
     }
 
     #[test]
@@ -263,29 +270,29 @@ mod tests {
         let mut realm = realm();
         realm.administrators.push(group("Ones", AdminRole::PolicyAdministrator([ONE].into())));
         assert!(realm.is_delegated(ONE) && !realm.is_delegated(OTHER));
-        let refused = realm.with(ConfigChange::RemovePolicy(ONE)).unwrap_err();
+        let refused = realm.with_change(ConfigChange::RemovePolicy(ONE)).unwrap_err();
         assert_eq!(refused[0].field, "administrators[1].role");
-        assert!(realm.with(ConfigChange::RemovePolicy(OTHER)).is_ok());
+        assert!(realm.with_change(ConfigChange::RemovePolicy(OTHER)).is_ok());
     }
 
     #[test]
     fn an_administrator_of_a_policy_edits_it_and_neither_its_people_nor_its_operators() {
-        let present = realm();
+        let current = realm();
         let own = BTreeSet::from([ONE]);
         let beyond = |edit: fn(&mut RealmConfig)| {
-            let mut next = present.clone();
+            let mut next = current.clone();
             edit(&mut next);
-            assert_ne!(next, present, "the edit is one");
-            summary(&present.beyond_policies(&own, &next))
+            assert_ne!(next, current, "the edit is one");
+            summarize(&current.forbidden_changes(&own, &next))
         };
-        let nothing = summary(&[]);
+        let nothing = summarize(&[]);
         assert_eq!(beyond(|next| next.policies[0].lockout.threshold = 9), nothing);
         assert_eq!(beyond(|next| next.policies[0].qa.min_answer_length = 9), nothing);
         assert_eq!(beyond(|next| next.policies[0].helpdesk.tasks.clear()), nothing);
         let workflow = r#"[{"id":"00000000-0000-0000-0000-000000000005","name":"Reset","enabled":true,"tasks":["reset-password"]}]"#;
-        let mut with_workflow = present.clone();
+        let mut with_workflow = current.clone();
         with_workflow.policies[0].helpdesk.workflows = serde_json::from_str(workflow).unwrap();
-        assert_eq!(summary(&present.beyond_policies(&own, &with_workflow)), nothing);
+        assert_eq!(summarize(&current.forbidden_changes(&own, &with_workflow)), nothing);
         let begin = |command: Option<&str>| {
             let command = command.map(|name| name.parse().unwrap());
             let first = CustomActivity { name: "Ticket".to_owned(), command, ..CustomActivity::default() };
@@ -293,61 +300,61 @@ mod tests {
             next.policies[0].helpdesk.workflows[0].first = Some(Box::new(first));
             next
         };
-        assert_eq!(summary(&present.beyond_policies(&own, &begin(None))), nothing);
-        let asking = begin(Some("ask_tickets"));
-        let found = summary(&with_workflow.beyond_policies(&own, &asking));
+        assert_eq!(summarize(&current.forbidden_changes(&own, &begin(None))), nothing);
+        let with_command = begin(Some("ask_tickets"));
+        let found = summarize(&with_workflow.forbidden_changes(&own, &with_command));
         assert!(found.starts_with("policies[One].helpdesk.workflows"), "{found}");
-        let mut renamed = asking.clone();
+        let mut renamed = with_command.clone();
         renamed.policies[0].helpdesk.workflows[0].name = "Back to work".to_owned();
         assert_eq!(
-            summary(&asking.beyond_policies(&own, &renamed)),
+            summarize(&with_command.forbidden_changes(&own, &renamed)),
             nothing,
             "a command that is there stays"
         );
         let steps = |command: Option<&str>| {
             let command = command.map(|name| name.parse().unwrap());
-            let around = ActivityHooks {
+            let hooks = ActivityHooks {
                 script: "fn pre_load(run) {}".to_owned(),
                 command,
                 ..ActivityHooks::default()
             };
             let custom = CustomActivity {
                 name: "Badge".to_owned(),
-                command: around.command.clone(),
+                command: hooks.command.clone(),
                 ..CustomActivity::default()
             };
-            let unlock = UnlockAccount { around: Some(Box::new(around)) };
+            let unlock = UnlockAccount { hooks: Some(Box::new(hooks)) };
             [Activity::Custom(Box::new(custom)), Activity::UnlockAccount(unlock)]
         };
         let with_step = |activity: Activity| {
-            let mut next = present.clone();
+            let mut next = current.clone();
             let fresh = || WorkflowId(Uuid::from_u128(9));
             let mut workflow = Workflow::defaults(fresh).remove(0);
             workflow.activities.push(activity);
             next.policies[0].workflows.push(workflow);
-            summary(&present.beyond_policies(&own, &next))
+            summarize(&current.forbidden_changes(&own, &next))
         };
         for (free, runs_command) in steps(None).into_iter().zip(steps(Some("new_badge"))) {
             assert_eq!(with_step(free), nothing);
             let found = with_step(runs_command);
             assert!(found.starts_with("policies[One].workflows"), "{found}");
         }
-        let mut silent = present.clone();
+        let mut silent = current.clone();
         let mut workflow = Workflow::defaults(|| WorkflowId(Uuid::from_u128(9))).remove(0);
         workflow.notices = Some(NoticeRecipients { user: false, administrators: false });
         silent.policies[0].workflows.push(workflow);
-        let found = summary(&present.beyond_policies(&own, &silent));
+        let found = summarize(&current.forbidden_changes(&own, &silent));
         assert!(found.starts_with("policies[One].workflows") && found.contains("notices"), "{found}");
         let [free, _] = steps(None);
         let [runs_command, _] = steps(Some("new_badge"));
         let reserved = &silent.policies[0].workflows[0];
-        let usual = Workflow { notices: None, ..reserved.clone() };
-        assert!(silent.policies[0].is_open_to(&free, &usual));
-        assert!(!silent.policies[0].is_open_to(&runs_command, &usual));
-        assert!(!silent.policies[0].is_open_to(&free, reserved));
+        let without_notices = Workflow { notices: None, ..reserved.clone() };
+        assert!(silent.policies[0].can_delegate_add(&free, &without_notices));
+        assert!(!silent.policies[0].can_delegate_add(&runs_command, &without_notices));
+        assert!(!silent.policies[0].can_delegate_add(&free, reserved));
         let mut more = silent.clone();
         more.policies[0].workflows[0].activities.push(Activity::UnlockAccount(UnlockAccount::default()));
-        let found = summary(&silent.beyond_policies(&own, &more));
+        let found = summarize(&silent.forbidden_changes(&own, &more));
         assert!(found.starts_with("policies[One].workflows"), "nothing is done in silence: {found}");
         let scope = UserScope {
             connection: ConnectionId(Uuid::nil()),
@@ -356,11 +363,11 @@ mod tests {
             denied_groups: Vec::new(),
             denied_ous: Vec::new(),
         };
-        let mut wider = present.clone();
+        let mut wider = current.clone();
         wider.policies[0].scope.push(scope);
-        let found = summary(&present.beyond_policies(&own, &wider));
+        let found = summarize(&current.forbidden_changes(&own, &wider));
         assert!(found.starts_with("policies[One].scope[0].allowed_groups"), "{found}");
-        for (edit, place) in [
+        for (edit, path) in [
             ((|next| next.policies[0].name = "Mine".into()) as fn(&mut RealmConfig), "policies[One].name"),
             (|next| next.policies[0].notices.user = false, "policies[One].notices"),
             (|next| next.policies[0].helpdesk.groups.push(members("Me")), "policies[One].helpdesk.groups"),
@@ -373,7 +380,7 @@ mod tests {
             (|next| next.administrators.push(group("Me", AdminRole::Full)), "administrators[CN=Me,DC=x]"),
         ] {
             let found = beyond(edit);
-            assert!(found.starts_with(place), "{place}: {found}");
+            assert!(found.starts_with(path), "{path}: {found}");
         }
     }
 }

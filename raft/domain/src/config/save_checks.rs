@@ -14,7 +14,7 @@ pub struct NamedObject<'a> {
     /// A path such as `policies[0].scope[0].denied_ous[0]`.
     pub field: String,
     /// The part of the configuration that names it, in words.
-    pub whose: String,
+    pub owner: String,
     /// The connection in whose domain it is looked for.
     pub connection: ConnectionId,
     pub name: &'a DistinguishedName,
@@ -30,11 +30,11 @@ struct UnusableValue {
 }
 
 impl NamedObject<'_> {
-    fn misspelling(&self) -> Option<String> {
-        let is_unit = || self.name.as_str().trim_start().to_lowercase().starts_with("ou=");
-        match self.name.misspelling() {
-            Some(why) => Some(why.to_string()),
-            None if self.is_group && is_unit() => Some(
+    fn name_error(&self) -> Option<String> {
+        let is_ou = || self.name.as_str().trim_start().to_lowercase().starts_with("ou=");
+        match self.name.syntax_error() {
+            Some(reason) => Some(reason.to_string()),
+            None if self.is_group && is_ou() => Some(
                 "this is an OU, not a group: enter it under OUs, or enter a group such as CN=Staff,..."
                     .to_owned(),
             ),
@@ -48,12 +48,12 @@ impl RealmConfig {
     /// itself.
     #[must_use]
     pub fn named_objects(&self) -> Vec<NamedObject<'_>> {
-        let mut found = Vec::new();
+        let mut objects = Vec::new();
         for (index, policy) in self.policies.iter().enumerate() {
-            let at = format!("policies[{index}]");
-            let whose = format!("the policy {}", policy.name);
+            let path = format!("policies[{index}]");
+            let owner = format!("the policy {}", policy.name);
             for (index, scope) in policy.scope.iter().enumerate() {
-                add_scope(&mut found, &format!("{at}.scope[{index}]"), &whose, scope);
+                add_scope(&mut objects, &format!("{path}.scope[{index}]"), &owner, scope);
             }
             let rules = &policy.enforcement;
             let registration = rules.registration.as_ref();
@@ -67,60 +67,60 @@ impl RealmConfig {
                 ("enforcement.registration.except", registration.map(|rule| &rule.except)),
                 ("enforcement.password_expiry.except", expiry.map(|rule| &rule.except)),
             ] {
-                add_groups(&mut found, &format!("{at}.{part}"), &whose, groups.into_iter().flatten());
+                add_groups(&mut objects, &format!("{path}.{part}"), &owner, groups.into_iter().flatten());
             }
             for (index, workflow) in policy.workflows.iter().enumerate() {
-                for (place, activity) in workflow.activities.iter().enumerate() {
+                for (position, activity) in workflow.activities.iter().enumerate() {
                     let Activity::AuthenticationMethods(methods) = activity else { continue };
-                    let at = format!("{at}.workflows[{index}].activities[{place}].privileged.groups");
+                    let path = format!("{path}.workflows[{index}].activities[{position}].privileged.groups");
                     add_groups(
-                        &mut found,
-                        &at,
-                        &whose,
-                        methods.privileged.iter().flat_map(|one| &one.groups),
+                        &mut objects,
+                        &path,
+                        &owner,
+                        methods.privileged.iter().flat_map(|privileged| &privileged.groups),
                     );
                 }
             }
         }
         for (index, group) in self.administrators.iter().enumerate() {
-            found.push(NamedObject {
+            objects.push(NamedObject {
                 field: format!("administrators[{index}].group"),
-                whose: "the Admin site".to_owned(),
+                owner: "the Admin site".to_owned(),
                 connection: group.connection,
                 name: &group.group,
                 is_group: true,
             });
         }
-        add_groups(&mut found, "helpdesk", "the Helpdesk site", self.helpdesk.iter());
+        add_groups(&mut objects, "helpdesk", "the Helpdesk site", self.helpdesk.iter());
         let emergency = self.general.factors.staff.emergency.iter();
-        add_groups(&mut found, "general.factors.staff.emergency", "the sign-in of staff", emergency);
+        add_groups(&mut objects, "general.factors.staff.emergency", "the sign-in of staff", emergency);
         for (index, issuer) in self.general.factors.issuers.iter().enumerate() {
-            found.extend(issuer.groups.iter().enumerate().map(|(place, claimed)| NamedObject {
-                field: format!("general.factors.issuers[{index}].groups[{place}].group"),
-                whose: format!("the identity provider {}", issuer.name),
+            objects.extend(issuer.groups.iter().enumerate().map(|(position, claimed)| NamedObject {
+                field: format!("general.factors.issuers[{index}].groups[{position}].group"),
+                owner: format!("the identity provider {}", issuer.name),
                 connection: claimed.connection,
                 name: &claimed.group,
                 is_group: true,
             }));
         }
         for (index, scope) in self.general.leavers.iter().enumerate() {
-            add_scope(&mut found, &format!("general.leavers[{index}]"), "people who have left", scope);
+            add_scope(&mut objects, &format!("general.leavers[{index}]"), "people who have left", scope);
         }
         for (index, connection) in self.connections.iter().enumerate() {
             let Some(ldaps) = connection.ldaps() else { continue };
-            found.extend(ldaps.protected_groups.iter().enumerate().map(|(position, name)| NamedObject {
+            objects.extend(ldaps.protected_groups.iter().enumerate().map(|(position, name)| NamedObject {
                 field: format!("connections[{index}].protected_groups[{position}]"),
-                whose: "the list of protected groups".to_owned(),
+                owner: "the list of protected groups".to_owned(),
                 connection: connection.id,
                 name,
                 is_group: true,
             }));
         }
         if let Some(connection) = self.general.offline_domain() {
-            found.extend(self.general.offline.computers.iter().enumerate().map(|(index, name)| {
+            objects.extend(self.general.offline.computers.iter().enumerate().map(|(index, name)| {
                 NamedObject {
                     field: format!("general.offline.computers[{index}]"),
-                    whose: "offline reset".to_owned(),
+                    owner: "offline reset".to_owned(),
                     connection,
                     name,
                     is_group: true,
@@ -129,22 +129,24 @@ impl RealmConfig {
         }
         for (index, system) in self.general.passwords.connected_systems.iter().enumerate() {
             let SystemTarget::Ldap(ldap) = &system.target else { continue };
-            found.extend(ldap.excluded_groups.iter().enumerate().map(|(place, name)| NamedObject {
+            objects.extend(ldap.excluded_groups.iter().enumerate().map(|(position, name)| NamedObject {
                 field: format!(
-                    "general.passwords.connected_systems[{index}].target.ldap.excluded_groups[{place}]"
+                    "general.passwords.connected_systems[{index}].target.ldap.excluded_groups[{position}]"
                 ),
-                whose: format!("the connected system {}", system.name),
+                owner: format!("the connected system {}", system.name),
                 connection: ldap.connection,
                 name,
                 is_group: true,
             }));
         }
         for (index, policy) in self.general.passwords.policies.iter().enumerate() {
-            for (place, scope) in policy.scope.iter().enumerate() {
+            for (position, scope) in policy.scope.iter().enumerate() {
                 for (part, names, is_group) in [("ous", &scope.ous, false), ("groups", &scope.groups, true)] {
-                    found.extend(names.iter().enumerate().map(|(number, name)| NamedObject {
-                        field: format!("general.passwords.policies[{index}].scope[{place}].{part}[{number}]"),
-                        whose: format!("the password policy {}", policy.name),
+                    objects.extend(names.iter().enumerate().map(|(number, name)| NamedObject {
+                        field: format!(
+                            "general.passwords.policies[{index}].scope[{position}].{part}[{number}]"
+                        ),
+                        owner: format!("the password policy {}", policy.name),
                         connection: scope.connection,
                         name,
                         is_group,
@@ -152,46 +154,51 @@ impl RealmConfig {
                 }
             }
         }
-        found
+        objects
     }
 
     /// Values that a change would add and that can never work. An invalid change has none: its other problems
     /// come first.
     #[must_use]
-    pub fn unusable_by(&self, change: &ConfigChange) -> Vec<ConfigProblem> {
-        let Ok(next) = self.with(change.clone()) else { return Vec::new() };
-        let present = self.unusable();
-        let is_there = |one: &UnusableValue| present.iter().any(|known| known.value == one.value);
-        next.unusable().into_iter().filter(|one| !is_there(one)).map(|one| one.problem).collect()
+    pub fn new_unusable_problems(&self, change: &ConfigChange) -> Vec<ConfigProblem> {
+        let Ok(next) = self.with_change(change.clone()) else { return Vec::new() };
+        let current = self.unusable_values();
+        let is_existing =
+            |unusable: &UnusableValue| current.iter().any(|existing| existing.value == unusable.value);
+        next.unusable_values()
+            .into_iter()
+            .filter(|unusable| !is_existing(unusable))
+            .map(|unusable| unusable.problem)
+            .collect()
     }
 
     /// Values that can never work and are tolerated, since they were there before these checks.
     #[must_use]
-    pub fn unusable_parts(&self) -> Vec<ConfigProblem> {
-        self.unusable().into_iter().map(|one| one.problem).collect()
+    pub fn unusable_problems(&self) -> Vec<ConfigProblem> {
+        self.unusable_values().into_iter().map(|unusable| unusable.problem).collect()
     }
 
-    fn unusable(&self) -> Vec<UnusableValue> {
-        let mut found = Vec::new();
+    fn unusable_values(&self) -> Vec<UnusableValue> {
+        let mut values = Vec::new();
         let mut add = |field: String, value: &str, message: String| {
-            found.push(UnusableValue { value: value.to_owned(), problem: ConfigProblem { field, message } });
+            values.push(UnusableValue { value: value.to_owned(), problem: ConfigProblem { field, message } });
         };
         for (index, connection) in self.connections.iter().enumerate() {
-            let at = format!("connections[{index}]");
+            let path = format!("connections[{index}]");
             let earlier = self.connections.iter().take(index);
-            for other in earlier.filter(|other| passquorum_text::same(&other.alias, &connection.alias)) {
+            for other in earlier.filter(|other| passquorum_text::eq_folded(&other.alias, &connection.alias)) {
                 let pair = format!("{} {}", other.id.min(connection.id), other.id.max(connection.id));
                 let message =
                     format!("users cannot tell this alias from {:?}; choose another one", other.alias);
-                add(format!("{at}.alias"), &pair, message);
+                add(format!("{path}.alias"), &pair, message);
             }
             let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { continue };
-            if ldaps.base.misspelling().is_some() {
-                add(format!("{at}.base"), ldaps.base.as_str(), INVALID_BASE_MESSAGE.to_owned());
+            if ldaps.base.syntax_error().is_some() {
+                add(format!("{path}.base"), ldaps.base.as_str(), INVALID_BASE_MESSAGE.to_owned());
             }
             for (index, server) in ldaps.servers.iter().enumerate() {
-                if let Err(why) = ServerEntry::entered(server, &ldaps.base) {
-                    add(format!("{at}.servers[{index}]"), server, why.to_string());
+                if let Err(reason) = ServerEntry::parse_strict(server, &ldaps.base) {
+                    add(format!("{path}.servers[{index}]"), server, reason.to_string());
                 }
             }
         }
@@ -204,24 +211,24 @@ impl RealmConfig {
             );
         }
         let factors = &self.general.factors;
-        let looks = &self.general.looks;
+        let branding = &self.general.branding;
         if let Some(domain) = factors.shared_passkey_domain().filter(|domain| !domain.contains('.')) {
-            let why = format!(
+            let reason = format!(
                 "browsers refuse {domain} as a passkey domain; put the sites into one domain, such as corp.{domain}"
             );
-            add("general.factors.passkey_domain".to_owned(), &domain, why);
+            add("general.factors.passkey_domain".to_owned(), &domain, reason);
         }
-        for (field, logo) in [("logo", &looks.logo), ("dark_logo", &looks.dark_logo)] {
-            if let Some((logo, why)) = logo.as_ref().and_then(|logo| Some((logo, logo.defect()?))) {
-                add(format!("general.looks.{field}"), logo.hash(), why.to_owned());
+        for (field, logo) in [("logo", &branding.logo), ("dark_logo", &branding.dark_logo)] {
+            if let Some((logo, reason)) = logo.as_ref().and_then(|logo| Some((logo, logo.find_defect()?))) {
+                add(format!("general.looks.{field}"), logo.hash(), reason.to_owned());
             }
         }
         for object in self.named_objects() {
-            if let Some(why) = object.misspelling() {
-                add(object.field, object.name.as_str(), format!("{}: {why}", object.name));
+            if let Some(reason) = object.name_error() {
+                add(object.field, object.name.as_str(), format!("{}: {reason}", object.name));
             }
         }
-        found
+        values
     }
 
     /// About how many characters a profile takes in the directory, for users of a connection.
@@ -239,18 +246,18 @@ impl RealmConfig {
 
     /// Returns a warning for each profile attribute that is new in `next` and known to be too small.
     #[must_use]
-    pub fn small_attributes(&self, next: &Self) -> Vec<String> {
-        let chosen = next.windows_domains().filter(|after| {
+    pub fn attribute_size_warnings(&self, next: &Self) -> Vec<String> {
+        let changed = next.windows_domains().filter(|after| {
             let before = self.connection(after.id);
             before.is_none_or(|before| before.profile_attribute != after.profile_attribute)
         });
-        let too_small = chosen.filter_map(|connection| {
+        let too_small = changed.filter_map(|connection| {
             let attribute = &connection.profile_attribute;
-            let room = room_in(attribute)?;
+            let capacity = attribute_capacity(attribute)?;
             let needed = next.profile_size(connection.id);
-            (room < needed).then(|| {
+            (capacity < needed).then(|| {
                 format!(
-                    "{attribute} takes {room} characters in Active Directory, and a profile of {} needs about {needed}: nobody could \
+                    "{attribute} takes {capacity} characters in Active Directory, and a profile of {} needs about {needed}: nobody could \
                      register. Choose another attribute, such as comment.",
                     connection.alias
                 )
@@ -271,7 +278,7 @@ const DEFAULT_ANSWER_COUNT: usize = 3;
 
 /// The sizes of attributes that administrators like to use for profiles (Active Directory's own schema and
 /// that of Exchange).
-fn room_in(attribute: &str) -> Option<u32> {
+fn attribute_capacity(attribute: &str) -> Option<u32> {
     let attribute = attribute.to_lowercase();
     if let Some(number) = attribute.strip_prefix("extensionattribute") {
         return match number.parse() {
@@ -289,16 +296,16 @@ fn room_in(attribute: &str) -> Option<u32> {
     }
 }
 
-fn add_scope<'a>(found: &mut Vec<NamedObject<'a>>, at: &str, whose: &str, scope: &'a UserScope) {
+fn add_scope<'a>(objects: &mut Vec<NamedObject<'a>>, path: &str, owner: &str, scope: &'a UserScope) {
     for (part, names, is_group) in [
         ("allowed_groups", &scope.allowed_groups, true),
         ("allowed_ous", &scope.allowed_ous, false),
         ("denied_groups", &scope.denied_groups, true),
         ("denied_ous", &scope.denied_ous, false),
     ] {
-        found.extend(names.iter().enumerate().map(|(index, name)| NamedObject {
-            field: format!("{at}.{part}[{index}]"),
-            whose: whose.to_owned(),
+        objects.extend(names.iter().enumerate().map(|(index, name)| NamedObject {
+            field: format!("{path}.{part}[{index}]"),
+            owner: owner.to_owned(),
             connection: scope.connection,
             name,
             is_group,
@@ -307,14 +314,14 @@ fn add_scope<'a>(found: &mut Vec<NamedObject<'a>>, at: &str, whose: &str, scope:
 }
 
 fn add_groups<'a>(
-    found: &mut Vec<NamedObject<'a>>,
-    at: &str,
-    whose: &str,
+    objects: &mut Vec<NamedObject<'a>>,
+    path: &str,
+    owner: &str,
     groups: impl Iterator<Item = &'a RoleScope>,
 ) {
-    found.extend(groups.enumerate().map(|(index, scope)| NamedObject {
-        field: format!("{at}[{index}].group"),
-        whose: whose.to_owned(),
+    objects.extend(groups.enumerate().map(|(index, scope)| NamedObject {
+        field: format!("{path}[{index}].group"),
+        owner: owner.to_owned(),
         connection: scope.connection,
         name: &scope.group,
         is_group: true,
@@ -364,7 +371,7 @@ mod tests {
         let refused = |edit: &dyn Fn(&mut GeneralSettings)| {
             let mut general = RealmConfig::empty().general;
             edit(&mut general);
-            fields(&RealmConfig::empty().unusable_by(&ConfigChange::SetGeneral(general))).concat()
+            fields(&RealmConfig::empty().new_unusable_problems(&ConfigChange::SetGeneral(general))).concat()
         };
         let zone = |time: &str| refused(&|general| general.daily_tasks = time.parse().unwrap());
         assert_eq!([zone("07:00 europe/berlin"), zone("07:00 Europe/Berln")], ["", "general.daily_tasks"]);
@@ -373,7 +380,7 @@ mod tests {
             refused(&|general| general.factors = serde_json::from_value(factors.clone()).unwrap())
         };
         assert_eq!([domain("corp.example"), domain("example")], ["", "general.factors.passkey_domain"]);
-        let logo = |bytes: &[u8]| refused(&|general| general.looks.logo = Some(bytes.to_vec().into()));
+        let logo = |bytes: &[u8]| refused(&|general| general.branding.logo = Some(bytes.to_vec().into()));
         assert_eq!(logo(b"<!-- <a> --><svg xmlns='http://www.w3.org/2000/svg'/>"), "");
         for broken in
             [b"<svg></svg>".as_slice(), b"<svg xmlns='http://www.w3.org/2000/svg'><g>", b"\xff\xd8\xff\x00"]
@@ -383,25 +390,25 @@ mod tests {
     }
 
     #[test]
-    fn what_can_never_serve_is_refused_when_it_is_new_and_stays_where_it_is_stored() {
+    fn unusable_settings_are_rejected_only_when_new() {
         let empty = RealmConfig::empty();
         let good = connection("ldaps://dc1", "DC=corp,DC=example", "comment");
-        assert_eq!(empty.unusable_by(&good), Vec::new());
+        assert_eq!(empty.new_unusable_problems(&good), Vec::new());
         let port = connection("ldaps://dc1:3269", "DC=corp,DC=example", "comment");
-        assert_eq!(fields(&empty.unusable_by(&port)), ["connections[0].servers[0]"]);
+        assert_eq!(fields(&empty.new_unusable_problems(&port)), ["connections[0].servers[0]"]);
         let base = connection("ldaps://dc1", "LDAP://DC=corp", "comment");
-        let problems = empty.unusable_by(&base);
+        let problems = empty.new_unusable_problems(&base);
         assert_eq!(fields(&problems), ["connections[0].base"]);
         assert_eq!(problems[0].message, "use a distinguished name such as DC=corp,DC=example");
 
-        let stored = empty.with(port).unwrap();
+        let stored = empty.with_change(port).unwrap();
         let other_attribute = connection("ldaps://dc1:3269", "DC=corp,DC=example", "info");
-        assert_eq!(stored.unusable_by(&other_attribute), Vec::new());
-        assert_eq!(fields(&stored.unusable_parts()), ["connections[0].servers[0]"]);
+        assert_eq!(stored.new_unusable_problems(&other_attribute), Vec::new());
+        assert_eq!(fields(&stored.unusable_problems()), ["connections[0].servers[0]"]);
     }
 
     #[test]
-    fn every_place_that_names_a_group_or_an_ou_is_judged() {
+    fn every_group_and_ou_reference_is_validated() {
         let mut config = RealmConfig::empty();
         let role = |group: &str| RoleScope { connection: ID, group: dn(group) };
         config.administrators = vec![role("LDAP://CN=Admins,DC=x").into()];
@@ -410,7 +417,7 @@ mod tests {
             allowed_groups: vec![dn("OU=Left,DC=x")],
             allowed_ous: vec![dn("OU=Left,DC=x")],
             denied_ous: vec![dn("OU=A,DC=x;OU=B,DC=x")],
-            ..UserScope::of(ID)
+            ..UserScope::empty(ID)
         }];
         let expected = [
             "administrators[0].group",
@@ -418,20 +425,20 @@ mod tests {
             "general.leavers[0].allowed_groups[0]",
             "general.leavers[0].denied_ous[0]",
         ];
-        assert_eq!(fields(&config.unusable_parts()), expected);
+        assert_eq!(fields(&config.unusable_problems()), expected);
     }
 
     #[test]
     fn an_attribute_that_no_profile_fits_into_is_named_when_it_is_chosen() {
         let empty = RealmConfig::empty();
-        let with = |attribute| empty.with(connection("ldaps://dc1", "DC=corp", attribute)).unwrap();
+        let with = |attribute| empty.with_change(connection("ldaps://dc1", "DC=corp", attribute)).unwrap();
         for attribute in ["info", "extensionAttribute1", "Description", "department"] {
             let next = with(attribute);
-            assert!(empty.small_attributes(&next)[0].contains(attribute), "{attribute}");
-            assert_eq!(next.small_attributes(&next), Vec::<String>::new(), "it is stored already");
+            assert!(empty.attribute_size_warnings(&next)[0].contains(attribute), "{attribute}");
+            assert_eq!(next.attribute_size_warnings(&next), Vec::<String>::new(), "it is stored already");
         }
         for attribute in ["comment", "extensionAttribute15", "carLicense", "myOwn"] {
-            assert_eq!(empty.small_attributes(&with(attribute)), Vec::<String>::new(), "{attribute}");
+            assert_eq!(empty.attribute_size_warnings(&with(attribute)), Vec::<String>::new(), "{attribute}");
         }
     }
 }

@@ -75,14 +75,14 @@ impl Default for Schedule {
 }
 
 impl Schedule {
-    pub(super) fn own_time(self) -> Option<DailyTime> {
+    pub(super) fn time_override(self) -> Option<DailyTime> {
         self.at
     }
 
     /// Falls back to the common time if the schedule has none.
     #[must_use]
-    pub fn or(self, common: DailyTime) -> RunTimes {
-        RunTimes { days: self.days, at: self.at.unwrap_or(common) }
+    pub fn with_default_time(self, default_time: DailyTime) -> RunTimes {
+        RunTimes { days: self.days, at: self.at.unwrap_or(default_time) }
     }
 }
 
@@ -96,20 +96,22 @@ pub struct RunTimes {
 impl RunTimes {
     /// The first start after a moment, if there is one.
     #[must_use]
-    pub fn next(self, after: Timestamp) -> Option<Timestamp> {
-        self.at.around(after).find(|at| *at > after && self.is_on(*at))
+    pub fn next_after(self, after: Timestamp) -> Option<Timestamp> {
+        self.at.occurrences_near(after).find(|at| *at > after && self.is_scheduled_day(*at))
     }
 
     /// Whether a run became due after `since` and may still start. A missed run may start later on any scheduled day,
     /// or else less than six hours late. After that it waits for the next scheduled time.
     #[must_use]
-    pub fn has_come(self, since: Timestamp, now: Timestamp) -> bool {
-        let last = self.at.last(now);
-        last > since && self.is_on(last) && (self.is_on(now) || now.since(last) < MAX_START_DELAY)
+    pub fn is_due(self, since: Timestamp, now: Timestamp) -> bool {
+        let last = self.at.last_occurrence(now);
+        last > since
+            && self.is_scheduled_day(last)
+            && (self.is_scheduled_day(now) || now.since(last) < MAX_START_DELAY)
     }
 
     /// Whether a moment is on one of the days.
-    fn is_on(self, moment: Timestamp) -> bool {
+    fn is_scheduled_day(self, moment: Timestamp) -> bool {
         (self.days >> (self.at.weekday(moment) - 1)) & 1 == 1
     }
 }
@@ -123,23 +125,23 @@ pub struct ParseScheduleError;
 impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.at {
-            None => f.write_str(&named(self.days)),
+            None => f.write_str(&format_days(self.days)),
             Some(at) if self.days == EVERY_DAY => write!(f, "{at}"),
-            Some(at) => write!(f, "{} {at}", named(self.days)),
+            Some(at) => write!(f, "{} {at}", format_days(self.days)),
         }
     }
 }
 
 /// Formats the days. Consecutive days become a range such as `mon-fri`.
-fn named(days: u8) -> String {
+fn format_days(days: u8) -> String {
     if days == 0 {
         return NEVER_KEYWORD.to_owned();
     }
-    let chosen: Vec<(u32, &str)> =
+    let selected: Vec<(u32, &str)> =
         (0_u32..).zip(WEEKDAY_NAMES).filter(|(day, _)| (days >> day) & 1 == 1).collect();
-    let rows = chosen.chunk_by(|(day, _), (next, _)| day + 1 == *next);
-    let names = rows.filter_map(|row| {
-        let ((_, first), (_, last)) = row.first().zip(row.last())?;
+    let ranges = selected.chunk_by(|(day, _), (next, _)| day + 1 == *next);
+    let names = ranges.filter_map(|range| {
+        let ((_, first), (_, last)) = range.first().zip(range.last())?;
         Some(if first == last { (*first).to_owned() } else { format!("{first}-{last}") })
     });
     names.collect::<Vec<_>>().join(" ")
@@ -156,20 +158,20 @@ impl FromStr for Schedule {
         let days = match words.as_slice() {
             [] => at.map(|_| EVERY_DAY),
             [word] if *word == NEVER_KEYWORD => Some(0),
-            words => words.iter().try_fold(0_u8, |days, word| Some(days | read(word)?)),
+            words => words.iter().try_fold(0_u8, |days, word| Some(days | parse_days(word)?)),
         };
         Ok(Self { days: days.ok_or(ParseScheduleError)?, at })
     }
 }
 
 /// Parses `mon` or a range such as `sun-thu`. A range may wrap around the end of the week.
-fn read(word: &str) -> Option<u8> {
+fn parse_days(word: &str) -> Option<u8> {
     let (first, last) = word.split_once('-').unwrap_or((word, word));
-    let place = |name: &str| WEEKDAY_NAMES.iter().position(|known| *known == name);
-    let first = place(first)?;
-    let last = place(last)?;
-    let more = (last + 7 - first) % 7;
-    Some((first..=first + more).fold(0, |days, day| days | (1_u8 << (day % 7))))
+    let index_of = |name: &str| WEEKDAY_NAMES.iter().position(|weekday| *weekday == name);
+    let first = index_of(first)?;
+    let last = index_of(last)?;
+    let extra_days = (last + 7 - first) % 7;
+    Some((first..=first + extra_days).fold(0, |days, day| days | (1_u8 << (day % 7))))
 }
 
 impl TryFrom<String> for Schedule {
@@ -195,8 +197,8 @@ mod tests {
     fn a_named_zone_keeps_its_hour_and_one_run_a_day_across_daylight_saving() {
         use crate::types::utc::{format, parse};
         let starts = |schedule: &str, after| {
-            let times = schedule.parse::<Schedule>().unwrap().or(DailyTime::default());
-            let starts = std::iter::successors(parse(after), |at| times.next(*at));
+            let times = schedule.parse::<Schedule>().unwrap().with_default_time(DailyTime::default());
+            let starts = std::iter::successors(parse(after), |at| times.next_after(*at));
             starts.skip(1).take(3).map(format).collect::<Vec<_>>().join(" ")
         };
         let spring = "2027-03-26T12:00:00Z";
@@ -234,10 +236,15 @@ mod tests {
 
     #[test]
     fn the_day_is_that_of_the_clock_that_the_time_names() {
-        let common = "00:30+01:00".parse().unwrap();
+        let default_time = "00:30+01:00".parse().unwrap();
         let at = |text: &str| utc::parse(text).unwrap();
         let next = |schedule: &str, after| {
-            schedule.parse::<Schedule>().unwrap().or(common).next(at(after)).map(utc::format)
+            schedule
+                .parse::<Schedule>()
+                .unwrap()
+                .with_default_time(default_time)
+                .next_after(at(after))
+                .map(utc::format)
         };
         // The 13th of December 2026 is a Sunday.
         assert_eq!(next("mon", "2026-12-13T12:00:00Z").unwrap(), "2026-12-13T23:30:00Z");
@@ -247,16 +254,16 @@ mod tests {
     }
 
     #[test]
-    fn what_was_missed_does_not_begin_on_a_day_that_is_not_chosen() {
-        let times = "thu fri 22:00".parse::<Schedule>().unwrap().or(DailyTime::default());
+    fn missed_run_waits_for_a_scheduled_day() {
+        let times = "thu fri 22:00".parse::<Schedule>().unwrap().with_default_time(DailyTime::default());
         let at = |text: &str| utc::parse(text).unwrap();
-        let has_come = |now| times.has_come(at("2026-12-09T22:00:00Z"), at(now));
+        let has_come = |now| times.is_due(at("2026-12-09T22:00:00Z"), at(now));
         assert!(!has_come("2026-12-10T21:59:59Z") && has_come("2026-12-10T22:00:00Z"));
         assert!(has_come("2026-12-11T03:00:00Z"), "the day after is chosen too");
         assert!(has_come("2026-12-12T03:59:59Z") && !has_come("2026-12-12T04:00:00Z"));
         assert!(!has_come("2026-12-17T21:59:59Z") && has_come("2026-12-17T22:00:00Z"));
-        let mornings = "fri 07:00".parse::<Schedule>().unwrap().or(DailyTime::default());
-        let has_come = |now| mornings.has_come(at("2026-12-04T07:00:00Z"), at(now));
+        let mornings = "fri 07:00".parse::<Schedule>().unwrap().with_default_time(DailyTime::default());
+        let has_come = |now| mornings.is_due(at("2026-12-04T07:00:00Z"), at(now));
         assert!(has_come("2026-12-11T23:59:59Z") && !has_come("2026-12-12T00:00:00Z"));
     }
 

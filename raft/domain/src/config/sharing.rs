@@ -34,7 +34,8 @@ impl RealmConfig {
     #[must_use]
     pub fn user_id(&self, user: &UserRef) -> UserId {
         let unknown = DirectoryId(user.connection.0.into_bytes());
-        let directory = self.connection(user.connection).map_or(unknown, |own| self.directory_of(own));
+        let directory =
+            self.connection(user.connection).map_or(unknown, |connection| self.directory_of(connection));
         UserId { directory, guid: user.guid }
     }
 
@@ -65,24 +66,24 @@ impl RealmConfig {
 
     /// Where a connection is used.
     #[must_use]
-    pub fn uses_of(&self, id: ConnectionId) -> Vec<ConnectionUse<'_>> {
-        let names = |scopes: &[RoleScope]| scopes.iter().any(|scope| scope.connection == id);
+    pub fn connection_uses(&self, id: ConnectionId) -> Vec<ConnectionUse<'_>> {
+        let uses_connection = |scopes: &[RoleScope]| scopes.iter().any(|scope| scope.connection == id);
         let uses = self.policies.iter().filter(|policy| {
-            policy.scope.iter().any(|one| one.connection == id)
-                || names(&policy.helpdesk.groups)
-                || names(&policy.helpdesk.denied)
-                || names(&policy.safeguards.protected_groups)
-                || policy.methods.iter().flat_map(|list| &list.privileged).any(|one| names(&one.groups))
+            policy.scope.iter().any(|entry| entry.connection == id)
+                || uses_connection(&policy.helpdesk.groups)
+                || uses_connection(&policy.helpdesk.denied)
+                || uses_connection(&policy.safeguards.protected_groups)
+                || policy.methods.iter().flat_map(|list| &list.privileged).any(|entry| uses_connection(&entry.groups))
                 || policy.workflows.iter().flat_map(|workflow| &workflow.activities).any(|activity| {
                     matches!(activity, Activity::AuthenticationMethods(methods)
-                        if methods.privileged.as_ref().is_some_and(|privileged| names(&privileged.groups)))
+                        if methods.privileged.as_ref().is_some_and(|privileged| uses_connection(&privileged.groups)))
                 })
         });
         let mirrored = self.general.mirror.as_ref().is_some_and(|mirror| mirror.connection == id);
         let administers = self.administrators.iter().any(|group| group.connection == id);
         let has_leavers = self.general.leavers.iter().any(|scope| scope.connection == id);
         let FactorSettings { issuers, staff, .. } = &*self.general.factors;
-        let signs_in = names(&staff.emergency)
+        let signs_in = uses_connection(&staff.emergency)
             || staff.kerberos.iter().any(|domain| domain.connection == id)
             || issuers.iter().flat_map(|issuer| &issuer.groups).any(|group| group.connection == id);
         let passwords = &self.general.passwords;
@@ -90,7 +91,7 @@ impl RealmConfig {
             || passwords.policies.iter().flat_map(|policy| &policy.scope).any(|scope| scope.connection == id);
         let others = [
             (administers, ConnectionUse::Administrators),
-            (names(&self.helpdesk), ConnectionUse::Helpdesk),
+            (uses_connection(&self.helpdesk), ConnectionUse::Helpdesk),
             (mirrored, ConnectionUse::Mirror),
             (has_leavers, ConnectionUse::Leavers),
             (signs_in, ConnectionUse::StaffSignIn),
@@ -100,30 +101,30 @@ impl RealmConfig {
                 ConnectionUse::ConnectedSystem,
             ),
         ];
-        let others = others.into_iter().filter(|(is_used, _)| *is_used).map(|(_, one)| one);
+        let others = others.into_iter().filter(|(is_used, _)| *is_used).map(|(_, entry)| entry);
         uses.map(|policy| ConnectionUse::Policy(policy.id, &policy.name)).chain(others).collect()
     }
 
     /// Returns a problem for each duplicate connection that a change would add. Existing duplicates pass. The check
     /// runs before the change is proposed, since a realm configured before this rule must stay editable.
     #[must_use]
-    pub fn doubled_by(&self, change: &ConfigChange) -> Vec<ConfigProblem> {
-        let Ok(next) = self.with(change.clone()) else { return Vec::new() };
-        let were_two = |one: &DomainConnection, other: &DomainConnection| {
+    pub fn duplicate_connection_problems(&self, change: &ConfigChange) -> Vec<ConfigProblem> {
+        let Ok(next) = self.with_change(change.clone()) else { return Vec::new() };
+        let were_duplicates = |one: &DomainConnection, other: &DomainConnection| {
             let one = self.connection(one.id);
             let other = self.connection(other.id);
-            one.zip(other).is_some_and(|(one, other)| is_double(one, other))
+            one.zip(other).is_some_and(|(one, other)| is_duplicate(one, other))
         };
         let mut problems = Vec::new();
-        for (place, connection) in next.connections.iter().enumerate() {
-            let before = next.connections.iter().take(place);
-            let mut doubles = before.filter(|other| is_double(other, connection));
-            if let Some(other) = doubles.find(|other| !were_two(other, connection)) {
+        for (index, connection) in next.connections.iter().enumerate() {
+            let before = next.connections.iter().take(index);
+            let mut duplicates = before.filter(|other| is_duplicate(other, connection));
+            if let Some(other) = duplicates.find(|other| !were_duplicates(other, connection)) {
                 let message = format!(
                     "the connection {} reaches the same users; share that one, or search below an OU of its own",
                     other.alias
                 );
-                problems.push(ConfigProblem { field: format!("connections[{place}].base"), message });
+                problems.push(ConfigProblem { field: format!("connections[{index}].base"), message });
             }
         }
         problems
@@ -153,11 +154,11 @@ impl DomainConnection {
 }
 
 /// Whether two connections are duplicates. They are not if they use different controllers or access accounts.
-fn is_double(one: &DomainConnection, other: &DomainConnection) -> bool {
+fn is_duplicate(one: &DomainConnection, other: &DomainConnection) -> bool {
     match (&one.endpoint, &other.endpoint) {
         (DirectoryEndpoint::Ldaps(one), DirectoryEndpoint::Ldaps(other)) => {
-            let asks_alike = one.servers == other.servers && one.bind_name == other.bind_name;
-            asks_alike && one.base.is_same(&other.base)
+            let has_same_access = one.servers == other.servers && one.bind_name == other.bind_name;
+            has_same_access && one.base.is_same(&other.base)
         }
         _ => false,
     }

@@ -35,18 +35,21 @@ fn a_second_connection_for_the_same_users_is_named_and_one_that_was_there_is_let
         }
         ConfigChange::PutConnection(Box::new(connection))
     };
-    let one = RealmConfig::empty().with(named(1, "ONE", "DC=corp,DC=example")).unwrap();
-    assert_eq!(one.doubled_by(&named(1, "SAME", "DC=corp,DC=example")), Vec::new());
-    assert_eq!(one.doubled_by(&named(2, "PART", "OU=Part,DC=corp,DC=example")), Vec::new());
+    let one = RealmConfig::empty().with_change(named(1, "ONE", "DC=corp,DC=example")).unwrap();
+    assert_eq!(one.duplicate_connection_problems(&named(1, "SAME", "DC=corp,DC=example")), Vec::new());
+    assert_eq!(
+        one.duplicate_connection_problems(&named(2, "PART", "OU=Part,DC=corp,DC=example")),
+        Vec::new()
+    );
     let second = named(2, "TWO", "dc=corp,dc=EXAMPLE");
-    let problems = one.doubled_by(&second);
+    let problems = one.duplicate_connection_problems(&second);
     assert_eq!(problems[0].field, "connections[1].base");
     assert!(problems[0].message.contains("ONE reaches the same users"), "{problems:?}");
-    let two = one.with(second.clone()).unwrap();
-    assert_eq!(two.doubled_by(&named(2, "OTHER NAME", "DC=corp,DC=example")), Vec::new());
-    assert_eq!(two.doubled_by(&named(3, "THREE", "DC=corp,DC=example")).len(), 1);
+    let two = one.with_change(second.clone()).unwrap();
+    assert_eq!(two.duplicate_connection_problems(&named(2, "OTHER NAME", "DC=corp,DC=example")), Vec::new());
+    assert_eq!(two.duplicate_connection_problems(&named(3, "THREE", "DC=corp,DC=example")).len(), 1);
 
-    assert_eq!(one.doubled_by(&second).len(), 1, "it asks the same as the same account");
+    assert_eq!(one.duplicate_connection_problems(&second).len(), 1, "it asks the same as the same account");
     for edit in [
         |ldaps: &mut LdapsSettings| ldaps.bind_name = "other".into(),
         |ldaps: &mut LdapsSettings| ldaps.servers.push("ldaps://dc2".into()),
@@ -55,7 +58,7 @@ fn a_second_connection_for_the_same_users_is_named_and_one_that_was_there_is_let
         let ConfigChange::PutConnection(connection) = &mut third else { panic!() };
         let DirectoryEndpoint::Ldaps(ldaps) = &mut connection.endpoint else { panic!() };
         edit(ldaps);
-        assert_eq!(one.doubled_by(&third), Vec::new());
+        assert_eq!(one.duplicate_connection_problems(&third), Vec::new());
     }
 }
 
@@ -67,11 +70,11 @@ fn a_site_with_a_name_that_the_first_release_does_not_take_needs_the_seventh_lev
         (&["default", "dns://corp.example/New York/"], FeatureLevel::SEVENTH),
     ] {
         let one = ConfigChange::PutConnection(Box::new(connection(servers)));
-        assert_eq!(one.needs(), needs);
-        let all = empty.with(one).unwrap();
-        assert_eq!(ConfigChange::Replace(Box::new(all)).needs(), needs);
+        assert_eq!(one.required_level(), needs);
+        let all = empty.with_change(one).unwrap();
+        assert_eq!(ConfigChange::Replace(Box::new(all)).required_level(), needs);
     }
-    let refused = empty.with(ConfigChange::PutConnection(Box::new(connection(&["dc1"]))));
+    let refused = empty.with_change(ConfigChange::PutConnection(Box::new(connection(&["dc1"]))));
     assert_eq!(refused.unwrap_err()[0].field, "connections[0].servers[0]");
 }
 
@@ -87,9 +90,9 @@ fn sites_to_push_to_need_a_base_that_tells_the_domain() {
     };
     let empty = RealmConfig::empty();
     let two = pushing(&["Bonn", "Berlin"], "OU=People,DC=corp");
-    assert!(empty.with(two).is_ok());
-    assert_eq!(pushing(&["Bonn", "Zürich"], "DC=corp").needs(), FeatureLevel::SEVENTH);
-    let refused = |change| empty.with(change).unwrap_err()[0].field.clone();
+    assert!(empty.with_change(two).is_ok());
+    assert_eq!(pushing(&["Bonn", "Zürich"], "DC=corp").required_level(), FeatureLevel::SEVENTH);
+    let refused = |change| empty.with_change(change).unwrap_err()[0].field.clone();
     assert_eq!(refused(pushing(&["Bonn"], "O=corp")), "connections[0].push_sites");
     assert_eq!(refused(pushing(&["Bonn", "Berlin", "BONN"], "DC=corp")), "connections[0].push_sites[2]");
     let many: Vec<_> = (0..17).map(|number| format!("site{number}")).collect();
@@ -98,13 +101,13 @@ fn sites_to_push_to_need_a_base_that_tells_the_domain() {
 }
 
 #[test]
-fn the_own_domain_must_be_told_by_the_base_and_the_visitors_computer_alone_names_no_controller() {
+fn implicit_server_entries_must_identify_a_controller() {
     let put = |servers: &[&str], base: &str| {
         let mut connection = connection(servers);
         if let DirectoryEndpoint::Ldaps(ldaps) = &mut connection.endpoint {
             ldaps.base = DistinguishedName::parse(base).unwrap();
         }
-        let problems = RealmConfig::empty().with(ConfigChange::PutConnection(Box::new(connection)));
+        let problems = RealmConfig::empty().with_change(ConfigChange::PutConnection(Box::new(connection)));
         problems.map(|_| Vec::new()).unwrap_or_else(|problems| problems)
     };
     assert_eq!(put(&["client", "default"], "OU=People,DC=corp"), Vec::new());

@@ -21,22 +21,22 @@ pub enum UndoError {
 /// # Errors
 /// [`UndoError::ChangedSince`] lists the fields that were changed again. [`UndoError::StillRequired`] means that the result
 /// does not deserialise as a configuration.
-pub fn undone(
+pub fn undo_change(
     before: &RealmConfig,
     after: &RealmConfig,
-    present: &RealmConfig,
+    current: &RealmConfig,
 ) -> Result<RealmConfig, UndoError> {
-    let tree = |config: &RealmConfig| {
-        let same = RealmConfig { revision: present.revision, ..config.clone() };
-        serde_json::to_value(same).map_err(|error| UndoError::StillRequired(error.to_string()))
+    let to_json = |config: &RealmConfig| {
+        let aligned = RealmConfig { revision: current.revision, ..config.clone() };
+        serde_json::to_value(aligned).map_err(|error| UndoError::StillRequired(error.to_string()))
     };
-    let before = tree(before)?;
-    let after = tree(after)?;
-    let present = tree(present)?;
-    let mut undo = UndoMerger { again: Vec::new() };
-    let merged = undo.merge("", Some(&before), Some(&after), Some(&present));
-    if !undo.again.is_empty() {
-        return Err(UndoError::ChangedSince(undo.again));
+    let before = to_json(before)?;
+    let after = to_json(after)?;
+    let current = to_json(current)?;
+    let mut merger = UndoMerger { conflicts: Vec::new() };
+    let merged = merger.merge("", Some(&before), Some(&after), Some(&current));
+    if !merger.conflicts.is_empty() {
+        return Err(UndoError::ChangedSince(merger.conflicts));
     }
     serde_json::from_value(merged.unwrap_or_default())
         .map_err(|error| UndoError::StillRequired(error.to_string()))
@@ -44,50 +44,50 @@ pub fn undone(
 
 struct UndoMerger {
     /// Places that were changed again.
-    again: Vec<String>,
+    conflicts: Vec<String>,
 }
 
 impl UndoMerger {
     fn merge(
         &mut self,
-        at: &str,
+        path: &str,
         before: Option<&Value>,
         after: Option<&Value>,
-        present: Option<&Value>,
+        current: Option<&Value>,
     ) -> Option<Value> {
-        if before == after || present == before {
-            return present.cloned();
+        if before == after || current == before {
+            return current.cloned();
         }
-        if present == after {
+        if current == after {
             return before.cloned();
         }
-        match (before, after, present) {
-            (Some(Value::Object(before)), Some(Value::Object(after)), Some(Value::Object(present))) => {
-                Some(Value::Object(self.members(at, [before, after, present])))
+        match (before, after, current) {
+            (Some(Value::Object(before)), Some(Value::Object(after)), Some(Value::Object(current))) => {
+                Some(Value::Object(self.merge_objects(path, [before, after, current])))
             }
-            (Some(Value::Array(before)), Some(Value::Array(after)), Some(Value::Array(present)))
-                if [before, after, present].iter().all(|list| have_ids(list)) =>
+            (Some(Value::Array(before)), Some(Value::Array(after)), Some(Value::Array(current)))
+                if [before, after, current].iter().all(|list| has_unique_ids(list)) =>
             {
-                Some(Value::Array(self.items(at, [before, after, present])))
+                Some(Value::Array(self.merge_lists(path, [before, after, current])))
             }
             _ => {
-                self.again.push(at.to_owned());
-                present.cloned()
+                self.conflicts.push(path.to_owned());
+                current.cloned()
             }
         }
     }
 
-    fn members(
+    fn merge_objects(
         &mut self,
-        at: &str,
-        [before, after, present]: [&Map<String, Value>; 3],
+        path: &str,
+        [before, after, current]: [&Map<String, Value>; 3],
     ) -> Map<String, Value> {
         let names: BTreeSet<&String> =
-            [before, after, present].into_iter().flat_map(|members| members.keys()).collect();
-        let dot = if at.is_empty() { "" } else { "." };
+            [before, after, current].into_iter().flat_map(|members| members.keys()).collect();
+        let dot = if path.is_empty() { "" } else { "." };
         let merged = names.into_iter().filter_map(|name| {
-            let at = format!("{at}{dot}{name}");
-            let value = self.merge(&at, before.get(name), after.get(name), present.get(name))?;
+            let path = format!("{path}{dot}{name}");
+            let value = self.merge(&path, before.get(name), after.get(name), current.get(name))?;
             Some((name.clone(), value))
         });
         merged.collect()
@@ -95,68 +95,73 @@ impl UndoMerger {
 
     /// Merges a list by id. Present items keep their order. Items that the change removed return to their old
     /// positions.
-    fn items(&mut self, at: &str, [before, after, present]: [&[Value]; 3]) -> Vec<Value> {
+    fn merge_lists(&mut self, path: &str, [before, after, current]: [&[Value]; 3]) -> Vec<Value> {
         let mut merged = Vec::new();
-        for item in present {
-            let was = find(before, id(item));
-            let became = find(after, id(item));
-            merged.extend(self.merge(&place(at, item), was, became, Some(item)));
+        for item in current {
+            let old_item = find_by_id(before, item_id(item));
+            let new_item = find_by_id(after, item_id(item));
+            merged.extend(self.merge(&item_path(path, item), old_item, new_item, Some(item)));
         }
-        for (index, item) in before.iter().enumerate().filter(|(_, item)| find(present, id(item)).is_none()) {
-            let Some(item) = self.merge(&place(at, item), Some(item), find(after, id(item)), None) else {
+        for (index, item) in
+            before.iter().enumerate().filter(|(_, item)| find_by_id(current, item_id(item)).is_none())
+        {
+            let Some(item) =
+                self.merge(&item_path(path, item), Some(item), find_by_id(after, item_id(item)), None)
+            else {
                 continue;
             };
             let earlier = before.iter().take(index).rev();
-            let follows =
-                earlier.filter_map(|one| merged.iter().position(|other| id(other) == id(one))).next();
-            merged.insert(follows.map_or(0, |place| place.saturating_add(1)), item);
+            let predecessor = earlier
+                .filter_map(|one| merged.iter().position(|other| item_id(other) == item_id(one)))
+                .next();
+            merged.insert(predecessor.map_or(0, |position| position.saturating_add(1)), item);
         }
-        self.order(at, [before, after, present], &mut merged);
+        self.restore_order(path, [before, after, current], &mut merged);
         merged
     }
 
     /// Puts the items back in their order, where the change moved them.
-    fn order(&mut self, at: &str, [before, after, present]: [&[Value]; 3], merged: &mut [Value]) {
-        let moved = common(before, after) != common(after, before);
-        if !moved || common(present, before) == common(before, present) {
+    fn restore_order(&mut self, path: &str, [before, after, current]: [&[Value]; 3], merged: &mut [Value]) {
+        let moved = common_ids(before, after) != common_ids(after, before);
+        if !moved || common_ids(current, before) == common_ids(before, current) {
             return;
         }
-        if common(present, after) != common(after, present) {
-            self.again.push(format!("{at}.order"));
+        if common_ids(current, after) != common_ids(after, current) {
+            self.conflicts.push(format!("{path}.order"));
             return;
         }
-        let mut wanted = before.iter().filter_map(|item| find(merged, id(item)).cloned());
-        let mut wanted: Vec<Value> = wanted.by_ref().collect();
-        wanted.reverse();
-        for slot in merged.iter_mut().filter(|item| find(before, id(item)).is_some()) {
-            if let Some(item) = wanted.pop() {
+        let mut ordered = before.iter().filter_map(|item| find_by_id(merged, item_id(item)).cloned());
+        let mut ordered: Vec<Value> = ordered.by_ref().collect();
+        ordered.reverse();
+        for slot in merged.iter_mut().filter(|item| find_by_id(before, item_id(item)).is_some()) {
+            if let Some(item) = ordered.pop() {
                 *slot = item;
             }
         }
     }
 }
 
-fn id(item: &Value) -> Option<&str> {
+fn item_id(item: &Value) -> Option<&str> {
     item.get("id").and_then(Value::as_str)
 }
 
-fn have_ids(list: &[Value]) -> bool {
-    let ids: BTreeSet<_> = list.iter().filter_map(id).collect();
+fn has_unique_ids(list: &[Value]) -> bool {
+    let ids: BTreeSet<_> = list.iter().filter_map(item_id).collect();
     ids.len() == list.len()
 }
 
-fn find<'v>(list: &'v [Value], wanted: Option<&str>) -> Option<&'v Value> {
-    list.iter().find(|item| id(item) == wanted)
+fn find_by_id<'v>(list: &'v [Value], target_id: Option<&str>) -> Option<&'v Value> {
+    list.iter().find(|item| item_id(item) == target_id)
 }
 
 /// The ids of one list that another has too.
-fn common<'v>(list: &'v [Value], other: &[Value]) -> Vec<Option<&'v str>> {
-    list.iter().map(id).filter(|id| find(other, *id).is_some()).collect()
+fn common_ids<'v>(list: &'v [Value], other: &[Value]) -> Vec<Option<&'v str>> {
+    list.iter().map(item_id).filter(|id| find_by_id(other, *id).is_some()).collect()
 }
 
-fn place(at: &str, item: &Value) -> String {
+fn item_path(path: &str, item: &Value) -> String {
     let name = ["name", "alias", "text", "id"].into_iter().find_map(|name| item.get(name)?.as_str());
-    format!("{at}[{}]", name.unwrap_or(""))
+    format!("{path}[{}]", name.unwrap_or(""))
 }
 
 #[cfg(test)]
@@ -198,42 +203,42 @@ mod tests {
         let second = renamed(&first, "Second");
         let mut third = RealmConfig { revision: Revision(7), ..second.clone() };
         third.general.session = Span::hours(2);
-        let undone = undone(&first, &second, &third).unwrap();
+        let undone = undo_change(&first, &second, &third).unwrap();
         assert_eq!(undone.general.organisation, first.general.organisation);
         assert_eq!((undone.general.session, undone.revision), (Span::hours(2), Revision(7)));
     }
 
     #[test]
-    fn what_was_changed_again_is_named_and_nothing_is_taken_back() {
+    fn undo_is_refused_for_fields_changed_since() {
         let first = RealmConfig::empty();
         let mut second = renamed(&first, "Second");
         second.general.session = Span::hours(2);
         let third = renamed(&second, "Third");
-        let refused = undone(&first, &second, &third).unwrap_err();
+        let refused = undo_change(&first, &second, &third).unwrap_err();
         assert_eq!(refused, UndoError::ChangedSince(vec!["general.organisation".into()]));
         assert_eq!(refused.to_string(), "changed again since: general.organisation");
     }
 
     #[test]
-    fn what_came_goes_and_what_went_comes_back_to_its_place() {
-        let undo = |before: &[u128], after: &[u128], present: &[u128]| {
-            undone(&with(before), &with(after), &with(present)).map(|config| ids(&config))
+    fn undo_restores_list_members_and_their_order() {
+        let merger = |before: &[u128], after: &[u128], current: &[u128]| {
+            undo_change(&with(before), &with(after), &with(current)).map(|config| ids(&config))
         };
-        assert_eq!(undo(&[1], &[1, 2], &[1, 2, 3]), Ok(vec![1, 3]));
-        assert_eq!(undo(&[1, 2, 3], &[1, 3], &[4, 1, 3]), Ok(vec![4, 1, 2, 3]));
-        assert_eq!(undo(&[1, 2], &[2], &[2]), Ok(vec![1, 2]));
-        assert_eq!(undo(&[1, 2], &[2, 1], &[2, 3, 1]), Ok(vec![1, 3, 2]));
+        assert_eq!(merger(&[1], &[1, 2], &[1, 2, 3]), Ok(vec![1, 3]));
+        assert_eq!(merger(&[1, 2, 3], &[1, 3], &[4, 1, 3]), Ok(vec![4, 1, 2, 3]));
+        assert_eq!(merger(&[1, 2], &[2], &[2]), Ok(vec![1, 2]));
+        assert_eq!(merger(&[1, 2], &[2, 1], &[2, 3, 1]), Ok(vec![1, 3, 2]));
         let again = UndoError::ChangedSince(vec!["connections.order".into()]);
-        assert_eq!(undo(&[1, 2, 3], &[3, 2, 1], &[2, 3, 1]), Err(again));
+        assert_eq!(merger(&[1, 2, 3], &[3, 2, 1], &[2, 3, 1]), Err(again));
     }
 
     #[test]
-    fn what_was_added_and_changed_since_is_not_dropped() {
+    fn undo_keeps_additions_that_were_edited_since() {
         let before = with(&[1]);
         let after = with(&[1, 2]);
-        let mut present = after.clone();
-        present.connections[1].profile_attribute = "info".into();
-        let refused = undone(&before, &after, &present).unwrap_err();
+        let mut current = after.clone();
+        current.connections[1].profile_attribute = "info".into();
+        let refused = undo_change(&before, &after, &current).unwrap_err();
         assert_eq!(refused, UndoError::ChangedSince(vec!["connections[C2]".into()]));
     }
 }

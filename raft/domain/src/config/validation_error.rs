@@ -19,12 +19,13 @@ use std::fmt;
 pub struct InvalidField {
     /// Where, as a path such as `policies[0].lockout.threshold`.
     pub field: String,
-    pub fault: ValidationError,
+    #[serde(rename = "fault")]
+    pub error: ValidationError,
 }
 
 impl From<InvalidField> for ConfigProblem {
-    fn from(InvalidField { field, fault }: InvalidField) -> Self {
-        Self { field, message: fault.to_string() }
+    fn from(InvalidField { field, error }: InvalidField) -> Self {
+        Self { field, message: error.to_string() }
     }
 }
 
@@ -88,11 +89,11 @@ impl fmt::Display for ConfigObjectKind {
 }
 
 /// The fault for a number outside `least..=most`.
-pub(super) fn between(least: u64, most: u64, of: LimitUnit) -> ValidationError {
-    ValidationError::Between { least, most, of }
+pub(super) fn range_error(min: u64, max: u64, unit: LimitUnit) -> ValidationError {
+    ValidationError::Between { min, max, unit }
 }
 
-fn group_of(questions: CallerQuestions) -> &'static str {
+fn question_kind_name(questions: CallerQuestions) -> &'static str {
     match questions {
         CallerQuestions::Mandatory => "mandatory",
         CallerQuestions::Helpdesk => "helpdesk",
@@ -105,18 +106,38 @@ fn group_of(questions: CallerQuestions) -> &'static str {
 #[serde(rename_all = "kebab-case")]
 pub enum ValidationError {
     /// A line of text that is too short, too long or not one line.
-    #[error("use {least} to {most} characters, none of them control characters")]
-    Line { least: usize, most: usize },
+    #[error("use {min} to {max} characters, none of them control characters")]
+    Line {
+        #[serde(rename = "least")]
+        min: usize,
+        #[serde(rename = "most")]
+        max: usize,
+    },
     /// Like [`Self::Line`], for a text that may be empty.
-    #[error("use at most {most} characters, none of them control characters")]
-    OptionalLine { most: usize },
+    #[error("use at most {max} characters, none of them control characters")]
+    OptionalLine {
+        #[serde(rename = "most")]
+        max: usize,
+    },
     /// A number out of its bounds.
-    #[error("use {least} to {most} {of}")]
-    Between { least: u64, most: u64, of: LimitUnit },
+    #[error("use {min} to {max} {unit}")]
+    Between {
+        #[serde(rename = "least")]
+        min: u64,
+        #[serde(rename = "most")]
+        max: u64,
+        #[serde(rename = "of")]
+        unit: LimitUnit,
+    },
     /// Too many of something.
-    #[error("use at most {most} {of}")]
+    #[error("use at most {max} {unit}")]
     #[serde(rename = "at-most")]
-    OverLimit { most: usize, of: LimitUnit },
+    OverLimit {
+        #[serde(rename = "most")]
+        max: usize,
+        #[serde(rename = "of")]
+        unit: LimitUnit,
+    },
     /// Too large a number.
     #[error("use at most {0}")]
     TooHigh(u32),
@@ -203,11 +224,13 @@ pub enum ValidationError {
     OtherChoice(usize),
 
     /// More questions for a caller than there are.
-    #[error("use 1 to {there}, the number of the policy's {} questions", group_of(*.of))]
+    #[error("use 1 to {available}, the number of the policy's {} questions", question_kind_name(*.kind))]
     CallerQuestions {
         /// How many questions of this kind the policy has.
-        there: usize,
-        of: CallerQuestions,
+        #[serde(rename = "there")]
+        available: usize,
+        #[serde(rename = "of")]
+        kind: CallerQuestions,
     },
     /// Operators would need answers that the policy stores only as hashes.
     #[error(
@@ -282,12 +305,14 @@ pub enum ValidationError {
     #[error("name at least one number of days before the password expires")]
     NoDay,
     /// Too many reminders, or too long a time.
-    #[error("use at most {most} numbers of days from 1 to {longest}")]
+    #[error("use at most {max} numbers of days from 1 to {max_days}")]
     Days {
         /// The maximum number of reminders.
-        most: usize,
+        #[serde(rename = "most")]
+        max: usize,
         /// The maximum number of days.
-        longest: u16,
+        #[serde(rename = "longest")]
+        max_days: u16,
     },
     /// Two entries for one domain.
     #[error("there is an entry for this domain before; put both together")]

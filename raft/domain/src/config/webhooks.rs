@@ -18,9 +18,9 @@ impl ReceiverUrl {
     pub fn without_path(&self) -> Self {
         let Self::Http(url) = self else { return self.clone() };
         let (scheme, _) = url.as_str().split_once("://").unwrap_or_default();
-        let hidden = format!("{scheme}://{}{REDACTED_PATH}", url.authority());
-        match hidden.parse() {
-            Ok(hidden) if url.path() != "/" => hidden,
+        let redacted = format!("{scheme}://{}{REDACTED_PATH}", url.authority());
+        match redacted.parse() {
+            Ok(redacted) if url.path() != "/" => redacted,
             // There is no path to hide. Parsing cannot fail: any host name leaves room for the placeholder.
             _ => self.clone(),
         }
@@ -35,12 +35,12 @@ impl Webhook {
     /// Resolves a placeholder path to the webhook's stored address; `None` if none matches. Other addresses are
     /// returned unchanged.
     #[must_use]
-    pub fn meant_url(kept: &[Self], id: WebhookId, url: &ReceiverUrl) -> Option<ReceiverUrl> {
+    pub fn resolve_redacted_url(stored: &[Self], id: WebhookId, url: &ReceiverUrl) -> Option<ReceiverUrl> {
         if !matches!(url, ReceiverUrl::Http(url) if url.path() == REDACTED_PATH) {
             return Some(url.clone());
         }
-        let kept = kept.iter().find(|kept| kept.id == id && kept.url.without_path() == *url);
-        kept.map(|kept| kept.url.clone())
+        let stored = stored.iter().find(|stored| stored.id == id && stored.url.without_path() == *url);
+        stored.map(|stored| stored.url.clone())
     }
 }
 
@@ -48,16 +48,19 @@ impl RealmConfig {
     /// Returns a copy with the webhooks' paths hidden, for readers who may not edit the configuration.
     #[must_use]
     pub fn without_webhook_paths(&self) -> Self {
-        let mut shown = self.clone();
-        for webhook in &mut shown.general.webhooks {
+        let mut redacted = self.clone();
+        for webhook in &mut redacted.general.webhooks {
             webhook.url = webhook.url.without_path();
         }
-        shown
+        redacted
     }
 
     /// Replaces the placeholders in a change's webhook addresses with the stored paths. Returns a problem for each
     /// placeholder that has no stored path.
-    pub fn with_kept_addresses(&self, mut change: ConfigChange) -> Result<ConfigChange, Vec<ConfigProblem>> {
+    pub fn restore_webhook_paths(
+        &self,
+        mut change: ConfigChange,
+    ) -> Result<ConfigChange, Vec<ConfigProblem>> {
         let webhooks = match &mut change {
             ConfigChange::SetGeneral(general) => &mut general.webhooks,
             ConfigChange::Replace(config) => &mut config.general.webhooks,
@@ -65,7 +68,7 @@ impl RealmConfig {
         };
         let mut problems = Vec::new();
         for (index, webhook) in webhooks.iter_mut().enumerate() {
-            match Webhook::meant_url(&self.general.webhooks, webhook.id, &webhook.url) {
+            match Webhook::resolve_redacted_url(&self.general.webhooks, webhook.id, &webhook.url) {
                 Some(url) => webhook.url = url,
                 None => problems.push(ConfigProblem {
                     field: format!("general.webhooks[{index}].url"),
@@ -78,52 +81,59 @@ impl RealmConfig {
 }
 
 impl ConfigValidator {
-    fn webhook_access(&mut self, at: &str, webhook: &Webhook) {
+    fn check_webhook_access(&mut self, path: &str, webhook: &Webhook) {
         let is_syslog = webhook.url.is_syslog();
         let has_tokens = webhook.token_url.is_some();
-        self.text(&format!("{at}.token_client"), &webhook.token_client, usize::from(has_tokens)..=255);
-        self.text(&format!("{at}.token_scope"), &webhook.token_scope, 0..=500);
+        self.check_text(
+            &format!("{path}.token_client"),
+            &webhook.token_client,
+            usize::from(has_tokens)..=255,
+        );
+        self.check_text(&format!("{path}.token_scope"), &webhook.token_scope, 0..=500);
         let has_client = !webhook.token_client.is_empty() || !webhook.token_scope.is_empty();
-        for (is_wrong, field, fault) in [
+        for (is_wrong, field, error) in [
             (is_syslog && webhook.credential.is_some(), "credential", ValidationError::NotForSyslog),
             (!is_syslog && webhook.line_feed, "line_feed", ValidationError::OnlyForSyslog),
             (has_tokens && webhook.credential.is_none(), "credential", ValidationError::IncompleteClient),
             (has_client && !has_tokens, "token_url", ValidationError::IncompleteClient),
         ] {
             if is_wrong {
-                self.add(format!("{at}.{field}"), fault);
+                self.add_error(format!("{path}.{field}"), error);
             }
         }
     }
 
-    pub(super) fn webhooks(&mut self, at: &str, webhooks: &[Webhook]) {
+    pub(super) fn check_webhooks(&mut self, path: &str, webhooks: &[Webhook]) {
         if webhooks.len() > Webhook::MAX_PER_REALM {
-            self.add(
-                at.to_owned(),
-                ValidationError::OverLimit { most: Webhook::MAX_PER_REALM, of: LimitUnit::Webhooks },
+            self.add_error(
+                path.to_owned(),
+                ValidationError::OverLimit { max: Webhook::MAX_PER_REALM, unit: LimitUnit::Webhooks },
             );
         }
         let mut names = BTreeSet::new();
         let mut ids = BTreeSet::new();
         for (index, webhook) in webhooks.iter().enumerate() {
-            let at = format!("{at}[{index}]");
-            self.text(&format!("{at}.name"), &webhook.name, 1..=100);
+            let path = format!("{path}[{index}]");
+            self.check_text(&format!("{path}.name"), &webhook.name, 1..=100);
             if !names.insert(webhook.name.to_lowercase()) {
-                self.add(format!("{at}.name"), ValidationError::RepeatedName(ConfigObjectKind::Webhook));
+                self.add_error(
+                    format!("{path}.name"),
+                    ValidationError::RepeatedName(ConfigObjectKind::Webhook),
+                );
             }
             if !ids.insert(webhook.id) {
-                self.add(format!("{at}.id"), ValidationError::RepeatedId(ConfigObjectKind::Webhook));
+                self.add_error(format!("{path}.id"), ValidationError::RepeatedId(ConfigObjectKind::Webhook));
             }
             if webhook.events.is_empty() {
-                self.add(format!("{at}.events"), ValidationError::NoEvent);
+                self.add_error(format!("{path}.events"), ValidationError::NoEvent);
             }
             if webhook.format.is_native() && (webhook.url.is_syslog() || !webhook.details.is_empty()) {
-                self.add(format!("{at}.format"), ValidationError::NativeFormat);
+                self.add_error(format!("{path}.format"), ValidationError::NativeFormat);
             }
-            self.webhook_access(&at, webhook);
-            let authorities = webhook.authorities.trim();
-            if !authorities.is_empty() && !authorities.contains("-----BEGIN CERTIFICATE-----") {
-                self.add(format!("{at}.authorities"), ValidationError::NotAnAuthority);
+            self.check_webhook_access(&path, webhook);
+            let ca_pem = webhook.authorities.trim();
+            if !ca_pem.is_empty() && !ca_pem.contains("-----BEGIN CERTIFICATE-----") {
+                self.add_error(format!("{path}.authorities"), ValidationError::NotAnAuthority);
             }
         }
     }
@@ -157,9 +167,9 @@ mod tests {
     }
 
     #[test]
-    fn an_address_without_its_path_stands_for_the_kept_one_at_the_same_place() {
+    fn url_without_path_resolves_to_the_stored_url() {
         let with = |url: &str| Webhook { url: url.parse().unwrap(), ..webhook(1) };
-        for (url, shown) in [
+        for (url, redacted) in [
             ("https://siem", "https://siem"),
             ("https://siem/", "https://siem/"),
             ("https://siem:8443/in/T0KEN?x=1", "https://siem:8443/(kept)"),
@@ -169,17 +179,18 @@ mod tests {
             let mut config = RealmConfig::empty();
             config.general.webhooks = vec![with(url)];
             let hidden = config.without_webhook_paths();
-            assert_eq!(hidden.general.webhooks[0].url.as_str(), shown);
+            assert_eq!(hidden.general.webhooks[0].url.as_str(), redacted);
             for change in [
                 ConfigChange::SetGeneral(hidden.general.clone()),
                 ConfigChange::Replace(Box::new(hidden.clone())),
             ] {
-                let next = config.with(config.with_kept_addresses(change).unwrap()).unwrap();
+                let next = config.with_change(config.restore_webhook_paths(change).unwrap()).unwrap();
                 assert_eq!(next.general.webhooks, config.general.webhooks, "{url}");
             }
         }
-        let kept = [with("https://siem/in?key=1")];
-        let meant = |id, url: &str| Webhook::meant_url(&kept, webhook(id).id, &url.parse().unwrap());
+        let stored = [with("https://siem/in?key=1")];
+        let meant =
+            |id, url: &str| Webhook::resolve_redacted_url(&stored, webhook(id).id, &url.parse().unwrap());
         assert_eq!(meant(1, "https://siem/other"), Some("https://siem/other".parse().unwrap()));
         for (id, url) in
             [(1, "https://siem:8443/(kept)"), (1, "https://other/(kept)"), (2, "https://siem/(kept)")]
@@ -187,7 +198,7 @@ mod tests {
             assert_eq!(meant(id, url), None, "{url}");
             let mut general = RealmConfig::empty().general;
             general.webhooks = vec![Webhook { url: url.parse().unwrap(), ..webhook(id) }];
-            let problems = RealmConfig::empty().with_kept_addresses(ConfigChange::SetGeneral(general));
+            let problems = RealmConfig::empty().restore_webhook_paths(ConfigChange::SetGeneral(general));
             assert_eq!(problems.unwrap_err()[0].field, "general.webhooks[0].url");
         }
     }
@@ -199,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn each_thing_that_is_wrong_is_named_by_its_place() {
+    fn each_invalid_setting_is_reported_by_field() {
         assert_eq!(fields((0..8).map(webhook).collect()), Vec::<String>::new());
         assert_eq!(fields((0..9).map(webhook).collect()), ["general.webhooks"]);
         let wrong = Webhook {

@@ -33,26 +33,27 @@ pub struct BundledQuestion {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error(
     "its workflows ask for questions that are not on the list of this policy: {}; add them there in these words, then take the file again",
-    quoted(.0)
+    join_quoted(.0)
 )]
 pub struct MissingQuestionsError(pub BTreeSet<String>);
 
-fn quoted(texts: &BTreeSet<String>) -> String {
+fn join_quoted(texts: &BTreeSet<String>) -> String {
     texts.iter().map(|text| format!("“{text}”")).collect::<Vec<_>>().join(", ")
 }
 
 impl BundledQuestion {
     /// Finds this question in `list` by its text. Falls back to its id, since it may have been reworded.
-    fn place_in(&self, list: &QaPolicy) -> Option<QuestionId> {
-        let alike = list.questions.iter().filter(|listed| listed.text == self.text);
+    fn find_in(&self, list: &QaPolicy) -> Option<QuestionId> {
+        let same_text = list.questions.iter().filter(|listed| listed.text == self.text);
         // If two questions have the same words, only the one that is not for the helpdesk can be asked here.
-        let best = alike.min_by_key(|listed| (listed.kind == QuestionKind::Helpdesk, listed.id != self.id));
-        best.or_else(|| list.listed(self.id)).map(|listed| listed.id)
+        let best =
+            same_text.min_by_key(|listed| (listed.kind == QuestionKind::Helpdesk, listed.id != self.id));
+        best.or_else(|| list.question(self.id)).map(|listed| listed.id)
     }
 }
 
 /// The ids of the questions that a workflow names explicitly.
-fn asked_for(workflow: &mut Workflow) -> impl Iterator<Item = &mut QuestionId> {
+fn question_ids_mut(workflow: &mut Workflow) -> impl Iterator<Item = &mut QuestionId> {
     let settings = workflow.activities.iter_mut().filter_map(|activity| match activity {
         Activity::AuthenticateWithQuestions(settings) => Some(settings),
         Activity::AuthenticationMethods(methods) => {
@@ -63,7 +64,7 @@ fn asked_for(workflow: &mut Workflow) -> impl Iterator<Item = &mut QuestionId> {
         }
         _ => None,
     });
-    let lists = settings.filter_map(|settings| match &mut settings.ask {
+    let lists = settings.filter_map(|settings| match &mut settings.selection {
         QuestionSelection::These(ids) => Some(ids),
         QuestionSelection::All | QuestionSelection::Random(_) => None,
     });
@@ -82,11 +83,12 @@ impl Workflow {
 impl ManagementPolicy {
     /// Exports the workflows with these ids.
     #[must_use]
-    pub fn bundled(&self, which: &BTreeSet<WorkflowId>) -> BundledWorkflows {
-        let chosen = self.workflows.iter().filter(|workflow| which.contains(&workflow.id));
-        let mut workflows: Vec<_> = chosen.cloned().collect();
-        let asked: BTreeSet<_> = workflows.iter_mut().flat_map(asked_for).map(|id| *id).collect();
-        let listed = self.qa.questions.iter().filter(|question| asked.contains(&question.id));
+    pub fn export_workflows(&self, ids: &BTreeSet<WorkflowId>) -> BundledWorkflows {
+        let selected = self.workflows.iter().filter(|workflow| ids.contains(&workflow.id));
+        let mut workflows: Vec<_> = selected.cloned().collect();
+        let question_ids: BTreeSet<_> =
+            workflows.iter_mut().flat_map(question_ids_mut).map(|id| *id).collect();
+        let listed = self.qa.questions.iter().filter(|question| question_ids.contains(&question.id));
         let questions = listed.map(|listed| BundledQuestion { id: listed.id, text: listed.text.clone() });
         BundledWorkflows { questions: questions.collect(), workflows }
     }
@@ -96,21 +98,21 @@ impl ManagementPolicy {
     ///
     /// # Errors
     /// The policy lacks a question.
-    pub fn with_workflows(&self, brought: BundledWorkflows) -> Result<Self, MissingQuestionsError> {
-        let BundledWorkflows { workflows, questions } = brought;
+    pub fn with_workflows(&self, bundle: BundledWorkflows) -> Result<Self, MissingQuestionsError> {
+        let BundledWorkflows { workflows, questions } = bundle;
         let mut policy = self.clone();
         let mut missing = BTreeSet::new();
         for mut workflow in workflows {
-            for id in asked_for(&mut workflow) {
+            for id in question_ids_mut(&mut workflow) {
                 // The bundle may lack a question's text. Its id must then be on the list, as in any other change.
                 let Some(question) = questions.iter().find(|question| question.id == *id) else { continue };
-                match question.place_in(&self.qa) {
-                    Some(own) => *id = own,
+                match question.find_in(&self.qa) {
+                    Some(local_id) => *id = local_id,
                     None => drop(missing.insert(question.text.clone())),
                 }
             }
-            match policy.workflows.iter_mut().find(|present| present.is_same(&workflow)) {
-                Some(present) => *present = Workflow { id: present.id, ..workflow },
+            match policy.workflows.iter_mut().find(|existing| existing.is_same(&workflow)) {
+                Some(existing) => *existing = Workflow { id: existing.id, ..workflow },
                 None => policy.workflows.push(workflow),
             }
         }
@@ -141,49 +143,49 @@ mod tests {
     }
 
     /// Exports the policy's first workflow, changed to ask these questions in two activities.
-    fn leaving(mut policy: ManagementPolicy, places: &[usize]) -> BundledWorkflows {
-        let ids = places.iter().map(|place| policy.qa.questions[*place].id).collect();
-        let asks = QuestionAuthentication::asking(QuestionSelection::These(ids));
+    fn leaving(mut policy: ManagementPolicy, indices: &[usize]) -> BundledWorkflows {
+        let ids = indices.iter().map(|index| policy.qa.questions[*index].id).collect();
+        let asks = QuestionAuthentication::with_selection(QuestionSelection::These(ids));
         let methods = AuthenticationMethods::any_of(vec![AuthenticationMethod::Questions(asks.clone())]);
         let workflow = &mut policy.workflows[0];
         workflow.activities =
             vec![Activity::AuthenticateWithQuestions(asks), Activity::AuthenticationMethods(methods)];
-        let which = [workflow.id].into();
-        policy.bundled(&which)
+        let ids = [workflow.id].into();
+        policy.export_workflows(&ids)
     }
 
-    fn asked(policy: &ManagementPolicy) -> Vec<u128> {
-        asked_for(&mut policy.workflows[0].clone()).map(|id| id.0.as_u128()).collect()
+    fn question_ids(policy: &ManagementPolicy) -> Vec<u128> {
+        question_ids_mut(&mut policy.workflows[0].clone()).map(|id| id.0.as_u128()).collect()
     }
 
     #[test]
-    fn questions_that_are_asked_for_one_by_one_are_found_by_their_words() {
-        let brought = leaving(asking(10, &[TOWN, "Not asked here", PET]), &[2, 0]);
-        let texts: Vec<_> = brought.questions.iter().map(|question| question.text.as_str()).collect();
+    fn individually_selected_questions_are_matched_by_text() {
+        let bundle = leaving(asking(10, &[TOWN, "Not asked here", PET]), &[2, 0]);
+        let texts: Vec<_> = bundle.questions.iter().map(|question| question.text.as_str()).collect();
         assert_eq!(texts, [TOWN, PET]);
-        let taken = asking(50, &[PET, TOWN]).with_workflows(brought.clone()).unwrap();
-        assert_eq!(asked(&taken), [50, 51, 50, 51]);
+        let taken = asking(50, &[PET, TOWN]).with_workflows(bundle.clone()).unwrap();
+        assert_eq!(question_ids(&taken), [50, 51, 50, 51]);
         // The ids of another policy may be those of other questions here.
-        let taken = asking(11, &[TOWN, PET]).with_workflows(brought.clone()).unwrap();
-        assert_eq!(asked(&taken), [12, 11, 12, 11]);
+        let taken = asking(11, &[TOWN, PET]).with_workflows(bundle.clone()).unwrap();
+        assert_eq!(question_ids(&taken), [12, 11, 12, 11]);
         // A question whose words were changed since is still the same one.
-        let taken = asking(10, &["Where were you born?", "Not asked here", PET]).with_workflows(brought);
-        assert_eq!(asked(&taken.unwrap()), [12, 10, 12, 10]);
+        let taken = asking(10, &["Where were you born?", "Not asked here", PET]).with_workflows(bundle);
+        assert_eq!(question_ids(&taken.unwrap()), [12, 10, 12, 10]);
     }
 
     #[test]
     fn a_question_that_is_missing_is_named() {
-        let brought = leaving(asking(10, &[TOWN, PET]), &[0, 1]);
-        let missing = asking(50, &[TOWN]).with_workflows(brought).unwrap_err();
+        let bundle = leaving(asking(10, &[TOWN, PET]), &[0, 1]);
+        let missing = asking(50, &[TOWN]).with_workflows(bundle).unwrap_err();
         assert_eq!(missing, MissingQuestionsError([PET.to_owned()].into()));
         assert!(missing.to_string().contains("“What was your first pet called?”; add them"), "{missing}");
     }
 
     #[test]
-    fn of_two_with_the_same_words_the_one_for_the_helpdesk_is_not_asked() {
+    fn text_match_skips_the_helpdesk_question() {
         let mut policy = asking(50, &[PET, PET]);
         policy.qa.questions[0].kind = QuestionKind::Helpdesk;
         let taken = policy.with_workflows(leaving(asking(10, &[PET]), &[0])).unwrap();
-        assert_eq!(asked(&taken), [51, 51]);
+        assert_eq!(question_ids(&taken), [51, 51]);
     }
 }

@@ -13,11 +13,11 @@ impl AdSite {
     /// Accepts a name of 1 to 63 bytes: letters, digits, blanks between them, and `-`, `_`, `&`, `'`, `(` and
     /// `)`.
     pub fn parse(text: &str) -> Result<Self, NameError> {
-        let is_taken = |c: char| c.is_alphanumeric() || " -_&'()".contains(c);
+        let is_allowed = |c: char| c.is_alphanumeric() || " -_&'()".contains(c);
         match text.len() {
             0 => Err(NameError::Empty),
             64.. => Err(NameError::TooLong { max: 63 }),
-            _ if text.chars().all(is_taken) && text.trim() == text => Ok(Self(text.to_owned())),
+            _ if text.chars().all(is_allowed) && text.trim() == text => Ok(Self(text.to_owned())),
             _ => Err(NameError::BadCharacter),
         }
     }
@@ -29,7 +29,7 @@ impl AdSite {
 
     /// Whether the name has only ASCII letters, digits, `-` and `_`. Programs before feature level 7 read no others.
     #[must_use]
-    pub fn is_plain(&self) -> bool {
+    pub fn is_plain_ascii(&self) -> bool {
         self.0.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
     }
 }
@@ -67,7 +67,7 @@ mod tests {
             ("東京", false),
             ("R&D (Bonn)", false),
         ] {
-            assert_eq!(AdSite::parse(name).map(|site| site.is_plain()), Ok(is_plain), "{name}");
+            assert_eq!(AdSite::parse(name).map(|site| site.is_plain_ascii()), Ok(is_plain), "{name}");
         }
         for bad in ["", " Bonn", "Bonn ", "a.b", "a/b", "a,CN=b", "a\\b", "a=b", "a\nb", &"ü".repeat(32)] {
             assert!(AdSite::parse(bad).is_err(), "{bad}");

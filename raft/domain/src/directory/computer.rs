@@ -15,15 +15,16 @@ impl ComputerName {
     pub const MAX_LEN: usize = 20;
 
     /// Takes the name also as `DOMAIN\name$` and as a DNS name.
-    pub fn parse(typed: &str) -> Result<Self, NameError> {
-        let name = typed.trim().rsplit('\\').next().and_then(|name| name.split('.').next());
-        let name =
-            name.unwrap_or_default().trim_matches(|letter: char| letter == '$' || letter.is_whitespace());
+    pub fn parse(input: &str) -> Result<Self, NameError> {
+        let name = input.trim().rsplit('\\').next().and_then(|name| name.split('.').next());
+        let name = name
+            .unwrap_or_default()
+            .trim_matches(|character: char| character == '$' || character.is_whitespace());
         if name.is_empty() {
             Err(NameError::Empty)
         } else if name.chars().count() > Self::MAX_LEN {
             Err(NameError::TooLong { max: Self::MAX_LEN })
-        } else if name.contains(|letter: char| letter.is_control() || "/:*?\"<>|".contains(letter)) {
+        } else if name.contains(|character: char| character.is_control() || "/:*?\"<>|".contains(character)) {
             Err(NameError::BadCharacter)
         } else {
             Ok(Self(name.to_ascii_uppercase()))
@@ -73,11 +74,11 @@ mod tests {
 
     #[test]
     fn a_computers_name_is_the_same_in_each_of_its_forms() {
-        for typed in ["lap-1", " LAP-1$ ", "CORP\\Lap-1$", "lap-1.corp.example"] {
-            assert_eq!(ComputerName::parse(typed).unwrap().as_str(), "LAP-1");
+        for input in ["lap-1", " LAP-1$ ", "CORP\\Lap-1$", "lap-1.corp.example"] {
+            assert_eq!(ComputerName::parse(input).unwrap().as_str(), "LAP-1");
         }
-        for typed in ["", "$", "lap*", "a\0", "abcdefghijklmnopqrstu"] {
-            assert!(ComputerName::parse(typed).is_err(), "{typed}");
+        for input in ["", "$", "lap*", "a\0", "abcdefghijklmnopqrstu"] {
+            assert!(ComputerName::parse(input).is_err(), "{input}");
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Distinguished names that no object can have. [`DistinguishedName::parse`] accepts them, since realms have some
 //! stored; saving a new one is refused.
 
-use super::{DistinguishedName, unescaped};
+use super::{DistinguishedName, split_unescaped};
 
 /// Why no object can have a distinguished name that an administrator entered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -22,19 +22,21 @@ impl DnSyntaxError {
 impl DistinguishedName {
     /// Why no object can have this name, if so.
     #[must_use]
-    pub fn misspelling(&self) -> Option<DnSyntaxError> {
+    pub fn syntax_error(&self) -> Option<DnSyntaxError> {
         let mut is_in_domain = false;
-        for part in unescaped(self.as_str(), &[',', ';']).into_iter().filter(|part| !part.trim().is_empty()) {
-            for pair in unescaped(part, &['+']) {
+        for part in
+            split_unescaped(self.as_str(), &[',', ';']).into_iter().filter(|part| !part.trim().is_empty())
+        {
+            for pair in split_unescaped(part, &['+']) {
                 let Some((kind, value)) = pair.split_once('=') else { return Some(DnSyntaxError::Malformed) };
                 let kind = kind.trim();
                 let value = value.trim();
-                if !is_attribute(kind) || value.is_empty() {
+                if !is_attribute_type(kind) || value.is_empty() {
                     return Some(DnSyntaxError::Malformed);
                 }
                 let is_domain = kind.eq_ignore_ascii_case("dc");
-                let goes_on = is_domain && value.contains(|c: char| c.is_whitespace() || c == '=');
-                if goes_on || (is_in_domain && !is_domain) {
+                let has_trailing_text = is_domain && value.contains(|c: char| c.is_whitespace() || c == '=');
+                if has_trailing_text || (is_in_domain && !is_domain) {
                     return Some(DnSyntaxError::MultipleNames);
                 }
                 is_in_domain = is_domain;
@@ -48,31 +50,31 @@ impl DistinguishedName {
     /// The same name in the form that Windows tools accept: commas between the parts, and no blanks around
     /// them.
     #[must_use]
-    pub fn tidy(&self) -> String {
-        self.tidy_parts().join(",")
+    pub fn to_windows_format(&self) -> String {
+        self.trimmed_parts().join(",")
     }
 
-    /// The trailing `DC=` parts, formatted as by [`Self::tidy`]; `None` if there are none.
+    /// The trailing `DC=` parts, formatted as by [`Self::to_windows_format`]; `None` if there are none.
     #[must_use]
     pub fn domain_part(&self) -> Option<String> {
-        let parts = self.tidy_parts();
+        let parts = self.trimmed_parts();
         let is_domain = |part: &String| part.to_lowercase().starts_with("dc=");
         let begin = parts.len() - parts.iter().rev().take_while(|part| is_domain(part)).count();
         parts.get(begin..).filter(|domain| !domain.is_empty()).map(|domain| domain.join(","))
     }
 
-    fn tidy_parts(&self) -> Vec<String> {
+    fn trimmed_parts(&self) -> Vec<String> {
         let part = |part: &str| match part.split_once('=') {
-            Some((kind, value)) => format!("{}={}", kind.trim(), trimmed(value)),
+            Some((kind, value)) => format!("{}={}", kind.trim(), trim_value(value)),
             None => part.trim().to_owned(),
         };
-        let parts = unescaped(self.as_str(), &[',', ';']);
+        let parts = split_unescaped(self.as_str(), &[',', ';']);
         parts.into_iter().filter(|part| !part.trim().is_empty()).map(part).collect()
     }
 }
 
 /// Without surrounding blanks, except an escaped one.
-fn trimmed(value: &str) -> String {
+fn trim_value(value: &str) -> String {
     let short = value.trim();
     let escapes = short.chars().rev().take_while(|c| *c == '\\').count();
     if escapes % 2 == 1 && value.trim_start().len() > short.len() {
@@ -83,7 +85,7 @@ fn trimmed(value: &str) -> String {
 }
 
 /// A name such as `OU`, or a dotted number (RFC 4512, 1.4).
-fn is_attribute(kind: &str) -> bool {
+fn is_attribute_type(kind: &str) -> bool {
     let is_word = kind.starts_with(|c: char| c.is_ascii_alphabetic())
         && kind.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     let number = kind.strip_prefix("OID.").unwrap_or(kind);
@@ -96,8 +98,8 @@ fn is_attribute(kind: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn misspelling(text: &str) -> Option<DnSyntaxError> {
-        DistinguishedName::parse(text).unwrap().misspelling()
+    fn syntax_error(text: &str) -> Option<DnSyntaxError> {
+        DistinguishedName::parse(text).unwrap().syntax_error()
     }
 
     #[test]
@@ -114,7 +116,7 @@ mod tests {
             ("OU=Größe,O=x", "OU=Größe,O=x", None),
         ] {
             assert_eq!(
-                (dn(typed).tidy().as_str(), dn(typed).domain_part().as_deref()),
+                (dn(typed).to_windows_format().as_str(), dn(typed).domain_part().as_deref()),
                 (tidy, domain),
                 "{typed}"
             );
@@ -122,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_directory_would_never_find_is_told_from_what_it_takes() {
+    fn misspelled_distinguished_names_are_detected() {
         for good in [
             "OU=People,DC=corp,DC=example",
             "ou = people , dc=corp, dc=example,",
@@ -132,7 +134,7 @@ mod tests {
             "OU=a=b,O=corp",
             "CN=Großer Tag",
         ] {
-            assert_eq!(misspelling(good), None, "{good}");
+            assert_eq!(syntax_error(good), None, "{good}");
         }
         for bad in [
             "LDAP://OU=Admins,DC=corp,DC=example",
@@ -143,7 +145,7 @@ mod tests {
             "Domain Users=,DC=x",
             "corp.example/People=x",
         ] {
-            assert_eq!(misspelling(bad), Some(DnSyntaxError::Malformed), "{bad}");
+            assert_eq!(syntax_error(bad), Some(DnSyntaxError::Malformed), "{bad}");
         }
         for two in [
             "OU=A,DC=corp OU=B,DC=corp",
@@ -151,7 +153,7 @@ mod tests {
             "OU=A,DC=corp, CN=B,OU=A,DC=corp",
             "OU=A,DC=corp and more",
         ] {
-            assert_eq!(misspelling(two), Some(DnSyntaxError::MultipleNames), "{two}");
+            assert_eq!(syntax_error(two), Some(DnSyntaxError::MultipleNames), "{two}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! What tells users of several directories apart. Each directory chooses its own ids, so an id alone names nobody.
 
-use super::{DirectoryKind, DistinguishedName, ObjectGuid, normal};
+use super::{DirectoryKind, DistinguishedName, ObjectGuid, normalize_dn};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
@@ -23,9 +23,10 @@ pub struct NamingRoot {
 impl NamingRoot {
     #[must_use]
     pub fn new(kind: DirectoryKind, name: &DistinguishedName) -> Self {
-        let parts = normal(name.as_str());
-        let has_type =
-            |part: &[(String, String)], attribute: &str| part.iter().all(|(own, _)| own == attribute);
+        let parts = normalize_dn(name.as_str());
+        let has_type = |part: &[(String, String)], attribute: &str| {
+            part.iter().all(|(part_type, _)| part_type == attribute)
+        };
         let labels = parts.iter().rev().take_while(|part| has_type(part, "dc")).count();
         let root = (labels > 0)
             .then_some(parts.len() - labels)

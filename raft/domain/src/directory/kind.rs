@@ -34,7 +34,7 @@ impl DirectoryKind {
     }
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
@@ -46,7 +46,7 @@ impl DirectoryKind {
 
     /// An attribute of the standard schema that has room for a profile, and that is rarely in use.
     #[must_use]
-    pub fn profile_attribute(self) -> &'static str {
+    pub fn default_profile_attribute(self) -> &'static str {
         match self {
             Self::ActiveDirectory | Self::AdLds => "comment",
             Self::Openldap | Self::Ds389 => "carLicense",

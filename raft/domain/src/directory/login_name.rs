@@ -32,7 +32,7 @@ impl LoginName {
 
     /// Derives the kind of name from its form. Only the directory decides which visible differences count.
     pub fn parse(text: &str) -> Result<Self, NameError> {
-        let text = passquorum_text::visible(text);
+        let text = passquorum_text::strip_invisible(text);
         let text = text.trim();
         if text.is_empty() {
             return Err(NameError::Empty);
@@ -79,29 +79,29 @@ impl LoginName {
     /// Narrows the accounts found for an address. A match by UPN wins over a match by [`implicit_upn`], which wins over
     /// a match by mail address.
     #[must_use]
-    pub fn owners<T>(
+    pub fn best_matches<T>(
         &self,
-        mut found: Vec<T>,
+        mut candidates: Vec<T>,
         upn: impl Fn(&T) -> Option<&str>,
         implicit: impl Fn(&T) -> Option<String>,
     ) -> Vec<T> {
-        let Self::Address(address) = self else { return found };
+        let Self::Address(address) = self else { return candidates };
         let address = address.to_lowercase();
-        let owns = |one: &T| upn(one).is_some_and(|upn| upn.to_lowercase() == address);
-        let is_implied = |one: &T| implicit(one).is_some_and(|name| name == address);
-        if found.iter().any(owns) {
-            found.retain(owns);
-        } else if found.iter().any(is_implied) {
-            found.retain(is_implied);
+        let matches_upn = |candidate: &T| upn(candidate).is_some_and(|upn| upn.to_lowercase() == address);
+        let matches_implicit_upn = |candidate: &T| implicit(candidate).is_some_and(|name| name == address);
+        if candidates.iter().any(matches_upn) {
+            candidates.retain(matches_upn);
+        } else if candidates.iter().any(matches_implicit_upn) {
+            candidates.retain(matches_implicit_upn);
         }
-        found
+        candidates
     }
 
     /// Adds the chosen domain, unless the name has one.
     #[must_use]
-    pub fn or_in(mut self, chosen: &str) -> Self {
+    pub fn with_default_domain(mut self, default_domain: &str) -> Self {
         if let Self::Account { domain, .. } | Self::Value { domain, .. } = &mut self {
-            domain.get_or_insert_with(|| chosen.to_owned());
+            domain.get_or_insert_with(|| default_domain.to_owned());
         }
         self
     }
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn login_names_are_told_by_their_form() {
+    fn login_names_are_classified_by_format() {
         let account = |domain: Option<&str>, name: &str| LoginName::Account {
             domain: domain.map(str::to_owned),
             account: name.to_owned(),
@@ -156,7 +156,7 @@ mod tests {
     #[test]
     fn an_address_is_that_of_whose_upn_it_is() {
         let owners = |typed: &str, upns: &[&'static str]| {
-            LoginName::parse(typed).unwrap().owners(upns.to_vec(), |upn| Some(*upn), |_| None)
+            LoginName::parse(typed).unwrap().best_matches(upns.to_vec(), |upn| Some(*upn), |_| None)
         };
         assert_eq!(owners("A@b.c", &["x@b.c", "a@B.c", "y@b.c"]), ["a@B.c"]);
         assert_eq!(owners("a@b.c", &["x@b.c", "y@b.c"]), ["x@b.c", "y@b.c"], "who has it as mail only");
@@ -165,13 +165,13 @@ mod tests {
     }
 
     #[test]
-    fn the_name_in_the_domain_goes_behind_a_upn_and_before_a_mail_address() {
+    fn account_name_ranks_between_upn_and_email() {
         let dn = DistinguishedName::parse("CN=x,OU=People,DC=Corp,DC=example").unwrap();
         let owners = |people: &[(&'static str, Option<&'static str>)]| {
             let name = LoginName::parse("Alice@corp.example").unwrap();
-            let implicit = |one: &(&str, _)| implicit_upn(one.0, &dn);
-            let found = name.owners(people.to_vec(), |one| one.1, implicit);
-            found.into_iter().map(|(account, _)| account).collect::<Vec<_>>()
+            let implicit = |candidate: &(&str, _)| implicit_upn(candidate.0, &dn);
+            let candidates = name.best_matches(people.to_vec(), |candidate| candidate.1, implicit);
+            candidates.into_iter().map(|(account, _)| account).collect::<Vec<_>>()
         };
         let own = ("ALICE", None);
         let by_mail = ("bob", Some("bob@mail.example"));

@@ -41,8 +41,8 @@ impl DomainPasswordRules {
 /// How long the domain or a PSO makes one user keep a password, and lets them keep it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct DomainPasswordAges {
-    pub least: Option<Span>,
-    pub most: Option<Span>,
+    pub min_age: Option<Span>,
+    pub max_age: Option<Span>,
     /// Whether the controller can check a reset against the password history. It always checks a change.
     pub resets_obey_history: bool,
 }

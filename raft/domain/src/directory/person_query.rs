@@ -2,7 +2,7 @@
 
 use super::NameError;
 use crate::types::time::Span;
-use passquorum_text::{unaccented, visible};
+use passquorum_text::{fold_accents, strip_invisible};
 
 /// A search for users.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -46,11 +46,11 @@ impl PersonQuery {
     /// # Errors
     /// The text is too short, too long, or has a control character.
     pub fn parse(text: &str) -> Result<Self, NameError> {
-        let text = Self::checked(text, 2)?;
+        let text = Self::validate_input(text, 2)?;
         if text.contains('@') {
             return Ok(Self::Email(text));
         }
-        Ok(Self::Names(Self::words(&text)))
+        Ok(Self::Names(Self::split_words(&text)))
     }
 
     /// The two searches for what an operator typed: the quick one, then the slow one, which finds more.
@@ -60,21 +60,21 @@ impl PersonQuery {
     pub fn for_operator(text: &str) -> Result<[Self; 2], NameError> {
         // One Chinese character or Korean syllable is a whole family name.
         let is_name = |c: char| c >= '\u{3400}' && c.is_alphabetic();
-        let text = Self::checked(text, if text.contains(is_name) { 1 } else { 2 })?;
-        let words = Self::words(&text);
+        let text = Self::validate_input(text, if text.contains(is_name) { 1 } else { 2 })?;
+        let words = Self::split_words(&text);
         Ok([Self::Prefixes(words.clone()), Self::Substrings { words, digits: telephone_digits(&text) }])
     }
 
     /// Address books write names as "Stone, Carol", and users copy them. A `*` adds nothing to a search for parts.
-    fn words(text: &str) -> Vec<String> {
+    fn split_words(text: &str) -> Vec<String> {
         let words = text.split(|c: char| {
             c.is_whitespace() || matches!(c, '*' | ',' | '\u{60c}' | '\u{3001}' | '\u{ff0c}')
         });
         words.filter(|word| !word.is_empty()).take(Self::MAX_WORDS).map(str::to_owned).collect()
     }
 
-    fn checked(text: &str, shortest: usize) -> Result<String, NameError> {
-        let text = visible(text);
+    fn validate_input(text: &str, min_len: usize) -> Result<String, NameError> {
+        let text = strip_invisible(text);
         let text = text.trim();
         if text.chars().nth(Self::MAX_LEN).is_some() {
             return Err(NameError::TooLong { max: Self::MAX_LEN });
@@ -82,7 +82,7 @@ impl PersonQuery {
         if text.chars().any(char::is_control) {
             return Err(NameError::BadCharacter);
         }
-        if text.chars().filter(|c| c.is_alphanumeric()).count() < shortest {
+        if text.chars().filter(|c| c.is_alphanumeric()).count() < min_len {
             return Err(NameError::Empty);
         }
         Ok(text.to_owned())
@@ -90,10 +90,10 @@ impl PersonQuery {
 
     /// Whether it matches a user, for directories that have no search of their own and know only these two attributes.
     #[must_use]
-    pub fn means(&self, display_name: &str, mail: Option<&str>) -> bool {
+    pub fn matches_name_or_email(&self, display_name: &str, email: Option<&str>) -> bool {
         self.matches(|attribute| match attribute {
             "displayName" => Some(display_name),
-            "mail" => mail,
+            "mail" => email,
             _ => None,
         })
     }
@@ -101,34 +101,41 @@ impl PersonQuery {
     /// Whether it matches the user who has these values. The words of the display name stand for first and last name.
     #[must_use]
     pub fn matches<'v>(&self, value: impl Fn(&str) -> Option<&'v str>) -> bool {
-        let lower = |attributes: &[&str]| -> Vec<String> {
-            attributes.iter().filter_map(|attribute| value(attribute)).map(unaccented).collect()
+        let normalized_values = |attributes: &[&str]| -> Vec<String> {
+            attributes.iter().filter_map(|attribute| value(attribute)).map(fold_accents).collect()
         };
-        let names = || value("displayName").unwrap_or_default().split_whitespace().map(unaccented);
-        let each = |words: &[String], own: Vec<String>, has: fn(&str, &str) -> bool| {
-            words.iter().all(|word| own.iter().any(|own| has(own, &unaccented(word))))
+        let names = || value("displayName").unwrap_or_default().split_whitespace().map(fold_accents);
+        let all_match = |words: &[String], candidates: Vec<String>, is_match: fn(&str, &str) -> bool| {
+            words
+                .iter()
+                .all(|word| candidates.iter().any(|candidate| is_match(candidate, &fold_accents(word))))
         };
         match self {
-            Self::Email(wanted) => lower(&["mail"]).contains(&unaccented(wanted)),
-            Self::Names(words) => each(words, names().collect(), |own, word| own.starts_with(word)),
-            Self::Prefixes(words) => {
-                each(words, names().chain(lower(&Self::INDEXED_ATTRIBUTES)).collect(), |own, word| {
-                    own.starts_with(word)
-                })
+            Self::Email(address) => normalized_values(&["mail"]).contains(&fold_accents(address)),
+            Self::Names(words) => {
+                all_match(words, names().collect(), |candidate, word| candidate.starts_with(word))
             }
+            Self::Prefixes(words) => all_match(
+                words,
+                names().chain(normalized_values(&Self::INDEXED_ATTRIBUTES)).collect(),
+                |candidate, word| candidate.starts_with(word),
+            ),
             Self::Substrings { words, digits } => {
-                let is_called = |digits: &String| {
-                    lower(&Self::PHONE_ATTRIBUTES).iter().any(|own| digits_of(own).contains(digits.as_str()))
+                let matches_phone = |digits: &String| {
+                    normalized_values(&Self::PHONE_ATTRIBUTES)
+                        .iter()
+                        .any(|candidate| extract_digits(candidate).contains(digits.as_str()))
                 };
-                each(words, lower(&Self::SCANNED_ATTRIBUTES), |own, word| own.contains(word))
-                    || digits.as_ref().is_some_and(is_called)
+                all_match(words, normalized_values(&Self::SCANNED_ATTRIBUTES), |candidate, word| {
+                    candidate.contains(word)
+                }) || digits.as_ref().is_some_and(matches_phone)
             }
         }
     }
 }
 
 #[must_use]
-pub fn digits_of(text: &str) -> String {
+pub fn extract_digits(text: &str) -> String {
     text.chars().filter(char::is_ascii_digit).collect()
 }
 
@@ -136,7 +143,7 @@ pub fn digits_of(text: &str) -> String {
 /// nine digits kept, so that the national and the international form of a number find each other.
 fn telephone_digits(text: &str) -> Option<String> {
     let is_number = text.chars().all(|c| c.is_ascii_digit() || c.is_whitespace() || "+-./()".contains(c));
-    let digits = digits_of(&text.replace("(0)", ""));
+    let digits = extract_digits(&text.replace("(0)", ""));
     let digits = digits.trim_start_matches('0');
     let last = digits.get(digits.len().saturating_sub(9)..)?;
     (is_number && last.len() >= 3).then(|| last.to_owned())
@@ -153,14 +160,20 @@ mod tests {
         assert_eq!(query(" Sam  Smi "), names(&["Sam", "Smi"]));
         assert_eq!(query("sam@corp.example"), PersonQuery::Email("sam@corp.example".into()));
         assert_eq!(query("\u{202a}Marsh, Alice\u{202c}"), names(&["Marsh", "Alice"]));
-        assert!(query("WEISS, rene").means("René Weiß", None));
+        assert!(query("WEISS, rene").matches_name_or_email("René Weiß", None));
         assert_eq!(query("田中"), names(&["田中"]));
         for (bad, why) in
             [("", NameError::Empty), ("s *", NameError::Empty), ("sa\0m", NameError::BadCharacter)]
         {
             assert_eq!(PersonQuery::parse(bad), Err(why), "{bad:?}");
         }
-        assert!(query("smi sam").means("Sam Smith", None) && !query("mith").means("Sam Smith", None));
-        assert!(query("S@b.c").means("Sam", Some("s@B.c")) && !query("s@b").means("Sam", Some("s@b.c")));
+        assert!(
+            query("smi sam").matches_name_or_email("Sam Smith", None)
+                && !query("mith").matches_name_or_email("Sam Smith", None)
+        );
+        assert!(
+            query("S@b.c").matches_name_or_email("Sam", Some("s@B.c"))
+                && !query("s@b").matches_name_or_email("Sam", Some("s@b.c"))
+        );
     }
 }

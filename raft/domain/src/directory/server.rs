@@ -53,14 +53,14 @@ impl ServerEntry {
             None => (rest.strip_suffix('/').unwrap_or(rest), None),
         };
         let site = site.map(AdSite::parse).transpose().map_err(|_| AddressError::Malformed)?;
-        if !is_name(domain) {
+        if !is_host_name(domain) {
             return Err(AddressError::Malformed);
         }
         Ok(Self::Dns { domain: domain.to_lowercase(), site })
     }
 
     /// Parses any entry. `client` and `default` take their domain from the search base.
-    pub fn of_connection(text: &str, base: &DistinguishedName) -> Result<Self, AddressError> {
+    pub fn parse_with_base(text: &str, base: &DistinguishedName) -> Result<Self, AddressError> {
         let own_domain = || base.dns_domain().ok_or(AddressError::Malformed);
         match text {
             CLIENT_CONTROLLER => Ok(Self::Client { domain: own_domain()? }),
@@ -69,24 +69,24 @@ impl ServerEntry {
         }
     }
 
-    /// Like [`Self::of_connection`], for an entry that an administrator is saving. Refuses entries that can never work,
+    /// Like [`Self::parse_with_base`], for an entry that an administrator is saving. Refuses entries that can never work,
     /// though a realm may have some stored.
-    pub fn entered(text: &str, base: &DistinguishedName) -> Result<Self, AddressError> {
-        let server = Self::of_connection(text, base)?;
+    pub fn parse_strict(text: &str, base: &DistinguishedName) -> Result<Self, AddressError> {
+        let server = Self::parse_with_base(text, base)?;
         match &server {
             Self::Host(address) if !address.starts_tls && CLEARTEXT_PORTS.contains(&address.port) => {
                 Err(AddressError::CleartextPort)
             }
             Self::Host(address) if address.is_global_catalog() => Err(AddressError::GlobalCatalog),
-            Self::Host(address) if !has_labels(&address.host) => Err(AddressError::Malformed),
-            Self::Dns { domain, .. } if !is_asked_for(domain) => Err(AddressError::NotInDns),
+            Self::Host(address) if !has_valid_labels(&address.host) => Err(AddressError::Malformed),
+            Self::Dns { domain, .. } if !is_queryable_domain(domain) => Err(AddressError::NotInDns),
             _ => Ok(server),
         }
     }
 
     /// Narrows the entry to a single controller; `None` if the controller depends on the visitor.
     #[must_use]
-    pub fn single(self) -> Option<Self> {
+    pub fn into_single_controller(self) -> Option<Self> {
         match self {
             Self::Dns { domain, .. } | Self::Default { domain } => Some(Self::Primary { domain }),
             Self::Client { .. } => None,
@@ -95,21 +95,21 @@ impl ServerEntry {
     }
 }
 
-fn is_name(text: &str) -> bool {
+fn is_host_name(text: &str) -> bool {
     !text.is_empty()
         && text.len() <= 253
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_'))
 }
 
 /// Whether each label has the 1 to 63 bytes that DNS allows. A trailing dot is accepted.
-fn has_labels(name: &str) -> bool {
+fn has_valid_labels(name: &str) -> bool {
     name.strip_suffix('.').unwrap_or(name).split('.').all(|label| (1..=63).contains(&label.len()))
 }
 
 /// Whether a name server can be queried for a name below this one.
-fn is_asked_for(domain: &str) -> bool {
+fn is_queryable_domain(domain: &str) -> bool {
     let last = domain.trim_end_matches('.').rsplit('.').next().unwrap_or_default();
-    has_labels(domain) && domain.parse::<std::net::IpAddr>().is_err() && !RESERVED_TLDS.contains(&last)
+    has_valid_labels(domain) && domain.parse::<std::net::IpAddr>().is_err() && !RESERVED_TLDS.contains(&last)
 }
 
 /// A domain controller's address.
@@ -119,7 +119,7 @@ pub struct ControllerAddress {
     port: u16,
     /// The name that the certificate must have. It comes from the configuration, never from DNS (RFC 4513, 3.1.3): any
     /// host of the company may have a certificate for its own name from the same authority.
-    certified: String,
+    certificate_name: String,
     starts_tls: bool,
 }
 
@@ -162,21 +162,21 @@ impl ControllerAddress {
             Some((host, port)) => (host, port.parse().map_err(|_| AddressError::Malformed)?),
             None => (rest, if starts_tls { LDAP_PORT } else { LDAPS_PORT }),
         };
-        if !is_name(host) || port == 0 {
+        if !is_host_name(host) || port == 0 {
             return Err(AddressError::Malformed);
         }
         let host = host.to_lowercase();
-        Ok(Self { certified: host.clone(), host, port, starts_tls })
+        Ok(Self { certificate_name: host.clone(), host, port, starts_tls })
     }
 
     /// A controller of a domain that DNS names, at the port of LDAP over TLS.
-    pub fn located(host: &str, domain: &str) -> Result<Self, AddressError> {
-        Ok(Self { certified: domain.to_owned(), ..Self::parse(&format!("ldaps://{host}"))? })
+    pub fn from_dns(host: &str, domain: &str) -> Result<Self, AddressError> {
+        Ok(Self { certificate_name: domain.to_owned(), ..Self::parse(&format!("ldaps://{host}"))? })
     }
 
     /// Whether it is the same controller, in any notation.
     #[must_use]
-    pub fn is_at(&self, other: &Self) -> bool {
+    pub fn is_same_endpoint(&self, other: &Self) -> bool {
         (&self.host, self.port) == (&other.host, other.port)
     }
 
@@ -215,8 +215,8 @@ impl ControllerAddress {
 
     /// The name that the certificate must be for. It does not say which host to connect to.
     #[must_use]
-    pub fn certified(&self) -> &str {
-        &self.certified
+    pub fn certificate_name(&self) -> &str {
+        &self.certificate_name
     }
 }
 
@@ -237,7 +237,7 @@ mod tests {
     fn an_address_is_a_host_and_maybe_a_port() {
         let shown = |text| {
             ControllerAddress::parse(text)
-                .map(|address| (address.to_string(), address.certified().to_owned()))
+                .map(|address| (address.to_string(), address.certificate_name().to_owned()))
         };
         assert_eq!(
             shown("ldaps://DC1.corp.example").unwrap(),
@@ -270,11 +270,14 @@ mod tests {
             assert_eq!(ServerEntry::parse(bad), Err(AddressError::Malformed), "{bad}");
         }
         let primary = ServerEntry::Primary { domain: "corp.example".to_owned() };
-        assert_eq!(ServerEntry::parse("dns://corp.example/Berlin").unwrap().single(), Some(primary));
+        assert_eq!(
+            ServerEntry::parse("dns://corp.example/Berlin").unwrap().into_single_controller(),
+            Some(primary)
+        );
     }
 
     #[test]
-    fn what_can_never_serve_is_refused_when_it_is_entered_and_read_where_it_is_stored() {
+    fn unusable_address_is_rejected_only_on_entry() {
         let base = DistinguishedName::parse("DC=corp,DC=example").unwrap();
         for (text, why) in [
             ("ldaps://dc1.corp.example:3269", AddressError::GlobalCatalog),
@@ -286,8 +289,8 @@ mod tests {
             ("dns://10.0.0.1", AddressError::NotInDns),
             ("dns://corp..example/Bonn", AddressError::NotInDns),
         ] {
-            assert_eq!(ServerEntry::entered(text, &base), Err(why), "{text}");
-            assert!(ServerEntry::of_connection(text, &base).is_ok(), "{text}");
+            assert_eq!(ServerEntry::parse_strict(text, &base), Err(why), "{text}");
+            assert!(ServerEntry::parse_with_base(text, &base).is_ok(), "{text}");
         }
         for text in [
             "ldaps://dc1.corp.example.",
@@ -297,10 +300,10 @@ mod tests {
             "dns://corp.example/Zürich",
             "default",
         ] {
-            assert!(ServerEntry::entered(text, &base).is_ok(), "{text}");
+            assert!(ServerEntry::parse_strict(text, &base).is_ok(), "{text}");
         }
         for text in ["ldaps://a,ldaps://b", "ldaps://[::1]", "ldaps://a:x", "dc1", "ldapi://dc1"] {
-            assert_eq!(ServerEntry::entered(text, &base), Err(AddressError::Malformed), "{text}");
+            assert_eq!(ServerEntry::parse_strict(text, &base), Err(AddressError::Malformed), "{text}");
         }
     }
 
@@ -308,13 +311,13 @@ mod tests {
     fn the_own_domain_is_that_of_the_base() {
         let base = DistinguishedName::parse("OU=People,DC=Corp,DC=example").unwrap();
         let domain = "corp.example".to_owned();
-        let of = |text: &str| ServerEntry::of_connection(text, &base).unwrap();
+        let of = |text: &str| ServerEntry::parse_with_base(text, &base).unwrap();
         assert_eq!(of("default"), ServerEntry::Default { domain: domain.clone() });
         assert_eq!(of("client"), ServerEntry::Client { domain: domain.clone() });
-        assert_eq!(of("default").single(), Some(ServerEntry::Primary { domain }));
-        assert_eq!(of("client").single(), None);
+        assert_eq!(of("default").into_single_controller(), Some(ServerEntry::Primary { domain }));
+        assert_eq!(of("client").into_single_controller(), None);
         assert_eq!(
-            ServerEntry::of_connection("default", &DistinguishedName::parse("O=corp").unwrap()),
+            ServerEntry::parse_with_base("default", &DistinguishedName::parse("O=corp").unwrap()),
             Err(AddressError::Malformed)
         );
         assert_eq!(ServerEntry::parse("default"), Err(AddressError::Malformed));
@@ -322,11 +325,11 @@ mod tests {
 
     #[test]
     fn a_controller_that_dns_names_has_to_prove_that_it_is_the_domains() {
-        let located = ControllerAddress::located("DC1.elsewhere.example", "corp.example").unwrap();
+        let located = ControllerAddress::from_dns("DC1.elsewhere.example", "corp.example").unwrap();
         assert_eq!((located.host(), located.port()), ("dc1.elsewhere.example", 636));
-        assert_eq!(located.certified(), "corp.example");
+        assert_eq!(located.certificate_name(), "corp.example");
         let written = ControllerAddress::parse("ldaps://dc1.elsewhere.example").unwrap();
-        assert!(located.is_at(&written));
+        assert!(located.is_same_endpoint(&written));
         assert_ne!(located, written);
     }
 }

@@ -34,9 +34,9 @@ impl EmailAddress {
     /// Builds a masked address from its first character and its domain.
     #[must_use]
     pub fn mask(first: char, domain: &str) -> String {
-        let ending = domain.rsplit_once('.').map(|(_, ending)| format!(".{ending}")).unwrap_or_default();
+        let tld = domain.rsplit_once('.').map(|(_, tld)| format!(".{tld}")).unwrap_or_default();
         let domain = domain.chars().next().unwrap_or('*');
-        format!("{first}***@{domain}***{ending}").to_lowercase()
+        format!("{first}***@{domain}***{tld}").to_lowercase()
     }
 
     /// Whether the domains are equal, or one is a subdomain of the other.
@@ -44,10 +44,10 @@ impl EmailAddress {
     pub fn shares_domain(&self, other: &Self) -> bool {
         let one = self.domain().to_lowercase();
         let other = other.domain().to_lowercase();
-        let is_in = |domain: &str, wider: &str| {
-            domain.strip_suffix(wider).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+        let is_within = |domain: &str, parent: &str| {
+            domain.strip_suffix(parent).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
         };
-        is_in(&one, &other) || is_in(&other, &one)
+        is_within(&one, &other) || is_within(&other, &one)
     }
 }
 
@@ -57,17 +57,18 @@ impl FromStr for EmailAddress {
     fn from_str(text: &str) -> Result<Self, ParseEmailAddressError> {
         let text = text.trim();
         let (local, domain) = text.split_once('@').ok_or(ParseEmailAddressError)?;
-        let atom = |c: char| c.is_ascii_alphanumeric() || "!#$%&'*+-/=?^_`{|}~".contains(c);
-        let local_fits =
-            local.len() <= 64 && local.split('.').all(|part| !part.is_empty() && part.chars().all(atom));
-        let label = |part: &str| {
+        let is_atom_char = |c: char| c.is_ascii_alphanumeric() || "!#$%&'*+-/=?^_`{|}~".contains(c);
+        let is_valid_local = local.len() <= 64
+            && local.split('.').all(|part| !part.is_empty() && part.chars().all(is_atom_char));
+        let is_label = |part: &str| {
             (1..=63).contains(&part.len())
                 && !part.starts_with('-')
                 && !part.ends_with('-')
                 && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
         };
-        let fits = local_fits && domain.len() <= 253 && text.len() <= 254 && domain.split('.').all(label);
-        if fits { Ok(Self(text.to_owned())) } else { Err(ParseEmailAddressError) }
+        let is_valid =
+            is_valid_local && domain.len() <= 253 && text.len() <= 254 && domain.split('.').all(is_label);
+        if is_valid { Ok(Self(text.to_owned())) } else { Err(ParseEmailAddressError) }
     }
 }
 

@@ -42,7 +42,7 @@ pub struct QueuedEmail {
     pub attempts: u32,
     pub state: EmailState,
     /// The results of the delivery attempts, from feature level 7 on.
-    #[serde(default, with = "document::only", skip_serializing_if = "DeliveryAttempts::is_none")]
+    #[serde(default, with = "document::only", skip_serializing_if = "DeliveryAttempts::is_empty")]
     pub tries: DeliveryAttempts,
 }
 
@@ -53,15 +53,15 @@ pub struct DeliveryAttempts {
     #[serde(default)]
     pub unfinished: u32,
     /// Why the last finished attempt failed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub trouble: Option<EmailDeliveryError>,
+    #[serde(rename = "trouble", default, skip_serializing_if = "Option::is_none")]
+    pub last_error: Option<EmailDeliveryError>,
 }
 
 impl DeliveryAttempts {
     /// After this many attempts without a result the mail is set aside, since it may be crashing the sending node.
     pub const MAX_UNFINISHED: u32 = 2;
 
-    pub(crate) fn is_none(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 }
@@ -183,53 +183,55 @@ impl QueuedEmail {
     /// Whether it waits, no node is sending it now, and it is not set aside.
     #[must_use]
     pub fn is_due(&self, at: Timestamp) -> bool {
-        at < self.not_after && self.is_free(at) && self.tries.unfinished < DeliveryAttempts::MAX_UNFINISHED
+        at < self.not_after
+            && self.is_unclaimed(at)
+            && self.tries.unfinished < DeliveryAttempts::MAX_UNFINISHED
     }
 
     /// Whether it waits and no node may try it, since too many attempts had no result.
     #[must_use]
-    pub fn is_set_aside(&self, at: Timestamp) -> bool {
-        self.is_free(at) && self.tries.unfinished >= DeliveryAttempts::MAX_UNFINISHED
+    pub fn is_quarantined(&self, at: Timestamp) -> bool {
+        self.is_unclaimed(at) && self.tries.unfinished >= DeliveryAttempts::MAX_UNFINISHED
     }
 
     /// Whether an attempt had no result: the mail may have crashed the node that made it.
     #[must_use]
-    pub fn is_doubtful(&self) -> bool {
+    pub fn has_unfinished_attempt(&self) -> bool {
         self.tries.unfinished > 0
     }
 
     /// Whether `longer` extends the claim of the leader that is sending the mail. A duplicate claim by that leader
     /// would end at about the same time as the first, so it does not count.
-    pub(crate) fn is_prolonged_by(&self, longer: EmailClaim, at: Timestamp) -> bool {
-        let held = |claim: &EmailClaim| {
-            let is_much_later = longer.until >= claim.until.plus(Self::MIN_CLAIM_EXTENSION);
-            claim.term == longer.term && at < claim.until && is_much_later
+    pub(crate) fn is_claim_extension(&self, new_claim: EmailClaim, at: Timestamp) -> bool {
+        let is_extended = |claim: &EmailClaim| {
+            let is_much_later = new_claim.until >= claim.until.plus(Self::MIN_CLAIM_EXTENSION);
+            claim.term == new_claim.term && at < claim.until && is_much_later
         };
-        self.is_doubtful()
-            && matches!(&self.state, EmailState::Waiting { claim: Some(claim), .. } if held(claim))
+        self.has_unfinished_attempt()
+            && matches!(&self.state, EmailState::Waiting { claim: Some(claim), .. } if is_extended(claim))
     }
 
     /// Cuts a prolonged claim down to the usual pause, since its attempt is over. Any other claim stays: a report can
     /// arrive late, when the next attempt is under way.
-    pub(crate) fn shorten(&mut self, prolonged: EmailClaim, at: Timestamp) {
-        let pause = Self::pause_after(self.attempts.saturating_sub(1));
+    pub(crate) fn shorten_claim(&mut self, extended_claim: EmailClaim, at: Timestamp) {
+        let delay = Self::retry_delay(self.attempts.saturating_sub(1));
         if let EmailState::Waiting { claim: Some(claim), .. } = &mut self.state
-            && *claim == prolonged
+            && *claim == extended_claim
         {
-            claim.until = claim.until.min(at.plus(pause));
+            claim.until = claim.until.min(at.plus(delay));
         }
     }
 
-    fn is_free(&self, at: Timestamp) -> bool {
+    fn is_unclaimed(&self, at: Timestamp) -> bool {
         matches!(&self.state, EmailState::Waiting { claim, .. } if claim.is_none_or(|claim| at >= claim.until))
     }
 
     /// Whether it has expired. A mail that is being sent expires only after that attempt has ended.
-    pub(crate) fn is_overdue(&self, at: Timestamp) -> bool {
-        at >= self.not_after && self.is_free(at)
+    pub(crate) fn is_expired(&self, at: Timestamp) -> bool {
+        at >= self.not_after && self.is_unclaimed(at)
     }
 
-    pub(crate) fn is_past(&self, at: Timestamp) -> bool {
+    pub(crate) fn is_past_retention(&self, at: Timestamp) -> bool {
         self.closed_at().is_some_and(|closed| at.since(closed) > Self::CLOSED_RETENTION)
     }
 
@@ -252,11 +254,11 @@ impl QueuedEmail {
     /// The length of the next claim. It starts at [`Self::ATTEMPT_TIMEOUT`] and doubles with each attempt, up to
     /// [`Self::MAX_RETRY_DELAY`].
     #[must_use]
-    pub fn next_pause(&self) -> Span {
-        Self::pause_after(self.attempts)
+    pub fn next_retry_delay(&self) -> Span {
+        Self::retry_delay(self.attempts)
     }
 
-    fn pause_after(earlier_attempts: u32) -> Span {
+    fn retry_delay(earlier_attempts: u32) -> Span {
         let doubled =
             Self::ATTEMPT_TIMEOUT.0.saturating_mul(1_u64.checked_shl(earlier_attempts).unwrap_or(u64::MAX));
         Span(doubled.min(Self::MAX_RETRY_DELAY.0))
@@ -268,8 +270,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pauses_double_up_to_the_longest() {
-        let mut mail = QueuedEmail {
+    fn backoff_doubles_up_to_the_maximum() {
+        let mut email = QueuedEmail {
             id: EmailId(uuid::Uuid::nil()),
             subject: None,
             queued_at: Timestamp(0),
@@ -281,8 +283,8 @@ mod tests {
         let pauses: Vec<u64> = [0, 1, 2, 5, 6, 63, 64, u32::MAX]
             .into_iter()
             .map(|attempts| {
-                mail.attempts = attempts;
-                mail.next_pause().0 / 1000
+                email.attempts = attempts;
+                email.next_retry_delay().0 / 1000
             })
             .collect();
         assert_eq!(pauses, [60, 120, 240, 1800, 1800, 1800, 1800, 1800]);

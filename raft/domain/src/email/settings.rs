@@ -32,11 +32,11 @@ pub struct EmailSettings {
 
 impl EmailSettings {
     /// The lowest feature level that allows these settings.
-    pub(crate) fn needs(&self) -> FeatureLevel {
+    pub(crate) fn required_level(&self) -> FeatureLevel {
         let is_oauth = |login: &SmtpLogin| login.oauth.is_some();
         let mut logins = self.servers.iter().filter_map(|server| server.login.as_ref());
-        let of_logins = if logins.any(is_oauth) { FeatureLevel::SEVENTH } else { FeatureLevel::START };
-        self.texts.iter().map(|text| text.template.needs()).fold(of_logins, Ord::max)
+        let login_level = if logins.any(is_oauth) { FeatureLevel::SEVENTH } else { FeatureLevel::START };
+        self.texts.iter().map(|text| text.template.required_level()).fold(login_level, Ord::max)
     }
 }
 
@@ -46,7 +46,7 @@ impl EmailSettings {
 pub struct SmtpServer {
     /// Its host name or address.
     pub host: String,
-    #[serde(default = "SmtpServer::usual_port")]
+    #[serde(default = "SmtpServer::default_port")]
     pub port: u16,
     #[serde(default)]
     pub security: SmtpSecurity,
@@ -80,14 +80,14 @@ pub struct OauthClient {
     /// The client's id.
     pub client: String,
     /// What the tokens are for.
-    #[serde(default = "OauthClient::exchange_online")]
+    #[serde(default = "OauthClient::exchange_online_scope")]
     pub scope: String,
 }
 
 impl OauthClient {
     /// The scope of Exchange Online.
     #[must_use]
-    pub fn exchange_online() -> String {
+    pub fn exchange_online_scope() -> String {
         "https://outlook.office365.com/.default".to_owned()
     }
 }
@@ -108,7 +108,7 @@ pub enum SmtpSecurity {
 impl SmtpServer {
     /// The port of SMTP.
     #[must_use]
-    pub fn usual_port() -> u16 {
+    pub fn default_port() -> u16 {
         25
     }
 
@@ -118,13 +118,13 @@ impl SmtpServer {
     pub fn context(host: &str, user: &str, oauth: Option<&OauthClient>) -> Vec<u8> {
         let host = host.to_lowercase();
         // No host name and no URL has a blank in it.
-        let bound = match oauth {
+        let context = match oauth {
             None => format!("{host} {user}"),
             Some(OauthClient { token_url, client, .. }) => {
                 format!("{host} {} {} {client} {user}", token_url.as_str(), client.len())
             }
         };
-        bound.into_bytes()
+        context.into_bytes()
     }
 
     #[must_use]
@@ -135,18 +135,18 @@ impl SmtpServer {
 
     /// The stored password of an account at a host, from any of these servers.
     #[must_use]
-    pub fn kept_password<'a>(
+    pub fn stored_password<'a>(
         servers: &'a [Self],
         host: &str,
         user: &str,
         oauth: Option<&OauthClient>,
     ) -> Option<&'a Sealed> {
-        let bound = Self::context(host, user, oauth);
+        let context = Self::context(host, user, oauth);
         let logins = servers.iter().filter_map(|server| Some((&server.host, server.login.as_ref()?)));
-        let mut same = logins
-            .filter(|(host, login)| Self::context(host, &login.user, login.oauth.as_ref()) == bound)
+        let mut passwords = logins
+            .filter(|(host, login)| Self::context(host, &login.user, login.oauth.as_ref()) == context)
             .map(|(_, login)| &login.password);
-        same.next()
+        passwords.next()
     }
 }
 
@@ -179,7 +179,7 @@ impl Default for NoticeRecipients {
 
 impl NoticeRecipients {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }

@@ -165,7 +165,7 @@ impl EmailTemplate {
     }
 
     /// The lowest feature level that knows it.
-    pub(super) fn needs(self) -> FeatureLevel {
+    pub(super) fn required_level(self) -> FeatureLevel {
         match self {
             Self::MethodAdded | Self::MethodRemoved => FeatureLevel::SEVENTH,
             Self::FirstPassword => FeatureLevel::EIGHTH,
@@ -186,12 +186,12 @@ impl EmailParameters {
     #[must_use]
     pub fn with(mut self, parameter: EmailParameter, value: &str) -> Self {
         let max = if parameter == EmailParameter::Link { usize::MAX } else { MAX_VALUE_LEN };
-        let plain = value.chars().take(max).map(|c| if breaks_lines(c) { ' ' } else { c });
+        let plain = value.chars().take(max).map(|c| if is_control_or_break(c) { ' ' } else { c });
         self.0.insert(parameter, plain.collect());
         self
     }
 
-    /// Adds an instant. It has no value before [`Self::with_times_as`], since it is written in the language of the mail.
+    /// Adds an instant. It has no value before [`Self::with_formatted_times`], since it is written in the language of the mail.
     #[must_use]
     pub fn with_time(mut self, parameter: EmailParameter, at: Timestamp) -> Self {
         self.1.push((parameter, at));
@@ -199,8 +199,8 @@ impl EmailParameters {
     }
 
     #[must_use]
-    pub fn with_times_as(&self, written: impl Fn(Timestamp) -> String) -> Self {
-        self.1.iter().fold(self.clone(), |values, (parameter, at)| values.with(*parameter, &written(*at)))
+    pub fn with_formatted_times(&self, format_time: impl Fn(Timestamp) -> String) -> Self {
+        self.1.iter().fold(self.clone(), |values, (parameter, at)| values.with(*parameter, &format_time(*at)))
     }
 
     /// An example value for each parameter, for previews.
@@ -222,7 +222,7 @@ impl EmailParameters {
     }
 }
 
-fn breaks_lines(c: char) -> bool {
+fn is_control_or_break(c: char) -> bool {
     c.is_control() || matches!(c, '\u{2028}' | '\u{2029}')
 }
 
@@ -246,8 +246,8 @@ pub enum EmailTemplateError {
 ///
 /// # Errors
 /// The first thing that is wrong.
-pub fn check(template: EmailTemplate, text: &str) -> Result<(), EmailTemplateError> {
-    each_part(text, |part| match part {
+pub fn check_template(template: EmailTemplate, text: &str) -> Result<(), EmailTemplateError> {
+    for_each_part(text, |part| match part {
         TemplatePart::Parameter(name) if !template.parameters().iter().any(|known| known.name() == name) => {
             let known: Vec<_> =
                 template.parameters().iter().map(|known| format!("{{{}}}", known.name())).collect();
@@ -266,21 +266,24 @@ enum TemplatePart<'a> {
     Parameter(&'a str),
 }
 
-fn each_part<'a, E>(text: &'a str, mut take: impl FnMut(TemplatePart<'a>) -> Result<(), E>) -> Result<(), E> {
+fn for_each_part<'a, E>(
+    text: &'a str,
+    mut visit: impl FnMut(TemplatePart<'a>) -> Result<(), E>,
+) -> Result<(), E> {
     let mut rest = text;
     while let Some((before, inner)) = rest.split_once('{') {
         let Some((name, after)) = inner.split_once('}') else { break };
-        take(TemplatePart::Text(before))?;
-        take(TemplatePart::Parameter(name))?;
+        visit(TemplatePart::Text(before))?;
+        visit(TemplatePart::Parameter(name))?;
         rest = after;
     }
-    take(TemplatePart::Text(rest))
+    visit(TemplatePart::Text(rest))
 }
 
 /// Replaces the parameters in a text with their values.
-pub(super) fn filled(text: &str, values: &EmailParameters) -> String {
+pub(super) fn fill_template(text: &str, values: &EmailParameters) -> String {
     let mut out = String::with_capacity(text.len());
-    let done = each_part::<std::convert::Infallible>(text, |part| {
+    let result = for_each_part::<std::convert::Infallible>(text, |part| {
         match part {
             TemplatePart::Text(text) => out.push_str(text),
             TemplatePart::Parameter(name) => {
@@ -290,22 +293,22 @@ pub(super) fn filled(text: &str, values: &EmailParameters) -> String {
         }
         Ok(())
     });
-    match done {
+    match result {
         Ok(()) => out,
     }
 }
 
 /// A text as one line.
-pub(super) fn one_line(text: &str) -> String {
-    text.chars().map(|c| if breaks_lines(c) { ' ' } else { c }).collect()
+pub(super) fn to_single_line(text: &str) -> String {
+    text.chars().map(|c| if is_control_or_break(c) { ' ' } else { c }).collect()
 }
 
 /// A text as HTML: its paragraphs and lines, everything else escaped.
-pub(super) fn as_html(language: &str, text: &str) -> String {
+pub(super) fn to_html(language: &str, text: &str) -> String {
     // With `dir="auto"`, each paragraph takes its direction from its own text.
-    let mut html = format!("<!DOCTYPE html>\n<html lang=\"{}\"><body>\n", escaped(language));
+    let mut html = format!("<!DOCTYPE html>\n<html lang=\"{}\"><body>\n", escape_html(language));
     for paragraph in text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty()) {
-        let lines: Vec<_> = paragraph.lines().map(escaped).collect();
+        let lines: Vec<_> = paragraph.lines().map(escape_html).collect();
         // Writing to a string does not fail.
         let _ = writeln!(html, "<p dir=\"auto\">{}</p>", lines.join("<br>\n"));
     }
@@ -315,7 +318,7 @@ pub(super) fn as_html(language: &str, text: &str) -> String {
 
 /// A text that is safe in HTML, also in an attribute.
 #[must_use]
-pub fn escaped(text: &str) -> String {
+pub fn escape_html(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         match c {

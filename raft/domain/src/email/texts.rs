@@ -1,6 +1,6 @@
 //! Fills in the text of a mail.
 
-use super::template::{EmailParameters, as_html, filled, one_line};
+use super::template::{EmailParameters, fill_template, to_html, to_single_line};
 use crate::types::language::Language;
 
 /// A rendered mail.
@@ -17,10 +17,10 @@ pub struct RenderedEmail {
 impl RenderedEmail {
     #[must_use]
     pub fn new(language: Language, subject: &str, body: &str, values: &EmailParameters) -> Self {
-        let text = filled(&body.replace("\r\n", "\n"), values);
+        let text = fill_template(&body.replace("\r\n", "\n"), values);
         Self {
-            subject: one_line(&filled(subject, values)).trim().to_owned(),
-            html: as_html(language.as_str(), &text),
+            subject: to_single_line(&fill_template(subject, values)).trim().to_owned(),
+            html: to_html(language.as_str(), &text),
             text,
             language,
         }
@@ -30,18 +30,21 @@ impl RenderedEmail {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::email::{EmailParameter, EmailTemplate, check};
+    use crate::email::{EmailParameter, EmailTemplate, check_template};
     use proptest::prelude::*;
 
     #[test]
     fn a_text_with_an_unknown_parameter_is_refused() {
-        let told = |text| check(EmailTemplate::Test, text).map_err(|problem| problem.to_string());
-        assert_eq!(told("{time} {site}"), Ok(()));
-        assert!(told("{code}").unwrap_err().starts_with("there is no {code} in this mail; it has {time}"));
-        assert!(told("{user_nam").unwrap_err().starts_with("a brace"));
-        assert!(told("}").unwrap_err().starts_with("a brace"));
-        assert!(told("{}").unwrap_err().starts_with("there is no {}"));
-        assert!(told("{{time}}").unwrap_err().starts_with("there is no {{time}"));
+        let check_text =
+            |text| check_template(EmailTemplate::Test, text).map_err(|problem| problem.to_string());
+        assert_eq!(check_text("{time} {site}"), Ok(()));
+        assert!(
+            check_text("{code}").unwrap_err().starts_with("there is no {code} in this mail; it has {time}")
+        );
+        assert!(check_text("{user_nam").unwrap_err().starts_with("a brace"));
+        assert!(check_text("}").unwrap_err().starts_with("a brace"));
+        assert!(check_text("{}").unwrap_err().starts_with("there is no {}"));
+        assert!(check_text("{{time}}").unwrap_err().starts_with("there is no {{time}"));
     }
 
     proptest! {
@@ -60,8 +63,8 @@ mod tests {
 
         #[test]
         fn what_passes_the_check_has_no_brace_left(text in "[a{}e_mit]{0,20}") {
-            if check(EmailTemplate::Test, &text).is_ok() {
-                let filled = filled(&text, &EmailParameters::default());
+            if check_template(EmailTemplate::Test, &text).is_ok() {
+                let filled = fill_template(&text, &EmailParameters::default());
                 prop_assert!(!filled.contains(['{', '}']), "{}", filled);
             }
         }

@@ -6,7 +6,7 @@ use crate::config::daily_time::DailyTime;
 use crate::config::factors::{ProviderParameter, TemplateSegment};
 use crate::config::log_rule::LogRule;
 use crate::config::schedule::Schedule;
-use crate::config::{Colour, Logo, masked};
+use crate::config::{Colour, Logo, mask_name};
 use crate::directory::{ClientController, DistinguishedName, PersonQuery};
 use crate::email::{self, EmailAddress, EmailTemplate};
 use crate::ports::connection_point::ExistingPoint;
@@ -20,26 +20,27 @@ use std::str::FromStr;
 
 /// Reads a text as each kind of value. A value that was taken must survive writing and reading.
 pub fn typed_values(data: &[u8]) {
-    let _ = Logo::from(data.to_vec()).kind();
+    let _ = Logo::from(data.to_vec()).detect_format();
     let Ok(text) = str::from_utf8(data) else { return };
-    of_visitors(text);
-    of_administrators(text);
-    of_the_directory(text);
+    fuzz_visitor_input(text);
+    fuzz_admin_input(text);
+    fuzz_directory_values(text);
 }
 
-fn read<T: FromStr + Display + PartialEq + Debug>(text: &str) -> Option<T> {
+fn parse_roundtrip<T: FromStr + Display + PartialEq + Debug>(text: &str) -> Option<T> {
     let value = text.parse::<T>().ok()?;
     assert_eq!(value.to_string().parse().ok().as_ref(), Some(&value));
     Some(value)
 }
 
-fn of_visitors(text: &str) {
-    for language in Language::accepted(text) {
-        assert_eq!(read(language.as_str()), Some(language));
+fn fuzz_visitor_input(text: &str) {
+    for language in Language::parse_accept_language(text) {
+        assert_eq!(parse_roundtrip(language.as_str()), Some(language));
     }
     if let Ok(passcode) = PasscodeText::parse(text) {
         assert!(
-            PasscodeText::parse(&passcode.grouped()).is_ok_and(|again| again.expose() == passcode.expose())
+            PasscodeText::parse(&passcode.format_grouped())
+                .is_ok_and(|reparsed| reparsed.expose() == passcode.expose())
         );
     }
     if let Some(code) = EmailCodeText::parse(text, 6) {
@@ -49,37 +50,42 @@ fn of_visitors(text: &str) {
         assert_eq!(ClientController::parse(controller.as_str()), Some(controller));
     }
     if let Ok(query) = PersonQuery::parse(text) {
-        let _ = query.means(text, Some(text));
+        let _ = query.matches_name_or_email(text, Some(text));
     }
-    drop((read::<EmailAddress>(text).map(|address| address.masked()), masked(text)));
+    drop((parse_roundtrip::<EmailAddress>(text).map(|address| address.masked()), mask_name(text)));
 }
 
-fn of_administrators(text: &str) {
-    let _ = (read::<Schedule>(text), read::<DailyTime>(text), read::<LogRule>(text), read::<Colour>(text));
-    let _ = read::<IpNetwork>(text).map(|network| network.contains([192, 0, 2, 1].into()));
-    let _ = read::<HostPort>(text).map(|address| address.ip());
-    drop(read::<SiteUrl>(text).map(|url| (url.host(), url.origin())));
-    drop(read::<WebhookUrl>(text).map(|url| (url.host().len(), url.port(), url.path())));
-    drop(read::<ReceiverUrl>(text));
-    let written = |piece| match piece {
+fn fuzz_admin_input(text: &str) {
+    let _ = (
+        parse_roundtrip::<Schedule>(text),
+        parse_roundtrip::<DailyTime>(text),
+        parse_roundtrip::<LogRule>(text),
+        parse_roundtrip::<Colour>(text),
+    );
+    let _ = parse_roundtrip::<IpNetwork>(text).map(|network| network.contains([192, 0, 2, 1].into()));
+    let _ = parse_roundtrip::<HostPort>(text).map(|address| address.ip());
+    drop(parse_roundtrip::<SiteUrl>(text).map(|url| (url.host(), url.origin())));
+    drop(parse_roundtrip::<WebhookUrl>(text).map(|url| (url.host().len(), url.port(), url.path())));
+    drop(parse_roundtrip::<ReceiverUrl>(text));
+    let to_text = |segment| match segment {
         TemplateSegment::Text(text) => text,
-        TemplateSegment::Parameter(parameter) => parameter.written(),
+        TemplateSegment::Parameter(parameter) => parameter.as_str(),
     };
-    assert_eq!(ProviderParameter::pieces(text).map(written).collect::<String>(), text);
-    EmailTemplate::ALL.iter().for_each(|template| drop(email::check(*template, text)));
+    assert_eq!(ProviderParameter::split_template(text).map(to_text).collect::<String>(), text);
+    EmailTemplate::ALL.iter().for_each(|template| drop(email::check_template(*template, text)));
 }
 
-fn of_the_directory(text: &str) {
+fn fuzz_directory_values(text: &str) {
     if let Some(at) = utc::parse(text) {
         assert_eq!(utc::parse(&utc::format(at)), Some(at));
     }
     let (name, keywords) = text.split_once('\n').unwrap_or((text, ""));
     let Ok(dn) = DistinguishedName::parse(name) else { return };
-    let _ = (dn.misspelling(), dn.tidy(), dn.domain_part());
+    let _ = (dn.syntax_error(), dn.to_windows_format(), dn.domain_part());
     let keywords = keywords.lines().map(str::to_owned).collect();
     let point =
         ExistingPoint { dn, name: name.to_owned(), keywords, bindings: Vec::new(), token: None, fence: None };
-    let _ = (point.owner(RealmId(uuid::Uuid::nil())), point.stamp(), point.urls(), point.version());
+    let _ = (point.owner(RealmId(uuid::Uuid::nil())), point.timestamp(), point.urls(), point.version());
 }
 
 #[cfg(test)]

@@ -37,14 +37,14 @@ impl ReminderRule {
 
     /// A rule without exceptions.
     #[must_use]
-    pub fn on(days: impl IntoIterator<Item = u16>) -> Self {
+    pub fn for_days(days: impl IntoIterator<Item = u16>) -> Self {
         Self { days: days.into_iter().collect(), except: Vec::new() }
     }
 }
 
 impl EnforcementRules {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }

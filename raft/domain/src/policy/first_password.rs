@@ -25,7 +25,7 @@ impl FirstPasswordSettings {
     pub const MAX_VALID_DAYS: u16 = 14;
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }

@@ -26,46 +26,46 @@ const SEPARATORS: [char; 4] = ['-', '.', '+', 'x'];
 /// A password from these bytes. `None` if the rules refuse it, for example because it contains a name, or if
 /// no password of this form can satisfy them.
 #[must_use]
-pub fn made_of(
+pub fn generate(
     random: &[u8; RANDOM_BYTES],
     requirements: &[PasswordRequirement],
-    facts: &RuleContext<'_>,
+    context: &RuleContext<'_>,
 ) -> Option<Password> {
-    let mut least = 0;
-    let mut most = u32::MAX;
-    let mut listed = None;
+    let mut min_len = 0;
+    let mut max_len = u32::MAX;
+    let mut required_char = None;
     for requirement in requirements {
         match requirement {
-            PasswordRequirement::MinLength(min) => least = least.max(*min),
-            PasswordRequirement::MaxLength(max) => most = most.min(*max),
+            PasswordRequirement::MinLength(min) => min_len = min_len.max(*min),
+            PasswordRequirement::MaxLength(max) => max_len = max_len.min(*max),
             PasswordRequirement::MinOfKind { kind: CharacterKind::Listed(list), .. } => {
-                listed = list.chars().next()
+                required_char = list.chars().next()
             }
             _ => {}
         }
     }
-    let groups_of = |characters: u32| (characters as usize).saturating_add(1);
-    let groups = DEFAULT_GROUPS.max(groups_of(least).div_ceil(5)).min(groups_of(most) / 5);
-    listed.into_iter().chain(SEPARATORS).find_map(|separator| {
-        let password = drawn(random, groups, separator)?;
+    let with_separator = |characters: u32| (characters as usize).saturating_add(1);
+    let groups = DEFAULT_GROUPS.max(with_separator(min_len).div_ceil(5)).min(with_separator(max_len) / 5);
+    required_char.into_iter().chain(SEPARATORS).find_map(|separator| {
+        let password = build_candidate(random, groups, separator)?;
         requirements
             .iter()
-            .all(|requirement| requirement.is_met(password.expose(), facts))
+            .all(|requirement| requirement.is_met(password.expose(), context))
             .then_some(password)
     })
 }
 
-fn drawn(random: &[u8; RANDOM_BYTES], groups: usize, separator: char) -> Option<Password> {
+fn build_candidate(random: &[u8; RANDOM_BYTES], groups: usize, separator: char) -> Option<Password> {
     let mut text = Zeroizing::new(String::with_capacity(groups.saturating_mul(8)));
     let mut draws =
-        random.chunks_exact(2).map(|two| two.iter().fold(0, |sum, byte| sum << 8 | usize::from(*byte)));
+        random.chunks_exact(2).map(|pair| pair.iter().fold(0, |sum, byte| sum << 8 | usize::from(*byte)));
     for group in 0..groups {
         if group > 0 {
             text.push(separator);
         }
         for alphabet in GROUP_ALPHABETS {
-            let letter = alphabet.get(draws.next()?.checked_rem(alphabet.len())?)?;
-            text.push(char::from(*letter));
+            let character = alphabet.get(draws.next()?.checked_rem(alphabet.len())?)?;
+            text.push(char::from(*character));
         }
     }
     Password::parse(text.as_str().to_owned()).ok()
@@ -78,7 +78,7 @@ mod tests {
     use passquorum_rules::words::WordLists;
     use proptest::prelude::*;
 
-    fn usual(min: u32, max: u32) -> Vec<PasswordRequirement> {
+    fn default_rules(min: u32, max: u32) -> Vec<PasswordRequirement> {
         vec![
             PasswordRequirement::MinLength(min),
             PasswordRequirement::MaxLength(max),
@@ -93,7 +93,7 @@ mod tests {
         requirements: &[PasswordRequirement],
     ) -> Option<String> {
         let owner = AccountDetails { account: account.into(), ..AccountDetails::default() };
-        let made = made_of(bytes, requirements, &RuleContext::of(&owner, &WordLists::new()));
+        let made = generate(bytes, requirements, &RuleContext::new(&owner, &WordLists::new()));
         made.map(|password| password.expose().to_owned())
     }
 
@@ -103,9 +103,12 @@ mod tests {
 
     #[test]
     fn a_name_in_it_and_rules_that_no_such_password_meets_give_none() {
-        assert_eq!(made(&[0; RANDOM_BYTES], "alice", &usual(8, 64)).as_deref(), Some("Aa2A-Aa2A-Aa2A-Aa2A"));
-        assert_eq!(made(&[0; RANDOM_BYTES], "aa2a", &usual(8, 64)), None);
-        assert_eq!(made(&[0; RANDOM_BYTES], "alice", &usual(1, 3)), None);
+        assert_eq!(
+            made(&[0; RANDOM_BYTES], "alice", &default_rules(8, 64)).as_deref(),
+            Some("Aa2A-Aa2A-Aa2A-Aa2A")
+        );
+        assert_eq!(made(&[0; RANDOM_BYTES], "aa2a", &default_rules(8, 64)), None);
+        assert_eq!(made(&[0; RANDOM_BYTES], "alice", &default_rules(1, 3)), None);
     }
 
     #[test]
@@ -114,20 +117,20 @@ mod tests {
             made(&[0; RANDOM_BYTES], "alice", &[PasswordRequirement::MaxLength(9), requirement]).unwrap()
         };
         assert_eq!(
-            with(PasswordRequirement::MinOfKind { kind: CharacterKind::Listed("!?".into()), least: 1 }),
+            with(PasswordRequirement::MinOfKind { kind: CharacterKind::Listed("!?".into()), min: 1 }),
             "Aa2A!Aa2A"
         );
         assert_eq!(
-            with(PasswordRequirement::MaxOfKind { kind: CharacterKind::Listed("-".into()), most: 0 }),
+            with(PasswordRequirement::MaxOfKind { kind: CharacterKind::Listed("-".into()), max: 0 }),
             "Aa2A.Aa2A"
         );
-        assert_eq!(with(PasswordRequirement::MaxOfKind { kind: CharacterKind::Other, most: 0 }), "Aa2AxAa2A");
+        assert_eq!(with(PasswordRequirement::MaxOfKind { kind: CharacterKind::Other, max: 0 }), "Aa2AxAa2A");
     }
 
     proptest! {
         #[test]
         fn it_is_as_long_as_the_rules_ask_and_has_no_lookalikes(bytes in bytes(), min in 1_u32..=240, more in 9_u32..16) {
-            let made = made(&bytes, "", &usual(min, min + more)).unwrap();
+            let made = made(&bytes, "", &default_rules(min, min + more)).unwrap();
             prop_assert!((min..=min + more).contains(&u32::try_from(made.len()).unwrap()));
             prop_assert!(!made.contains(['0', 'O', '1', 'l', 'I', 'o']));
         }

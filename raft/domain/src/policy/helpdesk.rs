@@ -85,7 +85,7 @@ impl HelpdeskTask {
     ];
 
     /// Those that can be part of a workflow. A link cannot: a password or passcode beside it would end it.
-    pub fn in_workflows() -> impl Iterator<Item = Self> {
+    pub fn workflow_tasks() -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(|task| *task != Self::SendFirstPasswordLink)
     }
 
@@ -130,11 +130,11 @@ pub struct CallerVerification {
     /// How long the operator may help the caller after that.
     pub valid_for: Span,
     /// Which questions.
-    #[serde(default, skip_serializing_if = "CallerQuestions::is_usual")]
+    #[serde(default, skip_serializing_if = "CallerQuestions::is_default")]
     pub from: CallerQuestions,
     /// Who compares the answers, and how much of them the operator learns.
-    #[serde(default, skip_serializing_if = "CallerCheck::is_usual")]
-    pub how: CallerCheck,
+    #[serde(rename = "how", default, skip_serializing_if = "CallerCheck::is_default")]
+    pub check: CallerCheck,
 }
 
 /// Which questions a caller has to answer.
@@ -164,13 +164,13 @@ pub enum CallerCheck {
 
 impl CallerQuestions {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
     /// Whether questions of this kind are among them.
     #[must_use]
-    pub fn include(self, kind: QuestionKind) -> bool {
+    pub fn includes(self, kind: QuestionKind) -> bool {
         match kind {
             QuestionKind::Mandatory => self != Self::Helpdesk,
             QuestionKind::Helpdesk => self != Self::Mandatory,
@@ -184,13 +184,13 @@ impl CallerCheck {
     pub const MAX_CHARACTERS: u32 = 8;
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
     /// Whether this check needs the answers themselves, not only their hashes.
     #[must_use]
-    pub fn needs_kept_answers(self) -> bool {
+    pub fn needs_stored_answers(self) -> bool {
         self != Self::OperatorTypes
     }
 }
@@ -201,12 +201,12 @@ impl CallerVerification {
     /// The maximum of `valid_for`: the length of an operator's session.
     pub const MAX_VALIDITY: Span = Span::hours(1);
     /// The default in the form.
-    pub const FORM_DEFAULT: Self = Self::typing(1, Span::minutes(15));
+    pub const FORM_DEFAULT: Self = Self::with_mandatory_questions(1, Span::minutes(15));
 
     /// This number of mandatory questions, whose answers the operator types.
     #[must_use]
-    pub const fn typing(questions: u32, valid_for: Span) -> Self {
-        Self { questions, valid_for, from: CallerQuestions::Mandatory, how: CallerCheck::OperatorTypes }
+    pub const fn with_mandatory_questions(questions: u32, valid_for: Span) -> Self {
+        Self { questions, valid_for, from: CallerQuestions::Mandatory, check: CallerCheck::OperatorTypes }
     }
 }
 
@@ -229,15 +229,15 @@ impl Default for HelpdeskPolicy {
 
 impl HelpdeskPolicy {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
     /// Whether it uses something that the first release does not know.
-    pub(super) fn is_of_seventh_level(&self) -> bool {
-        let removes = self.tasks.contains(&HelpdeskTask::RemoveMethod)
+    pub(super) fn needs_seventh_level(&self) -> bool {
+        let removes_methods = self.tasks.contains(&HelpdeskTask::RemoveMethod)
             || self.workflows.iter().any(|workflow| workflow.tasks.contains(HelpdeskTask::RemoveMethod));
-        removes || self.another_way || self.offline || !self.caller_factors.is_empty()
+        removes_methods || self.another_way || self.offline || !self.caller_factors.is_empty()
     }
 
     /// The workflow with this id, while operators may use it.
@@ -248,8 +248,8 @@ impl HelpdeskPolicy {
 
     /// Whether operators may do this: by itself, or within a workflow.
     #[must_use]
-    pub fn permits(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> bool {
-        match within {
+    pub fn permits(&self, task: HelpdeskTask, workflow_id: Option<WorkflowId>) -> bool {
+        match workflow_id {
             None => self.tasks.contains(&task),
             Some(id) => self.workflow(id).is_some_and(|workflow| workflow.tasks.contains(task)),
         }

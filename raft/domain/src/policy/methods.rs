@@ -16,7 +16,7 @@ use std::str::FromStr;
 pub struct MethodList {
     /// In display order; the first is preselected.
     pub offered: Vec<ListedMethod>,
-    #[serde(default, skip_serializing_if = "ProofRequirement::is_usual")]
+    #[serde(default, skip_serializing_if = "ProofRequirement::is_default")]
     pub needs: ProofRequirement,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub privileged: Option<PrivilegedRequirement>,
@@ -75,11 +75,11 @@ impl From<ListedMethod> for String {
 
 impl ListedMethod {
     #[must_use]
-    pub fn with_settings(&self) -> AuthenticationMethod {
+    pub fn to_authentication_method(&self) -> AuthenticationMethod {
         match self {
-            Self::Questions => {
-                AuthenticationMethod::Questions(QuestionAuthentication::asking(QuestionSelection::All))
-            }
+            Self::Questions => AuthenticationMethod::Questions(QuestionAuthentication::with_selection(
+                QuestionSelection::All,
+            )),
             Self::EmailCode => AuthenticationMethod::MailCode(EmailCodeAuthentication {
                 to: CodeAddress::PrivateOrDirectory,
                 ..EmailCodeAuthentication::default()
@@ -88,7 +88,7 @@ impl ListedMethod {
         }
     }
 
-    fn of(proof: &Activity) -> Option<Self> {
+    fn from_activity(proof: &Activity) -> Option<Self> {
         match proof {
             Activity::AuthenticateWithQuestions(_) => Some(Self::Questions),
             Activity::AuthenticateWithMailCode(_) => Some(Self::EmailCode),
@@ -114,12 +114,15 @@ impl MethodList {
     }
 
     /// The list that comes closest to a workflow's own proof.
-    fn of(proof: &Activity) -> Option<Self> {
+    fn from_activity(proof: &Activity) -> Option<Self> {
         let Activity::AuthenticationMethods(methods) = proof else {
-            return Some(Self { offered: vec![ListedMethod::of(proof)?], ..Self::default() });
+            return Some(Self { offered: vec![ListedMethod::from_activity(proof)?], ..Self::default() });
         };
-        let offered =
-            methods.offered.iter().filter_map(|method| ListedMethod::of(&method.activity())).collect();
+        let offered = methods
+            .offered
+            .iter()
+            .filter_map(|method| ListedMethod::from_activity(&method.to_activity()))
+            .collect();
         Some(Self {
             offered,
             needs: methods.needs,
@@ -134,8 +137,9 @@ impl ManagementPolicy {
     #[must_use]
     pub fn closest_methods(&self) -> MethodList {
         let forgot = self.workflows.iter().filter(|workflow| workflow.kind == WorkflowKind::ForgotPassword);
-        let own = || forgot.flat_map(|workflow| &workflow.activities).find_map(MethodList::of);
-        self.methods.clone().or_else(own).unwrap_or_default()
+        let from_workflow =
+            || forgot.flat_map(|workflow| &workflow.activities).find_map(MethodList::from_activity);
+        self.methods.clone().or_else(from_workflow).unwrap_or_default()
     }
 
     /// Its list as a choice of methods, without the questions that users are moving away from.
@@ -146,7 +150,7 @@ impl ManagementPolicy {
         if let Some(privileged) = &mut privileged {
             privileged.groups.extend_from_slice(&self.safeguards.protected_groups);
         }
-        let offered = list.offered.iter().map(ListedMethod::with_settings).collect();
+        let offered = list.offered.iter().map(ListedMethod::to_authentication_method).collect();
         Some(AuthenticationMethods {
             needs: list.needs,
             privileged,
@@ -179,29 +183,29 @@ impl ManagementPolicy {
     #[must_use]
     pub fn uses_questions(&self) -> bool {
         let uses =
-            |step: &Activity| step.asked_questions().is_some() || matches!(step, Activity::EditProfile(_));
+            |step: &Activity| step.question_settings().is_some() || matches!(step, Activity::EditProfile(_));
         self.methods.as_ref().is_none_or(|list| list.offers_questions() || list.questions_until.is_some())
             || self.enabled_activities().any(uses)
     }
 
     /// The factors that verify a caller: the helpdesk's own, or else those of the list that work on the phone.
     pub fn caller_factors(&self) -> impl Iterator<Item = &Factor> {
-        let own = &self.helpdesk.caller_factors;
-        let listed = self.methods.iter().filter(|_| own.is_empty()).flat_map(MethodList::factors);
-        own.iter().chain(listed.filter(|factor| !factor.traits().needs_browser))
+        let configured = &self.helpdesk.caller_factors;
+        let listed = self.methods.iter().filter(|_| configured.is_empty()).flat_map(MethodList::factors);
+        configured.iter().chain(listed.filter(|factor| !factor.traits().needs_browser))
     }
 }
 
 impl Workflow {
     fn has_own_methods(&self) -> bool {
-        let has = |is_it: fn(&Activity) -> bool| self.activities.iter().any(is_it);
+        let has = |predicate: fn(&Activity) -> bool| self.activities.iter().any(predicate);
         let recovers = has(|step| matches!(step, Activity::ResetPassword(_) | Activity::UnlockAccount(_)));
         let proves = has(|step| {
             matches!(step, Activity::AuthenticateWithPolicyMethods(_) | Activity::AuthenticateWithPasscode(_))
         });
         (recovers && !proves)
             || has(|step| {
-                MethodList::of(step).is_some()
+                MethodList::from_activity(step).is_some()
                     || matches!(step, Activity::EditProfile(_) | Activity::RegisterMethods(_))
             })
     }
@@ -210,21 +214,21 @@ impl Workflow {
     fn follow_policy_methods(&mut self) {
         let (is_replaced, step): (fn(&Activity) -> bool, _) = match self.kind {
             WorkflowKind::ForgotPassword | WorkflowKind::UnlockAccount => (
-                |step| MethodList::of(step).is_some(),
+                |step| MethodList::from_activity(step).is_some(),
                 Activity::AuthenticateWithPolicyMethods(PolicyMethodsAuthentication {}),
             ),
             WorkflowKind::Register | WorkflowKind::ManageProfile | WorkflowKind::UsePasscode => (
                 |step| {
                     matches!(step, Activity::EditProfile(_) | Activity::RegisterMethods(_))
-                        && step.around().is_none()
+                        && step.hooks().is_none()
                 },
                 Activity::RegisterPolicyMethods(RegisterPolicyMethods {}),
             ),
             WorkflowKind::ManagePasswords | WorkflowKind::Custom | WorkflowKind::Notifications => return,
         };
-        if let Some(own) = self.activities.iter_mut().find(|own| is_replaced(own)) {
-            *own = step;
-            self.describe_without_questions();
+        if let Some(activity) = self.activities.iter_mut().find(|activity| is_replaced(activity)) {
+            *activity = step;
+            self.use_neutral_description();
         }
     }
 }

@@ -55,7 +55,7 @@ pub struct PasswordScope {
 
 impl PasswordScope {
     #[must_use]
-    pub fn names(&self) -> PolicyScope<&DistinguishedName> {
+    pub fn to_policy_scope(&self) -> PolicyScope<&DistinguishedName> {
         PolicyScope::Both { ous: self.ous.iter().collect(), groups: self.groups.iter().collect() }
     }
 }
@@ -77,8 +77,8 @@ pub struct PolicyRule {
 
 impl PolicyRule {
     #[must_use]
-    pub fn holds_everywhere(&self) -> bool {
-        !self.sites_only && self.rule.can_hold_everywhere()
+    pub fn applies_on_controllers(&self) -> bool {
+        !self.sites_only && self.rule.is_controller_enforceable()
     }
 }
 
@@ -102,69 +102,74 @@ pub struct PolicyMessage {
 
 impl PasswordPolicy {
     /// A policy that is on and has these rules. The caller knows whom it is for.
-    pub fn of_rules(id: PolicyId, name: &str, rules: impl IntoIterator<Item = Rule>) -> Self {
+    pub fn from_rules(id: PolicyId, name: &str, rules: impl IntoIterator<Item = Rule>) -> Self {
         let rules = rules.into_iter().map(PolicyRule::from).collect();
         Self { id, name: name.to_owned(), mode: PolicyMode::On, scope: Vec::new(), rules, message: None }
     }
 
     /// What holds for a user whom no policy is for: no rule beyond the domain's.
     #[must_use]
-    pub fn none() -> Self {
-        Self::of_rules(PolicyId(uuid::Uuid::nil()), "", [])
+    pub fn empty() -> Self {
+        Self::from_rules(PolicyId(uuid::Uuid::nil()), "", [])
     }
 
-    pub fn bare_rules(&self) -> impl Iterator<Item = &Rule> {
+    pub fn iter_rules(&self) -> impl Iterator<Item = &Rule> {
         self.rules.iter().map(|rule| &rule.rule)
     }
 
     /// Whether it needs the list of breached passwords.
     #[must_use]
     pub fn refuses_breached(&self) -> bool {
-        self.bare_rules().any(|rule| matches!(rule, Rule::Breached(_)))
+        self.iter_rules().any(|rule| matches!(rule, Rule::Breached(_)))
     }
 
     #[must_use]
     pub fn refuses_common(&self) -> bool {
-        self.bare_rules().any(|rule| matches!(rule, Rule::Common(_)))
+        self.iter_rules().any(|rule| matches!(rule, Rule::Common(_)))
     }
 
     /// How many earlier passwords it refuses.
     #[must_use]
-    pub fn remembered(&self) -> u32 {
-        let of_rule = |rule: &Rule| if let Rule::History(rule) = rule { rule.remembered } else { 0 };
-        self.bare_rules().map(of_rule).max().unwrap_or_default()
+    pub fn history_len(&self) -> u32 {
+        let history_len = |rule: &Rule| if let Rule::History(rule) = rule { rule.remembered } else { 0 };
+        self.iter_rules().map(history_len).max().unwrap_or_default()
     }
 
     /// Its rule on age. It has at most one.
     #[must_use]
-    pub fn age(&self) -> Option<&AgeRule> {
-        self.bare_rules().find_map(|rule| if let Rule::Age(rule) = rule { Some(rule) } else { None })
+    pub fn age_rule(&self) -> Option<&AgeRule> {
+        self.iter_rules().find_map(|rule| if let Rule::Age(rule) = rule { Some(rule) } else { None })
     }
 
     /// Its requirements and those of the domain, in the order in which a page shows them.
     #[must_use]
-    pub fn with_domain(&self, domain: Option<&DomainPasswordRules>) -> Vec<EffectiveRequirement<'_>> {
-        let own = self
-            .rules
-            .iter()
-            .flat_map(|rule| rule.rule.requirements().into_iter().map(move |one| (one, Some(rule))));
+    pub fn effective_requirements(
+        &self,
+        domain: Option<&DomainPasswordRules>,
+    ) -> Vec<EffectiveRequirement<'_>> {
+        let from_policy = self.rules.iter().flat_map(|rule| {
+            rule.rule.requirements().into_iter().map(move |requirement| (requirement, Some(rule)))
+        });
         let length =
             domain.map(|domain| domain.min_length).filter(|min| *min > 0).map(PasswordRequirement::MinLength);
         let complexity = domain
             .filter(|domain| domain.complexity)
             .map(|_| Rule::Complexity(ComplexityRule::DOMAIN_DEFAULT));
         let rules = complexity.iter().chain(domain.into_iter().flat_map(|domain| &domain.further));
-        let of_domain = length.into_iter().chain(rules.flat_map(Rule::requirements)).map(|one| (one, None));
-        let mut all: Vec<_> = own.chain(of_domain).collect();
-        all.sort_by_key(|(requirement, _)| place(requirement));
-        let in_force = |(at, (requirement, rule)): (usize, &(PasswordRequirement, _))| {
-            let is_stricter = |(other_at, (other, _)): (usize, &(PasswordRequirement, _))| {
-                is_stricter(other, requirement) || other == requirement && other_at < at
+        let from_domain = length
+            .into_iter()
+            .chain(rules.flat_map(Rule::requirements))
+            .map(|requirement| (requirement, None));
+        let mut all: Vec<_> = from_policy.chain(from_domain).collect();
+        all.sort_by_key(|(requirement, _)| display_order(requirement));
+        let to_effective = |(index, (requirement, rule)): (usize, &(PasswordRequirement, _))| {
+            let is_stricter = |(other_index, (other, _)): (usize, &(PasswordRequirement, _))| {
+                is_stricter(other, requirement) || other == requirement && other_index < index
             };
-            let decides = !all.iter().enumerate().any(is_stricter);
-            EffectiveRequirement { requirement: requirement.clone(), rule: *rule, decides }
+            let is_strictest = !all.iter().enumerate().any(is_stricter);
+            EffectiveRequirement { requirement: requirement.clone(), rule: *rule, is_strictest }
         };
-        all.iter().enumerate().map(in_force).collect()
+        all.iter().enumerate().map(to_effective).collect()
     }
 }
 
@@ -175,10 +180,10 @@ pub struct EffectiveRequirement<'p> {
     /// The rule that it comes from; `None` if it comes from the domain.
     pub rule: Option<&'p PolicyRule>,
     /// False if another requirement is stricter, or says the same.
-    pub decides: bool,
+    pub is_strictest: bool,
 }
 
-fn place(requirement: &PasswordRequirement) -> u8 {
+fn display_order(requirement: &PasswordRequirement) -> u8 {
     match requirement {
         PasswordRequirement::MinLength(_) => 0,
         PasswordRequirement::MaxLength(_) => 1,
@@ -202,7 +207,7 @@ impl ManagementPolicy {
     /// password policy is for them.
     #[must_use]
     pub fn password_policy(&self) -> PasswordPolicy {
-        PasswordPolicy::of_rules(self.id, &self.name, self.password_rules.iter().map(Rule::from))
+        PasswordPolicy::from_rules(self.id, &self.name, self.password_rules.iter().map(Rule::from))
     }
 }
 
@@ -218,7 +223,7 @@ mod tests {
             Rule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: true }),
             Rule::Length(LengthRule { min: 12, max: 64 }),
         ];
-        let policy = PasswordPolicy::of_rules(PolicyId(uuid::Uuid::nil()), "", rules);
+        let policy = PasswordPolicy::from_rules(PolicyId(uuid::Uuid::nil()), "", rules);
         let domain = DomainPasswordRules {
             source: RulesSource::Domain,
             min_length: 8,
@@ -226,8 +231,8 @@ mod tests {
             history: 5,
             further: Vec::new(),
         };
-        let all = policy.with_domain(Some(&domain)).into_iter();
-        let seen: Vec<_> = all.map(|one| (one.requirement, one.rule.is_some(), one.decides)).collect();
+        let all = policy.effective_requirements(Some(&domain)).into_iter();
+        let seen: Vec<_> = all.map(|one| (one.requirement, one.rule.is_some(), one.is_strictest)).collect();
         let expected = [
             (PasswordRequirement::MinLength(12), true, true),
             (PasswordRequirement::MinLength(8), false, false),

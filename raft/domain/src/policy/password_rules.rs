@@ -64,7 +64,7 @@ pub enum UserProperty {
 }
 
 impl UserProperty {
-    /// In the order of [`AttributeName::names`].
+    /// In the order of [`AttributeName::name_attributes`].
     pub const ALL: [Self; 4] = [Self::AccountName, Self::DisplayName, Self::PrincipalName, Self::Mail];
 }
 
@@ -86,11 +86,11 @@ impl From<&PasswordRule> for Rule {
                 })
             }
             PasswordRule::Properties(LegacyPropertiesRule { properties, shortest }) => {
-                let named = UserProperty::ALL.iter().zip(AttributeName::names());
-                let chosen = named.filter(|(property, _)| properties.contains(property));
+                let pairs = UserProperty::ALL.iter().zip(AttributeName::name_attributes());
+                let selected = pairs.filter(|(property, _)| properties.contains(property));
                 Self::Properties(rule::PropertiesRule {
-                    attributes: chosen.map(|(_, attribute)| attribute).collect(),
-                    shortest: *shortest,
+                    attributes: selected.map(|(_, attribute)| attribute).collect(),
+                    min_len: *shortest,
                     reversed: false,
                     substitutions: false,
                 })
@@ -102,12 +102,15 @@ impl From<&PasswordRule> for Rule {
 /// The rules from which a node of the first release draws the page for a new password. It expects the stricter length
 /// and complexity of the policy and the domain first, and gets no words.
 #[must_use]
-pub fn for_first_release(own: &[PasswordRule], domain: Option<&DomainPasswordRules>) -> Vec<PasswordRule> {
+pub fn legacy_page_rules(
+    policy_rules: &[PasswordRule],
+    domain: Option<&DomainPasswordRules>,
+) -> Vec<PasswordRule> {
     let mut length =
         LengthRule { min: domain.map_or(1, |domain| domain.min_length.max(1)), max: MAX_PASSWORD_LEN };
     let mut complexity = domain.filter(|domain| domain.complexity).map(|_| ComplexityRule::DOMAIN_DEFAULT);
     let mut others = Vec::new();
-    for rule in own {
+    for rule in policy_rules {
         match rule {
             PasswordRule::Length(rule) => {
                 length = LengthRule { min: length.min.max(rule.min), max: length.max.min(rule.max) };

@@ -33,9 +33,11 @@ impl RequirementsDigest {
     /// lengths. The questions' order and texts are ignored. If answers are kept for the helpdesk, it also hashes the
     /// helpdesk questions and `keep_mandatory_answers`.
     #[must_use]
-    pub fn of(policy: &QaPolicy) -> Self {
-        let mut mandatory: Vec<_> =
-            policy.of_kind(QuestionKind::Mandatory).map(|question| *question.id.0.as_bytes()).collect();
+    pub fn from_policy(policy: &QaPolicy) -> Self {
+        let mut mandatory: Vec<_> = policy
+            .questions_of_kind(QuestionKind::Mandatory)
+            .map(|question| *question.id.0.as_bytes())
+            .collect();
         mandatory.sort_unstable();
         let mut hasher = Sha256::new();
         hasher.update(b"passquorum requirements 1");
@@ -49,11 +51,13 @@ impl RequirementsDigest {
         }
         // The ids have a fixed length, so they need no separator.
         mandatory.iter().for_each(|id| hasher.update(id));
-        if policy.keeps_any_answers() {
+        if policy.stores_any_answers() {
             hasher.update(b"passquorum helpdesk");
             hasher.update([u8::from(policy.keep_mandatory_answers)]);
-            let mut helpdesk: Vec<_> =
-                policy.of_kind(QuestionKind::Helpdesk).map(|question| *question.id.0.as_bytes()).collect();
+            let mut helpdesk: Vec<_> = policy
+                .questions_of_kind(QuestionKind::Helpdesk)
+                .map(|question| *question.id.0.as_bytes())
+                .collect();
             helpdesk.sort_unstable();
             helpdesk.iter().for_each(|id| hasher.update(id));
         }
@@ -63,15 +67,15 @@ impl RequirementsDigest {
     /// Changes when a policy's users have to act again. With a list of methods that is when the list changes.
     #[must_use]
     pub fn for_invitations(policy: &ManagementPolicy) -> Self {
-        let of_questions = Self::of(&policy.qa);
+        let qa_digest = Self::from_policy(&policy.qa);
         let Some(list) = policy.methods.as_ref().filter(|list| list.factors().next().is_some()) else {
-            return of_questions;
+            return qa_digest;
         };
         let mut hasher = Sha256::new();
         list.offered.iter().for_each(|method| hasher.update(format!("{method} ")));
         hasher.update([list.needs.methods, list.needs.strong, list.needs.phishing_resistant.into()]);
         if list.offers_questions() {
-            hasher.update(of_questions.0);
+            hasher.update(qa_digest.0);
         }
         Self::finish(hasher)
     }
@@ -145,25 +149,25 @@ pub struct DirectoryProfile {
     /// The value, if there is one.
     pub value: Option<ProfileValue>,
     /// The attribute that the value was read from.
-    pub at: AttributeVersion,
+    pub read_from: AttributeVersion,
     /// The attribute that the next value is written to.
-    pub next: AttributeVersion,
+    pub write_to: AttributeVersion,
 }
 
 impl DirectoryProfile {
     /// A profile that is read from and written to the same attribute.
     #[must_use]
-    pub fn in_one(value: Option<ProfileValue>, place: AttributeVersion) -> Self {
-        Self { value, at: place.clone(), next: place }
+    pub fn in_single_attribute(value: Option<ProfileValue>, attribute: AttributeVersion) -> Self {
+        Self { value, read_from: attribute.clone(), write_to: attribute }
     }
 
     /// The stamp for the next value to be written.
     #[must_use]
-    pub fn stamp(&self) -> ProfileStamp {
-        let replaces = self.value.is_some() && self.at == self.next;
+    pub fn next_stamp(&self) -> ProfileStamp {
+        let replaces = self.value.is_some() && self.read_from == self.write_to;
         ProfileStamp {
-            attribute: self.next.attribute.to_lowercase(),
-            before: self.next.version,
+            attribute: self.write_to.attribute.to_lowercase(),
+            before: self.write_to.version,
             steps: if replaces { 2 } else { 1 },
         }
     }
@@ -184,10 +188,11 @@ impl ProfileStamp {
     /// Whether the attribute still has the value that was written under this stamp, as far as that can be
     /// known.
     #[must_use]
-    pub fn fits(&self, at: &AttributeVersion) -> bool {
-        let (Some(before), Some(version)) = (self.before, at.version) else { return true };
-        let raised = version.checked_sub(before).is_some_and(|by| (1..=self.steps).contains(&by));
-        raised && self.attribute == at.attribute.to_lowercase()
+    pub fn matches(&self, current: &AttributeVersion) -> bool {
+        let (Some(before), Some(version)) = (self.before, current.version) else { return true };
+        let raised =
+            version.checked_sub(before).is_some_and(|increment| (1..=self.steps).contains(&increment));
+        raised && self.attribute == current.attribute.to_lowercase()
     }
 
     #[must_use]
@@ -200,8 +205,8 @@ impl QaPolicy {
     /// Whether a registered profile still satisfies this policy: its questions, and the requirements that it
     /// was made under.
     #[must_use]
-    pub fn is_satisfied_by(&self, profile: &QaProfile, made_under: RequirementsDigest) -> bool {
-        made_under == RequirementsDigest::of(self) && self.is_met_by(profile)
+    pub fn is_satisfied_by(&self, profile: &QaProfile, digest: RequirementsDigest) -> bool {
+        digest == RequirementsDigest::from_policy(self) && self.is_met_by(profile)
     }
 }
 
@@ -233,12 +238,12 @@ mod tests {
 
     #[test]
     fn the_digest_of_a_policy_is_fixed_and_changes_with_each_requirement_only() {
-        let digest = RequirementsDigest::of(&policy());
+        let digest = RequirementsDigest::from_policy(&policy());
         assert_eq!(digest.to_string(), "36bc0b6d2ae42581");
         let with = |change: fn(&mut QaPolicy)| {
             let mut changed = policy();
             change(&mut changed);
-            RequirementsDigest::of(&changed)
+            RequirementsDigest::from_policy(&changed)
         };
         assert_eq!(with(|policy| policy.questions.reverse()), digest);
         assert_eq!(with(|policy| policy.questions[0].text.push('!')), digest);
@@ -259,7 +264,7 @@ mod tests {
 
     #[test]
     fn a_digest_is_read_from_its_one_form() {
-        let digest = RequirementsDigest::of(&policy());
+        let digest = RequirementsDigest::from_policy(&policy());
         assert_eq!(digest.to_string().parse(), Ok(digest));
         for text in
             ["", "00", "000000000000000G", "00000000000000AB", "+000000000000000", "00000000000000000"]
@@ -269,12 +274,18 @@ mod tests {
     }
 
     #[test]
-    fn where_no_version_is_told_nothing_is_refused() {
-        let place = |version| AttributeVersion { attribute: "comment".to_owned(), version };
-        let stamp = |version| DirectoryProfile::in_one(None, place(version)).stamp();
-        assert!(stamp(None).fits(&place(Some(7))) && stamp(Some(1)).fits(&place(None)));
+    fn missing_attribute_version_passes_the_check() {
+        let attribute_version = |version| AttributeVersion { attribute: "comment".to_owned(), version };
+        let stamp =
+            |version| DirectoryProfile::in_single_attribute(None, attribute_version(version)).next_stamp();
+        assert!(
+            stamp(None).matches(&attribute_version(Some(7)))
+                && stamp(Some(1)).matches(&attribute_version(None))
+        );
         assert!(!stamp(None).has_version());
-        assert!(!stamp(Some(1)).fits(&AttributeVersion { attribute: "info".to_owned(), version: Some(2) }));
+        assert!(
+            !stamp(Some(1)).matches(&AttributeVersion { attribute: "info".to_owned(), version: Some(2) })
+        );
     }
 
     proptest! {
@@ -286,17 +297,17 @@ mod tests {
             writes in proptest::collection::vec(any::<bool>(), 2..8),
             back in any::<prop::sample::Index>(),
         ) {
-            let mut held = DirectoryProfile::in_one(None, AttributeVersion { attribute: "Comment".to_owned(), version: Some(0) });
+            let mut held = DirectoryProfile::in_single_attribute(None, AttributeVersion { attribute: "Comment".to_owned(), version: Some(0) });
             let mut stamps = Vec::new();
             let write = |held: &mut DirectoryProfile, value: Option<ProfileValue>| {
                 let by = if held.value.is_some() && value.is_some() { replacing } else { 1 };
-                let version = held.at.version.map(|version| version + by);
-                *held = DirectoryProfile::in_one(value, AttributeVersion { attribute: "comment".to_owned(), version });
+                let version = held.read_from.version.map(|version| version + by);
+                *held = DirectoryProfile::in_single_attribute(value, AttributeVersion { attribute: "comment".to_owned(), version });
             };
             for clears in writes {
-                let stamp = held.stamp();
+                let stamp = held.next_stamp();
                 write(&mut held, Some(Blob::from(&b"x"[..]).into()));
-                prop_assert!(stamp.fits(&held.at));
+                prop_assert!(stamp.matches(&held.read_from));
                 stamps.push(stamp);
                 if clears {
                     write(&mut held, None);
@@ -306,7 +317,7 @@ mod tests {
             let last = stamps.pop();
             let earlier = &stamps[back.index(stamps.len())];
             write(&mut held, Some(Blob::from(&b"x"[..]).into()));
-            prop_assert!(!earlier.fits(&held.at));
+            prop_assert!(!earlier.matches(&held.read_from));
             prop_assert!(last.is_some());
         }
     }

@@ -55,17 +55,17 @@ impl SecurityQuestion {
 
     /// The text for readers of a language.
     #[must_use]
-    pub fn said_in(&self, language: Option<&Language>) -> &str {
-        self.texts.of(&self.text, language)
+    pub fn localize(&self, language: Option<&Language>) -> &str {
+        self.texts.localize(&self.text, language)
     }
 
     /// Whether a text is this question in any of its languages.
     #[must_use]
-    pub fn is_called(&self, words: &str) -> bool {
-        let words = passquorum_text::folded(words);
+    pub fn matches_text(&self, input: &str) -> bool {
+        let input = passquorum_text::fold_case(input);
         std::iter::once(&self.text)
             .chain(self.texts.0.values())
-            .any(|text| passquorum_text::folded(text) == words)
+            .any(|text| passquorum_text::fold_case(text) == input)
     }
 }
 
@@ -94,28 +94,32 @@ pub struct QaPolicy {
 
 impl QaPolicy {
     /// The questions that everyone answers.
-    pub fn for_everyone(&self) -> impl Iterator<Item = &SecurityQuestion> {
+    pub fn required_questions(&self) -> impl Iterator<Item = &SecurityQuestion> {
         self.questions.iter().filter(|question| question.kind != QuestionKind::Optional)
     }
 
     /// The questions of one kind.
-    pub fn of_kind(&self, kind: QuestionKind) -> impl Iterator<Item = &SecurityQuestion> {
+    pub fn questions_of_kind(&self, kind: QuestionKind) -> impl Iterator<Item = &SecurityQuestion> {
         self.questions.iter().filter(move |question| question.kind == kind)
     }
 
     /// The question of the list with this id.
     #[must_use]
-    pub fn listed(&self, id: QuestionId) -> Option<&SecurityQuestion> {
+    pub fn question(&self, id: QuestionId) -> Option<&SecurityQuestion> {
         self.questions.iter().find(|question| question.id == id)
     }
 
     /// The text to show for a profile's question. It is the list's current text, so it does not reveal when, or
     /// whether, the user answered. A question that was removed from the list uses the text stored in the profile.
     #[must_use]
-    pub fn text_of<'a>(&'a self, question: &'a ProfileQuestion, language: Option<&Language>) -> &'a str {
+    pub fn question_text<'a>(
+        &'a self,
+        question: &'a ProfileQuestion,
+        language: Option<&Language>,
+    ) -> &'a str {
         match question.origin {
             QuestionOrigin::Listed(id) => {
-                self.listed(id).map_or(&question.text, |listed| listed.said_in(language))
+                self.question(id).map_or(&question.text, |listed| listed.localize(language))
             }
             QuestionOrigin::UserDefined => &question.text,
         }
@@ -123,9 +127,9 @@ impl QaPolicy {
 
     /// How many questions of a kind a complete profile has.
     #[must_use]
-    pub fn registered(&self, sort: QuestionCategory) -> usize {
-        match sort {
-            QuestionCategory::Mandatory => self.of_kind(QuestionKind::Mandatory).count(),
+    pub fn required_count(&self, category: QuestionCategory) -> usize {
+        match category {
+            QuestionCategory::Mandatory => self.questions_of_kind(QuestionKind::Mandatory).count(),
             QuestionCategory::Optional => self.optional_to_register as usize,
             QuestionCategory::Own => self.user_defined_to_register as usize,
         }
@@ -133,10 +137,10 @@ impl QaPolicy {
 
     /// The kind of a profile's question; `None` if it is for the helpdesk, or was removed from the list.
     #[must_use]
-    pub fn sort_of(&self, origin: &QuestionOrigin) -> Option<QuestionCategory> {
+    pub fn category_of(&self, origin: &QuestionOrigin) -> Option<QuestionCategory> {
         match origin {
             QuestionOrigin::UserDefined => Some(QuestionCategory::Own),
-            QuestionOrigin::Listed(id) => match self.listed(*id)?.kind {
+            QuestionOrigin::Listed(id) => match self.question(*id)?.kind {
                 QuestionKind::Mandatory => Some(QuestionCategory::Mandatory),
                 QuestionKind::Optional => Some(QuestionCategory::Optional),
                 QuestionKind::Helpdesk => None,
@@ -148,11 +152,11 @@ impl QaPolicy {
     /// where the policy lets them see the answers to mandatory questions. A question that is or was for the
     /// helpdesk never does.
     #[must_use]
-    pub fn is_for_visitors(&self, entry: &ProfileEntry) -> bool {
-        match self.sort_of(&entry.question.origin) {
-            Some(QuestionCategory::Mandatory) => self.keep_mandatory_answers || entry.kept.is_none(),
-            Some(QuestionCategory::Optional | QuestionCategory::Own) => entry.kept.is_none(),
-            None => entry.kept.is_none() && !self.is_for_helpdesk(&entry.question.origin),
+    pub fn is_for_self_service(&self, entry: &ProfileEntry) -> bool {
+        match self.category_of(&entry.question.origin) {
+            Some(QuestionCategory::Mandatory) => self.keep_mandatory_answers || entry.sealed_answer.is_none(),
+            Some(QuestionCategory::Optional | QuestionCategory::Own) => entry.sealed_answer.is_none(),
+            None => entry.sealed_answer.is_none() && !self.is_for_helpdesk(&entry.question.origin),
         }
     }
 
@@ -164,14 +168,14 @@ impl QaPolicy {
     #[must_use]
     pub fn kind_of(&self, origin: &QuestionOrigin) -> Option<QuestionKind> {
         match origin {
-            QuestionOrigin::Listed(id) => self.listed(*id).map(|question| question.kind),
+            QuestionOrigin::Listed(id) => self.question(*id).map(|question| question.kind),
             QuestionOrigin::UserDefined => None,
         }
     }
 
     /// Whether the answer itself is kept for the helpdesk, besides its hash.
     #[must_use]
-    pub fn keeps_answers(&self, kind: QuestionKind) -> bool {
+    pub fn stores_answers(&self, kind: QuestionKind) -> bool {
         match kind {
             QuestionKind::Mandatory => self.keep_mandatory_answers,
             QuestionKind::Optional => false,
@@ -180,15 +184,15 @@ impl QaPolicy {
     }
 
     /// Whether answers of any kind are kept for the helpdesk.
-    pub(crate) fn keeps_any_answers(&self) -> bool {
-        self.keep_mandatory_answers || self.of_kind(QuestionKind::Helpdesk).next().is_some()
+    pub(crate) fn stores_any_answers(&self) -> bool {
+        self.keep_mandatory_answers || self.questions_of_kind(QuestionKind::Helpdesk).next().is_some()
     }
 
     /// How many answers a complete profile has.
     #[must_use]
     pub fn answers_to_register(&self) -> usize {
         let chosen = self.optional_to_register.saturating_add(self.user_defined_to_register);
-        self.for_everyone().count().saturating_add(chosen as usize)
+        self.required_questions().count().saturating_add(chosen as usize)
     }
 }
 
@@ -211,7 +215,8 @@ impl ProfileQuestion {
     /// Compares listed questions by id, and user-defined ones by text.
     fn is_same(&self, other: &Self) -> bool {
         self.origin == other.origin
-            && (self.origin != QuestionOrigin::UserDefined || passquorum_text::same(&self.text, &other.text))
+            && (self.origin != QuestionOrigin::UserDefined
+                || passquorum_text::eq_folded(&self.text, &other.text))
     }
 }
 
@@ -231,11 +236,11 @@ pub enum QaProfileError {
     #[error("The question \u{201c}{text}\u{201d} must be answered.")]
     MissingMandatory { text: String },
     /// The wrong number of optional questions.
-    #[error("Choose {wanted} of the optional questions.")]
-    OptionalCount { wanted: u32 },
+    #[error("Choose {expected} of the optional questions.")]
+    OptionalCount { expected: u32 },
     /// The wrong number of own questions.
-    #[error("Write {wanted} questions of your own.")]
-    UserDefinedCount { wanted: u32 },
+    #[error("Write {expected} questions of your own.")]
+    UserDefinedCount { expected: u32 },
     /// A question that the list does not have.
     #[error("Question {} is not on the list any more.", index + 1)]
     UnknownQuestion { index: usize },
@@ -259,30 +264,44 @@ pub enum QaProfileError {
 impl QaPolicy {
     /// All problems of a registration.
     #[must_use]
-    pub fn problems(&self, answers: &[NewAnswer]) -> Vec<QaProfileError> {
+    pub fn validate_answers(&self, answers: &[NewAnswer]) -> Vec<QaProfileError> {
         let mut problems = Vec::new();
-        let answered =
-            |id: QuestionId| answers.iter().any(|given| given.question.origin == QuestionOrigin::Listed(id));
-        for question in self.for_everyone().filter(|question| !answered(question.id)) {
+        let answered = |id: QuestionId| {
+            answers.iter().any(|new_answer| new_answer.question.origin == QuestionOrigin::Listed(id))
+        };
+        for question in self.required_questions().filter(|question| !answered(question.id)) {
             problems.push(QaProfileError::MissingMandatory { text: question.text.clone() });
         }
-        let optional = self.of_kind(QuestionKind::Optional).filter(|question| answered(question.id)).count();
+        let optional =
+            self.questions_of_kind(QuestionKind::Optional).filter(|question| answered(question.id)).count();
         if optional != self.optional_to_register as usize {
-            problems.push(QaProfileError::OptionalCount { wanted: self.optional_to_register });
+            problems.push(QaProfileError::OptionalCount { expected: self.optional_to_register });
         }
-        let own = answers.iter().filter(|given| given.question.origin == QuestionOrigin::UserDefined).count();
-        if own != self.user_defined_to_register as usize {
-            problems.push(QaProfileError::UserDefinedCount { wanted: self.user_defined_to_register });
+        let user_defined = answers
+            .iter()
+            .filter(|new_answer| new_answer.question.origin == QuestionOrigin::UserDefined)
+            .count();
+        if user_defined != self.user_defined_to_register as usize {
+            problems.push(QaProfileError::UserDefinedCount { expected: self.user_defined_to_register });
         }
-        for (index, given) in answers.iter().enumerate() {
-            problems.extend(self.answer_problems(index, given, answers.get(..index).unwrap_or_default()));
+        for (index, new_answer) in answers.iter().enumerate() {
+            problems.extend(self.validate_answer(
+                index,
+                new_answer,
+                answers.get(..index).unwrap_or_default(),
+            ));
         }
         problems
     }
 
-    fn answer_problems(&self, index: usize, given: &NewAnswer, earlier: &[NewAnswer]) -> Vec<QaProfileError> {
+    fn validate_answer(
+        &self,
+        index: usize,
+        new_answer: &NewAnswer,
+        earlier: &[NewAnswer],
+    ) -> Vec<QaProfileError> {
         let mut problems = Vec::new();
-        let question = &given.question;
+        let question = &new_answer.question;
         match &question.origin {
             QuestionOrigin::Listed(id) if !self.questions.iter().any(|listed| listed.id == *id) => {
                 problems.push(QaProfileError::UnknownQuestion { index });
@@ -298,7 +317,7 @@ impl QaPolicy {
         if earlier.iter().any(|other| other.question.is_same(question)) {
             problems.push(QaProfileError::RepeatedQuestion { index });
         }
-        let answer = given.answer.normalized();
+        let answer = new_answer.answer.normalized();
         if answer.chars().count() < self.min_answer_length as usize {
             problems.push(QaProfileError::AnswerTooShort { index, min: self.min_answer_length });
         }
@@ -307,7 +326,8 @@ impl QaPolicy {
         {
             problems.push(QaProfileError::SameAnswer { index });
         }
-        if self.reject_answer_in_question && passquorum_text::folded(&question.text).contains(answer.as_str())
+        if self.reject_answer_in_question
+            && passquorum_text::fold_case(&question.text).contains(answer.as_str())
         {
             problems.push(QaProfileError::AnswerInQuestion { index });
         }
@@ -318,14 +338,16 @@ impl QaPolicy {
     /// answers.
     #[must_use]
     pub fn is_met_by(&self, profile: &QaProfile) -> bool {
-        let optional = self.of_kind(QuestionKind::Optional).filter(|question| profile.asks(question.id));
-        let answers = |question: &SecurityQuestion| {
-            let place = profile.place_of(question.id).and_then(|place| profile.entries.get(place));
-            place.is_some_and(|entry| entry.kept.is_some() || !self.keeps_answers(question.kind))
+        let optional = self
+            .questions_of_kind(QuestionKind::Optional)
+            .filter(|question| profile.has_question(question.id));
+        let is_answered = |question: &SecurityQuestion| {
+            let entry = profile.index_of(question.id).and_then(|index| profile.entries.get(index));
+            entry.is_some_and(|entry| entry.sealed_answer.is_some() || !self.stores_answers(question.kind))
         };
-        self.for_everyone().all(answers)
+        self.required_questions().all(is_answered)
             && optional.count() >= self.optional_to_register as usize
-            && profile.user_defined() >= self.user_defined_to_register as usize
+            && profile.user_defined_count() >= self.user_defined_to_register as usize
     }
 }
 
@@ -346,46 +368,46 @@ pub struct ProfileEntry {
     pub question: ProfileQuestion,
     pub answer: AnswerHash,
     /// The answer itself, where the helpdesk may be shown it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub kept: Option<Sealed>,
+    #[serde(rename = "kept", default, skip_serializing_if = "Option::is_none")]
+    pub sealed_answer: Option<Sealed>,
 }
 
 impl QaProfile {
     /// Hashes a registration for a realm at this level; `salt` draws 16 fresh random bytes for each answer.
-    pub fn register(
+    pub fn from_answers(
         answers: Vec<NewAnswer>,
         level: FeatureLevel,
         cost: HashCost,
         mut salt: impl FnMut() -> [u8; 16],
     ) -> Result<Self, HashError> {
-        let entries = answers.into_iter().map(|given| {
-            let answer = AnswerHash::new(&given.answer, level, cost, salt())?;
-            Ok(ProfileEntry { answer, question: given.question, kept: None })
+        let entries = answers.into_iter().map(|new_answer| {
+            let answer = AnswerHash::new(&new_answer.answer, level, cost, salt())?;
+            Ok(ProfileEntry { answer, question: new_answer.question, sealed_answer: None })
         });
         Ok(Self { entries: entries.collect::<Result<_, HashError>>()?, private_address: None })
     }
 
     /// Whether each of the answers to the entries at `asked` is right. All are checked, whatever the result
     /// of the others, so the time does not reveal which was wrong.
-    pub fn verify(&self, asked: &[usize], answers: &[SecurityAnswer]) -> Result<Vec<bool>, HashError> {
+    pub fn verify(&self, indices: &[usize], answers: &[SecurityAnswer]) -> Result<Vec<bool>, HashError> {
         let check = |(index, answer): (&usize, &SecurityAnswer)| match self.entries.get(*index) {
             Some(entry) => entry.answer.verify(answer),
             None => Ok(false),
         };
-        asked.iter().zip(answers).map(check).collect()
+        indices.iter().zip(answers).map(check).collect()
     }
 
     /// The index of the entry for a listed question.
     #[must_use]
-    pub fn place_of(&self, id: QuestionId) -> Option<usize> {
+    pub fn index_of(&self, id: QuestionId) -> Option<usize> {
         self.entries.iter().position(|entry| entry.question.origin == QuestionOrigin::Listed(id))
     }
 
-    fn asks(&self, id: QuestionId) -> bool {
-        self.place_of(id).is_some()
+    fn has_question(&self, id: QuestionId) -> bool {
+        self.index_of(id).is_some()
     }
 
-    fn user_defined(&self) -> usize {
+    fn user_defined_count(&self) -> usize {
         self.entries.iter().filter(|entry| entry.question.origin == QuestionOrigin::UserDefined).count()
     }
 }

@@ -34,7 +34,7 @@ fn choice_requires_factor(choice: &AuthenticationMethods, has_fading_questions: 
     let mut basic: Vec<_> = offered.filter(|strength| *strength == MethodStrength::Basic).collect();
     basic.extend(has_fading_questions.then_some(MethodStrength::Basic));
     match &choice.privileged {
-        Some(privileged) => choice.needs.and(privileged.needs).missing(&basic) > 0,
-        None => !has_fading_questions && choice.needs.missing(&basic) > 0,
+        Some(privileged) => choice.needs.combine(privileged.needs).missing_count(&basic) > 0,
+        None => !has_fading_questions && choice.needs.missing_count(&basic) > 0,
     }
 }

@@ -23,7 +23,7 @@ pub struct Safeguards {
 
 impl Safeguards {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }

@@ -29,9 +29,9 @@ pub struct UserScope {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ScopeMemberships {
     /// The groups that the user is a member of, and the containers that the user is in.
-    pub to: Vec<DistinguishedName>,
+    pub member_of: Vec<DistinguishedName>,
     /// Objects that were not found: renamed, moved, removed or hidden, so their members are unknown.
-    pub gone: Vec<DistinguishedName>,
+    pub not_found: Vec<DistinguishedName>,
     /// The groups of `to` whose membership rests on a value that the user may be able to write, or that two entries have. They
     /// count for scopes and take rights away, but give no role.
     pub unproven: Vec<DistinguishedName>,
@@ -42,11 +42,11 @@ pub struct ScopeMemberships {
 
 impl ScopeMemberships {
     /// Adds the result for one name: whether the user belongs to it, or `None` if it was not found.
-    pub fn add(&mut self, name: &DistinguishedName, belongs: Option<bool>) {
-        match belongs {
-            Some(true) => self.to.push(name.clone()),
+    pub fn add(&mut self, name: &DistinguishedName, is_member: Option<bool>) {
+        match is_member {
+            Some(true) => self.member_of.push(name.clone()),
             Some(false) => {}
-            None => self.gone.push(name.clone()),
+            None => self.not_found.push(name.clone()),
         }
     }
 }
@@ -54,7 +54,7 @@ impl ScopeMemberships {
 impl UserScope {
     /// An empty scope.
     #[must_use]
-    pub fn of(connection: ConnectionId) -> Self {
+    pub fn empty(connection: ConnectionId) -> Self {
         let [allowed_groups, allowed_ous, denied_groups, denied_ous] = Default::default();
         Self { connection, allowed_groups, allowed_ous, denied_groups, denied_ous }
     }
@@ -74,18 +74,21 @@ impl UserScope {
     /// The decision and its reason, given which of this scope's groups and containers the user belongs to.
     #[must_use]
     pub fn decide(&self, user: &ScopeMemberships) -> ScopeDecision {
-        let first = |groups: &[DistinguishedName], ous: &[DistinguishedName], known: &[DistinguishedName]| {
-            let among = |names: &[DistinguishedName]| names.iter().find(|name| known.contains(name)).cloned();
-            among(groups).map(ScopePart::Group).or_else(|| among(ous).map(ScopePart::Ou))
+        let first_match = |groups: &[DistinguishedName],
+                           ous: &[DistinguishedName],
+                           candidates: &[DistinguishedName]| {
+            let find_in =
+                |names: &[DistinguishedName]| names.iter().find(|name| candidates.contains(name)).cloned();
+            find_in(groups).map(ScopePart::Group).or_else(|| find_in(ous).map(ScopePart::Ou))
         };
-        if let Some(denied) = first(&self.denied_groups, &self.denied_ous, &user.to) {
+        if let Some(denied) = first_match(&self.denied_groups, &self.denied_ous, &user.member_of) {
             return ScopeDecision::Denied(denied);
         }
-        let Some(allowed) = first(&self.allowed_groups, &self.allowed_ous, &user.to) else {
+        let Some(allowed) = first_match(&self.allowed_groups, &self.allowed_ous, &user.member_of) else {
             return ScopeDecision::NotNamed;
         };
-        match first(&self.denied_groups, &self.denied_ous, &user.gone) {
-            Some(gone) => ScopeDecision::Undecided(gone),
+        match first_match(&self.denied_groups, &self.denied_ous, &user.not_found) {
+            Some(missing) => ScopeDecision::Undecided(missing),
             None => ScopeDecision::Allowed(allowed),
         }
     }
@@ -162,9 +165,10 @@ mod tests {
             denied_groups: vec![protected.clone()],
             denied_ous: vec![admins.clone()],
         };
-        let decide = |to: &[&DistinguishedName], gone: &[&DistinguishedName]| {
-            let [to, gone] = [to, gone].map(|names| names.iter().map(|name| (*name).clone()).collect());
-            scope.decide(&ScopeMemberships { to, gone, ..ScopeMemberships::default() })
+        let decide = |to: &[&DistinguishedName], missing: &[&DistinguishedName]| {
+            let [member_of, missing] =
+                [to, missing].map(|names| names.iter().map(|name| (*name).clone()).collect());
+            scope.decide(&ScopeMemberships { member_of, not_found: missing, ..ScopeMemberships::default() })
         };
         let group = |of: &DistinguishedName| ScopePart::Group(of.clone());
         let ou = |of: &DistinguishedName| ScopePart::Ou(of.clone());

@@ -115,8 +115,8 @@ pub enum WorkflowConfigError {
     Custom(usize, CustomActivityError),
     /// The additions around a built-in activity have neither script nor command, or the script is too long.
     #[error(
-        "what stands around activity {0} needs a command, or a script of at most {most} characters",
-        most = CustomActivity::MAX_SCRIPT_LEN
+        "what stands around activity {0} needs a command, or a script of at most {max} characters",
+        max = CustomActivity::MAX_SCRIPT_LEN
     )]
     #[serde(rename = "Around")]
     InvalidHooks(usize),
@@ -138,9 +138,9 @@ impl Workflow {
         }
         let mut authenticated = false;
         let mut knows_password = false;
-        let mut acted = false;
+        let mut has_action = false;
         for (position, activity) in (1..).zip(&self.activities) {
-            problems.extend(activity.problem(position));
+            problems.extend(activity.config_error(position));
             knows_password |= matches!(activity, Activity::AuthenticateWithPassword(_));
             authenticated |= activity.authenticates();
             if matches!(activity, Activity::RestartOnError(_))
@@ -155,10 +155,10 @@ impl Workflow {
                 if matches!(activity, Activity::ChangePassword(_)) && !knows_password {
                     problems.push(WorkflowConfigError::NeedsPassword(position));
                 }
-                acted = true;
+                has_action = true;
             }
         }
-        if !self.activities.is_empty() && !acted {
+        if !self.activities.is_empty() && !has_action {
             problems.push(WorkflowConfigError::NoAction);
         }
         problems

@@ -45,14 +45,14 @@ impl BackupError {
 pub trait BackupService: Send + Sync {
     /// Commits an audit record for the actor, then starts a backup of the realm at one log index. It contains
     /// every write that was acknowledged before. There is one backup at a time.
-    async fn begin(
+    async fn start_backup(
         &self,
         actor: crate::state::audit::Actor,
         recipient: &str,
     ) -> Result<Box<dyn BackupFile>, BackupError>;
 
     /// Exports the configuration, with the access accounts' passwords, for another realm. The export is audited.
-    async fn configuration(
+    async fn export_config(
         &self,
         actor: crate::state::audit::Actor,
         recipient: &str,
@@ -63,5 +63,5 @@ pub trait BackupService: Send + Sync {
 #[async_trait]
 pub trait BackupFile: Send {
     /// The next piece; `None` after the last. Readers refuse a file without its last piece.
-    async fn next(&mut self) -> Option<Result<Vec<u8>, BackupError>>;
+    async fn next_chunk(&mut self) -> Option<Result<Vec<u8>, BackupError>>;
 }

@@ -8,13 +8,13 @@ pub trait BreachList: Send + Sync {
     ///
     /// # Errors
     /// The list cannot be read. The caller must never treat that as "not breached".
-    fn holds(&self, password: &Password) -> Result<bool, BreachListError>;
+    fn contains(&self, password: &Password) -> Result<bool, BreachListError>;
 
     /// Returns the number of passwords on the list.
     ///
     /// # Errors
     /// The list cannot be read.
-    fn check(&self) -> Result<u64, BreachListError>;
+    fn count_entries(&self) -> Result<u64, BreachListError>;
 }
 
 /// The list of breached passwords cannot be used. The text names the file, never a password.
@@ -27,11 +27,11 @@ pub struct BreachListError(pub String);
 pub struct NoBreachList;
 
 impl BreachList for NoBreachList {
-    fn holds(&self, _: &Password) -> Result<bool, BreachListError> {
-        self.check().map(|_| false)
+    fn contains(&self, _: &Password) -> Result<bool, BreachListError> {
+        self.count_entries().map(|_| false)
     }
 
-    fn check(&self) -> Result<u64, BreachListError> {
+    fn count_entries(&self) -> Result<u64, BreachListError> {
         Err(BreachListError("site.breached_passwords of node.toml names none".to_owned()))
     }
 }

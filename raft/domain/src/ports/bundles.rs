@@ -97,11 +97,11 @@ pub enum BundleError {
 /// Signs bundles with the realm's authority, and reads those of others.
 pub trait BundleService: Send + Sync {
     /// Writes workflows as a text with a signature.
-    fn write(&self, contents: &BundledWorkflows) -> Result<String, BundleError>;
+    fn sign(&self, contents: &BundledWorkflows) -> Result<String, BundleError>;
 
     /// Reads a text that was signed by this realm, or by the one whose authority is trusted. The signature is
     /// checked first.
-    fn read(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError>;
+    fn verify(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError>;
 }
 
 #[cfg(test)]
@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn a_fingerprint_is_read_as_people_copy_it() {
-        let fingerprint = CaFingerprint(std::array::from_fn(|place| u8::try_from(place * 8).unwrap()));
+        let fingerprint = CaFingerprint(std::array::from_fn(|index| u8::try_from(index * 8).unwrap()));
         let text = fingerprint.to_string();
         assert!(text.starts_with("00081018") && text.len() == 64, "{text}");
         let pairs: Vec<_> = text.as_bytes().chunks(2).map(|pair| String::from_utf8_lossy(pair)).collect();

@@ -37,7 +37,7 @@ pub struct ConnectionPoint {
 }
 
 impl ConnectionPoint {
-    pub(crate) fn of(realm: RealmId, instance: &Instance, offer: Option<OfflineOffer>) -> Self {
+    pub(crate) fn for_instance(realm: RealmId, instance: &Instance, offer: Option<OfflineOffer>) -> Self {
         let url = format!("{}/PMUser/", instance.site_url.trim_end_matches('/'));
         Self { realm, node: instance.id, url, offer }
     }
@@ -45,36 +45,36 @@ impl ConnectionPoint {
     /// Its common name.
     #[must_use]
     pub fn name(&self) -> String {
-        format!("{}{}", Self::names_begin(self.realm), self.node)
+        format!("{}{}", Self::name_prefix(self.realm), self.node)
     }
 
     /// The common prefix of the names of a realm's points.
     #[must_use]
-    pub fn names_begin(realm: RealmId) -> String {
+    pub fn name_prefix(realm: RealmId) -> String {
         format!("passquorum-{realm}-")
     }
 
     /// The keywords, in order. They carry this program's own version, since we do not know how a legacy client treats
     /// another product's version.
     #[must_use]
-    pub fn keywords(&self, stamp: Timestamp) -> Vec<String> {
-        let mut keywords = self.lasting();
-        keywords.push(format!("{TIMESTAMP_KEYWORD}={}", utc::format(stamp)));
+    pub fn keywords(&self, timestamp: Timestamp) -> Vec<String> {
+        let mut keywords = self.stable_keywords();
+        keywords.push(format!("{TIMESTAMP_KEYWORD}={}", utc::format(timestamp)));
         keywords
     }
 
-    fn lasting(&self) -> Vec<String> {
-        let own = [
+    fn stable_keywords(&self) -> Vec<String> {
+        let keywords = [
             format!("{SERVER_URLS_KEYWORD}={}", self.url),
             format!("{VERSION_KEYWORD}={}", env!("CARGO_PKG_VERSION")),
             format!("{REALM_KEYWORD}={}", self.realm),
             format!("{NODE_KEYWORD}={}", self.node),
         ];
-        own.into_iter().chain(self.offer.iter().flat_map(OfflineOffer::keywords)).collect()
+        keywords.into_iter().chain(self.offer.iter().flat_map(OfflineOffer::to_keywords)).collect()
     }
 
     pub(crate) fn is_too_long(&self) -> bool {
-        self.lasting().iter().any(|keyword| keyword.chars().count() > MAX_KEYWORD_LEN)
+        self.stable_keywords().iter().any(|keyword| keyword.chars().count() > MAX_KEYWORD_LEN)
     }
 }
 
@@ -126,7 +126,7 @@ impl ExistingPoint {
 
     /// Whether this realm keeps it for one of its nodes.
     #[must_use]
-    pub fn is_of_a_node_of(&self, realm: RealmId) -> bool {
+    pub fn belongs_to(&self, realm: RealmId) -> bool {
         matches!(self.owner(realm), PointOwner::Node { .. })
     }
 
@@ -136,13 +136,13 @@ impl ExistingPoint {
 
     /// When the point was last confirmed.
     #[must_use]
-    pub fn stamp(&self) -> Option<Timestamp> {
+    pub fn timestamp(&self) -> Option<Timestamp> {
         utc::parse(self.keyword(TIMESTAMP_KEYWORD)?)
     }
 
     /// The time stamp as written.
     #[must_use]
-    pub fn stamp_text(&self) -> Option<&str> {
+    pub fn timestamp_text(&self) -> Option<&str> {
         self.keyword(TIMESTAMP_KEYWORD)
     }
 
@@ -160,11 +160,11 @@ impl ExistingPoint {
     }
 
     /// Whether it matches `point` exactly, ignoring the time stamp.
-    pub(crate) fn shows(&self, point: &ConnectionPoint) -> bool {
-        let lasting = point.lasting();
-        let is_there = |keyword: &String| self.keywords.contains(keyword);
-        self.keywords.len() == lasting.len() + 1
-            && lasting.iter().all(is_there)
+    pub(crate) fn matches(&self, point: &ConnectionPoint) -> bool {
+        let expected = point.stable_keywords();
+        let is_present = |keyword: &String| self.keywords.contains(keyword);
+        self.keywords.len() == expected.len() + 1
+            && expected.iter().all(is_present)
             && self.bindings == [point.url.as_str()]
     }
 }

@@ -61,9 +61,9 @@ pub struct ChangeMarker(pub u64);
 impl ChangeMarker {
     /// Hashes a value into a mark.
     #[must_use]
-    pub fn of(what: &impl Hash) -> Self {
+    pub fn from_hash(value: &impl Hash) -> Self {
         let mut hasher = DefaultHasher::new();
-        what.hash(&mut hasher);
+        value.hash(&mut hasher);
         Self(hasher.finish())
     }
 }
@@ -78,12 +78,12 @@ pub enum ContainerError {
     #[error("{0}; allow the access account to create and write the container")]
     Denied(DirectoryError),
     /// The container has a higher fence, from a newer leader or a later write of this one.
-    #[error("the container was written under fence {found}, and {own} is lower; nothing was written")]
+    #[error("the container was written under fence {found}, and {attempted} is lower; nothing was written")]
     Stale {
         /// The fence in the directory.
         found: Fence,
         /// The fence of the refused write.
-        own: Fence,
+        attempted: Fence,
     },
     /// It has changed since it was read.
     #[error("the container was changed meanwhile; nothing was written")]
@@ -126,10 +126,10 @@ pub trait StorageContainer: Send + Sync {
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError>;
 
     /// Returns a mark that changes whenever the result of [`StorageContainer::read`] does.
-    async fn mark(&self) -> Result<ChangeMarker, ContainerError> {
-        let held = self.read().await?;
-        let seen = held.as_ref().map(|held| (held.fence, held.document.as_bytes()));
-        Ok(ChangeMarker::of(&seen))
+    async fn change_marker(&self) -> Result<ChangeMarker, ContainerError> {
+        let content = self.read().await?;
+        let snapshot = content.as_ref().map(|content| (content.fence, content.document.as_bytes()));
+        Ok(ChangeMarker::from_hash(&snapshot))
     }
 
     /// Removes it, so that it is created again. Refuses the container of another realm or program. A missing
@@ -138,14 +138,19 @@ pub trait StorageContainer: Send + Sync {
 
     /// Replaces the content if it is still under the fence that was `seen`, and creates the container if it
     /// does not exist. Refuses a `fence` below `seen` without sending anything.
-    async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError>;
+    async fn compare_and_swap(
+        &self,
+        expected: Option<Fence>,
+        fence: Fence,
+        document: &Blob,
+    ) -> Result<(), ContainerError>;
 }
 
 impl Fence {
     /// Whether this fence may replace the one that was seen.
-    pub fn may_replace(self, seen: Option<Self>) -> Result<(), ContainerError> {
-        match seen {
-            Some(found) if found > self => Err(ContainerError::Stale { found, own: self }),
+    pub fn check_not_stale(self, expected: Option<Self>) -> Result<(), ContainerError> {
+        match expected {
+            Some(found) if found > self => Err(ContainerError::Stale { found, attempted: self }),
             _ => Ok(()),
         }
     }
@@ -160,10 +165,10 @@ mod tests {
         let fence = |term, index| Fence { term, index };
         let ascending = [fence(1, 9), fence(2, 3), fence(2, 4), fence(10, 0)];
         assert!(ascending.is_sorted());
-        let stale = ContainerError::Stale { found: fence(2, 3), own: fence(1, 9) };
-        assert_eq!(fence(1, 9).may_replace(Some(fence(2, 3))), Err(stale));
-        assert_eq!(fence(2, 3).may_replace(Some(fence(2, 3))), Ok(()));
-        assert_eq!(fence(1, 9).may_replace(None), Ok(()));
+        let stale = ContainerError::Stale { found: fence(2, 3), attempted: fence(1, 9) };
+        assert_eq!(fence(1, 9).check_not_stale(Some(fence(2, 3))), Err(stale));
+        assert_eq!(fence(2, 3).check_not_stale(Some(fence(2, 3))), Ok(()));
+        assert_eq!(fence(1, 9).check_not_stale(None), Ok(()));
     }
 
     #[test]

@@ -64,7 +64,7 @@ pub enum UserLookup {
 pub struct UserCandidate {
     pub record: UserRecord,
     /// The values of the requested attributes that are set.
-    pub shown: Vec<String>,
+    pub attribute_values: Vec<String>,
 }
 
 /// How a reset leaves the account.
@@ -80,28 +80,28 @@ pub struct ResetOptions {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct UserFilter {
     /// Below this object; without it, below the connection's search base.
-    pub below: Option<DistinguishedName>,
+    pub base: Option<DistinguishedName>,
     /// Members of this group: directly, through nested groups, or because it is the primary group.
     pub member_of: Option<DistinguishedName>,
     /// Whether they have a profile.
     pub profile: ProfileFilter,
     /// Users who have a foreign value in this attribute, which prevents a profile there.
-    pub foreign_in: Option<String>,
+    pub foreign_value_in: Option<String>,
     /// Whether to find out when their passwords were set and expire, which costs the controller work for each user.
-    pub expiry: bool,
+    pub with_expiry: bool,
     /// Whether to read the values in which operators search.
-    pub searched: bool,
+    pub with_search_values: bool,
 }
 
 impl UserFilter {
-    /// The attributes for [`ListedUser::searched`].
+    /// The attributes for [`ListedUser::search_values`].
     #[must_use]
-    pub fn searched_attributes(&self) -> Vec<&'static str> {
+    pub fn search_attributes(&self) -> Vec<&'static str> {
         PersonQuery::SCANNED_ATTRIBUTES
             .into_iter()
             .chain(PersonQuery::PHONE_ATTRIBUTES)
             .chain([PersonQuery::ALIAS_ATTRIBUTE])
-            .filter(|_| self.searched)
+            .filter(|_| self.with_search_values)
             .collect()
     }
 }
@@ -126,13 +126,13 @@ pub enum ProfileFilter {
 #[async_trait]
 pub trait UserPages: Send {
     /// The next users; `None` after the last.
-    async fn next(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError>;
+    async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError>;
 }
 
 /// Pages that are already in memory.
 #[async_trait]
 impl UserPages for std::vec::IntoIter<Vec<ListedUser>> {
-    async fn next(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
+    async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
         Ok(Iterator::next(self))
     }
 }
@@ -152,61 +152,66 @@ pub struct PasswordOwner {
 #[async_trait]
 pub trait Directory: Send + Sync {
     /// Looks a user up by sAMAccountName, userPrincipalName, mail or the value of an attribute.
-    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError>;
+    async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError>;
 
-    /// Like [`Self::find`], but asks the controller that the visitor's computer uses. The connection must allow that,
+    /// Like [`Self::find_user`], but asks the controller that the visitor's computer uses. The connection must allow that,
     /// and the controller must belong to the domain. Otherwise the hint is ignored, as it is in directories without a
     /// choice of controllers.
-    async fn find_near(&self, name: &LoginName, _: &ClientController) -> Result<UserLookup, DirectoryError> {
-        self.find(name).await
+    async fn find_user_near(
+        &self,
+        name: &LoginName,
+        _: &ClientController,
+    ) -> Result<UserLookup, DirectoryError> {
+        self.find_user(name).await
     }
 
     /// Returns up to `most` matching users, with the values of the `shown` attributes.
-    async fn search(
+    async fn search_users(
         &self,
         query: &PersonQuery,
-        shown: &[&'static str],
-        most: u32,
+        attributes: &[&'static str],
+        limit: u32,
     ) -> Result<Vec<UserCandidate>, DirectoryError>;
 
     /// Reads a user again by `objectGUID`.
-    async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError>;
+    async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError>;
 
     /// Reads the first value of each attribute, omitting those that are not set. The default implementation knows only
     /// the attributes of [`UserRecord`].
-    async fn attributes(
+    async fn read_attributes(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<UserAttribute>,
+        requested: &BTreeSet<UserAttribute>,
     ) -> Result<BTreeMap<UserAttribute, String>, DirectoryError> {
-        let record = self.read(user).await?;
-        let known = |attribute: &UserAttribute| record.attribute(attribute.name()).map(str::to_owned);
-        Ok(wanted.iter().filter_map(|attribute| Some((*attribute, known(attribute)?))).collect())
+        let record = self.read_user(user).await?;
+        let value_of = |attribute: &UserAttribute| record.attribute(attribute.name()).map(str::to_owned);
+        Ok(requested.iter().filter_map(|attribute| Some((*attribute, value_of(attribute)?))).collect())
     }
 
     /// Reads all values of any attributes, omitting those that are not set or cannot be read. The default
     /// implementation knows only the attributes of [`UserAttribute`].
-    async fn values(
+    async fn read_attribute_values(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<AttributeName>,
+        requested: &BTreeSet<AttributeName>,
     ) -> Result<BTreeMap<AttributeName, Vec<String>>, DirectoryError> {
-        let named =
-            |known: UserAttribute| wanted.iter().find(|one| one.as_str().eq_ignore_ascii_case(known.name()));
+        let find_requested = |known: UserAttribute| {
+            requested.iter().find(|name| name.as_str().eq_ignore_ascii_case(known.name()))
+        };
         let known = UserAttribute::LDAP_NAMES
             .iter()
             .filter_map(|name| name.parse().ok())
-            .filter(|known| named(*known).is_some())
+            .filter(|known| find_requested(*known).is_some())
             .collect();
-        let found = self.attributes(user, &known).await?.into_iter();
-        Ok(found.filter_map(|(known, value)| Some((named(known)?.clone(), vec![value]))).collect())
+        let found = self.read_attributes(user, &known).await?.into_iter();
+        Ok(found.filter_map(|(known, value)| Some((find_requested(known)?.clone(), vec![value]))).collect())
     }
 
     /// Which of these groups the user is a member of (directly, through nested groups or as the primary
     /// group), and which of these containers the user is in, in any notation of the names. Missing objects
     /// are reported: a denied group or OU that was renamed must not let its users in. Sets [`ScopeMemberships::is_protected`] also
     /// without groups and containers.
-    async fn belonging(
+    async fn read_memberships(
         &self,
         user: &UserRecord,
         groups: &[DistinguishedName],
@@ -214,7 +219,10 @@ pub trait Directory: Send + Sync {
     ) -> Result<ScopeMemberships, DirectoryError>;
 
     /// Returns the names that match no object in this directory.
-    async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError>;
+    async fn find_missing(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<Vec<DistinguishedName>, DirectoryError>;
 
     /// Returns the names for which the schema has no attribute; none in directories without a schema.
     async fn unknown_attributes(&self, _: &[String]) -> Result<Vec<String>, DirectoryError> {
@@ -222,7 +230,11 @@ pub trait Directory: Send + Sync {
     }
 
     /// Returns up to `most` matching groups or OUs of the whole domain. The default implementation knows none.
-    async fn objects(&self, _: &ObjectQuery, _most: u32) -> Result<Vec<DistinguishedName>, DirectoryError> {
+    async fn search_objects(
+        &self,
+        _: &ObjectQuery,
+        _limit: u32,
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         Ok(Vec::new())
     }
 
@@ -267,7 +279,7 @@ pub trait Directory: Send + Sync {
 
     /// Whether the user may write this attribute of their own account. Active Directory and AD LDS show it without a password.
     /// OpenLDAP and 389 show it only to a bind as the user, and answer no without the password.
-    async fn may_write_own(
+    async fn may_write_own_attribute(
         &self,
         _: &UserRef,
         _: Option<&Password>,
@@ -283,7 +295,7 @@ pub trait Directory: Send + Sync {
     /// for it at once.
     async fn password_owner(&self, user: &UserRef) -> Result<PasswordOwner, DirectoryError> {
         Ok(PasswordOwner {
-            record: self.read(user).await?,
+            record: self.read_user(user).await?,
             may_change: self.may_change_password(user).await?,
             rules: self.password_rules(user).await?,
         })
@@ -322,10 +334,10 @@ pub trait Directory: Send + Sync {
     ) -> Result<(), DirectoryError>;
 
     /// Starts a list of users, in no particular order.
-    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError>;
+    async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError>;
 
     /// Looks a computer up, and whether it is in one of these groups. The default implementation knows no computers.
-    async fn computer(
+    async fn find_computer(
         &self,
         _: &ComputerName,
         _: &[DistinguishedName],
@@ -342,22 +354,22 @@ pub trait Directory: Send + Sync {
     }
 
     /// Reaches a domain controller, binds as the access account and reads the search base.
-    async fn check(&self) -> Result<(), DirectoryError>;
+    async fn check_connection(&self) -> Result<(), DirectoryError>;
 
     /// Checks whether the access account has the rights that it needs, without changing anything; `None` for
     /// directories without rights.
-    async fn rights(&self, _: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
+    async fn check_rights(&self, _: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
         Ok(None)
     }
 
     /// The results of pushing changes to other controllers; `None` if this directory does not push.
-    fn pushes(&self) -> Option<PushReport> {
+    fn push_report(&self) -> Option<PushReport> {
         None
     }
 
-    /// Runs [`Self::check`] on each controller, in order of preference, until one refuses the account.
-    async fn check_each(&self) -> Vec<ControllerCheck> {
-        let (dc, outcome) = match self.check().await {
+    /// Runs [`Self::check_connection`] on each controller, in order of preference, until one refuses the account.
+    async fn check_controllers(&self) -> Vec<ControllerCheck> {
+        let (dc, outcome) = match self.check_connection().await {
             Ok(()) => ("the directory".to_owned(), CheckOutcome::Healthy),
             Err(error) => (error.dc.clone(), CheckOutcome::Failed(error)),
         };
@@ -386,9 +398,9 @@ pub enum CheckOutcome {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PushReport {
     /// How the last push to each controller ended.
-    pub last: Vec<(String, Result<(), DirectoryError>)>,
+    pub last_results: Vec<(String, Result<(), DirectoryError>)>,
     /// Changes that were left to replication, since too many were being pushed.
-    pub left_out: u64,
+    pub skipped: u64,
 }
 
 /// The directories of the realm's domain connections.
@@ -399,7 +411,7 @@ pub trait DirectoryProvider: Send + Sync {
 
     /// Connects to a domain controller and binds as the access account, by the settings of a connection that
     /// is not in force.
-    async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError>;
+    async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError>;
 
     /// Finds a domain by its DNS name or by one of its controllers. It sends no credentials.
     async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
@@ -409,7 +421,10 @@ pub trait DirectoryProvider: Send + Sync {
     }
 
     /// The service connection points of a connection's domain; `None` where there cannot be any.
-    async fn points(&self, _: ConnectionId) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
+    async fn connection_points(
+        &self,
+        _: ConnectionId,
+    ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
         Ok(None)
     }
 
@@ -431,7 +446,7 @@ pub trait DirectoryProvider: Send + Sync {
     }
 
     /// The container of the realm's mirror; `None` if it has none.
-    async fn mirrored(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
+    async fn mirror_container(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(None)
     }
 }

@@ -135,7 +135,7 @@ pub enum PasswordRuleError {
 impl DirectoryErrorKind {
     /// Whether the new password breaks a rule, so that another one may be accepted.
     #[must_use]
-    pub fn refuses_password(self) -> bool {
+    pub fn is_password_rejected(self) -> bool {
         matches!(self, Self::PasswordPolicy | Self::PasswordRule(_))
     }
 

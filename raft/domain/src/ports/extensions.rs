@@ -82,10 +82,10 @@ impl ScriptOutput {
 
     /// Reads an answer; `None` if it is not valid or too long.
     #[must_use]
-    pub fn read(json: &[u8]) -> Option<Self> {
-        let answered: Self = serde_json::from_slice(json).ok()?;
-        let texts = answered.show.iter().chain(&answered.refuse);
-        (texts.map(String::len).sum::<usize>() <= Self::MAX_TEXT_BYTES).then_some(answered)
+    pub fn from_json(json: &[u8]) -> Option<Self> {
+        let output: Self = serde_json::from_slice(json).ok()?;
+        let texts = output.show.iter().chain(&output.refuse);
+        (texts.map(String::len).sum::<usize>() <= Self::MAX_TEXT_BYTES).then_some(output)
     }
 }
 
@@ -121,8 +121,9 @@ impl ScriptLog {
     /// Adds a text, line by line, and drops the oldest lines if there is no room.
     pub fn add(&mut self, line: usize, text: &str) {
         for text in text.lines().filter(|text| !text.trim().is_empty()) {
-            let shown = text.chars().take(Self::MAX_LINE_LEN).map(|c| if c.is_control() { ' ' } else { c });
-            self.0.push_back(ScriptLogLine { line, text: shown.collect() });
+            let sanitized =
+                text.chars().take(Self::MAX_LINE_LEN).map(|c| if c.is_control() { ' ' } else { c });
+            self.0.push_back(ScriptLogLine { line, text: sanitized.collect() });
             if self.0.len() > Self::MAX_LINES {
                 self.0.pop_front();
             }
@@ -137,7 +138,7 @@ impl ScriptLog {
 
 /// An error in a script, with its position.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[error("{}{message}", place(.line, .column))]
+#[error("{}{message}", position_prefix(.line, .column))]
 pub struct ScriptError {
     /// Counted from 1; 0 for the script as a whole.
     pub line: usize,
@@ -147,7 +148,7 @@ pub struct ScriptError {
     pub message: String,
 }
 
-fn place(line: &usize, column: &usize) -> String {
+fn position_prefix(line: &usize, column: &usize) -> String {
     if *line == 0 { String::new() } else { format!("line {line}, column {column}: ") }
 }
 
@@ -191,14 +192,14 @@ impl ExtensionError {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExtensionOutcome {
     /// The answer, or the reason why there is none.
-    pub answer: Result<ScriptOutput, ExtensionError>,
-    pub printed: ScriptLog,
+    pub result: Result<ScriptOutput, ExtensionError>,
+    pub log: ScriptLog,
 }
 
 /// A run that printed nothing.
 impl From<Result<ScriptOutput, ExtensionError>> for ExtensionOutcome {
-    fn from(answer: Result<ScriptOutput, ExtensionError>) -> Self {
-        Self { answer, printed: ScriptLog::default() }
+    fn from(result: Result<ScriptOutput, ExtensionError>) -> Self {
+        Self { result, log: ScriptLog::default() }
     }
 }
 
@@ -206,16 +207,16 @@ impl From<Result<ScriptOutput, ExtensionError>> for ExtensionOutcome {
 #[async_trait]
 pub trait ExtensionRunner: Send + Sync {
     /// Reads a script without running it; [`ExtensionError::Script`] says where it is wrong.
-    async fn check(&self, script: &str) -> Result<(), ExtensionError>;
+    async fn check_script(&self, script: &str) -> Result<(), ExtensionError>;
 
     /// Runs a script.
-    async fn script(&self, script: &str, told: &ScriptInput) -> ExtensionOutcome;
+    async fn run_script(&self, script: &str, input: &ScriptInput) -> ExtensionOutcome;
 
     /// Whether the settings of this node allow a command of this name.
-    fn allows(&self, name: &Identifier) -> bool;
+    fn allows_command(&self, name: &Identifier) -> bool;
 
     /// Runs a command that this node's settings allow.
-    async fn command(&self, name: &Identifier, told: &ScriptInput) -> ExtensionOutcome;
+    async fn run_command(&self, name: &Identifier, input: &ScriptInput) -> ExtensionOutcome;
 }
 
 #[cfg(test)]
@@ -224,27 +225,27 @@ mod tests {
 
     #[test]
     fn an_answer_is_taken_whole_or_not_at_all() {
-        assert_eq!(ScriptOutput::read(b"{}"), Some(ScriptOutput::default()));
+        assert_eq!(ScriptOutput::from_json(b"{}"), Some(ScriptOutput::default()));
         let all = br#"{"refuse": "No.", "show": ["One.", "Two."], "set": {"badge": "7"}}"#;
-        assert_eq!(ScriptOutput::read(all).unwrap().set.len(), 1);
+        assert_eq!(ScriptOutput::from_json(all).unwrap().set.len(), 1);
         let long = format!(r#"{{"refuse": "{}"}}"#, "x".repeat(ScriptOutput::MAX_TEXT_BYTES + 1));
         for wrong in
             ["", "done", "null", r#"{"sett": {}}"#, r#"{"set": {"No": "x"}}"#, r#"{"set": {"a": 1}}"#, &long]
         {
-            assert_eq!(ScriptOutput::read(wrong.as_bytes()), None, "{wrong}");
+            assert_eq!(ScriptOutput::from_json(wrong.as_bytes()), None, "{wrong}");
         }
     }
 
     #[test]
     fn the_last_lines_are_kept_and_none_without_end() {
-        let mut printed = ScriptLog::default();
-        printed.add(1, "first\n\n  \nand\tsecond");
-        let texts = |printed: &ScriptLog| printed.lines().map(|line| line.text.clone()).collect::<Vec<_>>();
-        assert_eq!(texts(&printed), ["first", "and second"]);
+        let mut log = ScriptLog::default();
+        log.add(1, "first\n\n  \nand\tsecond");
+        let texts = |log: &ScriptLog| log.lines().map(|line| line.text.clone()).collect::<Vec<_>>();
+        assert_eq!(texts(&log), ["first", "and second"]);
         for number in 0..=ScriptLog::MAX_LINES {
-            printed.add(number, &format!("{number}{}", "é".repeat(ScriptLog::MAX_LINE_LEN)));
+            log.add(number, &format!("{number}{}", "é".repeat(ScriptLog::MAX_LINE_LEN)));
         }
-        let lines: Vec<_> = printed.lines().collect();
+        let lines: Vec<_> = log.lines().collect();
         assert_eq!((lines.len(), lines[0].line), (ScriptLog::MAX_LINES, 1));
         assert!(lines.iter().all(|line| line.text.chars().count() == ScriptLog::MAX_LINE_LEN));
     }

@@ -80,15 +80,15 @@ pub struct HistoryError(pub String);
 pub trait History: Send + Sync {
     /// Returns up to `most` entries from before a place, latest first. It first stores what this node has applied, so
     /// the entries include the window.
-    async fn read(
+    async fn read_entries(
         &self,
-        selection: &HistoryFilter,
+        filter: &HistoryFilter,
         before: Option<HistoryOffset>,
-        most: usize,
+        limit: usize,
     ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError>;
 
     /// Stores the users of a census. Users of earlier ones stay until their entries have expired.
-    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError>;
+    async fn store_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError>;
 
     /// All users that a census has found, also those who have left since.
     async fn users(&self) -> Result<Vec<CensusUser>, HistoryError>;
@@ -96,42 +96,42 @@ pub trait History: Send + Sync {
     async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>, HistoryError>;
 
     /// The time of the latest census.
-    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError>;
+    async fn last_census_at(&self) -> Result<Option<Timestamp>, HistoryError>;
 }
 
 /// The history of a node that keeps none.
 pub struct NoHistory;
 
 impl NoHistory {
-    fn refusal<T>() -> Result<T, HistoryError> {
+    fn unavailable<T>() -> Result<T, HistoryError> {
         Err(HistoryError("this node keeps no history; ask a voter".to_owned()))
     }
 }
 
 #[async_trait]
 impl History for NoHistory {
-    async fn read(
+    async fn read_entries(
         &self,
         _: &HistoryFilter,
         _: Option<HistoryOffset>,
         _: usize,
     ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError> {
-        Self::refusal()
+        Self::unavailable()
     }
 
-    async fn keep_users(&self, _: Vec<CensusUser>) -> Result<(), HistoryError> {
-        Self::refusal()
+    async fn store_users(&self, _: Vec<CensusUser>) -> Result<(), HistoryError> {
+        Self::unavailable()
     }
 
     async fn users(&self) -> Result<Vec<CensusUser>, HistoryError> {
-        Self::refusal()
+        Self::unavailable()
     }
 
     async fn user(&self, _: KeyedHash) -> Result<Option<CensusUser>, HistoryError> {
-        Self::refusal()
+        Self::unavailable()
     }
 
-    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError> {
-        Self::refusal()
+    async fn last_census_at(&self) -> Result<Option<Timestamp>, HistoryError> {
+        Self::unavailable()
     }
 }

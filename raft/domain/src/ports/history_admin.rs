@@ -81,7 +81,7 @@ pub enum ChainFindingKind {
 
 impl ChainFindingKind {
     #[must_use]
-    pub fn is_fault(self) -> bool {
+    pub fn is_error(self) -> bool {
         matches!(self, Self::Gap | Self::Changed)
     }
 }
@@ -111,32 +111,32 @@ pub trait HistoryAdmin: Send + Sync {
     async fn verify(&self) -> Result<Vec<StoreVerification>, HistoryError>;
 
     /// The users whom this node's censuses found under a logon name, with or without the alias of the connection.
-    async fn subjects_named(&self, name: &str) -> Result<Vec<KeyedHash>, HistoryError>;
+    async fn find_subjects(&self, name: &str) -> Result<Vec<KeyedHash>, HistoryError>;
 
     /// Copies to the target for some seconds, from where the target ends. No target means the embedded stores alone.
     async fn copy_to(
         &self,
         target: Option<&HistoryDatabase>,
-        present: CurrentDatabase,
+        current: CurrentDatabase,
     ) -> Result<MoveStep, HistoryError>;
 }
 
-fn none_here<T>() -> Result<T, HistoryError> {
+fn no_history_error<T>() -> Result<T, HistoryError> {
     Err(HistoryError("this node keeps no history; ask a voter".to_owned()))
 }
 
 #[async_trait]
 impl HistoryAdmin for NoHistory {
     async fn status(&self) -> Result<HistoryStatus, HistoryError> {
-        none_here()
+        no_history_error()
     }
 
     async fn verify(&self) -> Result<Vec<StoreVerification>, HistoryError> {
-        none_here()
+        no_history_error()
     }
 
-    async fn subjects_named(&self, _: &str) -> Result<Vec<KeyedHash>, HistoryError> {
-        none_here()
+    async fn find_subjects(&self, _: &str) -> Result<Vec<KeyedHash>, HistoryError> {
+        no_history_error()
     }
 
     async fn copy_to(
@@ -144,6 +144,6 @@ impl HistoryAdmin for NoHistory {
         _: Option<&HistoryDatabase>,
         _: CurrentDatabase,
     ) -> Result<MoveStep, HistoryError> {
-        none_here()
+        no_history_error()
     }
 }

@@ -18,38 +18,38 @@ pub struct ObjectQuery {
     /// Plain text: no character is a wildcard.
     pub name: String,
     /// Whether the text is the whole name. Otherwise it may be any part of it.
-    pub is_whole: bool,
+    pub is_exact: bool,
 }
 
 impl ObjectQuery {
     /// Returns up to `most` matching objects, for directories that have no search of their own. Such a directory
     /// passes its groups and its users. Its OUs are the parents of these.
     #[must_use]
-    pub fn among<'a>(
+    pub fn find_matches<'a>(
         &self,
         groups: impl IntoIterator<Item = &'a DistinguishedName>,
         users: impl IntoIterator<Item = &'a DistinguishedName>,
-        most: u32,
+        limit: u32,
     ) -> Vec<DistinguishedName> {
         let objects: BTreeSet<DistinguishedName> = match self.kind {
             ObjectKind::Group => groups.into_iter().cloned().collect(),
             ObjectKind::Ou => {
-                let above =
+                let ancestors =
                     |dn: &DistinguishedName| std::iter::successors(dn.parent(), DistinguishedName::parent);
-                groups.into_iter().chain(users).flat_map(above).collect()
+                groups.into_iter().chain(users).flat_map(ancestors).collect()
             }
         };
-        objects.into_iter().filter(|dn| self.means(dn)).take(most as usize).collect()
+        objects.into_iter().filter(|dn| self.matches(dn)).take(limit as usize).collect()
     }
 
-    fn means(&self, dn: &DistinguishedName) -> bool {
+    fn matches(&self, dn: &DistinguishedName) -> bool {
         let parent = dn.parent();
         let first =
             parent.and_then(|parent| dn.as_str().strip_suffix(parent.as_str())).unwrap_or(dn.as_str());
         let first = first.trim_end_matches([',', ' ']).to_lowercase();
-        let wanted = self.name.to_lowercase();
-        first.split_once('=').is_some_and(|(kind, own)| {
-            kind != "dc" && if self.is_whole { own == wanted } else { own.contains(&wanted) }
+        let needle = self.name.to_lowercase();
+        first.split_once('=').is_some_and(|(kind, value)| {
+            kind != "dc" && if self.is_exact { value == needle } else { value.contains(&needle) }
         })
     }
 }

@@ -14,17 +14,17 @@ use async_trait::async_trait;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PointsError {
     /// The directory refused the request or did not answer.
-    #[error("service connection points: {0}{hint}", hint = hint(.0))]
+    #[error("service connection points: {0}{hint}", hint = remedy_hint(.0))]
     Directory(#[from] DirectoryError),
     /// A newer leader has written.
     #[error(
-        "a service connection point was written under fence {found}, and {own} is lower; nothing was written"
+        "a service connection point was written under fence {found}, and {attempted} is lower; nothing was written"
     )]
     Stale {
         /// The fence in the directory.
         found: Fence,
         /// The fence of the refused write.
-        own: Fence,
+        attempted: Fence,
     },
     /// A keyword would be longer than the attribute allows.
     #[error(
@@ -33,7 +33,7 @@ pub enum PointsError {
     TooLong { node: NodeId },
 }
 
-fn hint(error: &DirectoryError) -> &'static str {
+fn remedy_hint(error: &DirectoryError) -> &'static str {
     match error.reason {
         DirectoryErrorKind::AccessDenied => {
             "; let the access account create and delete serviceConnectionPoint objects below \
@@ -47,7 +47,7 @@ fn hint(error: &DirectoryError) -> &'static str {
 #[async_trait]
 pub trait ConnectionPoints: Send + Sync {
     /// Returns a mark that changes whenever a point does.
-    async fn mark(&self) -> Result<ChangeMarker, PointsError>;
+    async fn change_marker(&self) -> Result<ChangeMarker, PointsError>;
 
     /// Lists all points, including those of other realms and programs.
     async fn list(&self) -> Result<Vec<ExistingPoint>, PointsError>;
@@ -56,9 +56,9 @@ pub trait ConnectionPoints: Send + Sync {
     /// container is created.
     async fn publish(
         &self,
-        seen: Option<&ExistingPoint>,
+        existing: Option<&ExistingPoint>,
         point: &ConnectionPoint,
-        stamp: Timestamp,
+        timestamp: Timestamp,
         fence: Fence,
     ) -> Result<(), PointsError>;
 

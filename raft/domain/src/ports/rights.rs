@@ -9,7 +9,7 @@ use std::fmt;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RightsQuery {
     /// Check users below these containers.
-    pub below: Vec<DistinguishedName>,
+    pub user_containers: Vec<DistinguishedName>,
     /// Check these individual users.
     pub users: Vec<LoginName>,
     /// Where service connection points are created and removed.
@@ -93,9 +93,11 @@ pub enum RightStatus {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RightCheck {
     pub right: AccessRight,
-    pub at: DistinguishedName,
+    #[serde(rename = "at")]
+    pub object: DistinguishedName,
     /// Whether the account has the right. A right on users must hold for every user that was checked.
-    pub standing: RightStatus,
+    #[serde(rename = "standing")]
+    pub status: RightStatus,
     /// For how many of the checked users it is missing.
     pub lacking: u32,
     /// One user for whom the right is missing, or the object itself.
@@ -122,6 +124,6 @@ impl RightsReport {
     /// Whether the account has every right. Without a user this is unknown, and counts as no.
     #[must_use]
     pub fn is_complete(&self) -> bool {
-        self.users > 0 && self.checks.iter().all(|check| check.standing == RightStatus::Held)
+        self.users > 0 && self.checks.iter().all(|check| check.status == RightStatus::Held)
     }
 }

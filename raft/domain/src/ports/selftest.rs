@@ -42,28 +42,28 @@ impl SelfTestResult {
     /// What was observed, with `…` for each name.
     #[must_use]
     pub fn observed_without_names(&self) -> String {
-        let mut kept = String::new();
+        let mut redacted = String::new();
         let mut is_name = false;
         let mut characters = self.observed.chars();
         while let Some(character) = characters.next() {
             match character {
                 '"' => {
                     is_name = !is_name;
-                    kept.extend(is_name.then_some('…'));
+                    redacted.extend(is_name.then_some('…'));
                 }
                 '\\' if is_name => drop(characters.next()),
                 _ if is_name => {}
-                other => kept.push(other),
+                other => redacted.push(other),
             }
         }
-        kept
+        redacted
     }
 }
 
 #[async_trait]
 pub trait SelfTestListener: Send {
     /// Returns whether the test should go on. It removes its objects either way.
-    async fn take(&mut self, result: SelfTestResult) -> bool;
+    async fn on_result(&mut self, result: SelfTestResult) -> bool;
 }
 
 #[cfg(test)]

@@ -12,10 +12,10 @@ use zeroize::Zeroizing;
 #[async_trait]
 pub trait ExternalServices: Send + Sync {
     /// Sends one request on a new connection. A redirect is returned, not followed.
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError>;
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError>;
 
     /// Opens a socket that exchanges datagrams with this server only.
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError>;
+    async fn connect_udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError>;
 }
 
 #[async_trait]
@@ -23,7 +23,7 @@ pub trait DatagramSocket: Send {
     async fn send(&mut self, datagram: &[u8]) -> Result<(), ServiceError>;
 
     /// The next datagram, or [`ServiceError::Timeout`].
-    async fn receive(&mut self, within: Span) -> Result<Vec<u8>, ServiceError>;
+    async fn receive(&mut self, timeout: Span) -> Result<Vec<u8>, ServiceError>;
 }
 
 /// It has no `Debug`, since any part of it may hold a secret.
@@ -33,7 +33,7 @@ pub struct HttpRequest {
     pub headers: Vec<(String, Zeroizing<String>)>,
     pub body: Zeroizing<Vec<u8>>,
     /// PEM certificates of the authorities that may sign the server's certificate; when empty those of the host.
-    pub authorities: String,
+    pub ca_pem: String,
     /// The time for the whole request and response.
     pub timeout: Span,
 }

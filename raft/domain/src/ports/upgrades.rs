@@ -26,9 +26,9 @@ pub enum LevelSupport {
 impl LevelSupport {
     /// Whether it is known to support a level.
     #[must_use]
-    pub fn reaches(&self, wanted: FeatureLevel) -> bool {
+    pub fn supports(&self, required: FeatureLevel) -> bool {
         match self {
-            Self::Known { level, .. } => *level >= wanted,
+            Self::Known { level, .. } => *level >= required,
             Self::Silent => false,
         }
     }
@@ -57,16 +57,16 @@ pub struct UpgradeStatus {
 impl UpgradeStatus {
     /// The level after the realm's; none when the upgrade is finished.
     #[must_use]
-    pub fn next(&self) -> Option<FeatureLevel> {
+    pub fn next_level(&self) -> Option<FeatureLevel> {
         Some(self.level.next()).filter(|next| *next <= self.supported)
     }
 
     /// Which nodes keep the realm from the next level, and what to do about each: a line for each.
     #[must_use]
-    pub fn obstacles(&self) -> Vec<String> {
-        let Some(next) = self.next() else { return Vec::new() };
-        let short = self.nodes.iter().filter(|node| !node.supports.reaches(next));
-        short
+    pub fn blockers(&self) -> Vec<String> {
+        let Some(next) = self.next_level() else { return Vec::new() };
+        let blocking = self.nodes.iter().filter(|node| !node.supports.supports(next));
+        blocking
             .map(|NodeSupport { node, name, supports, .. }| match supports {
                 LevelSupport::Silent => {
                     format!("node {node} ({name}) does not answer; start it with the new program, or remove it")
@@ -112,13 +112,13 @@ mod tests {
         ];
         let mut status =
             UpgradeStatus { level: FeatureLevel::SIXTH, supported: FeatureLevel::CURRENT, nodes };
-        let obstacles = status.obstacles();
+        let obstacles = status.blockers();
         let named = |number: u64| obstacles.iter().any(|line| line.starts_with(&format!("node {number} ")));
         assert_eq!([1, 2, 3].map(named), [false, true, true], "{obstacles:?}");
         status.nodes.truncate(1);
-        assert_eq!(status.obstacles(), Vec::<String>::new());
-        assert_eq!(status.next(), Some(FeatureLevel::SEVENTH));
+        assert_eq!(status.blockers(), Vec::<String>::new());
+        assert_eq!(status.next_level(), Some(FeatureLevel::SEVENTH));
         status.level = FeatureLevel::CURRENT;
-        assert_eq!(status.next(), None, "there is no level above the program's own");
+        assert_eq!(status.next_level(), None, "there is no level above the program's own");
     }
 }

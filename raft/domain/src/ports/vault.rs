@@ -17,7 +17,7 @@ pub enum VaultError {
 
 /// The realm key's uses. The context binds a sealed value to its place.
 pub trait Vault: Send + Sync {
-    fn seal(&self, purpose: KeyPurpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError>;
+    fn seal(&self, purpose: KeyPurpose, context: &[u8], plaintext: &[u8]) -> Result<Sealed, VaultError>;
 
     fn open(
         &self,

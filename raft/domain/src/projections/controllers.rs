@@ -16,24 +16,25 @@ pub struct DomainControllers {
 impl DomainControllers {
     /// The domains that the leader has looked at.
     #[must_use]
-    pub fn of(state: &RealmState) -> Vec<Self> {
-        let named = |(connection, status): (_, &DomainStatus)| {
+    pub fn from_state(state: &RealmState) -> Vec<Self> {
+        let with_alias = |(connection, status): (_, &DomainStatus)| {
             let domain = state.config()?.connection(connection)?.alias.clone();
             Some(Self { domain, status: status.clone() })
         };
-        state.controllers().filter_map(named).collect()
+        state.controllers().filter_map(with_alias).collect()
     }
 
     pub fn findings(&self) -> impl Iterator<Item = Finding> {
-        let trouble = self.status.trouble.iter().map(|why| {
-            let what = format!("The controllers of {} do not get the current password rules.", self.domain);
-            Finding::new(Severity::Warning, what, why)
+        let publish_errors = self.status.last_error.iter().map(|reason| {
+            let message =
+                format!("The controllers of {} do not get the current password rules.", self.domain);
+            Finding::new(Severity::Warning, message, reason)
         });
-        trouble.chain(self.status.controllers.iter().flat_map(of_controller))
+        publish_errors.chain(self.status.controllers.iter().flat_map(controller_findings))
     }
 }
 
-fn of_controller(controller: &ControllerStatus) -> impl Iterator<Item = Finding> {
+fn controller_findings(controller: &ControllerStatus) -> impl Iterator<Item = Finding> {
     let ControllerStatus { name, enforcement, agent_runs, problems } = controller;
     let advice = match enforcement {
         EnforcementStatus::Enforces => None,
@@ -58,10 +59,10 @@ fn of_controller(controller: &ControllerStatus) -> impl Iterator<Item = Finding>
         Finding::new(severity, format!("The domain controller {name} {enforcement}."), remedy)
     });
     let agent = (!agent_runs && *enforcement != EnforcementStatus::DoesNotEnforce).then(|| {
-        let what = format!(
+        let message = format!(
             "The agent on {name} does not run, so changes of rules and groups do not reach that controller."
         );
-        Finding::new(Severity::Warning, what, "Start the service passquorum-agent there.")
+        Finding::new(Severity::Warning, message, "Start the service passquorum-agent there.")
     });
     let problems = problems.iter().map(move |problem| {
         Finding::new(Severity::Warning, format!("The domain controller {name} has a problem."), problem)

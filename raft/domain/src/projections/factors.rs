@@ -9,13 +9,13 @@ use crate::types::address::HostPort;
 pub fn findings(state: &RealmState) -> Vec<Finding> {
     let issuers = state.config().into_iter().flat_map(|config| config.unassured_issuers());
     let providers = state.config().into_iter().flat_map(|config| &config.general.factors.providers);
-    let notes = issuers.map(unassured).chain(providers.filter_map(outdated));
-    state.failing_open().map(failing_open).chain(notes).collect()
+    let notes = issuers.map(unassured_issuer_finding).chain(providers.filter_map(outdated_provider_finding));
+    state.failing_open_servers().map(failing_open_finding).chain(notes).collect()
 }
 
 /// A note, so that an upgrade changes no exit code.
 #[must_use]
-pub fn outdated(provider: &MessageProvider) -> Option<Finding> {
+pub fn outdated_provider_finding(provider: &MessageProvider) -> Option<Finding> {
     Some(Finding::new(
         Severity::Note,
         format!("The provider {} {}.", provider.name, provider.known_problem()?),
@@ -23,7 +23,7 @@ pub fn outdated(provider: &MessageProvider) -> Option<Finding> {
     ))
 }
 
-fn failing_open(server: &HostPort) -> Finding {
+fn failing_open_finding(server: &HostPort) -> Finding {
     Finding::new(
         Severity::Bad,
         format!(
@@ -36,7 +36,7 @@ fn failing_open(server: &HostPort) -> Finding {
 
 /// A note, so that an upgrade changes no exit code.
 #[must_use]
-pub fn unassured(issuer: &OidcIssuer) -> Finding {
+pub fn unassured_issuer_finding(issuer: &OidcIssuer) -> Finding {
     Finding::new(
         Severity::Note,
         format!(

@@ -31,8 +31,8 @@ pub enum MemberHealth {
 
 impl MemberHealth {
     #[must_use]
-    pub fn of(member: &MemberStatus, status: &ClusterStatus) -> Self {
-        match (member.answers, member.lag) {
+    pub fn for_member(member: &MemberStatus, status: &ClusterStatus) -> Self {
+        match (member.is_responsive, member.lag) {
             (Some(false), _) => Self::Unresponsive,
             _ if member.leader && status.quorum => Self::Leader,
             _ if member.leader => Self::LeaderWithoutQuorum,
@@ -79,8 +79,8 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub(super) fn new(severity: Severity, what: impl Into<String>, remedy: impl Into<String>) -> Self {
-        Self { severity, what: what.into(), remedy: remedy.into() }
+    pub(super) fn new(severity: Severity, message: impl Into<String>, remedy: impl Into<String>) -> Self {
+        Self { severity, what: message.into(), remedy: remedy.into() }
     }
 }
 
@@ -99,23 +99,23 @@ const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair th
 pub fn findings(status: &ClusterStatus) -> Vec<Finding> {
     let mut found = Vec::new();
     if !status.quorum {
-        let what = match status.leader {
+        let message = match status.leader {
             None => "No leader is known, so changes and password resets are not possible.",
             Some(_) => "The leader has no majority, so changes and password resets are not possible.",
         };
-        found.push(Finding::new(Severity::Bad, what, NO_QUORUM_REMEDY));
+        found.push(Finding::new(Severity::Bad, message, NO_QUORUM_REMEDY));
     }
     if !status.clock_fit {
         let seconds = status.clock_ahead_ms.unwrap_or(0) / 1000;
-        let what = format!(
+        let message = format!(
             "The clock of node {} is {seconds} s ahead of the others' ({}).",
             status.node,
             ErrorCode::ClockSkew
         );
-        found.push(Finding::new(Severity::Bad, what, ErrorCode::ClockSkew.remedy()));
+        found.push(Finding::new(Severity::Bad, message, ErrorCode::ClockSkew.remedy()));
     }
-    found.extend(status.members.iter().filter_map(|member| of_member(member, status)));
-    found.extend(spare_voters(status));
+    found.extend(status.members.iter().filter_map(|member| member_finding(member, status)));
+    found.extend(fault_tolerance_finding(status));
     if !has_shared_names(status) {
         found.push(Finding::new(
             Severity::Note,
@@ -127,38 +127,40 @@ pub fn findings(status: &ClusterStatus) -> Vec<Finding> {
     found
 }
 
-fn of_member(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
-    let named = format!("{} (node {})", member.name, member.id);
-    let warn = |what, remedy: String| Some(Finding::new(Severity::Warning, what, remedy));
-    match MemberHealth::of(member, status) {
-        MemberHealth::Unresponsive | MemberHealth::Unknown if status.quorum && has_not_come(member) => warn(
-            format!("{named} has joined, but the leader has not reached it yet."),
-            format!(
-                "Start it on its host. If it runs there, read its log, and check that the voters can reach it at {}: it may listen on \
+fn member_finding(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
+    let label = format!("{} (node {})", member.name, member.id);
+    let warn = |message, remedy: String| Some(Finding::new(Severity::Warning, message, remedy));
+    match MemberHealth::for_member(member, status) {
+        MemberHealth::Unresponsive | MemberHealth::Unknown if status.quorum && was_never_reached(member) => {
+            warn(
+                format!("{label} has joined, but the leader has not reached it yet."),
+                format!(
+                    "Start it on its host. If it runs there, read its log, and check that the voters can reach it at {}: it may listen on \
                  loopback only (listen under [cluster] in node.toml), or a firewall may be in between.",
-                member.cluster_address
-            ),
-        ),
+                    member.cluster_address
+                ),
+            )
+        }
         // Only a majority can put another node in its place.
         MemberHealth::Unresponsive if !status.quorum => {
-            warn(format!("{named} does not answer."), "Start it, or check its network connection.".to_owned())
+            warn(format!("{label} does not answer."), "Start it, or check its network connection.".to_owned())
         }
         MemberHealth::Unresponsive => warn(
-            format!("{named} does not answer."),
+            format!("{label} does not answer."),
             format!(
                 "Start it, or check its network connection. If its host is lost for good: passquorum replace {}",
                 member.id
             ),
         ),
         MemberHealth::Lagging(lag) => warn(
-            format!("{named} is {lag} entries behind."),
+            format!("{label} is {lag} entries behind."),
             "It catches up by itself. If the number grows, look at its disk, its network and its log."
                 .to_owned(),
         ),
         // This happens just after a change of leader, for example.
         MemberHealth::Unknown if status.quorum => Some(Finding::new(
             Severity::Note,
-            format!("The state of {named} is not known yet."),
+            format!("The state of {label} is not known yet."),
             "Look again in a few seconds.",
         )),
         MemberHealth::Leader
@@ -169,39 +171,39 @@ fn of_member(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
 }
 
 /// Whether a node was admitted but has not shown up: it has no vote and, as far as the leader knows, no log entries.
-fn has_not_come(member: &MemberStatus) -> bool {
-    member.role == MemberRole::Learner && member.applied.is_none() && member.answers != Some(true)
+fn was_never_reached(member: &MemberStatus) -> bool {
+    member.role == MemberRole::Learner && member.applied.is_none() && member.is_responsive != Some(true)
 }
 
 /// A finding about how many voters may fail, if that needs attention.
-fn spare_voters(status: &ClusterStatus) -> Option<Finding> {
+fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
     let voters: Vec<_> = status.members.iter().filter(|member| member.role == MemberRole::Voter).collect();
-    let silent = voters.iter().filter(|voter| voter.answers == Some(false)).count();
+    let unresponsive = voters.iter().filter(|voter| voter.is_responsive == Some(false)).count();
     let majority = voters.len() / 2 + 1;
     let count = voters.len();
     if !status.quorum || count == 0 {
         return None;
     }
-    if silent > 0 && count - silent <= majority {
-        let what = "If one more voter fails, the realm stops.";
+    if unresponsive > 0 && count - unresponsive <= majority {
+        let message = "If one more voter fails, the realm stops.";
         let remedy = "Start the voters that do not answer before you stop anything else.";
-        return Some(Finding::new(Severity::Warning, what, remedy));
+        return Some(Finding::new(Severity::Warning, message, remedy));
     }
-    let what = match count {
+    let message = match count {
         1 => "There is only one voter. If it fails, the realm stops.".to_owned(),
         even if even % 2 == 0 => format!("{even} voters tolerate no more failures than {} voters.", even - 1),
         _ => return None,
     };
-    let is_to_vote = |member: &&MemberStatus| {
+    let is_pending_voter = |member: &&MemberStatus| {
         member.role == MemberRole::Learner && member.joined_as == Some(NodeRole::Voter)
     };
-    let coming = status.members.iter().filter(is_to_vote).count();
-    let remedy = match count + coming {
+    let pending = status.members.iter().filter(is_pending_voter).count();
+    let remedy = match count + pending {
         1 => "Let two more nodes join: passquorum token create --role voter",
         even if even % 2 == 0 => "Let one more node join: passquorum token create --role voter",
         _ => "Enough nodes have joined: each gets its vote once it runs and keeps up.",
     };
-    Some(Finding::new(Severity::Note, what, remedy))
+    Some(Finding::new(Severity::Note, message, remedy))
 }
 
 #[cfg(test)]
@@ -221,7 +223,7 @@ mod tests {
             site_url: String::new(),
             applied: Some(9),
             lag: Some(0),
-            answers: Some(true),
+            is_responsive: Some(true),
             engine: None,
         }
     }
@@ -261,12 +263,12 @@ mod tests {
     #[test]
     fn a_voter_that_is_silent_is_named_and_so_is_what_the_realm_cannot_lose_any_more() {
         let mut status = status(3);
-        status.members[2].answers = Some(false);
+        status.members[2].is_responsive = Some(false);
         let found = found(&status);
         assert_eq!(found[0], (Severity::Warning, "n3 (node 3) does not answer.".to_owned()));
         assert_eq!(found[1].1, "If one more voter fails, the realm stops.");
         let mut five = self::status(5);
-        five.members[4].answers = Some(false);
+        five.members[4].is_responsive = Some(false);
         assert_eq!(self::found(&five).len(), 1, "five can lose another");
     }
 
@@ -276,14 +278,15 @@ mod tests {
             for answers in [None, Some(false)] {
                 let mut status = status(others + 1);
                 let new = status.members.last_mut().unwrap();
-                (new.role, new.applied, new.lag, new.answers) = (MemberRole::Learner, None, None, answers);
+                (new.role, new.applied, new.lag, new.is_responsive) =
+                    (MemberRole::Learner, None, None, answers);
                 let found = findings(&status);
-                let told: String =
+                let text: String =
                     found.iter().map(|finding| format!("{} {}\n", finding.what, finding.remedy)).collect();
-                assert!(told.contains(&format!("n{} (node {0}) has joined", others + 1)), "{told}");
-                assert!(told.contains(&format!("n{}.corp.example:7400", others + 1)), "{told}");
-                assert_eq!(told.contains("token create"), others % 2 == 1 && others < 3, "{told}");
-                assert!(!told.contains("replace"), "{told}");
+                assert!(text.contains(&format!("n{} (node {0}) has joined", others + 1)), "{text}");
+                assert!(text.contains(&format!("n{}.corp.example:7400", others + 1)), "{text}");
+                assert_eq!(text.contains("token create"), others % 2 == 1 && others < 3, "{text}");
+                assert!(!text.contains("replace"), "{text}");
             }
         }
     }
@@ -292,7 +295,7 @@ mod tests {
     fn without_a_majority_nothing_is_advised_that_needs_one() {
         let mut status = status(3);
         status.quorum = false;
-        (status.members[1].answers, status.members[2].answers) = (Some(false), Some(false));
+        (status.members[1].is_responsive, status.members[2].is_responsive) = (Some(false), Some(false));
         let found = findings(&status);
         assert!(found[0].remedy.contains("passquorum recover") && found[0].remedy.contains("lose-quorum.md"));
         assert_eq!(found.len(), 3, "{found:?}");
@@ -300,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn until_the_upgrade_is_finished_a_balancer_has_to_be_told_of_a_new_node() {
+    fn new_node_needs_balancer_update_until_upgrade_finishes() {
         let status = ClusterStatus { level: FeatureLevel::SIXTH, ..status(3) };
         let found = findings(&status);
         assert_eq!((found.len(), found[0].severity), (1, Severity::Note));
@@ -308,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stops_the_realm_comes_first() {
+    fn findings_are_sorted_by_severity() {
         let mut status = status(3);
         (status.quorum, status.clock_fit, status.members[1].lag) = (false, false, Some(LAG_THRESHOLD));
         let found = found(&status);

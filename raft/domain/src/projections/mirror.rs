@@ -78,7 +78,7 @@ pub struct ServedDomain {
 impl MirrorDocument {
     /// What a leader publishes of a state; `None` before there is a realm.
     #[must_use]
-    pub fn of(state: &RealmState, leader: NodeId) -> Option<Self> {
+    pub fn from_state(state: &RealmState, leader: NodeId) -> Option<Self> {
         let realm = state.realm()?;
         let config = state.config()?;
         let domain = |scope: &UserScope| ServedDomain {
@@ -101,7 +101,7 @@ impl MirrorDocument {
                 .methods
                 .as_ref()
                 .is_none_or(|list| list.offered == [ListedMethod::Questions])
-                .then(|| RequirementsDigest::of(&policy.qa)),
+                .then(|| RequirementsDigest::from_policy(&policy.qa)),
         };
         let node = |instance: &Instance| ServingNode {
             id: instance.id,
@@ -145,31 +145,31 @@ pub struct SectionSize {
 impl MirrorDocument {
     /// How large each part of the document is: the nodes, the scope of each policy, and the rest.
     #[must_use]
-    pub fn sizes(&self) -> Vec<SectionSize> {
+    pub fn section_sizes(&self) -> Vec<SectionSize> {
         // The whole document serialises, so its parts do too.
         let bytes = |json: Result<Vec<u8>, _>| json.map_or(0, |json: Vec<u8>| json.len());
-        let whole = self.to_document().as_bytes().len();
+        let total = self.to_document().as_bytes().len();
         let mut sizes =
             vec![SectionSize { section: "nodes".to_owned(), bytes: bytes(serde_json::to_vec(&self.nodes)) }];
         sizes.extend(self.policies.iter().map(|policy| SectionSize {
             section: format!("policy {}", policy.name),
             bytes: bytes(serde_json::to_vec(policy)),
         }));
-        let named: usize = sizes.iter().map(|size| size.bytes).sum();
-        sizes.push(SectionSize { section: "the rest".to_owned(), bytes: whole.saturating_sub(named) });
+        let itemized: usize = sizes.iter().map(|size| size.bytes).sum();
+        sizes.push(SectionSize { section: "the rest".to_owned(), bytes: total.saturating_sub(itemized) });
         sizes
     }
 }
 
 /// Advice on shrinking a document with these sections; `None` if it is small enough.
 #[must_use]
-pub fn advice(sizes: &[SectionSize]) -> Option<String> {
-    let whole: usize = sizes.iter().map(|size| size.bytes).sum();
-    let largest = sizes.iter().max_by_key(|size| size.bytes).filter(|_| whole > SIZE_WARNING_BYTES)?;
+pub fn size_advice(sizes: &[SectionSize]) -> Option<String> {
+    let total: usize = sizes.iter().map(|size| size.bytes).sum();
+    let largest = sizes.iter().max_by_key(|size| size.bytes).filter(|_| total > SIZE_WARNING_BYTES)?;
     Some(format!(
         "{} KiB are replicated to every domain controller at each change; most of it, {} KiB, is {}: name a few groups \
          that hold the others instead of many groups and OUs",
-        whole / 1024,
+        total / 1024,
         largest.bytes / 1024,
         largest.section
     ))
@@ -177,11 +177,11 @@ pub fn advice(sizes: &[SectionSize]) -> Option<String> {
 
 /// Whether both states are certain to give the same projection. This must be cheap: it runs after every applied batch.
 #[must_use]
-pub fn shows_the_same(one: &RealmState, other: &RealmState) -> bool {
+pub fn has_same_projection(one: &RealmState, other: &RealmState) -> bool {
     let revision = |state: &RealmState| state.config().map(|config| config.revision);
     one.level() == other.level()
         && revision(one) == revision(other)
-        && one.offline().offered() == other.offline().offered()
+        && one.offline().offered_key() == other.offline().offered_key()
         && (one.instances.ptr_eq(&other.instances) || one.instances == other.instances)
 }
 
@@ -223,11 +223,11 @@ mod tests {
             nodes: Vec::new(),
             policies: vec![policy("small", 1)],
         };
-        let whole = |sizes: &[SectionSize]| sizes.iter().map(|size| size.bytes).sum::<usize>();
-        assert_eq!(whole(&shown.sizes()), shown.to_document().as_bytes().len());
-        assert_eq!(advice(&shown.sizes()), None);
+        let total = |sizes: &[SectionSize]| sizes.iter().map(|size| size.bytes).sum::<usize>();
+        assert_eq!(total(&shown.section_sizes()), shown.to_document().as_bytes().len());
+        assert_eq!(size_advice(&shown.section_sizes()), None);
         shown.policies.push(policy("of many groups", 10_000));
-        let told = advice(&shown.sizes()).unwrap_or_default();
-        assert!(told.contains("is policy of many groups"), "{told}");
+        let text = size_advice(&shown.section_sizes()).unwrap_or_default();
+        assert!(text.contains("is policy of many groups"), "{text}");
     }
 }

@@ -23,10 +23,10 @@ const MAX_CLOCK_SKEW: Span = Span::minutes(10);
 
 /// The points that should exist: one for each active node, in order. Empty before there is a realm.
 #[must_use]
-pub fn wanted(state: &RealmState) -> Vec<ConnectionPoint> {
+pub fn desired_points(state: &RealmState) -> Vec<ConnectionPoint> {
     let Some(realm) = state.realm() else { return Vec::new() };
     let active = state.instances().filter(|instance| instance.is_active());
-    active.map(|instance| ConnectionPoint::of(realm.id, instance, state.offline_offer())).collect()
+    active.map(|instance| ConnectionPoint::for_instance(realm.id, instance, state.offline_offer())).collect()
 }
 
 /// A point as operators are shown it. Serialised, this is a row of `passquorum directory points list --json`.
@@ -66,9 +66,9 @@ pub enum PointStatus {
 impl ListedPoint {
     /// A point that was found, judged by a state and the current time.
     #[must_use]
-    pub fn of(domain: &str, found: &ExistingPoint, state: &RealmState, now: Timestamp) -> Self {
+    pub fn new(domain: &str, found: &ExistingPoint, state: &RealmState, now: Timestamp) -> Self {
         let owner = state.realm().map_or(PointOwner::Foreign, |realm| found.owner(realm.id));
-        let age = found.stamp().map(|stamp| now.since(stamp));
+        let age = found.timestamp().map(|stamp| now.since(stamp));
         let fresh = age.is_some_and(|age| age < MAX_POINT_AGE);
         let active = |node| state.instance(node).is_some_and(Instance::is_active);
         let verdict = match owner {
@@ -83,7 +83,7 @@ impl ListedPoint {
             dn: found.dn.clone(),
             owner,
             urls: found.urls().into_iter().map(str::to_owned).collect(),
-            stamp: found.stamp_text().map(str::to_owned),
+            stamp: found.timestamp_text().map(str::to_owned),
             age: age.map(|age| age.0 / 1000),
             version: found.version().map(str::to_owned),
             verdict,
@@ -94,7 +94,7 @@ impl ListedPoint {
 impl PointStatus {
     /// A description with advice for the operator.
     #[must_use]
-    pub fn words(self) -> &'static str {
+    pub fn description(self) -> &'static str {
         match self {
             Self::Kept => "maintained by this realm",
             Self::Stale => "belongs to this realm, but is out of date: see the mirror in `passquorum status`",
@@ -109,13 +109,13 @@ impl PointStatus {
     }
 }
 
-/// One step of a [`plan`].
+/// One step of a [`plan_actions`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PointAction<'a> {
     /// Write a point, as a new one or in place of the one that was seen.
     Publish {
         /// The point now in the directory.
-        seen: Option<&'a ExistingPoint>,
+        existing: Option<&'a ExistingPoint>,
         /// The point to write.
         point: ConnectionPoint,
         stamp: Timestamp,
@@ -131,38 +131,41 @@ pub enum PointAction<'a> {
 ///
 /// # Errors
 /// [`PointsError::Stale`] if a newer leader has written any of them.
-pub fn plan<'a>(
+pub fn plan_actions<'a>(
     realm: RealmId,
-    wanted: Vec<ConnectionPoint>,
+    desired: Vec<ConnectionPoint>,
     found: &'a [ExistingPoint],
-    own: Fence,
+    leader_fence: Fence,
     now: Timestamp,
 ) -> Result<Vec<PointAction<'a>>, PointsError> {
-    let ours = |point: &&ExistingPoint| point.is_of_a_node_of(realm);
-    if let Some(newer) = found.iter().filter(ours).filter_map(|point| point.fence).find(|fence| *fence > own)
+    let is_ours = |point: &&ExistingPoint| point.belongs_to(realm);
+    if let Some(newer) =
+        found.iter().filter(is_ours).filter_map(|point| point.fence).find(|fence| *fence > leader_fence)
     {
-        return Err(PointsError::Stale { found: newer, own });
+        return Err(PointsError::Stale { found: newer, attempted: leader_fence });
     }
-    let is_wanted = |node| wanted.iter().any(|point| point.node == node);
-    let left = found
+    let is_desired = |node| desired.iter().any(|point| point.node == node);
+    let obsolete = found
         .iter()
-        .filter(|point| matches!(point.owner(realm), PointOwner::Node { node } if !is_wanted(node)));
-    let mut steps: Vec<_> = left.map(PointAction::Withdraw).collect();
-    for point in wanted {
-        let seen = found.iter().find(|found| found.owner(realm) == PointOwner::Node { node: point.node });
-        let stamp = seen.and_then(ExistingPoint::stamp).filter(|stamp| *stamp <= now.plus(MAX_CLOCK_SKEW));
-        let is_true = seen
-            .is_some_and(|seen| seen.fence.is_some_and(|fence| fence.term == own.term) && seen.shows(&point));
-        if !is_true || stamp.is_none_or(|stamp| now.since(stamp) >= REFRESH_INTERVAL) {
+        .filter(|point| matches!(point.owner(realm), PointOwner::Node { node } if !is_desired(node)));
+    let mut actions: Vec<_> = obsolete.map(PointAction::Withdraw).collect();
+    for point in desired {
+        let existing = found.iter().find(|found| found.owner(realm) == PointOwner::Node { node: point.node });
+        let stamp =
+            existing.and_then(ExistingPoint::timestamp).filter(|stamp| *stamp <= now.plus(MAX_CLOCK_SKEW));
+        let is_current = existing.is_some_and(|existing| {
+            existing.fence.is_some_and(|fence| fence.term == leader_fence.term) && existing.matches(&point)
+        });
+        if !is_current || stamp.is_none_or(|stamp| now.since(stamp) >= REFRESH_INTERVAL) {
             if point.is_too_long() {
-                steps.push(PointAction::GiveUp(point.node));
+                actions.push(PointAction::GiveUp(point.node));
                 continue;
             }
             let stamp = stamp.map_or(now, |stamp| stamp.max(now));
-            steps.push(PointAction::Publish { seen, point, stamp });
+            actions.push(PointAction::Publish { existing, point, stamp });
         }
     }
-    Ok(steps)
+    Ok(actions)
 }
 
 #[cfg(test)]

@@ -71,44 +71,44 @@ impl fmt::Display for LimitKind {
 /// Counts refusals of one node.
 pub struct RefusalCounters {
     clock: Arc<dyn Clock>,
-    tallies: Mutex<BTreeMap<LimitKind, RefusalCount>>,
+    counts: Mutex<BTreeMap<LimitKind, RefusalCount>>,
 }
 
 #[derive(Default)]
 struct RefusalCount {
     count: u64,
-    told: u64,
-    told_at: Option<Timestamp>,
+    logged_count: u64,
+    logged_at: Option<Timestamp>,
 }
 
 impl RefusalCounters {
     #[must_use]
     pub fn new(clock: Arc<dyn Clock>) -> Arc<Self> {
-        Arc::new(Self { clock, tallies: Mutex::default() })
+        Arc::new(Self { clock, counts: Mutex::default() })
     }
 
     /// Counts a refusal. When it is time for a log line, returns how many there were since the last one.
     #[must_use]
-    pub fn note(&self, limit: LimitKind) -> Option<u64> {
+    pub fn record(&self, limit: LimitKind) -> Option<u64> {
         let now = self.clock.now();
-        let mut tallies = self.tallies();
-        let tally = tallies.entry(limit).or_default();
-        tally.count += 1;
-        if tally.told_at.is_some_and(|told_at| now >= told_at && now < told_at.plus(LOG_INTERVAL)) {
+        let mut counts = self.lock_counts();
+        let entry = counts.entry(limit).or_default();
+        entry.count += 1;
+        if entry.logged_at.is_some_and(|logged_at| now >= logged_at && now < logged_at.plus(LOG_INTERVAL)) {
             return None;
         }
-        tally.told_at = Some(now);
-        Some(tally.count - std::mem::replace(&mut tally.told, tally.count))
+        entry.logged_at = Some(now);
+        Some(entry.count - std::mem::replace(&mut entry.logged_count, entry.count))
     }
 
     /// The total number of refusals by this limit.
     #[must_use]
     pub fn count(&self, limit: LimitKind) -> u64 {
-        self.tallies().get(&limit).map_or(0, |tally| tally.count)
+        self.lock_counts().get(&limit).map_or(0, |entry| entry.count)
     }
 
-    fn tallies(&self) -> MutexGuard<'_, BTreeMap<LimitKind, RefusalCount>> {
-        self.tallies.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock_counts(&self) -> MutexGuard<'_, BTreeMap<LimitKind, RefusalCount>> {
+        self.counts.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -134,16 +134,16 @@ mod tests {
     }
 
     #[test]
-    fn the_log_is_told_of_the_first_and_then_once_a_minute_how_many_there_were() {
+    fn refusals_are_logged_first_then_summarised_each_minute() {
         let clock = Arc::new(Hand::default());
         let refusals = RefusalCounters::new(Arc::clone(&clock) as _);
-        assert_eq!(refusals.note(LimitKind::Reads), Some(1));
-        assert_eq!(refusals.note(LimitKind::Reads), None);
-        assert_eq!(refusals.note(LimitKind::Proposals), Some(1), "each limit is told of by itself");
+        assert_eq!(refusals.record(LimitKind::Reads), Some(1));
+        assert_eq!(refusals.record(LimitKind::Reads), None);
+        assert_eq!(refusals.record(LimitKind::Proposals), Some(1), "each limit is told of by itself");
         clock.0.store(LOG_INTERVAL.0, Ordering::Relaxed);
-        assert_eq!(refusals.note(LimitKind::Reads), Some(2));
+        assert_eq!(refusals.record(LimitKind::Reads), Some(2));
         clock.0.store(0, Ordering::Relaxed);
-        assert_eq!(refusals.note(LimitKind::Reads), Some(1), "a clock that was set back silences nothing");
+        assert_eq!(refusals.record(LimitKind::Reads), Some(1), "a clock that was set back silences nothing");
         assert_eq!((refusals.count(LimitKind::Reads), refusals.count(LimitKind::WrongTokens)), (4, 0));
     }
 

@@ -7,49 +7,49 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 /// A fixed number of slots for each source.
 #[derive(Debug)]
 pub struct SourceSemaphore<S: Ord = NetworkSource> {
-    most: usize,
-    held: Mutex<BTreeMap<S, usize>>,
+    max_per_source: usize,
+    counts: Mutex<BTreeMap<S, usize>>,
 }
 
 /// A slot, released on drop.
 #[derive(Debug)]
 pub struct SourcePermit<S: Ord = NetworkSource> {
-    places: Arc<SourceSemaphore<S>>,
+    semaphore: Arc<SourceSemaphore<S>>,
     source: S,
 }
 
 impl<S: Ord + Copy> SourceSemaphore<S> {
     /// Allows each source `most` slots.
     #[must_use]
-    pub fn of_each_source(most: usize) -> Arc<Self> {
-        Arc::new(Self { most, held: Mutex::new(BTreeMap::new()) })
+    pub fn new(max_per_source: usize) -> Arc<Self> {
+        Arc::new(Self { max_per_source, counts: Mutex::new(BTreeMap::new()) })
     }
 
     /// Takes a slot; `None` if the source has reached its limit.
     #[must_use]
-    pub fn take(self: &Arc<Self>, source: S) -> Option<SourcePermit<S>> {
-        let mut held = self.held();
-        let count = held.get(&source).copied().unwrap_or(0);
-        if count >= self.most {
+    pub fn try_acquire(self: &Arc<Self>, source: S) -> Option<SourcePermit<S>> {
+        let mut counts = self.lock_counts();
+        let count = counts.get(&source).copied().unwrap_or(0);
+        if count >= self.max_per_source {
             return None;
         }
-        held.insert(source, count + 1);
-        drop(held);
-        Some(SourcePermit { places: Arc::clone(self), source })
+        counts.insert(source, count + 1);
+        drop(counts);
+        Some(SourcePermit { semaphore: Arc::clone(self), source })
     }
 
-    fn held(&self) -> MutexGuard<'_, BTreeMap<S, usize>> {
-        self.held.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock_counts(&self) -> MutexGuard<'_, BTreeMap<S, usize>> {
+        self.counts.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 impl<S: Ord> Drop for SourcePermit<S> {
     fn drop(&mut self) {
-        let mut held = self.places.held.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(count) = held.get_mut(&self.source) {
+        let mut counts = self.semaphore.counts.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(count) = counts.get_mut(&self.source) {
             *count -= 1;
             if *count == 0 {
-                held.remove(&self.source);
+                counts.remove(&self.source);
             }
         }
     }
@@ -66,19 +66,19 @@ mod tests {
 
     #[test]
     fn a_source_gets_as_many_as_there_are_and_one_more_once_it_gave_one_back() {
-        let places = SourceSemaphore::of_each_source(2);
-        let first = places.take(source(1)).unwrap();
-        let _second = places.take(source(1)).unwrap();
-        assert!(places.take(source(1)).is_none());
-        assert!(places.take(source(2)).is_some(), "another source has its own");
+        let semaphore = SourceSemaphore::new(2);
+        let first = semaphore.try_acquire(source(1)).unwrap();
+        let _second = semaphore.try_acquire(source(1)).unwrap();
+        assert!(semaphore.try_acquire(source(1)).is_none());
+        assert!(semaphore.try_acquire(source(2)).is_some(), "another source has its own");
         drop(first);
-        assert!(places.take(source(1)).is_some());
+        assert!(semaphore.try_acquire(source(1)).is_some());
     }
 
     #[test]
     fn a_source_that_holds_nothing_is_forgotten() {
-        let places = SourceSemaphore::of_each_source(1);
-        drop(places.take(source(1)));
-        assert!(places.held().is_empty());
+        let semaphore = SourceSemaphore::new(1);
+        drop(semaphore.try_acquire(source(1)));
+        assert!(semaphore.lock_counts().is_empty());
     }
 }

@@ -12,60 +12,60 @@ const MAX_SOURCES: usize = 4096;
 /// Failure counts per source. A source's window starts with its first failure.
 #[derive(Debug)]
 pub struct WindowLimiter<S: Ord = NetworkSource> {
-    most: u32,
-    length: Span,
+    max_failures: u32,
+    window: Span,
     counts: Mutex<BTreeMap<S, FailureCount>>,
 }
 
 #[derive(Debug, Clone, Copy)]
 struct FailureCount {
     since: Timestamp,
-    times: u32,
+    failures: u32,
 }
 
 impl<S: Ord + Copy> WindowLimiter<S> {
     /// Allows each source `most` failures within `length`.
     #[must_use]
-    pub const fn new(most: u32, length: Span) -> Self {
-        Self { most, length, counts: Mutex::new(BTreeMap::new()) }
+    pub const fn new(max_failures: u32, window: Span) -> Self {
+        Self { max_failures, window, counts: Mutex::new(BTreeMap::new()) }
     }
 
     /// Counts a failure.
-    pub fn count(&self, source: S, now: Timestamp) {
-        let mut counts = self.counts();
+    pub fn record_failure(&self, source: S, now: Timestamp) {
+        let mut counts = self.lock_counts();
         if counts.len() >= MAX_SOURCES && !counts.contains_key(&source) {
-            counts.retain(|_, count| !self.is_over(*count, now));
+            counts.retain(|_, count| !self.is_expired(*count, now));
             if counts.len() >= MAX_SOURCES {
                 return;
             }
         }
-        let count = counts.entry(source).or_insert(FailureCount { since: now, times: 0 });
-        if self.is_over(*count, now) {
-            *count = FailureCount { since: now, times: 0 };
+        let count = counts.entry(source).or_insert(FailureCount { since: now, failures: 0 });
+        if self.is_expired(*count, now) {
+            *count = FailureCount { since: now, failures: 0 };
         }
-        count.times = count.times.saturating_add(1);
+        count.failures = count.failures.saturating_add(1);
     }
 
     /// How long a source is refused from now on, if it is.
     #[must_use]
-    pub fn refuses(&self, source: S, now: Timestamp) -> Option<Span> {
-        self.refuses_over(self.most, source, now)
+    pub fn retry_after(&self, source: S, now: Timestamp) -> Option<Span> {
+        self.retry_after_with_limit(self.max_failures, source, now)
     }
 
-    /// Like [`Self::refuses`], with a limit given by the caller.
+    /// Like [`Self::retry_after`], with a limit given by the caller.
     #[must_use]
-    pub fn refuses_over(&self, most: u32, source: S, now: Timestamp) -> Option<Span> {
-        let counts = self.counts();
-        let count = counts.get(&source).filter(|count| count.times >= most)?;
-        (!self.is_over(*count, now)).then(|| count.since.plus(self.length).since(now))
+    pub fn retry_after_with_limit(&self, max_failures: u32, source: S, now: Timestamp) -> Option<Span> {
+        let counts = self.lock_counts();
+        let count = counts.get(&source).filter(|count| count.failures >= max_failures)?;
+        (!self.is_expired(*count, now)).then(|| count.since.plus(self.window).since(now))
     }
 
     /// A clock that was set back ends a window too, so that no source is refused for long.
-    fn is_over(&self, count: FailureCount, now: Timestamp) -> bool {
-        now < count.since || now >= count.since.plus(self.length)
+    fn is_expired(&self, count: FailureCount, now: Timestamp) -> bool {
+        now < count.since || now >= count.since.plus(self.window)
     }
 
-    fn counts(&self) -> MutexGuard<'_, BTreeMap<S, FailureCount>> {
+    fn lock_counts(&self) -> MutexGuard<'_, BTreeMap<S, FailureCount>> {
         self.counts.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -86,32 +86,32 @@ mod tests {
     #[test]
     fn a_source_is_refused_from_one_too_many_until_its_window_is_over() {
         let window = WindowLimiter::new(2, Span::seconds(60));
-        window.count(source(1), second(0));
-        assert_eq!(window.refuses(source(1), second(1)), None);
-        window.count(source(1), second(10));
-        assert_eq!(window.refuses(source(1), second(20)), Some(Span::seconds(40)));
-        assert_eq!(window.refuses(source(2), second(20)), None, "another source is not");
-        assert_eq!(window.refuses(source(1), second(60)), None);
-        window.count(source(1), second(60));
-        assert_eq!(window.refuses(source(1), second(61)), None, "a new window begins empty");
+        window.record_failure(source(1), second(0));
+        assert_eq!(window.retry_after(source(1), second(1)), None);
+        window.record_failure(source(1), second(10));
+        assert_eq!(window.retry_after(source(1), second(20)), Some(Span::seconds(40)));
+        assert_eq!(window.retry_after(source(2), second(20)), None, "another source is not");
+        assert_eq!(window.retry_after(source(1), second(60)), None);
+        window.record_failure(source(1), second(60));
+        assert_eq!(window.retry_after(source(1), second(61)), None, "a new window begins empty");
     }
 
     #[test]
-    fn a_clock_that_was_set_back_refuses_nobody() {
+    fn clock_set_back_causes_no_refusals() {
         let window = WindowLimiter::new(1, Span::seconds(60));
-        window.count(source(1), second(100));
-        assert_eq!(window.refuses(source(1), second(99)), None);
+        window.record_failure(source(1), second(100));
+        assert_eq!(window.retry_after(source(1), second(99)), None);
     }
 
     #[test]
-    fn what_is_remembered_is_bounded_and_the_old_makes_room() {
+    fn tracked_sources_are_bounded_and_expire() {
         let window = WindowLimiter::new(1, Span::seconds(60));
         let many = u32::try_from(MAX_SOURCES).unwrap();
-        (0..=many).for_each(|number| window.count(source(number), second(0)));
-        assert_eq!(window.counts().len(), MAX_SOURCES);
-        assert_eq!(window.refuses(source(many), second(1)), None);
-        window.count(source(many), second(60));
-        assert_eq!(window.counts().len(), 1);
-        assert!(window.refuses(source(many), second(61)).is_some());
+        (0..=many).for_each(|number| window.record_failure(source(number), second(0)));
+        assert_eq!(window.lock_counts().len(), MAX_SOURCES);
+        assert_eq!(window.retry_after(source(many), second(1)), None);
+        window.record_failure(source(many), second(60));
+        assert_eq!(window.lock_counts().len(), 1);
+        assert!(window.retry_after(source(many), second(61)).is_some());
     }
 }

@@ -73,28 +73,28 @@ impl RealmState {
     pub fn apply(&mut self, command: Command) -> ApplyResult {
         let Command { request, at, actor, detail, action } = command;
         #[cfg(feature = "planted")]
-        let at = if planted::on(PlantedBug::ApplyReadsClock) { planted::clock() } else { at };
-        let touched = self.follow_clocks_back(at);
-        if let Some(outcome) = self.recall(request, at) {
+        let at = if planted::is_active(PlantedBug::ApplyReadsClock) { planted::clock() } else { at };
+        let touched = self.handle_clock_rollback(at);
+        if let Some(outcome) = self.replay_outcome(request, at) {
             return ApplyResult { outcome, touched };
         }
-        let leaves_a_record = action.leaves_a_record();
-        let mut change = ApplyContext { state: self, touched, at, actor, detail };
-        let outcome = change.act(action);
+        let is_audited = action.is_audited();
+        let mut context = ApplyContext { state: self, touched, at, actor, detail };
+        let outcome = context.apply_action(action);
         if let Err(rejection) = &outcome
-            && leaves_a_record
-            && !change.is_told_already(rejection)
+            && is_audited
+            && !context.is_already_audited(rejection)
         {
-            change.audit(AuditEvent::Refused(rejection.clone()), None);
+            context.audit(AuditEvent::Refused(rejection.clone()), None);
         }
-        change.remember(request, &outcome);
-        change.touched.push(CellKey::Totals);
-        ApplyResult { outcome, touched: change.touched }
+        context.store_outcome(request, &outcome);
+        context.touched.push(CellKey::Totals);
+        ApplyResult { outcome, touched: context.touched }
     }
 }
 
 impl ApplyContext<'_> {
-    fn act(&mut self, action: Action) -> CommandOutcome {
+    fn apply_action(&mut self, action: Action) -> CommandOutcome {
         if self.state.realm.is_none() && !matches!(action, Action::CreateRealm(_)) {
             return Err(Rejection::NoRealm);
         }
@@ -118,76 +118,84 @@ impl ApplyContext<'_> {
             Action::ChangeConfig { base, change }
             | Action::EditConfig { base, change: JsonDocument(change) } => self.change_config(base, change),
             Action::CountAttempt { attempt, target, policy } => self.count_attempt(attempt, target, policy),
-            Action::DecideAttempt { attempt, target, right } => self.decide_attempt(attempt, target, right),
+            Action::DecideAttempt { attempt, target, right: is_correct } => {
+                self.decide_attempt(attempt, target, is_correct)
+            }
             Action::CountMethodAttempt(attempt) => self.count_method_attempt(&attempt),
-            Action::DecideMethodAttempt { attempt, right } => self.decide_method_attempt(&attempt, right),
+            Action::DecideMethodAttempt { attempt, right: is_correct } => {
+                self.decide_method_attempt(&attempt, is_correct)
+            }
             Action::RememberBrowser { subject, browser, methods } => {
                 self.remember_browser(subject, browser, methods);
                 Ok(CommandEffect::Done)
             }
-            Action::TakeBackAttempts { source, attempts } => self.take_back_attempts(source, &attempts),
+            Action::TakeBackAttempts { source, attempts } => self.refund_attempts(source, &attempts),
             Action::LiftLock(subject) => self.lift_lock(subject),
-            Action::OpenTicket { ticket, subject, kind, node, life } => {
-                self.open_ticket(ticket, subject, kind, node, life)
+            Action::OpenTicket { ticket, subject, kind, node, life: lifetime } => {
+                self.open_ticket(ticket, subject, kind, node, lifetime)
             }
             Action::CloseTicket { ticket, result } => self.close_ticket(ticket, result),
             Action::Sweep => self.sweep(),
             Action::PutLabel { key, value, condition } => self.put_label(key, value, condition),
             Action::RemoveLabel { key, condition } => self.remove_label(key, condition),
-            Action::AssignPasscode { subject, secret, life } => {
-                self.assign_passcode(subject, secret, life, None)
+            Action::AssignPasscode { subject, secret, life: lifetime } => {
+                self.assign_passcode(subject, secret, lifetime, None)
             }
-            Action::IssuePasscode { subject, secret, life, password } => {
-                self.assign_passcode(subject, secret, life, Some(password))
+            Action::IssuePasscode { subject, secret, life: lifetime, password } => {
+                self.assign_passcode(subject, secret, lifetime, Some(password))
             }
-            Action::IssueFirstPasswordLink(link) => self.issue_link(*link),
+            Action::IssueFirstPasswordLink(link) => self.issue_first_password_link(*link),
             Action::WithdrawPasscode(subject) => {
                 self.withdraw_passcode(subject);
                 Ok(CommandEffect::Done)
             }
-            Action::RevokeProofs { subject, by } => {
-                self.revoke_proofs(subject, by);
+            Action::RevokeProofs { subject, by: run } => {
+                self.revoke_proofs(subject, run);
                 Ok(CommandEffect::Done)
             }
             Action::FinishRun { run, until } => {
-                self.remember_end(run, until);
+                self.mark_session_ended(run, until);
                 Ok(CommandEffect::Done)
             }
             Action::StoreCookie { id, cookie } => self.store_cookie(id, cookie),
-            Action::NoteRadiusServer { address, fails_open } => self.note_radius_server(address, fails_open),
-            Action::SpendPasscode { subject, secret } => self.spend_passcode(subject, secret),
-            Action::RaiseLevel { from, to, asked } => self.raise_level(from, to, &asked),
-            Action::QueueMail { id, subject, content, not_after } => {
-                self.queue_mail(id, subject, content, not_after)
+            Action::NoteRadiusServer { address, fails_open } => {
+                self.record_radius_status(address, fails_open)
             }
-            Action::ClaimMail { id, claim } => self.claim_mail(id, claim),
-            Action::CloseMail { id, result } => self.close_mail(id, result),
-            Action::SendMailCode(new) => self.send_mail_code(new.subject, *new),
-            Action::SpendMailCode { subject, secret } => self.spend_mail_code(subject, subject, secret),
+            Action::SpendPasscode { subject, secret } => self.spend_passcode(subject, secret),
+            Action::RaiseLevel { from, to, confirmed_nodes } => self.raise_level(from, to, &confirmed_nodes),
+            Action::QueueMail { id, subject, content, not_after } => {
+                self.queue_email(id, subject, content, not_after)
+            }
+            Action::ClaimMail { id, claim } => self.claim_email(id, claim),
+            Action::CloseMail { id, result } => self.close_email(id, result),
+            Action::SendMailCode(new) => self.send_email_code(new.subject, *new),
+            Action::SpendMailCode { subject, secret } => self.spend_email_code(subject, subject, secret),
             Action::SendMailCodeAfterProof(new) => {
-                self.send_mail_code(EmailCode::key_after_proof(new.subject), *new)
+                self.send_email_code(EmailCode::key_after_proof(new.subject), *new)
             }
             Action::SpendMailCodeAfterProof { subject, secret } => {
-                self.spend_mail_code(EmailCode::key_after_proof(subject), subject, secret)
+                self.spend_email_code(EmailCode::key_after_proof(subject), subject, secret)
             }
-            Action::TurnOffNotifications { subject, events } => self.turn_off(subject, events),
-            Action::DailyTask { task, step } => self.daily_task(task, step),
-            Action::MoveWebhook { webhook, from, step } => self.move_webhook(webhook, from, step),
+            Action::TurnOffNotifications { subject, events } => self.disable_notifications(subject, events),
+            Action::DailyTask { task, step } => self.apply_task_step(task, step),
+            Action::MoveWebhook { webhook, from, step } => self.advance_webhook(webhook, from, step),
             Action::EndSession { session, site, subject, until } => {
                 self.end_session(session, site, subject, until)
             }
             Action::RevokeJoinToken(id) => self.revoke_join_token(id),
-            Action::NoteTokenUse(id) => self.note_token_use(id),
-            Action::PutOffMail { id, trouble, prolonged } => self.put_off_mail(id, trouble, prolonged),
-            Action::ReleaseMail(id) => self.release_mail(id),
+            Action::NoteTokenUse(id) => self.record_token_use(id),
+            Action::PutOffMail { id, error, prolonged } => self.defer_email(id, error, prolonged),
+            Action::ReleaseMail(id) => self.release_email(id),
             Action::AddCredential { subject, credential } => self.add_credential(subject, credential, None),
             Action::RemoveCredential { subject, id } => self.remove_credential(subject, id, None),
-            Action::ChangeCredential { subject, by, change, mails } => {
-                self.change_credential(subject, by, change, mails)
+            Action::ChangeCredential { subject, by: run, change, emails } => {
+                self.change_credential(subject, run, change, emails)
             }
             Action::UseCredential { subject, id, used } => self.use_credential(subject, id, used),
             Action::ResealCredentials(resealed) => self.reseal_credentials(resealed),
-            Action::BeginExchange { subject, id, kind, life } => self.begin_exchange(subject, id, kind, life),
+            Action::BeginExchange { subject, id, kind, life: lifetime } => {
+                self.begin_exchange(subject, id, kind, lifetime)
+            }
             Action::EndExchange { subject, id, result } => self.end_exchange(subject, id, result),
             Action::RememberPasswords { subject, newest, keep, long } => {
                 self.remember_passwords(subject, newest, keep, long)
@@ -195,8 +203,8 @@ impl ApplyContext<'_> {
             Action::RecordControllers { connection, status } => {
                 self.record_controllers(connection, status.map(|status| status.0))
             }
-            Action::Offline(change) => self.offline(change),
-            Action::BulkTask { id, step } => self.bulk_task(id, step),
+            Action::Offline(change) => self.apply_offline_change(change),
+            Action::BulkTask { id, step } => self.apply_bulk_step(id, step),
             Action::RecordIdOwners(record) => self.record_id_owners(record),
             Action::RememberClaimedStaff { subject, groups } => self.remember_claimed_staff(subject, groups),
             Action::ForgetClaimedStaff(subject) => self.forget_claimed_staff(subject),
@@ -216,7 +224,7 @@ impl ApplyContext<'_> {
     }
 
     /// Refuses a configuration, in the form of the realm's feature level.
-    fn invalid(&self, mut fields: Vec<InvalidField>) -> Rejection {
+    fn config_rejection(&self, mut fields: Vec<InvalidField>) -> Rejection {
         fields.truncate(MAX_PROBLEMS);
         if self.state.level >= FeatureLevel::SEVENTH {
             Rejection::InvalidFields(fields)
@@ -232,7 +240,7 @@ impl ApplyContext<'_> {
 
     /// Whether the audit already shows this refusal's cause: the attempt that set the lock. Anonymous visitors can
     /// cause any number of such refusals, whose records would push all others out.
-    fn is_told_already(&self, rejection: &Rejection) -> bool {
+    fn is_already_audited(&self, rejection: &Rejection) -> bool {
         matches!(
             (&self.actor, rejection),
             (Actor::Anonymous, Rejection::Locked { .. } | Rejection::MethodOff)

@@ -331,7 +331,7 @@ pub enum ProfileTask {
 impl AuditEvent {
     /// The lowest feature level that allows this event. Every event added after the first release must be listed here.
     #[must_use]
-    pub fn needs(&self) -> FeatureLevel {
+    pub fn required_level(&self) -> FeatureLevel {
         match self {
             Self::LevelRaised(level) => *level,
             Self::SessionEnded(_)

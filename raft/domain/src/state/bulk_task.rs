@@ -29,18 +29,18 @@ pub struct BulkMeasures {
 
 impl BulkMeasures {
     #[must_use]
-    pub fn remove_credentials(self) -> bool {
+    pub fn removes_credentials(self) -> bool {
         self.end_methods || self.unregister
     }
 
     /// Whether any changes the state. These come first, for all users: they need no domain controller.
     #[must_use]
-    pub fn change_state(self) -> bool {
+    pub fn changes_state(self) -> bool {
         self.lock.is_some() || self.end_methods || self.unregister
     }
 
     #[must_use]
-    pub fn change_directory(self) -> bool {
+    pub fn changes_directory(self) -> bool {
         self.force_change || self.unregister
     }
 }
@@ -87,7 +87,8 @@ pub struct BulkTask {
     /// The first problems, by the place of their users.
     pub problems: BTreeMap<u32, String>,
     /// The error code that keeps the task from going on.
-    pub trouble: Option<String>,
+    #[serde(rename = "trouble")]
+    pub last_error: Option<String>,
     pub changed_at: Timestamp,
     /// The users who lost a credential and have no email about it yet, from feature level 9 on.
     #[serde(default, skip_serializing_if = "UserIndexes::is_empty")]
@@ -197,7 +198,7 @@ pub enum BulkStep {
 }
 
 impl BulkStep {
-    pub(crate) fn needs(&self) -> FeatureLevel {
+    pub(crate) fn required_level(&self) -> FeatureLevel {
         match self {
             Self::Notify(_) | Self::Announce { .. } => FeatureLevel::NINTH,
             _ => FeatureLevel::SEVENTH,
@@ -237,12 +238,12 @@ impl BulkTask {
     }
 
     #[must_use]
-    pub fn is_over(&self, at: Timestamp) -> bool {
+    pub fn is_finished(&self, at: Timestamp) -> bool {
         !matches!(self.status(at), BulkStatus::AwaitsApproval | BulkStatus::Running)
     }
 
-    pub(crate) fn is_past(&self, at: Timestamp) -> bool {
-        self.is_over(at) && at.since(self.changed_at) > Self::RETENTION_PERIOD
+    pub(crate) fn is_past_retention(&self, at: Timestamp) -> bool {
+        self.is_finished(at) && at.since(self.changed_at) > Self::RETENTION_PERIOD
     }
 }
 

@@ -246,11 +246,11 @@ impl RealmState {
             .chain(self.certificates.keys().map(|id| CellKey::Certificate(*id)))
             .chain(self.passcodes.keys().map(|subject| CellKey::Passcode(*subject)))
             .chain(self.outbox.keys().map(|id| CellKey::Mail(*id)))
-            .chain(self.mail_codes.keys().map(|subject| CellKey::MailCode(*subject)))
-            .chain(self.turned_off.keys().map(|subject| CellKey::TurnedOff(*subject)))
+            .chain(self.email_codes.keys().map(|subject| CellKey::MailCode(*subject)))
+            .chain(self.disabled_notifications.keys().map(|subject| CellKey::TurnedOff(*subject)))
             .chain(self.tasks.keys().map(|task| CellKey::Task(*task)))
             .chain(self.webhooks.keys().map(|id| CellKey::Webhook(*id)))
-            .chain(self.ended.keys().map(|session| CellKey::EndedSession(*session)))
+            .chain(self.ended_sessions.keys().map(|session| CellKey::EndedSession(*session)))
             .chain(self.join_token_records.keys().map(|id| CellKey::JoinTokenRecord(*id)))
             .chain(self.api_token_records.keys().map(|id| CellKey::ApiTokenRecord(*id)))
             .chain(self.exchanges.keys().map(|(subject, id)| CellKey::Exchange(*subject, *id)))
@@ -263,7 +263,7 @@ impl RealmState {
             .chain(self.cookies.keys().map(|id| CellKey::Cookie(*id)))
             .chain(self.failing_open.keys().cloned().map(CellKey::FailingOpen))
             .chain(self.streaks.keys().copied().map(CellKey::Streak))
-            .chain(self.right_attempts.keys().copied().map(CellKey::RightAttempts))
+            .chain(self.successful_attempts.keys().copied().map(CellKey::RightAttempts))
             .chain(self.shared_ids.keys().copied().map(CellKey::SharedId))
             .chain(self.claimed_staff.keys().copied().map(CellKey::ClaimedStaff))
     }
@@ -291,24 +291,28 @@ impl RealmState {
                 .revisions
                 .get(revision)
                 .cloned()
-                .map(|kept| StateCell::RevisionDocument(JsonDocument(kept))),
+                .map(|stored| StateCell::RevisionDocument(JsonDocument(stored))),
             CellKey::Keys => self.keys.clone().map(StateCell::Keys),
             CellKey::Certificate(id) => self.certificates.get(id).copied().map(StateCell::Certificate),
             CellKey::Level => self.raised_level().map(StateCell::Level),
             CellKey::Passcode(subject) => self.passcodes.get(subject).cloned().map(passcode_cell),
-            CellKey::Mail(id) => self.outbox.get(id).cloned().map(mail_cell),
-            CellKey::MailCode(subject) => self.mail_codes.get(subject).cloned().map(StateCell::MailCode),
-            CellKey::TurnedOff(subject) => self.turned_off.get(subject).cloned().map(StateCell::TurnedOff),
+            CellKey::Mail(id) => self.outbox.get(id).cloned().map(email_cell),
+            CellKey::MailCode(subject) => self.email_codes.get(subject).cloned().map(StateCell::MailCode),
+            CellKey::TurnedOff(subject) => {
+                self.disabled_notifications.get(subject).cloned().map(StateCell::TurnedOff)
+            }
             CellKey::Task(task) => {
                 self.tasks.get(task).cloned().map(|record| StateCell::Task(JsonDocument(record)))
             }
             CellKey::Statistics => {
-                self.statistics.clone().map(|counted| StateCell::Statistics(JsonDocument(counted)))
+                self.statistics.clone().map(|statistics| StateCell::Statistics(JsonDocument(statistics)))
             }
             CellKey::Webhook(id) => {
-                self.webhooks.get(id).cloned().map(|far| StateCell::Webhook(JsonDocument(far)))
+                self.webhooks.get(id).cloned().map(|progress| StateCell::Webhook(JsonDocument(progress)))
             }
-            CellKey::EndedSession(session) => self.ended.get(session).copied().map(StateCell::EndedSession),
+            CellKey::EndedSession(session) => {
+                self.ended_sessions.get(session).copied().map(StateCell::EndedSession)
+            }
             CellKey::Credential(subject, id) => {
                 self.credentials.get(&(*subject, *id)).map(Arc::as_ref).cloned().map(StateCell::Credential)
             }
@@ -344,8 +348,8 @@ impl RealmState {
             CellKey::KnownBrowsers(user) => {
                 self.known_browsers.get(user).cloned().map(StateCell::KnownBrowsers)
             }
-            CellKey::RightAttempts(from) => {
-                self.right_attempts.get(from).copied().map(StateCell::RightAttempts)
+            CellKey::RightAttempts(source) => {
+                self.successful_attempts.get(source).copied().map(StateCell::RightAttempts)
             }
             CellKey::NamingRoots => {
                 (!self.naming_roots.is_empty()).then(|| StateCell::NamingRoots(self.naming_roots.to_vec()))
@@ -390,17 +394,17 @@ impl RealmState {
             (CellKey::Counter(target), StateCell::Counter(counter)) => {
                 self.counters.insert(target, counter);
             }
-            (CellKey::Ticket(id), StateCell::Ticket(ticket)) => self.keep_ticket(id, ticket),
-            (CellKey::Label(key), StateCell::Label(label)) => self.keep_label(key, label),
+            (CellKey::Ticket(id), StateCell::Ticket(ticket)) => self.insert_ticket(id, ticket),
+            (CellKey::Label(key), StateCell::Label(label)) => self.insert_label(key, label),
             (CellKey::Audit(seq), StateCell::Audit(record)) => drop(self.audit.insert(seq, record)),
-            (CellKey::Request(id), StateCell::Request(remembered)) => self.keep_request(id, remembered),
+            (CellKey::Request(id), StateCell::Request(outcome)) => self.insert_request(id, outcome),
             (CellKey::Replacement(token), StateCell::Replacement(replaces)) => {
                 self.replacements.insert(token, replaces);
             }
             (
                 CellKey::Revision(revision),
-                StateCell::Revision(kept) | StateCell::RevisionDocument(JsonDocument(kept)),
-            ) => drop(self.revisions.insert(revision, kept)),
+                StateCell::Revision(stored) | StateCell::RevisionDocument(JsonDocument(stored)),
+            ) => drop(self.revisions.insert(revision, stored)),
             (CellKey::Keys, StateCell::Keys(keys)) => self.keys = Some(keys),
             (CellKey::Certificate(id), StateCell::Certificate(end)) => {
                 self.certificates.insert(id, end);
@@ -412,26 +416,26 @@ impl RealmState {
             ) => {
                 self.passcodes.insert(subject, passcode);
             }
-            (CellKey::Mail(id), StateCell::Mail(mail) | StateCell::MailDocument(JsonDocument(mail))) => {
-                self.outbox.insert(id, mail);
+            (CellKey::Mail(id), StateCell::Mail(email) | StateCell::MailDocument(JsonDocument(email))) => {
+                self.outbox.insert(id, email);
             }
             (CellKey::MailCode(subject), StateCell::MailCode(code)) => {
-                self.mail_codes.insert(subject, code);
+                self.email_codes.insert(subject, code);
             }
             (CellKey::TurnedOff(subject), StateCell::TurnedOff(events)) => {
-                self.turned_off.insert(subject, events);
+                self.disabled_notifications.insert(subject, events);
             }
             (CellKey::Task(task), StateCell::Task(JsonDocument(record))) => {
                 self.tasks.insert(task, record);
             }
-            (CellKey::Statistics, StateCell::Statistics(JsonDocument(counted))) => {
-                self.statistics = Some(counted)
+            (CellKey::Statistics, StateCell::Statistics(JsonDocument(statistics))) => {
+                self.statistics = Some(statistics)
             }
-            (CellKey::Webhook(id), StateCell::Webhook(JsonDocument(far))) => {
-                self.webhooks.insert(id, far);
+            (CellKey::Webhook(id), StateCell::Webhook(JsonDocument(progress))) => {
+                self.webhooks.insert(id, progress);
             }
             (CellKey::EndedSession(session), StateCell::EndedSession(until)) => {
-                self.ended.insert(session, until);
+                self.ended_sessions.insert(session, until);
             }
             (CellKey::JoinTokenRecord(id), StateCell::TokenRecord(JsonDocument(record))) => {
                 self.join_token_records.insert(id, record);
@@ -440,7 +444,7 @@ impl RealmState {
                 self.api_token_records.insert(id, record);
             }
             (CellKey::Credential(subject, id), StateCell::Credential(credential)) => {
-                self.keep_credential(subject, id, credential);
+                self.insert_credential(subject, id, credential);
             }
             (CellKey::Exchange(subject, id), StateCell::Exchange(exchange)) => {
                 self.exchanges.insert((subject, id), exchange);
@@ -458,8 +462,8 @@ impl RealmState {
             (CellKey::AnsweredChallenge(challenge), StateCell::AnsweredChallenge(key)) => {
                 self.offline.answered.insert(challenge, key);
             }
-            (CellKey::OfflineResponse(run), StateCell::OfflineResponse(kept)) => {
-                self.offline.responses.insert(run, kept);
+            (CellKey::OfflineResponse(run), StateCell::OfflineResponse(stored)) => {
+                self.offline.responses.insert(run, stored);
             }
             (CellKey::BulkTask(id), StateCell::BulkTask(JsonDocument(task))) => {
                 self.bulk_tasks.insert(id, task);
@@ -476,8 +480,8 @@ impl RealmState {
             (CellKey::KnownBrowsers(subject), StateCell::KnownBrowsers(browsers)) => {
                 self.known_browsers.insert(subject, browsers);
             }
-            (CellKey::RightAttempts(source), StateCell::RightAttempts(right)) => {
-                self.right_attempts.insert(source, right);
+            (CellKey::RightAttempts(source), StateCell::RightAttempts(successes)) => {
+                self.successful_attempts.insert(source, successes);
             }
             (CellKey::NamingRoots, StateCell::NamingRoots(roots)) => self.naming_roots = Arc::new(roots),
             (CellKey::DefaultOwner, StateCell::IdOwner(owner)) => self.default_owner = Some(owner),
@@ -494,8 +498,8 @@ impl RealmState {
 }
 
 /// Uses the compact form, which programs of every level read, unless the mail has results of attempts.
-fn mail_cell(mail: QueuedEmail) -> StateCell {
-    if mail.tries.is_none() { StateCell::Mail(mail) } else { StateCell::MailDocument(JsonDocument(mail)) }
+fn email_cell(email: QueuedEmail) -> StateCell {
+    if email.tries.is_empty() { StateCell::Mail(email) } else { StateCell::MailDocument(JsonDocument(email)) }
 }
 
 fn passcode_cell(passcode: Passcode) -> StateCell {

@@ -190,7 +190,8 @@ pub enum Action {
         from: FeatureLevel,
         to: FeatureLevel,
         /// The nodes that were queried.
-        asked: Vec<NodeId>,
+        #[serde(rename = "asked")]
+        confirmed_nodes: Vec<NodeId>,
     },
     /// Changes the configuration, if it still has the revision that the editor saw.
     EditConfig {
@@ -282,7 +283,8 @@ pub enum Action {
     /// Records that a delivery attempt failed, and why.
     PutOffMail {
         id: EmailId,
-        trouble: EmailDeliveryError,
+        #[serde(rename = "trouble")]
+        error: EmailDeliveryError,
         /// The longer claim that the attempt took to wait for a slow server.
         #[serde(default)]
         prolonged: Option<EmailClaim>,
@@ -352,7 +354,8 @@ pub enum Action {
         /// The user's own run. It continues, although a removal revokes proofs.
         by: Option<SessionId>,
         change: CredentialChange,
-        mails: Vec<SealedEmail>,
+        #[serde(rename = "mails")]
+        emails: Vec<SealedEmail>,
     },
     /// As [`Action::AssignPasscode`], for as long as the user keeps this password.
     IssuePasscode {
@@ -436,7 +439,7 @@ impl Action {
     /// Whether it changes a node's role, status or address, or the feature level. Only the leader proposes these
     /// actions, in step with Raft's membership.
     #[must_use]
-    pub fn is_leaders_own(&self) -> bool {
+    pub fn is_leader_only(&self) -> bool {
         matches!(
             self,
             Self::SetNodeRole(..)
@@ -450,7 +453,7 @@ impl Action {
     /// Whether it leaves a record in the audit, also when it is refused. A command that advances a webhook
     /// must not: the webhook would have to receive that record.
     #[must_use]
-    pub fn leaves_a_record(&self) -> bool {
+    pub fn is_audited(&self) -> bool {
         !matches!(
             self,
             Self::MoveWebhook { .. }

@@ -46,14 +46,14 @@ impl StoredRevision {
 }
 
 /// The oldest revisions that are over the bounds; never the newest.
-pub(crate) fn surplus(kept: &OrdMap<Revision, StoredRevision>) -> Vec<Revision> {
+pub(crate) fn excess_revisions(revisions: &OrdMap<Revision, StoredRevision>) -> Vec<Revision> {
     let mut bytes = 0_u64;
-    let mut surplus = Vec::new();
-    for (place, (revision, one)) in kept.iter().rev().enumerate() {
-        bytes = bytes.saturating_add(one.size);
-        if place > 0 && (place >= MAX_REVISIONS || bytes > MAX_TOTAL_BYTES) {
-            surplus.push(*revision);
+    let mut excess = Vec::new();
+    for (index, (revision, stored)) in revisions.iter().rev().enumerate() {
+        bytes = bytes.saturating_add(stored.size);
+        if index > 0 && (index >= MAX_REVISIONS || bytes > MAX_TOTAL_BYTES) {
+            excess.push(*revision);
         }
     }
-    surplus
+    excess
 }

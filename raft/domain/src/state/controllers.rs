@@ -18,7 +18,8 @@ pub struct DomainStatus {
     /// When the leader signed them.
     pub issued: Option<Timestamp>,
     /// Why the leader cannot write the present rules, or cannot list the controllers.
-    pub trouble: Option<String>,
+    #[serde(rename = "trouble")]
+    pub last_error: Option<String>,
     pub controllers: Vec<ControllerStatus>,
 }
 
@@ -26,7 +27,7 @@ impl DomainStatus {
     /// The status before the leader's first look.
     #[must_use]
     pub fn unknown(container: DistinguishedName) -> Self {
-        Self { container, version: None, issued: None, trouble: None, controllers: Vec::new() }
+        Self { container, version: None, issued: None, last_error: None, controllers: Vec::new() }
     }
 }
 
@@ -87,7 +88,7 @@ pub struct ControllerObservation {
     pub name: String,
     pub report: Option<AgentReport>,
     /// Its answers to the probe, or why there are none. `None` if the leader is not to ask.
-    pub answers: Option<Result<ProbeResults, String>>,
+    pub probe: Option<Result<ProbeResults, String>>,
 }
 
 /// Which passwords of the probe a controller accepted.
@@ -106,14 +107,14 @@ const MAX_PROBLEM_LEN: usize = 400;
 impl ControllerObservation {
     /// The controller's own answers count first. The report counts only where they prove nothing.
     #[must_use]
-    pub fn judged(self, present: &RulesVersion, now: Timestamp) -> ControllerStatus {
+    pub fn into_status(self, current: &RulesVersion, now: Timestamp) -> ControllerStatus {
         let report = self.report.as_ref();
-        let answers = self.answers.clone().and_then(Result::ok);
-        let proof = answers.filter(|answers| answers.acceptable && !answers.unacceptable);
+        let probe = self.probe.clone().and_then(Result::ok);
+        let proof = probe.filter(|probe| probe.acceptable && !probe.unacceptable);
         let reported = report
             .filter(|report| report.filter_is_active != Some(false))
-            .and_then(|one| one.version.as_ref());
-        let enforcement = match (answers, proof, reported) {
+            .and_then(|report| report.version.as_ref());
+        let enforcement = match (probe, proof, reported) {
             (_, Some(ProbeResults { has_version: true, .. }), _) => EnforcementStatus::Enforces,
             (_, Some(_), _) => EnforcementStatus::OldRules,
             (Some(ProbeResults { acceptable: false, .. }), ..) => EnforcementStatus::RefusesEverything,
@@ -122,7 +123,7 @@ impl ControllerObservation {
                 EnforcementStatus::DoesNotEnforce
             }
             (.., None) => EnforcementStatus::DoesNotEnforce,
-            (.., Some(version)) if version != present => EnforcementStatus::OldRules,
+            (.., Some(version)) if version != current => EnforcementStatus::OldRules,
             (.., Some(_)) => EnforcementStatus::NotProved,
         };
         let is_recent = |report: &AgentReport| {
@@ -130,11 +131,11 @@ impl ControllerObservation {
         };
         let reports_running = || report.is_some_and(|report| report.runs && is_recent(report));
         let agent_runs = proof.map_or_else(reports_running, |proof| proof.agent_runs);
-        let unasked = self.answers.and_then(Result::err);
-        let problems = unasked.iter().chain(report.into_iter().flat_map(|report| &report.problems));
-        let plain =
+        let probe_error = self.probe.and_then(Result::err);
+        let problems = probe_error.iter().chain(report.into_iter().flat_map(|report| &report.problems));
+        let sanitize =
             |problem: &String| problem.chars().filter(|c| !c.is_control()).take(MAX_PROBLEM_LEN).collect();
-        let problems = problems.take(MAX_PROBLEMS).map(plain).collect();
+        let problems = problems.take(MAX_PROBLEMS).map(sanitize).collect();
         ControllerStatus { name: self.name, enforcement, agent_runs, problems }
     }
 }
@@ -161,28 +162,28 @@ mod tests {
         })
     }
 
-    fn judged(
+    fn into_status(
         is_samba: bool,
         report: Option<AgentReport>,
         accepted: Option<[bool; 4]>,
         hours: u64,
     ) -> (EnforcementStatus, bool) {
-        let answers = accepted.map(|[acceptable, unacceptable, has_version, agent_runs]| ProbeResults {
+        let probe = accepted.map(|[acceptable, unacceptable, has_version, agent_runs]| ProbeResults {
             acceptable,
             unacceptable,
             has_version,
             agent_runs,
         });
-        let answers = Some(answers.ok_or_else(|| "no answer".to_owned()));
+        let probe = Some(probe.ok_or_else(|| "no answer".to_owned()));
         let report = report.map(|report| AgentReport { is_samba, ..report });
-        let sighting = ControllerObservation { name: "dc".into(), report, answers };
-        let status = sighting.judged(&version("new"), Timestamp(hours * 3_600_000));
+        let sighting = ControllerObservation { name: "dc".into(), report, probe };
+        let status = sighting.into_status(&version("new"), Timestamp(hours * 3_600_000));
         (status.enforcement, status.agent_runs)
     }
 
     #[test]
     fn a_controllers_answers_count_more_than_its_agents_report() {
-        let by = |accepted| judged(true, report(Some("new"), Some(true)), Some(accepted), 0);
+        let by = |accepted| into_status(true, report(Some("new"), Some(true)), Some(accepted), 0);
         assert_eq!(by([true, false, true, true]), (EnforcementStatus::Enforces, true));
         assert_eq!(by([true, false, true, false]), (EnforcementStatus::Enforces, false));
         assert_eq!(by([true, false, false, true]).0, EnforcementStatus::OldRules);
@@ -193,7 +194,7 @@ mod tests {
     #[test]
     fn a_windows_controller_that_accepts_everything_and_a_silent_one_are_judged_by_their_reports() {
         for (is_samba, accepted) in [(false, Some([true; 4])), (true, None)] {
-            let by = |report, hours| judged(is_samba, report, accepted, hours);
+            let by = |report, hours| into_status(is_samba, report, accepted, hours);
             assert_eq!(by(report(Some("new"), None), 1), (EnforcementStatus::NotProved, true));
             assert_eq!(by(report(Some("new"), None), 2), (EnforcementStatus::NotProved, false));
             assert_eq!(by(report(Some("old"), None), 0).0, EnforcementStatus::OldRules);

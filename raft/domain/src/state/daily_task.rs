@@ -73,25 +73,25 @@ impl DailyTask {
 
     /// Whether it needs a mail server.
     #[must_use]
-    pub fn sends_mail(self) -> bool {
-        self.reminds() || self == Self::Reports
+    pub fn sends_email(self) -> bool {
+        self.sends_reminders() || self == Self::Reports
     }
 
     /// Whether it writes to users.
     #[must_use]
-    pub fn reminds(self) -> bool {
+    pub fn sends_reminders(self) -> bool {
         matches!(self, Self::Registration(_) | Self::PasswordExpiry(_))
     }
 
     /// The tasks that a configuration has.
     #[must_use]
-    pub fn of(config: &RealmConfig) -> Vec<Self> {
+    pub fn for_config(config: &RealmConfig) -> Vec<Self> {
         let mut tasks = vec![Self::Statistics];
         tasks.extend((!config.general.reports.mailed.is_empty()).then_some(Self::Reports));
         for connection in config.user_connections().map(|connection| connection.id) {
-            let serves = |has: fn(&crate::policy::enforcement::EnforcementRules) -> bool| {
-                let here = config.policies.iter().filter(|policy| has(&policy.enforcement));
-                here.flat_map(|policy| &policy.scope).any(|scope| scope.connection == connection)
+            let serves = |predicate: fn(&crate::policy::enforcement::EnforcementRules) -> bool| {
+                let policies = config.policies.iter().filter(|policy| predicate(&policy.enforcement));
+                policies.flat_map(|policy| &policy.scope).any(|scope| scope.connection == connection)
             };
             if serves(|rules| rules.registration.is_some()) {
                 tasks.push(Self::Registration(connection));
@@ -103,7 +103,7 @@ impl DailyTask {
                 tasks.push(Self::Leavers(connection));
             }
             let limits_age =
-                |policy: &PasswordPolicy| policy.age().is_some_and(|age| age.most_days.is_some());
+                |policy: &PasswordPolicy| policy.age_rule().is_some_and(|age| age.max_days.is_some());
             if config.password_scopes(connection).any(|(policy, _)| limits_age(policy)) {
                 tasks.push(Self::PasswordAge(connection));
             }
@@ -113,7 +113,7 @@ impl DailyTask {
 
     /// The id of the mail to one user in one run.
     #[must_use]
-    pub fn mail(self, run: u64, subject: KeyedHash) -> EmailId {
+    pub fn email_id(self, run: u64, subject: KeyedHash) -> EmailId {
         let mut hasher = Sha256::new();
         hasher.update(self.name());
         hasher.update(self.connection().map_or([0; 16], |connection| *connection.0.as_bytes()));
@@ -121,7 +121,7 @@ impl DailyTask {
         hasher.update(subject.0);
         let mut bytes = [0; 16];
         bytes.iter_mut().zip(hasher.finalize()).for_each(|(to, from)| *to = from);
-        EmailId::of_a_task(bytes)
+        EmailId::for_task(bytes)
     }
 }
 
@@ -129,7 +129,8 @@ impl DailyTask {
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct TaskRecord {
     /// When an operator requested it, if it has not started since.
-    pub asked_at: Option<Timestamp>,
+    #[serde(rename = "asked_at")]
+    pub requested_at: Option<Timestamp>,
     /// The present run, or the last one.
     pub run: Option<TaskRun>,
 }
@@ -137,7 +138,7 @@ pub struct TaskRecord {
 impl TaskRecord {
     /// The run that is under way.
     #[must_use]
-    pub fn under_way(&self) -> Option<&TaskRun> {
+    pub fn active_run(&self) -> Option<&TaskRun> {
         self.run.as_ref().filter(|run| run.ended_at.is_none())
     }
 }
@@ -147,20 +148,30 @@ impl TaskRecord {
 pub struct TaskRun {
     /// What it covers.
     pub plan: TaskPlan,
-    pub begun_at: Timestamp,
+    #[serde(rename = "begun_at")]
+    pub started_at: Timestamp,
     /// All users up to this one are done.
-    pub place: Option<KeyedHash>,
+    #[serde(rename = "place")]
+    pub cursor: Option<KeyedHash>,
     /// The results so far.
     pub counted: TaskCount,
     /// The error code that blocks the run, if any.
-    pub trouble: Option<String>,
+    #[serde(rename = "trouble")]
+    pub last_error: Option<String>,
     pub ended_at: Option<Timestamp>,
 }
 
 impl TaskRun {
     #[must_use]
-    pub fn begun(plan: TaskPlan, at: Timestamp) -> Self {
-        Self { plan, begun_at: at, place: None, counted: TaskCount::default(), trouble: None, ended_at: None }
+    pub fn new(plan: TaskPlan, at: Timestamp) -> Self {
+        Self {
+            plan,
+            started_at: at,
+            cursor: None,
+            counted: TaskCount::default(),
+            last_error: None,
+            ended_at: None,
+        }
     }
 }
 
@@ -229,12 +240,12 @@ impl TaskCount {
 impl InvitationRound {
     /// The invitation time for an account created at `created`.
     #[must_use]
-    pub fn invites_at(&self, lack: ProfileGap, created: Timestamp) -> Timestamp {
-        let began = match lack {
+    pub fn invites_at(&self, gap: ProfileGap, created: Timestamp) -> Timestamp {
+        let start = match gap {
             ProfileGap::Missing => self.since,
             ProfileGap::Outdated => self.since.max(self.changed),
         };
-        began.max(created)
+        start.max(created)
     }
 }
 
@@ -263,7 +274,7 @@ impl TaskPlan {
             | DailyTask::PasswordAge(_)
             | DailyTask::Reports => settled.max(after),
             DailyTask::PasswordExpiry(_) => {
-                let next = config.general.times_of(task.kind()).next(now).unwrap_or_default();
+                let next = config.general.run_times(task.kind()).next_after(now).unwrap_or_default();
                 now.plus(Span::hours(24)).max(next).max(after)
             }
         };
@@ -291,26 +302,26 @@ impl TaskPlan {
     }
 
     /// Whether the run covers this moment.
-    fn has(&self, at: Timestamp) -> bool {
+    fn covers(&self, at: Timestamp) -> bool {
         self.after < at && at <= self.until
     }
 
     /// The mail for a user who is invited at this moment. If several are due, the invitation comes first, and
     /// missed reminders become one.
     #[must_use]
-    pub fn call(&self, rule: &ReminderRule, invited_at: Timestamp) -> Option<ProfileNoticeKind> {
+    pub fn due_notice(&self, rule: &ReminderRule, invited_at: Timestamp) -> Option<ProfileNoticeKind> {
         let mut reminders = rule.days.iter().map(|days| invited_at.plus(days_of(*days)));
-        if self.has(invited_at) {
+        if self.covers(invited_at) {
             Some(ProfileNoticeKind::Invitation)
         } else {
-            reminders.any(|at| self.has(at)).then_some(ProfileNoticeKind::Reminder)
+            reminders.any(|at| self.covers(at)).then_some(ProfileNoticeKind::Reminder)
         }
     }
 
     /// Whether this run reminds a user whose password expires at `expires`.
     #[must_use]
-    pub fn reminds_of(&self, rule: &ReminderRule, expires: Timestamp) -> bool {
-        rule.days.iter().any(|days| self.has(expires.minus(days_of(*days))))
+    pub fn is_expiry_reminder_due(&self, rule: &ReminderRule, expires: Timestamp) -> bool {
+        rule.days.iter().any(|days| self.covers(expires.minus(days_of(*days))))
     }
 }
 
@@ -351,7 +362,8 @@ pub struct TaskAdvance {
     /// The results for the users in between.
     pub counted: TaskCount,
     /// The mails to them, [`TaskAdvance::MAX_EMAILS`] at most.
-    pub mails: Vec<TaskEmail>,
+    #[serde(rename = "mails")]
+    pub emails: Vec<TaskEmail>,
 }
 
 impl TaskAdvance {
@@ -366,7 +378,7 @@ impl TaskAdvance {
 pub struct TaskEmail {
     /// The user.
     pub subject: KeyedHash,
-    /// The sealed [`crate::email::EmailMessage`]; its id is [`DailyTask::mail`].
+    /// The sealed [`crate::email::EmailMessage`]; its id is [`DailyTask::email_id`].
     pub content: Sealed,
     /// When it expires.
     pub not_after: Timestamp,
@@ -400,18 +412,18 @@ impl UserStatistics {
 
     /// The users whom some policy serves, each once.
     #[must_use]
-    pub fn served(&self) -> u64 {
+    pub fn served_users(&self) -> u64 {
         self.users.saturating_sub(self.unserved)
     }
 
     /// Continues the trend of the count before. A count that missed a domain does not enter it.
     #[must_use]
-    pub fn following(self, before: Option<&Self>) -> Self {
-        let mut trend = before.map(|before| before.trend.clone()).unwrap_or_default();
+    pub fn with_trend_from(self, previous: Option<&Self>) -> Self {
+        let mut trend = previous.map(|previous| previous.trend.clone()).unwrap_or_default();
         if self.left_out.is_empty() {
             let day = |at: Timestamp| at.0 / Span::days(1).0;
             trend.retain(|(at, _)| day(*at) < day(self.counted_at));
-            trend.push((self.counted_at, self.served()));
+            trend.push((self.counted_at, self.served_users()));
             trend.drain(..trend.len().saturating_sub(Self::MAX_TREND_DAYS));
         }
         Self { trend, ..self }
@@ -438,7 +450,7 @@ pub struct PolicyStatistics {
 impl PolicyStatistics {
     /// The users whom pages call registered.
     #[must_use]
-    pub fn ready(&self) -> u64 {
+    pub fn ready_users(&self) -> u64 {
         self.can_reset.unwrap_or(self.registered)
     }
 }
@@ -446,13 +458,13 @@ impl PolicyStatistics {
 impl RealmConfig {
     /// The policies that serve nobody: they allow no group and no OU, or had no users at the last count.
     #[must_use]
-    pub fn idle_policies(&self, counted: Option<&UserStatistics>) -> Vec<&ManagementPolicy> {
-        let counted = counted.filter(|counted| counted.left_out.is_empty());
-        let had_nobody = |policy: &ManagementPolicy| {
-            let mut policies = counted.into_iter().flat_map(|counted| &counted.policies);
-            policies.any(|one| one.policy == policy.id && one.users == 0)
+    pub fn idle_policies(&self, statistics: Option<&UserStatistics>) -> Vec<&ManagementPolicy> {
+        let statistics = statistics.filter(|statistics| statistics.left_out.is_empty());
+        let had_no_users = |policy: &ManagementPolicy| {
+            let mut policies = statistics.into_iter().flat_map(|statistics| &statistics.policies);
+            policies.any(|entry| entry.policy == policy.id && entry.users == 0)
         };
-        self.policies.iter().filter(|policy| !policy.allows_anybody() || had_nobody(policy)).collect()
+        self.policies.iter().filter(|policy| !policy.has_allowed_scope() || had_no_users(policy)).collect()
     }
 }
 

@@ -26,9 +26,9 @@ impl TryFrom<String> for DrillName {
     type Error = ParseDrillNameError;
 
     fn try_from(text: String) -> Result<Self, ParseDrillNameError> {
-        let fits = (1..=Self::MAX_LEN).contains(&text.len())
+        let is_valid = (1..=Self::MAX_LEN).contains(&text.len())
             && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
-        if fits { Ok(Self(text)) } else { Err(ParseDrillNameError) }
+        if is_valid { Ok(Self(text)) } else { Err(ParseDrillNameError) }
     }
 }
 

@@ -54,14 +54,16 @@ impl RealmState {
         let nested = config
             .user_connections()
             .filter(|other| other.naming_root().is_some_and(|root| outermost.contains(&root)));
-        let present = std::iter::once(connection).chain(nested).find_map(|one| self.recorded_directory(one));
+        let current = std::iter::once(connection)
+            .chain(nested)
+            .find_map(|candidate| self.recorded_directory(candidate));
         let former = self.naming_roots.iter().rfind(|(root, _)| root.overlaps(&outermost));
-        present.or(former.map(|(_, directory)| *directory)).unwrap_or_else(|| outermost.id())
+        current.or(former.map(|(_, directory)| *directory)).unwrap_or_else(|| outermost.id())
     }
 
     pub(super) fn recorded_directory(&self, connection: &DomainConnection) -> Option<DirectoryId> {
-        let own = connection.naming_root()?;
-        self.naming_roots.iter().find(|(root, _)| *root == own).map(|(_, directory)| *directory)
+        let naming_root = connection.naming_root()?;
+        self.naming_roots.iter().find(|(root, _)| *root == naming_root).map(|(_, directory)| *directory)
     }
 
     /// The index of a connection whose base spans two recorded directories. Some of its users would have two keys.

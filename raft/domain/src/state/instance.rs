@@ -78,20 +78,21 @@ pub struct Instance {
     pub wrap_key: [u8; 32],
     /// When it was admitted.
     pub joined_at: Timestamp,
-    pub standing: InstanceStatus,
+    #[serde(rename = "standing")]
+    pub status: InstanceStatus,
 }
 
 impl Instance {
     /// Whether it is part of the realm and will stay.
     #[must_use]
     pub fn is_active(&self) -> bool {
-        self.standing == InstanceStatus::Active
+        self.status == InstanceStatus::Active
     }
 
     /// Whether its removal was decided and is not complete. Until then it takes part.
     #[must_use]
     pub fn is_leaving(&self) -> bool {
-        matches!(self.standing, InstanceStatus::Leaving(_))
+        matches!(self.status, InstanceStatus::Leaving(_))
     }
 
     /// Whether it is no longer part of the realm.
@@ -103,7 +104,7 @@ impl Instance {
     /// When it was removed.
     #[must_use]
     pub fn removed_at(&self) -> Option<Timestamp> {
-        match self.standing {
+        match self.status {
             InstanceStatus::Removed(at) => Some(at),
             InstanceStatus::Active | InstanceStatus::Leaving(_) => None,
         }

@@ -17,8 +17,8 @@ pub struct LabelKeyError;
 
 impl LabelKey {
     pub fn parse(text: &str) -> Result<Self, LabelKeyError> {
-        let fits = (1..=256).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic());
-        if fits { Ok(Self(text.into())) } else { Err(LabelKeyError) }
+        let is_valid = (1..=256).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic());
+        if is_valid { Ok(Self(text.into())) } else { Err(LabelKeyError) }
     }
 
     #[must_use]
@@ -82,11 +82,11 @@ pub enum LabelCondition {
 impl LabelCondition {
     /// Whether the condition holds for the present label.
     #[must_use]
-    pub fn holds(self, present: Option<&Label>) -> bool {
+    pub fn is_met_by(self, current: Option<&Label>) -> bool {
         match self {
             Self::Always => true,
-            Self::Absent => present.is_none(),
-            Self::Revision(revision) => present.is_some_and(|label| label.revision == revision),
+            Self::Absent => current.is_none(),
+            Self::Revision(revision) => current.is_some_and(|label| label.revision == revision),
         }
     }
 }

@@ -18,7 +18,8 @@ pub const CHALLENGE_LIFETIME: Span = Span::minutes(challenge_state::CHALLENGE_TT
 pub struct OfflineKey {
     pub public: PublicKey,
     pub secret: Sealed,
-    pub made: Timestamp,
+    #[serde(rename = "made")]
+    pub created_at: Timestamp,
 }
 
 impl OfflineKey {
@@ -115,7 +116,7 @@ impl OfflineState {
     }
 
     #[must_use]
-    pub fn offered(&self) -> Option<PublicKey> {
+    pub fn offered_key(&self) -> Option<PublicKey> {
         self.keys().last().map(|key| key.public)
     }
 
@@ -141,17 +142,17 @@ impl OfflineState {
     }
 
     #[must_use]
-    pub fn answered(&self) -> usize {
+    pub fn answered_count(&self) -> usize {
         self.answered.len()
     }
 
     #[must_use]
     pub fn response_for(&self, run: KeyedHash, now: Timestamp) -> Option<&StoredResponse> {
-        self.responses.get(&run).filter(|kept| now < kept.until)
+        self.responses.get(&run).filter(|stored| now < stored.until)
     }
 
     #[must_use]
-    pub fn obstacle(&self, challenge: &ChallengeRef, now: Timestamp) -> Option<ChallengeRefusal> {
+    pub fn refusal_for(&self, challenge: &ChallengeRef, now: Timestamp) -> Option<ChallengeRefusal> {
         if self.revoked.contains_key(&challenge.computer) {
             Some(ChallengeRefusal::Revoked)
         } else if self.key(challenge.key).is_none() {
@@ -176,7 +177,7 @@ impl RealmState {
         let general = &self.config()?.general;
         general.offline_domain().filter(|_| !self.offline.needs_key())?;
         Some(OfflineOffer {
-            key: self.offline.offered()?,
+            key: self.offline.offered_key()?,
             origin: general.offline.address.clone().map(String::from),
         })
     }

@@ -72,7 +72,7 @@ impl RealmKeys {
 
     /// The keys of a new realm.
     #[must_use]
-    pub fn first(generation: u32, at: Timestamp) -> Self {
+    pub fn new(generation: u32, at: Timestamp) -> Self {
         Self { sealing: generation, since: at, next: None, older: Vec::new(), due: false }
     }
 
@@ -84,7 +84,7 @@ impl RealmKeys {
 
     /// Whether a generation is in the wraps.
     #[must_use]
-    pub fn has(&self, generation: u32) -> bool {
+    pub fn contains(&self, generation: u32) -> bool {
         generation == self.sealing
             || generation == self.newest()
             || self.older.iter().any(|older| older.generation == generation)
@@ -115,12 +115,12 @@ impl RealmState {
     /// Every sealed value that can be sealed again, except credentials: they are too many to take one by one. A value
     /// in several revisions of the configuration occurs several times.
     pub fn sealed_values(&self) -> impl Iterator<Item = SealedValue<'_>> {
-        let authority = self.realm.iter().map(|realm| SealedValue {
+        let ca_key = self.realm.iter().map(|realm| SealedValue {
             purpose: KeyPurpose::AuthorityKey,
             context: realm.id.0.as_bytes().to_vec(),
             sealed: &realm.authority_key,
         });
-        let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
+        let configs = self.config.iter().chain(self.revisions.values().map(|stored| &stored.config));
         let passwords = configs.flat_map(|config| &config.connections).filter_map(|connection| {
             let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { return None };
             Some(SealedValue {
@@ -129,25 +129,25 @@ impl RealmState {
                 sealed: &ldaps.bind_password,
             })
         });
-        let origins = self.revisions.values().filter_map(|kept| kept.origin.as_ref()?.detail.as_ref());
+        let origins = self.revisions.values().filter_map(|stored| stored.origin.as_ref()?.detail.as_ref());
         let notes = origins.map(|sealed| SealedValue {
             purpose: KeyPurpose::AuditDetail,
             context: Vec::new(),
             sealed,
         });
-        let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
+        let configs = self.config.iter().chain(self.revisions.values().map(|stored| &stored.config));
         let servers =
-            configs.filter_map(|config| config.general.mail.as_ref()).flat_map(|mail| &mail.servers);
+            configs.filter_map(|config| config.general.email.as_ref()).flat_map(|email| &email.servers);
         let accounts = servers.filter_map(|server| {
             let login = server.login.as_ref()?;
             let context = SmtpServer::context(&server.host, &login.user, login.oauth.as_ref());
             Some(SealedValue { purpose: KeyPurpose::MailAccount, context, sealed: &login.password })
         });
-        let mails = self.outbox.values().filter_map(|mail| {
-            let context = mail.id.0.as_bytes().to_vec();
-            Some(SealedValue { purpose: KeyPurpose::Mail, context, sealed: mail.content()? })
+        let emails = self.outbox.values().filter_map(|email| {
+            let context = email.id.0.as_bytes().to_vec();
+            Some(SealedValue { purpose: KeyPurpose::Mail, context, sealed: email.content()? })
         });
-        let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
+        let configs = self.config.iter().chain(self.revisions.values().map(|stored| &stored.config));
         let webhooks = configs.flat_map(|config| &config.general.webhooks);
         let webhooks = webhooks.flat_map(Webhook::sealed_values);
         let webhooks = webhooks.map(|(_, context, sealed)| SealedValue {
@@ -155,11 +155,11 @@ impl RealmState {
             context,
             sealed,
         });
-        let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
+        let configs = self.config.iter().chain(self.revisions.values().map(|stored| &stored.config));
         let services = configs.flat_map(|config| config.general.service_secrets()).map(|secret| {
             SealedValue { purpose: KeyPurpose::ServiceSecret, context: secret.context, sealed: secret.sealed }
         });
-        let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
+        let configs = self.config.iter().chain(self.revisions.values().map(|stored| &stored.config));
         let databases =
             configs.flat_map(|config| &config.general.history.database).map(|database| SealedValue {
                 purpose: KeyPurpose::ServiceSecret,
@@ -171,13 +171,13 @@ impl RealmState {
             context: OfflineKey::context(key.public),
             sealed: &key.secret,
         });
-        let others = passwords.chain(notes).chain(accounts).chain(mails).chain(webhooks).chain(services);
-        authority.chain(others).chain(databases).chain(offline)
+        let others = passwords.chain(notes).chain(accounts).chain(emails).chain(webhooks).chain(services);
+        ca_key.chain(others).chain(databases).chain(offline)
     }
 
     /// What each generation seals.
     #[must_use]
-    pub fn uses_of_keys(&self) -> BTreeMap<u32, KeyUseCounts> {
+    pub fn key_use_counts(&self) -> BTreeMap<u32, KeyUseCounts> {
         let mut uses: BTreeMap<u32, KeyUseCounts> = BTreeMap::new();
         let distinct: BTreeSet<&Sealed> = self.sealed_values().map(|value| value.sealed).collect();
         for generation in distinct.into_iter().filter_map(Sealed::generation) {
@@ -195,27 +195,27 @@ impl RealmState {
 
     /// The active nodes that hold the data key. A new key is wrapped for these.
     #[must_use]
-    pub fn staying_key_holders(&self) -> BTreeSet<NodeId> {
-        let stays = |id: &NodeId| self.instances.get(id).is_some_and(|instance| instance.is_active());
-        self.wraps.keys().copied().filter(stays).collect()
+    pub fn active_key_holders(&self) -> BTreeSet<NodeId> {
+        let is_active = |id: &NodeId| self.instances.get(id).is_some_and(|instance| instance.is_active());
+        self.wraps.keys().copied().filter(is_active).collect()
     }
 }
 
 /// The passwords of a configuration that no key of the realm opens.
-pub(crate) fn unopenable(keys: &RealmKeys, config: &RealmConfig) -> Vec<InvalidField> {
+pub(crate) fn lost_key_errors(keys: &RealmKeys, config: &RealmConfig) -> Vec<InvalidField> {
     let connections = config.connections.iter().enumerate();
     let lost = connections.filter(|(_, connection)| match &connection.endpoint {
         DirectoryEndpoint::Ldaps(ldaps) => {
-            ldaps.bind_password.generation().is_some_and(|generation| !keys.has(generation))
+            ldaps.bind_password.generation().is_some_and(|generation| !keys.contains(generation))
         }
         DirectoryEndpoint::Embedded => false,
     });
     let connections = lost.map(|(index, _)| format!("connections[{index}].endpoint.bind_password"));
-    let servers = config.general.mail.iter().flat_map(|mail| mail.servers.iter().enumerate());
+    let servers = config.general.email.iter().flat_map(|email| email.servers.iter().enumerate());
     let accounts = servers
         .filter(|(_, server)| {
             let generation = server.login.as_ref().and_then(|login| login.password.generation());
-            generation.is_some_and(|generation| !keys.has(generation))
+            generation.is_some_and(|generation| !keys.contains(generation))
         })
         .map(|(index, _)| format!("general.mail.servers[{index}].login.password"));
     let webhooks = config.general.webhooks.iter().enumerate();
@@ -223,29 +223,31 @@ pub(crate) fn unopenable(keys: &RealmKeys, config: &RealmConfig) -> Vec<InvalidF
         .flat_map(|(index, webhook)| {
             webhook.sealed_values().map(move |(name, _, sealed)| (index, name, sealed))
         })
-        .filter(|(_, _, sealed)| sealed.generation().is_some_and(|generation| !keys.has(generation)))
+        .filter(|(_, _, sealed)| sealed.generation().is_some_and(|generation| !keys.contains(generation)))
         .map(|(index, name, _)| format!("general.webhooks[{index}].{name}"));
     let services = config.general.service_secrets();
     let services = services
-        .filter(|secret| secret.sealed.generation().is_some_and(|generation| !keys.has(generation)))
+        .filter(|secret| secret.sealed.generation().is_some_and(|generation| !keys.contains(generation)))
         .map(|secret| secret.field);
     let database = config.general.history.database.iter();
     let database = database
-        .filter(|database| database.password.generation().is_some_and(|generation| !keys.has(generation)))
+        .filter(|database| {
+            database.password.generation().is_some_and(|generation| !keys.contains(generation))
+        })
         .map(|_| HistoryDatabase::PASSWORD_FIELD.to_owned());
     let lost = connections.chain(accounts).chain(secrets).chain(services).chain(database);
-    lost.map(|field| InvalidField { field, fault: ValidationError::LostKey }).collect()
+    lost.map(|field| InvalidField { field, error: ValidationError::LostKey }).collect()
 }
 
 /// A configuration with one sealed value replaced; `None` if it does not have that value.
 pub(crate) fn with_resealed(config: &RealmConfig, old: &Sealed, new: &Sealed) -> Option<Arc<RealmConfig>> {
-    let holds = |endpoint: &DirectoryEndpoint| match endpoint {
+    let has_old = |endpoint: &DirectoryEndpoint| match endpoint {
         DirectoryEndpoint::Ldaps(ldaps) => ldaps.bind_password == *old,
         DirectoryEndpoint::Embedded => false,
     };
     let mut next = config.clone();
-    let mut found = config.connections.iter().any(|connection| holds(&connection.endpoint));
-    let servers = next.general.mail.iter_mut().flat_map(|mail| &mut mail.servers);
+    let mut found = config.connections.iter().any(|connection| has_old(&connection.endpoint));
+    let servers = next.general.email.iter_mut().flat_map(|email| &mut email.servers);
     for login in servers.filter_map(|server| server.login.as_mut()) {
         if login.password == *old {
             login.password = new.clone();
@@ -253,8 +255,9 @@ pub(crate) fn with_resealed(config: &RealmConfig, old: &Sealed, new: &Sealed) ->
         }
     }
     let webhooks = next.general.webhooks.iter_mut();
-    let of_webhooks = webhooks.flat_map(|one| std::iter::once(&mut one.secret).chain(&mut one.credential));
-    for secret in of_webhooks.filter(|secret| **secret == *old) {
+    let webhook_secrets =
+        webhooks.flat_map(|webhook| std::iter::once(&mut webhook.secret).chain(&mut webhook.credential));
+    for secret in webhook_secrets.filter(|secret| **secret == *old) {
         *secret = new.clone();
         found = true;
     }

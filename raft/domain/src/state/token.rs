@@ -92,7 +92,7 @@ impl ApiScope {
 
     /// The lowest feature level that allows a token with this scope.
     #[must_use]
-    pub fn needs(self) -> FeatureLevel {
+    pub fn required_level(self) -> FeatureLevel {
         if matches!(self, Self::FirstPassword | Self::Reports) {
             FeatureLevel::EIGHTH
         } else {
@@ -121,13 +121,13 @@ impl ApiScope {
 impl ApiToken {
     /// Whether this is a valid token name.
     #[must_use]
-    pub fn takes_name(name: &str) -> bool {
+    pub fn is_valid_name(name: &str) -> bool {
         (1..=100).contains(&name.chars().count()) && !name.chars().any(char::is_control)
     }
 
     /// The token's name, scopes and expiry, for the audit.
     #[must_use]
-    pub fn described(&self) -> String {
+    pub fn audit_description(&self) -> String {
         let scopes: Vec<_> = self.scopes.iter().map(|scope| scope.name()).collect();
         let end = self
             .expires_at
@@ -172,9 +172,13 @@ mod tests {
             scopes: [ApiScope::Config, ApiScope::Read].into(),
             expires_at: None,
         };
-        assert_eq!(token.described(), "ci; scopes: read, config; never ends");
+        assert_eq!(token.audit_description(), "ci; scopes: read, config; never ends");
         let ends = ApiToken { expires_at: Some(Timestamp(0)), ..token };
-        assert!(ends.described().ends_with("; ends 1970-01-01T00:00:00Z"), "{}", ends.described());
+        assert!(
+            ends.audit_description().ends_with("; ends 1970-01-01T00:00:00Z"),
+            "{}",
+            ends.audit_description()
+        );
     }
 
     #[test]

@@ -6,7 +6,7 @@ use super::{CellKey, RealmState};
 impl CellKey {
     /// Whether it is among [`RealmState::user_cell_keys`].
     #[must_use]
-    pub fn is_of_a_user(&self) -> bool {
+    pub fn is_user_cell(&self) -> bool {
         matches!(
             self,
             Self::Credential(..)

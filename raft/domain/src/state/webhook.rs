@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct WebhookProgress {
     /// The number of the last record that is done: the webhook accepted it, did not want it, or missed it.
-    pub place: u64,
+    #[serde(rename = "place")]
+    pub position: u64,
     /// When the receiver last accepted a batch.
     #[serde(default)]
     pub delivered_at: Option<Timestamp>,
@@ -46,7 +47,7 @@ impl WebhookProgress {
 
     /// Whether delivery is paused.
     #[must_use]
-    pub fn is_set_aside(&self, at: Timestamp) -> bool {
+    pub fn is_suspended(&self, at: Timestamp) -> bool {
         self.unfinished.is_some_and(|unfinished| {
             unfinished.batches >= Self::MAX_UNFINISHED && at < unfinished.last.plus(Self::PAUSE_DURATION)
         })
@@ -54,7 +55,7 @@ impl WebhookProgress {
 
     /// The present failure.
     #[must_use]
-    pub fn trouble(&self) -> Option<&WebhookFailure> {
+    pub fn current_failure(&self) -> Option<&WebhookFailure> {
         self.failure.as_ref().filter(|failure| failure.over_at.is_none())
     }
 }
@@ -63,7 +64,8 @@ impl WebhookProgress {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WebhookFailure {
     /// The latest cause.
-    pub fault: WebhookError,
+    #[serde(rename = "fault")]
+    pub error: WebhookError,
     pub since: Timestamp,
     /// When delivery succeeded again.
     pub over_at: Option<Timestamp>,
@@ -134,7 +136,7 @@ pub enum WebhookStep {
 impl WebhookStep {
     /// The lowest feature level that allows this step.
     #[must_use]
-    pub fn needs(&self) -> FeatureLevel {
+    pub fn required_level(&self) -> FeatureLevel {
         match self {
             Self::Started | Self::Failed(WebhookError::Suspended | WebhookError::Unconfirmed) => {
                 FeatureLevel::SEVENTH
@@ -180,7 +182,7 @@ pub struct WebhookStatus<'s> {
 }
 
 /// Whether a webhook receives a record. It receives its own test, whichever events it selects.
-fn wants(webhook: &Webhook, record: &AuditRecord) -> bool {
+fn selects_record(webhook: &Webhook, record: &AuditRecord) -> bool {
     record.event == AuditEvent::WebhookTested(webhook.id)
         || webhook.events.contains(&EventGroup::Everything)
         || webhook.events.contains(&record.event.group())
@@ -189,7 +191,7 @@ fn wants(webhook: &Webhook, record: &AuditRecord) -> bool {
 impl RealmState {
     /// A webhook's delivery progress.
     #[must_use]
-    pub fn webhook(&self, id: WebhookId) -> Option<&WebhookProgress> {
+    pub fn webhook_progress(&self, id: WebhookId) -> Option<&WebhookProgress> {
         self.webhooks.get(&id)
     }
 
@@ -197,28 +199,31 @@ impl RealmState {
     pub fn webhooks(&self) -> impl Iterator<Item = WebhookStatus<'_>> {
         let webhooks = self.config.iter().flat_map(|config| &config.general.webhooks);
         webhooks.filter_map(move |webhook| {
-            let progress = self.webhook(webhook.id)?;
-            let waiting = self.audit_after(progress.place).filter(|record| wants(webhook, record)).count();
+            let progress = self.webhook_progress(webhook.id)?;
+            let waiting =
+                self.audit_after(progress.position).filter(|record| selects_record(webhook, record)).count();
             Some(WebhookStatus { webhook, progress, waiting })
         })
     }
 
     /// The next batch for a webhook, up to a record or to the last one; `None` if it has received all.
     #[must_use]
-    pub fn next_for(&self, webhook: &Webhook, until: Option<u64>) -> Option<WebhookBatch<'_>> {
-        let after = self.webhook(webhook.id)?.place;
+    pub fn next_batch(&self, webhook: &Webhook, until: Option<u64>) -> Option<WebhookBatch<'_>> {
+        let after = self.webhook_progress(webhook.id)?.position;
         let last = until.unwrap_or(u64::MAX).min(self.totals.audit_seq);
         if last <= after {
             return None;
         }
-        let gone = self.audit.keys().next().map_or(last, |first| first.saturating_sub(1));
-        let wanted = self.audit_after(after).take_while(|record| record.seq <= last);
-        let records: Vec<_> =
-            wanted.filter(|record| wants(webhook, record)).take(WebhookBatch::MAX_RECORDS).collect();
+        let last_evicted = self.audit.keys().next().map_or(last, |first| first.saturating_sub(1));
+        let candidates = self.audit_after(after).take_while(|record| record.seq <= last);
+        let records: Vec<_> = candidates
+            .filter(|record| selects_record(webhook, record))
+            .take(WebhookBatch::MAX_RECORDS)
+            .collect();
         let to = match records.last() {
             Some(record) if records.len() == WebhookBatch::MAX_RECORDS => record.seq,
             _ => last,
         };
-        Some(WebhookBatch { after, to, missed: gone.min(last).saturating_sub(after), records })
+        Some(WebhookBatch { after, to, missed: last_evicted.min(last).saturating_sub(after), records })
     }
 }

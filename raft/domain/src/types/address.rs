@@ -55,20 +55,20 @@ impl FromStr for HostPort {
     type Err = ParseAddressError;
 
     fn from_str(text: &str) -> Result<Self, ParseAddressError> {
-        let bad =
+        let error =
             ParseAddressError("use HOST:PORT, such as 10.0.0.1:7400, node1.example.com:7400 or [::1]:7400");
-        let (host, port) = text.rsplit_once(':').ok_or(bad)?;
+        let (host, port) = text.rsplit_once(':').ok_or(error)?;
         if port.parse::<u16>().ok().filter(|port| *port != 0).is_none() {
-            return Err(bad);
+            return Err(error);
         }
-        let name = |host: &str| {
+        let is_host_name = |host: &str| {
             !host.is_empty()
                 && host.len() <= 253
                 && host.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.')
         };
         let v6 = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
-        let good = v6.map_or_else(|| name(host), |v6| v6.parse::<std::net::Ipv6Addr>().is_ok());
-        if good { Ok(Self(text.to_owned())) } else { Err(bad) }
+        let is_valid = v6.map_or_else(|| is_host_name(host), |v6| v6.parse::<std::net::Ipv6Addr>().is_ok());
+        if is_valid { Ok(Self(text.to_owned())) } else { Err(error) }
     }
 }
 
@@ -138,16 +138,16 @@ impl SiteUrl {
 
     /// The lowest feature level that allows this URL.
     #[must_use]
-    pub fn needs(&self) -> FeatureLevel {
+    pub fn required_level(&self) -> FeatureLevel {
         if self.prefix().is_empty() { FeatureLevel::START } else { FeatureLevel::EIGHTH }
     }
 
     fn split(&self) -> (&str, &str) {
-        at_path(self.0.trim_start_matches("https://"))
+        split_at_path(self.0.trim_start_matches("https://"))
     }
 }
 
-fn at_path(text: &str) -> (&str, &str) {
+fn split_at_path(text: &str) -> (&str, &str) {
     text.find('/').and_then(|slash| text.split_at_checked(slash)).unwrap_or((text, ""))
 }
 
@@ -161,21 +161,23 @@ impl FromStr for SiteUrl {
     type Err = ParseAddressError;
 
     fn from_str(text: &str) -> Result<Self, ParseAddressError> {
-        let bad =
+        let error =
             ParseAddressError("use https://HOST or https://HOST:PORT, maybe with a path such as /pwreset");
-        let (typed, prefix) = at_path(text.trim_end_matches('/').strip_prefix("https://").ok_or(bad)?);
+        let (raw_authority, prefix) =
+            split_at_path(text.trim_end_matches('/').strip_prefix("https://").ok_or(error)?);
         // Browsers and certificates have an international name in its ASCII form.
-        let authority = match typed.is_ascii() {
-            true => typed.to_owned(),
+        let authority = match raw_authority.is_ascii() {
+            true => raw_authority.to_owned(),
             false => {
-                let (host, port) =
-                    typed.split_at_checked(typed.rfind(':').unwrap_or(typed.len())).ok_or(bad)?;
-                idna::domain_to_ascii_strict(host).map_err(|_| bad)? + port
+                let (host, port) = raw_authority
+                    .split_at_checked(raw_authority.rfind(':').unwrap_or(raw_authority.len()))
+                    .ok_or(error)?;
+                idna::domain_to_ascii_strict(host).map_err(|_| error)? + port
             }
         };
         if HostPort::from_str(&authority).is_err() && HostPort::from_str(&format!("{authority}:443")).is_err()
         {
-            return Err(bad);
+            return Err(error);
         }
         for segment in prefix.split('/').skip(1) {
             let is_plain = segment.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
@@ -184,7 +186,7 @@ impl FromStr for SiteUrl {
                     "use at most 64 letters, digits, hyphens and underscores in the path",
                 ));
             }
-            if Self::RESERVED_SEGMENTS.split(' ').any(|own| own.eq_ignore_ascii_case(segment)) {
+            if Self::RESERVED_SEGMENTS.split(' ').any(|reserved| reserved.eq_ignore_ascii_case(segment)) {
                 return Err(ParseAddressError(
                     "end the URL before the name of a site, such as /self-service or /admin",
                 ));
@@ -207,32 +209,32 @@ impl IpNetwork {
     #[must_use]
     pub fn contains(&self, address: IpAddr) -> bool {
         match (self.address, address.to_canonical()) {
-            (IpAddr::V4(own), IpAddr::V4(other)) => {
-                let differ = u128::from(own.to_bits() ^ other.to_bits());
-                differ.checked_shr(32 - u32::from(self.prefix)).unwrap_or(0) == 0
+            (IpAddr::V4(network), IpAddr::V4(other)) => {
+                let diff = u128::from(network.to_bits() ^ other.to_bits());
+                diff.checked_shr(32 - u32::from(self.prefix)).unwrap_or(0) == 0
             }
-            (IpAddr::V6(own), IpAddr::V6(other)) => {
-                let differ = own.to_bits() ^ other.to_bits();
-                differ.checked_shr(128 - u32::from(self.prefix)).unwrap_or(0) == 0
+            (IpAddr::V6(network), IpAddr::V6(other)) => {
+                let diff = network.to_bits() ^ other.to_bits();
+                diff.checked_shr(128 - u32::from(self.prefix)).unwrap_or(0) == 0
             }
             _ => false,
         }
     }
 
-    fn longest_prefix(address: IpAddr) -> u8 {
+    fn max_prefix_len(address: IpAddr) -> u8 {
         if address.is_ipv4() { 32 } else { 128 }
     }
 }
 
 impl From<IpAddr> for IpNetwork {
     fn from(address: IpAddr) -> Self {
-        Self { address, prefix: Self::longest_prefix(address) }
+        Self { address, prefix: Self::max_prefix_len(address) }
     }
 }
 
 impl fmt::Display for IpNetwork {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.prefix == Self::longest_prefix(self.address) {
+        if self.prefix == Self::max_prefix_len(self.address) {
             write!(f, "{}", self.address)
         } else {
             write!(f, "{}/{}", self.address, self.prefix)
@@ -244,18 +246,19 @@ impl FromStr for IpNetwork {
     type Err = ParseAddressError;
 
     fn from_str(text: &str) -> Result<Self, ParseAddressError> {
-        let bad = ParseAddressError(
+        let error = ParseAddressError(
             "use an IP address or a network, such as 10.0.0.7, 10.0.0.0/8 or 2001:db8::/32",
         );
-        let (address, prefix) = text.split_once('/').map_or((text, None), |(one, two)| (one, Some(two)));
-        let address: IpAddr = address.parse().map_err(|_| bad)?;
-        let longest = Self::longest_prefix(address);
-        let digits = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+        let (address, prefix) =
+            text.split_once('/').map_or((text, None), |(address, prefix)| (address, Some(prefix)));
+        let address: IpAddr = address.parse().map_err(|_| error)?;
+        let max_len = Self::max_prefix_len(address);
+        let is_digits = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
         let prefix = match prefix {
-            None => longest,
-            Some(text) => Some(text).filter(digits).and_then(|text| text.parse().ok()).ok_or(bad)?,
+            None => max_len,
+            Some(text) => Some(text).filter(is_digits).and_then(|text| text.parse().ok()).ok_or(error)?,
         };
-        if prefix <= longest { Ok(Self { address, prefix }) } else { Err(bad) }
+        if prefix <= max_len { Ok(Self { address, prefix }) } else { Err(error) }
     }
 }
 
@@ -286,7 +289,7 @@ mod tests {
             ("https://xn--bro-hoa.example:8443", "/it/pwreset")
         );
         assert_eq!(
-            (url.authority().as_str(), url.needs()),
+            (url.authority().as_str(), url.required_level()),
             ("xn--bro-hoa.example:8443", FeatureLevel::EIGHTH)
         );
         for path in ["//x", "/a/../b", "/a?b", "/a\"b", "/self-service/", "/x/PMUser", "/%61"] {
@@ -296,20 +299,21 @@ mod tests {
 
     #[test]
     fn addresses_and_urls_are_taken_only_in_their_form() {
-        for good in ["10.0.0.1:1", "[::1]:7400", "a-b.example:65535"] {
-            assert_eq!(good.parse::<HostPort>().unwrap().as_str(), good);
+        for is_valid in ["10.0.0.1:1", "[::1]:7400", "a-b.example:65535"] {
+            assert_eq!(is_valid.parse::<HostPort>().unwrap().as_str(), is_valid);
         }
         let ip = |text: &str| text.parse::<HostPort>().unwrap().ip().map(|ip| ip.to_string());
         assert_eq!(ip("[::1]:7400").as_deref(), Some("::1"));
         assert_eq!((ip("10.0.0.1:1").as_deref(), ip("n1.example:1")), (Some("10.0.0.1"), None));
-        for bad in ["", "host", "host:", "host:0", "host:65536", "::1:7400", "[x]:1", "a b:1", "user@host:1"]
+        for error in
+            ["", "host", "host:", "host:0", "host:65536", "::1:7400", "[x]:1", "a b:1", "user@host:1"]
         {
-            assert!(bad.parse::<HostPort>().is_err(), "{bad}");
+            assert!(error.parse::<HostPort>().is_err(), "{error}");
         }
         assert_eq!("https://pw.example.com/".parse::<SiteUrl>().unwrap().authority(), "pw.example.com:443");
         assert_eq!("https://[::1]:8443".parse::<SiteUrl>().unwrap().authority(), "[::1]:8443");
-        for bad in ["http://a", "https://", "https://a/b c", "a"] {
-            assert!(bad.parse::<SiteUrl>().is_err(), "{bad}");
+        for error in ["http://a", "https://", "https://a/b c", "a"] {
+            assert!(error.parse::<SiteUrl>().is_err(), "{error}");
         }
     }
 
@@ -323,8 +327,8 @@ mod tests {
         assert!(inside("0.0.0.0/0", "203.0.113.9") && !inside("0.0.0.0/0", "2001:db8::1"));
         assert!(inside("2001:db8::/33", "2001:db8:7fff::") && !inside("2001:db8::/33", "2001:db8:8000::"));
         assert!(inside("10.1.2.3", "::ffff:10.1.2.3"), "the same address in IPv6 form");
-        for bad in ["", "host", "10.0.0.0/33", "10.0.0.0/", "10.0.0.0/+8", "::/129", "10.0.0.1/8/8"] {
-            assert!(bad.parse::<IpNetwork>().is_err(), "{bad}");
+        for error in ["", "host", "10.0.0.0/33", "10.0.0.0/", "10.0.0.0/+8", "::/129", "10.0.0.1/8/8"] {
+            assert!(error.parse::<IpNetwork>().is_err(), "{error}");
         }
         for text in ["10.1.2.3", "10.1.0.0/16", "::1", "2001:db8::/33"] {
             assert_eq!(text.parse::<IpNetwork>().unwrap().to_string(), text);

@@ -1,7 +1,7 @@
 //! The feature level of the realm: which forms of commands, records and state may be written.
 //!
 //! A form that a release adds (a variant at the end of a replicated type, a new version of an envelope) belongs to
-//! a level, and [`crate::state::command::Action::needs`] says which. A command that needs a higher level than the
+//! a level, and [`crate::state::command::Action::required_level`] says which. A command that needs a higher level than the
 //! realm's never enters the log. So all programs that support a level read and write the same bytes at it, which
 //! allows a node to go back by one release. The level only rises, by one at a time, once every node supports the
 //! next.

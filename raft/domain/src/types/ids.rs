@@ -62,13 +62,13 @@ uuid_id! {
 impl EmailId {
     /// The id of a daily task's mail: a version 8 UUID with these bytes. Other mails have random ids.
     #[must_use]
-    pub fn of_a_task(bytes: [u8; 16]) -> Self {
+    pub fn for_task(bytes: [u8; 16]) -> Self {
         Self(uuid::Builder::from_custom_bytes(bytes).into_uuid())
     }
 
     /// Whether a daily task wrote it.
     #[must_use]
-    pub fn is_of_a_task(self) -> bool {
+    pub fn is_from_task(self) -> bool {
         self.0.get_version_num() == 8
     }
 }

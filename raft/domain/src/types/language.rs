@@ -36,15 +36,15 @@ impl Language {
     }
 
     /// The languages in which its readers can be served, beginning with itself.
-    pub fn nearest(&self) -> impl Iterator<Item = Self> {
-        passquorum_language::nearest(&self.0).into_iter().map(|tag| Self(tag.to_owned()))
+    pub fn fallback_chain(&self) -> impl Iterator<Item = Self> {
+        passquorum_language::fallback_chain(&self.0).into_iter().map(|tag| Self(tag.to_owned()))
     }
 
     /// The languages that a browser accepts by its `Accept-Language` (RFC 9110 12.5.4), the preferred one
     /// first. Equal ones keep their order.
     #[must_use]
-    pub fn accepted(accept: &str) -> Vec<Self> {
-        let weighed = |item: &str| {
+    pub fn parse_accept_language(accept: &str) -> Vec<Self> {
+        let parse_item = |item: &str| {
             let (tag, weight) = item.split_once(';').map_or((item, 1000), |(tag, parameter)| {
                 let value =
                     parameter.trim().strip_prefix("q=").and_then(|value| value.trim().parse::<f32>().ok());
@@ -53,7 +53,7 @@ impl Language {
             });
             tag.parse::<Self>().ok().filter(|_| weight > 0).map(|language| (language, weight))
         };
-        let mut accepted: Vec<_> = accept.split(',').take(20).filter_map(weighed).collect();
+        let mut accepted: Vec<_> = accept.split(',').take(20).filter_map(parse_item).collect();
         accepted.sort_by_key(|(_, weight)| std::cmp::Reverse(*weight));
         accepted.into_iter().map(|(language, _)| language).collect()
     }
@@ -65,10 +65,14 @@ impl FromStr for Language {
         let tag = text.trim().to_ascii_lowercase();
         let mut parts = tag.split('-');
         let first = parts.next().unwrap_or_default();
-        let first_fits = (2..=3).contains(&first.len()) && first.chars().all(|c| c.is_ascii_alphabetic());
-        let rest_fits = parts
+        let is_first_valid = (2..=3).contains(&first.len()) && first.chars().all(|c| c.is_ascii_alphabetic());
+        let is_rest_valid = parts
             .all(|part| (1..=8).contains(&part.len()) && part.chars().all(|c| c.is_ascii_alphanumeric()));
-        if first_fits && rest_fits && tag.len() <= 20 { Ok(Self(tag)) } else { Err(ParseLanguageError) }
+        if is_first_valid && is_rest_valid && tag.len() <= 20 {
+            Ok(Self(tag))
+        } else {
+            Err(ParseLanguageError)
+        }
     }
 }
 
@@ -103,11 +107,11 @@ mod tests {
 
     #[test]
     fn a_browser_gets_what_it_likes_best() {
-        let preferred = |accept| Language::accepted(accept).into_iter().next().map(String::from);
+        let preferred = |accept| Language::parse_accept_language(accept).into_iter().next().map(String::from);
         assert_eq!(preferred("de-AT,de;q=0.9,en;q=0.8").as_deref(), Some("de-at"));
         assert_eq!(preferred("en;q=0.5, fr;q=0.7, *;q=0.9").as_deref(), Some("fr"));
         assert_eq!(preferred("de;q=0"), None);
         assert_eq!(preferred("\r\n, ;;, q=1"), None);
-        assert_eq!("DE-at".parse::<Language>().unwrap().nearest().last().unwrap().as_str(), "de");
+        assert_eq!("DE-at".parse::<Language>().unwrap().fallback_chain().last().unwrap().as_str(), "de");
     }
 }

@@ -89,8 +89,8 @@ impl FromStr for Span {
         let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
         let (number, name) = text.split_at(end);
         let name = name.trim_start().to_lowercase();
-        let spelled = UNIT_ALIASES.iter().find(|(long, _)| *long == name.strip_suffix('s').unwrap_or(&name));
-        let name = spelled.map_or(name.as_str(), |(_, short)| short);
+        let alias = UNIT_ALIASES.iter().find(|(long, _)| *long == name.strip_suffix('s').unwrap_or(&name));
+        let name = alias.map_or(name.as_str(), |(_, short)| short);
         let unit = SPAN_UNITS.iter().find(|(unit, _)| *unit == name).map(|(_, unit)| *unit);
         let length = unit.zip(number.parse::<u64>().ok()).and_then(|(unit, number)| number.checked_mul(unit));
         length.map(Self).ok_or(ParseSpanError)

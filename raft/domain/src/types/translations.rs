@@ -20,7 +20,7 @@ impl<T> Translations<T> {
     /// The translation into the nearest language.
     #[must_use]
     pub fn find(&self, language: Option<&Language>) -> Option<&T> {
-        language?.nearest().find_map(|language| self.0.get(&language))
+        language?.fallback_chain().find_map(|language| self.0.get(&language))
     }
 }
 
@@ -30,8 +30,8 @@ impl Translations {
 
     /// Like [`Self::find`], falling back to the original text.
     #[must_use]
-    pub fn of<'a>(&'a self, written: &'a str, language: Option<&Language>) -> &'a str {
-        self.find(language).map_or(written, String::as_str)
+    pub fn localize<'a>(&'a self, original: &'a str, language: Option<&Language>) -> &'a str {
+        self.find(language).map_or(original, String::as_str)
     }
 }
 
@@ -46,14 +46,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whoever_reads_a_language_that_is_not_there_reads_what_was_written() {
+    fn missing_translation_falls_back_to_the_original() {
         let texts = Translations::from([("de".parse().unwrap(), "Wo?"), ("pt-br".parse().unwrap(), "Onde?")]);
-        let read = |tag: &str| texts.of("Where?", Some(&tag.parse().unwrap())).to_owned();
+        let read = |tag: &str| texts.localize("Where?", Some(&tag.parse().unwrap())).to_owned();
         assert_eq!(
             ["de", "de-AT", "pt-BR", "pt", "fr"].map(read),
             ["Wo?", "Wo?", "Onde?", "Onde?", "Where?"]
         );
-        assert_eq!(texts.of("Where?", None), "Where?");
+        assert_eq!(texts.localize("Where?", None), "Where?");
         assert_eq!(serde_json::to_string(&texts).unwrap(), r#"{"de":"Wo?","pt-br":"Onde?"}"#);
     }
 }

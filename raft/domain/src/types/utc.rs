@@ -64,7 +64,7 @@ pub struct ParseDateError;
 
 impl Date {
     #[must_use]
-    pub fn of(at: Timestamp) -> Self {
+    pub fn from_timestamp(at: Timestamp) -> Self {
         Self(Timestamp(at.0 - at.0 % Span::days(1).0))
     }
 

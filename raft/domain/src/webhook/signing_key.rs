@@ -27,7 +27,7 @@ impl SigningKey {
 
     /// The text of the key with these random bytes.
     #[must_use]
-    pub fn text_of(random: &[u8; 32]) -> Zeroizing<String> {
+    pub fn encode(random: &[u8; 32]) -> Zeroizing<String> {
         Zeroizing::new(format!("whsec_{}", STANDARD.encode(random)))
     }
 

@@ -49,10 +49,10 @@ impl WebhookUrl {
 
     #[must_use]
     pub fn port(&self) -> u16 {
-        let usual = if self.is_secure() { 443 } else { 80 };
+        let default_port = if self.is_secure() { 443 } else { 80 };
         let has_port = HostPort::from_str(self.authority()).is_ok();
         let port = self.authority().rsplit_once(':').filter(|_| has_port);
-        port.and_then(|(_, port)| port.parse().ok()).unwrap_or(usual)
+        port.and_then(|(_, port)| port.parse().ok()).unwrap_or(default_port)
     }
 
     /// Path and query, always with a leading slash.
@@ -80,9 +80,9 @@ impl FromStr for WebhookUrl {
         let authority = url.authority();
         let address = HostPort::from_str(authority).or_else(|_| format!("{authority}:443").parse());
         let address = address.map_err(|_| ParseWebhookUrlError)?;
-        let is_own_host = address.ip().is_some_and(|ip| ip.is_loopback());
-        let is_good = url.is_secure() || (text.starts_with("http://") && is_own_host);
-        if is_good { Ok(url) } else { Err(ParseWebhookUrlError) }
+        let is_loopback = address.ip().is_some_and(|ip| ip.is_loopback());
+        let is_valid = url.is_secure() || (text.starts_with("http://") && is_loopback);
+        if is_valid { Ok(url) } else { Err(ParseWebhookUrlError) }
     }
 }
 
@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_url_has_a_host_that_nobody_listens_on_the_way_to() {
+    fn url_must_be_safe_from_eavesdropping() {
         for (text, authority, host, port, path) in [
             ("https://siem.corp.example", "siem.corp.example", "siem.corp.example", 443, "/"),
             ("https://siem:8443/in?a=b@c", "siem:8443", "siem", 8443, "/in?a=b@c"),

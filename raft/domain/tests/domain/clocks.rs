@@ -27,7 +27,7 @@ fn realm_at(level: u32) -> RealmState {
     let mut state = realm();
     while state.level().number() < level {
         let from = state.level();
-        let action = Action::RaiseLevel { from, to: from.next(), asked: vec![NodeId(1)] };
+        let action = Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] };
         state.apply(Command { action, ..write(from.number().into(), START) }).outcome.unwrap();
     }
     state
@@ -48,13 +48,13 @@ fn a_sweep_forgets_a_burst_of_requests_once_every_node_does_so() {
         let burst: Vec<_> = (100..1_200).map(|number| write(number, START + 1_000)).collect();
         let young = write(2_000, START + MINUTE);
         burst.iter().chain([&young]).for_each(|command| drop(state.apply(command.clone())));
-        assert!(!state.sweep_is_due(Timestamp(START + MINUTE)));
+        assert!(!state.is_sweep_due(Timestamp(START + MINUTE)));
         let later = START + 2 * MINUTE + 2_000;
-        assert_eq!(state.sweep_is_due(Timestamp(later)), is_forgotten);
+        assert_eq!(state.is_sweep_due(Timestamp(later)), is_forgotten);
         state.apply(Command { action: Action::Sweep, ..write(3_000, later) }).outcome.unwrap();
         let last = burst.last().unwrap();
         assert_eq!(state.apply(last.clone()).outcome == Err(Rejection::TooOld), is_forgotten);
-        assert!(state.answered(young.request).is_some() && !state.sweep_is_due(Timestamp(later)));
+        assert!(state.stored_outcome(young.request).is_some() && !state.is_sweep_due(Timestamp(later)));
     }
 }
 
@@ -71,12 +71,12 @@ fn a_form_is_remembered_until_its_run_ends_although_a_clock_ran_ahead() {
         assert!(first.is_ok());
         assert_eq!(state.apply(form(START + 1_100)).outcome == first, is_remembered);
         (201..210).for_each(|number| drop(state.apply(write(number, end + 3 * MINUTE))));
-        assert!(state.answered(form(START).request).is_none(), "it does not stay for ever");
+        assert!(state.stored_outcome(form(START).request).is_none(), "it does not stay for ever");
     }
 }
 
 #[test]
-fn what_was_forgotten_while_clocks_ran_ahead_is_not_done_again_when_they_are_right() {
+fn expired_request_is_not_replayed_after_clock_correction() {
     let mut state = realm();
     let first = write(1, START + 1_000);
     state.apply(first.clone()).outcome.unwrap();
@@ -89,7 +89,7 @@ fn what_was_forgotten_while_clocks_ran_ahead_is_not_done_again_when_they_are_rig
 }
 
 #[test]
-fn clocks_that_ran_ahead_and_were_set_right_hold_nobody_up_for_long() {
+fn corrected_clocks_block_writes_only_briefly() {
     let mut state = realm();
     let ahead = START + 60 * MINUTE;
     let right = START + 200_000;
@@ -121,7 +121,7 @@ fn clocks_that_ran_ahead_and_were_set_right_hold_nobody_up_for_long() {
 }
 
 #[test]
-fn nobody_waits_for_a_time_at_which_clocks_were_by_mistake() {
+fn waits_from_wrong_clocks_end_after_correction() {
     let mut state = realm();
     let limit = state.config().unwrap().general.source_limit;
     let mut number = 10_000;
@@ -131,8 +131,8 @@ fn nobody_waits_for_a_time_at_which_clocks_were_by_mistake() {
     };
     let send_code = || {
         let subject = user(1);
-        let life = Span::minutes(10);
-        Action::SendMailCode(Box::new(NewEmailCode { subject, secret: user(2), life, mail: None }))
+        let lifetime = Span::minutes(10);
+        Action::SendMailCode(Box::new(NewEmailCode { subject, secret: user(2), life: lifetime, mail: None }))
     };
     let ahead = START + 1_000 * MINUTE;
     let right = START + MINUTE;

@@ -171,7 +171,7 @@ fn action() -> impl Strategy<Value = Action> {
             2 => Action::CloseMail { id, result: EmailResult::Sent },
             3 => Action::PutOffMail {
                 id,
-                trouble: EmailDeliveryError::Timeout,
+                error: EmailDeliveryError::Timeout,
                 prolonged: Some(EmailClaim { term: 1, until }),
             },
             4 => Action::ReleaseMail(id),
@@ -197,7 +197,7 @@ fn action() -> impl Strategy<Value = Action> {
                 from: (from > 0).then(|| user(from)),
                 to: user(to),
                 counted: TaskCount::default(),
-                mails: vec![TaskEmail {
+                emails: vec![TaskEmail {
                     subject: user(to),
                     content: Sealed(Blob::from(&b"sealed"[..])),
                     not_after: Timestamp(START + 50_000),
@@ -273,7 +273,7 @@ fn action() -> impl Strategy<Value = Action> {
         (1_u32..3, prop::collection::vec(1_u64..4, 1..4)).prop_map(|(from, asked)| Action::RaiseLevel {
             from: from.into(),
             to: (from + 1).into(),
-            asked: asked.into_iter().map(NodeId).collect(),
+            confirmed_nodes: asked.into_iter().map(NodeId).collect(),
         }),
     ]
 }

@@ -70,8 +70,8 @@ fn an_exchange_begins_once_ends_once_and_is_forgotten() {
     assert_eq!(realm.apply(2, end(2)), Err(Rejection::TicketUsed));
     assert_eq!(realm.state.exchange(user(1), id).unwrap().result, Some(sealed(1)));
     assert!(
-        !realm.state.sweep_is_due(Timestamp(START + 299_000))
-            && realm.state.sweep_is_due(Timestamp(START + 300_000))
+        !realm.state.is_sweep_due(Timestamp(START + 299_000))
+            && realm.state.is_sweep_due(Timestamp(START + 300_000))
     );
     realm.apply(300, Action::Sweep).unwrap();
     assert_eq!(realm.state.exchange(user(1), id), None);
@@ -108,7 +108,7 @@ fn credentials_keep_their_key_in_use_until_they_are_sealed_again() {
         codes: Vec::new(),
     };
     realm.apply(0, Action::AddCredential { subject: user(1), credential: credential.clone() }).unwrap();
-    assert_eq!(realm.state.uses_of_keys()[&0].to_reseal, 1);
+    assert_eq!(realm.state.key_use_counts()[&0].to_reseal, 1);
     let reseal = |generation| {
         let of = |subject| ResealedCredential { subject: user(subject), id, content: sealed(generation) };
         Action::ResealCredentials(vec![of(1), of(2)])
@@ -117,7 +117,7 @@ fn credentials_keep_their_key_in_use_until_they_are_sealed_again() {
     realm.apply(1, reseal(1)).unwrap();
     let all: Vec<_> = realm.state.all_credentials().collect();
     assert_eq!(all, [(user(1), &Credential { content: sealed(1), ..credential })]);
-    assert!(!realm.state.uses_of_keys().contains_key(&0));
+    assert!(!realm.state.key_use_counts().contains_key(&0));
     realm.apply(2, Action::RemoveCredential { subject: user(1), id }).unwrap();
 }
 
@@ -163,7 +163,7 @@ fn needless_earlier_passwords_go_in_parts_from_the_eighth_level_on() {
             state.restore_cell(CellKey::PasswordRecord(subject), StateCell::PasswordRecord(record)).unwrap();
         }
         state.apply(command(9, START, Action::Sweep)).outcome.unwrap();
-        assert_eq!(state.cell_keys().filter(CellKey::is_of_a_user).count(), left);
-        assert_eq!(state.sweep_is_due(Timestamp(START)), left > 0);
+        assert_eq!(state.cell_keys().filter(CellKey::is_user_cell).count(), left);
+        assert_eq!(state.is_sweep_due(Timestamp(START)), left > 0);
     }
 }

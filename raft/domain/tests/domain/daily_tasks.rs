@@ -65,7 +65,7 @@ impl World {
             from: from.map(user),
             to: user(*to.last().unwrap()),
             counted: TaskCount { people: to.len() as u64, ..TaskCount::default() },
-            mails: to.iter().map(mail).collect(),
+            emails: to.iter().map(mail).collect(),
         };
         self.step(TaskStep::Advance(Box::new(advance)))
     }
@@ -80,7 +80,7 @@ impl World {
 }
 
 #[test]
-fn whoever_proposes_it_each_person_is_passed_once_and_their_mail_with_them() {
+fn each_user_is_processed_once_per_run() {
     let mut world = World::new();
     assert_eq!(world.pass(1, None, &[1]), NO, "there is no run");
     world.begin().unwrap();
@@ -121,28 +121,28 @@ fn a_step_is_taken_as_a_whole_and_leaves_room_for_others() {
     }
     assert_eq!(world.waiting(), TaskAdvance::OUTBOX_QUOTA);
     assert_eq!(world.pass(3, None, &[1, 2]), Err(Rejection::OutboxFull));
-    assert_eq!(world.state.task(TASK).unwrap().run.as_ref().unwrap().place, None);
+    assert_eq!(world.state.task(TASK).unwrap().run.as_ref().unwrap().cursor, None);
 }
 
 #[test]
-fn the_audit_has_one_record_for_many_mails_and_one_for_each_that_was_refused() {
+fn emails_are_audited_in_bulk_and_refusals_individually() {
     let mut world = World::new();
     world.begin().unwrap();
     let before = world.state.totals().audit_seq;
     world.pass(1, None, &[1, 2, 3]).unwrap();
-    let close = |subject, result| Action::CloseMail { id: TASK.mail(1, user(subject)), result };
+    let close = |subject, result| Action::CloseMail { id: TASK.email_id(1, user(subject)), result };
     world.act(close(1, EmailResult::Sent)).unwrap();
     world.act(close(2, EmailResult::Sent)).unwrap();
     world.act(close(3, EmailResult::Refused { code: 550 })).unwrap();
     assert_eq!(world.state.totals().audit_seq, before + 2);
-    let told: Vec<_> = world.state.audit_of(user(3)).map(|record| record.event.clone()).collect();
-    let refused = AuditEvent::MailClosed(TASK.mail(1, user(3)), EmailResult::Refused { code: 550 });
+    let events: Vec<_> = world.state.audit_of(user(3)).map(|record| record.event.clone()).collect();
+    let refused = AuditEvent::MailClosed(TASK.email_id(1, user(3)), EmailResult::Refused { code: 550 });
     let people = [1, 2, 3].map(user).to_vec();
-    assert_eq!(told, [refused, AuditEvent::PeopleReminded { task: TASK, people }]);
+    assert_eq!(events, [refused, AuditEvent::PeopleReminded { task: TASK, people }]);
 }
 
 #[test]
-fn a_task_is_due_once_a_day_when_asked_for_and_until_it_has_ended() {
+fn task_is_due_daily_on_request_and_until_finished() {
     let mut world = World::new();
     let is_due = |world: &World, at: Timestamp| world.state.due_tasks(at).contains(&TASK);
     let day = Span::hours(24);
@@ -158,21 +158,21 @@ fn a_task_is_due_once_a_day_when_asked_for_and_until_it_has_ended() {
     world.end(2).unwrap();
     assert!(!is_due(&world, world.at), "what was asked for was done");
     let nowhere = DailyTask::Registration(ConnectionId(Uuid::nil()));
-    let asked = world.act(Action::DailyTask { task: nowhere, step: TaskStep::Request });
-    assert_eq!(asked, Err(Rejection::NotFound), "the state keeps nothing of domains that are none");
+    let outcome = world.act(Action::DailyTask { task: nowhere, step: TaskStep::Request });
+    assert_eq!(outcome, Err(Rejection::NotFound), "the state keeps nothing of domains that are none");
 }
 
 #[test]
-fn a_task_that_began_while_clocks_ran_ahead_waits_for_the_time_that_is_shown_or_to_be_asked_for() {
+fn task_started_with_fast_clocks_awaits_schedule_or_request() {
     let mut world = World::new();
     let right = world.at;
     let day = Span::hours(24);
     world.at = right.plus(Span::hours(30 * 24));
     world.begin().unwrap();
     world.end(1).unwrap();
-    let begun = world.at;
+    let started_at = world.at;
     let next = world.state.next_run(TASK, right).unwrap();
-    assert!(begun < next && next <= begun.plus(day));
+    assert!(started_at < next && next <= started_at.plus(day));
     let is_due = |world: &World, at: Timestamp| world.state.due_tasks(at).contains(&TASK);
     assert!(!is_due(&world, right.plus(day)) && is_due(&world, next));
 
@@ -195,7 +195,7 @@ fn profiles_are_taken_away_at_the_first_time_after_a_change_and_not_before() {
         former_profile_attribute: None,
     };
     let left = vec![DistinguishedName::parse("OU=Left,DC=x").unwrap()];
-    let leavers = vec![UserScope { allowed_ous: left, ..UserScope::of(id) }];
+    let leavers = vec![UserScope { allowed_ous: left, ..UserScope::empty(id) }];
     let general = GeneralSettings { leavers, ..RealmConfig::empty().general };
     let edit = |world: &mut World, change| {
         let base = world.state.config().unwrap().revision;

@@ -60,7 +60,7 @@ fn helpers() -> HelpdeskPolicy {
 }
 
 #[test]
-fn what_a_policy_says_of_its_helpdesk_has_no_place_in_the_compact_form() {
+fn compact_encoding_omits_the_helpdesk_policy() {
     let others = [
         helpers(),
         HelpdeskPolicy { tasks: HelpdeskTask::ALL.into(), ..HelpdeskPolicy::default() },
@@ -72,15 +72,15 @@ fn what_a_policy_says_of_its_helpdesk_has_no_place_in_the_compact_form() {
     let plain = policy(HelpdeskPolicy::default());
     assert!(!serde_json::to_string(&plain).unwrap().contains("helpdesk"));
     for helpdesk in others {
-        let said = policy(helpdesk);
-        assert_eq!(compact(&said), compact(&plain));
-        let document = serde_json::to_string(&said).unwrap();
-        assert_eq!(serde_json::from_str::<ManagementPolicy>(&document).unwrap(), said);
+        let configured = policy(helpdesk);
+        assert_eq!(compact(&configured), compact(&plain));
+        let document = serde_json::to_string(&configured).unwrap();
+        assert_eq!(serde_json::from_str::<ManagementPolicy>(&document).unwrap(), configured);
     }
 }
 
 #[test]
-fn each_thing_that_is_wrong_with_a_helpdesk_is_named_by_its_place() {
+fn invalid_helpdesk_settings_are_reported_by_field() {
     let wrong = |helpdesk| {
         let mut config = RealmConfig::empty();
         config.policies.push(policy(helpdesk));
@@ -92,7 +92,7 @@ fn each_thing_that_is_wrong_with_a_helpdesk_is_named_by_its_place() {
     assert_eq!(wrong(denied), ["policies[0].helpdesk.denied[0].connection"]);
     let verified = |questions, valid_for| {
         wrong(HelpdeskPolicy {
-            verification: Some(CallerVerification::typing(questions, valid_for)),
+            verification: Some(CallerVerification::with_mandatory_questions(questions, valid_for)),
             ..HelpdeskPolicy::default()
         })
     };
@@ -106,15 +106,15 @@ fn each_thing_that_is_wrong_with_a_helpdesk_is_named_by_its_place() {
     }
     let mut config = RealmConfig::empty();
     config.policies.push(policy(helpers()));
-    let uses = config.uses_of(ConnectionId(Uuid::nil()));
+    let uses = config.connection_uses(ConnectionId(Uuid::nil()));
     assert_eq!(uses, [ConnectionUse::Policy(PolicyId(Uuid::from_u128(7)), "Everyone")]);
 }
 
 #[test]
 fn answers_that_operators_see_have_to_be_kept_and_prove_nothing_to_visitors() {
     let question = |number, kind| SecurityQuestion::new(QuestionId(Uuid::from_u128(number)), kind, "Where?");
-    let verifies = |from, how| {
-        let verification = Some(CallerVerification { from, how, ..CallerVerification::FORM_DEFAULT });
+    let verifies = |from, check| {
+        let verification = Some(CallerVerification { from, check, ..CallerVerification::FORM_DEFAULT });
         let mut policy = policy(HelpdeskPolicy { verification, ..HelpdeskPolicy::default() });
         policy.qa.questions.push(question(77, QuestionKind::Helpdesk));
         policy
@@ -156,7 +156,7 @@ fn asking(question: QuestionId) -> Workflow {
     let defaults = Workflow::defaults(|| WorkflowId(Uuid::from_u128(9)));
     let mut workflow =
         defaults.into_iter().find(|workflow| workflow.kind == WorkflowKind::UnlockAccount).unwrap();
-    let ask = QuestionAuthentication::asking(QuestionSelection::These(vec![question]));
+    let ask = QuestionAuthentication::with_selection(QuestionSelection::These(vec![question]));
     workflow.activities[0] = Activity::AuthenticateWithQuestions(ask);
     workflow
 }
@@ -231,22 +231,22 @@ fn tasks_stand_in_an_order_that_makes_sense_or_are_no_workflow() {
         [(ResetPassword, ForceChange), (ResetPassword, EnableAccount), (UnlockProfile, AssignPasscode)]
     {
         let refused = read(&[later, UnlockAccount, first]).unwrap_err();
-        let is_told = matches!(refused, TaskOrderError::TooEarly { later: one, first: other, .. } if (one, other) == (later, first));
-        assert!(is_told, "{refused}");
+        let is_reported = matches!(refused, TaskOrderError::TooEarly { later: one, first: other, .. } if (one, other) == (later, first));
+        assert!(is_reported, "{refused}");
         assert!(refused.to_string().starts_with(&format!("put {later} after {first}: ")), "{refused}");
     }
 }
 
 #[test]
 fn a_workflow_permits_its_tasks_and_changes_nothing_of_policies_without_one() {
-    let usual = HelpdeskPolicy::default();
+    let defaults = HelpdeskPolicy::default();
     let without = serde_json::to_string(&helpers()).unwrap();
     assert!(!without.contains("workflows"), "{without}");
     let reset = workflow(&[HelpdeskTask::ResetPassword]);
-    let with = HelpdeskPolicy { workflows: vec![reset.clone()], ..usual.clone() };
+    let with = HelpdeskPolicy { workflows: vec![reset.clone()], ..defaults.clone() };
     let compact =
         |helpdesk| bincode::serde::encode_to_vec(policy(helpdesk), bincode::config::standard()).unwrap();
-    assert_eq!(compact(with.clone()), compact(usual));
+    assert_eq!(compact(with.clone()), compact(defaults));
     let document = serde_json::to_string(&policy(with.clone())).unwrap();
     assert_eq!(serde_json::from_str::<ManagementPolicy>(&document).unwrap(), policy(with.clone()));
 
@@ -271,7 +271,7 @@ fn a_workflow_permits_its_tasks_and_changes_nothing_of_policies_without_one() {
 }
 
 #[test]
-fn a_workflows_ticket_stays_open_around_those_of_its_tasks_and_keeps_another_workflow_out() {
+fn workflow_ticket_spans_its_tasks_and_excludes_others() {
     let mut state = RealmState::default();
     let mut number = 0;
     let mut act = |state: &mut RealmState, action| -> CommandOutcome {
@@ -281,8 +281,8 @@ fn a_workflows_ticket_stays_open_around_those_of_its_tasks_and_keeps_another_wor
     };
     act(&mut state, create_realm()).unwrap();
     let open = |id, kind| match open_ticket(id, 3) {
-        Action::OpenTicket { ticket, subject, node, life, .. } => {
-            Action::OpenTicket { ticket, subject, kind, node, life }
+        Action::OpenTicket { ticket, subject, node, life: lifetime, .. } => {
+            Action::OpenTicket { ticket, subject, kind, node, life: lifetime }
         }
         other => other,
     };

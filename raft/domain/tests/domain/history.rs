@@ -22,7 +22,7 @@ fn realm() -> RealmState {
 }
 
 fn numbers(state: &RealmState) -> Vec<u64> {
-    state.revisions().map(|kept| kept.config.revision.0).collect()
+    state.revisions().map(|stored| stored.config.revision.0).collect()
 }
 
 proptest! {
@@ -35,7 +35,7 @@ proptest! {
             let applied = state.apply(command);
             // A repetition gets the first answer and changes nothing.
             let changed = applied.touched.contains(&CellKey::Config);
-            let newest = state.revisions().next_back().map(|kept| Arc::clone(&kept.config));
+            let newest = state.revisions().next_back().map(|stored| Arc::clone(&stored.config));
             prop_assert_eq!(newest.as_ref(), state.config());
             if let (Ok(CommandEffect::Config(revision)), true) = (applied.outcome, changed) {
                 let origin = state.revision(revision).unwrap().origin.clone().unwrap();
@@ -51,14 +51,14 @@ proptest! {
 #[test]
 fn the_oldest_revisions_go_first_when_there_are_too_many() {
     let mut state = realm();
-    let most = u64::try_from(MAX_REVISIONS).unwrap();
-    for base in 0..most + 20 {
+    let max_revisions = u64::try_from(MAX_REVISIONS).unwrap();
+    for base in 0..max_revisions + 20 {
         let applied = state.apply(command(2 + u128::from(base), START, rename(base, "name")));
         applied.outcome.unwrap();
-        let gone = (base + 2).checked_sub(most + 1).map(|gone| CellKey::Revision(Revision(gone)));
-        assert!(gone.is_none_or(|gone| applied.touched.contains(&gone)), "what goes is named");
+        let gone = (base + 2).checked_sub(max_revisions + 1).map(|gone| CellKey::Revision(Revision(gone)));
+        assert!(gone.is_none_or(|removed| applied.touched.contains(&removed)), "what goes is named");
     }
-    assert_eq!(numbers(&state), (21..=most + 20).collect::<Vec<_>>());
+    assert_eq!(numbers(&state), (21..=max_revisions + 20).collect::<Vec<_>>());
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn the_oldest_revisions_go_first_when_they_are_too_large_and_the_newest_never() 
         state.apply(command(2 + u128::from(base), START, large(base, 1300))).outcome.unwrap();
     }
     assert_eq!(numbers(&state), [2, 3, 4], "three times 2.6 MB fit into 8 MiB");
-    assert!(state.revisions().map(|kept| kept.size).sum::<u64>() <= MAX_TOTAL_BYTES);
+    assert!(state.revisions().map(|stored| stored.size).sum::<u64>() <= MAX_TOTAL_BYTES);
     state.apply(command(9, START, large(4, 5000))).outcome.unwrap();
     assert_eq!(numbers(&state), [5], "one that is too large alone is in force all the same");
 }

@@ -94,7 +94,7 @@ impl World {
 
     /// The sealed passwords of every revision, the one in force last.
     fn passwords(&self) -> Vec<Sealed> {
-        let configs = self.state.revisions().map(|kept| &kept.config).chain(self.state.config());
+        let configs = self.state.revisions().map(|stored| &stored.config).chain(self.state.config());
         let connections = configs.flat_map(|config| &config.connections);
         let passwords = connections.filter_map(|connection| match &connection.endpoint {
             DirectoryEndpoint::Ldaps(ldaps) => Some(ldaps.bind_password.clone()),
@@ -130,7 +130,7 @@ fn a_new_key_seals_only_once_every_holder_has_confirmed_it() {
     let mut world = World::new();
     world.act(begin(1, &[ONE, TWO])).unwrap();
     assert_eq!((world.keys().sealing, world.keys().newest()), (1, 2));
-    assert_eq!(world.state.wrap(TWO).unwrap().generation, 2);
+    assert_eq!(world.state.key_wrap(TWO).unwrap().generation, 2);
     world.act(Action::ConfirmKey { node: ONE, generation: 2 }).unwrap();
     assert_eq!(world.keys().sealing, 1);
     world.act(Action::ConfirmKey { node: TWO, generation: 2 }).unwrap();
@@ -145,7 +145,7 @@ fn a_new_key_seals_only_once_every_holder_has_confirmed_it() {
 #[test]
 fn wraps_for_others_than_the_holders_that_stay_change_nothing() {
     let mut world = World::new();
-    let before = world.state.wrap(ONE).cloned();
+    let before = world.state.key_wrap(ONE).cloned();
     for wrong in [
         begin(1, &[ONE]),
         begin(1, &[ONE, TWO, NodeId(3)]),
@@ -155,7 +155,7 @@ fn wraps_for_others_than_the_holders_that_stay_change_nothing() {
     ] {
         assert_eq!(world.act(wrong.clone()), Err(Rejection::KeysChanged), "{wrong:?}");
     }
-    assert_eq!(world.state.wrap(ONE).cloned(), before);
+    assert_eq!(world.state.key_wrap(ONE).cloned(), before);
     world.act(begin(1, &[ONE, TWO])).unwrap();
     assert_eq!(world.act(begin(2, &[ONE, TWO])), Err(Rejection::KeysChanged), "one at a time");
 }
@@ -165,12 +165,12 @@ fn a_node_that_leaves_gets_no_new_key_and_its_removal_calls_for_one() {
     let mut world = World::new();
     world.act(Action::BeginRemoval(TWO)).unwrap();
     world.act(begin(1, &[ONE])).unwrap();
-    assert_eq!(world.state.wrap(TWO).unwrap().generation, 1);
+    assert_eq!(world.state.key_wrap(TWO).unwrap().generation, 1);
     world.act(Action::ConfirmKey { node: ONE, generation: 2 }).unwrap();
     assert_eq!(world.keys().sealing, 2, "who leaves is not waited for");
     world.act(Action::RemoveNode(TWO)).unwrap();
     assert!(!world.keys().due, "it never had the newest key");
-    assert_eq!(world.state.wrap(TWO), None);
+    assert_eq!(world.state.key_wrap(TWO), None);
 
     assert_eq!(world.admit(2, NodeRole::Voter, Some(2)), Ok(CommandEffect::Admitted(NodeId(3))));
     world.act(Action::RemoveNode(NodeId(3))).unwrap();
@@ -193,14 +193,14 @@ fn a_rotation_goes_on_when_the_last_who_had_not_confirmed_is_removed() {
 fn a_holder_that_stays_silent_is_not_waited_for_forever() {
     let mut world = World::new();
     world.act(begin(1, &[ONE, TWO])).unwrap();
-    assert!(!world.state.sweep_is_due(Timestamp(world.at)));
+    assert!(!world.state.is_sweep_due(Timestamp(world.at)));
     world.act(Action::Sweep).unwrap();
     assert_eq!(world.keys().sealing, 1);
     world.at += RealmKeys::CONFIRM_TIMEOUT.0;
-    assert!(world.state.sweep_is_due(Timestamp(world.at)));
+    assert!(world.state.is_sweep_due(Timestamp(world.at)));
     world.act(Action::Sweep).unwrap();
     assert_eq!(world.keys().sealing, 2);
-    assert!(!world.state.sweep_is_due(Timestamp(world.at)));
+    assert!(!world.state.is_sweep_due(Timestamp(world.at)));
 }
 
 #[test]
@@ -233,7 +233,7 @@ fn a_value_is_replaced_wherever_it_stands_or_not_at_all() {
     assert_eq!(world.state.config().unwrap().revision, revision, "it is the same configuration");
     let again = world.act(Action::Reseal { old: sealed(1, 7), new: sealed(2, 9) });
     assert_eq!(again, Err(Rejection::NotFound));
-    assert_eq!(world.state.uses_of_keys()[&1], KeyUseCounts { to_reseal: 1, audit: 0 });
+    assert_eq!(world.state.key_use_counts()[&1], KeyUseCounts { to_reseal: 1, audit: 0 });
 }
 
 #[test]
@@ -255,7 +255,7 @@ fn an_older_key_is_given_up_only_when_nothing_in_the_state_needs_it() {
 }
 
 #[test]
-fn a_mail_that_waits_holds_its_key_until_it_is_sealed_anew_or_closed() {
+fn queued_email_retains_its_key_until_resealed_or_closed() {
     let mut world = World::new();
     let id = |number| EmailId(Uuid::from_u128(number));
     let queue = |number, content| Action::QueueMail {
@@ -271,7 +271,7 @@ fn a_mail_that_waits_holds_its_key_until_it_is_sealed_anew_or_closed() {
     let retire = || Action::RetireKey { generation: 1, wraps: wraps(2, &[ONE, TWO], 2) };
     assert_eq!(world.act(retire()), Err(Rejection::KeyInUse { values: 2 }));
     world.act(Action::Reseal { old: sealed(1, 5), new: sealed(2, 5) }).unwrap();
-    assert_eq!(world.state.mail(id(1)).unwrap().content(), Some(&sealed(2, 5)));
+    assert_eq!(world.state.email(id(1)).unwrap().content(), Some(&sealed(2, 5)));
     world.act(Action::CloseMail { id: id(2), result: EmailResult::Sent }).unwrap();
     world.at += RealmKeys::MIN_RETENTION.0;
     world.act(retire()).unwrap();
@@ -284,7 +284,7 @@ fn details_of_the_audit_keep_their_key() {
     let record = Action::Record { event: AuditEvent::LockLifted, subject: None };
     world.act_with(record, Some(sealed(1, 3))).unwrap();
     world.rotate();
-    assert_eq!(world.state.uses_of_keys()[&1], KeyUseCounts { to_reseal: 0, audit: 1 });
+    assert_eq!(world.state.key_use_counts()[&1], KeyUseCounts { to_reseal: 0, audit: 1 });
     let resealed = world.act(Action::Reseal { old: sealed(1, 3), new: sealed(2, 3) });
     assert_eq!(resealed, Err(Rejection::NotFound));
     world.at += RealmKeys::MIN_RETENTION.0;
@@ -304,7 +304,7 @@ fn notes_of_the_history_are_sealed_anew() {
     world.act(Action::Reseal { old: sealed(1, 4), new: sealed(2, 4) }).unwrap();
     let newest = world.state.revisions().next_back().unwrap();
     assert_eq!(newest.origin.as_ref().unwrap().detail, Some(sealed(2, 4)));
-    assert_eq!(world.state.uses_of_keys()[&1], KeyUseCounts { to_reseal: 0, audit: 1 });
+    assert_eq!(world.state.key_use_counts()[&1], KeyUseCounts { to_reseal: 0, audit: 1 });
 }
 
 #[test]
@@ -312,10 +312,10 @@ fn only_a_node_that_stays_is_certified() {
     let mut world = World::new();
     let certify = |node| Action::CertifyNode { node, until: Timestamp(9) };
     world.act(certify(TWO)).unwrap();
-    assert_eq!(world.state.certificate_end(TWO), Some(Timestamp(9)));
+    assert_eq!(world.state.certificate_expiry(TWO), Some(Timestamp(9)));
     world.act(Action::BeginRemoval(TWO)).unwrap();
     assert_eq!(world.act(certify(TWO)), Err(Rejection::NotFound));
     world.act(Action::RemoveNode(TWO)).unwrap();
-    assert_eq!(world.state.certificate_end(TWO), None);
+    assert_eq!(world.state.certificate_expiry(TWO), None);
     assert_eq!(world.act(certify(NodeId(9))), Err(Rejection::NotFound));
 }

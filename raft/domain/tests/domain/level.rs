@@ -41,12 +41,12 @@ fn two() -> RealmState {
     state
 }
 
-fn raise(from: FeatureLevel, to: FeatureLevel, asked: &[u64]) -> Action {
-    Action::RaiseLevel { from, to, asked: asked.iter().copied().map(NodeId).collect() }
+fn raise(from: FeatureLevel, to: FeatureLevel, polled_nodes: &[u64]) -> Action {
+    Action::RaiseLevel { from, to, confirmed_nodes: polled_nodes.iter().copied().map(NodeId).collect() }
 }
 
 #[test]
-fn it_rises_by_one_from_what_it_is_once_every_node_was_asked() {
+fn level_rises_by_one_after_checking_every_node() {
     let mut state = two();
     let second = FIRST.next();
     let third = FIRST.next().next();
@@ -93,8 +93,8 @@ fn a_refused_configuration_is_remembered_in_words_at_the_sixth_level_and_without
     let problem = ConfigProblem { field: field.clone(), message };
     assert_eq!(refused(&mut state, 30), Err(Rejection::InvalidConfig(vec![problem])));
     act(&mut state, 31, raise(FeatureLevel::SIXTH, FeatureLevel::SEVENTH, &[1, 2])).unwrap();
-    let fault = ValidationError::Line { least: 1, most: 100 };
-    assert_eq!(refused(&mut state, 32), Err(Rejection::InvalidFields(vec![InvalidField { field, fault }])));
+    let error = ValidationError::Line { min: 1, max: 100 };
+    assert_eq!(refused(&mut state, 32), Err(Rejection::InvalidFields(vec![InvalidField { field, error }])));
 }
 
 #[test]

@@ -11,8 +11,11 @@ use passquorum_domain::types::time::Timestamp;
 use proptest::prelude::*;
 
 fn at_level_9(actions: Vec<Action>) -> Vec<Command> {
-    let raise =
-        |from: u32| Action::RaiseLevel { from: from.into(), to: (from + 1).into(), asked: vec![NodeId(1)] };
+    let raise = |from: u32| Action::RaiseLevel {
+        from: from.into(),
+        to: (from + 1).into(),
+        confirmed_nodes: vec![NodeId(1)],
+    };
     let all = [create_realm()].into_iter().chain((1..9).map(raise)).chain(actions);
     all.zip(1..).map(|(action, request)| command(request, START, action)).collect()
 }

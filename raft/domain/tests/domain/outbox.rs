@@ -56,7 +56,7 @@ impl World {
     fn upgraded(mut self) -> Self {
         while self.state.level() < FeatureLevel::CURRENT {
             let from = self.state.level();
-            self.act(Action::RaiseLevel { from, to: from.next(), asked: vec![NodeId(1)] }).unwrap();
+            self.act(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] }).unwrap();
         }
         self
     }
@@ -67,15 +67,15 @@ impl World {
         self.at += Span::seconds(20).0;
     }
 
-    fn mail(&self, number: u128) -> &QueuedEmail {
-        self.state.mail(id(number)).unwrap()
+    fn email(&self, number: u128) -> &QueuedEmail {
+        self.state.email(id(number)).unwrap()
     }
 }
 
 const NO: CommandOutcome = Err(Rejection::ConditionFailed { current: None });
 
 #[test]
-fn one_claim_holds_at_a_time_and_a_mail_is_closed_once() {
+fn email_has_one_claim_and_closes_once() {
     let mut world = World::new();
     world.queue(1, 100).unwrap();
     assert_eq!(world.queue(1, 100), NO, "an id is used once");
@@ -83,11 +83,11 @@ fn one_claim_holds_at_a_time_and_a_mail_is_closed_once() {
     assert_eq!(world.claim(1, 20), NO, "another has it");
     world.at += QueuedEmail::ATTEMPT_TIMEOUT.0;
     world.claim(1, 20).unwrap();
-    assert_eq!(world.mail(1).attempts, 2);
+    assert_eq!(world.email(1).attempts, 2);
     world.close(1, EmailResult::Sent).unwrap();
     assert_eq!(world.close(1, EmailResult::Refused { code: 550 }), NO);
     assert_eq!(world.claim(1, 20), NO);
-    assert_eq!(world.mail(1).content(), None, "what it said is gone");
+    assert_eq!(world.email(1).content(), None, "what it said is gone");
     assert_eq!(world.close(2, EmailResult::Sent), Err(Rejection::NotFound));
     let events: Vec<_> = world.state.audit_of(user(1)).map(|record| record.event.clone()).collect();
     let sent = AuditEvent::MailClosed(id(1), EmailResult::Sent);
@@ -116,23 +116,23 @@ fn the_outbox_is_bounded_in_number_and_bytes_and_makes_room() {
     }
     assert_eq!(world.state.outbox_count().closed, QueuedEmail::MAX_CLOSED);
     assert!(
-        world.state.mail(id(0)).is_none() && world.state.mail(id(1_999)).is_some(),
+        world.state.email(id(0)).is_none() && world.state.email(id(1_999)).is_some(),
         "the oldest go first"
     );
 }
 
 #[test]
-fn what_is_not_sent_in_time_expires_but_not_under_a_claim_and_the_truth_replaces_that() {
+fn unsent_email_expires_unless_claimed() {
     let mut world = World::new();
     world.queue(1, 1).unwrap();
     world.at += Span::hours(24).0 - 5_000;
     world.claim(1, 20).unwrap();
     world.at += 10_000;
-    assert!(!world.state.sweep_is_due(Timestamp(world.at)), "it may be on its way");
+    assert!(!world.state.is_sweep_due(Timestamp(world.at)), "it may be on its way");
     world.at += 10_000;
-    assert!(world.state.sweep_is_due(Timestamp(world.at)));
+    assert!(world.state.is_sweep_due(Timestamp(world.at)));
     world.act(Action::Sweep).unwrap();
-    let closed = |world: &World| match &world.mail(1).state {
+    let closed = |world: &World| match &world.email(1).state {
         EmailState::Closed { result, .. } => Some(*result),
         EmailState::Waiting { .. } => None,
     };
@@ -140,9 +140,9 @@ fn what_is_not_sent_in_time_expires_but_not_under_a_claim_and_the_truth_replaces
     world.close(1, EmailResult::Sent).unwrap();
     assert_eq!(closed(&world), Some(EmailResult::Sent));
     world.at += QueuedEmail::CLOSED_RETENTION.0 + 1;
-    assert!(world.state.sweep_is_due(Timestamp(world.at)));
+    assert!(world.state.is_sweep_due(Timestamp(world.at)));
     world.act(Action::Sweep).unwrap();
-    assert!(world.state.mail(id(1)).is_none());
+    assert!(world.state.email(id(1)).is_none());
     let endless = Action::QueueMail {
         id: id(2),
         subject: None,
@@ -150,19 +150,19 @@ fn what_is_not_sent_in_time_expires_but_not_under_a_claim_and_the_truth_replaces
         not_after: Timestamp(u64::MAX),
     };
     world.act(endless).unwrap();
-    assert_eq!(world.mail(2).not_after, Timestamp(world.at).plus(QueuedEmail::MAX_LIFETIME));
+    assert_eq!(world.email(2).not_after, Timestamp(world.at).plus(QueuedEmail::MAX_LIFETIME));
 }
 
 #[test]
-fn a_mail_over_which_two_leaders_ended_is_left_to_a_person() {
+fn email_that_crashed_two_leaders_needs_manual_action() {
     let mut world = World::new().upgraded();
     world.queue(1, 1).unwrap();
     world.queue(2, 1).unwrap();
     world.die_over(1);
-    assert!(world.mail(1).is_doubtful() && world.mail(1).is_due(Timestamp(world.at)));
+    assert!(world.email(1).has_unfinished_attempt() && world.email(1).is_due(Timestamp(world.at)));
     world.die_over(1);
     let now = Timestamp(world.at);
-    assert!(world.mail(1).is_set_aside(now) && !world.mail(1).is_due(now));
+    assert!(world.email(1).is_quarantined(now) && !world.email(1).is_due(now));
     assert_eq!(world.claim(1, 20), NO, "nobody takes it");
     world.claim(2, 20).unwrap();
     assert_eq!(world.act(Action::ReleaseMail(id(2))), NO, "it is being sent");
@@ -175,35 +175,35 @@ fn a_mail_over_which_two_leaders_ended_is_left_to_a_person() {
 }
 
 #[test]
-fn a_mail_claim_can_be_extended_but_not_taken_twice() {
+fn email_claim_is_extendable_and_exclusive() {
     let mut world = World::new().upgraded();
     world.queue(1, 1).unwrap();
     world.claim(1, 60).unwrap();
     world.at += Span::seconds(2).0;
     assert_eq!(world.claim(1, 60), NO, "another attempt beside the first");
     world.claim(1, 900).unwrap();
-    assert_eq!((world.mail(1).attempts, world.mail(1).tries.unfinished), (1, 1));
+    assert_eq!((world.email(1).attempts, world.email(1).tries.unfinished), (1, 1));
     world.at += Span::seconds(899).0;
-    assert!(!world.mail(1).is_due(Timestamp(world.at)));
+    assert!(!world.email(1).is_due(Timestamp(world.at)));
 }
 
 #[test]
 fn an_attempt_that_came_to_nothing_counts_for_no_end_and_says_why() {
     let mut world = World::new().upgraded();
     world.queue(1, 1).unwrap();
-    let trouble = EmailDeliveryError::Deferred(451);
+    let failure = EmailDeliveryError::Deferred(451);
     for _ in 0..5 {
         world.claim(1, 20).unwrap();
-        world.act(Action::PutOffMail { id: id(1), trouble, prolonged: None }).unwrap();
-        assert_eq!(world.mail(1).tries, DeliveryAttempts { unfinished: 0, trouble: Some(trouble) });
-        assert!(!world.mail(1).is_due(Timestamp(world.at)), "the pause stays");
+        world.act(Action::PutOffMail { id: id(1), error: failure, prolonged: None }).unwrap();
+        assert_eq!(world.email(1).tries, DeliveryAttempts { unfinished: 0, last_error: Some(failure) });
+        assert!(!world.email(1).is_due(Timestamp(world.at)), "the pause stays");
         world.at += Span::seconds(20).0;
     }
-    assert!(world.mail(1).is_due(Timestamp(world.at)));
+    assert!(world.email(1).is_due(Timestamp(world.at)));
     world.claim(1, 1_000).unwrap();
-    world.act(Action::PutOffMail { id: id(1), trouble, prolonged: None }).unwrap();
+    world.act(Action::PutOffMail { id: id(1), error: failure, prolonged: None }).unwrap();
     world.act(Action::ReleaseMail(id(1))).unwrap();
-    assert!(world.mail(1).is_due(Timestamp(world.at)), "who asks for it need not wait for the pause");
+    assert!(world.email(1).is_due(Timestamp(world.at)), "who asks for it need not wait for the pause");
 }
 
 #[test]
@@ -213,13 +213,13 @@ fn a_late_report_does_not_shorten_the_claim_of_the_next_attempt() {
     world.claim(1, 60).unwrap();
     world.claim(1, 900).unwrap();
     let prolonged = Some(EmailClaim { term: 1, until: Timestamp(world.at).plus(Span::seconds(900)) });
-    let report = Action::PutOffMail { id: id(1), trouble: EmailDeliveryError::Deferred(451), prolonged };
+    let report = Action::PutOffMail { id: id(1), error: EmailDeliveryError::Deferred(451), prolonged };
     world.act(report.clone()).unwrap();
     world.at += Span::seconds(60).0;
     world.claim(1, 120).unwrap();
     world.claim(1, 900).unwrap();
     world.act(report).unwrap();
-    assert!(!world.mail(1).is_due(Timestamp(world.at).plus(Span::seconds(899))));
+    assert!(!world.email(1).is_due(Timestamp(world.at).plus(Span::seconds(899))));
 }
 
 #[test]
@@ -229,6 +229,6 @@ fn before_the_upgrade_is_finished_attempts_are_not_counted() {
     for _ in 0..3 {
         world.die_over(1);
     }
-    assert!(world.mail(1).is_due(Timestamp(world.at)));
-    assert_eq!(world.mail(1).tries, DeliveryAttempts::default());
+    assert!(world.email(1).is_due(Timestamp(world.at)));
+    assert_eq!(world.email(1).tries, DeliveryAttempts::default());
 }

@@ -2,7 +2,7 @@
 
 use crate::commands::{START, command, commands, create_realm};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::projections::mirror::{MirrorDocument, shows_the_same};
+use passquorum_domain::projections::mirror::{MirrorDocument, has_same_projection};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::{NodeId, Revision};
@@ -53,12 +53,12 @@ fn config() -> RealmConfig {
 #[test]
 fn the_document_is_fixed_and_holds_nothing_but_what_may_be_seen() {
     let mut state = RealmState::default();
-    assert_eq!(MirrorDocument::of(&state, NodeId(1)), None);
+    assert_eq!(MirrorDocument::from_state(&state, NodeId(1)), None);
     state.apply(command(1, START, create_realm())).outcome.unwrap();
     let change = ConfigChange::Replace(Box::new(config()));
     let change = Action::ChangeConfig { base: Revision(0), change };
     state.apply(command(2, START, change)).outcome.unwrap();
-    let document = MirrorDocument::of(&state, NodeId(1)).unwrap().to_document();
+    let document = MirrorDocument::from_state(&state, NodeId(1)).unwrap().to_document();
     let expected = concat!(
         r#"{"format":1,"realm":"00000000-0000-0000-0000-000000000001","revision":1,"leader":1,"#,
         r#""nodes":[{"id":1,"name":"node","role":"voter","site_url":"https://host"}],"#,
@@ -77,8 +77,8 @@ proptest! {
         for command in commands {
             let before = state.clone();
             state.apply(command);
-            let shown = |state| MirrorDocument::of(state, NodeId(1)).map(|projection| projection.to_document());
-            prop_assert!(!shows_the_same(&before, &state) || shown(&before) == shown(&state));
+            let shown = |state| MirrorDocument::from_state(state, NodeId(1)).map(|projection| projection.to_document());
+            prop_assert!(!has_same_projection(&before, &state) || shown(&before) == shown(&state));
         }
     }
 }

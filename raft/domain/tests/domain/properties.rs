@@ -145,14 +145,14 @@ proptest! {
     fn a_sweep_is_due_exactly_when_it_changes_something(commands in commands(), later in 0_u64..200_000_000) {
         let (mut state, _) = stored(&commands);
         let at = state.totals().latest.plus(Span(later));
-        let due = state.sweep_is_due(at);
+        let due = state.is_sweep_due(at);
         let (tickets, counters, keys) = (swept(&state), counters(&state), state.keys().cloned());
         let passcodes = passcodes(&state);
-        let codes = |state: &RealmState| (0..3).map(|n| state.mail_code(user(n)).cloned()).collect::<Vec<_>>();
+        let codes = |state: &RealmState| (0..3).map(|n| state.email_code(user(n)).cloned()).collect::<Vec<_>>();
         let sent = codes(&state);
         let mails = |state: &RealmState| state.outbox().cloned().collect::<Vec<_>>();
         let outbox = mails(&state);
-        let ended = |state: &RealmState| (0..3).map(|n| state.has_ended(SessionId(user(n)))).collect::<Vec<_>>();
+        let ended = |state: &RealmState| (0..3).map(|n| state.is_session_ended(SessionId(user(n)))).collect::<Vec<_>>();
         let left = ended(&state);
         let sweep = Action::Sweep;
         state.apply(command(99_999, at.0, sweep)).outcome.unwrap();
@@ -176,7 +176,7 @@ proptest! {
                 continue;
             }
             match action {
-                Action::AssignPasscode { subject, secret, life } => drop(given.insert(subject, (secret, at.plus(life)))),
+                Action::AssignPasscode { subject, secret, life: lifetime } => drop(given.insert(subject, (secret, at.plus(lifetime)))),
                 Action::SpendPasscode { subject, secret } => {
                     let last = given.remove(&subject);
                     prop_assert!(last.is_some_and(|(given, until)| given == secret && at < until), "{:?}", last);
@@ -277,7 +277,8 @@ fn a_ticket_is_opened_once_and_a_true_answer_replaces_unknown() {
 #[test]
 fn a_passcode_is_good_for_a_week_at_most_and_a_later_one_replaces_it() {
     let mut state = realm();
-    let give = |secret, life| Action::AssignPasscode { subject: user(1), secret: user(secret), life };
+    let give =
+        |secret, lifetime| Action::AssignPasscode { subject: user(1), secret: user(secret), life: lifetime };
     state.apply(command(2, START, give(1, Span::hours(9_999)))).outcome.unwrap();
     let week = START + 7 * 24 * 3_600_000;
     assert_eq!(state.passcode(user(1), Timestamp(START)).unwrap().until, Timestamp(week));
@@ -301,7 +302,7 @@ fn a_source_is_locked_after_its_limit_and_only_for_a_while() {
 }
 
 #[test]
-fn a_stranger_adds_nothing_to_the_audit_once_locked() {
+fn locked_out_attacker_adds_no_audit_records() {
     let mut state = realm();
     for n in 0..u128::from(state.config().unwrap().general.source_limit.threshold) {
         let guess = Command { actor: Actor::Anonymous, ..command(10 + n, START, count(n, 1)) };

@@ -14,8 +14,11 @@ use passquorum_domain::types::time::{Span, Timestamp};
 const COOKIE: CookieId = CookieId([1; 16]);
 
 fn at_level_8(actions: Vec<Action>) -> Vec<Command> {
-    let raise =
-        |from: u32| Action::RaiseLevel { from: from.into(), to: (from + 1).into(), asked: vec![NodeId(1)] };
+    let raise = |from: u32| Action::RaiseLevel {
+        from: from.into(),
+        to: (from + 1).into(),
+        confirmed_nodes: vec![NodeId(1)],
+    };
     let all = [create_realm()].into_iter().chain((1..8).map(raise)).chain(actions);
     all.zip(1..).map(|(action, request)| command(request, START, action)).collect()
 }
@@ -35,11 +38,11 @@ fn a_revocation_ends_one_users_passcode_and_the_state_comes_back_from_the_disk_a
     assert_eq!(restored(&disk), state);
     let passcodes = [1, 2].map(|number| state.passcode(user(number), Timestamp(START)).is_some());
     assert_eq!(passcodes, [false, true]);
-    assert!(state.revocation(user(1)).ends(RevocationMark::default(), None));
+    assert!(state.revocation(user(1)).revokes(RevocationMark::default(), None));
     assert!(state.stored_cookie(COOKIE).is_some());
 
     let later = Timestamp(START).plus(SessionId::MAX_LIFETIME);
-    assert!(state.sweep_is_due(later));
+    assert!(state.is_sweep_due(later));
     commands.push(command(99, later.0, Action::Sweep));
     let (state, disk) = stored(&commands);
     assert_eq!(disk, cells(&state));

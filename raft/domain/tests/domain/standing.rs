@@ -46,7 +46,7 @@ impl World {
     }
 
     fn standing(&self, node: NodeId) -> InstanceStatus {
-        self.state.instance(node).unwrap().standing
+        self.state.instance(node).unwrap().status
     }
 
     fn events(&self) -> Vec<AuditEvent> {
@@ -68,17 +68,17 @@ fn a_removal_is_decided_once_and_then_done_once() {
     let mut world = two();
     world.act(Action::BeginRemoval(TWO)).unwrap();
     assert!(matches!(world.standing(TWO), InstanceStatus::Leaving(_)));
-    assert!(world.state.wrap(TWO).is_some(), "it takes part until it is removed");
+    assert!(world.state.key_wrap(TWO).is_some(), "it takes part until it is removed");
     assert_eq!(world.act(Action::BeginRemoval(TWO)), Err(Rejection::NotFound));
     assert_eq!(world.act(Action::SetNodeRole(TWO, NodeRole::Voter)), Err(Rejection::NotFound));
     world.act(Action::RemoveNode(TWO)).unwrap();
-    assert!(world.state.instance(TWO).unwrap().is_removed() && world.state.wrap(TWO).is_none());
+    assert!(world.state.instance(TWO).unwrap().is_removed() && world.state.key_wrap(TWO).is_none());
     for action in [Action::BeginRemoval(TWO), Action::RemoveNode(TWO)] {
         assert_eq!(world.act(action), Err(Rejection::NotFound));
     }
     let events = world.events();
-    let place = |event| events.iter().position(|found| *found == event).unwrap();
-    assert!(place(AuditEvent::NodeLeaving(TWO)) < place(AuditEvent::NodeRemoved(TWO)));
+    let index_of = |event| events.iter().position(|found| *found == event).unwrap();
+    assert!(index_of(AuditEvent::NodeLeaving(TWO)) < index_of(AuditEvent::NodeRemoved(TWO)));
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn an_instance_that_was_stored_before_there_were_standings_reads_and_writes_the_
         };
         let stored = bincode::serde::encode_to_vec(&before, code).unwrap();
         let (read, _): (Instance, usize) = bincode::serde::decode_from_slice(&stored, code).unwrap();
-        assert_eq!((read.id, read.joined_at, read.standing), (TWO, Timestamp(300), standing));
+        assert_eq!((read.id, read.joined_at, read.status), (TWO, Timestamp(300), standing));
         assert_eq!(bincode::serde::encode_to_vec(&read, code).unwrap(), stored);
     }
 }

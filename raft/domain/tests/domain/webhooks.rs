@@ -48,7 +48,9 @@ impl World {
         world.act(create_realm()).unwrap();
         while world.state.level() < FeatureLevel::CURRENT {
             let from = world.state.level();
-            world.act(Action::RaiseLevel { from, to: from.next(), asked: vec![NodeId(1)] }).unwrap();
+            world
+                .act(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] })
+                .unwrap();
         }
         world
     }
@@ -82,7 +84,7 @@ impl World {
     }
 
     fn progress(&self, webhook: &Webhook) -> &WebhookProgress {
-        self.state.webhook(webhook.id).unwrap()
+        self.state.webhook_progress(webhook.id).unwrap()
     }
 }
 
@@ -99,96 +101,96 @@ fn a_new_webhook_begins_with_the_change_that_made_it_and_one_that_is_gone_leaves
     let two = webhook(2, EventGroup::SignIns);
     let before = world.last();
     world.configure(vec![one.clone()]);
-    assert_eq!(world.progress(&one).place, before);
-    let first = world.state.next_for(&one, None).unwrap();
+    assert_eq!(world.progress(&one).position, before);
+    let first = world.state.next_batch(&one, None).unwrap();
     assert!(matches!(first.records[..], [record] if matches!(record.event, AuditEvent::ConfigChanged(_))));
     world.record(SIGNED_IN, 3);
     // A webhook keeps its identity when its name and address change.
     let moved = Webhook { name: "Other".into(), url: "https://other".parse().unwrap(), ..one.clone() };
     let later = world.last();
     world.configure(vec![moved, two.clone()]);
-    assert_eq!((world.progress(&one).place, world.progress(&two).place), (before, later));
+    assert_eq!((world.progress(&one).position, world.progress(&two).position), (before, later));
     world.configure(vec![two.clone()]);
-    assert_eq!(world.state.webhook(one.id), None);
+    assert_eq!(world.state.webhook_progress(one.id), None);
     let latest = world.last();
     world.configure(vec![one.clone(), two]);
-    assert_eq!(world.progress(&one).place, latest, "one that comes back begins anew");
+    assert_eq!(world.progress(&one).position, latest, "one that comes back begins anew");
 }
 
 #[test]
-fn a_place_moves_by_comparison_and_leaves_no_record() {
+fn position_moves_by_unaudited_compare_and_swap() {
     let mut world = World::new();
     let siem = webhook(1, EventGroup::Everything);
     world.configure(vec![siem.clone()]);
     world.record(SIGNED_IN, 2);
-    let from = world.progress(&siem).place;
+    let from = world.progress(&siem).position;
     let last = world.last();
     let refused = |current| Err(Rejection::ConditionFailed { current: Some(current) });
     world.step(&siem, from, WebhookStep::Failed(WebhookError::Timeout)).unwrap();
-    let begun = world.progress(&siem).trouble().unwrap().since;
+    let start = world.progress(&siem).current_failure().unwrap().since;
     world.step(&siem, from, WebhookStep::Failed(WebhookError::HttpStatus(503))).unwrap();
-    let trouble = world.progress(&siem).trouble().unwrap();
+    let failure = world.progress(&siem).current_failure().unwrap();
     assert_eq!(
-        (trouble.fault, trouble.since),
-        (WebhookError::HttpStatus(503), begun),
+        (failure.error, failure.since),
+        (WebhookError::HttpStatus(503), start),
         "one outage, the last fault"
     );
     assert_eq!(world.step(&siem, from, WebhookStep::Delivered { to: last + 1 }), refused(from));
     world.step(&siem, from, WebhookStep::Delivered { to: last - 1 }).unwrap();
     let progress = world.progress(&siem).clone();
-    assert!(progress.trouble().is_none() && progress.delivered_at > Some(Timestamp(START)));
+    assert!(progress.current_failure().is_none() && progress.delivered_at > Some(Timestamp(START)));
     assert_eq!(progress.failure.unwrap().over_at, progress.delivered_at);
     assert_eq!(world.step(&siem, from, WebhookStep::Delivered { to: last }), refused(last - 1));
     assert_eq!(world.step(&siem, last - 1, WebhookStep::Skipped { to: from }), refused(last - 1));
-    let stranger = webhook(2, EventGroup::Everything);
-    assert_eq!(world.step(&stranger, 0, WebhookStep::Skipped { to: 1 }), Err(Rejection::NotFound));
+    let unknown_webhook = webhook(2, EventGroup::Everything);
+    assert_eq!(world.step(&unknown_webhook, 0, WebhookStep::Skipped { to: 1 }), Err(Rejection::NotFound));
     assert_eq!(world.last(), last, "each record would be one more to tell");
     let (state, disk) = stored(&world.commands);
     assert_eq!((&restored(&disk), &cells(&state)), (&state, &disk), "storage has all of it");
 }
 
 #[test]
-fn a_batch_has_what_is_wanted_in_order_and_is_the_same_between_the_same_ends() {
+fn batch_is_filtered_ordered_and_deterministic() {
     let mut world = World::new();
     let siem = webhook(1, EventGroup::SignIns);
     world.configure(vec![siem.clone()]);
-    let begun = world.last();
+    let start = world.last();
     world.record(SIGNED_IN, 60);
     world.record(AuditEvent::BackupBegun, 7);
     world.record(SIGNED_IN, 60);
-    let all: Vec<u64> = (begun + 1..=begun + 60).chain(begun + 68..=begun + 127).collect();
-    let first = world.state.next_for(&siem, None).unwrap();
+    let all: Vec<u64> = (start + 1..=start + 60).chain(start + 68..=start + 127).collect();
+    let first = world.state.next_batch(&siem, None).unwrap();
     assert_eq!((numbers(&first), first.to), (all[..100].to_vec(), all[99]));
     let to = first.to;
-    let place = first.after;
-    let short = world.state.next_for(&siem, Some(begun + 10)).map(|batch| numbers(&batch)).unwrap();
+    let cursor = first.after;
+    let short = world.state.next_batch(&siem, Some(start + 10)).map(|batch| numbers(&batch)).unwrap();
     world.record(SIGNED_IN, 5);
-    let again = world.state.next_for(&siem, Some(begun + 10)).unwrap();
-    assert_eq!((numbers(&again), again.to), (short, begun + 10));
+    let again = world.state.next_batch(&siem, Some(start + 10)).unwrap();
+    assert_eq!((numbers(&again), again.to), (short, start + 10));
     assert_eq!(world.state.webhooks().next().unwrap().waiting, 125);
-    world.step(&siem, place, WebhookStep::Delivered { to }).unwrap();
-    assert_eq!(world.state.next_for(&siem, None).unwrap().records.len(), 25);
+    world.step(&siem, cursor, WebhookStep::Delivered { to }).unwrap();
+    assert_eq!(world.state.next_batch(&siem, None).unwrap().records.len(), 25);
     let last = world.last();
     world.step(&siem, to, WebhookStep::Delivered { to: last }).unwrap();
-    assert_eq!(world.state.next_for(&siem, None), None);
+    assert_eq!(world.state.next_batch(&siem, None), None);
     world.record(AuditEvent::BackupBegun, 1);
-    assert!(world.state.next_for(&siem, None).unwrap().is_empty(), "nothing that it wants");
+    assert!(world.state.next_batch(&siem, None).unwrap().is_empty(), "nothing that it wants");
 }
 
 #[test]
-fn what_the_window_has_dropped_is_counted() {
+fn records_dropped_from_the_window_are_counted() {
     let mut world = World::new();
     let siem = webhook(1, EventGroup::SignIns);
     world.configure(vec![siem.clone()]);
-    let place = world.progress(&siem).place;
+    let cursor = world.progress(&siem).position;
     world.record(SIGNED_IN, 3);
     world.record(AuditEvent::BackupBegun, AUDIT_WINDOW);
-    let batch = world.state.next_for(&siem, None).unwrap();
+    let batch = world.state.next_batch(&siem, None).unwrap();
     // It missed the change that created it, and the three records after that.
-    assert_eq!((batch.missed, batch.records.len(), batch.after), (4, 0, place));
+    assert_eq!((batch.missed, batch.records.len(), batch.after), (4, 0, cursor));
     assert!(!batch.is_empty(), "that something is missing is told though nothing else is");
-    let until = place + 2;
-    let sent_before = world.state.next_for(&siem, Some(until)).unwrap();
+    let until = cursor + 2;
+    let sent_before = world.state.next_batch(&siem, Some(until)).unwrap();
     assert_eq!((sent_before.missed, sent_before.to), (2, until));
 }
 
@@ -197,21 +199,21 @@ fn one_over_which_two_nodes_ended_is_left_alone_for_a_while_and_an_end_of_any_so
     let mut world = World::new();
     let siem = webhook(1, EventGroup::Everything);
     world.configure(vec![siem.clone()]);
-    let from = world.progress(&siem).place;
+    let from = world.progress(&siem).position;
     let last = world.last();
     let now = |world: &World| Timestamp(START + u64::try_from(world.requests).unwrap());
     for ended in [WebhookStep::Failed(WebhookError::Timeout), WebhookStep::Delivered { to: from }] {
         world.step(&siem, from, WebhookStep::Started).unwrap();
         assert!(
-            !world.progress(&siem).is_set_aside(now(&world)),
+            !world.progress(&siem).is_suspended(now(&world)),
             "one may have been a node that was stopped"
         );
         world.step(&siem, from, WebhookStep::Started).unwrap();
-        assert!(world.progress(&siem).is_set_aside(now(&world)));
+        assert!(world.progress(&siem).is_suspended(now(&world)));
         let later = now(&world).plus(WebhookProgress::PAUSE_DURATION);
-        assert!(!world.progress(&siem).is_set_aside(later), "it is not forgotten");
+        assert!(!world.progress(&siem).is_suspended(later), "it is not forgotten");
         world.step(&siem, from, WebhookStep::Failed(WebhookError::Suspended)).unwrap();
-        assert!(world.progress(&siem).is_set_aside(now(&world)), "to say so ends nothing");
+        assert!(world.progress(&siem).is_suspended(now(&world)), "to say so ends nothing");
         world.step(&siem, from, ended).unwrap();
         assert_eq!(world.progress(&siem).unfinished, None);
     }
@@ -220,7 +222,7 @@ fn one_over_which_two_nodes_ended_is_left_alone_for_a_while_and_an_end_of_any_so
         world.step(&siem, from, WebhookStep::Started),
         Err(Rejection::ConditionFailed { current: Some(last) })
     );
-    assert_eq!(WebhookStep::Started.needs(), FeatureLevel::SEVENTH);
+    assert_eq!(WebhookStep::Started.required_level(), FeatureLevel::SEVENTH);
 }
 
 #[test]
@@ -251,9 +253,9 @@ fn a_syslog_receiver_has_no_secret_that_a_rotation_or_a_backup_would_have_to_ope
     let before = world.state.sealed_values().count();
     let http = webhook(1, EventGroup::Nodes);
     let url = "syslog+tls://siem.corp.example".parse().unwrap();
-    let secret = Webhook::kept_secret(&[], http.id, &url).unwrap().clone();
+    let secret = Webhook::stored_secret(&[], http.id, &url).unwrap().clone();
     let syslog = Webhook { url, secret, format: RecordFormat::Cef, ..http.clone() };
     world.configure(vec![syslog.clone()]);
     assert_eq!(world.state.sealed_values().count(), before);
-    assert_eq!(Webhook::kept_secret(&[syslog], http.id, &http.url), None);
+    assert_eq!(Webhook::stored_secret(&[syslog], http.id, &http.url), None);
 }

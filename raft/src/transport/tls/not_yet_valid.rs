@@ -13,7 +13,10 @@ use rustls::{CertificateError, DigitallySignedStruct, DistinguishedName, Error, 
 use std::sync::Arc;
 
 /// Runs a check at the current time or, if the certificate is not valid yet, at the start of its validity.
-pub(super) fn once_begun<T>(now: UnixTime, check: impl Fn(UnixTime) -> Result<T, Error>) -> Result<T, Error> {
+pub(super) fn verify_ignoring_not_before<T>(
+    now: UnixTime,
+    check: impl Fn(UnixTime) -> Result<T, Error>,
+) -> Result<T, Error> {
     match check(now) {
         Err(Error::InvalidCertificate(CertificateError::NotValidYetContext { not_before, .. })) => {
             check(not_before)
@@ -35,7 +38,7 @@ impl ServerCertVerifier for PeerServerVerifier {
         ocsp_response: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        once_begun(now, |now| {
+        verify_ignoring_not_before(now, |now| {
             self.0.verify_server_cert(end_entity, intermediates, server_name, ocsp_response, now)
         })
     }
@@ -78,7 +81,7 @@ impl ClientCertVerifier for PeerClientVerifier {
         intermediates: &[CertificateDer<'_>],
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
-        once_begun(now, |now| self.0.verify_client_cert(end_entity, intermediates, now))
+        verify_ignoring_not_before(now, |now| self.0.verify_client_cert(end_entity, intermediates, now))
     }
 
     fn verify_tls12_signature(

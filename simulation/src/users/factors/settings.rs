@@ -41,7 +41,11 @@ pub(in crate::users) fn add_to(config: &mut RealmConfig, keys: &SimulatedKeys) -
         [RegistrableMethod::App, RegistrableMethod::RecoveryCodes, RegistrableMethod::Passkey].into();
     let register = vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-        Activity::RegisterMethods(RegisterMethods { offered, least: 0, ..RegisterMethods::usual() }),
+        Activity::RegisterMethods(RegisterMethods {
+            offered,
+            min_count: 0,
+            ..RegisterMethods::with_defaults()
+        }),
     ];
     workflows.push(realm::task(REGISTER_WORKFLOW, WorkflowKind::Custom, "Register methods", register));
     for (id, factor) in tasks() {

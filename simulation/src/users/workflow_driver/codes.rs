@@ -33,7 +33,7 @@ pub(super) enum PageInput {
 }
 
 /// The input that a page needs, if it is one of these pages.
-pub(super) fn asked(page: &ParsedPage) -> Option<PageInput> {
+pub(super) fn expected_input(page: &ParsedPage) -> Option<PageInput> {
     match page.heading() {
         SEND_HEADING => Some(PageInput::SendCode),
         CODE_HEADING => Some(PageInput::Code),
@@ -44,8 +44,8 @@ pub(super) fn asked(page: &ParsedPage) -> Option<PageInput> {
 
 impl WorkflowDriver {
     /// Fills in such a page. Returns the next one.
-    pub(super) async fn prove(&mut self, asked: PageInput, mut form: ParsedForm) -> Option<ParsedPage> {
-        if asked == PageInput::SendCode || self.manner == UserBehaviour::Flooding {
+    pub(super) async fn prove(&mut self, input: PageInput, mut form: ParsedForm) -> Option<ParsedPage> {
+        if input == PageInput::SendCode || self.manner == UserBehaviour::Flooding {
             self.old_codes = self.own(PageInput::Code).len();
             form.press("send");
             let page = self.browser.post(&form).await?.page;
@@ -53,11 +53,11 @@ impl WorkflowDriver {
             // If the site sends no code now, the user gives up, but an attacker goes on.
             return Some(page).filter(|page| page.status == 200 || self.manner == UserBehaviour::Flooding);
         }
-        let (owner, typed) = self.choose(asked).await?;
+        let (owner, typed) = self.choose(input).await?;
         if let Some(owner) = owner {
             self.note(Fact::Proved(self.run, owner));
         }
-        let (field, proof) = match asked {
+        let (field, proof) = match input {
             PageInput::SendCode | PageInput::Code => ("code", OneTimeProof::Code(typed.clone())),
             PageInput::Passcode => ("passcode", OneTimeProof::Passcode(typed.clone())),
         };
@@ -86,27 +86,27 @@ impl WorkflowDriver {
     }
 
     /// Chooses the code or passcode to type, and returns it with the user to whom it belongs.
-    async fn choose(&mut self, asked: PageInput) -> Option<(Option<ObjectGuid>, String)> {
+    async fn choose(&mut self, input: PageInput) -> Option<(Option<ObjectGuid>, String)> {
         let guid = self.person.guid;
         if self.manner == UserBehaviour::Late {
             sleep(LATE_INPUT_DELAY).await;
-            return self.own(asked).pop().map(|newest| (Some(guid), newest));
+            return self.own(input).pop().map(|newest| (Some(guid), newest));
         }
         if self.knows() {
-            if asked == PageInput::Passcode {
-                return self.own(asked).pop().map(|newest| (Some(guid), newest));
+            if input == PageInput::Passcode {
+                return self.own(input).pop().map(|newest| (Some(guid), newest));
             }
             // The mail may still be on its way.
             for _ in 0..MAILBOX_CHECKS {
-                if let Some(newest) = self.own(asked).into_iter().skip(self.old_codes).next_back() {
+                if let Some(newest) = self.own(input).into_iter().skip(self.old_codes).next_back() {
                     return Some((Some(guid), newest));
                 }
                 sleep(CHECK_INTERVAL).await;
             }
             // No code came, so the user tries the last one, which was for another run.
-            return self.own(asked).pop().map(|last| (Some(guid), last));
+            return self.own(input).pop().map(|last| (Some(guid), last));
         }
-        let given = self.given(asked);
+        let given = self.given(input);
         let another = given.choose(&mut self.browser.rng).filter(|_| self.browser.rng.gen_bool(0.7));
         Some(match another {
             Some((owner, text)) => (Some(*owner), text.clone()),
@@ -115,8 +115,8 @@ impl WorkflowDriver {
     }
 
     /// All codes or passcodes that users got, with the users.
-    fn given(&self, asked: PageInput) -> Vec<(ObjectGuid, String)> {
-        match asked {
+    fn given(&self, input: PageInput) -> Vec<(ObjectGuid, String)> {
+        match input {
             PageInput::Passcode => self.people.persons.passcodes(),
             PageInput::SendCode | PageInput::Code => {
                 self.people.sites.post.as_ref().map(|post| post.codes()).unwrap_or_default()
@@ -125,8 +125,8 @@ impl WorkflowDriver {
     }
 
     /// The codes or passcodes of this user, the oldest first.
-    fn own(&self, asked: PageInput) -> Vec<String> {
-        let own = self.given(asked).into_iter().filter(|(owner, _)| *owner == self.person.guid);
+    fn own(&self, input: PageInput) -> Vec<String> {
+        let own = self.given(input).into_iter().filter(|(owner, _)| *owner == self.person.guid);
         own.map(|(_, text)| text).collect()
     }
 }

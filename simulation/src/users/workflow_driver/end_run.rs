@@ -39,9 +39,9 @@ impl WorkflowDriver {
         }
         let wish = self.type_password(&mut form, None);
         self.note(Fact::RequestedAfterEnd(self.run, wish));
-        let told = attacker.post(&form).await.map(|reply| reply.page);
+        let response = attacker.post(&form).await.map(|reply| reply.page);
         self.log(|_| {
-            format!("left the task; an attacker is told {:?}", told.as_ref().map(ParsedPage::heading))
+            format!("left the task; an attacker is told {:?}", response.as_ref().map(ParsedPage::heading))
         });
     }
 

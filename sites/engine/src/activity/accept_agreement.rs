@@ -21,7 +21,7 @@ impl ActivityHandler for AcceptAgreement {
         "agreement"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Shows a text that the user must accept."
     }
 
@@ -35,17 +35,17 @@ impl ActivityHandler for AcceptAgreement {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        Ok(form(split_paragraphs(&filled(context, self).await?), texts))
+        Ok(build_form(split_paragraphs(&render_text(context, self).await?), texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        let text = self.filled(sample.language, |parameter| match parameter {
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        let text = self.render(context.language, |parameter| match parameter {
             AgreementParameter::AccountName => "jdoe".to_owned(),
             AgreementParameter::DisplayName => "Jane Doe".to_owned(),
-            AgreementParameter::WorkflowName => sample.workflow.to_owned(),
-            AgreementParameter::OrganisationName => sample.organisation.to_owned(),
+            AgreementParameter::WorkflowName => context.workflow.to_owned(),
+            AgreementParameter::OrganisationName => context.organisation.to_owned(),
         });
-        Some(form(split_paragraphs(&text), sample.texts))
+        Some(build_form(split_paragraphs(&text), context.texts))
     }
 
     async fn submit(&self, _: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
@@ -64,26 +64,29 @@ pub(super) fn split_paragraphs(text: &str) -> Vec<String> {
     paragraphs.map(str::to_owned).collect()
 }
 
-pub(super) fn form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
+pub(super) fn build_form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
     let accept = StepField::new("accept", texts.text("accept"), InputKind::Checkbox);
-    let form = StepForm::new("AcceptAgreement", texts.text("agreement-title"), texts).asking([accept]);
+    let form = StepForm::new("AcceptAgreement", texts.text("agreement-title"), texts).with_fields([accept]);
     StepForm { text: paragraphs.into_iter().map(Paragraph::from).collect(), ..form }
 }
 
-pub(super) async fn filled(context: &RunContext<'_>, settings: &AcceptAgreement) -> Result<String, AppError> {
-    let record = match context.user().filter(|_| context.has_proved()) {
-        Some(user) => Some(context.directory(user).await?.read(user).await?),
+pub(super) async fn render_text(
+    context: &RunContext<'_>,
+    settings: &AcceptAgreement,
+) -> Result<String, AppError> {
+    let record = match context.user().filter(|_| context.is_authenticated()) {
+        Some(user) => Some(context.open_directory(user).await?.read_user(user).await?),
         None => None,
     };
-    let typed = &context.progress.typed;
-    let shown = context.config().general.personal_data;
-    Ok(settings.filled(context.language(), |parameter| match (parameter, &record) {
-        (AgreementParameter::AccountName, Some(record)) => shown.account(&record.account).into_owned(),
+    let login_name = &context.progress.login_name;
+    let masking = context.config().general.personal_data;
+    Ok(settings.render(context.language(), |parameter| match (parameter, &record) {
+        (AgreementParameter::AccountName, Some(record)) => masking.account_name(&record.account).into_owned(),
         (AgreementParameter::DisplayName, Some(record)) => {
-            shown.display_name(&record.display_name).into_owned()
+            masking.display_name(&record.display_name).into_owned()
         }
         (AgreementParameter::AccountName | AgreementParameter::DisplayName, None) => {
-            shown.account(typed).into_owned()
+            masking.account_name(login_name).into_owned()
         }
         (AgreementParameter::WorkflowName, _) => context.task_name(context.language()).to_owned(),
         (AgreementParameter::OrganisationName, _) => context.config().general.organisation.clone(),

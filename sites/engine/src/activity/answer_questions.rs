@@ -7,7 +7,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::profiles::profile_store::{self, StoredProfile};
-use crate::run::{RunContext, StepResult, count_typed, task_changed};
+use crate::run::{RunContext, StepResult, count_attempt, task_changed_error};
 use crate::users::decoy;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
@@ -39,7 +39,7 @@ impl ActivityHandler for QuestionAuthentication {
         "questions"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Asks security questions; wrong answers count towards the lockout."
     }
 
@@ -53,67 +53,71 @@ impl ActivityHandler for QuestionAuthentication {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        Ok(form(&load_questions(context, self).await?, texts))
+        Ok(build_form(&load_questions(context, self).await?, texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(form(&example(self, &sample.policy.qa, sample.language), sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form(&preview_questions(self, &context.policy.qa, context.language), context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let mut problems = FieldErrors::default();
-        let answers = answers_of(form, &mut problems);
+        let answers = parse_answers(form, &mut problems);
         if !problems.is_empty() {
             return Ok(StepResult::retry(problems));
         }
         let app = context.app;
-        let counted = count_typed(
+        let attempt = count_attempt(
             context,
             Some(GuessableMethod::Questions),
             answers.iter().map(SecurityAnswer::expose),
         )
         .await?;
-        let stored = stored(context).await?;
+        let stored = load_profile(context).await?;
         if matches!(stored, StoredProfile::Rewritten(_)) {
-            tell_rewritten(context).await;
+            audit_rewritten_profile(context).await;
         }
-        let profile = stored.profile();
-        let sheet = sheet(context, self, profile.as_ref())?;
-        let given = answers.len();
+        let profile = stored.into_profile();
+        let selected = select_questions(context, self, profile.as_ref())?;
+        let answer_count = answers.len();
         let mut answers = answers;
         // Hash at most one answer per question, so that the cost is the same with and without a profile.
-        answers.truncate(sheet.texts.len());
-        let right = match (profile, sheet.places) {
-            (Some(profile), Some(places)) => {
-                app.hasher.run(move || profile.verify(&places, &answers)).await??
+        answers.truncate(selected.texts.len());
+        let results = match (profile, selected.indices) {
+            (Some(profile), Some(indices)) => {
+                app.hasher.run(move || profile.verify(&indices, &answers)).await??
             }
             _ => {
                 let cost = app.settings.answer_cost;
-                app.hasher.run(move || spend(&answers, cost)).await??
+                app.hasher.run(move || verify_dummy(&answers, cost)).await??
             }
         };
         // A step that asked no question proves nothing.
-        let asked = sheet.texts.len();
-        let all_right =
-            asked > 0 && given == asked && right.len() == asked && right.iter().all(|right| *right);
-        counted.decide(&app.ports, all_right).await?;
-        if all_right {
+        let question_count = selected.texts.len();
+        let all_correct = question_count > 0
+            && answer_count == question_count
+            && results.len() == question_count
+            && results.iter().all(|is_correct| *is_correct);
+        attempt.commit_result(&app.ports, all_correct).await?;
+        if all_correct {
             return Ok(StepResult::passed());
         }
         if self.name_wrong {
-            for (place, _) in right.iter().enumerate().filter(|(_, right)| !**right) {
-                problems.add(format!("answer-{place}"), text::WRONG_ANSWER);
+            for (index, _) in results.iter().enumerate().filter(|(_, is_correct)| !**is_correct) {
+                problems.add(format!("answer-{index}"), text::WRONG_ANSWER);
             }
         }
-        problems.add("", counted.left_after(text::WRONG_ANSWERS, context.policy()?, &app.ports)?);
+        problems.add("", attempt.attempts_left_message(text::WRONG_ANSWERS, context.policy()?, &app.ports)?);
         Ok(StepResult::retry(problems))
     }
 
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
         const NOT_REGISTERED: &str =
             "The user cannot pass: they have not registered, or have registered too few of these questions.";
-        let profile = stored(context).await?.profile();
-        let passes = sheet(context, self, profile.as_ref())?.places.is_some_and(|places| !places.is_empty());
+        let profile = load_profile(context).await?.into_profile();
+        let passes = select_questions(context, self, profile.as_ref())?
+            .indices
+            .is_some_and(|indices| !indices.is_empty());
         Ok((!passes).then_some(NOT_REGISTERED))
     }
 }
@@ -122,146 +126,151 @@ pub(super) async fn load_questions(
     context: &RunContext<'_>,
     settings: &QuestionAuthentication,
 ) -> Result<Vec<String>, AppError> {
-    let profile = stored(context).await?.profile();
-    Ok(sheet(context, settings, profile.as_ref())?.texts)
+    let profile = load_profile(context).await?.into_profile();
+    Ok(select_questions(context, settings, profile.as_ref())?.texts)
 }
 
-pub(super) fn form(questions: &[String], texts: &Texts) -> StepForm {
+pub(super) fn build_form(questions: &[String], texts: &Texts) -> StepForm {
     let field = |(index, text): (usize, &String)| {
-        StepField::typed(format!("answer-{index}"), texts.written(text), TextInputKind::Secret)
+        StepField::text_input(format!("answer-{index}"), texts.translate_default(text), TextInputKind::Secret)
     };
     StepForm::new("AuthenticateWithQuestions", texts.text("questions-title"), texts)
-        .saying(Paragraph::soft([texts.text("answers-hint")]))
-        .asking(questions.iter().enumerate().map(field))
+        .with_text(Paragraph::muted([texts.text("answers-hint")]))
+        .with_fields(questions.iter().enumerate().map(field))
 }
 
 /// Questions for a preview, as for a user whose profile meets the policy.
-fn example(settings: &QuestionAuthentication, qa: &QaPolicy, language: Option<&Language>) -> Vec<String> {
-    let wanted = match &settings.ask {
+fn preview_questions(
+    settings: &QuestionAuthentication,
+    qa: &QaPolicy,
+    language: Option<&Language>,
+) -> Vec<String> {
+    let limit = match &settings.selection {
         QuestionSelection::These(ids) => {
             return ids
                 .iter()
-                .filter_map(|id| qa.listed(*id))
-                .map(|question| question.said_in(language).to_owned())
+                .filter_map(|id| qa.question(*id))
+                .map(|question| question.localize(language).to_owned())
                 .collect();
         }
         QuestionSelection::All => usize::MAX,
         QuestionSelection::Random(count) => *count as usize,
     };
-    let questions = decoy::example(qa, language).into_iter();
-    let may_ask = |sort: &QuestionCategory| settings.from.is_empty() || settings.from.contains(sort);
-    questions.filter(|(sort, _)| may_ask(sort)).map(|(_, text)| text).take(wanted).collect()
+    let questions = decoy::example_questions(qa, language).into_iter();
+    let is_allowed =
+        |category: &QuestionCategory| settings.from.is_empty() || settings.from.contains(category);
+    questions.filter(|(category, _)| is_allowed(category)).map(|(_, text)| text).take(limit).collect()
 }
 
 /// The questions for one user in one run.
 struct SelectedQuestions {
     texts: Vec<String>,
     /// The position of each question in the profile. None if no answers can pass.
-    places: Option<Vec<usize>>,
+    indices: Option<Vec<usize>>,
 }
 
 /// Chooses the questions. They do not reveal whether the user has a profile that can pass.
-fn sheet(
+fn select_questions(
     context: &RunContext<'_>,
     settings: &QuestionAuthentication,
     profile: Option<&QaProfile>,
 ) -> Result<SelectedQuestions, AppError> {
     let qa = &context.policy()?.qa;
     let language = context.language();
-    let wanted = match &settings.ask {
+    let limit = match &settings.selection {
         QuestionSelection::These(ids) => {
-            let texts = ids.iter().map(|id| Some(qa.listed(*id)?.said_in(language).to_owned()));
-            let texts = texts.collect::<Option<Vec<_>>>().ok_or_else(task_changed)?;
+            let texts = ids.iter().map(|id| Some(qa.question(*id)?.localize(language).to_owned()));
+            let texts = texts.collect::<Option<Vec<_>>>().ok_or_else(task_changed_error)?;
             // As below: at least one of the answers must be hidden from operators.
-            let places = |profile: &QaProfile| {
-                let places = ids.iter().map(|id| profile.place_of(*id)).collect::<Option<Vec<_>>>();
-                places.filter(|all| all.iter().any(|place| may_prove(qa, profile, *place)))
+            let indices = |profile: &QaProfile| {
+                let indices = ids.iter().map(|id| profile.index_of(*id)).collect::<Option<Vec<_>>>();
+                indices.filter(|all| all.iter().any(|index| may_prove(qa, profile, *index)))
             };
-            return Ok(SelectedQuestions { texts, places: profile.and_then(places) });
+            return Ok(SelectedQuestions { texts, indices: profile.and_then(indices) });
         }
         QuestionSelection::All => None,
         QuestionSelection::Random(count) => Some(*count as usize),
     };
-    let may_ask = |sort: Option<QuestionCategory>| {
-        settings.from.is_empty() || sort.is_some_and(|sort| settings.from.contains(&sort))
+    let is_allowed = |category: Option<QuestionCategory>| {
+        settings.from.is_empty() || category.is_some_and(|category| settings.from.contains(&category))
     };
-    let (proving, seen): (Vec<_>, Vec<_>) = profile
+    let (proving, operator_visible): (Vec<_>, Vec<_>) = profile
         .into_iter()
         .flat_map(|profile| profile.entries.iter().enumerate())
-        .filter(|(_, entry)| may_ask(qa.sort_of(&entry.question.origin)))
-        .partition(|(_, entry)| qa.is_for_visitors(entry));
-    let is_enough = wanted.is_none_or(|wanted| proving.len() >= wanted);
+        .filter(|(_, entry)| is_allowed(qa.category_of(&entry.question.origin)))
+        .partition(|(_, entry)| qa.is_for_self_service(entry));
+    let is_enough = limit.is_none_or(|limit| proving.len() >= limit);
     if !proving.is_empty() && (is_enough || settings.too_few == TooFewQuestions::AskAll) {
-        let wanted = wanted.filter(|_| is_enough);
+        let limit = limit.filter(|_| is_enough);
         // Answers that operators could see prove nothing alone. A step that asks all questions still includes them:
         // otherwise a few answers would be enough. It leaves out those that the policy no longer lists, since they may
         // have been for the helpdesk only.
-        let is_listed = |entry: &ProfileEntry| qa.sort_of(&entry.question.origin).is_some();
-        let more = seen.into_iter().filter(|(_, entry)| wanted.is_none() && is_listed(entry));
-        let text = |entry: &ProfileEntry| qa.text_of(&entry.question, language).to_owned();
-        let asked = proving.into_iter().chain(more).map(|(place, entry)| (place, text(entry)));
-        let mut asked: Vec<_> = asked.collect();
-        asked.sort_unstable_by_key(|(place, _)| *place);
-        let drawn = drawn(context, wanted, asked)?;
-        let (places, texts) = drawn.into_iter().unzip();
-        return Ok(SelectedQuestions { texts, places: Some(places) });
+        let is_listed = |entry: &ProfileEntry| qa.category_of(&entry.question.origin).is_some();
+        let extra = operator_visible.into_iter().filter(|(_, entry)| limit.is_none() && is_listed(entry));
+        let text = |entry: &ProfileEntry| qa.question_text(&entry.question, language).to_owned();
+        let candidates = proving.into_iter().chain(extra).map(|(index, entry)| (index, text(entry)));
+        let mut candidates: Vec<_> = candidates.collect();
+        candidates.sort_unstable_by_key(|(index, _)| *index);
+        let drawn = draw_questions(context, limit, candidates)?;
+        let (indices, texts) = drawn.into_iter().unzip();
+        return Ok(SelectedQuestions { texts, indices: Some(indices) });
     }
     let decoys = decoy::questions(&context.app.ports, qa, context.subject(), language)?;
-    let decoys = decoys.into_iter().filter(|(sort, _)| may_ask(Some(*sort))).map(|(_, text)| text);
-    let drawn = drawn(context, wanted, decoys.enumerate().collect())?;
-    Ok(SelectedQuestions { texts: drawn.into_iter().map(|(_, text)| text).collect(), places: None })
+    let decoys = decoys.into_iter().filter(|(category, _)| is_allowed(Some(*category))).map(|(_, text)| text);
+    let drawn = draw_questions(context, limit, decoys.enumerate().collect())?;
+    Ok(SelectedQuestions { texts: drawn.into_iter().map(|(_, text)| text).collect(), indices: None })
 }
 
-fn may_prove(qa: &QaPolicy, profile: &QaProfile, place: usize) -> bool {
-    profile.entries.get(place).is_some_and(|entry| qa.is_for_visitors(entry))
+fn may_prove(qa: &QaPolicy, profile: &QaProfile, index: usize) -> bool {
+    profile.entries.get(index).is_some_and(|entry| qa.is_for_self_service(entry))
 }
 
-fn answers_of(form: &FormData, problems: &mut FieldErrors) -> Vec<SecurityAnswer> {
+fn parse_answers(form: &FormData, problems: &mut FieldErrors) -> Vec<SecurityAnswer> {
     let fields = (0..MAX_ANSWERS).map(|index| format!("answer-{index}"));
-    let given = fields.take_while(|field| field == "answer-0" || form.text(field).is_some());
-    given.filter_map(|field| problems.take(&field, form.answer(&field))).collect()
+    let submitted = fields.take_while(|field| field == "answer-0" || form.text(field).is_some());
+    submitted.filter_map(|field| problems.check(&field, form.answer(&field))).collect()
 }
 
-fn spend(answers: &[SecurityAnswer], cost: HashCost) -> Result<Vec<bool>, HashError> {
-    answers.iter().map(|answer| AnswerHash::spend(answer, cost).map(|()| false)).collect()
+fn verify_dummy(answers: &[SecurityAnswer], cost: HashCost) -> Result<Vec<bool>, HashError> {
+    answers.iter().map(|answer| AnswerHash::verify_dummy(answer, cost).map(|()| false)).collect()
 }
 
 /// Draws `wanted` questions, each with its position. The draw is fixed for the user, the step and the day on which the
 /// run expires. So an attacker cannot restart the task until easier questions come up.
-fn drawn(
+fn draw_questions(
     context: &RunContext<'_>,
-    wanted: Option<usize>,
+    limit: Option<usize>,
     questions: Vec<(usize, String)>,
 ) -> Result<Vec<(usize, String)>, AppError> {
-    let Some(wanted) = wanted else { return Ok(questions) };
+    let Some(limit) = limit else { return Ok(questions) };
     // Each later step has its own draw. The first keeps its original purpose string, so its draw does not change.
-    let purpose = match context.earlier_questions() {
+    let purpose = match context.earlier_question_steps() {
         0 => "question".to_owned(),
         earlier => format!("question of step {earlier}"),
     };
     let ports = &context.app.ports;
-    let rank = |place: usize| -> Result<[u8; 32], AppError> {
+    let rank = |index: usize| -> Result<[u8; 32], AppError> {
         let subject = context.subject();
         let day = context.progress.expires.0 / Span::hours(24).0;
-        let data = format!("passquorum draw for {subject} on {day}: {purpose} {place}");
+        let data = format!("passquorum draw for {subject} on {day}: {purpose} {index}");
         Ok(ports.vault.keyed_hash(KeyPurpose::Session, data.as_bytes())?.0)
     };
-    let ranked = questions.into_iter().map(|(place, text)| Ok((rank(place)?, (place, text))));
+    let ranked = questions.into_iter().map(|(index, text)| Ok((rank(index)?, (index, text))));
     let mut ranked = ranked.collect::<Result<Vec<_>, AppError>>()?;
     ranked.sort_unstable_by_key(|(rank, _)| *rank);
-    let mut drawn: Vec<_> = ranked.into_iter().map(|(_, question)| question).take(wanted).collect();
+    let mut drawn: Vec<_> = ranked.into_iter().map(|(_, question)| question).take(limit).collect();
     drawn.sort_unstable();
     Ok(drawn)
 }
 
 /// Reads the user's profile, if there is a user. A foreign or unreadable value counts as no profile: an error would
 /// reveal that the user exists.
-pub(super) async fn stored(context: &RunContext<'_>) -> Result<StoredProfile, AppError> {
+pub(super) async fn load_profile(context: &RunContext<'_>) -> Result<StoredProfile, AppError> {
     let Some(user) = context.user() else { return Ok(StoredProfile::Empty) };
-    let directory = context.directory(user).await?;
+    let directory = context.open_directory(user).await?;
     match directory.read_profile(user).await {
-        Ok(held) => Ok(profile_store::open(&context.app.ports, user, &held)),
-        Err(error) if says_nothing_is_there(&error) => {
+        Ok(value) => Ok(profile_store::open(&context.app.ports, user, &value)),
+        Err(error) if means_no_profile(&error) => {
             tracing::warn!(subject = %context.subject(), %error, "cannot read a user's Q&A profile");
             Ok(StoredProfile::Foreign)
         }
@@ -271,16 +280,16 @@ pub(super) async fn stored(context: &RunContext<'_>) -> Result<StoredProfile, Ap
 
 /// Records in the audit that the user's profile was written outside passquorum. The page and the result of the step
 /// must not depend on this record.
-pub(super) async fn tell_rewritten(context: &RunContext<'_>) {
+pub(super) async fn audit_rewritten_profile(context: &RunContext<'_>) {
     let event = AuditEvent::ProfileRewritten;
     let subject = Some(context.subject());
     let record = Action::Record { event, subject };
-    if let Err(failure) = context.app.ports.commit(Actor::Anonymous, record).await {
-        tracing::warn!(%failure, "could not add a Q&A profile that was changed outside passquorum to the audit");
+    if let Err(error) = context.app.ports.commit(Actor::Anonymous, record).await {
+        tracing::warn!(failure = %error, "could not add a Q&A profile that was changed outside passquorum to the audit");
     }
 }
 
-fn says_nothing_is_there(error: &DirectoryError) -> bool {
+fn means_no_profile(error: &DirectoryError) -> bool {
     error.retry == RetrySafety::Pointless
         && matches!(
             error.reason.code(),

@@ -35,7 +35,7 @@ impl ActivityHandler for Captcha {
         "captcha"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Blocks bots, without a third-party service."
     }
 
@@ -68,20 +68,20 @@ impl ActivityHandler for Captcha {
         input: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        let challenge = CaptchaCheck::of_step(context, *self).page_challenge(input)?;
-        Ok(form(challenge.text, self.difficulty, challenge.terms, pause_seconds(*self), texts))
+        let challenge = CaptchaCheck::for_step(context, *self).page_challenge(input)?;
+        Ok(build_form(challenge.text, self.difficulty, challenge.terms, pause_seconds(*self), texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(form("example".to_owned(), self.difficulty, (3, 4), pause_seconds(*self), sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form("example".to_owned(), self.difficulty, (3, 4), pause_seconds(*self), context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        let problems = CaptchaCheck::of_step(context, *self).judge(form).await?;
+        let problems = CaptchaCheck::for_step(context, *self).verify(form).await?;
         Ok(if problems.is_empty() { StepResult::passed() } else { StepResult::retry(problems) })
     }
 
-    fn shows_again(&self, field: &str) -> bool {
+    fn retains_input(&self, field: &str) -> bool {
         field == CHALLENGE_FIELD
     }
 }
@@ -94,75 +94,77 @@ pub struct CaptchaCheck<'a> {
     pub ports: &'a Ports,
     pub origin: VisitorOrigin,
     pub settings: Captcha,
-    pub draw: Box<DeriveBytesFn<'a>>,
+    pub derive_bytes: Box<DeriveBytesFn<'a>>,
 }
 
 pub(super) struct CaptchaChallenge {
-    made_at: Timestamp,
+    issued_at: Timestamp,
     pub(super) text: String,
     pub(super) terms: (u8, u8),
 }
 
 impl<'a> CaptchaCheck<'a> {
-    pub(super) fn of_step(context: &'a RunContext<'_>, settings: Captcha) -> Self {
-        let place = u32::try_from(context.progress.position).unwrap_or(u32::MAX);
+    pub(super) fn for_step(context: &'a RunContext<'_>, settings: Captcha) -> Self {
+        let position = u32::try_from(context.progress.position).unwrap_or(u32::MAX);
         let ports = &context.app.ports;
-        let draw = move |purpose: &str| context.progress.draw(ports, purpose, place);
-        Self { ports, origin: context.origin, settings, draw: Box::new(draw) }
+        let derive_bytes = move |purpose: &str| context.progress.derive_bytes(ports, purpose, position);
+        Self { ports, origin: context.origin, settings, derive_bytes: Box::new(derive_bytes) }
     }
 
-    fn made_at(&self, made_at: Timestamp) -> Result<CaptchaChallenge, AppError> {
-        let drawn = (self.draw)(&format!("captcha {}", made_at.0))?;
-        let [first, second, proof @ ..] = drawn;
-        let text = format!("{}.{}", made_at.0, HEXLOWER.encode(&proof[..12]));
-        Ok(CaptchaChallenge { made_at, text, terms: (2 + first % 18, 2 + second % 18) })
+    fn challenge_at(&self, issued_at: Timestamp) -> Result<CaptchaChallenge, AppError> {
+        let bytes = (self.derive_bytes)(&format!("captcha {}", issued_at.0))?;
+        let [first, second, proof @ ..] = bytes;
+        let text = format!("{}.{}", issued_at.0, HEXLOWER.encode(&proof[..12]));
+        Ok(CaptchaChallenge { issued_at, text, terms: (2 + first % 18, 2 + second % 18) })
     }
 
     /// The challenge in a form, if the realm issued it for this scope.
-    fn given(&self, form: &FormData) -> Result<Option<CaptchaChallenge>, AppError> {
-        let given = form.text(CHALLENGE_FIELD).unwrap_or("");
-        let Some(made_at) = given.split('.').next().and_then(|at| at.parse().ok()) else { return Ok(None) };
-        let ours = self.made_at(Timestamp(made_at))?;
-        let same: bool = ours.text.as_bytes().ct_eq(given.as_bytes()).into();
-        Ok(same.then_some(ours))
+    fn submitted_challenge(&self, form: &FormData) -> Result<Option<CaptchaChallenge>, AppError> {
+        let input = form.text(CHALLENGE_FIELD).unwrap_or("");
+        let Some(issued_at) = input.split('.').next().and_then(|at| at.parse().ok()) else { return Ok(None) };
+        let expected = self.challenge_at(Timestamp(issued_at))?;
+        let is_match: bool = expected.text.as_bytes().ct_eq(input.as_bytes()).into();
+        Ok(is_match.then_some(expected))
     }
 
     /// How much longer the visitor must wait before answering.
-    fn left(&self, challenge: &CaptchaChallenge) -> Option<Span> {
-        let waited = self.ports.now().since(challenge.made_at);
-        self.settings.pause.0.checked_sub(waited.0).filter(|left| *left > 0).map(Span)
+    fn remaining_delay(&self, challenge: &CaptchaChallenge) -> Option<Span> {
+        let waited = self.ports.now().since(challenge.issued_at);
+        self.settings.pause.0.checked_sub(waited.0).filter(|remaining| *remaining > 0).map(Span)
     }
 
     /// The form's challenge until the delay is over, and otherwise a new one.
     pub(super) fn page_challenge(&self, form: Option<&FormData>) -> Result<CaptchaChallenge, AppError> {
-        let kept = match form {
-            Some(form) => self.given(form)?.filter(|kept| self.left(kept).is_some()),
+        let previous = match form {
+            Some(form) => {
+                self.submitted_challenge(form)?.filter(|previous| self.remaining_delay(previous).is_some())
+            }
             None => None,
         };
-        kept.map_or_else(|| self.made_at(self.ports.now()), Ok)
+        previous.map_or_else(|| self.challenge_at(self.ports.now()), Ok)
     }
 
     /// Returns the errors in the answer. Empty if the visitor passes.
-    pub async fn judge(&self, form: &FormData) -> Result<FieldErrors, AppError> {
+    pub async fn verify(&self, form: &FormData) -> Result<FieldErrors, AppError> {
         let mut problems = FieldErrors::default();
-        let Some(challenge) = self.given(form)? else {
+        let Some(challenge) = self.submitted_challenge(form)? else {
             problems.add("", text::CAPTCHA_EXPIRED);
             return Ok(problems);
         };
-        let given = |field| form.text(field).map(str::trim).filter(|given| !given.is_empty());
-        let work = given("work").and_then(|number| number.parse().ok());
+        let value_of = |field| form.text(field).map(str::trim).filter(|input| !input.is_empty());
+        let work = value_of("work").and_then(|number| number.parse().ok());
         if work.is_some_and(|number| self.settings.is_solved(&challenge.text, number)) {
             return Ok(problems);
         }
-        let Some(sum) = given("sum") else {
+        let Some(sum) = value_of("sum") else {
             problems.add("sum", text::CAPTCHA_NOT_DONE);
             return Ok(problems);
         };
-        if let Some(left) = self.left(&challenge) {
-            problems.add("sum", text::too_early(left));
+        if let Some(remaining) = self.remaining_delay(&challenge) {
+            problems.add("sum", text::too_early(remaining));
             return Ok(problems);
         }
-        if !challenge.is_answered(sum) {
+        if !challenge.is_correct_sum(sum) {
             limits::count_source(self.ports, self.origin).await?;
             problems.add("sum", text::CAPTCHA_WRONG);
         }
@@ -171,9 +173,9 @@ impl<'a> CaptchaCheck<'a> {
 }
 
 impl CaptchaChallenge {
-    fn is_answered(&self, typed: &str) -> bool {
-        let (one, other) = self.terms;
-        passquorum_text::folded(typed).parse() == Ok(u16::from(one) + u16::from(other))
+    fn is_correct_sum(&self, input: &str) -> bool {
+        let (first, second) = self.terms;
+        passquorum_text::fold_case(input).parse() == Ok(u16::from(first) + u16::from(second))
     }
 }
 
@@ -182,15 +184,21 @@ pub(super) fn pause_seconds(settings: Captcha) -> u32 {
 }
 
 /// The form takes a proof of work or the answer to a question. Either is enough.
-pub(super) fn form(challenge: String, bits: u8, terms: (u8, u8), pause: u32, texts: &Texts) -> StepForm {
+pub(super) fn build_form(
+    challenge: String,
+    bits: u8,
+    terms: (u8, u8),
+    pause: u32,
+    texts: &Texts,
+) -> StepForm {
     const SUM_FIELD: &str = "sum";
-    let question = texts.say(&MessageKey("captcha-sum").with("one", terms.0).with("other", terms.1));
-    let wait = (pause > 0).then(|| texts.say(&MessageKey("captcha-pause").with("count", pause)));
+    let question = texts.format(&MessageKey("captcha-sum").with("one", terms.0).with("other", terms.1));
+    let wait = (pause > 0).then(|| texts.format(&MessageKey("captcha-pause").with("count", pause)));
     let hints = std::iter::once(texts.text("captcha-type")).chain(wait).collect();
-    let work = InputKind::Work { challenge: challenge.clone(), bits, instead: SUM_FIELD.to_owned() };
+    let work = InputKind::Work { challenge: challenge.clone(), bits, fallback_field: SUM_FIELD.to_owned() };
     StepForm::new("Captcha", texts.text("captcha-title"), texts)
-        .saying(Paragraph::soft([texts.text("captcha-lead")]))
-        .asking([
+        .with_text(Paragraph::muted([texts.text("captcha-lead")]))
+        .with_fields([
             StepField {
                 value: challenge,
                 ..StepField::new(CHALLENGE_FIELD, String::new(), InputKind::Fixed)
@@ -199,7 +207,7 @@ pub(super) fn form(challenge: String, bits: u8, terms: (u8, u8), pause: u32, tex
             StepField {
                 is_required: false,
                 hints,
-                ..StepField::typed(SUM_FIELD, question, TextInputKind::Number).long(None, 9)
+                ..StepField::text_input(SUM_FIELD, question, TextInputKind::Number).with_length(None, 9)
             },
         ])
 }

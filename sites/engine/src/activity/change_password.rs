@@ -9,7 +9,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::passwords::UserRules;
-use crate::run::{RunContext, StepResult, under_ticket};
+use crate::run::{RunContext, StepResult, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
@@ -27,7 +27,7 @@ impl ActivityHandler for ChangePassword {
         "change"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Changes the password. The user enters the current one on the same page."
     }
 
@@ -45,64 +45,67 @@ impl ActivityHandler for ChangePassword {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        new_password::page(context, true, &page_rules(context).await?, texts).await
+        new_password::show(context, true, &page_rules(context).await?, texts).await
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(new_password::example(true, sample))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(new_password::preview(true, context))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let mut problems = FieldErrors::default();
-        let current = problems.take("current", form.password("current"));
-        let new = new_password::chosen(form, &mut problems);
+        let current = problems.check("current", form.password("current"));
+        let new = new_password::parse(form, &mut problems);
         let (Some(current), Some(new)) = (current, new) else { return Ok(StepResult::retry(problems)) };
         if current.expose() == new.expose() {
             problems.add("new", text::SAME_AS_CURRENT);
         }
         // A refusal before the proof costs no attempt, but it may use only rules that hold for every name.
         if !new_password::has_password_policies(context) {
-            let rules = UserRules::before_proof(context.config(), context.policy()?);
-            rules.judge(context.app, &new, None, context.language(), &mut problems).await?;
+            let rules = UserRules::for_anonymous(context.config(), context.policy()?);
+            rules.validate(context.app, &new, None, context.language(), &mut problems).await?;
         }
         if !problems.is_empty() {
             return Ok(StepResult::retry(problems));
         }
-        if let PasswordCheckOutcome::Wrong(counted) = check_password::check(context, &current).await? {
+        if let PasswordCheckOutcome::Wrong(attempt) =
+            check_password::verify_password(context, &current).await?
+        {
             problems.add(
                 "current",
-                counted.left_after(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
+                attempt.attempts_left_message(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
             );
             return Ok(StepResult::retry(problems));
         }
-        let user = context.known_user()?.clone();
-        new_password::may_choose(context).await?;
-        let rules = new_password::rules_for(context).await?;
+        let user = context.require_user()?.clone();
+        new_password::check_may_change(context).await?;
+        let rules = new_password::load_rules(context).await?;
         let Some(accepted) =
-            rules.judge(context.app, &new, Some(&current), context.language(), &mut problems).await?
+            rules.validate(context.app, &new, Some(&current), context.language(), &mut problems).await?
         else {
             return Ok(StepResult::retry(problems));
         };
         let ports = context.app.ports.clone();
-        let directory = context.directory(&user).await?;
-        let reuse = rules.too_young(&ports, &*directory).await.or(accepted.reuse());
-        let delivery = context.delivery(&new, context.connected_accounts().await?).await?;
+        let directory = context.open_directory(&user).await?;
+        let reuse = rules.min_age_refusal(&ports, &*directory).await.or(accepted.reuse_refusal());
+        let delivery = context.prepare_delivery(&new, context.connected_accounts().await?).await?;
         let work = async move {
-            accepted.set_by(directory.change_password(&user, &current, &new), &ports, &*directory).await
+            accepted.set_with(directory.change_password(&user, &current, &new), &ports, &*directory).await
         };
-        let ticketed = delivery.after(under_ticket(context, TicketKind::Change, work).await?);
-        hooks::execute_ticketed(context, ticketed, |end| new_password::verdict(end, reuse)).await
+        let ticketed = delivery.run_after(prepare_change(context, TicketKind::Change, work).await?);
+        hooks::execute_ticketed(context, ticketed, |outcome| new_password::step_result(outcome, reuse)).await
     }
 }
 
 /// The rules that the page may show.
 pub(super) async fn page_rules(context: &RunContext<'_>) -> Result<UserRules, AppError> {
     let rules = match context.user().filter(|_| {
-        context.has_proved() && (new_password::has_password_policies(context) || context.delivers())
+        context.is_authenticated()
+            && (new_password::has_password_policies(context) || context.delivers_password())
     }) {
-        Some(_) => new_password::rules_for(context).await?,
-        None => UserRules::before_proof(context.config(), context.policy()?),
+        Some(_) => new_password::load_rules(context).await?,
+        None => UserRules::for_anonymous(context.config(), context.policy()?),
     };
-    rules.can_check(context.app).await?;
+    rules.ensure_breach_list(context.app).await?;
     Ok(rules)
 }

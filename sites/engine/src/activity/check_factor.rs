@@ -5,7 +5,7 @@ use crate::configuration::settings::{Setting, SettingInput, setting};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::methods;
-use crate::methods::{MethodOutcome, method};
+use crate::methods::{MethodOutcome, method_for};
 use crate::run::{ActivityState, RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
@@ -22,7 +22,7 @@ impl ActivityHandler for FactorAuthentication {
         "factor"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Asks for an authenticator app, a passkey, a recovery code, RADIUS, a message provider or an outside identity."
     }
 
@@ -47,41 +47,42 @@ impl ActivityHandler for FactorAuthentication {
         _: Option<&FormData>,
         _: &Texts,
     ) -> Result<StepForm, AppError> {
-        let method = method(&self.factor, &context.config().general.factors)?;
-        method.form(&context.claim(&self.factor)).await
+        let method = method_for(&self.factor, &context.config().general.factors)?;
+        method.build_form(&context.identity_claim(&self.factor)).await
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(method(&self.factor, sample.factors).ok()?.preview(sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(method_for(&self.factor, context.factors).ok()?.preview(context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        let method = method(&self.factor, &context.config().general.factors)?;
-        let turn = methods::submit(&*method, &context.claim(&self.factor), form).await?;
-        Ok(verdict(context, turn, MethodStrength::of(&self.factor), StepResult::passed()))
+        let method = method_for(&self.factor, &context.config().general.factors)?;
+        let outcome = methods::submit(&*method, &context.identity_claim(&self.factor), form).await?;
+        Ok(step_result(context, outcome, MethodStrength::for_factor(&self.factor), StepResult::passed()))
     }
 
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
-        let Ok(method) = method(&self.factor, &context.config().general.factors) else {
+        let Ok(method) = method_for(&self.factor, &context.config().general.factors) else {
             return Ok(Some("This factor is not set up."));
         };
-        let has_it = method.is_registered(context.claim(&self.factor).owner()).await?;
-        Ok((!has_it).then_some("The user has not registered this factor."))
+        let is_registered = method.is_registered(context.identity_claim(&self.factor).owner()).await?;
+        Ok((!is_registered).then_some("The user has not registered this factor."))
     }
 }
 
 /// What a turn of a dialogue means for the run. At its end the user has shown a factor of this strength, and `done` applies.
-pub(super) fn verdict(
+pub(super) fn step_result(
     context: &RunContext<'_>,
-    turn: MethodOutcome,
+    outcome: MethodOutcome,
     strength: MethodStrength,
-    done: StepResult,
+    on_done: StepResult,
 ) -> StepResult {
-    match turn {
-        MethodOutcome::Done => StepResult { strength, ..done },
+    match outcome {
+        MethodOutcome::Done => StepResult { strength, ..on_done },
         MethodOutcome::Rejected(problems) => StepResult::retry(problems),
-        MethodOutcome::Next(pending) => {
-            StepResult::stay(ActivityState { pending, ..context.progress.clone().tried().within })
-        }
+        MethodOutcome::Next(pending) => StepResult::stay(ActivityState {
+            pending,
+            ..context.progress.clone().with_next_try().activity_state
+        }),
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Invariant: every check of the account is made again for a repeated form, or before the passcode is spent.
 
-use super::one_time_code::spend;
+use super::one_time_code::spend_code;
 use super::{ActivityHandler, PreviewContext, private_address};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
@@ -30,7 +30,7 @@ impl ActivityHandler for PasscodeAuthentication {
         "passcode"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Asks for a passcode from the helpdesk, which works only once."
     }
 
@@ -48,39 +48,47 @@ impl ActivityHandler for PasscodeAuthentication {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        Ok(form(texts))
+        Ok(build_form(texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(form(sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form(context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let mut problems = FieldErrors::default();
-        let Ok(typed) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
-            let least = PasscodeText::MIN_LENGTH;
-            let most = PasscodeText::MAX_LENGTH;
-            problems.add("passcode", MessageKey("not-a-passcode").with("least", least).with("most", most));
+        let Ok(input) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
+            let min_len = PasscodeText::MIN_LENGTH;
+            let max_len = PasscodeText::MAX_LENGTH;
+            problems
+                .add("passcode", MessageKey("not-a-passcode").with("least", min_len).with("most", max_len));
             return Ok(StepResult::retry(problems));
         };
-        let (source, secret) = hashed(context, &typed).await?;
-        let by = |subject, secret| Action::SpendPasscode { subject, secret };
-        let result =
-            spend(context, "passcode", text::WRONG_PASSCODE, secret, typed.guessable_as(), by).await?;
+        let (source, secret) = resolve_passcode(context, &input).await?;
+        let to_action = |subject, secret| Action::SpendPasscode { subject, secret };
+        let result = spend_code(
+            context,
+            "passcode",
+            text::WRONG_PASSCODE,
+            secret,
+            input.guessable_method(),
+            to_action,
+        )
+        .await?;
         if result.is_passed() {
             // The user may have become privileged after the assignment.
             if source == PasscodeSource::Helpdesk {
-                let standing = context.standing().await?;
-                if standing.may_be_privileged() {
-                    let reason = if standing.is_unknown() {
+                let status = context.standing().await?;
+                if status.may_be_privileged() {
+                    let reason = if status.is_unknown() {
                         MessageKey("standing-unknown")
                     } else {
                         text::PASSCODE_NOT_FOR_STAFF
                     };
-                    return Err(AppError::new(ErrorCode::Forbidden).saying(reason));
+                    return Err(AppError::new(ErrorCode::Forbidden).with_message(reason));
                 }
             }
-            proof_basis::verify_proved(context).await?;
+            proof_basis::verify_after_proof(context).await?;
             private_address::drop_after_passcode(context).await?;
         }
         Ok(result)
@@ -88,41 +96,41 @@ impl ActivityHandler for PasscodeAuthentication {
 
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
         let ports = &context.app.ports;
-        let state = ports.current().await?;
-        let has_one = state.passcode(context.subject(), ports.now()).is_some_and(|held| held.link.is_none());
-        Ok((!has_one).then_some("The user currently has no passcode."))
+        let state = ports.current_state().await?;
+        let has_passcode =
+            state.passcode(context.subject(), ports.now()).is_some_and(|stored| stored.link.is_none());
+        Ok((!has_passcode).then_some("The user currently has no passcode."))
     }
 }
 
 /// Who has assigned the typed passcode, and the hash to spend. One that a new password has ended gets a hash that matches nothing.
-async fn hashed(
+async fn resolve_passcode(
     context: &RunContext<'_>,
-    typed: &PasscodeText,
+    input: &PasscodeText,
 ) -> Result<(PasscodeSource, KeyedHash), AppError> {
     let ports = &context.app.ports;
     let subject = context.subject();
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let now = ports.now();
-    let held = state.passcode(subject, now);
-    let of_administrator = passcodes::secret(ports, PasscodeSource::Administrator, subject, typed)?;
+    let stored = state.passcode(subject, now);
+    let admin_secret = passcodes::hash_passcode(ports, PasscodeSource::Administrator, subject, input)?;
     let is_repeated =
-        matches!(state.answered(context.progress.spending(ports, of_administrator)?), Some(Ok(_)));
-    let (source, secret) = if is_repeated || held.is_some_and(|held| held.is(&of_administrator, now)) {
-        (PasscodeSource::Administrator, of_administrator)
+        matches!(state.stored_outcome(context.progress.spend_request_id(ports, admin_secret)?), Some(Ok(_)));
+    let (source, secret) = if is_repeated || stored.is_some_and(|stored| stored.matches(&admin_secret, now)) {
+        (PasscodeSource::Administrator, admin_secret)
     } else {
-        (PasscodeSource::Helpdesk, passcodes::secret(ports, PasscodeSource::Helpdesk, subject, typed)?)
+        (PasscodeSource::Helpdesk, passcodes::hash_passcode(ports, PasscodeSource::Helpdesk, subject, input)?)
     };
     let has_ended = matches!(
-        (&context.progress.subject, held),
-        (RunSubject::User { basis: Some(basis), .. }, Some(held)) if !held.survives(basis.password)
+        (&context.progress.subject, stored),
+        (RunSubject::User { basis: Some(basis), .. }, Some(stored)) if !stored.is_valid_for(basis.password)
     );
     Ok((source, if has_ended { KeyedHash(secret.0.map(|byte| !byte)) } else { secret }))
 }
 
-pub(super) fn form(texts: &Texts) -> StepForm {
+pub(super) fn build_form(texts: &Texts) -> StepForm {
     StepForm::new("AuthenticateWithPasscode", texts.text("passcode-title"), texts)
-        .saying(Paragraph::soft([texts.text("passcode-lead")]))
-        .asking(
-            [StepField::typed("passcode", texts.text("passcode"), TextInputKind::Passcode).long(None, 64)],
-        )
+        .with_text(Paragraph::muted([texts.text("passcode-lead")]))
+        .with_fields([StepField::text_input("passcode", texts.text("passcode"), TextInputKind::Passcode)
+            .with_length(None, 64)])
 }

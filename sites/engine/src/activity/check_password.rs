@@ -5,7 +5,7 @@ use crate::attempt::CountedAttempt;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
-use crate::run::{RunContext, StepResult, count_typed};
+use crate::run::{RunContext, StepResult, count_attempt};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
@@ -24,7 +24,7 @@ impl ActivityHandler for PasswordAuthentication {
         "password"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Asks for the domain password; wrong ones count towards the lockout."
     }
 
@@ -38,24 +38,28 @@ impl ActivityHandler for PasswordAuthentication {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        Ok(form(texts))
+        Ok(build_form(texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(form(sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form(context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let mut problems = FieldErrors::default();
-        let Some(password) = problems.take("password", form.password("password")) else {
+        let Some(password) = problems.check("password", form.password("password")) else {
             return Ok(StepResult::retry(problems));
         };
-        match check(context, &password).await? {
+        match verify_password(context, &password).await? {
             PasswordCheckOutcome::Correct => Ok(StepResult::passed()),
-            PasswordCheckOutcome::Wrong(counted) => {
+            PasswordCheckOutcome::Wrong(attempt) => {
                 problems.add(
                     "password",
-                    counted.left_after(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
+                    attempt.attempts_left_message(
+                        text::WRONG_PASSWORD,
+                        context.policy()?,
+                        &context.app.ports,
+                    )?,
                 );
                 Ok(StepResult::retry(problems))
             }
@@ -63,10 +67,14 @@ impl ActivityHandler for PasswordAuthentication {
     }
 }
 
-pub(super) fn form(texts: &Texts) -> StepForm {
+pub(super) fn build_form(texts: &Texts) -> StepForm {
     StepForm::new("AuthenticateWithPassword", texts.text("password-title"), texts)
-        .saying(Paragraph::soft([texts.text("password-lead")]))
-        .asking([StepField::typed("password", texts.text("label-password"), TextInputKind::Password)])
+        .with_text(Paragraph::muted([texts.text("password-lead")]))
+        .with_fields([StepField::text_input(
+            "password",
+            texts.text("label-password"),
+            TextInputKind::Password,
+        )])
 }
 
 /// How a password check ended.
@@ -77,21 +85,21 @@ pub(crate) enum PasswordCheckOutcome {
 }
 
 /// Counts an attempt, tries the password, and reports how it ended.
-pub(crate) async fn check(
+pub(crate) async fn verify_password(
     context: &RunContext<'_>,
     password: &Password,
 ) -> Result<PasswordCheckOutcome, AppError> {
     let ports = &context.app.ports;
-    let counted = count_typed(context, Some(GuessableMethod::Password), [password.expose()]).await?;
-    let right = match context.user() {
+    let attempt = count_attempt(context, Some(GuessableMethod::Password), [password.expose()]).await?;
+    let is_correct = match context.user() {
         None => false,
         Some(user) => {
-            let directory = context.directory(user).await?;
-            let record = directory.read(user).await?;
+            let directory = context.open_directory(user).await?;
+            let record = directory.read_user(user).await?;
             let check = directory.check_password(&record, password).await?;
             matches!(check, PasswordCheck::Right | PasswordCheck::RightButMustChange)
         }
     };
-    counted.decide(ports, right).await?;
-    Ok(if right { PasswordCheckOutcome::Correct } else { PasswordCheckOutcome::Wrong(counted) })
+    attempt.commit_result(ports, is_correct).await?;
+    Ok(if is_correct { PasswordCheckOutcome::Correct } else { PasswordCheckOutcome::Wrong(attempt) })
 }

@@ -34,7 +34,7 @@ impl ActivityHandler for AuthenticationMethods {
         "methods"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Lets the user choose one or more methods to prove who they are."
     }
 
@@ -48,53 +48,55 @@ impl ActivityHandler for AuthenticationMethods {
         input: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        if let Some((_, method)) = chosen(context, self) {
-            let page = handler(&method.activity()).show(context, input, texts).await?;
-            return Ok(with_way_back(page, texts));
+        if let Some((_, method)) = selected_method(context, self) {
+            let page = handler(&method.to_activity()).show(context, input, texts).await?;
+            return Ok(with_back_button(page, texts));
         }
-        if is_first_release(context) {
-            return Ok(form(&self.offered, texts));
+        if needs_legacy_form(context) {
+            return Ok(build_legacy_form(&self.offered, texts));
         }
         let texts = context.texts();
-        let has_passed = context.progress.within.passed != 0;
-        let mut form = choice(&offers(context, self).await?, &context.config().general.factors, &texts);
+        let has_passed = context.progress.activity_state.passed_methods != 0;
+        let mut form =
+            build_form(&available_methods(context, self).await?, &context.config().general.factors, &texts);
         if has_passed {
             form.title = texts.text("methods-another-title");
-            form.text = vec![Paragraph::soft([texts.text("methods-another-lead")])];
-        } else if self.needs.missing(&[]) > 1 {
+            form.text = vec![Paragraph::muted([texts.text("methods-another-lead")])];
+        } else if self.needs.missing_count(&[]) > 1 {
             let has_passkey = self.offered.contains(&AuthenticationMethod::Factor(Factor::Passkey));
             let needed = match self.needs.passkey_suffices && has_passkey {
                 true => MessageKey("methods-needed-or-passkey"),
                 false => MessageKey("methods-needed"),
             };
-            form.text.push(texts.say(&needed.with("count", self.needs.missing(&[]))).into());
+            form.text.push(texts.format(&needed.with("count", self.needs.missing_count(&[]))).into());
         }
         Ok(form)
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(choice(&remaining::all(&self.offered), sample.factors, sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form(&remaining::with_indices(&self.offered), context.factors, context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        let Some((place, method)) = chosen(context, self) else {
-            return choose(context, self, form).await;
+        let Some((index, method)) = selected_method(context, self) else {
+            return select_method(context, self, form).await;
         };
         if form.text(OTHER_METHOD_BUTTON).is_some() {
             // The run still remembers that a code was sent by mail.
-            let within = ActivityState { method: None, pending: None, ..context.progress.within.clone() };
-            return Ok(StepResult::stay(within));
+            let state =
+                ActivityState { method: None, pending: None, ..context.progress.activity_state.clone() };
+            return Ok(StepResult::stay(state));
         }
-        let result = handler(&method.activity()).submit(context, form).await?;
+        let result = handler(&method.to_activity()).submit(context, form).await?;
         if !result.is_passed() {
             return Ok(result);
         }
-        Ok(StepResult { strength: result.strength, ..passed(context, self, place).await? })
+        Ok(StepResult { strength: result.strength, ..complete_method(context, self, index).await? })
     }
 
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
-        Ok(match RemainingMethods::after(context, self, 0).await? {
-            RemainingMethods::TooFew if self.takes_any_one() => {
+        Ok(match RemainingMethods::for_user(context, self, 0).await? {
+            RemainingMethods::TooFew if self.accepts_any_one() => {
                 Some("The user cannot use any of these methods.")
             }
             RemainingMethods::TooFew => Some("The user cannot use enough of these methods."),
@@ -106,18 +108,18 @@ impl ActivityHandler for AuthenticationMethods {
 /// Whether the user has enough methods to pass the policy's list, without the questions that users are moving away from.
 pub(super) async fn can_pass_list(context: &RunContext<'_>) -> Result<bool, AppError> {
     let Some(choice) = context.policy()?.method_choice() else { return Ok(true) };
-    Ok(!matches!(RemainingMethods::after(context, &choice, 0).await?, RemainingMethods::TooFew))
+    Ok(!matches!(RemainingMethods::for_user(context, &choice, 0).await?, RemainingMethods::TooFew))
 }
 
 /// Whether a recovery code is among the methods by which the user has just passed the present step.
 pub(crate) fn used_recovery_code(context: &RunContext<'_>) -> bool {
     match context.activity() {
         Some(Activity::AuthenticationMethods(methods)) => {
-            let within = &context.progress.within;
-            let used = within.passed | within.method.map_or(0, remaining::bit);
-            let mut offered = remaining::all(&methods.offered).into_iter();
-            offered.any(|(place, method)| {
-                used & remaining::bit(place) != 0 && method.factor() == Some(&Factor::RecoveryCode)
+            let state = &context.progress.activity_state;
+            let used = state.passed_methods | state.method.map_or(0, remaining::method_bit);
+            let mut offered = remaining::with_indices(&methods.offered).into_iter();
+            offered.any(|(index, method)| {
+                used & remaining::method_bit(index) != 0 && method.factor() == Some(&Factor::RecoveryCode)
             })
         }
         Some(other) => other.factors().any(|factor| *factor == Factor::RecoveryCode),
@@ -126,42 +128,46 @@ pub(crate) fn used_recovery_code(context: &RunContext<'_>) -> bool {
 }
 
 /// Whether nodes of the first release may draw the choice. They know it only as the list of all methods.
-fn is_first_release(context: &RunContext<'_>) -> bool {
-    context.app.ports.consensus.local().level() < FeatureLevel::SEVENTH
+fn needs_legacy_form(context: &RunContext<'_>) -> bool {
+    context.app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH
 }
 
-pub(super) fn chosen<'m>(
+pub(super) fn selected_method<'m>(
     context: &RunContext<'_>,
     methods: &'m AuthenticationMethods,
 ) -> Option<OfferedMethod<'m>> {
-    let place = context.progress.within.method?;
-    Some((place, methods.offered.get(usize::from(place))?))
+    let index = context.progress.activity_state.method?;
+    Some((index, methods.offered.get(usize::from(index))?))
 }
 
 /// The methods that the visitor can choose from now.
-async fn offers<'m>(
+async fn available_methods<'m>(
     context: &RunContext<'_>,
     methods: &'m AuthenticationMethods,
 ) -> Result<Vec<OfferedMethod<'m>>, AppError> {
-    if context.is_stranger() || is_first_release(context) {
-        return Ok(remaining::all(&methods.offered));
+    if context.is_anonymous() || needs_legacy_form(context) {
+        return Ok(remaining::with_indices(&methods.offered));
     }
-    match RemainingMethods::after(context, methods, context.progress.within.passed).await? {
+    match RemainingMethods::for_user(context, methods, context.progress.activity_state.passed_methods).await?
+    {
         RemainingMethods::OneOf(offers) => Ok(offers),
-        RemainingMethods::TooFew => Err(explain_too_few(context).await?),
+        RemainingMethods::TooFew => Err(too_few_error(context).await?),
         // The user has left a privileged group since the last proof.
-        RemainingMethods::Nothing => Err(crate::run::task_changed()),
+        RemainingMethods::Nothing => Err(crate::run::task_changed_error()),
     }
 }
 
-async fn choose(
+async fn select_method(
     context: &RunContext<'_>,
     methods: &AuthenticationMethods,
     form: &FormData,
 ) -> Result<StepResult, AppError> {
-    let wanted = form.text("method").and_then(|place| place.parse::<u8>().ok());
-    if offers(context, methods).await?.iter().any(|(place, _)| Some(*place) == wanted) {
-        return Ok(StepResult::stay(ActivityState { method: wanted, ..context.progress.within.clone() }));
+    let selected = form.text("method").and_then(|index| index.parse::<u8>().ok());
+    if available_methods(context, methods).await?.iter().any(|(index, _)| Some(*index) == selected) {
+        return Ok(StepResult::stay(ActivityState {
+            method: selected,
+            ..context.progress.activity_state.clone()
+        }));
     }
     let mut problems = FieldErrors::default();
     problems.add("method", text::CHOOSE_METHOD);
@@ -169,57 +175,58 @@ async fn choose(
 }
 
 /// The result after the user has passed the method at this place.
-async fn passed(
+async fn complete_method(
     context: &RunContext<'_>,
     methods: &AuthenticationMethods,
-    place: u8,
+    index: u8,
 ) -> Result<StepResult, AppError> {
-    if methods.takes_any_one() {
+    if methods.accepts_any_one() {
         return Ok(StepResult::passed());
     }
-    let passed = context.progress.within.passed | remaining::bit(place);
-    match RemainingMethods::after(context, methods, passed).await? {
+    let passed_methods = context.progress.activity_state.passed_methods | remaining::method_bit(index);
+    match RemainingMethods::for_user(context, methods, passed_methods).await? {
         RemainingMethods::Nothing => Ok(StepResult::passed()),
-        RemainingMethods::TooFew => Err(explain_too_few(context).await?),
-        RemainingMethods::OneOf(_) => {
-            Ok(StepResult::stay(ActivityState { passed, ..context.progress.within.afresh() }))
-        }
+        RemainingMethods::TooFew => Err(too_few_error(context).await?),
+        RemainingMethods::OneOf(_) => Ok(StepResult::stay(ActivityState {
+            passed_methods,
+            ..context.progress.activity_state.restarted()
+        })),
     }
 }
 
-async fn explain_too_few(context: &RunContext<'_>) -> Result<AppError, AppError> {
-    let state = context.app.ports.current().await?;
+async fn too_few_error(context: &RunContext<'_>) -> Result<AppError, AppError> {
+    let state = context.app.ports.current_state().await?;
     let is_lost = context.factor_status(&state).await? == FactorStatus::Lost;
     let reason = if is_lost { MessageKey("confirm-no-way") } else { MessageKey("methods-too-few") };
-    Ok(AppError::new(ErrorCode::Forbidden).saying(reason))
+    Ok(AppError::new(ErrorCode::Forbidden).with_message(reason))
 }
 
 /// The choice as nodes of the first release describe it.
-pub(super) fn form(offered: &[AuthenticationMethod], texts: &Texts) -> StepForm {
-    choice(&remaining::all(offered), &FactorSettings::default(), texts)
+pub(super) fn build_legacy_form(offered: &[AuthenticationMethod], texts: &Texts) -> StepForm {
+    build_form(&remaining::with_indices(offered), &FactorSettings::default(), texts)
 }
 
-fn choice(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Texts) -> StepForm {
-    let option = |(place, method): &OfferedMethod<'_>| {
+fn build_form(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Texts) -> StepForm {
+    let option = |(index, method): &OfferedMethod<'_>| {
         let label = match method {
             AuthenticationMethod::Questions(_) => texts.text("method-questions"),
             AuthenticationMethod::Password(_) => texts.text("method-password"),
             AuthenticationMethod::MailCode(_) => texts.text("method-mail-code"),
-            AuthenticationMethod::Factor(factor) => methods::method(factor, factors).ok()?.label(texts),
+            AuthenticationMethod::Factor(factor) => methods::method_for(factor, factors).ok()?.label(texts),
         };
-        Some(StepChoice { value: place.to_string(), label })
+        Some(StepChoice { value: index.to_string(), label })
     };
     let options: Vec<_> = offers.iter().filter_map(option).collect();
     let value = options.first().map(|first| first.value.clone()).unwrap_or_default();
     let method =
         StepField::new("method", texts.text("methods"), InputKind::Choice { options, is_open: true });
     StepForm::new("AuthenticationMethods", texts.text("methods-title"), texts)
-        .saying(Paragraph::soft([texts.text("methods-lead")]))
-        .asking([StepField { value, ..method }])
+        .with_text(Paragraph::muted([texts.text("methods-lead")]))
+        .with_fields([StepField { value, ..method }])
 }
 
 /// Adds the button that leads back to the choice of methods.
-pub(super) fn with_way_back(mut form: StepForm, texts: &Texts) -> StepForm {
+pub(super) fn with_back_button(mut form: StepForm, texts: &Texts) -> StepForm {
     form.buttons.push(StepButton::new(OTHER_METHOD_BUTTON, texts.text("choose-another-way")));
     form
 }

@@ -17,40 +17,42 @@ use passquorum_domain::policy::workflow::{Factor, MethodStrength};
 pub(super) const BACK_BUTTON: &str = "back";
 
 /// The page that stands in for the activity's own one until the user has confirmed.
-pub(super) async fn page(context: &RunContext<'_>) -> Result<Option<StepForm>, AppError> {
-    let GuardDecision::NeedsConfirmation(ways) = context.clearance().await? else { return Ok(None) };
+pub(super) async fn show_if_needed(context: &RunContext<'_>) -> Result<Option<StepForm>, AppError> {
+    let GuardDecision::NeedsConfirmation(factors) = context.authorize_method_change().await? else {
+        return Ok(None);
+    };
     let texts = context.texts();
-    if let Some(mut page) = factor_page(context, &ways).await? {
+    if let Some(mut page) = show_factor(context, &factors).await? {
         page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("choose-another-way")));
         return Ok(Some(page));
     }
     let mut page =
-        StepForm::new(methods::AUTH_FORM_KIND, texts.text("confirm-title"), &texts).ending_with([]);
-    page.groups.push(choice(&ways, &context.config().general.factors, &texts));
+        StepForm::new(methods::AUTH_FORM_KIND, texts.text("confirm-title"), &texts).with_buttons([]);
+    page.groups.push(factor_buttons(&factors, &context.config().general.factors, &texts));
     Ok(Some(page))
 }
 
-/// The permit for the activity. Without one the form belongs to [`page`], and this returns its result.
-pub(super) async fn permit(
+/// The permit for the activity. Without one the form belongs to [`show_if_needed`], and this returns its result.
+pub(super) async fn obtain_permit(
     context: &RunContext<'_>,
     form: &FormData,
 ) -> Result<Result<ChangePermit, StepResult>, AppError> {
-    Ok(match context.clearance().await? {
+    Ok(match context.authorize_method_change().await? {
         GuardDecision::Granted(permit) => Ok(permit),
-        GuardDecision::NeedsConfirmation(ways) => Err(submit(context, &ways, form).await?),
+        GuardDecision::NeedsConfirmation(factors) => Err(submit(context, &factors, form).await?),
     })
 }
 
 /// A button for each way to confirm, and what to do without any.
-pub(super) fn choice(ways: &[Factor], settings: &FactorSettings, texts: &Texts) -> StepFieldGroup {
-    let way = |factor: &Factor| {
+pub(super) fn factor_buttons(factors: &[Factor], settings: &FactorSettings, texts: &Texts) -> StepFieldGroup {
+    let to_button = |factor: &Factor| {
         Some(StepField::button(
-            button(factor),
-            methods::method(factor, settings).ok()?.label(texts),
+            button_name(factor),
+            methods::method_for(factor, settings).ok()?.label(texts),
             String::new(),
         ))
     };
-    let mut fields: Vec<_> = ways.iter().filter_map(way).collect();
+    let mut fields: Vec<_> = factors.iter().filter_map(to_button).collect();
     let advice = if fields.is_empty() {
         StepField::new(StepForm::NEEDS_PASSCODE, texts.text("confirm-no-way"), InputKind::Note)
     } else {
@@ -61,49 +63,51 @@ pub(super) fn choice(ways: &[Factor], settings: &FactorSettings, texts: &Texts) 
 }
 
 /// The factor that the user has chosen to confirm with. It may be no way any more: a repeated form has used up the last code.
-fn chosen<'c>(context: &RunContext<'c>) -> Option<&'c Factor> {
-    match &context.progress.within.detour {
+fn selected_factor<'c>(context: &RunContext<'c>) -> Option<&'c Factor> {
+    match &context.progress.activity_state.nested_dialogue {
         Some(NestedDialogue::Confirm(factor)) => Some(factor),
         Some(NestedDialogue::Register(_)) | None => None,
     }
 }
 
 /// The page of the chosen factor, while it is one of the ways.
-pub(super) async fn factor_page(
+pub(super) async fn show_factor(
     context: &RunContext<'_>,
-    ways: &[Factor],
+    factors: &[Factor],
 ) -> Result<Option<StepForm>, AppError> {
-    let Some(factor) = chosen(context).filter(|factor| ways.contains(factor)) else { return Ok(None) };
-    let method = methods::method(factor, &context.config().general.factors)?;
-    method.form(&context.claim(factor)).await.map(Some)
+    let Some(factor) = selected_factor(context).filter(|factor| factors.contains(factor)) else {
+        return Ok(None);
+    };
+    let method = methods::method_for(factor, &context.config().general.factors)?;
+    method.build_form(&context.identity_claim(factor)).await.map(Some)
 }
 
 /// Handles the choice of a factor, or a form of the chosen one.
 pub(super) async fn submit(
     context: &RunContext<'_>,
-    ways: &[Factor],
+    factors: &[Factor],
     form: &FormData,
 ) -> Result<StepResult, AppError> {
-    let first_page = context.progress.within.afresh();
-    if let Some(factor) = ways.iter().find(|factor| form.text(&button(factor)).is_some()) {
+    let first_page = context.progress.activity_state.restarted();
+    if let Some(factor) = factors.iter().find(|factor| form.text(&button_name(factor)).is_some()) {
         return Ok(StepResult::stay(ActivityState {
-            detour: Some(NestedDialogue::Confirm(factor.clone())),
+            nested_dialogue: Some(NestedDialogue::Confirm(factor.clone())),
             ..first_page
         }));
     }
-    let Some(factor) = chosen(context).filter(|_| form.text(BACK_BUTTON).is_none()) else {
+    let Some(factor) = selected_factor(context).filter(|_| form.text(BACK_BUTTON).is_none()) else {
         return Ok(StepResult::stay(first_page));
     };
-    let method = methods::method(factor, &context.config().general.factors)?;
-    let turn = methods::submit(&*method, &context.claim(factor), form).await?;
-    Ok(check_factor::verdict(
+    let method = methods::method_for(factor, &context.config().general.factors)?;
+    let outcome = methods::submit(&*method, &context.identity_claim(factor), form).await?;
+    Ok(check_factor::step_result(
         context,
-        turn,
-        MethodStrength::of(factor),
+        outcome,
+        MethodStrength::for_factor(factor),
         StepResult::after_ticket(NextStep::Stay(first_page)),
     ))
 }
 
-fn button(factor: &Factor) -> String {
+fn button_name(factor: &Factor) -> String {
     format!("confirm-{factor}")
 }

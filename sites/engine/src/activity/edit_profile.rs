@@ -8,7 +8,7 @@ use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::profiles::profile_store::{self, RegisteredProfile};
 use crate::profiles::stored_answers;
-use crate::run::{RunContext, StepResult, TicketedOutcome, under_ticket};
+use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{
     InputKind, Legend, Paragraph, StepButton, StepChoice, StepField, StepFieldGroup, StepForm, TextInputKind,
@@ -37,7 +37,7 @@ impl ActivityHandler for EditProfile {
         "profile"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Lets the user choose new security questions and answers."
     }
 
@@ -66,33 +66,43 @@ impl ActivityHandler for EditProfile {
         input: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        if let Some(page) = confirm::page(context).await? {
+        if let Some(page) = confirm::show_if_needed(context).await? {
             return Ok(page);
         }
         let qa = &context.policy()?.qa;
-        Ok(form(load_slots(context, qa, input).await?, qa.min_answer_length, qa.min_question_length, texts))
+        Ok(build_form(
+            load_slots(context, qa, input).await?,
+            qa.min_answer_length,
+            qa.min_question_length,
+            texts,
+        ))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         // The page of a user who registers for the first time.
-        let qa = &sample.policy.qa;
-        Some(form(slots(qa, sample.language), qa.min_answer_length, qa.min_question_length, sample.texts))
+        let qa = &context.policy.qa;
+        Some(build_form(
+            empty_slots(qa, context.language),
+            qa.min_answer_length,
+            qa.min_question_length,
+            context.texts,
+        ))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        let permit = match confirm::permit(context, form).await? {
+        let permit = match confirm::obtain_permit(context, form).await? {
             Ok(permit) => permit,
             Err(result) => return Ok(result),
         };
         let qa = &context.policy()?.qa;
         let mut problems = FieldErrors::default();
-        let answers = answers_of(qa, context.language(), form, &mut problems);
+        let answers = parse_answers(qa, context.language(), form, &mut problems);
         if !problems.is_empty() {
             return Ok(StepResult::retry(problems));
         }
         let app = context.app;
-        let user = context.known_user()?.clone();
-        let directory = context.directory(&user).await?;
+        let user = context.require_user()?.clone();
+        let directory = context.open_directory(&user).await?;
         let expected = directory.read_profile(&user).await?;
         let mut salts = (0..answers.len())
             .map(|_| {
@@ -103,21 +113,22 @@ impl ActivityHandler for EditProfile {
             .collect::<Vec<_>>()
             .into_iter();
         let cost = app.settings.answer_cost;
-        let kept = stored_answers::of(&*app.ports.vault, user.guid, qa, &answers)?;
-        let level = app.ports.consensus.local().level();
-        let register = move || QaProfile::register(answers, level, cost, || salts.next().unwrap_or_default());
-        let profile = stored_answers::put(app.hasher.run(register).await??, kept);
-        let private_address = profile_store::open(&app.ports, &user, &expected).private_address();
+        let sealed_answers = stored_answers::seal_all(&*app.ports.vault, user.guid, qa, &answers)?;
+        let level = app.ports.consensus.local_state().level();
+        let register =
+            move || QaProfile::from_answers(answers, level, cost, || salts.next().unwrap_or_default());
+        let profile = stored_answers::attach(app.hasher.run(register).await??, sealed_answers);
+        let private_address = profile_store::open(&app.ports, &user, &expected).into_private_address();
         let profile = QaProfile { private_address, ..profile };
-        let registered = RegisteredProfile { profile, made_under: RequirementsDigest::of(qa) };
+        let registered = RegisteredProfile { profile, requirements: RequirementsDigest::from_policy(qa) };
         let sealed = profile_store::seal_for(&app.ports, &user, registered, &expected)?;
         let work =
             async move { profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await };
-        let ticketed = under_ticket(context, TicketKind::WriteProfile, work).await?;
-        hooks::execute_ticketed(context, ticketed, verdict).await
+        let ticketed = prepare_change(context, TicketKind::WriteProfile, work).await?;
+        hooks::execute_ticketed(context, ticketed, step_result).await
     }
 
-    fn shows_again(&self, field: &str) -> bool {
+    fn retains_input(&self, field: &str) -> bool {
         field.starts_with("question-")
     }
 }
@@ -150,7 +161,7 @@ pub(super) async fn load_slots(
     qa: &QaPolicy,
     form: Option<&FormData>,
 ) -> Result<Vec<ProfileSlot>, AppError> {
-    let mut slots = slots(qa, context.language());
+    let mut slots = empty_slots(qa, context.language());
     match form {
         Some(form) => {
             for (index, slot) in slots.iter_mut().enumerate() {
@@ -158,11 +169,11 @@ pub(super) async fn load_slots(
             }
         }
         None => {
-            let user = context.known_user()?;
-            let held = context.directory(user).await?.read_profile(user).await?;
-            let profile = profile_store::open(&context.app.ports, user, &held).profile();
+            let user = context.require_user()?;
+            let stored = context.open_directory(user).await?.read_profile(user).await?;
+            let profile = profile_store::open(&context.app.ports, user, &stored).into_profile();
             if let Some(profile) = profile {
-                keep_choices(&mut slots, &profile);
+                prefill_slots(&mut slots, &profile);
             }
         }
     }
@@ -170,39 +181,44 @@ pub(super) async fn load_slots(
 }
 
 /// The form, empty, with the questions in one language.
-fn slots(qa: &QaPolicy, language: Option<&Language>) -> Vec<ProfileSlot> {
-    let said = |question: &SecurityQuestion| {
-        SecurityQuestion::new(question.id, question.kind, question.said_in(language))
+fn empty_slots(qa: &QaPolicy, language: Option<&Language>) -> Vec<ProfileSlot> {
+    let localize = |question: &SecurityQuestion| {
+        SecurityQuestion::new(question.id, question.kind, question.localize(language))
     };
-    let optional: Vec<_> = qa.of_kind(QuestionKind::Optional).map(said).collect();
-    let of_kind = |kind| qa.of_kind(kind).map(said).map(SlotKind::Mandatory);
-    let given = of_kind(QuestionKind::Mandatory).chain(of_kind(QuestionKind::Helpdesk));
+    let optional: Vec<_> = qa.questions_of_kind(QuestionKind::Optional).map(localize).collect();
+    let of_kind = |kind| qa.questions_of_kind(kind).map(localize).map(SlotKind::Mandatory);
+    let mandatory = of_kind(QuestionKind::Mandatory).chain(of_kind(QuestionKind::Helpdesk));
     let picked = (0..qa.optional_to_register).map(|_| SlotKind::Optional(optional.clone()));
-    let own = (0..qa.user_defined_to_register).map(|_| SlotKind::Own);
-    let is_kept = |kind: &SlotKind| match kind {
-        SlotKind::Mandatory(question) => qa.keeps_answers(question.kind),
+    let user_defined = (0..qa.user_defined_to_register).map(|_| SlotKind::Own);
+    let is_stored = |kind: &SlotKind| match kind {
+        SlotKind::Mandatory(question) => qa.stores_answers(question.kind),
         SlotKind::Optional(_) | SlotKind::Own => false,
     };
-    let slot = |kind| ProfileSlot { is_kept: is_kept(&kind), kind, chosen: String::new() };
-    given.chain(picked).chain(own).map(slot).collect()
+    let slot = |kind| ProfileSlot { is_kept: is_stored(&kind), kind, chosen: String::new() };
+    mandatory.chain(picked).chain(user_defined).map(slot).collect()
 }
 
-pub(super) fn form(slots: Vec<ProfileSlot>, min_answer: u32, min_question: u32, texts: &Texts) -> StepForm {
+pub(super) fn build_form(
+    slots: Vec<ProfileSlot>,
+    min_answer: u32,
+    min_question: u32,
+    texts: &Texts,
+) -> StepForm {
     let group = |(index, slot): (usize, ProfileSlot)| {
-        let number = texts.say(&MessageKey("label-question").with("number", index.saturating_add(1)));
-        let fields = fields(index, slot, min_answer, min_question, texts);
+        let number = texts.format(&MessageKey("label-question").with("number", index.saturating_add(1)));
+        let fields = slot_fields(index, slot, min_answer, min_question, texts);
         StepFieldGroup { legend: Some(Legend::Number(number)), fields }
     };
-    let length = texts.say(&MessageKey("answer-length").with("count", min_answer));
+    let length = texts.format(&MessageKey("answer-length").with("count", min_answer));
     let form = StepForm::new("EditProfile", texts.text("profile-title"), texts)
-        .saying(Paragraph::soft([texts.text("profile-lead")]))
-        .noting(Paragraph::soft([length, texts.text("answers-hint")]))
-        .ending_with([StepButton::new("", texts.text("save"))]);
+        .with_text(Paragraph::muted([texts.text("profile-lead")]))
+        .with_note(Paragraph::muted([length, texts.text("answers-hint")]))
+        .with_buttons([StepButton::new("", texts.text("save"))]);
     StepForm { groups: slots.into_iter().enumerate().map(group).collect(), ..form }
 }
 
 /// The fields of one slot: the question, if the user chooses or writes it, and the answer.
-fn fields(
+fn slot_fields(
     index: usize,
     slot: ProfileSlot,
     min_answer: u32,
@@ -211,35 +227,35 @@ fn fields(
 ) -> Vec<StepField> {
     let name = format!("question-{index}");
     let (question, label) = match slot.kind {
-        SlotKind::Mandatory(given) => (None, texts.written(&given.text)),
+        SlotKind::Mandatory(mandatory) => (None, texts.translate_default(&mandatory.text)),
         SlotKind::Optional(list) => {
             let option = |listed: &SecurityQuestion| StepChoice {
                 value: listed.id.to_string(),
-                label: texts.written(&listed.text),
+                label: texts.translate_default(&listed.text),
             };
-            let takes = InputKind::Choice { options: list.iter().map(option).collect(), is_open: false };
-            (Some(StepField::new(name, texts.text("choose-a-question"), takes)), texts.text("your-answer"))
+            let kind = InputKind::Choice { options: list.iter().map(option).collect(), is_open: false };
+            (Some(StepField::new(name, texts.text("choose-a-question"), kind)), texts.text("your-answer"))
         }
         SlotKind::Own => {
-            let question = StepField::typed(name, texts.text("own-question"), TextInputKind::Words);
-            (Some(question.long(min_question, 300)), texts.text("your-answer"))
+            let question = StepField::text_input(name, texts.text("own-question"), TextInputKind::Words);
+            (Some(question.with_length(min_question, 300)), texts.text("your-answer"))
         }
     };
     let question = question.map(|question| StepField { value: slot.chosen, ..question });
-    let answer =
-        StepField::typed(format!("answer-{index}"), label, TextInputKind::Answer).long(min_answer, 256);
+    let answer = StepField::text_input(format!("answer-{index}"), label, TextInputKind::Answer)
+        .with_length(min_answer, 256);
     let hints = Vec::from_iter(slot.is_kept.then(|| texts.text("answer-is-kept")));
     question.into_iter().chain([StepField { hints, ..answer }]).collect()
 }
 
 /// Puts the questions of a registered profile into the form.
-fn keep_choices(slots: &mut [ProfileSlot], profile: &QaProfile) {
+fn prefill_slots(slots: &mut [ProfileSlot], profile: &QaProfile) {
     let questions = || profile.entries.iter().map(|entry| &entry.question);
     let mut listed = questions().filter_map(|question| match question.origin {
         QuestionOrigin::Listed(id) => Some(id),
         QuestionOrigin::UserDefined => None,
     });
-    let mut own = questions().filter(|question| question.origin == QuestionOrigin::UserDefined);
+    let mut user_defined = questions().filter(|question| question.origin == QuestionOrigin::UserDefined);
     for slot in slots {
         match &slot.kind {
             SlotKind::Mandatory(_) => {}
@@ -248,24 +264,24 @@ fn keep_choices(slots: &mut [ProfileSlot], profile: &QaProfile) {
                 slot.chosen = id.map(|id| id.to_string()).unwrap_or_default();
             }
             SlotKind::Own => {
-                slot.chosen = own.next().map(|question| question.text.clone()).unwrap_or_default()
+                slot.chosen = user_defined.next().map(|question| question.text.clone()).unwrap_or_default()
             }
         }
     }
 }
 
 /// The result of a step that writes a profile.
-pub(super) fn verdict(end: TicketedOutcome) -> StepResult {
-    match end {
+pub(super) fn step_result(outcome: TicketedOutcome) -> StepResult {
+    match outcome {
         TicketedOutcome::Refused(error) if error.reason == DirectoryErrorKind::Changed => {
-            StepResult::failed(AppError::from(error).saying(text::PROFILE_CHANGED))
+            StepResult::failed(AppError::from(error).with_message(text::PROFILE_CHANGED))
         }
-        end => end.verdict(),
+        outcome => outcome.into_step_result(),
     }
 }
 
 /// Reads the answers and adds every error to `problems`, by field. The answers are valid only if there is no error.
-fn answers_of(
+fn parse_answers(
     qa: &QaPolicy,
     language: Option<&Language>,
     form: &FormData,
@@ -273,10 +289,10 @@ fn answers_of(
 ) -> Vec<NewAnswer> {
     let mut answers = Vec::new();
     let mut fields = Vec::new();
-    for (index, slot) in slots(qa, language).into_iter().enumerate() {
-        let question = question_of(&slot.kind, index, form, problems);
+    for (index, slot) in empty_slots(qa, language).into_iter().enumerate() {
+        let question = parse_question(&slot.kind, index, form, problems);
         let field = format!("answer-{index}");
-        let answer = problems.take(&field, form.answer(&field));
+        let answer = problems.check(&field, form.answer(&field));
         match (question, answer) {
             (Some(question), Some(answer)) => {
                 answers.push(NewAnswer { question, answer });
@@ -289,15 +305,15 @@ fn answers_of(
             _ => {}
         }
     }
-    let whole = problems.is_empty();
-    for problem in qa.problems(&answers) {
-        match field_of(&problem, &fields) {
+    let is_complete = problems.is_empty();
+    for problem in qa.validate_answers(&answers) {
+        match error_field(&problem, &fields) {
             Some(field) => problems.add(field, text::profile_problem(&problem)),
-            None if whole => problems.add("", text::profile_problem(&problem)),
+            None if is_complete => problems.add("", text::profile_problem(&problem)),
             None => {}
         }
     }
-    problems.order_by(place);
+    problems.sort_by_field(field_sort_key);
     answers
 }
 
@@ -308,19 +324,19 @@ fn is_too_short(qa: &QaPolicy, question: &ProfileQuestion) -> bool {
 }
 
 /// The sort key of a field: slot by slot, the question before its answer. Errors of the whole form come first.
-fn place(field: &str) -> (Option<usize>, bool) {
+fn field_sort_key(field: &str) -> (Option<usize>, bool) {
     let parts = field.split_once('-');
     (parts.and_then(|(_, slot)| slot.parse().ok()), parts.is_some_and(|(kind, _)| kind == "answer"))
 }
 
-fn question_of(
+fn parse_question(
     kind: &SlotKind,
     index: usize,
     form: &FormData,
     problems: &mut FieldErrors,
 ) -> Option<ProfileQuestion> {
     let field = format!("question-{index}");
-    let given = form.text(&field).unwrap_or("").trim();
+    let input = form.text(&field).unwrap_or("").trim();
     let listed = |id: QuestionId, text: &str| ProfileQuestion {
         origin: QuestionOrigin::Listed(id),
         text: text.to_owned(),
@@ -328,22 +344,22 @@ fn question_of(
     match kind {
         SlotKind::Mandatory(question) => Some(listed(question.id, &question.text)),
         SlotKind::Optional(list) => {
-            let question = list.iter().find(|question| question.id.to_string() == given);
+            let question = list.iter().find(|question| question.id.to_string() == input);
             if question.is_none() {
                 problems.add(field, text::CHOOSE_QUESTION);
             }
             question.map(|question| listed(question.id, &question.text))
         }
-        SlotKind::Own if given.chars().any(char::is_control) => {
+        SlotKind::Own if input.chars().any(char::is_control) => {
             problems.add(field, text::FIELD_CONTROL);
             None
         }
-        SlotKind::Own => Some(ProfileQuestion::own(given)),
+        SlotKind::Own => Some(ProfileQuestion::user_defined(input)),
     }
 }
 
 /// The form field that a problem belongs to; none for the form as a whole.
-fn field_of(problem: &QaProfileError, fields: &[usize]) -> Option<String> {
+fn error_field(problem: &QaProfileError, fields: &[usize]) -> Option<String> {
     let (name, index) = match problem {
         QaProfileError::MissingMandatory { .. }
         | QaProfileError::OptionalCount { .. }

@@ -6,17 +6,17 @@
 //! This module sends and checks every mailed code, so the limits per user and per source hold across all purposes and
 //! addresses.
 
-use super::answer_questions::{stored, tell_rewritten};
-use super::one_time_code::spend;
+use super::answer_questions::{audit_rewritten_profile, load_profile};
+use super::one_time_code::spend_code;
 use super::{ActivityHandler, PreviewContext};
 use crate::attempt::limits;
-use crate::configuration::settings::{Setting, SettingInput, SettingOption, named, setting};
+use crate::configuration::settings::{Setting, SettingInput, SettingOption, option, setting};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{Message, MessageKey, Texts, text};
 use crate::notify;
 use crate::profiles::profile_store::StoredProfile;
-use crate::run::{ActivityState, RunContext, StepResult, task_changed};
+use crate::run::{ActivityState, RunContext, StepResult, task_changed_error};
 use crate::users::decoy;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
@@ -38,9 +38,9 @@ use zeroize::Zeroizing;
 pub(super) const SEND_BUTTON: &str = "send";
 
 const ADDRESS_OPTIONS: &[SettingOption] = &[
-    named("directory", "The address in the directory"),
-    named("private", "The private address"),
-    named("private-or-directory", "The private address, or the address in the directory if there is none"),
+    option("directory", "The address in the directory"),
+    option("private", "The private address"),
+    option("private-or-directory", "The private address, or the address in the directory if there is none"),
 ];
 
 #[async_trait]
@@ -53,7 +53,7 @@ impl ActivityHandler for EmailCodeAuthentication {
         "mail-code"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Sends a code to the user's email address and asks for it."
     }
 
@@ -83,7 +83,7 @@ impl ActivityHandler for EmailCodeAuthentication {
 
     fn effect(&self, record: &UserRecord) -> Option<String> {
         let to = match self.to {
-            CodeAddress::Directory => record.mail.as_ref()?.to_string(),
+            CodeAddress::Directory => record.email.as_ref()?.to_string(),
             CodeAddress::Private => "the private address".to_owned(),
             CodeAddress::PrivateOrDirectory => {
                 "the private address, or to the address in the directory if there is none".to_owned()
@@ -99,44 +99,50 @@ impl ActivityHandler for EmailCodeAuthentication {
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
         let to = describe_address(context, self.to).await?;
-        Ok(form(&to, context.progress.within.code_sent, self.digits, life_minutes(*self), texts))
+        Ok(build_form(
+            &to,
+            context.progress.activity_state.code_sent,
+            self.digits,
+            lifetime_minutes(*self),
+            texts,
+        ))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        let to = in_words(self.to).unwrap_or_else(|| "j***@example.com".into());
-        Some(form(&to, false, self.digits, life_minutes(*self), sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        let to = private_address_label(self.to).unwrap_or_else(|| "j***@example.com".into());
+        Some(build_form(&to, false, self.digits, lifetime_minutes(*self), context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        let within = &context.progress.within;
-        let sends = form.text(SEND_BUTTON).is_some();
-        if !sends && !within.code_sent {
+        let state = &context.progress.activity_state;
+        let is_send = form.text(SEND_BUTTON).is_some();
+        if !is_send && !state.code_sent {
             let mut problems = FieldErrors::default();
             problems.add("", text::NO_CODE_SENT);
             return Ok(StepResult::retry(problems));
         }
-        let held = held(context, self.to).await?;
-        let is_rewritten = matches!(held, StoredProfile::Rewritten(_));
-        let private = held.private_address();
-        let proof = CodePurpose::Identity(self.to, private.as_ref());
-        if !sends {
-            return take(context, *self, proof, form).await;
+        let profile = load_profile_if_needed(context, self.to).await?;
+        let is_rewritten = matches!(profile, StoredProfile::Rewritten(_));
+        let private = profile.into_private_address();
+        let purpose = CodePurpose::Identity(self.to, private.as_ref());
+        if !is_send {
+            return verify_code(context, *self, purpose, form).await;
         }
-        let recipient = recipient(context, self.to, private.clone()).await?;
+        let recipient = find_recipient(context, self.to, private.clone()).await?;
         let to = recipient.as_ref().map(|(record, address)| (record, address));
-        if let Err(problems) = send(context, *self, proof, to).await? {
+        if let Err(problems) = send_code(context, *self, purpose, to).await? {
             return Ok(StepResult::retry(problems));
         }
         if is_rewritten {
-            tell_rewritten(context).await;
+            audit_rewritten_profile(context).await;
         }
-        Ok(StepResult::stay(ActivityState { code_sent: true, ..within.clone() }))
+        Ok(StepResult::stay(ActivityState { code_sent: true, ..state.clone() }))
     }
 
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
-        let private = held(context, self.to).await?.private_address();
-        let is_reached = recipient(context, self.to, private).await?.is_some();
-        Ok((!is_reached).then_some(match self.to {
+        let private = load_profile_if_needed(context, self.to).await?.into_private_address();
+        let has_address = find_recipient(context, self.to, private).await?.is_some();
+        Ok((!has_address).then_some(match self.to {
             CodeAddress::Directory => "The directory has no address for a code.",
             CodeAddress::Private => "The user has no private address for a code.",
             CodeAddress::PrivateOrDirectory => "The user has no address for a code.",
@@ -156,13 +162,13 @@ pub(super) enum CodePurpose<'a> {
 impl CodePurpose<'_> {
     /// The suffix that binds a code's hash to this proof. It is empty for the directory's address, which was once the
     /// only proof.
-    fn mark(self) -> String {
-        let of = |private: Option<&EmailAddress>| private.map(ToString::to_string).unwrap_or_default();
+    fn hash_suffix(self) -> String {
+        let to_text = |private: Option<&EmailAddress>| private.map(ToString::to_string).unwrap_or_default();
         match self {
             Self::Identity(CodeAddress::Directory, _) => String::new(),
-            Self::Identity(CodeAddress::Private, private) => format!(" private {}", of(private)),
+            Self::Identity(CodeAddress::Private, private) => format!(" private {}", to_text(private)),
             Self::Identity(CodeAddress::PrivateOrDirectory, private) => {
-                format!(" private or directory {}", of(private))
+                format!(" private or directory {}", to_text(private))
             }
             Self::Address(address) => format!(" {address}"),
         }
@@ -178,55 +184,65 @@ impl CodePurpose<'_> {
 
 /// The masked address, or a description of it.
 pub(super) async fn describe_address(context: &RunContext<'_>, to: CodeAddress) -> Result<Message, AppError> {
-    Ok(match (in_words(to), context.language()) {
-        (Some(words), Some(language)) => words.said_in(&context.app.texts_in(Some(language))),
-        (Some(words), None) => words,
-        (None, _) => masked(context).await?.into(),
+    Ok(match (private_address_label(to), context.language()) {
+        (Some(label), Some(language)) => label.localize(&context.app.texts_in(Some(language))),
+        (Some(label), None) => label,
+        (None, _) => masked_address(context).await?.into(),
     })
 }
 
-pub(super) fn life_minutes(settings: EmailCodeAuthentication) -> u64 {
+pub(super) fn lifetime_minutes(settings: EmailCodeAuthentication) -> u64 {
     settings.life.0.div_ceil(60_000)
 }
 
-pub(super) fn form(to: &Message, sent: bool, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
+pub(super) fn build_form(to: &Message, sent: bool, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
     const FORM_KIND: &str = "AuthenticateWithMailCode";
-    let to = texts.say(to);
+    let to = texts.format(to);
     if sent {
         let another = StepButton::new(SEND_BUTTON, texts.text("send-another-code"));
-        return with_code(FORM_KIND, MessageKey("mail-code-sent-to"), to, digits, minutes, texts, [another]);
+        return build_code_form(
+            FORM_KIND,
+            MessageKey("mail-code-sent-to"),
+            to,
+            digits,
+            minutes,
+            texts,
+            [another],
+        );
     }
     StepForm::new(FORM_KIND, texts.text("mail-code-title"), texts)
-        .saying(Paragraph::about(texts.text("mail-code-to"), to))
-        .saying(Paragraph::soft([texts.text("mail-at-hand"), life(minutes, texts)]))
-        .ending_with([StepButton::new(SEND_BUTTON, texts.text("send-code"))])
+        .with_text(Paragraph::with_emphasis(texts.text("mail-code-to"), to))
+        .with_text(Paragraph::muted([texts.text("mail-at-hand"), lifetime_text(minutes, texts)]))
+        .with_buttons([StepButton::new(SEND_BUTTON, texts.text("send-code"))])
 }
 
 /// The form that asks for a sent code, with further buttons.
-pub(super) fn with_code(
+pub(super) fn build_code_form(
     kind: &str,
     sent_to: MessageKey,
     address: String,
     digits: u8,
     minutes: u64,
     texts: &Texts,
-    further: impl IntoIterator<Item = StepButton>,
+    extra_buttons: impl IntoIterator<Item = StepButton>,
 ) -> StepForm {
-    let length = texts.say(&MessageKey("code-digits").with("count", digits));
+    let length = texts.format(&MessageKey("code-digits").with("count", digits));
     let mut form = StepForm::new(kind, texts.text("mail-code-sent-title"), texts)
-        .saying(Paragraph::about(texts.text(sent_to.0), address))
-        .saying(Paragraph::soft([length, life(minutes, texts)]))
-        .asking([StepField::typed("code", texts.text("code"), TextInputKind::Code).long(None, 32)]);
-    form.buttons.extend(further);
+        .with_text(Paragraph::with_emphasis(texts.text(sent_to.0), address))
+        .with_text(Paragraph::muted([length, lifetime_text(minutes, texts)]))
+        .with_fields([
+            StepField::text_input("code", texts.text("code"), TextInputKind::Code).with_length(None, 32)
+        ]);
+    form.buttons.extend(extra_buttons);
     form
 }
 
-fn life(minutes: u64, texts: &Texts) -> String {
-    texts.say(&MessageKey("code-life").with("count", minutes))
+fn lifetime_text(minutes: u64, texts: &Texts) -> String {
+    texts.format(&MessageKey("code-life").with("count", minutes))
 }
 
 /// Describes where a code goes, if that may be a private address. Every visitor gets the same text.
-fn in_words(to: CodeAddress) -> Option<Message> {
+fn private_address_label(to: CodeAddress) -> Option<Message> {
     match to {
         CodeAddress::Directory => None,
         CodeAddress::Private => Some(MessageKey("code-to-private").into()),
@@ -235,121 +251,128 @@ fn in_words(to: CodeAddress) -> Option<Message> {
 }
 
 /// The user's masked address from the directory, or a decoy.
-async fn masked(context: &RunContext<'_>) -> Result<String, AppError> {
-    let recipient = recipient(context, CodeAddress::Directory, None).await?;
-    let mail = context.config().general.mail.as_ref().ok_or_else(task_changed)?;
+async fn masked_address(context: &RunContext<'_>) -> Result<String, AppError> {
+    let recipient = find_recipient(context, CodeAddress::Directory, None).await?;
+    let settings = context.config().general.email.as_ref().ok_or_else(task_changed_error)?;
     if let Some((_, address)) = recipient {
         return Ok(address.masked());
     }
-    let typed = &context.progress.typed;
+    let login_name = &context.progress.login_name;
     decoy::masked_address(
         &context.app.ports,
         context.config(),
         context.subject(),
         context.user(),
-        typed,
-        &mail.sender,
+        login_name,
+        &settings.sender,
     )
 }
 
 /// Sends a code. A code without a recipient is generated and counted like any other. If too many were requested
 /// recently, the previous code stays valid and the user stays on its page.
-pub(super) async fn send(
+pub(super) async fn send_code(
     context: &RunContext<'_>,
     settings: EmailCodeAuthentication,
-    proof: CodePurpose<'_>,
+    purpose: CodePurpose<'_>,
     to: Option<(&UserRecord, &EmailAddress)>,
 ) -> Result<Result<(), FieldErrors>, AppError> {
     let ports = &context.app.ports;
     let subject = context.subject();
     limits::count_step(ports, context.origin, context.progress.run).await?;
-    let servers = context.config().general.mail.as_ref().ok_or_else(task_changed)?;
+    let servers = context.config().general.email.as_ref().ok_or_else(task_changed_error)?;
     let mut random = [0; 16];
     ports.entropy.fill(&mut random);
-    let code = EmailCodeText::made_of(random, settings.digits);
-    let mail = match to {
+    let code = EmailCodeText::from_random(random, settings.digits);
+    let email = match to {
         Some((record, address)) => {
             let language = context.progress.language.as_ref();
             let recipient = notify::EmailRecipient { record, address: address.clone(), language };
-            Some(notify::code(
+            Some(notify::compose_code_email(
                 ports,
                 servers,
                 recipient,
-                proof.template(),
+                purpose.template(),
                 context.task_name(language),
                 &code,
             )?)
         }
         None => None,
     };
-    let secret = secret(context, &code, proof)?;
-    let new = Box::new(NewEmailCode { subject, secret, life: settings.life, mail });
-    let detail = Some(ports.seal_detail(&context.note())?);
-    let send = if context.has_own_messages() { Action::SendMailCodeAfterProof } else { Action::SendMailCode };
-    match ports.commit_with(Actor::Anonymous, send(new), detail).await {
+    let secret = hash_code(context, &code, purpose)?;
+    let new = Box::new(NewEmailCode { subject, secret, life: settings.life, mail: email });
+    let detail = Some(ports.seal_detail(&context.audit_note())?);
+    let send = if context.has_private_message_quota() {
+        Action::SendMailCodeAfterProof
+    } else {
+        Action::SendMailCode
+    };
+    match ports.commit_with_detail(Actor::Anonymous, send(new), detail).await {
         Ok(_) => Ok(Ok(())),
-        Err(failure) if failure.code == ErrorCode::Locked => {
+        Err(error) if error.code == ErrorCode::Locked => {
             let mut problems = FieldErrors::default();
-            problems.add("", text::too_many_codes(failure.until.map(|until| until.since(ports.now()))));
+            problems.add("", text::too_many_codes(error.until.map(|until| until.since(ports.now()))));
             Ok(Err(problems))
         }
-        Err(failure) => Err(failure),
+        Err(error) => Err(error),
     }
 }
 
 /// Checks the typed code and spends it.
-pub(super) async fn take(
+pub(super) async fn verify_code(
     context: &RunContext<'_>,
     settings: EmailCodeAuthentication,
-    proof: CodePurpose<'_>,
+    purpose: CodePurpose<'_>,
     form: &FormData,
 ) -> Result<StepResult, AppError> {
-    let Some(typed) = EmailCodeText::parse(form.text("code").unwrap_or(""), settings.digits) else {
+    let Some(input) = EmailCodeText::parse(form.text("code").unwrap_or(""), settings.digits) else {
         let mut problems = FieldErrors::default();
-        problems.add("code", text::not_a_code(settings.digits));
+        problems.add("code", text::malformed_code(settings.digits));
         return Ok(StepResult::retry(problems));
     };
-    let by = match context.has_own_messages() {
+    let to_action = match context.has_private_message_quota() {
         true => |subject, secret| Action::SpendMailCodeAfterProof { subject, secret },
         false => |subject, secret| Action::SpendMailCode { subject, secret },
     };
-    let code = secret(context, &typed, proof)?;
-    spend(context, "code", text::WRONG_CODE, code, Some(GuessableMethod::EmailCode), by).await
+    let code = hash_code(context, &input, purpose)?;
+    spend_code(context, "code", text::WRONG_CODE, code, Some(GuessableMethod::EmailCode), to_action).await
 }
 
 /// The keyed hash under which a code is stored. The same digits give another hash in another run.
-fn secret(
+fn hash_code(
     context: &RunContext<'_>,
     code: &EmailCodeText,
-    proof: CodePurpose<'_>,
+    purpose: CodePurpose<'_>,
 ) -> Result<KeyedHash, VaultError> {
     let run = context.progress.run;
     let subject = context.subject();
-    let mark = proof.mark();
-    let data = [run.as_bytes().as_slice(), &subject.0, code.expose().as_bytes(), mark.as_bytes()].concat();
+    let suffix = purpose.hash_suffix();
+    let data = [run.as_bytes().as_slice(), &subject.0, code.expose().as_bytes(), suffix.as_bytes()].concat();
     context.app.ports.vault.keyed_hash(KeyPurpose::MailCode, &Zeroizing::new(data))
 }
 
 /// Reads the user's profile, if the code may go to their private address.
-async fn held(context: &RunContext<'_>, to: CodeAddress) -> Result<StoredProfile, AppError> {
+async fn load_profile_if_needed(
+    context: &RunContext<'_>,
+    to: CodeAddress,
+) -> Result<StoredProfile, AppError> {
     match to {
         CodeAddress::Directory => Ok(StoredProfile::Empty),
-        CodeAddress::Private | CodeAddress::PrivateOrDirectory => stored(context).await,
+        CodeAddress::Private | CodeAddress::PrivateOrDirectory => load_profile(context).await,
     }
 }
 
 /// The user and the address that get the code. None for an unknown name or a user without such an address.
-async fn recipient(
+async fn find_recipient(
     context: &RunContext<'_>,
     to: CodeAddress,
     private: Option<EmailAddress>,
 ) -> Result<Option<(UserRecord, EmailAddress)>, AppError> {
     let Some(user) = context.user() else { return Ok(None) };
-    let record = context.directory(user).await?.read(user).await?;
+    let record = context.open_directory(user).await?.read_user(user).await?;
     let address = match to {
         CodeAddress::Private => private,
         CodeAddress::Directory | CodeAddress::PrivateOrDirectory => {
-            private.or_else(|| notify::address(&record))
+            private.or_else(|| notify::email_address(&record))
         }
     };
     Ok(address.map(|address| (record, address)))

@@ -3,7 +3,7 @@
 use super::{ActivityHandler, PreviewContext, hooks};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
-use crate::run::{RunContext, StepResult, TicketedOutcome, under_ticket};
+use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{StepButton, StepForm};
 use async_trait::async_trait;
@@ -21,7 +21,7 @@ impl ActivityHandler for EnableAccount {
         "enable"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Enables a disabled account, even if an administrator disabled it."
     }
 
@@ -30,8 +30,8 @@ impl ActivityHandler for EnableAccount {
     }
 
     fn effect(&self, record: &UserRecord) -> Option<String> {
-        let needless = if record.status.disabled { "" } else { " It is currently not disabled." };
-        Some(format!("Would enable the account.{needless}"))
+        let remark = if record.status.disabled { "" } else { " It is currently not disabled." };
+        Some(format!("Would enable the account.{remark}"))
     }
 
     async fn show(
@@ -40,24 +40,24 @@ impl ActivityHandler for EnableAccount {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        Ok(form(texts))
+        Ok(build_form(texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(form(sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form(context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
-        let user = context.known_user()?.clone();
-        let directory = context.directory(&user).await?;
+        let user = context.require_user()?.clone();
+        let directory = context.open_directory(&user).await?;
         let work = async move { directory.enable(&user).await };
-        let ticketed = under_ticket(context, TicketKind::Enable, work).await?;
-        hooks::execute_ticketed(context, ticketed, TicketedOutcome::verdict).await
+        let ticketed = prepare_change(context, TicketKind::Enable, work).await?;
+        hooks::execute_ticketed(context, ticketed, TicketedOutcome::into_step_result).await
     }
 }
 
-pub(super) fn form(texts: &Texts) -> StepForm {
+pub(super) fn build_form(texts: &Texts) -> StepForm {
     StepForm::new("EnableAccount", texts.text("enable-title"), texts)
-        .saying(texts.text("enable-lead").into())
-        .ending_with([StepButton::new("", texts.text("enable-my-account"))])
+        .with_text(texts.text("enable-lead").into())
+        .with_buttons([StepButton::new("", texts.text("enable-my-account"))])
 }

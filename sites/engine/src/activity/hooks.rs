@@ -7,16 +7,17 @@
 //! Neither receives the input of a built-in form.
 //!
 //! A refusal is no oracle. Only activities after a proof of identity may have a script, and a page that itself takes
-//! the proof has none. If *Change password* has a script, an earlier page asks for the current password ([`plan`]). So
+//! the proof has none. If *Change password* has a script, an earlier page asks for the current password ([`plan_steps`]). So
 //! a refused user exists and has passed a proof, whose attempts were counted as usual. The form is validated first, and
 //! the user sees its errors whatever the script would answer.
 //!
-//! [`plan`]: crate::run::plan
+//! [`plan_steps`]: crate::run::plan_steps
 
-use super::script::{FormInput, PreparedScript, refusal, refused};
+use super::script::{FormInput, PreparedScript, refusal_error, refusal_field_errors};
 use crate::error::AppError;
 use crate::run::{
-    NextStep, RunContext, RunValues, StepCompletion, StepResult, TicketFuture, TicketedOutcome, ask_first,
+    NextStep, RunContext, RunValues, StepCompletion, StepResult, TicketFuture, TicketedOutcome,
+    prepare_pre_execute,
 };
 use crate::visitor::step_form::StepForm;
 use futures::future::BoxFuture;
@@ -27,59 +28,54 @@ use passquorum_domain::types::error_code::ErrorCode;
 /// The work that a valid form requests. Nothing happens until it is polled.
 type ActivityFuture = BoxFuture<'static, Result<StepResult, AppError>>;
 
-async fn script<'a>(
+async fn prepare_script<'a>(
     context: &'a RunContext<'_>,
-    around: &'a ActivityHooks,
+    hooks: &'a ActivityHooks,
 ) -> Result<PreparedScript<'a>, AppError> {
-    PreparedScript::of(context, &around.script, &around.reads).await
+    PreparedScript::for_run(context, &hooks.script, &hooks.reads).await
 }
 
 /// The texts that the script adds to the page. Fails if the script refuses the user.
-pub(super) async fn before_page(
+pub(super) async fn pre_load(
     context: &RunContext<'_>,
-    around: Option<&ActivityHooks>,
+    hooks: Option<&ActivityHooks>,
 ) -> Result<Vec<String>, AppError> {
-    let Some(around) = around else { return Ok(Vec::new()) };
-    script(context, around).await?.before_page().await
+    let Some(hooks) = hooks else { return Ok(Vec::new()) };
+    prepare_script(context, hooks).await?.pre_load().await
 }
 
 /// Adds the script's texts to a page.
-pub(super) fn saying(said: Vec<String>, mut page: StepForm) -> StepForm {
-    page.text.extend(said.into_iter().map(Into::into));
+pub(super) fn with_script_texts(script_texts: Vec<String>, mut page: StepForm) -> StepForm {
+    page.text.extend(script_texts.into_iter().map(Into::into));
     page
 }
 
 /// Adds a placeholder for the script's texts to a preview.
-pub(super) fn example(activity: &Activity, page: StepForm) -> StepForm {
-    let has_script = activity.around().is_some_and(|around| !around.script.trim().is_empty());
-    let said = has_script.then(|| "The text that the script of this activity shows appears here.".to_owned());
-    saying(said.into_iter().collect(), page)
+pub(super) fn with_placeholder(activity: &Activity, page: StepForm) -> StepForm {
+    let has_script = activity.hooks().is_some_and(|hooks| !hooks.script.trim().is_empty());
+    let placeholder =
+        has_script.then(|| "The text that the script of this activity shows appears here.".to_owned());
+    with_script_texts(placeholder.into_iter().collect(), page)
 }
 
 /// Runs the script but not the command, and returns the values that the run would store.
-pub(super) async fn rehearse(
-    context: &RunContext<'_>,
-    around: &ActivityHooks,
-) -> Result<RunValues, AppError> {
-    script(context, around).await?.before_deed(&FormInput::new()).await?.map_err(refusal)
+pub(super) async fn dry_run(context: &RunContext<'_>, hooks: &ActivityHooks) -> Result<RunValues, AppError> {
+    prepare_script(context, hooks).await?.pre_execute(&FormInput::new()).await?.map_err(refusal_error)
 }
 
 /// Does the work of a valid form, if the script and command around the activity allow it.
-pub(super) async fn carry_out(
-    context: &RunContext<'_>,
-    work: ActivityFuture,
-) -> Result<StepResult, AppError> {
-    let Some(around) = context.activity().and_then(Activity::around) else { return work.await };
-    let script = script(context, around).await?;
-    let values = match script.before_deed(&FormInput::new()).await? {
+pub(super) async fn execute(context: &RunContext<'_>, work: ActivityFuture) -> Result<StepResult, AppError> {
+    let Some(hooks) = context.activity().and_then(Activity::hooks) else { return work.await };
+    let script = prepare_script(context, hooks).await?;
+    let values = match script.pre_execute(&FormInput::new()).await? {
         Ok(values) => values,
-        Err(why) => return Ok(StepResult::retry(refused(why))),
+        Err(reason) => return Ok(StepResult::retry(refusal_field_errors(reason))),
     };
-    let Some(command) = &around.command else { return Ok(keeping(values, work.await?)) };
-    let command = ask_first(context, script.command(command, FormInput::new(), values)).await?;
+    let Some(command) = &hooks.command else { return Ok(with_values(values, work.await?)) };
+    let command = prepare_pre_execute(context, script.run_command(command, FormInput::new(), values)).await?;
     // Command and work continue if the browser goes away. A user who sends the form again reads that the step was
     // already taken.
-    tokio::spawn(after_command(command, work)).await.unwrap_or_else(|error| {
+    tokio::spawn(execute_after_command(command, work)).await.unwrap_or_else(|error| {
         tracing::error!(%error, "an activity that runs a command first panicked");
         Ok(StepResult::unknown())
     })
@@ -91,27 +87,29 @@ pub(super) async fn execute_ticketed<T: Send + 'static>(
     work: TicketFuture<T>,
     to_result: impl FnOnce(TicketedOutcome<T>) -> StepResult + Send + 'static,
 ) -> Result<StepResult, AppError> {
-    carry_out(context, Box::pin(async move { work.await.map(to_result) })).await
+    execute(context, Box::pin(async move { work.await.map(to_result) })).await
 }
 
-async fn after_command(
+async fn execute_after_command(
     command: TicketFuture<(Option<String>, RunValues), ExtensionError>,
     work: ActivityFuture,
 ) -> Result<StepResult, AppError> {
     Ok(match command.await? {
         // The command's ticket is used, so the progress must change even if the work fails.
         TicketedOutcome::Done((None, values)) => {
-            keeping(values, work.await.unwrap_or_else(StepResult::failed))
+            with_values(values, work.await.unwrap_or_else(StepResult::failed))
         }
-        TicketedOutcome::Done((Some(why), _)) => StepResult::after_ticket(NextStep::Retry(refused(why))),
+        TicketedOutcome::Done((Some(reason), _)) => {
+            StepResult::after_ticket(NextStep::Retry(refusal_field_errors(reason)))
+        }
         TicketedOutcome::Refused(error) => StepResult::failed(error.into()),
         // The command's outcome is unknown, but the activity itself has done nothing.
         TicketedOutcome::Unknown => StepResult::failed(AppError::new(ErrorCode::CommandFailed)),
-        TicketedOutcome::NotOpened(failure) => StepResult::failed(failure),
+        TicketedOutcome::NotOpened(error) => StepResult::failed(error),
     })
 }
 
-fn keeping(values: RunValues, result: StepResult) -> StepResult {
+fn with_values(values: RunValues, result: StepResult) -> StepResult {
     match result.next {
         NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
             StepResult::scripted(values)

@@ -10,7 +10,7 @@ use passquorum_domain::policy::workflow::{
 
 /// In the order in which the designer lists them.
 pub fn kinds() -> [Activity; 20] {
-    let all_questions = || QuestionAuthentication::asking(QuestionSelection::All);
+    let all_questions = || QuestionAuthentication::with_selection(QuestionSelection::All);
     [
         Activity::AuthenticateWithPolicyMethods(PolicyMethodsAuthentication {}),
         Activity::AuthenticateWithQuestions(all_questions()),
@@ -26,16 +26,16 @@ pub fn kinds() -> [Activity; 20] {
             unlock: true,
             must_change: false,
             offline: false,
-            around: None,
+            hooks: None,
         }),
         Activity::ChangePassword(ChangePassword::default()),
         Activity::UnlockAccount(UnlockAccount::default()),
         Activity::EnableAccount(EnableAccount::default()),
         Activity::RegisterPolicyMethods(RegisterPolicyMethods {}),
-        Activity::RegisterMethods(RegisterMethods::usual()),
+        Activity::RegisterMethods(RegisterMethods::with_defaults()),
         Activity::EditProfile(EditProfile::default()),
         Activity::RegisterPrivateAddress(RegisterPrivateAddress::default()),
-        Activity::SubscribeToNotifications(SubscribeToNotifications::usual()),
+        Activity::SubscribeToNotifications(SubscribeToNotifications::with_defaults()),
         Activity::Captcha(Captcha::default()),
         Activity::AcceptAgreement(AcceptAgreement::new(String::new())),
         Activity::RestartOnError(RestartOnError {}),
@@ -44,6 +44,6 @@ pub fn kinds() -> [Activity; 20] {
 }
 
 /// A new activity of the kind that has this key in the designer's forms.
-pub fn blank(key: &str) -> Option<Activity> {
+pub fn from_key(key: &str) -> Option<Activity> {
     kinds().into_iter().find(|activity| super::key(activity) == key)
 }

@@ -7,9 +7,9 @@
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::MessageKey;
-use crate::run::{RunContext, StepResult, count_typed};
+use crate::run::{RunContext, StepResult, count_attempt};
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -17,41 +17,41 @@ use passquorum_domain::types::ids::{KeyedHash, RequestId};
 
 /// Spends the code with the hash `code`. `by` builds the action from the user's key and that hash. If the code is not
 /// valid, `field` gets the message `wrong`.
-pub(super) async fn spend(
+pub(super) async fn spend_code(
     context: &RunContext<'_>,
     field: &'static str,
-    wrong: MessageKey,
+    error_message: MessageKey,
     code: KeyedHash,
     method: Option<GuessableMethod>,
-    by: fn(KeyedHash, KeyedHash) -> Action,
+    to_action: fn(KeyedHash, KeyedHash) -> Action,
 ) -> Result<StepResult, AppError> {
     let ports = &context.app.ports;
-    let request = context.progress.spending(ports, code)?;
-    let request = match ports.current().await?.answered(request) {
+    let request = context.progress.spend_request_id(ports, code)?;
+    let request = match ports.current_state().await?.stored_outcome(request) {
         Some(Ok(_)) if context.user().is_some() => return Ok(StepResult::passed()),
         // A code that failed before gets a new request id, so that it is tried and counted again.
-        Some(_) => RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy)),
+        Some(_) => RequestId::internal(ports.now(), random_uuid(&*ports.entropy)),
         None => request,
     };
     let policy = context.policy()?;
-    let counted = count_typed(context, method, [code.to_string().as_str()]).await?;
-    let action = by(context.subject(), code);
-    let spent = match ports.commit_as(request, Actor::Anonymous, action, None).await {
+    let attempt = count_attempt(context, method, [code.to_string().as_str()]).await?;
+    let action = to_action(context.subject(), code);
+    let spent = match ports.commit_with_id(request, Actor::Anonymous, action, None).await {
         Ok(_) => true,
-        Err(failure) if failure.code == ErrorCode::TokenInvalid => false,
-        Err(failure) => return Err(failure),
+        Err(error) if error.code == ErrorCode::TokenInvalid => false,
+        Err(error) => return Err(error),
     };
-    let right = spent && context.user().is_some();
-    let decided = counted.decide(ports, right).await;
-    if right {
+    let is_correct = spent && context.user().is_some();
+    let decided = attempt.commit_result(ports, is_correct).await;
+    if is_correct {
         // The code is spent, so the user could not try again. An attempt that stays counted does no harm.
-        if let Err(failure) = decided {
-            tracing::warn!(%failure, "could not reset the count of attempts after a successful one");
+        if let Err(error) = decided {
+            tracing::warn!(failure = %error, "could not reset the count of attempts after a successful one");
         }
         return Ok(StepResult::passed());
     }
     decided?;
     let mut problems = FieldErrors::default();
-    problems.add(field, counted.left_after(wrong, policy, ports)?);
+    problems.add(field, attempt.attempts_left_message(error_message, policy, ports)?);
     Ok(StepResult::retry(problems))
 }

@@ -1,7 +1,7 @@
 //! The two activities that stand for a policy's list of methods. A run has the list's own steps in their place, so they
 //! have no page.
 
-use super::{ActivityHandler, PreviewContext, no_page};
+use super::{ActivityHandler, PreviewContext, no_page_error};
 use crate::error::AppError;
 use crate::locale::Texts;
 use crate::run::{RunContext, StepResult};
@@ -20,12 +20,12 @@ impl ActivityHandler for PolicyMethodsAuthentication {
         "policy-methods"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Asks for the methods on the policy's Methods tab."
     }
 
     async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
-        Err(no_page())
+        Err(no_page_error())
     }
 
     fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
@@ -33,7 +33,7 @@ impl ActivityHandler for PolicyMethodsAuthentication {
     }
 
     async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
-        Err(no_page())
+        Err(no_page_error())
     }
 }
 
@@ -47,12 +47,12 @@ impl ActivityHandler for RegisterPolicyMethods {
         "register-policy-methods"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Lets the user register the methods on the policy's Methods tab, until they can pass a reset."
     }
 
     async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
-        Err(no_page())
+        Err(no_page_error())
     }
 
     fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
@@ -60,6 +60,6 @@ impl ActivityHandler for RegisterPolicyMethods {
     }
 
     async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
-        Err(no_page())
+        Err(no_page_error())
     }
 }

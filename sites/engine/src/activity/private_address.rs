@@ -16,7 +16,7 @@ use crate::methods::guard::{ChangePermit, GuardDecision};
 use crate::notify;
 use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
 use crate::profiles::stored_answers;
-use crate::run::{ActivityState, RunContext, StepResult, aside, taking_away};
+use crate::run::{ActivityState, RunContext, StepResult, prepare_email_removal, remove_email_separately};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
@@ -48,7 +48,7 @@ impl ActivityHandler for RegisterPrivateAddress {
         "private-address"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Lets the user register a private email address for codes."
     }
 
@@ -80,43 +80,43 @@ impl ActivityHandler for RegisterPrivateAddress {
         if let Some(page) = confirmation_page(context, self).await? {
             return Ok(page);
         }
-        if let Some(address) = &context.progress.within.address {
+        if let Some(address) = &context.progress.activity_state.address {
             let code = EmailCodeAuthentication::default();
-            return Ok(code_form(
+            return Ok(build_code_form(
                 address.as_str().to_owned(),
                 code.digits,
-                email_code::life_minutes(code),
+                email_code::lifetime_minutes(code),
                 texts,
             ));
         }
-        Ok(form(masked_address(context).await?, input_address(input), !self.required, texts))
+        Ok(build_form(masked_address(context).await?, input_address(input), !self.required, texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(form(None, String::new(), !self.required, sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form(None, String::new(), !self.required, context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         // A user whom the script refused the page can still send its form. Check that now, since a code is mailed
         // before the script's other phases and the command run.
-        hooks::before_page(context, self.around.as_deref()).await?;
+        hooks::pre_load(context, self.hooks.as_deref()).await?;
         if form.text(KEEP_BUTTON).is_some() && may_keep(context, self).await? {
-            return nothing(context).await;
+            return finish_unchanged(context).await;
         }
-        let permit = match confirm::permit(context, form).await? {
+        let permit = match confirm::obtain_permit(context, form).await? {
             Ok(permit) => permit,
             Err(result) => return Ok(result),
         };
-        match &context.progress.within.address {
-            None => choose(context, self, permit, form).await,
+        match &context.progress.activity_state.address {
+            None => submit_address(context, self, permit, form).await,
             Some(_) if form.text(OTHER_ADDRESS_BUTTON).is_some() => {
                 Ok(StepResult::stay(ActivityState::default()))
             }
-            Some(address) => take_code(context, permit, address, form).await,
+            Some(address) => submit_code(context, permit, address, form).await,
         }
     }
 
-    fn shows_again(&self, field: &str) -> bool {
+    fn retains_input(&self, field: &str) -> bool {
         field == ADDRESS_FIELD
     }
 }
@@ -126,7 +126,7 @@ pub(super) async fn confirmation_page(
     context: &RunContext<'_>,
     settings: &RegisterPrivateAddress,
 ) -> Result<Option<StepForm>, AppError> {
-    let Some(mut page) = confirm::page(context).await? else { return Ok(None) };
+    let Some(mut page) = confirm::show_if_needed(context).await? else { return Ok(None) };
     if may_keep(context, settings).await? {
         page.buttons.push(StepButton::new(KEEP_BUTTON, context.texts().text("confirm-skip")));
     }
@@ -134,7 +134,7 @@ pub(super) async fn confirmation_page(
 }
 
 pub(super) async fn masked_address(context: &RunContext<'_>) -> Result<Option<String>, AppError> {
-    Ok(present_address(context).await?.map(|address| address.masked()))
+    Ok(current_address(context).await?.map(|address| address.masked()))
 }
 
 pub(super) fn input_address(input: Option<&FormData>) -> String {
@@ -144,33 +144,35 @@ pub(super) fn input_address(input: Option<&FormData>) -> String {
 const FORM_KIND: &str = "RegisterPrivateAddress";
 
 /// The form that asks for the address.
-pub(super) fn form(present: Option<String>, typed: String, optional: bool, texts: &Texts) -> StepForm {
-    let address = StepField::typed(ADDRESS_FIELD, texts.text("private-address"), TextInputKind::MailAddress)
-        .long(None, 254);
+pub(super) fn build_form(current: Option<String>, input: String, optional: bool, texts: &Texts) -> StepForm {
+    let address =
+        StepField::text_input(ADDRESS_FIELD, texts.text("private-address"), TextInputKind::MailAddress)
+            .with_length(None, 254);
     let mut form = StepForm::new(FORM_KIND, texts.text("private-title"), texts)
-        .saying(Paragraph::soft([texts.text("private-lead")]))
-        .asking([StepField { value: typed, ..address }])
-        .ending_with([StepButton::new("", texts.text("send-code"))]);
-    let mut offer = |name, MessageKey(label)| form.buttons.push(StepButton::new(name, texts.text(label)));
-    match present {
-        Some(present) => {
-            offer(KEEP_BUTTON, MessageKey("private-keep"));
+        .with_text(Paragraph::muted([texts.text("private-lead")]))
+        .with_fields([StepField { value: input, ..address }])
+        .with_buttons([StepButton::new("", texts.text("send-code"))]);
+    let mut add_button =
+        |name, MessageKey(label)| form.buttons.push(StepButton::new(name, texts.text(label)));
+    match current {
+        Some(current) => {
+            add_button(KEEP_BUTTON, MessageKey("private-keep"));
             if optional {
-                offer(REMOVE_BUTTON, MessageKey("private-remove"));
+                add_button(REMOVE_BUTTON, MessageKey("private-remove"));
             }
-            form.text.push(Paragraph::about(texts.text("private-present"), present));
+            form.text.push(Paragraph::with_emphasis(texts.text("private-present"), current));
         }
-        None if optional => offer(KEEP_BUTTON, MessageKey("private-without")),
+        None if optional => add_button(KEEP_BUTTON, MessageKey("private-without")),
         None => {}
     }
     form
 }
 
 /// The form that asks for the code that was sent to the address.
-pub(super) fn code_form(to: String, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
+pub(super) fn build_code_form(to: String, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
     let another = StepButton::new(email_code::SEND_BUTTON, texts.text("send-another-code"));
     let other = StepButton::new(OTHER_ADDRESS_BUTTON, texts.text("private-other"));
-    email_code::with_code(
+    email_code::build_code_form(
         FORM_KIND,
         MessageKey("private-sent-to"),
         to,
@@ -182,88 +184,91 @@ pub(super) fn code_form(to: String, digits: u8, minutes: u64, texts: &Texts) -> 
 }
 
 /// Handles the first page: the user types an address or removes the present one.
-async fn choose(
+async fn submit_address(
     context: &RunContext<'_>,
     settings: &RegisterPrivateAddress,
     permit: ChangePermit,
     form: &FormData,
 ) -> Result<StepResult, AppError> {
     let profile = CurrentProfile::read(context).await?;
-    let has_one = profile.registered.profile.private_address.is_some();
-    if form.text(REMOVE_BUTTON).is_some() && has_one && !settings.required {
-        return profile.written_with(context, permit, None).await;
+    let has_address = profile.registered.profile.private_address.is_some();
+    if form.text(REMOVE_BUTTON).is_some() && has_address && !settings.required {
+        return profile.save_address(context, permit, None).await;
     }
-    let record = profile.directory.read(&profile.user).await?;
+    let record = profile.directory.read_user(&profile.user).await?;
     let mut problems = FieldErrors::default();
-    let typed = form.text(ADDRESS_FIELD).unwrap_or("");
-    match problems.take(ADDRESS_FIELD, private(context, &record, typed)) {
-        Some(address) => send(context, &record, address).await,
+    let input = form.text(ADDRESS_FIELD).unwrap_or("");
+    match problems.check(ADDRESS_FIELD, parse_private_address(context, &record, input)) {
+        Some(address) => send_code(context, &record, address).await,
         None => Ok(StepResult::retry(problems)),
     }
 }
 
-async fn present_address(context: &RunContext<'_>) -> Result<Option<EmailAddress>, AppError> {
-    let user = context.known_user()?;
-    Ok(profile_store::read(&context.app.ports, &*context.directory(user).await?, user)
+async fn current_address(context: &RunContext<'_>) -> Result<Option<EmailAddress>, AppError> {
+    let user = context.require_user()?;
+    Ok(profile_store::read(&context.app.ports, &*context.open_directory(user).await?, user)
         .await?
-        .private_address())
+        .into_private_address())
 }
 
 /// Whether the user may continue without a change.
 async fn may_keep(context: &RunContext<'_>, settings: &RegisterPrivateAddress) -> Result<bool, AppError> {
-    Ok(!settings.required || present_address(context).await?.is_some())
+    Ok(!settings.required || current_address(context).await?.is_some())
 }
 
 /// Removes the address of a user who has just used a passcode: an attacker who had taken the account over may have registered it.
 pub(super) async fn drop_after_passcode(context: &RunContext<'_>) -> Result<(), AppError> {
-    let Some(former) = present_address(context).await? else { return Ok(()) };
-    let GuardDecision::Granted(permit) = context.clearance_by_passcode().await? else {
+    let Some(former) = current_address(context).await? else { return Ok(()) };
+    let GuardDecision::Granted(permit) = context.authorize_by_passcode().await? else {
         return Err(AppError::new(ErrorCode::Forbidden));
     };
-    let work = CurrentProfile::read(context).await?.write(context, permit, None)?;
-    aside(context, former, TicketKind::WritePrivateAddress, work).await
+    let work = CurrentProfile::read(context).await?.prepare_write(context, permit, None)?;
+    remove_email_separately(context, former, TicketKind::WritePrivateAddress, work).await
 }
 
 /// Work that changes nothing. The script or command around the activity may still refuse the user.
-async fn nothing(context: &RunContext<'_>) -> Result<StepResult, AppError> {
-    hooks::carry_out(context, Box::pin(async { Ok(StepResult::changed()) })).await
+async fn finish_unchanged(context: &RunContext<'_>) -> Result<StepResult, AppError> {
+    hooks::execute(context, Box::pin(async { Ok(StepResult::changed()) })).await
 }
 
 /// Parses the typed address. Refuses the organisation's own mail domains: a user who has forgotten their password
 /// probably cannot read mail there.
-fn private(context: &RunContext<'_>, record: &UserRecord, typed: &str) -> Result<EmailAddress, MessageKey> {
-    if typed.trim().is_empty() {
+fn parse_private_address(
+    context: &RunContext<'_>,
+    record: &UserRecord,
+    input: &str,
+) -> Result<EmailAddress, MessageKey> {
+    if input.trim().is_empty() {
         return Err(text::FIELD_EMPTY);
     }
-    let address: EmailAddress = typed.parse().map_err(|_| text::NOT_AN_ADDRESS)?;
-    let at_work = notify::address(record);
-    let sender = context.config().general.mail.as_ref().map(|mail| &mail.sender);
-    if at_work.iter().chain(sender).any(|own| own.shares_domain(&address)) {
+    let address: EmailAddress = input.parse().map_err(|_| text::NOT_AN_ADDRESS)?;
+    let work_address = notify::email_address(record);
+    let sender = context.config().general.email.as_ref().map(|email| &email.sender);
+    if work_address.iter().chain(sender).any(|internal| internal.shares_domain(&address)) {
         return Err(text::NOT_A_PRIVATE_ADDRESS);
     }
     Ok(address)
 }
 
-async fn send(
+async fn send_code(
     context: &RunContext<'_>,
     record: &UserRecord,
     address: EmailAddress,
 ) -> Result<StepResult, AppError> {
     let code = EmailCodeAuthentication::default();
-    let proof = CodePurpose::Address(&address);
-    let sent = email_code::send(context, code, proof, Some((record, &address))).await?;
+    let purpose = CodePurpose::Address(&address);
+    let sent = email_code::send_code(context, code, purpose, Some((record, &address))).await?;
     Ok(match sent {
         Ok(()) => {
-            let within =
-                ActivityState { code_sent: true, address: Some(address), ..ActivityState::default() };
-            StepResult::stay(within)
+            let state = ActivityState { code_sent: true, address: Some(address), ..ActivityState::default() };
+            StepResult::stay(state)
         }
         Err(problems) => StepResult::retry(problems),
     })
 }
 
 /// Takes the code that went to the address, or sends another one there.
-async fn take_code(
+async fn submit_code(
     context: &RunContext<'_>,
     permit: ChangePermit,
     address: &EmailAddress,
@@ -272,26 +277,26 @@ async fn take_code(
     // Read the profile first, so that a failure does not cost the user a code.
     let profile = CurrentProfile::read(context).await?;
     if form.text(email_code::SEND_BUTTON).is_some() {
-        let record = profile.directory.read(&profile.user).await?;
-        return send(context, &record, address.clone()).await;
+        let record = profile.directory.read_user(&profile.user).await?;
+        return send_code(context, &record, address.clone()).await;
     }
     let code = EmailCodeAuthentication::default();
-    let result = email_code::take(context, code, CodePurpose::Address(address), form).await?;
+    let result = email_code::verify_code(context, code, CodePurpose::Address(address), form).await?;
     if !result.is_passed() {
         return Ok(result);
     }
     // A repeated form: the address is stored already.
     if profile.registered.profile.private_address.as_ref() == Some(address) {
-        return nothing(context).await;
+        return finish_unchanged(context).await;
     }
-    profile.written_with(context, permit, Some(address.clone())).await
+    profile.save_address(context, permit, Some(address.clone())).await
 }
 
 /// The person's profile as the directory has it now.
 struct CurrentProfile {
     directory: Arc<dyn Directory>,
     user: UserRef,
-    held: DirectoryProfile,
+    stored: DirectoryProfile,
     registered: RegisteredProfile,
 }
 
@@ -299,26 +304,26 @@ impl CurrentProfile {
     /// Reads the profile. Fails for a foreign value, or for questions that were written outside passquorum: storing an
     /// address would either make them valid again or lose them. The user has to choose new questions first.
     async fn read(context: &RunContext<'_>) -> Result<Self, AppError> {
-        let user = context.known_user()?.clone();
-        let directory = context.directory(&user).await?;
-        let held = directory.read_profile(&user).await?;
-        let registered = match profile_store::open(&context.app.ports, &user, &held) {
+        let user = context.require_user()?.clone();
+        let directory = context.open_directory(&user).await?;
+        let stored = directory.read_profile(&user).await?;
+        let registered = match profile_store::open(&context.app.ports, &user, &stored) {
             StoredProfile::Profile(registered) => registered,
             StoredProfile::Rewritten(registered) if registered.has_questions() => {
-                return Err(AppError::new(ErrorCode::ProfileRewritten).saying(text::QUESTIONS_FIRST));
+                return Err(AppError::new(ErrorCode::ProfileRewritten).with_message(text::QUESTIONS_FIRST));
             }
             StoredProfile::Empty | StoredProfile::Rewritten(_) => {
-                RegisteredProfile { profile: QaProfile::default(), made_under: RequirementsDigest::NONE }
+                RegisteredProfile { profile: QaProfile::default(), requirements: RequirementsDigest::NONE }
             }
             StoredProfile::Foreign => {
-                return Err(AppError::new(ErrorCode::ForeignValue).saying(text::QUESTIONS_FIRST));
+                return Err(AppError::new(ErrorCode::ForeignValue).with_message(text::QUESTIONS_FIRST));
             }
         };
-        Ok(Self { directory, user, held, registered })
+        Ok(Self { directory, user, stored, registered })
     }
 
     /// The step that replaces the profile's address with this one, or removes it.
-    async fn written_with(
+    async fn save_address(
         self,
         context: &RunContext<'_>,
         permit: ChangePermit,
@@ -326,29 +331,29 @@ impl CurrentProfile {
     ) -> Result<StepResult, AppError> {
         let former =
             self.registered.profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
-        let work = self.write(context, permit, address)?;
-        let ticketed = taking_away(context, former, TicketKind::WritePrivateAddress, work).await?;
-        hooks::execute_ticketed(context, ticketed, edit_profile::verdict).await
+        let work = self.prepare_write(context, permit, address)?;
+        let ticketed = prepare_email_removal(context, former, TicketKind::WritePrivateAddress, work).await?;
+        hooks::execute_ticketed(context, ticketed, edit_profile::step_result).await
     }
 
-    fn write(
+    fn prepare_write(
         self,
         context: &RunContext<'_>,
         permit: ChangePermit,
         address: Option<EmailAddress>,
     ) -> Result<impl Future<Output = Result<(), DirectoryError>> + use<>, AppError> {
-        let Self { directory, user, held, registered: RegisteredProfile { profile, made_under } } = self;
+        let Self { directory, user, stored, registered: RegisteredProfile { profile, requirements } } = self;
         let ports = &context.app.ports;
         // Seal the kept answers again too. Otherwise they would stay under an older key, unnoticed inside a newly
         // sealed profile.
-        let profile = stored_answers::sealed_anew(&*ports.vault, user.guid, profile)?;
+        let profile = stored_answers::reseal(&*ports.vault, user.guid, profile)?;
         let profile = QaProfile { private_address: address, ..profile };
         let next = if profile == QaProfile::default() {
             None
         } else {
-            let registered = RegisteredProfile { profile, made_under };
-            Some(profile_store::seal_for(ports, &user, registered, &held)?)
+            let registered = RegisteredProfile { profile, requirements };
+            Some(profile_store::seal_for(ports, &user, registered, &stored)?)
         };
-        Ok(async move { profile_store::write(&permit, &*directory, &user, &held, next.as_ref()).await })
+        Ok(async move { profile_store::write(&permit, &*directory, &user, &stored, next.as_ref()).await })
     }
 }

@@ -3,11 +3,13 @@
 
 mod overview;
 
-use super::check_factor::verdict;
+use super::check_factor::step_result;
 use super::choose_method::can_pass_list;
 use super::confirm::{self, BACK_BUTTON};
 use super::{ActivityHandler, PreviewContext, handler};
-use crate::configuration::settings::{Setting, SettingInput, SettingOption, explained, named, setting};
+use crate::configuration::settings::{
+    Setting, SettingInput, SettingOption, option, option_with_hint, setting,
+};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts};
@@ -29,12 +31,12 @@ use passquorum_domain::policy::workflow::{
 };
 
 const METHOD_OPTIONS: &[SettingOption] = &[
-    explained("passkey", "Passkeys", "They need the address of the sites, on the Factors page."),
-    named("app", "Authenticator apps"),
-    explained("phone", "A phone number", "It needs a provider that sends to registered numbers."),
-    named("recovery-codes", "Recovery codes"),
-    explained("private-address", "A private email address", "It needs a mail server."),
-    named("questions", "Security questions"),
+    option_with_hint("passkey", "Passkeys", "They need the address of the sites, on the Factors page."),
+    option("app", "Authenticator apps"),
+    option_with_hint("phone", "A phone number", "It needs a provider that sends to registered numbers."),
+    option("recovery-codes", "Recovery codes"),
+    option_with_hint("private-address", "A private email address", "It needs a mail server."),
+    option("questions", "Security questions"),
 ];
 
 #[async_trait]
@@ -47,7 +49,7 @@ impl ActivityHandler for RegisterMethods {
         "register-methods"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Shows the user their methods, and lets them add, replace and remove each one."
     }
 
@@ -66,7 +68,7 @@ impl ActivityHandler for RegisterMethods {
     }
 
     fn part(&self) -> Option<MessageKey> {
-        self.goal.is_for_everybody().then_some(MessageKey("part-register-methods"))
+        self.goal.is_unconditional().then_some(MessageKey("part-register-methods"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
@@ -81,63 +83,66 @@ impl ActivityHandler for RegisterMethods {
     ) -> Result<StepForm, AppError> {
         let texts = context.texts();
         let factors = &context.config().general.factors;
-        let (detour, ways) = match (context.clearance().await?, registering(context)) {
-            (GuardDecision::NeedsConfirmation(ways), _) => {
-                (confirm::factor_page(context, &ways).await?, Some(ways))
-            }
-            (GuardDecision::Granted(_), None) => (None, None),
-            (GuardDecision::Granted(permit), Some(RegistrationTarget::Credential(kind))) => {
-                let page = methods::enrolment(kind, factors, permit)?.form(&context.claim(&kind)).await?;
-                (Some(page.filled_from(form)), None)
-            }
-            (GuardDecision::Granted(_), Some(RegistrationTarget::Activity(activity))) => {
-                (Some(handler(&activity).show(context, form, &texts).await?), None)
-            }
-        };
-        let Some(mut page) = detour else {
-            let overview = MethodOverview::read(context, self).await?;
-            return Ok(overview.form(ways.as_deref(), factors, &texts));
+        let (nested, confirm_factors) =
+            match (context.authorize_method_change().await?, registration_target(context)) {
+                (GuardDecision::NeedsConfirmation(confirm_factors), _) => {
+                    (confirm::show_factor(context, &confirm_factors).await?, Some(confirm_factors))
+                }
+                (GuardDecision::Granted(_), None) => (None, None),
+                (GuardDecision::Granted(permit), Some(RegistrationTarget::Credential(kind))) => {
+                    let page = methods::registration_dialogue(kind, factors, permit)?
+                        .build_form(&context.identity_claim(&kind))
+                        .await?;
+                    (Some(page.prefill(form)), None)
+                }
+                (GuardDecision::Granted(_), Some(RegistrationTarget::Activity(activity))) => {
+                    (Some(handler(&activity).show(context, form, &texts).await?), None)
+                }
+            };
+        let Some(mut page) = nested else {
+            let overview = MethodOverview::load(context, self).await?;
+            return Ok(overview.into_form(confirm_factors.as_deref(), factors, &texts));
         };
         page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("methods-back")));
         Ok(StepForm { kind: methods::REGISTRATION_FORM_KIND.to_owned(), ..page })
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        self.part().map(|_| MethodOverview::empty(self).form(None, sample.factors, sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        self.part().map(|_| MethodOverview::empty(self).into_form(None, context.factors, context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        let overview = context.progress.within.afresh();
+        let overview = context.progress.activity_state.restarted();
         if form.text(BACK_BUTTON).is_some() {
             // The next dialogue gets other keys and codes.
             return Ok(StepResult::after_ticket(NextStep::Stay(overview)));
         }
-        let permit = match context.clearance().await? {
+        let permit = match context.authorize_method_change().await? {
             GuardDecision::Granted(permit) => permit,
-            GuardDecision::NeedsConfirmation(ways) => {
-                return unconfirmed(context, self, &ways, form).await;
+            GuardDecision::NeedsConfirmation(confirm_factors) => {
+                return submit_unconfirmed(context, self, &confirm_factors, form).await;
             }
         };
-        match registering(context) {
-            None => press(context, self, permit, form).await,
+        match registration_target(context) {
+            None => submit_overview(context, self, permit, form).await,
             Some(RegistrationTarget::Credential(kind)) => {
-                let turn = enrol(context, kind, permit, form).await?;
-                Ok(verdict(
+                let outcome = enrol(context, kind, permit, form).await?;
+                Ok(step_result(
                     context,
-                    turn,
-                    MethodStrength::of_kind(kind),
+                    outcome,
+                    MethodStrength::for_credential_kind(kind),
                     StepResult::after_ticket(NextStep::Stay(overview)),
                 ))
             }
             Some(RegistrationTarget::Activity(activity)) => {
-                let detour = context.progress.within.detour.clone();
+                let nested = context.progress.activity_state.nested_dialogue.clone();
                 let mut result = handler(&activity).submit(context, form).await?;
                 result.next = match result.next {
                     NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
                         NextStep::Stay(overview)
                     }
-                    NextStep::Stay(within) if !result.ticket_used => {
-                        NextStep::Stay(ActivityState { detour, ..within })
+                    NextStep::Stay(state) if !result.ticket_used => {
+                        NextStep::Stay(ActivityState { nested_dialogue: nested, ..state })
                     }
                     other => other,
                 };
@@ -146,7 +151,7 @@ impl ActivityHandler for RegisterMethods {
         }
     }
 
-    fn shows_again(&self, field: &str) -> bool {
+    fn retains_input(&self, field: &str) -> bool {
         [credentials::NAME_FIELD, "number", "address"].contains(&field) || field.starts_with("question-")
     }
 }
@@ -158,11 +163,13 @@ enum RegistrationTarget {
     Activity(Activity),
 }
 
-fn registering(context: &RunContext<'_>) -> Option<RegistrationTarget> {
-    let Some(NestedDialogue::Register(what)) = context.progress.within.detour else { return None };
-    Some(match what.credential() {
+fn registration_target(context: &RunContext<'_>) -> Option<RegistrationTarget> {
+    let Some(NestedDialogue::Register(method)) = context.progress.activity_state.nested_dialogue else {
+        return None;
+    };
+    Some(match method.credential_kind() {
         Some(kind) => RegistrationTarget::Credential(kind),
-        None if what == RegistrableMethod::Questions => {
+        None if method == RegistrableMethod::Questions => {
             RegistrationTarget::Activity(Activity::EditProfile(EditProfile::default()))
         }
         None => {
@@ -177,48 +184,60 @@ async fn enrol(
     permit: ChangePermit,
     form: &FormData,
 ) -> Result<MethodOutcome, AppError> {
-    let dialogue = methods::enrolment(kind, &context.config().general.factors, permit)?;
-    methods::submit(&*dialogue, &context.claim(&kind), form).await
+    let dialogue = methods::registration_dialogue(kind, &context.config().general.factors, permit)?;
+    methods::submit(&*dialogue, &context.identity_claim(&kind), form).await
 }
 
 /// Handles a form of a user who has not confirmed. They may still finish, since that changes nothing.
-async fn unconfirmed(
+async fn submit_unconfirmed(
     context: &RunContext<'_>,
     settings: &RegisterMethods,
-    ways: &[Factor],
+    confirm_factors: &[Factor],
     form: &FormData,
 ) -> Result<StepResult, AppError> {
-    if context.progress.within.detour.is_some() || overview::has_button(form) {
-        return confirm::submit(context, ways, form).await;
+    if context.progress.activity_state.nested_dialogue.is_some() || overview::has_button(form) {
+        return confirm::submit(context, confirm_factors, form).await;
     }
-    let overview = MethodOverview::read(context, settings).await?;
+    let overview = MethodOverview::load(context, settings).await?;
     Ok(match finish(context, &overview, settings).await? {
-        StepResult { next: NextStep::Retry(_), .. } if ways.is_empty() => wrong(MessageKey("confirm-no-way")),
+        StepResult { next: NextStep::Retry(_), .. } if confirm_factors.is_empty() => {
+            retry_with_error(MessageKey("confirm-no-way"))
+        }
         other => other,
     })
 }
 
 /// Handles a button of the overview.
-async fn press(
+async fn submit_overview(
     context: &RunContext<'_>,
     settings: &RegisterMethods,
     permit: ChangePermit,
     form: &FormData,
 ) -> Result<StepResult, AppError> {
-    let overview = MethodOverview::read(context, settings).await?;
-    let go = |detour| StepResult::stay(ActivityState { detour, ..context.progress.within.afresh() });
-    Ok(match overview.pressed(form) {
+    let overview = MethodOverview::load(context, settings).await?;
+    let stay_in = |nested| {
+        StepResult::stay(ActivityState {
+            nested_dialogue: nested,
+            ..context.progress.activity_state.restarted()
+        })
+    };
+    Ok(match overview.parse_action(form) {
         // The codes count before they are shown: a user may print them and leave the page in any way.
-        OverviewAction::Add(what @ RegistrableMethod::RecoveryCodes) => {
-            let turn = enrol(context, CredentialKind::RecoveryCodes, permit, &FormData::default()).await?;
-            verdict(context, turn, MethodStrength::Strong, go(Some(NestedDialogue::Register(what))))
+        OverviewAction::Add(method @ RegistrableMethod::RecoveryCodes) => {
+            let outcome = enrol(context, CredentialKind::RecoveryCodes, permit, &FormData::default()).await?;
+            step_result(
+                context,
+                outcome,
+                MethodStrength::Strong,
+                stay_in(Some(NestedDialogue::Register(method))),
+            )
         }
-        OverviewAction::Add(what) => go(Some(NestedDialogue::Register(what))),
-        OverviewAction::Remove(listed) => {
-            remove(context, &permit, listed).await?;
-            go(None)
+        OverviewAction::Add(method) => stay_in(Some(NestedDialogue::Register(method))),
+        OverviewAction::Remove(credential) => {
+            remove_credential(context, &permit, credential).await?;
+            stay_in(None)
         }
-        OverviewAction::AlreadyRemoved => go(None),
+        OverviewAction::AlreadyRemoved => stay_in(None),
         OverviewAction::Continue => finish(context, &overview, settings).await?,
     })
 }
@@ -228,29 +247,36 @@ async fn finish(
     overview: &MethodOverview<'_>,
     settings: &RegisterMethods,
 ) -> Result<StepResult, AppError> {
-    Ok(if !overview.is_enough() {
-        wrong(MessageKey("methods-least").with("count", settings.least))
+    Ok(if !overview.has_enough() {
+        retry_with_error(MessageKey("methods-least").with("count", settings.min_count))
     } else if settings.goal != RegistrationGoal::Count && !can_pass_list(context).await? {
-        wrong(MessageKey("methods-add-more"))
+        retry_with_error(MessageKey("methods-add-more"))
     } else {
         StepResult::changed()
     })
 }
 
-async fn remove(
+async fn remove_credential(
     context: &RunContext<'_>,
     permit: &ChangePermit,
-    listed: &CredentialSummary,
+    credential: &CredentialSummary,
 ) -> Result<(), AppError> {
     let policy = context.policy().ok();
     let language = context.progress.language.as_ref();
-    let owner = CredentialOwner { user: context.known_user()?, subject: context.subject(), policy, language };
-    credential_changes::remove_and_notify(&context.app.ports, permit, &owner, listed, &context.note())
-        .await
-        .map(drop)
+    let owner =
+        CredentialOwner { user: context.require_user()?, subject: context.subject(), policy, language };
+    credential_changes::remove_and_notify(
+        &context.app.ports,
+        permit,
+        &owner,
+        credential,
+        &context.audit_note(),
+    )
+    .await
+    .map(drop)
 }
 
-fn wrong(message: impl Into<crate::locale::Message>) -> StepResult {
+fn retry_with_error(message: impl Into<crate::locale::Message>) -> StepResult {
     let mut problems = FieldErrors::default();
     problems.add("", message);
     StepResult::retry(problems)

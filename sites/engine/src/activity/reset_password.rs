@@ -11,7 +11,7 @@ use crate::offline::{
     CHALLENGE_FIELD, COMPUTER_FIELD, OfflineChallenge, OfflineRequester, PendingResponse, PreparedResponse,
 };
 use crate::passwords::{AcceptedPassword, UserRules};
-use crate::run::{RunContext, StepResult, TicketedOutcome, under_ticket};
+use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Legend, StepField, StepFieldGroup, StepForm, TextInputKind};
 use async_trait::async_trait;
@@ -34,7 +34,7 @@ impl ActivityHandler for ResetPassword {
         "reset"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Sets a new password without the old one."
     }
 
@@ -69,8 +69,9 @@ impl ActivityHandler for ResetPassword {
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
         let unlocks = if self.unlock { ", unlock the account" } else { "" };
-        let then = if self.must_change { ", and require another change at the next logon" } else { "" };
-        Some(format!("Would set the new password{unlocks}{then}."))
+        let must_change =
+            if self.must_change { ", and require another change at the next logon" } else { "" };
+        Some(format!("Would set the new password{unlocks}{must_change}."))
     }
 
     async fn show(
@@ -81,27 +82,27 @@ impl ActivityHandler for ResetPassword {
     ) -> Result<StepForm, AppError> {
         let rules = page_rules(context).await?;
         let Some(challenge) = &context.progress.offline else {
-            return new_password::page(context, false, &rules, texts).await;
+            return new_password::show(context, false, &rules, texts).await;
         };
-        let page = new_password::page(context, false, &rules, &context.texts()).await?;
-        Ok(for_computer(self, context, page, challenge).filled_from(input))
+        let page = new_password::show(context, false, &rules, &context.texts()).await?;
+        Ok(with_offline_fields(self, context, page, challenge).prefill(input))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(new_password::example(false, sample))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(new_password::preview(false, context))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        let user = context.known_user()?.clone();
-        permit(context).await?;
+        let user = context.require_user()?.clone();
+        check_allowed(context).await?;
         let mut problems = FieldErrors::default();
-        let asked = asked(self, context, form, &mut problems).await?;
-        let Some(new) = new_password::chosen(form, &mut problems).filter(|_| problems.is_empty()) else {
+        let challenge = read_challenge(self, context, form, &mut problems).await?;
+        let Some(new) = new_password::parse(form, &mut problems).filter(|_| problems.is_empty()) else {
             return Ok(StepResult::retry(problems));
         };
-        let directory = context.directory(&user).await?;
+        let directory = context.open_directory(&user).await?;
         // This comes before the rules: by the rule on history, a repeated form has a password that was used before.
-        let pending = match prepare_offline(context, asked, &new).await? {
+        let pending = match prepare_offline(context, challenge, &new).await? {
             ControlFlow::Continue(pending) => pending,
             ControlFlow::Break(result) => return Ok(result),
         };
@@ -111,28 +112,29 @@ impl ActivityHandler for ResetPassword {
         };
         spend_link(context, &user).await?;
 
-        let reuse = accepted.reuse();
-        let delivery = context.delivery(&new, context.connected_accounts().await?).await?;
+        let reuse = accepted.reuse_refusal();
+        let delivery = context.prepare_delivery(&new, context.connected_accounts().await?).await?;
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
         let ports = context.app.ports.clone();
         let set_password = async move {
-            accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await?;
-            Ok(offline::commit(pending, &ports).await)
+            accepted.set_with(directory.reset_password(&user, &new, options), &ports, &*directory).await?;
+            Ok(offline::commit_response(pending, &ports).await)
         };
-        let ticketed = under_ticket(context, TicketKind::Reset, set_password).await?;
-        hooks::execute_ticketed(context, delivery.after(ticketed), |end| to_result(end, reuse)).await
+        let ticketed = prepare_change(context, TicketKind::Reset, set_password).await?;
+        hooks::execute_ticketed(context, delivery.run_after(ticketed), |outcome| step_result(outcome, reuse))
+            .await
     }
 
-    fn shows_again(&self, field: &str) -> bool {
+    fn retains_input(&self, field: &str) -> bool {
         [COMPUTER_FIELD, CHALLENGE_FIELD].contains(&field)
     }
 }
 
 /// The rules that the page shows. Fails if the user may not choose a password now.
 pub(super) async fn page_rules(context: &RunContext<'_>) -> Result<UserRules, AppError> {
-    permit(context).await?;
-    let rules = new_password::rules_for(context).await?;
-    rules.can_check(context.app).await?;
+    check_allowed(context).await?;
+    let rules = new_password::load_rules(context).await?;
+    rules.ensure_breach_list(context.app).await?;
     Ok(rules)
 }
 
@@ -144,12 +146,17 @@ async fn prepare_offline(
 ) -> Result<ControlFlow<StepResult, Option<Box<PendingResponse>>>, AppError> {
     let Some(challenge) = challenge else { return Ok(ControlFlow::Continue(None)) };
     let subject = context.subject();
-    let run = context.progress.response_name(&context.app.ports)?;
-    let note = context.note();
-    let asker =
-        OfflineRequester { actor: Actor::User(subject), user: &context.account().await?, subject, run, note };
+    let run = context.progress.offline_response_key(&context.app.ports)?;
+    let note = context.audit_note();
+    let requester = OfflineRequester {
+        actor: Actor::User(subject),
+        user: &context.read_account().await?,
+        subject,
+        run,
+        note,
+    };
     let mut problems = FieldErrors::default();
-    Ok(match offline::prepare(context.app, asker, &challenge, new, &mut problems).await? {
+    Ok(match offline::prepare_response(context.app, requester, &challenge, new, &mut problems).await? {
         Some(PreparedResponse::New(pending)) => ControlFlow::Continue(Some(pending)),
         Some(PreparedResponse::Repeated(_)) => ControlFlow::Break(StepResult::changed()),
         None => ControlFlow::Break(StepResult::retry(problems)),
@@ -161,27 +168,28 @@ async fn judge_password(
     new: &Password,
     problems: &mut FieldErrors,
 ) -> Result<Option<AcceptedPassword>, AppError> {
-    let rules = new_password::rules_for(context).await?;
-    rules.judge(context.app, new, None, context.language(), problems).await
+    let rules = new_password::load_rules(context).await?;
+    rules.validate(context.app, new, None, context.language(), problems).await
 }
 
 /// Spends the link for a first password, if the run began with one.
 async fn spend_link(context: &RunContext<'_>, user: &UserRef) -> Result<(), AppError> {
     let ports = &context.app.ports;
-    if let Some((secret, request)) = context.progress.link_use(ports)? {
-        first_password::spend(ports, user, context.subject(), secret, request, &context.note()).await?;
+    if let Some((secret, request)) = context.progress.link_redemption(ports)? {
+        first_password::consume_link(ports, user, context.subject(), secret, request, &context.audit_note())
+            .await?;
     }
     Ok(())
 }
 
 /// The step also fails if the password was set, but the response for the computer could not be committed.
-fn to_result(
-    end: TicketedOutcome<Result<Option<ResponseCode>, AppError>>,
+fn step_result(
+    outcome: TicketedOutcome<Result<Option<ResponseCode>, AppError>>,
     reuse: Option<Message>,
 ) -> StepResult {
-    match end.apart() {
-        (_, Some(Err(failure))) => StepResult::failed(failure),
-        (end, _) => new_password::verdict(end, reuse),
+    match outcome.split_value() {
+        (_, Some(Err(error))) => StepResult::failed(error),
+        (outcome, _) => new_password::step_result(outcome, reuse),
     }
 }
 
@@ -192,7 +200,7 @@ fn is_offline(settings: &ResetPassword, context: &RunContext<'_>) -> bool {
 }
 
 /// The computer that is to take the password. A program need not send again what it began the run with.
-async fn asked(
+async fn read_challenge(
     settings: &ResetPassword,
     context: &RunContext<'_>,
     form: &FormData,
@@ -201,48 +209,54 @@ async fn asked(
     if !is_offline(settings, context) {
         return Ok(None);
     }
-    let asked = if form.text(CHALLENGE_FIELD).is_some() {
-        OfflineChallenge::read(form, problems)
+    let challenge = if form.text(CHALLENGE_FIELD).is_some() {
+        OfflineChallenge::from_form(form, problems)
     } else {
         context.progress.offline.clone()
     };
     let ports = &context.app.ports;
     // The last page would show a response for the password before.
-    if asked.is_none()
+    if challenge.is_none()
         && problems.is_empty()
-        && offline::kept(ports, &*ports.current().await?, context.progress.response_name(ports)?)?.is_some()
+        && offline::stored_response(
+            ports,
+            &*ports.current_state().await?,
+            context.progress.offline_response_key(ports)?,
+        )?
+        .is_some()
     {
         problems.add(CHALLENGE_FIELD, MessageKey("offline-answered"));
     }
-    Ok(asked)
+    Ok(challenge)
 }
 
 /// Adds what the user's computer shows, so that the user can correct it or go on without it.
-fn for_computer(
+fn with_offline_fields(
     settings: &ResetPassword,
     context: &RunContext<'_>,
     mut form: StepForm,
-    asked: &OfflineChallenge,
+    challenge: &OfflineChallenge,
 ) -> StepForm {
     let texts = context.texts();
     if !is_offline(settings, context) {
-        return form.saying(texts.text("offline-not-for-you").into());
+        return form.with_text(texts.text("offline-not-for-you").into());
     }
     let field = |name, MessageKey(label), value| StepField {
         value,
         is_required: false,
         is_secret: false,
-        ..StepField::typed(name, texts.text(label), TextInputKind::Passcode).long(None, 255)
+        ..StepField::text_input(name, texts.text(label), TextInputKind::Passcode).with_length(None, 255)
     };
-    let computer = field(COMPUTER_FIELD, MessageKey("offline-computer"), asked.0.to_string());
-    let mut challenge = field(CHALLENGE_FIELD, MessageKey("offline-challenge"), asked.1.to_string());
-    challenge.hints.push(texts.text("offline-challenge-optional"));
+    let computer_field = field(COMPUTER_FIELD, MessageKey("offline-computer"), challenge.0.to_string());
+    let mut challenge_field =
+        field(CHALLENGE_FIELD, MessageKey("offline-challenge"), challenge.1.to_string());
+    challenge_field.hints.push(texts.text("offline-challenge-optional"));
     let legend = Some(Legend::Heading(texts.text("offline-legend")));
-    form.groups.push(StepFieldGroup { legend, fields: vec![computer, challenge] });
+    form.groups.push(StepFieldGroup { legend, fields: vec![computer_field, challenge_field] });
     form
 }
 
-async fn permit(context: &RunContext<'_>) -> Result<(), AppError> {
+async fn check_allowed(context: &RunContext<'_>) -> Result<(), AppError> {
     context.require_notification().await?;
-    new_password::may_choose(context).await
+    new_password::check_may_change(context).await
 }

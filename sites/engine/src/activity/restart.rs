@@ -1,6 +1,6 @@
 //! *Restart workflow if an error occurs*: a mark in the list of activities. No run stops at it, so it has no page.
 
-use super::{ActivityHandler, PreviewContext, no_page};
+use super::{ActivityHandler, PreviewContext, no_page_error};
 use crate::error::AppError;
 use crate::locale::Texts;
 use crate::run::{RunContext, StepResult};
@@ -20,7 +20,7 @@ impl ActivityHandler for RestartOnError {
         "restart"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Returns the user to the first step when a later activity fails."
     }
 
@@ -29,7 +29,7 @@ impl ActivityHandler for RestartOnError {
     }
 
     async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
-        Err(no_page())
+        Err(no_page_error())
     }
 
     fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
@@ -37,6 +37,6 @@ impl ActivityHandler for RestartOnError {
     }
 
     async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
-        Err(no_page())
+        Err(no_page_error())
     }
 }

@@ -28,19 +28,19 @@ pub struct ScriptContext<'a> {
     pub user: &'a UserRef,
     /// The values stored so far.
     pub values: RunValues,
-    pub place: ScriptLocation,
+    pub location: ScriptLocation,
 }
 
 /// The place of the run's present activity, before its script has received any input.
-fn place(context: &RunContext<'_>) -> ScriptLocation {
+fn current_location(context: &RunContext<'_>) -> ScriptLocation {
     let progress = context.progress;
     let activity = match context.activity() {
-        Some(Activity::Custom(own)) => own.name.clone(),
+        Some(Activity::Custom(custom)) => custom.name.clone(),
         Some(built_in) => label(built_in).to_owned(),
         None => String::new(),
     };
     ScriptLocation {
-        request: context.request,
+        request: context.request_id,
         policy: progress.policy,
         workflow: progress.plan.map(|plan| plan.workflow),
         activity,
@@ -51,55 +51,55 @@ fn place(context: &RunContext<'_>) -> ScriptLocation {
 
 /// A script with the input that it receives in every phase.
 pub struct PreparedScript<'a> {
-    scene: ScriptContext<'a>,
+    context: ScriptContext<'a>,
     text: &'a str,
     user: BTreeMap<String, String>,
 }
 
 impl<'a> PreparedScript<'a> {
     /// Prepares the script for the user of this run. Fails for an unknown name.
-    pub(super) async fn of(
+    pub(super) async fn for_run(
         context: &'a RunContext<'_>,
         text: &'a str,
         reads: &BTreeSet<UserAttribute>,
     ) -> Result<Self, AppError> {
         let app = context.app;
-        let user = context.known_user()?;
+        let user = context.require_user()?;
         let values = context.progress.values.clone();
-        Self::at(ScriptContext { app, user, values, place: place(context) }, text, reads).await
+        Self::new(ScriptContext { app, user, values, location: current_location(context) }, text, reads).await
     }
 
     /// Prepares the script for a scene, and reads the attributes that it declares.
-    pub async fn at(
-        scene: ScriptContext<'a>,
+    pub async fn new(
+        context: ScriptContext<'a>,
         text: &'a str,
         reads: &BTreeSet<UserAttribute>,
     ) -> Result<Self, AppError> {
-        let ScriptContext { app, user, .. } = scene;
+        let ScriptContext { app, user, .. } = context;
         let mut found = if reads.is_empty() {
             BTreeMap::new()
         } else {
-            app.ports.directories.open(user.connection).await?.attributes(user, reads).await?
+            app.ports.directories.open(user.connection).await?.read_attributes(user, reads).await?
         };
         let mut value = |attribute| found.remove(attribute).unwrap_or_default();
         let user = reads.iter().map(|attribute| (attribute.name().to_owned(), value(attribute))).collect();
-        Ok(Self { scene, text, user })
+        Ok(Self { context, text, user })
     }
 
-    fn told(&self, phase: ScriptPhase, form: FormInput, values: &RunValues) -> ScriptInput {
-        let ports = &self.scene.app.ports;
+    fn build_input(&self, phase: ScriptPhase, form: FormInput, values: &RunValues) -> ScriptInput {
+        let ports = &self.context.app.ports;
         ScriptInput {
             phase,
             time: Some(ports.now().into()),
             person: None,
             user: self.user.clone(),
             form,
-            values: values.all().clone(),
+            values: values.as_map().clone(),
         }
     }
 
     /// Runs one phase. Returns the script's answer and the run's new values.
-    async fn answer(
+    async fn run_phase(
         &self,
         phase: ScriptPhase,
         form: &FormInput,
@@ -108,82 +108,90 @@ impl<'a> PreparedScript<'a> {
         if self.text.trim().is_empty() {
             return Ok((ScriptOutput::default(), values.clone()));
         }
-        let app = self.scene.app;
-        let told = self.told(phase, form.clone(), values);
-        let asked = app.ports.extensions.script(self.text, &told);
-        Ok(follow(app, self.scene.place.told(&told), values, asked).await?)
+        let app = self.context.app;
+        let input = self.build_input(phase, form.clone(), values);
+        let call = app.ports.extensions.run_script(self.text, &input);
+        Ok(run_and_record(app, self.context.location.with_input(&input), values, call).await?)
     }
 
     /// The texts that the script adds to the page. Fails if the script refuses the user.
-    pub async fn before_page(&self) -> Result<Vec<String>, AppError> {
-        let (answered, _) = self.answer(ScriptPhase::PreLoad, &FormInput::new(), &self.scene.values).await?;
-        match answered.refuse {
-            Some(why) => Err(refusal(why)),
-            None => Ok(answered.show),
+    pub async fn pre_load(&self) -> Result<Vec<String>, AppError> {
+        let (output, _) =
+            self.run_phase(ScriptPhase::PreLoad, &FormInput::new(), &self.context.values).await?;
+        match output.refuse {
+            Some(reason) => Err(refusal_error(reason)),
+            None => Ok(output.show),
         }
     }
 
     /// Runs the script for a valid form. Returns the run's new values, or the reason why the script refuses.
-    pub async fn before_deed(&self, form: &FormInput) -> Result<Result<RunValues, String>, AppError> {
+    pub async fn pre_execute(&self, form: &FormInput) -> Result<Result<RunValues, String>, AppError> {
         // The user may have been refused the page, or may have opened it long ago, and can still send its form.
-        self.before_page().await?;
-        let mut values = self.scene.values.clone();
+        self.pre_load().await?;
+        let mut values = self.context.values.clone();
         for phase in [ScriptPhase::PostLoad, ScriptPhase::PreExecuting] {
-            let (answered, kept) = self.answer(phase, form, &values).await?;
-            if let Some(why) = answered.refuse {
-                return Ok(Err(why));
+            let (output, new_values) = self.run_phase(phase, form, &values).await?;
+            if let Some(reason) = output.refuse {
+                return Ok(Err(reason));
             }
-            values = kept;
+            values = new_values;
         }
         Ok(Ok(values))
     }
 
     /// A future that runs a command. It returns the reason for a refusal, if any, and the run's new values.
-    pub fn command(
+    pub fn run_command(
         &self,
         command: &Identifier,
         form: FormInput,
         values: RunValues,
     ) -> impl Future<Output = Result<(Option<String>, RunValues), ExtensionError>> + Send + use<> {
-        let mut told = self.told(ScriptPhase::Executing, form, &values);
-        told.person = Some(self.scene.user.guid.to_string());
-        let place = self.scene.place.told(&told);
-        let app = self.scene.app.clone();
+        let mut input = self.build_input(ScriptPhase::Executing, form, &values);
+        input.person = Some(self.context.user.guid.to_string());
+        let location = self.context.location.with_input(&input);
+        let app = self.context.app.clone();
         let command = command.clone();
         async move {
-            let asked = app.ports.extensions.command(&command, &told);
-            let (answered, kept) = follow(&app, place, &values, asked).await?;
-            Ok((answered.refuse, kept))
+            let call = app.ports.extensions.run_command(&command, &input);
+            let (output, new_values) = run_and_record(&app, location, &values, call).await?;
+            Ok((output.refuse, new_values))
         }
     }
 }
 
 /// Waits for a script or command, and records the outcome for administrators. Unless it refuses, the values that it
 /// sets are added to the run's.
-async fn follow(
+async fn run_and_record(
     app: &App,
-    place: ScriptLocation,
+    location: ScriptLocation,
     values: &RunValues,
-    asked: impl Future<Output = ExtensionOutcome>,
+    call: impl Future<Output = ExtensionOutcome>,
 ) -> Result<(ScriptOutput, RunValues), ExtensionError> {
     let at = app.ports.now();
-    let ExtensionOutcome { answer, printed } = asked.await;
-    let ended = answer.and_then(|mut answered| {
-        let set = std::mem::take(&mut answered.set);
-        let kept = if answered.refuse.is_some() { Some(values.clone()) } else { values.with(set) };
-        kept.map(|kept| (answered, kept)).ok_or_else(|| too_much(place.phase))
+    let ExtensionOutcome { result, log } = call.await;
+    let finished = result.and_then(|mut output| {
+        let set = std::mem::take(&mut output.set);
+        let new_values =
+            if output.refuse.is_some() { Some(values.clone()) } else { values.with_updates(set) };
+        new_values.map(|new_values| (output, new_values)).ok_or_else(|| too_many_values_error(location.phase))
     });
-    let outcome = match &ended {
+    let outcome = match &finished {
         Ok((ScriptOutput { refuse: None, .. }, _)) => ScriptOutcome::WentOn,
         Ok(_) => ScriptOutcome::Refused,
         Err(error) => ScriptOutcome::Failed(error.to_string()),
     };
-    app.script_runs.keep(ScriptRun { place, at, took: app.ports.now().since(at), outcome, printed });
-    ended
+    app.script_runs.record(ScriptRun {
+        location,
+        at,
+        took: app.ports.now().since(at),
+        outcome,
+        printed: log,
+    });
+    finished
 }
 
 /// The error for values that do not fit into a run. A command has already had its effects by then.
-fn too_much(phase: ScriptPhase) -> ExtensionError {
+fn too_many_values_error(phase: ScriptPhase) -> ExtensionError {
     let message = "it stores more values than a run can hold".to_owned();
     match phase {
         ScriptPhase::Executing => ExtensionError::Unknown(message),
@@ -194,13 +202,13 @@ fn too_much(phase: ScriptPhase) -> ExtensionError {
 }
 
 /// A refusal that the user reads instead of the page.
-pub fn refusal(why: String) -> AppError {
-    AppError::new(ErrorCode::Forbidden).saying(why)
+pub fn refusal_error(reason: String) -> AppError {
+    AppError::new(ErrorCode::Forbidden).with_message(reason)
 }
 
 /// A refusal that the user reads as an error of the form, on the same page.
-pub(super) fn refused(why: String) -> FieldErrors {
+pub(super) fn refusal_field_errors(reason: String) -> FieldErrors {
     let mut problems = FieldErrors::default();
-    problems.add("", why);
+    problems.add("", reason);
     problems
 }

@@ -16,7 +16,7 @@ use crate::passwords::UserRules;
 use crate::run::RunContext;
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use passquorum_domain::policy::password_rules::{PasswordRule, for_first_release};
+use passquorum_domain::policy::password_rules::{PasswordRule, legacy_page_rules};
 use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, EmailCodeAuthentication, NotificationEvent, RegisterPrivateAddress,
 };
@@ -109,7 +109,8 @@ pub enum StepView {
         /// The present address, masked.
         present: Option<String>,
         /// The typed address.
-        typed: String,
+        #[serde(rename = "typed")]
+        input: String,
         /// Whether a code was sent to the typed address.
         sent: bool,
         /// Whether the user may have none.
@@ -132,14 +133,14 @@ impl StepView {
         input: Option<&FormData>,
         texts: &Texts,
     ) -> Result<Self, AppError> {
-        if context.app.ports.is_at(FeatureLevel::SEVENTH) {
+        if context.app.ports.has_level(FeatureLevel::SEVENTH) {
             return super::show(context, activity, input, texts).await.map(Self::Form);
         }
-        let paragraphs = hooks::before_page(context, activity.around()).await?;
+        let paragraphs = hooks::pre_load(context, activity.hooks()).await?;
         let view = if let Activity::AuthenticationMethods(methods) = activity
-            && let Some((_, method)) = choose_method::chosen(context, methods)
+            && let Some((_, method)) = choose_method::selected_method(context, methods)
         {
-            Self::Chosen(Box::new(Self::for_activity(context, &method.activity(), input, texts).await?))
+            Self::Chosen(Box::new(Self::for_activity(context, &method.to_activity(), input, texts).await?))
         } else {
             Self::for_activity(context, activity, input, texts).await?
         };
@@ -163,26 +164,30 @@ impl StepView {
             }
             Activity::AuthenticateWithMailCode(settings) => Self::MailCode {
                 to: email_code::describe_address(context, settings.to).await?,
-                sent: context.progress.within.code_sent,
+                sent: context.progress.activity_state.code_sent,
                 digits: settings.digits,
-                minutes: email_code::life_minutes(*settings),
+                minutes: email_code::lifetime_minutes(*settings),
             },
             Activity::AcceptAgreement(settings) => {
-                let text = accept_agreement::filled(context, settings).await?;
+                let text = accept_agreement::render_text(context, settings).await?;
                 Self::Agreement { paragraphs: accept_agreement::split_paragraphs(&text) }
             }
             Activity::Captcha(settings) => {
-                Self::for_captcha(&CaptchaCheck::of_step(context, *settings), input)?
+                Self::for_captcha(&CaptchaCheck::for_step(context, *settings), input)?
             }
             Activity::SubscribeToNotifications(settings) => Self::Notifications {
                 offered: subscribe::load_choices(context, settings).await?,
                 always: subscribe::mandatory_events(settings),
             },
             Activity::Custom(settings) => {
-                let LocalizedCustomForm { title, paragraphs, fields, called } =
+                let LocalizedCustomForm { title, paragraphs, fields, option_labels } =
                     custom::load_form(context, settings, input).await?;
                 let view = Self::Custom { title, paragraphs, fields };
-                if called.iter().all(Vec::is_empty) { view } else { Self::WithLabels(called, Box::new(view)) }
+                if option_labels.iter().all(Vec::is_empty) {
+                    view
+                } else {
+                    Self::WithLabels(option_labels, Box::new(view))
+                }
             }
             Activity::EditProfile(_) => Self::for_profile(context, input).await?,
             Activity::RegisterPrivateAddress(settings) => {
@@ -209,7 +214,7 @@ impl StepView {
     }
 
     async fn for_profile(context: &RunContext<'_>, input: Option<&FormData>) -> Result<Self, AppError> {
-        if let Some(page) = confirm::page(context).await? {
+        if let Some(page) = confirm::show_if_needed(context).await? {
             return Ok(Self::Form(page));
         }
         let qa = &context.policy()?.qa;
@@ -225,16 +230,16 @@ impl StepView {
         if let Some(page) = private_address::confirmation_page(context, settings).await? {
             return Ok(Self::Form(page));
         }
-        let pending = context.progress.within.address.as_ref();
+        let pending = context.progress.activity_state.address.as_ref();
         let code = EmailCodeAuthentication::default();
         let present = if pending.is_some() { None } else { private_address::masked_address(context).await? };
         Ok(Self::PrivateAddress {
             present,
-            typed: pending.map_or_else(|| private_address::input_address(input), |to| to.as_str().to_owned()),
+            input: pending.map_or_else(|| private_address::input_address(input), |to| to.as_str().to_owned()),
             sent: pending.is_some(),
             optional: !settings.required,
             digits: code.digits,
-            minutes: email_code::life_minutes(code),
+            minutes: email_code::lifetime_minutes(code),
         })
     }
 
@@ -243,55 +248,58 @@ impl StepView {
         ask_current: bool,
         rules: &UserRules,
     ) -> Result<Self, AppError> {
-        if let Some(page) = new_password::detailed_page(context, ask_current, rules).await? {
+        if let Some(page) = new_password::show_detailed(context, ask_current, rules).await? {
             return Ok(Self::Form(page));
         }
-        let basic = for_first_release(&context.policy()?.password_rules, rules.domain());
+        let basic = legacy_page_rules(&context.policy()?.password_rules, rules.domain_rules());
         let names = new_password::forbidden_names(context, &basic, rules);
         Ok(Self::NewPassword { ask_current, rules: basic, names })
     }
 }
 
 /// The form of a step in one language.
-pub fn form(view: StepView, texts: &Texts) -> StepForm {
+pub fn build_form(view: StepView, texts: &Texts) -> StepForm {
     match view {
-        StepView::Questions { texts: questions } => answer_questions::form(&questions, texts),
-        StepView::Password => check_password::form(texts),
+        StepView::Questions { texts: questions } => answer_questions::build_form(&questions, texts),
+        StepView::Password => check_password::build_form(texts),
         StepView::Profile { slots, min_answer, min_question } => {
-            edit_profile::form(slots, min_answer, min_question, texts)
+            edit_profile::build_form(slots, min_answer, min_question, texts)
         }
         StepView::NewPassword { ask_current, rules, names } => {
-            new_password::form(ask_current, &rules, &names, texts)
+            new_password::build_form(ask_current, &rules, &names, texts)
         }
         StepView::Form(form) => form,
-        StepView::Unlock => unlock_account::form(texts),
-        StepView::Enable => enable_account::form(texts),
-        StepView::Passcode => check_passcode::form(texts),
-        StepView::Agreement { paragraphs } => accept_agreement::form(paragraphs, texts),
+        StepView::Unlock => unlock_account::build_form(texts),
+        StepView::Enable => enable_account::build_form(texts),
+        StepView::Passcode => check_passcode::build_form(texts),
+        StepView::Agreement { paragraphs } => accept_agreement::build_form(paragraphs, texts),
         StepView::Captcha { challenge, bits, terms, pause } => {
-            captcha::form(challenge, bits, terms, pause, texts)
+            captcha::build_form(challenge, bits, terms, pause, texts)
         }
-        StepView::Methods { offered } => choose_method::form(&offered, texts),
-        StepView::Chosen(view) => choose_method::with_way_back(form(*view, texts), texts),
+        StepView::Methods { offered } => choose_method::build_legacy_form(&offered, texts),
+        StepView::Chosen(view) => choose_method::with_back_button(build_form(*view, texts), texts),
         StepView::MailCode { to, sent, digits, minutes } => {
-            email_code::form(&to, sent, digits, minutes, texts)
+            email_code::build_form(&to, sent, digits, minutes, texts)
         }
-        StepView::Notifications { offered, always } => subscribe::form(&offered, &always, texts),
-        StepView::Custom { title, paragraphs, fields } => {
-            custom::form(LocalizedCustomForm { title, paragraphs, fields, called: Vec::new() }, texts)
-        }
-        StepView::WithLabels(called, view) => match *view {
+        StepView::Notifications { offered, always } => subscribe::build_form(&offered, &always, texts),
+        StepView::Custom { title, paragraphs, fields } => custom::build_form(
+            LocalizedCustomForm { title, paragraphs, fields, option_labels: Vec::new() },
+            texts,
+        ),
+        StepView::WithLabels(option_labels, view) => match *view {
             StepView::Custom { title, paragraphs, fields } => {
-                custom::form(LocalizedCustomForm { title, paragraphs, fields, called }, texts)
+                custom::build_form(LocalizedCustomForm { title, paragraphs, fields, option_labels }, texts)
             }
-            view => form(view, texts),
+            view => build_form(view, texts),
         },
-        StepView::WithScriptText(said, view) => hooks::saying(said, form(*view, texts)),
-        StepView::PrivateAddress { typed, sent: true, digits, minutes, .. } => {
-            private_address::code_form(typed, digits, minutes, texts)
+        StepView::WithScriptText(paragraphs, view) => {
+            hooks::with_script_texts(paragraphs, build_form(*view, texts))
         }
-        StepView::PrivateAddress { present, typed, optional, .. } => {
-            private_address::form(present, typed, optional, texts)
+        StepView::PrivateAddress { input, sent: true, digits, minutes, .. } => {
+            private_address::build_code_form(input, digits, minutes, texts)
+        }
+        StepView::PrivateAddress { present, input, optional, .. } => {
+            private_address::build_form(present, input, optional, texts)
         }
     }
 }

@@ -2,7 +2,9 @@
 //! small record in the realm's state, not in the directory: every mail needs it, also for users without a profile.
 
 use super::{ActivityHandler, PreviewContext, hooks};
-use crate::configuration::settings::{Setting, SettingInput, SettingOption, explained, named, setting};
+use crate::configuration::settings::{
+    Setting, SettingInput, SettingOption, option, option_with_hint, setting,
+};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts, text};
 use crate::run::{RunContext, StepResult};
@@ -21,17 +23,17 @@ use std::collections::BTreeSet;
 const SECURITY_ALERT_HINT: &str = "An attacker who has taken over an account would turn this off first.";
 
 const NOTIFICATION_OPTIONS: &[SettingOption] = &[
-    explained("password", "Users can turn off: New passwords", SECURITY_ALERT_HINT),
-    named("account", "Users can turn off: Accounts unlocked or enabled"),
-    explained(
+    option_with_hint("password", "Users can turn off: New passwords", SECURITY_ALERT_HINT),
+    option("account", "Users can turn off: Accounts unlocked or enabled"),
+    option_with_hint(
         "questions",
         "Users can turn off: Security questions or private address chosen or changed",
         SECURITY_ALERT_HINT,
     ),
-    named("other", "Users can turn off: Other finished tasks"),
-    named("failure", "Users can turn off: Failed tasks"),
-    named("reminders", "Users can turn off: Invitations and reminders"),
-    explained(
+    option("other", "Users can turn off: Other finished tasks"),
+    option("failure", "Users can turn off: Failed tasks"),
+    option("reminders", "Users can turn off: Invitations and reminders"),
+    option_with_hint(
         "helpdesk",
         "Users can turn off: Tasks done by the helpdesk",
         "Without this email a user may not notice that the helpdesk did something for the account.",
@@ -48,7 +50,7 @@ impl ActivityHandler for SubscribeToNotifications {
         "notifications"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Lets the user choose email notifications."
     }
 
@@ -77,26 +79,26 @@ impl ActivityHandler for SubscribeToNotifications {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        Ok(form(&load_choices(context, self).await?, &mandatory_events(self), texts))
+        Ok(build_form(&load_choices(context, self).await?, &mandatory_events(self), texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(form(&choices(self, |_| false), &mandatory_events(self), sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form(&choices(self, |_| false), &mandatory_events(self), context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        context.known_user()?;
+        context.require_user()?;
         let subject = context.subject();
         let is_off = |event: &&NotificationEvent| form.text(&format!("tell-{}", event.name())).is_none();
         let events: BTreeSet<_> = self.offered.iter().filter(is_off).copied().collect();
         let action = Action::TurnOffNotifications { subject, events };
         let ports = context.app.ports.clone();
-        let detail = Some(ports.seal_detail(&context.note())?);
+        let detail = Some(ports.seal_detail(&context.audit_note())?);
         let work = async move {
-            ports.commit_with(Actor::User(subject), action, detail).await?;
+            ports.commit_with_detail(Actor::User(subject), action, detail).await?;
             Ok(StepResult::changed())
         };
-        hooks::carry_out(context, Box::pin(work)).await
+        hooks::execute(context, Box::pin(work)).await
     }
 }
 
@@ -104,9 +106,9 @@ pub(super) async fn load_choices(
     context: &RunContext<'_>,
     settings: &SubscribeToNotifications,
 ) -> Result<Vec<(NotificationEvent, bool)>, AppError> {
-    context.known_user()?;
-    let off = context.app.ports.current().await?.turned_off(context.subject());
-    Ok(choices(settings, |event| off.contains(&event)))
+    context.require_user()?;
+    let disabled = context.app.ports.current_state().await?.disabled_notifications(context.subject());
+    Ok(choices(settings, |event| disabled.contains(&event)))
 }
 
 /// The notifications that users may turn off, and whether each is on.
@@ -122,24 +124,24 @@ pub(super) fn mandatory_events(settings: &SubscribeToNotifications) -> Vec<Notif
     NotificationEvent::ALL.into_iter().filter(|event| !settings.offered.contains(event)).collect()
 }
 
-pub(super) fn form(
+pub(super) fn build_form(
     offered: &[(NotificationEvent, bool)],
-    always: &[NotificationEvent],
+    mandatory: &[NotificationEvent],
     texts: &Texts,
 ) -> StepForm {
-    let said = |event: NotificationEvent| texts.say(&text::notification(event).into());
+    let label = |event: NotificationEvent| texts.format(&text::notification_label(event).into());
     let field = |(event, is_on): &(NotificationEvent, bool)| StepField {
         is_required: false,
         value: if *is_on { "on".to_owned() } else { String::new() },
-        ..StepField::new(format!("tell-{}", event.name()), said(*event), InputKind::Checkbox)
+        ..StepField::new(format!("tell-{}", event.name()), label(*event), InputKind::Checkbox)
     };
     let legend = Some(Legend::Heading(texts.text("notifications-when")));
     let mut form = StepForm::new("SubscribeToNotifications", texts.text("notifications-title"), texts)
-        .saying(Paragraph::soft([texts.text("notifications-lead")]))
-        .ending_with([StepButton::new("", texts.text("save"))]);
+        .with_text(Paragraph::muted([texts.text("notifications-lead")]))
+        .with_buttons([StepButton::new("", texts.text("save"))]);
     form.groups.push(StepFieldGroup { legend, fields: offered.iter().map(field).collect() });
-    if !always.is_empty() {
-        let items = always.iter().copied().map(said).collect();
+    if !mandatory.is_empty() {
+        let items = mandatory.iter().copied().map(label).collect();
         form.notes.push(Paragraph { items, ..texts.text("notifications-always").into() });
     }
     form

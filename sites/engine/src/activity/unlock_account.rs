@@ -4,7 +4,7 @@
 use super::{ActivityHandler, PreviewContext, hooks};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
-use crate::run::{NextStep, RunContext, StepCompletion, StepResult, TicketedOutcome, under_ticket};
+use crate::run::{NextStep, RunContext, StepCompletion, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{StepButton, StepForm};
 use async_trait::async_trait;
@@ -23,7 +23,7 @@ impl ActivityHandler for UnlockAccount {
         "unlock"
     }
 
-    fn about(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         "Unlocks an account that the domain has locked."
     }
 
@@ -32,8 +32,8 @@ impl ActivityHandler for UnlockAccount {
     }
 
     fn effect(&self, record: &UserRecord) -> Option<String> {
-        let needless = if record.status.locked { "" } else { " It is currently not locked." };
-        Some(format!("Would unlock the account.{needless}"))
+        let remark = if record.status.locked { "" } else { " It is currently not locked." };
+        Some(format!("Would unlock the account.{remark}"))
     }
 
     async fn show(
@@ -42,35 +42,39 @@ impl ActivityHandler for UnlockAccount {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        Ok(form(texts))
+        Ok(build_form(texts))
     }
 
-    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(form(sample.texts))
+    fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
+        Some(build_form(context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
-        let user = context.known_user()?.clone();
-        let directory = context.directory(&user).await?;
+        let user = context.require_user()?.clone();
+        let directory = context.open_directory(&user).await?;
         // Unlock in any case: another domain controller may have a lock that has not replicated to this one.
-        let was_locked = directory.read(&user).await?.status.locked;
-        let tells = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
+        let was_locked = directory.read_user(&user).await?.status.locked;
+        let can_report_unchanged = context.app.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
         let work = async move { directory.unlock(&user).await };
-        let verdict = if was_locked || !tells { TicketedOutcome::verdict } else { needless };
-        let ticketed = under_ticket(context, TicketKind::Unlock, work).await?;
-        hooks::execute_ticketed(context, ticketed, verdict).await
+        let to_result = if was_locked || !can_report_unchanged {
+            TicketedOutcome::into_step_result
+        } else {
+            unchanged_result
+        };
+        let ticketed = prepare_change(context, TicketKind::Unlock, work).await?;
+        hooks::execute_ticketed(context, ticketed, to_result).await
     }
 }
 
-fn needless(end: TicketedOutcome) -> StepResult {
-    match end {
+fn unchanged_result(outcome: TicketedOutcome) -> StepResult {
+    match outcome {
         TicketedOutcome::Done(()) => StepResult::after_ticket(NextStep::Advance(StepCompletion::Unchanged)),
-        other => other.verdict(),
+        other => other.into_step_result(),
     }
 }
 
-pub(super) fn form(texts: &Texts) -> StepForm {
+pub(super) fn build_form(texts: &Texts) -> StepForm {
     StepForm::new("UnlockAccount", texts.text("unlock-title"), texts)
-        .saying(texts.text("unlock-lead").into())
-        .ending_with([StepButton::new("", texts.text("unlock-my-account"))])
+        .with_text(texts.text("unlock-lead").into())
+        .with_buttons([StepButton::new("", texts.text("unlock-my-account"))])
 }

@@ -20,31 +20,33 @@ pub struct DiscoveryCache(Arc<Mutex<Vec<DiscoveryEntry>>>);
 
 struct DiscoveryEntry {
     issuer: OidcIssuer,
-    begun: Timestamp,
-    answer: DiscoveryFuture,
+    started_at: Timestamp,
+    response: DiscoveryFuture,
 }
 
 impl DiscoveryCache {
     /// The issuer's document. Requests at the same time share one request to the issuer.
-    pub async fn of(&self, ports: &Ports, issuer: &OidcIssuer) -> Result<Arc<IssuerMetadata>, String> {
-        self.answer(ports, issuer).await
+    pub async fn get(&self, ports: &Ports, issuer: &OidcIssuer) -> Result<Arc<IssuerMetadata>, String> {
+        self.shared_request(ports, issuer).await
     }
 
-    fn answer(&self, ports: &Ports, issuer: &OidcIssuer) -> DiscoveryFuture {
-        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+    fn shared_request(&self, ports: &Ports, issuer: &OidcIssuer) -> DiscoveryFuture {
+        let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let now = ports.now();
-        known.retain(|one| {
-            let kept = if matches!(one.answer.peek(), Some(Ok(_))) { CACHE_TTL } else { FAILURE_CACHE_TTL };
-            now.since(one.begun).max(one.begun.since(now)) < kept
+        entries.retain(|entry| {
+            let ttl =
+                if matches!(entry.response.peek(), Some(Ok(_))) { CACHE_TTL } else { FAILURE_CACHE_TTL };
+            now.since(entry.started_at).max(entry.started_at.since(now)) < ttl
         });
-        if let Some(one) = known.iter().find(|one| one.issuer == *issuer) {
-            return one.answer.clone();
+        if let Some(entry) = entries.iter().find(|entry| entry.issuer == *issuer) {
+            return entry.response.clone();
         }
         // It goes on if the visitor leaves.
         let task = tokio::spawn(discover(ports.clone(), issuer.clone()));
-        let answer = task.map(|ended| ended.unwrap_or_else(|error| Err(error.to_string()))).boxed().shared();
-        known.push(DiscoveryEntry { issuer: issuer.clone(), begun: now, answer: answer.clone() });
-        answer
+        let response =
+            task.map(|result| result.unwrap_or_else(|error| Err(error.to_string()))).boxed().shared();
+        entries.push(DiscoveryEntry { issuer: issuer.clone(), started_at: now, response: response.clone() });
+        response
     }
 }
 

@@ -35,7 +35,7 @@ impl DomainLockouts {
     ) -> Option<LockoutSettings> {
         let mut lockouts = Vec::new();
         for connection in config.user_connections() {
-            lockouts.extend(self.of(ports, connection.id).await);
+            lockouts.extend(self.load_lockout(ports, connection.id).await);
         }
         let DomainLockout { threshold, window } = lockouts.into_iter().reduce(DomainLockout::stricter)?;
         let span = Span(window.min(MAX_LOCK_DURATION).0 + CLOCK_MARGIN.0);
@@ -47,18 +47,18 @@ impl DomainLockouts {
     }
 
     /// A domain that does not answer keeps its last lockout, so that it does not stop the users of other domains.
-    async fn of(&self, ports: &Ports, connection: ConnectionId) -> Option<DomainLockout> {
-        let (last, until) = self.readings().get(&connection).copied().unwrap_or_default();
+    async fn load_lockout(&self, ports: &Ports, connection: ConnectionId) -> Option<DomainLockout> {
+        let (last, until) = self.lock_cache().get(&connection).copied().unwrap_or_default();
         if ports.now() < until {
             return last;
         }
         let read = async { ports.directories.open(connection).await?.strictest_lockout().await };
-        let (lockout, kept) = read.await.map_or((last, RETRY_DELAY), |lockout| (lockout, CACHE_TTL));
-        self.readings().insert(connection, (lockout, ports.now().plus(kept)));
+        let (lockout, ttl) = read.await.map_or((last, RETRY_DELAY), |lockout| (lockout, CACHE_TTL));
+        self.lock_cache().insert(connection, (lockout, ports.now().plus(ttl)));
         lockout
     }
 
-    fn readings(&self) -> MutexGuard<'_, CachedLockouts> {
+    fn lock_cache(&self) -> MutexGuard<'_, CachedLockouts> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -36,10 +36,10 @@ pub struct ScriptLocation {
 
 impl ScriptLocation {
     /// The place of a run with this input.
-    pub fn told(&self, told: &ScriptInput) -> Self {
+    pub fn with_input(&self, input: &ScriptInput) -> Self {
         let is_private =
-            told.phase == ScriptPhase::Executing || !(told.form.is_empty() && told.values.is_empty());
-        Self { phase: told.phase, is_private, ..self.clone() }
+            input.phase == ScriptPhase::Executing || !(input.form.is_empty() && input.values.is_empty());
+        Self { phase: input.phase, is_private, ..self.clone() }
     }
 }
 
@@ -57,7 +57,7 @@ pub enum ScriptOutcome {
 #[derive(Debug, Clone, Serialize)]
 pub struct ScriptRun {
     #[serde(flatten)]
-    pub place: ScriptLocation,
+    pub location: ScriptLocation,
     pub at: Timestamp,
     pub took: Span,
     #[serde(flatten)]
@@ -77,13 +77,13 @@ pub struct ScriptRuns(Arc<Mutex<VecDeque<ScriptRun>>>);
 impl ScriptRuns {
     /// Adds a run. If the list is full, it drops the oldest run of the larger group, failed or not failed. So a failure can still be
     /// found after a busy hour.
-    pub fn keep(&self, run: ScriptRun) {
-        let mut runs = self.runs();
+    pub fn record(&self, run: ScriptRun) {
+        let mut runs = self.lock();
         runs.push_back(run);
         if runs.len() > MAX_RUNS {
             let failed = runs.iter().filter(|run| run.has_failed()).count();
-            let are_more = failed > runs.len() - failed;
-            let oldest = runs.iter().position(|run| run.has_failed() == are_more);
+            let mostly_failed = failed > runs.len() - failed;
+            let oldest = runs.iter().position(|run| run.has_failed() == mostly_failed);
             if let Some(oldest) = oldest {
                 runs.remove(oldest);
             }
@@ -91,17 +91,17 @@ impl ScriptRuns {
     }
 
     /// The matching runs, the latest first.
-    pub fn latest(&self, wanted: impl Fn(&ScriptRun) -> bool) -> Vec<ScriptRun> {
-        self.runs().iter().rev().filter(|run| wanted(run)).cloned().collect()
+    pub fn latest(&self, filter: impl Fn(&ScriptRun) -> bool) -> Vec<ScriptRun> {
+        self.lock().iter().rev().filter(|run| filter(run)).cloned().collect()
     }
 
     /// Removes and returns all runs, the oldest first.
-    pub fn take(&self) -> VecDeque<ScriptRun> {
-        std::mem::take(&mut self.runs())
+    pub fn take_all(&self) -> VecDeque<ScriptRun> {
+        std::mem::take(&mut self.lock())
     }
 
     /// A panic while the lock is held leaves no half-done change, so a poisoned lock is usable.
-    fn runs(&self) -> MutexGuard<'_, VecDeque<ScriptRun>> {
+    fn lock(&self) -> MutexGuard<'_, VecDeque<ScriptRun>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

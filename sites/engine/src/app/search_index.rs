@@ -4,11 +4,11 @@
 //! Invariant: a book only proposes users. Whoever shows one of them reads the user and their policy from the directory again.
 
 use crate::ports::Ports;
-use passquorum_domain::directory::{ListedUser, ObjectGuid, PersonQuery, UserRef, digits_of};
+use passquorum_domain::directory::{ListedUser, ObjectGuid, PersonQuery, UserRef, extract_digits};
 use passquorum_domain::ports::{DirectoryError, UserFilter};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_text::unaccented;
+use passquorum_text::fold_accents;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -28,7 +28,7 @@ pub struct SearchHit {
     pub user: UserRef,
     pub department: Option<String>,
     /// Users whose names begin with the words come first, then the display name decides.
-    pub order: (bool, String),
+    pub sort_key: (bool, String),
 }
 
 struct SearchIndexEntry {
@@ -42,24 +42,24 @@ struct SearchIndexEntry {
 }
 
 impl SearchIndexEntry {
-    fn of(listed: &ListedUser) -> Self {
-        let value = |attribute: &str| listed.searched.get(attribute).map(String::as_str);
+    fn from_user(listed: &ListedUser) -> Self {
+        let value = |attribute: &str| listed.search_values.get(attribute).map(String::as_str);
         let mut words = String::new();
         let values = PersonQuery::INDEXED_ATTRIBUTES
             .into_iter()
             .chain(["employeeID", PersonQuery::ALIAS_ATTRIBUTE])
             .filter_map(value)
             .chain([listed.account.as_str()]);
-        for (place, own) in values.map(unaccented).enumerate() {
+        for (index, text) in values.map(fold_accents).enumerate() {
             // First and last name usually stand in the display name already.
-            if place == 0 || !has_beginning(&words, &own) {
-                words.extend(["\n", &own]);
+            if index == 0 || !has_word_prefix(&words, &text) {
+                words.extend(["\n", &text]);
             }
         }
         let department = value("department").unwrap_or_default();
-        words.extend(unaccented(department).split_whitespace().flat_map(|word| ["\t", word]));
+        words.extend(fold_accents(department).split_whitespace().flat_map(|word| ["\t", word]));
         let numbers: Vec<_> =
-            PersonQuery::PHONE_ATTRIBUTES.into_iter().filter_map(value).map(digits_of).collect();
+            PersonQuery::PHONE_ATTRIBUTES.into_iter().filter_map(value).map(extract_digits).collect();
         Self {
             guid: listed.user.guid,
             words: words.into(),
@@ -69,72 +69,73 @@ impl SearchIndexEntry {
     }
 }
 
-fn has_beginning(words: &str, beginning: &str) -> bool {
+fn has_word_prefix(words: &str, prefix: &str) -> bool {
     words
-        .match_indices(beginning)
-        .any(|(at, _)| words.get(..at).is_some_and(|text| text.ends_with(['\n', ' '])))
+        .match_indices(prefix)
+        .any(|(offset, _)| words.get(..offset).is_some_and(|text| text.ends_with(['\n', ' '])))
 }
 
 pub struct SearchIndex {
     connection: ConnectionId,
-    read_at: Timestamp,
+    built_at: Timestamp,
     /// Ordered by display name.
-    lines: Vec<SearchIndexEntry>,
+    entries: Vec<SearchIndexEntry>,
 }
 
 impl SearchIndex {
-    async fn read(ports: &Ports, connection: ConnectionId) -> Result<Option<Self>, DirectoryError> {
+    async fn build(ports: &Ports, connection: ConnectionId) -> Result<Option<Self>, DirectoryError> {
         let directory = ports.directories.open(connection).await?;
-        let mut pages = directory.list(&UserFilter { searched: true, ..UserFilter::default() }).await?;
-        let mut lines = Vec::new();
-        while let Some(page) = pages.next().await? {
-            lines.extend(page.iter().map(SearchIndexEntry::of));
-            if lines.len() > MAX_USERS {
+        let mut pages =
+            directory.list_users(&UserFilter { with_search_values: true, ..UserFilter::default() }).await?;
+        let mut entries = Vec::new();
+        while let Some(page) = pages.next_page().await? {
+            entries.extend(page.iter().map(SearchIndexEntry::from_user));
+            if entries.len() > MAX_USERS {
                 return Ok(None);
             }
         }
-        lines.sort_unstable_by(|one, other| one.words.cmp(&other.words));
-        lines.shrink_to_fit();
-        Ok(Some(Self { connection, read_at: ports.now(), lines }))
+        entries.sort_unstable_by(|left, right| left.words.cmp(&right.words));
+        entries.shrink_to_fit();
+        Ok(Some(Self { connection, built_at: ports.now(), entries }))
     }
 
     /// The first `most` users who have each word in a searched value, or the digits in a telephone number.
-    pub fn search(&self, words: &[String], digits: Option<&str>, most: usize) -> Vec<SearchHit> {
-        let words: Vec<_> = words.iter().map(|word| unaccented(word)).collect();
-        let mut beginning = Vec::new();
-        let mut inside = Vec::new();
-        for line in &self.lines {
-            if !words.iter().all(|word| line.words.contains(word.as_str()))
-                && !digits.is_some_and(|digits| line.numbers.contains(digits))
+    pub fn search(&self, words: &[String], digits: Option<&str>, limit: usize) -> Vec<SearchHit> {
+        let words: Vec<_> = words.iter().map(|word| fold_accents(word)).collect();
+        let mut prefix_hits = Vec::new();
+        let mut infix_hits = Vec::new();
+        for entry in &self.entries {
+            if !words.iter().all(|word| entry.words.contains(word.as_str()))
+                && !digits.is_some_and(|digits| entry.numbers.contains(digits))
             {
                 continue;
             }
-            let is_inside = !words.iter().all(|word| has_beginning(&line.words, word));
-            let found = if is_inside { &mut inside } else { &mut beginning };
-            if found.len() < most {
-                found.push(self.hit(line, is_inside));
+            let is_infix = !words.iter().all(|word| has_word_prefix(&entry.words, word));
+            let found = if is_infix { &mut infix_hits } else { &mut prefix_hits };
+            if found.len() < limit {
+                found.push(self.to_hit(entry, is_infix));
             }
-            if beginning.len() >= most {
+            if prefix_hits.len() >= limit {
                 break;
             }
         }
-        beginning.into_iter().chain(inside).take(most).collect()
+        prefix_hits.into_iter().chain(infix_hits).take(limit).collect()
     }
 
-    fn hit(&self, line: &SearchIndexEntry, is_inside: bool) -> SearchHit {
+    fn to_hit(&self, entry: &SearchIndexEntry, is_infix: bool) -> SearchHit {
         SearchHit {
-            user: UserRef { connection: self.connection, guid: line.guid, dc: String::new() },
-            department: Some(line.department.to_string()).filter(|department| !department.is_empty()),
-            order: (is_inside, line.words.lines().nth(1).unwrap_or_default().to_owned()),
+            user: UserRef { connection: self.connection, guid: entry.guid, dc: String::new() },
+            department: Some(entry.department.to_string()).filter(|department| !department.is_empty()),
+            sort_key: (is_infix, entry.words.lines().nth(1).unwrap_or_default().to_owned()),
         }
     }
 }
 
 #[derive(Default)]
 struct SearchIndexSlot {
-    book: Option<Arc<SearchIndex>>,
+    index: Option<Arc<SearchIndex>>,
     /// When the domain may be read again. None while it is being read.
-    rests_until: Option<Timestamp>,
+    next_refresh_at: Option<Timestamp>,
 }
 
 /// The books of one node.
@@ -142,37 +143,37 @@ struct SearchIndexSlot {
 pub struct SearchIndexCache(Arc<Mutex<BTreeMap<ConnectionId, SearchIndexSlot>>>);
 
 impl SearchIndexCache {
-    fn shelves(&self) -> MutexGuard<'_, BTreeMap<ConnectionId, SearchIndexSlot>> {
+    fn lock_slots(&self) -> MutexGuard<'_, BTreeMap<ConnectionId, SearchIndexSlot>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The book of a domain, if it has one. An old book serves until its successor is ready.
-    pub fn of(&self, ports: &Ports, connection: ConnectionId) -> Option<Arc<SearchIndex>> {
-        let book = self.shelves().get(&connection)?.book.clone()?;
-        self.begin_reading(ports, connection);
-        (ports.now().since(book.read_at) < MAX_INDEX_AGE).then_some(book)
+    pub fn get(&self, ports: &Ports, connection: ConnectionId) -> Option<Arc<SearchIndex>> {
+        let index = self.lock_slots().get(&connection)?.index.clone()?;
+        self.start_refresh(ports, connection);
+        (ports.now().since(index.built_at) < MAX_INDEX_AGE).then_some(index)
     }
 
     /// Reads a domain in the background, unless that was done a short time ago or is under way.
-    pub fn begin_reading(&self, ports: &Ports, connection: ConnectionId) {
-        let mut shelves = self.shelves();
-        if shelves.get(&connection).is_some_and(|shelf| shelf.rests_until.is_none_or(|end| ports.now() < end))
+    pub fn start_refresh(&self, ports: &Ports, connection: ConnectionId) {
+        let mut slots = self.lock_slots();
+        if slots.get(&connection).is_some_and(|slot| slot.next_refresh_at.is_none_or(|end| ports.now() < end))
         {
             return;
         }
         let config = ports.local_config();
-        shelves.retain(|id, _| config.as_ref().is_some_and(|config| config.connection(*id).is_some()));
-        shelves.entry(connection).or_default().rests_until = None;
-        let books = self.clone();
+        slots.retain(|id, _| config.as_ref().is_some_and(|config| config.connection(*id).is_some()));
+        slots.entry(connection).or_default().next_refresh_at = None;
+        let cache = self.clone();
         let ports = ports.clone();
         tokio::spawn(async move {
-            let read = SearchIndex::read(&ports, connection).await;
-            let mut shelves = books.shelves();
-            let shelf = shelves.entry(connection).or_default();
-            shelf.rests_until =
-                Some(ports.now().plus(if read.is_ok() { REFRESH_INTERVAL } else { RETRY_DELAY }));
-            match read {
-                Ok(book) => shelf.book = book.map(Arc::new),
+            let result = SearchIndex::build(&ports, connection).await;
+            let mut slots = cache.lock_slots();
+            let slot = slots.entry(connection).or_default();
+            slot.next_refresh_at =
+                Some(ports.now().plus(if result.is_ok() { REFRESH_INTERVAL } else { RETRY_DELAY }));
+            match result {
+                Ok(index) => slot.index = index.map(Arc::new),
                 Err(error) => tracing::warn!(%error, "cannot read the users for the helpdesk's search"),
             }
         });

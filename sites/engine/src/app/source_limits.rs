@@ -32,8 +32,8 @@ struct SourceLimitsInner {
     settings: Arc<SiteSettings>,
     requests: Arc<SourceSemaphore>,
     wrong_tokens: WindowLimiter,
-    begun: WindowLimiter<(NetworkSource, Option<Intermediary>)>,
-    counts: Arc<Semaphore>,
+    task_starts: WindowLimiter<(NetworkSource, Option<Intermediary>)>,
+    user_counts: Arc<Semaphore>,
 }
 
 /// The source has reached its limit of concurrent requests.
@@ -42,19 +42,19 @@ pub struct SourceLimitError;
 /// A request in progress. Dropping it frees its place.
 pub struct RequestPermit {
     source: Option<NetworkSource>,
-    _place: Option<SourcePermit>,
+    _permit: Option<SourcePermit>,
 }
 
 impl SourceLimits {
     #[must_use]
     pub fn new(settings: Arc<SiteSettings>) -> Self {
-        let requests = SourceSemaphore::of_each_source(settings.requests_per_source);
+        let requests = SourceSemaphore::new(settings.requests_per_source);
         Self(Arc::new(SourceLimitsInner {
             settings,
             requests,
             wrong_tokens: WindowLimiter::new(MAX_WRONG_TOKENS, WRONG_TOKEN_WINDOW),
-            begun: WindowLimiter::new(u32::MAX, TASK_START_WINDOW),
-            counts: Arc::new(Semaphore::new(MAX_CONCURRENT_COUNTS)),
+            task_starts: WindowLimiter::new(u32::MAX, TASK_START_WINDOW),
+            user_counts: Arc::new(Semaphore::new(MAX_CONCURRENT_COUNTS)),
         }))
     }
 
@@ -63,42 +63,42 @@ impl SourceLimits {
     }
 
     /// Admits a request until the returned value is dropped. The node's own operator has no address.
-    pub fn enter(&self, address: Option<IpAddr>) -> Result<RequestPermit, SourceLimitError> {
-        let Some(address) = address else { return Ok(RequestPermit { source: None, _place: None }) };
+    pub fn admit_request(&self, address: Option<IpAddr>) -> Result<RequestPermit, SourceLimitError> {
+        let Some(address) = address else { return Ok(RequestPermit { source: None, _permit: None }) };
         let source = NetworkSource::from(address);
-        let place = self.0.requests.take(source).ok_or(SourceLimitError)?;
-        Ok(RequestPermit { source: Some(source), _place: Some(place) })
+        let permit = self.0.requests.try_acquire(source).ok_or(SourceLimitError)?;
+        Ok(RequestPermit { source: Some(source), _permit: Some(permit) })
     }
 
     /// Reserves one of the places for counts of users. Fails if all are taken.
-    pub fn count_users(&self) -> Result<OwnedSemaphorePermit, AppError> {
+    pub fn reserve_user_count(&self) -> Result<OwnedSemaphorePermit, AppError> {
         let busy = || {
             AppError::new(ErrorCode::Busy)
-                .because(format!("{MAX_CONCURRENT_COUNTS} counts run on this node already"))
+                .with_cause(format!("{MAX_CONCURRENT_COUNTS} counts run on this node already"))
         };
-        Arc::clone(&self.0.counts).try_acquire_owned().map_err(|_| busy())
+        Arc::clone(&self.0.user_counts).try_acquire_owned().map_err(|_| busy())
     }
 
     /// Counts a started task, whatever name was typed: otherwise the limit would reveal which names belong to users. An origin may
     /// start `most` tasks within five minutes. After that this fails with the time to wait.
-    pub fn begin(&self, origin: VisitorOrigin, most: u32, now: Timestamp) -> Result<(), Span> {
-        let source = (NetworkSource::from(origin.address), origin.by_way_of);
-        match self.0.begun.refuses_over(most, source, now) {
+    pub fn count_task_start(&self, origin: VisitorOrigin, limit: u32, now: Timestamp) -> Result<(), Span> {
+        let source = (NetworkSource::from(origin.address), origin.via);
+        match self.0.task_starts.retry_after_with_limit(limit, source, now) {
             Some(wait) => Err(wait),
             None => {
-                self.0.begun.count(source, now);
+                self.0.task_starts.record_failure(source, now);
                 Ok(())
             }
         }
     }
 
-    pub fn count_wrong_token(&self, entered: &RequestPermit, now: Timestamp) {
-        if let Some(source) = entered.source {
-            self.0.wrong_tokens.count(source, now);
+    pub fn count_wrong_token(&self, permit: &RequestPermit, now: Timestamp) {
+        if let Some(source) = permit.source {
+            self.0.wrong_tokens.record_failure(source, now);
         }
     }
 
-    pub fn sent_too_many(&self, entered: &RequestPermit, now: Timestamp) -> bool {
-        entered.source.is_some_and(|source| self.0.wrong_tokens.refuses(source, now).is_some())
+    pub fn has_too_many_wrong_tokens(&self, permit: &RequestPermit, now: Timestamp) -> bool {
+        permit.source.is_some_and(|source| self.0.wrong_tokens.retry_after(source, now).is_some())
     }
 }

@@ -7,7 +7,7 @@ use passquorum_domain::authentication::method_attempt::{
     AttemptOrigin, GuessRules, GuessableMethod, MethodAttempt,
 };
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::{VaultError, fresh_uuid};
+use passquorum_domain::ports::{VaultError, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, PolicyId};
@@ -22,7 +22,7 @@ pub struct Claimant {
     pub counter: KeyedHash,
     /// The policy whose lockout applies.
     pub policy: Option<PolicyId>,
-    pub place: AttemptOrigin,
+    pub origin: AttemptOrigin,
     /// The random id of the run or sign-in.
     pub dialogue: Uuid,
     /// None if the visitor talks to a program or an operator.
@@ -31,30 +31,37 @@ pub struct Claimant {
 
 impl Claimant {
     /// A user for whom staff make the attempts. They count as a visitor's, so an operator adds no guesses.
-    pub fn caller(ports: &Ports, subject: KeyedHash, policy: Option<PolicyId>) -> Self {
-        let dialogue = fresh_uuid(&*ports.entropy);
-        Self { subject, counter: subject, policy, place: AttemptOrigin::SelfService, dialogue, browser: None }
+    pub fn for_caller(ports: &Ports, subject: KeyedHash, policy: Option<PolicyId>) -> Self {
+        let dialogue = random_uuid(&*ports.entropy);
+        Self {
+            subject,
+            counter: subject,
+            policy,
+            origin: AttemptOrigin::SelfService,
+            dialogue,
+            browser: None,
+        }
     }
 
-    pub fn rules(&self, config: &RealmConfig) -> GuessRules {
-        config.guess_rules(self.place, self.policy)
+    pub fn guess_rules(&self, config: &RealmConfig) -> GuessRules {
+        config.guess_rules(self.origin, self.policy)
     }
 
-    pub(super) fn attempt(
-        &self,
+    pub(super) fn to_attempt(
+        self,
         ports: &Ports,
         id: AttemptId,
         method: Option<GuessableMethod>,
     ) -> Result<MethodAttempt, VaultError> {
-        let Self { subject, counter, policy, place, .. } = *self;
-        let dialogue = self.key(ports, "dialogue", self.dialogue.as_bytes())?;
+        let Self { subject, counter, policy, origin, .. } = self;
+        let dialogue = self.derive_key(ports, "dialogue", self.dialogue.as_bytes())?;
         let browser = self.browser_key(ports)?;
         Ok(MethodAttempt {
             id,
             subject,
             counter,
             policy,
-            place,
+            origin,
             method,
             dialogue,
             browser,
@@ -80,17 +87,17 @@ impl Claimant {
                 .await
                 .map(drop)
         };
-        if let Err::<_, AppError>(failure) = remembered.await {
-            tracing::warn!(%failure, "could not remember a user's browser");
+        if let Err::<_, AppError>(error) = remembered.await {
+            tracing::warn!(failure = %error, "could not remember a user's browser");
         }
     }
 
     fn browser_key(&self, ports: &Ports) -> Result<Option<KeyedHash>, VaultError> {
-        self.browser.map(|browser| self.key(ports, "browser", browser.as_bytes())).transpose()
+        self.browser.map(|browser| self.derive_key(ports, "browser", browser.as_bytes())).transpose()
     }
 
-    fn key(&self, ports: &Ports, of: &str, id: &[u8]) -> Result<KeyedHash, VaultError> {
-        let data = [b"passquorum attempts of a ", of.as_bytes(), &self.subject.0, id].concat();
+    fn derive_key(&self, ports: &Ports, kind: &str, id: &[u8]) -> Result<KeyedHash, VaultError> {
+        let data = [b"passquorum attempts of a ", kind.as_bytes(), &self.subject.0, id].concat();
         ports.vault.keyed_hash(KeyPurpose::Subject, &data)
     }
 }

@@ -4,7 +4,7 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::ports::{VaultError, fresh_uuid};
+use passquorum_domain::ports::{VaultError, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -23,8 +23,8 @@ pub fn source_hash(ports: &Ports, origin: VisitorOrigin) -> Result<KeyedHash, Va
         // A household or host usually has a whole /64 network.
         IpAddr::V6(address) => address.octets().into_iter().take(8).collect(),
     };
-    if let Some(way) = origin.by_way_of {
-        bytes.extend_from_slice(format!(" by way of {way}").as_bytes());
+    if let Some(intermediary) = origin.via {
+        bytes.extend_from_slice(format!(" by way of {intermediary}").as_bytes());
     }
     ports.vault.keyed_hash(KeyPurpose::Source, &bytes)
 }
@@ -38,27 +38,27 @@ pub struct SourceAttempts {
 
 impl SourceAttempts {
     /// Adds the step that [`count_step`] may have counted for this run or sign-in.
-    pub fn in_dialogue(mut self, dialogue: Uuid) -> Self {
+    pub fn with_dialogue_step(mut self, dialogue: Uuid) -> Self {
         self.attempts.push(AttemptId(dialogue));
         self
     }
 
     /// Uncounts them after a success, if the realm counts only failures. Other attempts stay counted: otherwise an attacker with one
     /// account could guess at others without limit. An error is only logged.
-    pub async fn take_back(&self, ports: &Ports) {
+    pub async fn refund(&self, ports: &Ports) {
         let Self { source, attempts } = self.clone();
         if ports.local_config().is_some_and(|config| config.general.attempts.source_counts_only_failures)
-            && let Err(failure) =
+            && let Err(error) =
                 ports.commit(Actor::Anonymous, Action::TakeBackAttempts { source, attempts }).await
         {
-            tracing::warn!(%failure, "could not take back a right attempt of an address");
+            tracing::warn!(failure = %error, "could not take back a right attempt of an address");
         }
     }
 }
 
 /// Counts one attempt against the source address.
 pub async fn count_source(ports: &Ports, origin: VisitorOrigin) -> Result<SourceAttempts, AppError> {
-    count_step(ports, origin, fresh_uuid(&*ports.entropy)).await
+    count_step(ports, origin, random_uuid(&*ports.entropy)).await
 }
 
 /// Counts a step that comes before the attempt of a run or sign-in, such as a message with a code. A success takes one such step back.
@@ -71,15 +71,15 @@ pub async fn count_step(
     let attempt = AttemptId(dialogue);
     let target = AttemptTarget::Source(source);
     if let Some(until) = ports.locked_until(target).await? {
-        return Err(too_many_until(until));
+        return Err(rate_limit_error(until));
     }
     match ports.commit(Actor::Anonymous, Action::CountAttempt { attempt, target, policy: None }).await {
-        Err(AppError { code: ErrorCode::Locked, until: Some(until), .. }) => Err(too_many_until(until)),
+        Err(AppError { code: ErrorCode::Locked, until: Some(until), .. }) => Err(rate_limit_error(until)),
         other => other.map(|_| SourceAttempts { source, attempts: vec![attempt] }),
     }
 }
 
 /// The failure for a source that has reached its limit.
-pub fn too_many_until(until: Timestamp) -> AppError {
+pub fn rate_limit_error(until: Timestamp) -> AppError {
     AppError { until: Some(until), ..AppError::new(ErrorCode::TooManyRequests) }
 }

@@ -9,7 +9,7 @@ use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::sealed::KeyPurpose;
 
 /// A record as the history and other systems get it. A detail that does not open is left out.
-pub fn entry(vault: &dyn Vault, flat: &FlatRecord<'_>) -> HistoryEntry {
+pub fn history_entry(vault: &dyn Vault, flat: &FlatRecord<'_>) -> HistoryEntry {
     let FlatRecord { record, opening, event, outcome } = *flat;
     let detail = record.detail.as_ref().or_else(|| opening?.detail.as_ref());
     let note = detail.and_then(|sealed| vault.open(KeyPurpose::AuditDetail, &[], sealed).ok());
@@ -20,26 +20,26 @@ pub fn entry(vault: &dyn Vault, flat: &FlatRecord<'_>) -> HistoryEntry {
         outcome,
         actor: record.actor.clone(),
         subject: record.subject,
-        text: whole_event(flat),
-        note: note.map(|clear| String::from_utf8_lossy(&clear).into_owned()),
+        text: describe_record(flat),
+        note: note.map(|plaintext| String::from_utf8_lossy(&plaintext).into_owned()),
         previous: record.previous,
         hash: record.hash,
     }
 }
 
 /// The words for a record that say, without the record before it, what it ended.
-fn whole_event(flat: &FlatRecord<'_>) -> String {
-    let ending = event(&flat.record.event);
+fn describe_record(flat: &FlatRecord<'_>) -> String {
+    let text = describe_event(&flat.record.event);
     match flat.opening.map(|opening| &opening.event) {
-        Some(AuditEvent::TicketOpened(_, kind)) => format!("{}: {ending}", ticket(*kind)),
+        Some(AuditEvent::TicketOpened(_, kind)) => format!("{}: {text}", ticket_name(*kind)),
         Some(AuditEvent::AttemptCounted { remaining }) if flat.record.event == AuditEvent::AttemptFailed => {
-            format!("{ending}, {remaining} left")
+            format!("{text}, {remaining} left")
         }
-        _ => ending,
+        _ => text,
     }
 }
 
-pub fn actor(actor: &Actor) -> String {
+pub fn describe_actor(actor: &Actor) -> String {
     match actor {
         Actor::Realm => "the realm".to_owned(),
         Actor::LocalOperator(node) => format!("operator on node {node}"),
@@ -52,7 +52,7 @@ pub fn actor(actor: &Actor) -> String {
     }
 }
 
-pub fn event(event: &AuditEvent) -> String {
+pub fn describe_event(event: &AuditEvent) -> String {
     match event {
         AuditEvent::RealmCreated => "Realm created".to_owned(),
         AuditEvent::JoinTokenCreated(_, role) => format!("Join token created for a {role}"),
@@ -74,13 +74,13 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::AttemptSucceeded => "Attempt succeeded".to_owned(),
         AuditEvent::AttemptFailed => "Attempt failed".to_owned(),
         AuditEvent::LockLifted => "Self-service unlocked".to_owned(),
-        AuditEvent::TicketOpened(_, kind) => format!("{} started", ticket(*kind)),
-        AuditEvent::TicketClosed(_, result) => ending(result),
-        AuditEvent::SignedIn(on) => format!("Signed in to {}", site(*on)),
-        AuditEvent::SignInRefused(on) => format!("Sign-in to {} refused", site(*on)),
-        AuditEvent::NotServed(on) => format!("Not served on {}", site(*on)),
+        AuditEvent::TicketOpened(_, kind) => format!("{} started", ticket_name(*kind)),
+        AuditEvent::TicketClosed(_, result) => describe_result(result),
+        AuditEvent::SignedIn(site) => format!("Signed in to {}", site_name(*site)),
+        AuditEvent::SignInRefused(site) => format!("Sign-in to {} refused", site_name(*site)),
+        AuditEvent::NotServed(site) => format!("Not served on {}", site_name(*site)),
         AuditEvent::ConfigRefused(..) => "Configuration change refused".to_owned(),
-        AuditEvent::AccessRefused(on) => format!("Refused on {}: no role allows it", site(*on)),
+        AuditEvent::AccessRefused(site) => format!("Refused on {}: no role allows it", site_name(*site)),
         AuditEvent::WorkflowRehearsed(_) => "Dry run of a workflow".to_owned(),
         AuditEvent::Refused(rejection) => format!("Refused: {rejection}"),
         AuditEvent::LeadershipTransferred(node) => format!("Leadership moved to node {node}"),
@@ -120,10 +120,10 @@ pub fn event(event: &AuditEvent) -> String {
         }
         AuditEvent::MirrorRebuilt => "Storage container removed, to be rebuilt".to_owned(),
         AuditEvent::PasscodeAssigned { until } => {
-            format!("Passcode assigned, valid until {}", crate::locale::text::utc(*until))
+            format!("Passcode assigned, valid until {}", crate::locale::text::format_utc(*until))
         }
         AuditEvent::FirstPasswordLinkSent { from, until } => {
-            let [from, until] = [*from, *until].map(crate::locale::text::utc);
+            let [from, until] = [*from, *until].map(crate::locale::text::format_utc);
             format!("Link for a first password sent, valid from {from} until {until}")
         }
         AuditEvent::FirstPasswordLinkUsed => "Link for a first password used".to_owned(),
@@ -147,25 +147,25 @@ pub fn event(event: &AuditEvent) -> String {
         }
         AuditEvent::MailClosed(_, EmailResult::Expired) => "Mail not sent in time".to_owned(),
         AuditEvent::CallerVerified { until } => {
-            format!("Caller verified, until {}", crate::locale::text::utc(*until))
+            format!("Caller verified, until {}", crate::locale::text::format_utc(*until))
         }
         AuditEvent::AnswersShown { answers } => format!("{answers} answers shown to the operator"),
         AuditEvent::MailCodeSent { until } => {
-            format!("Code sent by mail, valid until {}", crate::locale::text::utc(*until))
+            format!("Code sent by mail, valid until {}", crate::locale::text::format_utc(*until))
         }
         AuditEvent::MailCodeSpent => "Mail code used".to_owned(),
         AuditEvent::NotificationsChosen => "Notifications chosen".to_owned(),
-        AuditEvent::DailyTaskAsked(task) => format!("Daily task requested: {}", daily(*task)),
+        AuditEvent::DailyTaskAsked(task) => format!("Daily task requested: {}", daily_task_name(*task)),
         AuditEvent::PeopleReminded { task, people } => {
-            format!("Mails for {} users: {}", people.len(), daily(*task))
+            format!("Mails for {} users: {}", people.len(), daily_task_name(*task))
         }
         AuditEvent::DailyTaskEnded { task, people } => {
-            format!("Daily task ended: {}, {people} users", daily(*task))
+            format!("Daily task ended: {}, {people} users", daily_task_name(*task))
         }
         AuditEvent::PeopleSearched => "User search by name".to_owned(),
         AuditEvent::WorkflowsExported(_) => "Workflows exported".to_owned(),
         AuditEvent::SessionEnded(Site::SelfService) => "Left a task before its end".to_owned(),
-        AuditEvent::SessionEnded(on) => format!("Signed out of {}", site(*on)),
+        AuditEvent::SessionEnded(site) => format!("Signed out of {}", site_name(*site)),
         AuditEvent::JoinTokenRevoked(id) => format!("Join token {id} revoked"),
         AuditEvent::MailReleased(_) => "Mail released for another attempt".to_owned(),
         AuditEvent::CredentialAdded(kind) => format!("{kind} registered"),
@@ -174,7 +174,7 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::ExchangeBegun(kind) => kind.to_string(),
         AuditEvent::ExchangeFailed(kind) => format!("{kind}: no usable answer"),
         AuditEvent::CallerVerifiedAnotherWay { until } => {
-            format!("Caller verified in another way, until {}", crate::locale::text::utc(*until))
+            format!("Caller verified in another way, until {}", crate::locale::text::format_utc(*until))
         }
         AuditEvent::PasswordWouldBeRefused(_) => {
             "A password policy in shadow mode would have refused the new password".to_owned()
@@ -203,16 +203,18 @@ pub fn event(event: &AuditEvent) -> String {
             format!("Bulk task {task} ended, {failed} users with a problem")
         }
         AuditEvent::SelfServiceLocked { until } => {
-            format!("Self-service locked until {}", crate::locale::text::utc(*until))
+            format!("Self-service locked until {}", crate::locale::text::format_utc(*until))
         }
         AuditEvent::PasswordChangeForced(result) => {
-            format!("{}: {}", ticket(TicketKind::MustChange), ending(result))
+            format!("{}: {}", ticket_name(TicketKind::MustChange), describe_result(result))
         }
-        AuditEvent::Unregistered(result) => format!("Removal of the security questions: {}", ending(result)),
+        AuditEvent::Unregistered(result) => {
+            format!("Removal of the security questions: {}", describe_result(result))
+        }
     }
 }
 
-fn ending(result: &TicketResult) -> String {
+fn describe_result(result: &TicketResult) -> String {
     match result {
         TicketResult::Done => "Done".to_owned(),
         TicketResult::Failed { code } => format!("Failed ({code})"),
@@ -229,7 +231,7 @@ fn task_name(task: ProfileTask) -> &'static str {
     }
 }
 
-fn daily(task: DailyTask) -> &'static str {
+fn daily_task_name(task: DailyTask) -> &'static str {
     match task {
         DailyTask::Registration(_) => "invitations and reminders to register",
         DailyTask::PasswordExpiry(_) => "reminders to change the password",
@@ -240,7 +242,7 @@ fn daily(task: DailyTask) -> &'static str {
     }
 }
 
-fn ticket(kind: TicketKind) -> &'static str {
+fn ticket_name(kind: TicketKind) -> &'static str {
     match kind {
         TicketKind::Reset => "Password reset",
         TicketKind::Change => "Password change",
@@ -256,7 +258,7 @@ fn ticket(kind: TicketKind) -> &'static str {
     }
 }
 
-fn site(site: Site) -> &'static str {
+fn site_name(site: Site) -> &'static str {
     match site {
         Site::SelfService => "Self-Service",
         Site::Helpdesk => "Helpdesk",

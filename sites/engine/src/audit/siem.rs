@@ -97,11 +97,11 @@ pub struct DisclosedData {
 pub fn users_to_name(records: &[&AuditRecord], details: &BTreeSet<RecordDetail>) -> BTreeSet<KeyedHash> {
     records
         .iter()
-        .flat_map(|record| details.iter().filter_map(move |detail| named(record, *detail)))
+        .flat_map(|record| details.iter().filter_map(move |detail| user_for_detail(record, *detail)))
         .collect()
 }
 
-fn named(record: &AuditRecord, detail: RecordDetail) -> Option<KeyedHash> {
+fn user_for_detail(record: &AuditRecord, detail: RecordDetail) -> Option<KeyedHash> {
     match (detail, &record.actor) {
         (RecordDetail::Person, Actor::User(user)) => record.subject.or(Some(*user)),
         (RecordDetail::Person, _) => record.subject,
@@ -112,24 +112,26 @@ fn named(record: &AuditRecord, detail: RecordDetail) -> Option<KeyedHash> {
 
 impl SiemRecord {
     /// The flat form of a record of the state's window.
-    pub fn of(
+    pub fn from_audit(
         state: &RealmState,
         vault: &dyn Vault,
         record: &AuditRecord,
         disclosure: &DisclosedData,
     ) -> Self {
-        let flat = state.flat(record);
-        let entry = audit_text::entry(vault, &flat);
+        let flat = state.flatten_record(record);
+        let entry = audit_text::history_entry(vault, &flat);
         let allows = |detail| disclosure.details.contains(&detail);
-        let name = |detail| disclosure.names.get(&named(record, detail)?).filter(|_| allows(detail)).cloned();
-        let (actor, actor_id) = actor(&record.actor);
+        let name = |detail| {
+            disclosure.names.get(&user_for_detail(record, detail)?).filter(|_| allows(detail)).cloned()
+        };
+        let (actor, actor_id) = actor_kind_and_id(&record.actor);
         Self {
             seq: record.seq,
             time: record.at,
             event: flat.event,
             outcome: flat.outcome,
             text: entry.text,
-            node: node(state, record),
+            node: related_node(state, record),
             actor,
             actor_id,
             subject: record.subject.map(|subject| subject.to_hex()),
@@ -164,28 +166,28 @@ impl SiemRecord {
     }
 
     /// The record as one line of JSON, of at most [`MAX_RECORD_BYTES`] bytes.
-    pub fn line(&self) -> String {
-        self.bounded(json)
+    pub fn to_json_line(&self) -> String {
+        self.format_bounded(to_json)
     }
 
     /// Writes the record, and cuts its texts until it fits. Cutting the written line would break its syntax.
-    fn bounded(&self, write: impl Fn(&Self) -> String) -> String {
+    fn format_bounded(&self, write: impl Fn(&Self) -> String) -> String {
         let mut record = self.clone();
-        let mut most = MAX_TEXT_BYTES;
+        let mut max_len = MAX_TEXT_BYTES;
         loop {
             let Self { text, person, operator, note, truncated, .. } = &mut record;
             for text in [Some(text), person.as_mut(), operator.as_mut(), note.as_mut()].into_iter().flatten()
             {
-                *truncated |= text.len() > most;
+                *truncated |= text.len() > max_len;
                 text.truncate(
-                    (0..=most.min(text.len())).rfind(|end| text.is_char_boundary(*end)).unwrap_or(0),
+                    (0..=max_len.min(text.len())).rfind(|end| text.is_char_boundary(*end)).unwrap_or(0),
                 );
             }
             let line = write(&record);
-            if line.len() <= MAX_RECORD_BYTES || most == 0 {
+            if line.len() <= MAX_RECORD_BYTES || max_len == 0 {
                 return line;
             }
-            most /= 2;
+            max_len /= 2;
         }
     }
 
@@ -194,12 +196,12 @@ impl SiemRecord {
         self.subject.as_deref().or(self.actor_id.as_deref().filter(|_| self.actor == ActorKind::User))
     }
 
-    fn went_wrong(&self) -> bool {
+    fn is_failed_or_unknown(&self) -> bool {
         matches!(self.outcome, EventOutcome::Failure | EventOutcome::Unknown)
     }
 }
 
-fn actor(actor: &Actor) -> (ActorKind, Option<String>) {
+fn actor_kind_and_id(actor: &Actor) -> (ActorKind, Option<String>) {
     match actor {
         Actor::Realm => (ActorKind::Realm, None),
         Actor::Anonymous => (ActorKind::Anonymous, None),
@@ -213,7 +215,7 @@ fn actor(actor: &Actor) -> (ActorKind, Option<String>) {
 }
 
 /// The node that a record is about, or that did the work. Most records do not say.
-fn node(state: &RealmState, record: &AuditRecord) -> Option<NodeId> {
+fn related_node(state: &RealmState, record: &AuditRecord) -> Option<NodeId> {
     match (&record.event, &record.actor) {
         (AuditEvent::TicketOpened(id, _) | AuditEvent::TicketClosed(id, _), _) => {
             state.ticket(*id).map(|ticket| ticket.node)
@@ -236,15 +238,15 @@ fn node(state: &RealmState, record: &AuditRecord) -> Option<NodeId> {
 }
 
 /// RFC 3339 with milliseconds.
-fn time(at: Timestamp) -> String {
+fn format_time(at: Timestamp) -> String {
     format!("{}.{:03}Z", utc::format(at).trim_end_matches('Z'), at.0 % 1000)
 }
 
 fn write_time<S: Serializer>(at: &Timestamp, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.serialize_str(&time(*at))
+    serializer.serialize_str(&format_time(*at))
 }
 
-fn json(value: &impl Serialize) -> String {
+fn to_json(value: &impl Serialize) -> String {
     // Structs of texts and numbers always serialise.
     serde_json::to_string(value).unwrap_or_default()
 }

@@ -65,7 +65,7 @@ impl AttackAsset {
         }
     }
 
-    fn words(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
             Self::Password => "the password",
             Self::Answers => "the answers",
@@ -90,7 +90,7 @@ pub struct AccountKind {
 }
 
 impl AccountKind {
-    fn words(self) -> &'static str {
+    fn label(self) -> &'static str {
         match (self.staff, self.has_factor) {
             (false, false) => "users without a factor",
             (false, true) => "users with a factor",
@@ -118,8 +118,8 @@ impl AttackPath {
         self.needs.iter().map(|asset| asset.cost()).sum()
     }
 
-    fn words(&self) -> String {
-        let needs: Vec<_> = self.needs.iter().map(|asset| asset.words()).collect();
+    fn describe(&self) -> String {
+        let needs: Vec<_> = self.needs.iter().map(|asset| asset.label()).collect();
         let owner = self.through.as_ref().map(|policy| format!(" of a namesake in the policy {policy}"));
         format!("{}{} ({})", needs.join(" and "), owner.unwrap_or_default(), self.steps.join(", then "))
     }
@@ -130,7 +130,8 @@ pub struct AccountAttackPaths {
     #[serde(flatten)]
     pub account: AccountKind,
     /// The weakest first.
-    pub ways: Vec<AttackPath>,
+    #[serde(rename = "ways")]
+    pub paths: Vec<AttackPath>,
 }
 
 #[derive(Debug, Clone, Serialize)]
@@ -151,23 +152,23 @@ impl PolicyAudit {
     }
 
     #[must_use]
-    pub fn has_weak_way(&self) -> bool {
-        self.accounts.iter().flat_map(|account| &account.ways).any(|way| way.weak)
+    pub fn has_weak_path(&self) -> bool {
+        self.accounts.iter().flat_map(|account| &account.paths).any(|path| path.weak)
     }
 
     /// One sentence for each kind of account, and then what is unknown.
     #[must_use]
-    pub fn sentences(&self) -> Vec<String> {
-        let sentence = |AccountAttackPaths { account, ways }: &AccountAttackPaths| {
-            let marked = |way: &AttackPath| {
-                if way.weak { format!("{}, which is weak", way.words()) } else { way.words() }
+    pub fn describe(&self) -> Vec<String> {
+        let sentence = |AccountAttackPaths { account, paths }: &AccountAttackPaths| {
+            let describe_path = |path: &AttackPath| {
+                if path.weak { format!("{}, which is weak", path.describe()) } else { path.describe() }
             };
-            match ways.iter().map(marked).collect::<Vec<_>>().as_slice() {
+            match paths.iter().map(describe_path).collect::<Vec<_>>().as_slice() {
                 [] if self.has_unknown() => {
-                    format!("For {}, it is unknown whether a way leads to a new password.", account.words())
+                    format!("For {}, it is unknown whether a way leads to a new password.", account.label())
                 }
-                [] => format!("For {}, no way leads to a new password.", account.words()),
-                ways => format!("For {}, an attacker needs {}.", account.words(), ways.join("; or ")),
+                [] => format!("For {}, no way leads to a new password.", account.label()),
+                paths => format!("For {}, an attacker needs {}.", account.label(), paths.join("; or ")),
             }
         };
         let unknown = (!self.unknown.is_empty()).then(|| {
@@ -209,21 +210,22 @@ impl<'c> AttackPathAnalysis<'c> {
         let kinds = [false, true].into_iter().filter(|staff| !staff || serves_staff);
         let kinds = kinds.flat_map(|staff| [false, true].map(|has_factor| AccountKind { staff, has_factor }));
         let accounts =
-            kinds.map(|account| AccountAttackPaths { account, ways: self.ways(policy, account) }).collect();
+            kinds.map(|account| AccountAttackPaths { account, paths: self.paths(policy, account) }).collect();
         PolicyAudit {
             id: policy.id,
             name: policy.name.clone(),
             accounts,
-            unknown: unknown::workflows(policy),
-            unknown_settings: unknown::settings(self.config, policy),
+            unknown: unknown::scripted_workflows(policy),
+            unknown_settings: unknown::describe_settings(self.config, policy),
         }
     }
 
     /// The ways into a user of this kind whom this policy serves, the weakest first. Each works for some such user.
-    pub fn ways(&mut self, policy: &ManagementPolicy, account: AccountKind) -> Vec<AttackPath> {
+    pub fn paths(&mut self, policy: &ManagementPolicy, account: AccountKind) -> Vec<AttackPath> {
         let classes = if account.staff { self.served_staff(policy) } else { vec![ClassTraits::default()] };
-        let ways = classes.into_iter().flat_map(|traits| self.class_ways(policy, traits, account.has_factor));
-        keep_minimal(ways.collect())
+        let paths =
+            classes.into_iter().flat_map(|traits| self.class_paths(policy, traits, account.has_factor));
+        keep_minimal(paths.collect())
     }
 
     /// The staff who get past the earlier policies to this one.
@@ -232,49 +234,49 @@ impl<'c> AttackPathAnalysis<'c> {
         let mut search = AssignmentSearch::default();
         for class in UserClass::staff(self.config) {
             let traits = class.traits(self.config);
-            let placement = PolicyAssignment { config: self.config, policy: Some(policy), traits };
-            if !served.contains(&traits) && search.finds(&class, &[placement]).unwrap_or(true) {
+            let assignment = PolicyAssignment { config: self.config, policy: Some(policy), traits };
+            if !served.contains(&traits) && search.is_satisfiable(&class, &[assignment]).unwrap_or(true) {
                 served.push(traits);
             }
         }
         served
     }
 
-    fn class_ways(
+    fn class_paths(
         &mut self,
         policy: &ManagementPolicy,
         traits: ClassTraits,
         has_factor: bool,
     ) -> Vec<AttackPath> {
         let query = AttackPathQuery { policy: policy.id, traits, has_factor, goal: AttackGoal::Reset };
-        let mut ways = self.direct_ways(policy, query);
+        let mut paths = self.direct_paths(policy, query);
         if !traits.is_privileged {
             for source in linked_accounts::source_policies(self.config, policy) {
-                ways.extend(self.namesake_ways(source));
+                paths.extend(self.linked_account_paths(source));
             }
         }
-        keep_minimal(ways)
+        keep_minimal(paths)
     }
 
     /// The namesake may be of any kind, whatever the owner of the account has registered.
-    fn namesake_ways(&mut self, source: &ManagementPolicy) -> Vec<AttackPath> {
-        let mut ways = Vec::new();
+    fn linked_account_paths(&mut self, source: &ManagementPolicy) -> Vec<AttackPath> {
+        let mut paths = Vec::new();
         for traits in std::iter::once(ClassTraits::default()).chain(self.served_staff(source)) {
             for has_factor in [false, true] {
                 let query =
                     AttackPathQuery { policy: source.id, traits, has_factor, goal: AttackGoal::Deliver };
-                ways.extend(self.direct_ways(source, query));
+                paths.extend(self.direct_paths(source, query));
             }
         }
-        for way in &mut ways {
-            way.through = Some(source.name.clone());
+        for path in &mut paths {
+            path.through = Some(source.name.clone());
             // Both accounts are meant to have one password.
-            way.weak &= way.needs.iter().ne([&AttackAsset::Password]);
+            path.weak &= path.needs.iter().ne([&AttackAsset::Password]);
         }
-        ways
+        paths
     }
 
-    fn direct_ways(&mut self, policy: &ManagementPolicy, query: AttackPathQuery) -> Vec<AttackPath> {
+    fn direct_paths(&mut self, policy: &ManagementPolicy, query: AttackPathQuery) -> Vec<AttackPath> {
         let Self { config, level, now, .. } = *self;
         let compute = || {
             let workflows = attack::plan_workflows(config, policy, level, now);
@@ -287,22 +289,22 @@ impl<'c> AttackPathAnalysis<'c> {
                 victim,
                 workflows: &workflows,
             });
-            find_ways(&attacks.collect::<Vec<_>>(), query)
+            find_paths(&attacks.collect::<Vec<_>>(), query)
         };
         self.cache.entry(query).or_insert_with(compute).clone()
     }
 }
 
-fn find_ways(attacks: &[AttackScenario<'_>], query: AttackPathQuery) -> Vec<AttackPath> {
+fn find_paths(attacks: &[AttackScenario<'_>], query: AttackPathQuery) -> Vec<AttackPath> {
     let subset = |bits: u32| {
         (0..).zip(AttackAsset::ALL).filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, asset)| asset).collect()
     };
     let mut sets: Vec<BTreeSet<AttackAsset>> = (1..1 << AttackAsset::ALL.len()).map(subset).collect();
     sets.sort_by_key(BTreeSet::len);
-    let mut ways: Vec<AttackPath> = Vec::new();
+    let mut paths: Vec<AttackPath> = Vec::new();
     for needs in sets {
-        if !ways.iter().any(|way| way.needs.is_subset(&needs))
-            && let Some(steps) = attacks.iter().find_map(|attack| attack.with(&needs))
+        if !paths.iter().any(|path| path.needs.is_subset(&needs))
+            && let Some(steps) = attacks.iter().find_map(|attack| attack.minimal_steps(&needs))
         {
             // A user's first factor has to rest on something, and the password is all that they have.
             let is_first_registration = !query.traits.is_privileged
@@ -313,7 +315,7 @@ fn find_ways(attacks: &[AttackScenario<'_>], query: AttackPathQuery) -> Vec<Atta
                 matches!(asset, AttackAsset::Password | AttackAsset::Answers | AttackAsset::Mailbox)
             });
             let steps = steps.iter().map(ToString::to_string).collect();
-            ways.push(AttackPath {
+            paths.push(AttackPath {
                 needs,
                 steps,
                 weak: is_guessable && !is_first_registration,
@@ -321,16 +323,16 @@ fn find_ways(attacks: &[AttackScenario<'_>], query: AttackPathQuery) -> Vec<Atta
             });
         }
     }
-    ways
+    paths
 }
 
 /// Puts the weakest first, and drops each way that needs all that another one needs.
-fn keep_minimal(mut ways: Vec<AttackPath>) -> Vec<AttackPath> {
-    ways.sort_by_key(AttackPath::cost);
+fn keep_minimal(mut paths: Vec<AttackPath>) -> Vec<AttackPath> {
+    paths.sort_by_key(AttackPath::cost);
     let mut minimal: Vec<AttackPath> = Vec::new();
-    for way in ways {
-        if !minimal.iter().any(|kept| kept.through == way.through && kept.needs.is_subset(&way.needs)) {
-            minimal.push(way);
+    for path in paths {
+        if !minimal.iter().any(|other| other.through == path.through && other.needs.is_subset(&path.needs)) {
+            minimal.push(path);
         }
     }
     minimal

@@ -13,17 +13,17 @@ pub async fn export(
     ports: &Ports,
     actor: Actor,
     policy: &ManagementPolicy,
-    which: &BTreeSet<WorkflowId>,
+    workflow_ids: &BTreeSet<WorkflowId>,
 ) -> Result<String, AppError> {
-    let chosen = policy.bundled(which);
-    if chosen.workflows.len() < which.len() {
-        return Err(AppError::new(ErrorCode::NotFound).because("the policy has no such workflow"));
+    let bundle = policy.export_workflows(workflow_ids);
+    if bundle.workflows.len() < workflow_ids.len() {
+        return Err(AppError::new(ErrorCode::NotFound).with_cause("the policy has no such workflow"));
     }
-    if chosen.workflows.is_empty() {
+    if bundle.workflows.is_empty() {
         return Err(AppError::bad_input("Choose at least one workflow."));
     }
-    let names: Vec<_> = chosen.workflows.iter().map(|workflow| workflow.name.as_str()).collect();
+    let names: Vec<_> = bundle.workflows.iter().map(|workflow| workflow.name.as_str()).collect();
     let note = format!("Workflows of {}: {}", policy.name, names.join(", "));
-    ports.record(actor, AuditEvent::WorkflowsExported(policy.id), None, &note).await?;
-    ports.bundles.write(&chosen).map_err(AppError::internal)
+    ports.record_audit(actor, AuditEvent::WorkflowsExported(policy.id), None, &note).await?;
+    ports.bundles.sign(&bundle).map_err(AppError::internal)
 }

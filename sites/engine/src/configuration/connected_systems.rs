@@ -10,28 +10,28 @@ use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::types::ids::PolicyId;
 
 /// Adds a system, or replaces the one with its name. With `policies`, exactly these use it afterwards.
-pub fn put(present: &RealmConfig, system: ConnectedSystem, policies: Option<&[PolicyId]>) -> ConfigChange {
-    let mut next = present.clone();
+pub fn put(current: &RealmConfig, system: ConnectedSystem, policies: Option<&[PolicyId]>) -> ConfigChange {
+    let mut next = current.clone();
     if let Some(policies) = policies {
-        assign(&mut next, &system.name, policies);
+        assign_to_policies(&mut next, &system.name, policies);
     }
     let systems = &mut next.general.passwords.connected_systems;
     match systems.iter_mut().find(|stored| stored.name == system.name) {
         Some(stored) => *stored = system,
         None => systems.push(system),
     }
-    smallest_change(present, next)
+    smallest_change(current, next)
 }
 
 /// Removes a system, also from the policies that use it.
-pub fn remove(present: &RealmConfig, name: &Identifier) -> ConfigChange {
-    let mut next = present.clone();
-    assign(&mut next, name, &[]);
+pub fn remove(current: &RealmConfig, name: &Identifier) -> ConfigChange {
+    let mut next = current.clone();
+    assign_to_policies(&mut next, name, &[]);
     next.general.passwords.connected_systems.retain(|system| system.name != *name);
-    smallest_change(present, next)
+    smallest_change(current, next)
 }
 
-fn assign(config: &mut RealmConfig, name: &Identifier, policies: &[PolicyId]) {
+fn assign_to_policies(config: &mut RealmConfig, name: &Identifier, policies: &[PolicyId]) {
     for policy in &mut config.policies {
         if !policies.contains(&policy.id) {
             policy.connected_systems.retain(|other| other != name);
@@ -41,8 +41,8 @@ fn assign(config: &mut RealmConfig, name: &Identifier, policies: &[PolicyId]) {
     }
 }
 
-fn smallest_change(present: &RealmConfig, next: RealmConfig) -> ConfigChange {
-    if present.policies == next.policies {
+fn smallest_change(current: &RealmConfig, next: RealmConfig) -> ConfigChange {
+    if current.policies == next.policies {
         ConfigChange::SetGeneral(next.general)
     } else {
         ConfigChange::Replace(Box::new(next))
@@ -51,20 +51,22 @@ fn smallest_change(present: &RealmConfig, next: RealmConfig) -> ConfigChange {
 
 /// The names of the policies that use a system.
 pub fn policies_using<'c>(config: &'c RealmConfig, name: &Identifier) -> Vec<&'c str> {
-    let using = config.policies.iter().filter(|policy| policy.connected_systems.contains(name));
-    using.map(|policy| policy.name.as_str()).collect()
+    let policies = config.policies.iter().filter(|policy| policy.connected_systems.contains(name));
+    policies.map(|policy| policy.name.as_str()).collect()
 }
 
 /// The URL of a service, or the alias of a connection.
 pub fn target_name<'c>(config: &'c RealmConfig, system: &'c ConnectedSystem) -> &'c str {
     match &system.target {
-        SystemTarget::Ldap(ldap) => config.connection(ldap.connection).map_or("", |one| &one.alias),
+        SystemTarget::Ldap(ldap) => {
+            config.connection(ldap.connection).map_or("", |connection| &connection.alias)
+        }
         SystemTarget::Scim(scim) => scim.url.as_str(),
     }
 }
 
 /// Checks a system, and with a name also the account of that user. Both inner results are a sentence.
-pub async fn check_for(
+pub async fn check_connected_system(
     app: &App,
     config: &RealmConfig,
     system: &ConnectedSystem,
@@ -85,18 +87,18 @@ pub async fn check_for(
 }
 
 /// Warns about each new or changed system that excludes nobody.
-pub(super) fn warnings(present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let excludes_nobody = |system: &&ConnectedSystem| match &system.target {
+pub(super) fn warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let has_no_exclusions = |system: &&ConnectedSystem| match &system.target {
         SystemTarget::Ldap(ldap) => ldap.excluded_groups.is_empty(),
         SystemTarget::Scim(scim) => scim.excluded_groups.is_empty(),
     };
     let systems = next.general.passwords.connected_systems.iter();
-    let changed = systems.filter(|system| present.connected_system(&system.name) != Some(system));
+    let changed = systems.filter(|system| current.connected_system(&system.name) != Some(system));
     let warning = |system: &ConnectedSystem| {
         format!(
             "The connected system {} excludes no group, so its administrators can get a new password too. Exclude their groups.",
             system.name
         )
     };
-    changed.filter(excludes_nobody).map(warning).collect()
+    changed.filter(has_no_exclusions).map(warning).collect()
 }

@@ -20,36 +20,36 @@ const COUNT_TIMEOUT: Duration = Duration::from_secs(5);
 const TRANSLATED_FIELDS: [&str; 5] = ["name", "description", "text", "label", "instruction"];
 
 /// The consequences, in whole sentences.
-pub async fn of(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let mut told = Vec::from_iter(lost_resets(ports, present, next).await);
-    for before in &present.policies {
-        told.extend(next.policies.iter().filter_map(|after| {
-            shorter_passwords(before, after)
-                .filter(|_| before.id == after.id || moves_users(present, before, next, after))
+pub async fn describe(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let mut warnings = Vec::from_iter(describe_lost_resets(ports, current, next).await);
+    for before in &current.policies {
+        warnings.extend(next.policies.iter().filter_map(|after| {
+            describe_shorter_passwords(before, after)
+                .filter(|_| before.id == after.id || moves_users(current, before, next, after))
         }));
     }
-    if let [Ok(before), Ok(after)] = [present, next].map(serde_json::to_value) {
-        outdated_translations(&before, &after, &mut told);
+    if let [Ok(before), Ok(after)] = [current, next].map(serde_json::to_value) {
+        collect_outdated_translations(&before, &after, &mut warnings);
     }
-    told
+    warnings
 }
 
 /// Counts the users under both versions, if the change can shut any out.
-async fn lost_resets(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Option<String> {
-    let stays = |(before, after): (&ManagementPolicy, &ManagementPolicy)| {
-        let [offered, offers] =
+async fn describe_lost_resets(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Option<String> {
+    let is_unchanged = |(before, after): (&ManagementPolicy, &ManagementPolicy)| {
+        let [had_reset, has_reset] =
             [before, after].map(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some());
-        (&before.scope, &before.safeguards, offered) == (&after.scope, &after.safeguards, offers)
-            && ResetProofs::of(present, before).are_same(&ResetProofs::of(next, after))
+        (&before.scope, &before.safeguards, had_reset) == (&after.scope, &after.safeguards, has_reset)
+            && ResetProofs::new(current, before).has_same_steps(&ResetProofs::new(next, after))
     };
-    let all_stay = present.policies.len() <= next.policies.len()
-        && present.policies.iter().zip(&next.policies).all(stays);
+    let all_unchanged = current.policies.len() <= next.policies.len()
+        && current.policies.iter().zip(&next.policies).all(is_unchanged);
     // The directory of a changed connection cannot be opened before the change is saved.
-    if all_stay || present.connections != next.connections {
+    if all_unchanged || current.connections != next.connections {
         return None;
     }
-    let count = |config| user_count::who_can_reset(COUNT_TIMEOUT, ports, config);
-    let (Some(before), Some(after)) = join(count(present), count(next)).await else {
+    let count = |config| user_count::count_able_to_reset(COUNT_TIMEOUT, ports, config);
+    let (Some(before), Some(after)) = join(count(current), count(next)).await else {
         return Some(
             "The directory did not list its users in time, so it is not known whether any lose their reset."
                 .to_owned(),
@@ -57,18 +57,18 @@ async fn lost_resets(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -
     };
     let lost = before.checked_sub(after).filter(|lost| *lost > 0)?;
     let users = if lost == 1 { "user" } else { "users" };
-    let is_moving = next
+    let is_migrating = next
         .policies
         .iter()
         .filter_map(|policy| policy.methods.as_ref())
         .any(|list| list.questions_until.is_some());
-    let when = if is_moving { ", once questions have stopped working" } else { "" };
+    let condition = if is_migrating { ", once questions have stopped working" } else { "" };
     Some(format!(
-        "{lost} fewer {users} can reset their password with what they have registered{when}: {after} instead of {before}."
+        "{lost} fewer {users} can reset their password with what they have registered{condition}: {after} instead of {before}."
     ))
 }
 
-fn shorter_passwords(before: &ManagementPolicy, after: &ManagementPolicy) -> Option<String> {
+fn describe_shorter_passwords(before: &ManagementPolicy, after: &ManagementPolicy) -> Option<String> {
     let [from, to] = [before, after].map(|policy| {
         policy.password_rules.iter().find_map(|rule| match rule {
             PasswordRule::Length(length) => Some(length.min),
@@ -86,30 +86,35 @@ fn shorter_passwords(before: &ManagementPolicy, after: &ManagementPolicy) -> Opt
 }
 
 /// Walks both versions side by side. Items of a list are paired by their id, or else by their place.
-fn outdated_translations(before: &Value, after: &Value, told: &mut Vec<String>) {
+fn collect_outdated_translations(before: &Value, after: &Value, warnings: &mut Vec<String>) {
     match (before, after) {
         (Value::Object(before), Value::Object(after)) => {
-            told.extend(
-                TRANSLATED_FIELDS.iter().filter_map(|field| outdated_translation(before, after, field)),
+            warnings.extend(
+                TRANSLATED_FIELDS
+                    .iter()
+                    .filter_map(|field| describe_outdated_translation(before, after, field)),
             );
             for (name, value) in before {
-                after.get(name).into_iter().for_each(|other| outdated_translations(value, other, told));
+                after
+                    .get(name)
+                    .into_iter()
+                    .for_each(|other| collect_outdated_translations(value, other, warnings));
             }
         }
         (Value::Array(before), Value::Array(after)) => {
-            for (place, item) in before.iter().enumerate() {
+            for (index, item) in before.iter().enumerate() {
                 let other = match item.get("id") {
                     Some(id) => after.iter().find(|other| other.get("id") == Some(id)),
-                    None => after.get(place),
+                    None => after.get(index),
                 };
-                other.into_iter().for_each(|other| outdated_translations(item, other, told));
+                other.into_iter().for_each(|other| collect_outdated_translations(item, other, warnings));
             }
         }
         _ => {}
     }
 }
 
-fn outdated_translation(
+fn describe_outdated_translation(
     before: &Map<String, Value>,
     after: &Map<String, Value>,
     field: &str,
@@ -119,15 +124,24 @@ fn outdated_translation(
     if old == new || new.is_empty() {
         return None;
     }
-    let [had, has] = [before, after].map(|one| one.get(&format!("{field}s")).and_then(Value::as_object));
-    let is_kept =
-        |(language, text): &(&String, &Value)| had.and_then(|had| had.get(*language)) == Some(*text);
-    let kept: Vec<_> =
-        has.into_iter().flatten().filter(is_kept).map(|(language, _)| language.as_str()).collect();
-    let start: String = new.chars().take(60).collect();
-    if !kept.is_empty() {
-        return Some(format!("The translation of “{start}” is now out of date ({}).", kept.join(", ")));
+    let [old_translations, new_translations] =
+        [before, after].map(|object| object.get(&format!("{field}s")).and_then(Value::as_object));
+    let is_unchanged = |(language, text): &(&String, &Value)| {
+        old_translations.and_then(|old_translations| old_translations.get(*language)) == Some(*text)
+    };
+    let stale_languages: Vec<_> = new_translations
+        .into_iter()
+        .flatten()
+        .filter(is_unchanged)
+        .map(|(language, _)| language.as_str())
+        .collect();
+    let excerpt: String = new.chars().take(60).collect();
+    if !stale_languages.is_empty() {
+        return Some(format!(
+            "The translation of “{excerpt}” is now out of date ({}).",
+            stale_languages.join(", ")
+        ));
     }
-    (has.is_none() && Locales::is_built_in(old) && !Locales::is_built_in(new))
-        .then(|| format!("“{start}” replaces a built-in text, so it appears like this in every language until you add translations."))
+    (new_translations.is_none() && Locales::is_built_in(old) && !Locales::is_built_in(new))
+        .then(|| format!("“{excerpt}” replaces a built-in text, so it appears like this in every language until you add translations."))
 }

@@ -11,16 +11,16 @@ use passquorum_domain::policy::password_rules::{ComplexityRule, LengthRule, Pass
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::{Factor, Workflow};
-use passquorum_domain::ports::{Entropy, fresh_uuid};
+use passquorum_domain::ports::{Entropy, random_uuid};
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::ids::{PolicyId, QuestionId, WorkflowId};
 
-pub fn policy(name: &str, scope: UserScope, entropy: &dyn Entropy) -> ManagementPolicy {
+pub fn build(name: &str, scope: UserScope, entropy: &dyn Entropy) -> ManagementPolicy {
     ManagementPolicy {
-        id: PolicyId(fresh_uuid(entropy)),
+        id: PolicyId(random_uuid(entropy)),
         name: name.to_owned(),
         scope: vec![scope],
-        qa: QaPolicy::proposed(|| QuestionId(fresh_uuid(entropy))),
+        qa: QaPolicy::with_default_questions(|| QuestionId(random_uuid(entropy))),
         lockout: LockoutSettings::DEFAULT,
         notices: passquorum_domain::email::NoticeRecipients::default(),
         helpdesk: passquorum_domain::policy::helpdesk::HelpdeskPolicy::default(),
@@ -33,30 +33,30 @@ pub fn policy(name: &str, scope: UserScope, entropy: &dyn Entropy) -> Management
             PasswordRule::Length(LengthRule { min: 10, max: 128 }),
             PasswordRule::Complexity(ComplexityRule { min_kinds: 3, forbid_names: true }),
         ],
-        workflows: Workflow::defaults(|| WorkflowId(fresh_uuid(entropy))),
+        workflows: Workflow::defaults(|| WorkflowId(random_uuid(entropy))),
     }
 }
 
 /// The settings for factors, with the address of a node as that of the sites if they have none and passkeys work there.
-pub fn factors_at(config: &RealmConfig, site: Option<SiteUrl>) -> FactorSettings {
-    let present = &*config.general.factors;
-    let proposed = FactorSettings { sites: Vec::from_iter(site), ..present.clone() };
-    if present.sites.is_empty() && has_passkeys(&proposed) { proposed } else { present.clone() }
+pub fn factors_for_site(config: &RealmConfig, site: Option<SiteUrl>) -> FactorSettings {
+    let current = &*config.general.factors;
+    let proposed = FactorSettings { sites: Vec::from_iter(site), ..current.clone() };
+    if current.sites.is_empty() && has_passkeys(&proposed) { proposed } else { current.clone() }
 }
 
 /// The same with the address that the realm's first node got from `init --site-url`.
-pub fn factors(ports: &Ports, config: &RealmConfig) -> FactorSettings {
-    let state = ports.consensus.local();
+pub fn factors_for_first_node(ports: &Ports, config: &RealmConfig) -> FactorSettings {
+    let state = ports.consensus.local_state();
     let first = state.instances().find(|instance| instance.is_active());
-    factors_at(config, first.and_then(|instance| instance.site_url.parse().ok()))
+    factors_for_site(config, first.and_then(|instance| instance.site_url.parse().ok()))
 }
 
 pub fn has_passkeys(factors: &FactorSettings) -> bool {
-    factors.available().contains(&Factor::Passkey)
+    factors.available_factors().contains(&Factor::Passkey)
 }
 
 /// The change that saves a policy, as the first of all if `is_first`. It saves `factors` too if the policy needs them for passkeys.
-pub fn change(
+pub fn change_to_save(
     config: &RealmConfig,
     policy: ManagementPolicy,
     factors: FactorSettings,
@@ -72,8 +72,8 @@ pub fn change(
     if adds_site {
         *next.general.factors = factors;
     }
-    match next.policies.iter_mut().find(|present| present.id == policy.id) {
-        Some(present) => *present = policy,
+    match next.policies.iter_mut().find(|current| current.id == policy.id) {
+        Some(current) => *current = policy,
         None => next.policies.insert(if is_first { 0 } else { config.policies.len() }, policy),
     }
     ConfigChange::Replace(Box::new(next))

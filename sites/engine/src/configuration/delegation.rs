@@ -76,13 +76,13 @@ pub struct DomainDelegation {
 
 impl DomainDelegation {
     /// The shell script for Samba.
-    pub fn samba_tool(&self) -> String {
-        samba_tool(self, &self.attributes())
+    pub fn samba_script(&self) -> String {
+        render_samba_script(self, &self.attributes())
     }
 
     /// The batch file for Windows.
-    pub fn dsacls(&self) -> Result<String, String> {
-        dsacls(self, &self.attributes())
+    pub fn dsacls_script(&self) -> Result<String, String> {
+        render_dsacls_script(self, &self.attributes())
     }
 
     fn attributes(&self) -> Vec<&str> {
@@ -94,16 +94,16 @@ impl DomainDelegation {
     }
 }
 
-fn domain(dn: &DistinguishedName) -> Result<String, String> {
+fn domain_dn(dn: &DistinguishedName) -> Result<String, String> {
     dn.domain_part().ok_or_else(|| format!("{dn} does not end with its domain, such as DC=corp,DC=example"))
 }
 
 /// The domains of all OUs, without duplicates.
-fn domains(wanted: &DomainDelegation) -> Result<Vec<String>, String> {
+fn domains(delegation: &DomainDelegation) -> Result<Vec<String>, String> {
     let mut found: Vec<String> = Vec::new();
-    for ou in &wanted.ous {
-        let domain = domain(ou)?;
-        if !found.iter().any(|known| known.eq_ignore_ascii_case(&domain)) {
+    for ou in &delegation.ous {
+        let domain = domain_dn(ou)?;
+        if !found.iter().any(|other| other.eq_ignore_ascii_case(&domain)) {
             found.push(domain);
         }
     }
@@ -112,8 +112,8 @@ fn domains(wanted: &DomainDelegation) -> Result<Vec<String>, String> {
 
 /// The script asks the domain controller for the names that belong to the domain: its base and the schema of its
 /// forest.
-fn samba_tool(wanted: &DomainDelegation, attributes: &[&str]) -> String {
-    let mut out = format!(
+fn render_samba_script(delegation: &DomainDelegation, attributes: &[&str]) -> String {
+    let mut script = format!(
         "#!/bin/sh\n\
          # Delegates to {account} what passquorum needs, and no more. Run it as an administrator of the domain:\n\
          #   H=ldap://dc1.corp.example sh delegate.sh -U Administrator\n\
@@ -143,81 +143,89 @@ fn samba_tool(wanted: &DomainDelegation, attributes: &[&str]) -> String {
          }}\n\
          sid=$(find '(sAMAccountName={account})' objectSid \"$@\" -b \"$base\")\n\
          users=\"(OA;CIIO;CR;{RESET_PASSWORD_RIGHT};{USER_CLASS_GUID};$sid)\"\n",
-        account = wanted.account.name,
+        account = delegation.account.name,
     );
     let read = READ_ATTRIBUTES.map(|name| (name, "RP"));
     for (attribute, rights) in attributes.iter().map(|name| (*name, "RPWP")).chain(read) {
-        out.push_str(&format!(
+        script.push_str(&format!(
             "id=$(id_of {attribute} \"$@\")\nusers=\"$users(OA;CIIO;{rights};$id;{USER_CLASS_GUID};$sid)\"\n"
         ));
     }
-    for ou in &wanted.ous {
-        out.push_str(&format!("allow {} \"$users\" \"$@\"\n", shell(&ou.tidy())));
+    for ou in &delegation.ous {
+        script.push_str(&format!("allow {} \"$users\" \"$@\"\n", quote_for_shell(&ou.to_windows_format())));
     }
     let settings = "CN=Password Settings Container,CN=System";
-    out.push_str(&format!("allow \"{settings},$base\" \"(A;CI;LCRPLORC;;;$sid)\" \"$@\"\n"));
-    for container in &wanted.containers {
-        let place = shell(&container.tidy());
-        out.push_str(&format!(
-            "allow {place} \"(OA;;CCDC;{CONNECTION_POINT_CLASS_GUID};;$sid)(OA;CIIO;RPWPSDLCLORC;;{CONNECTION_POINT_CLASS_GUID};$sid)\" \"$@\"\n"
+    script.push_str(&format!("allow \"{settings},$base\" \"(A;CI;LCRPLORC;;;$sid)\" \"$@\"\n"));
+    for container in &delegation.containers {
+        let quoted_dn = quote_for_shell(&container.to_windows_format());
+        script.push_str(&format!(
+            "allow {quoted_dn} \"(OA;;CCDC;{CONNECTION_POINT_CLASS_GUID};;$sid)(OA;CIIO;RPWPSDLCLORC;;{CONNECTION_POINT_CLASS_GUID};$sid)\" \"$@\"\n"
         ));
     }
-    for (right, _) in pushing(wanted) {
-        out.push_str(&format!("allow \"$base\" \"(OA;;CR;{right};;$sid)\" \"$@\"\n"));
+    for (right, _) in push_rights(delegation) {
+        script.push_str(&format!("allow \"$base\" \"(OA;;CR;{right};;$sid)\" \"$@\"\n"));
     }
-    out
+    script
 }
 
 /// The extended rights to push changes, by id and by name.
-fn pushing(wanted: &DomainDelegation) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let changes = wanted.push.is_some().then_some(SYNCHRONIZE_RIGHT);
+fn push_rights(delegation: &DomainDelegation) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let changes = delegation.push.is_some().then_some(SYNCHRONIZE_RIGHT);
     changes
         .into_iter()
-        .chain((wanted.push == Some(PushRights::Passwords)).then_some(SYNCHRONIZE_SECRETS_RIGHT))
+        .chain((delegation.push == Some(PushRights::Passwords)).then_some(SYNCHRONIZE_SECRETS_RIGHT))
 }
 
 /// Quotes a text as one word for a POSIX shell.
-pub fn shell(text: &str) -> String {
+pub fn quote_for_shell(text: &str) -> String {
     format!("'{}'", text.replace('\'', "'\\''"))
 }
 
-fn dsacls(wanted: &DomainDelegation, attributes: &[&str]) -> Result<String, String> {
-    let Some(domain) = &wanted.account.domain else {
+fn render_dsacls_script(delegation: &DomainDelegation, attributes: &[&str]) -> Result<String, String> {
+    let Some(domain) = &delegation.account.domain else {
         return Err("dsacls needs the account with its domain, such as CORP\\svc-sspr".to_owned());
     };
-    let whom = format!("{domain}\\{}", wanted.account.name);
+    let trustee = format!("{domain}\\{}", delegation.account.name);
     // `cmd.exe` reads the following lines in the active code page, and this text is UTF-8.
-    let mut out = format!(
-        "@echo off\r\nchcp 65001 >nul\r\nrem Delegates to {whom} what passquorum needs, and no more. Run it as an administrator of the domain.\r\n"
+    let mut script = format!(
+        "@echo off\r\nchcp 65001 >nul\r\nrem Delegates to {trustee} what passquorum needs, and no more. Run it as an administrator of the domain.\r\n"
     );
-    let mut line = |at: &str, how: &str, grants: &[String]| -> Result<(), String> {
-        let grants: Vec<_> = grants.iter().map(|grant| format!("\"{whom}:{grant}\"")).collect();
-        out.push_str(&format!("dsacls {} {how}/G {} || exit /b 1\r\n", batch(at)?, grants.join(" ")));
+    let mut push_line = |dn: &str, flags: &str, grants: &[String]| -> Result<(), String> {
+        let grants: Vec<_> = grants.iter().map(|grant| format!("\"{trustee}:{grant}\"")).collect();
+        script.push_str(&format!(
+            "dsacls {} {flags}/G {} || exit /b 1\r\n",
+            quote_for_batch(dn)?,
+            grants.join(" ")
+        ));
         Ok(())
     };
     let mut users = vec!["CA;Reset Password;user".to_owned()];
     users.extend(attributes.iter().map(|attribute| format!("RPWP;{attribute};user")));
     users.extend(READ_ATTRIBUTES.map(|attribute| format!("RP;{attribute};user")));
-    for ou in &wanted.ous {
-        line(&ou.tidy(), "/I:S ", &users)?;
+    for ou in &delegation.ous {
+        push_line(&ou.to_windows_format(), "/I:S ", &users)?;
     }
-    for domain in domains(wanted)? {
+    for domain in domains(delegation)? {
         let settings = format!("CN=Password Settings Container,CN=System,{domain}");
-        line(&settings, "/I:T ", &["LCRPLORC".to_owned()])?;
-        for (_, right) in pushing(wanted) {
-            line(&domain, "", &[format!("CA;{right}")])?;
+        push_line(&settings, "/I:T ", &["LCRPLORC".to_owned()])?;
+        for (_, right) in push_rights(delegation) {
+            push_line(&domain, "", &[format!("CA;{right}")])?;
         }
     }
-    for container in &wanted.containers {
-        line(&container.tidy(), "", &["CCDC;serviceConnectionPoint".to_owned()])?;
-        line(&container.tidy(), "/I:S ", &["RPWPSDLCLORC;;serviceConnectionPoint".to_owned()])?;
+    for container in &delegation.containers {
+        push_line(&container.to_windows_format(), "", &["CCDC;serviceConnectionPoint".to_owned()])?;
+        push_line(
+            &container.to_windows_format(),
+            "/I:S ",
+            &["RPWPSDLCLORC;;serviceConnectionPoint".to_owned()],
+        )?;
     }
-    Ok(out)
+    Ok(script)
 }
 
 /// Quotes a text as one word for `cmd.exe`. Inside quotes only two characters are special there: `%`, which is
 /// doubled in a batch file, and the quotation mark, which cannot be escaped.
-fn batch(text: &str) -> Result<String, String> {
+fn quote_for_batch(text: &str) -> Result<String, String> {
     if text.contains('"') {
         return Err(format!("{text}: a name with a quotation mark cannot be written in a batch file"));
     }

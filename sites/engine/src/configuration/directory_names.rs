@@ -17,41 +17,44 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 
 struct ReferencedEntry {
     /// Such as `group`.
-    sort: &'static str,
+    kind: &'static str,
     name: DistinguishedName,
-    whose: String,
+    used_by: String,
 }
 
 /// A warning for each name that the domain lacks, in whole sentences. Names that are in `known` too are not looked up.
-pub async fn missing(
+pub async fn describe_missing(
     ports: &Ports,
     config: &RealmConfig,
     connection: &DomainConnection,
-    known: Option<&RealmConfig>,
+    previous: Option<&RealmConfig>,
 ) -> Vec<String> {
-    let mut entries = entries_of(config, connection);
-    let mut attributes = attributes_of(config, connection);
-    if let Some((known, before)) = known.and_then(|known| Some((known, known.connection(connection.id)?))) {
-        let names: BTreeSet<_> = entries_of(known, before).into_iter().map(|entry| entry.name).collect();
+    let mut entries = referenced_entries(config, connection);
+    let mut attributes = referenced_attributes(config, connection);
+    if let Some((previous, before)) =
+        previous.and_then(|previous| Some((previous, previous.connection(connection.id)?)))
+    {
+        let names: BTreeSet<_> =
+            referenced_entries(previous, before).into_iter().map(|entry| entry.name).collect();
         entries.retain(|entry| !names.contains(&entry.name));
-        let names = attributes_of(known, before);
+        let names = referenced_attributes(previous, before);
         attributes.retain(|attribute| !names.contains(attribute));
     }
     if entries.is_empty() && attributes.is_empty() {
         return Vec::new();
     }
-    let why = match timeout(LOOKUP_TIMEOUT, look_up(ports, connection, entries, attributes)).await {
+    let cause = match timeout(LOOKUP_TIMEOUT, check_names(ports, connection, entries, attributes)).await {
         Ok(Ok(warnings)) => return warnings,
         Ok(Err(error)) => error.to_string(),
         Err(_) => "the domain took too long to answer".to_owned(),
     };
     vec![format!(
-        "The service could not check whether the groups and OUs exist in {}: {why}.",
+        "The service could not check whether the groups and OUs exist in {}: {cause}.",
         connection.alias
     )]
 }
 
-async fn look_up(
+async fn check_names(
     ports: &Ports,
     connection: &DomainConnection,
     entries: Vec<ReferencedEntry>,
@@ -59,29 +62,30 @@ async fn look_up(
 ) -> Result<Vec<String>, DirectoryError> {
     let directory = ports.directories.open(connection.id).await?;
     let alias = &connection.alias;
-    let gone = directory.missing(&crate::users::once_each(entries.iter().map(|entry| &entry.name))).await?;
+    let missing_entries =
+        directory.find_missing(&crate::users::unique_names(entries.iter().map(|entry| &entry.name))).await?;
     let names: BTreeSet<_> = attributes.iter().map(|(name, _)| name.clone()).collect();
     let unknown = directory.unknown_attributes(&Vec::from_iter(names)).await?;
-    let of_entries = entries.into_iter().filter_map(|ReferencedEntry { sort, name, whose }| {
-        if gone.contains(&name) {
-            return Some(format!("{alias} has no {sort} {name}, which {whose} uses."));
+    let entry_warnings = entries.into_iter().filter_map(|ReferencedEntry { kind, name, used_by }| {
+        if missing_entries.contains(&name) {
+            return Some(format!("{alias} has no {kind} {name}, which {used_by} uses."));
         }
-        let is_outside = sort == "OU" && !is_searched(connection, &name);
-        is_outside.then(|| format!("{name}, which {whose} uses, is not below the search base of {alias}, so no users are found there."))
+        let is_outside = kind == "OU" && !overlaps_search_base(connection, &name);
+        is_outside.then(|| format!("{name}, which {used_by} uses, is not below the search base of {alias}, so no users are found there."))
     });
-    let of_attributes = attributes.into_iter().filter(|(name, _)| unknown.contains(name));
-    let of_attributes =
-        of_attributes.map(|(name, whose)| format!("{alias} has no attribute {name}, which {whose} uses."));
-    Ok(of_entries.chain(of_attributes).collect())
+    let attribute_warnings = attributes.into_iter().filter(|(name, _)| unknown.contains(name));
+    let attribute_warnings = attribute_warnings
+        .map(|(name, used_by)| format!("{alias} has no attribute {name}, which {used_by} uses."));
+    Ok(entry_warnings.chain(attribute_warnings).collect())
 }
 
-fn entries_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<ReferencedEntry> {
+fn referenced_entries(config: &RealmConfig, connection: &DomainConnection) -> Vec<ReferencedEntry> {
     let mut entries = Vec::new();
-    let mut add = |sort, name: Option<DistinguishedName>, whose: &str| {
-        entries.extend(name.map(|name| ReferencedEntry { sort, name, whose: whose.to_owned() }));
+    let mut add = |kind, name: Option<DistinguishedName>, used_by: &str| {
+        entries.extend(name.map(|name| ReferencedEntry { kind, name, used_by: used_by.to_owned() }));
     };
-    for NamedObject { name, whose, is_group, connection: id, .. } in config.named_objects() {
-        add(if is_group { "group" } else { "OU" }, (id == connection.id).then(|| name.clone()), &whose);
+    for NamedObject { name, owner: used_by, is_group, connection: id, .. } in config.named_objects() {
+        add(if is_group { "group" } else { "OU" }, (id == connection.id).then(|| name.clone()), &used_by);
     }
     let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { return entries };
     add("search base", Some(ldaps.base.clone()), "the connection");
@@ -97,14 +101,14 @@ fn entries_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<Refere
 }
 
 /// Each attribute's name, and what uses it.
-fn attributes_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<(String, String)> {
+fn referenced_attributes(config: &RealmConfig, connection: &DomainConnection) -> Vec<(String, String)> {
     if !connection.has_users() {
         return Vec::new();
     }
     let general = &config.general;
-    let mut all = BTreeSet::new();
-    let mut add = |name: &str, whose: String| {
-        all.insert((name.to_owned(), whose));
+    let mut attributes = BTreeSet::new();
+    let mut add = |name: &str, used_by: String| {
+        attributes.insert((name.to_owned(), used_by));
     };
     for name in std::iter::once(&connection.profile_attribute).chain(&connection.former_profile_attribute) {
         add(name, "the storage of profiles".to_owned());
@@ -113,7 +117,7 @@ fn attributes_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<(St
         .logon
         .identifier
         .iter()
-        .for_each(|one| add(&one.attribute, "the identification of users".to_owned()));
+        .for_each(|identifier| add(&identifier.attribute, "the identification of users".to_owned()));
     general.factors.radius.iter().for_each(|radius| add(radius.user_attribute.name(), "RADIUS".to_owned()));
     for issuer in &general.factors.issuers {
         add(&issuer.attribute, format!("the identity provider {}", issuer.name));
@@ -125,21 +129,23 @@ fn attributes_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<(St
         }
     }
     let policies = config.password_scopes(connection.id).map(|(policy, _)| policy);
-    for attribute in rule::attributes(policies.flat_map(PasswordPolicy::bare_rules)) {
+    for attribute in rule::required_attributes(policies.flat_map(PasswordPolicy::iter_rules)) {
         add(attribute.as_str(), "a password policy".to_owned());
     }
-    for policy in
-        config.policies.iter().filter(|policy| policy.scope.iter().any(|one| one.connection == connection.id))
+    for policy in config
+        .policies
+        .iter()
+        .filter(|policy| policy.scope.iter().any(|scope| scope.connection == connection.id))
     {
         let activities = policy.workflows.iter().flat_map(|workflow| &workflow.activities);
         activities
-            .flat_map(Activity::read_attributes)
-            .for_each(|one| add(one.name(), format!("the policy {}", policy.name)));
+            .flat_map(Activity::readable_attributes)
+            .for_each(|attribute| add(attribute.name(), format!("the policy {}", policy.name)));
     }
-    all.into_iter().collect()
+    attributes.into_iter().collect()
 }
 
-fn is_searched(connection: &DomainConnection, container: &DistinguishedName) -> bool {
+fn overlaps_search_base(connection: &DomainConnection, container: &DistinguishedName) -> bool {
     match &connection.endpoint {
         DirectoryEndpoint::Ldaps(ldaps) => {
             container.is_within(&ldaps.base) || ldaps.base.is_within(container)

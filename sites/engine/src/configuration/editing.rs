@@ -7,7 +7,7 @@ use crate::locale::realm_texts;
 use crate::passwords::breaches;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
-use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig, undone};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig, undo_change};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -30,7 +30,7 @@ pub struct ConfigEdit {
     pub problems: Vec<ConfigProblem>,
     pub passwords: PasswordOrigin,
     /// Whether profiles that are still in a former attribute are given up.
-    pub abandon: bool,
+    pub abandon_profiles: bool,
     pub source: EditSource,
 }
 
@@ -56,21 +56,28 @@ pub enum PasswordOrigin {
 
 impl ConfigEdit {
     pub fn new(base: Revision, change: ConfigChange, passwords: PasswordOrigin) -> Self {
-        Self { base, change, problems: Vec::new(), passwords, abandon: false, source: EditSource::New }
+        Self {
+            base,
+            change,
+            problems: Vec::new(),
+            passwords,
+            abandon_profiles: false,
+            source: EditSource::New,
+        }
     }
 }
 
 /// Moves an edit of an older revision onto the present one. Returns it unchanged if a later revision changed the same
-/// field, or if its revision is no longer kept. [`DraftEdit::of`] then refuses it as stale.
-pub async fn merged(ports: &Ports, edit: ConfigEdit) -> Result<ConfigEdit, EditError> {
-    let state = ports.current().await?;
-    let present = state.config().ok_or(EditError::NoRealm)?;
-    let Some(seen) = state.revision(edit.base).filter(|_| edit.base != present.revision) else {
+/// field, or if its revision is no longer kept. [`DraftEdit::prepare`] then refuses it as stale.
+pub async fn rebase(ports: &Ports, edit: ConfigEdit) -> Result<ConfigEdit, EditError> {
+    let state = ports.current_state().await?;
+    let current = state.config().ok_or(EditError::NoRealm)?;
+    let Some(base_revision) = state.revision(edit.base).filter(|_| edit.base != current.revision) else {
         return Ok(edit);
     };
-    let wanted = match seen.config.with(edit.change.clone()) {
-        Ok(wanted) => wanted,
-        Err(_) if present.with(edit.change.clone()).is_ok() => return Ok(edit),
+    let edited = match base_revision.config.with_change(edit.change.clone()) {
+        Ok(edited) => edited,
+        Err(_) if current.with_change(edit.change.clone()).is_ok() => return Ok(edit),
         Err(problems) => return Err(EditError::Invalid([edit.problems, problems].concat())),
     };
     // A mix of two versions could send the password of one to the servers of the other.
@@ -78,29 +85,29 @@ pub async fn merged(ports: &Ports, edit: ConfigEdit) -> Result<ConfigEdit, EditE
         let differs = |config: &RealmConfig| {
             config.connection(connection.id).is_none_or(|other| other.endpoint != connection.endpoint)
         };
-        differs(&wanted) && differs(present)
+        differs(&edited) && differs(current)
     };
-    if seen.config.connections.iter().any(is_changed_by_both) {
+    if base_revision.config.connections.iter().any(is_changed_by_both) {
         return Ok(edit);
     }
     // To undo the way from the author's version to the one that they saw is to make their change.
-    let Ok(both) = undone(&wanted, &seen.config, present) else { return Ok(edit) };
+    let Ok(combined) = undo_change(&edited, &base_revision.config, current) else { return Ok(edit) };
     // The change keeps its kind: the whole configuration of a large realm exceeds the size limit of a change.
     let change = match &edit.change {
         ConfigChange::PutPolicy(policy) => {
-            both.policy(policy.id).cloned().map(Box::new).map(ConfigChange::PutPolicy)
+            combined.policy(policy.id).cloned().map(Box::new).map(ConfigChange::PutPolicy)
         }
         ConfigChange::PutConnection(connection) => {
-            both.connection(connection.id).cloned().map(Box::new).map(ConfigChange::PutConnection)
+            combined.connection(connection.id).cloned().map(Box::new).map(ConfigChange::PutConnection)
         }
-        ConfigChange::SetAdministrators(_) => Some(ConfigChange::SetAdministrators(both.administrators)),
-        ConfigChange::SetHelpdesk(_) => Some(ConfigChange::SetHelpdesk(both.helpdesk)),
-        ConfigChange::SetGeneral(_) => Some(ConfigChange::SetGeneral(both.general)),
-        ConfigChange::Replace(_) => Some(ConfigChange::Replace(Box::new(both))),
+        ConfigChange::SetAdministrators(_) => Some(ConfigChange::SetAdministrators(combined.administrators)),
+        ConfigChange::SetHelpdesk(_) => Some(ConfigChange::SetHelpdesk(combined.helpdesk)),
+        ConfigChange::SetGeneral(_) => Some(ConfigChange::SetGeneral(combined.general)),
+        ConfigChange::Replace(_) => Some(ConfigChange::Replace(Box::new(combined))),
         ConfigChange::RemoveConnection(_) | ConfigChange::RemovePolicy(_) => None,
     };
     Ok(match change {
-        Some(change) => ConfigEdit { base: present.revision, change, ..edit },
+        Some(change) => ConfigEdit { base: current.revision, change, ..edit },
         None => edit,
     })
 }
@@ -113,7 +120,7 @@ pub enum EditError {
     Invalid(Vec<ConfigProblem>),
     /// The change needs a higher feature level: some node may not understand it yet.
     LevelTooLow {
-        needs: FeatureLevel,
+        required: FeatureLevel,
         level: FeatureLevel,
     },
     NoRealm,
@@ -121,124 +128,127 @@ pub enum EditError {
 }
 
 impl From<AppError> for EditError {
-    fn from(failure: AppError) -> Self {
-        Self::Failed(failure)
+    fn from(error: AppError) -> Self {
+        Self::Failed(error)
     }
 }
 
 /// A change together with the configuration that it applies to.
 pub struct DraftEdit {
-    pub present: Arc<RealmConfig>,
+    pub current: Arc<RealmConfig>,
     /// The resulting configuration, if it is valid.
     pub next: Option<RealmConfig>,
     state: Arc<RealmState>,
     edit: ConfigEdit,
-    has_key: bool,
+    has_private_key: bool,
 }
 
 impl DraftEdit {
     /// Reads the configuration, linearizable.
-    pub async fn of(ports: &Ports, mut edit: ConfigEdit) -> Result<Self, EditError> {
-        let state = ports.current().await?;
-        let present = Arc::clone(state.config().ok_or(EditError::NoRealm)?);
-        if present.revision != edit.base {
-            return Err(EditError::Stale(present));
+    pub async fn prepare(ports: &Ports, mut edit: ConfigEdit) -> Result<Self, EditError> {
+        let state = ports.current_state().await?;
+        let current = Arc::clone(state.config().ok_or(EditError::NoRealm)?);
+        if current.revision != edit.base {
+            return Err(EditError::Stale(current));
         }
         if let PasswordOrigin::Submitted(_) = edit.passwords {
-            edit.problems.extend(sealed_passwords::foreign(ports, &edit.change));
+            edit.problems.extend(sealed_passwords::find_undecryptable(ports, &edit.change));
         }
-        let mut has_key = false;
+        let mut has_private_key = false;
         if edit.source != EditSource::Revision {
-            let change = present.with_kept_addresses(edit.change.clone());
-            match change.and_then(|change| present.with_plain_authorities(change)) {
-                Ok((change, had_key)) => (edit.change, has_key) = (change, had_key),
+            let change = current.restore_webhook_paths(edit.change.clone());
+            match change.and_then(|change| current.normalize_change_cas(change)) {
+                Ok((change, had_key)) => (edit.change, has_private_key) = (change, had_key),
                 Err(problems) => edit.problems.extend(problems),
             }
         }
-        let next = present.with(edit.change.clone());
+        let next = current.with_change(edit.change.clone());
         let next = next.map_err(|problems| edit.problems.extend(problems)).ok();
-        Ok(Self { present, next, state, edit, has_key })
+        Ok(Self { current, next, state, edit, has_private_key })
     }
 
     /// Finds all problems of the change. Checks that need an outside lookup run only if the others pass.
-    pub async fn judge(self, ports: &Ports) -> Result<ValidatedEdit, EditError> {
-        let Self { present, next, state, edit, has_key } = self;
-        let ConfigEdit { base, change, mut problems, passwords, abandon, source } = edit;
-        problems.extend(entry_problems(&present, &change, source));
+    pub async fn validate(self, ports: &Ports) -> Result<ValidatedEdit, EditError> {
+        let Self { current, next, state, edit, has_private_key } = self;
+        let ConfigEdit { base, change, mut problems, passwords, abandon_profiles, source } = edit;
+        problems.extend(input_problems(&current, &change, source));
         if let PasswordOrigin::Submitted(entered) = passwords {
-            problems.extend(sealed_passwords::misdirected(&state, &change, &entered));
+            problems.extend(sealed_passwords::find_misdirected(&state, &change, &entered));
         }
-        let needs = Action::change_config(base, change.clone()).needs();
-        if problems.is_empty() && needs > state.level() {
-            return Err(EditError::LevelTooLow { needs, level: state.level() });
+        let required = Action::change_config(base, change.clone()).required_level();
+        if problems.is_empty() && required > state.level() {
+            return Err(EditError::LevelTooLow { required, level: state.level() });
         }
         if problems.is_empty() {
-            problems = breaches::unchecked(ports, &present, &change);
-            if !abandon {
-                problems.extend(former_profiles::left_behind(ports, &present, &change).await);
+            problems = breaches::validate_change(ports, &current, &change);
+            if !abandon_profiles {
+                problems.extend(former_profiles::check_orphaned(ports, &current, &change).await);
             }
-            problems.extend(scripts::unreadable(ports, &present, &change).await);
+            problems.extend(scripts::check_syntax(ports, &current, &change).await);
         }
         match next.filter(|_| problems.is_empty()) {
-            Some(next) => Ok(ValidatedEdit { present, next, change, has_key }),
+            Some(next) => Ok(ValidatedEdit { current, next, change, has_private_key }),
             None => Err(EditError::Invalid(problems)),
         }
     }
 }
 
 /// What is refused when it is entered, although the realm could store it. It needs no node, so a plan finds the same.
-pub fn entry_problems(
-    present: &RealmConfig,
+pub fn input_problems(
+    current: &RealmConfig,
     change: &ConfigChange,
     source: EditSource,
 ) -> Vec<ConfigProblem> {
     let mut problems = Vec::new();
     if source != EditSource::Revision {
-        problems.extend(present.doubled_by(change));
+        problems.extend(current.duplicate_connection_problems(change));
         problems.extend(
-            present.with(change.clone()).iter().flat_map(|next| realm_texts::problems(present, next)),
+            current
+                .with_change(change.clone())
+                .iter()
+                .flat_map(|next| realm_texts::validate_changes(current, next)),
         );
     }
     if source == EditSource::New {
-        problems.extend(present.unusable_by(change));
+        problems.extend(current.new_unusable_problems(change));
     }
     problems
 }
 
 /// A change that has passed all checks.
 pub struct ValidatedEdit {
-    pub present: Arc<RealmConfig>,
+    pub current: Arc<RealmConfig>,
     pub next: RealmConfig,
     pub change: ConfigChange,
-    has_key: bool,
+    has_private_key: bool,
 }
 
 impl ValidatedEdit {
     /// Warnings about effects that the author may not intend, in whole sentences.
     pub async fn warnings(&self, ports: &Ports) -> Vec<String> {
-        let mut told = save_warnings::warnings(ports, &self.present, &self.next).await;
-        told.extend(self.key_left_out());
-        told
+        let mut warnings = save_warnings::warnings(ports, &self.current, &self.next).await;
+        warnings.extend(self.private_key_warning());
+        warnings
     }
 
     /// The warning that a private key was found among the certificates and left out.
-    pub fn key_left_out(&self) -> Option<String> {
-        self.has_key.then(|| PRIVATE_KEY_WARNING.to_owned())
+    pub fn private_key_warning(&self) -> Option<String> {
+        self.has_private_key.then(|| PRIVATE_KEY_WARNING.to_owned())
     }
 
     /// Commits the change. The audit records the note and a summary of the change.
     pub async fn commit(self, ports: &Ports, actor: Actor, note: &str) -> Result<Revision, EditError> {
-        let effect = history::effect(&self.present, &self.change);
+        let effect = history::summarize_change(&self.current, &self.change);
         let note = if note.is_empty() { effect } else { format!("{note}; {effect}") };
         let detail = Some(ports.seal_detail(&note).map_err(AppError::from)?);
-        let action = Action::change_config(self.present.revision, self.change);
-        match ports.commit_with(actor, action, detail).await {
+        let action = Action::change_config(self.current.revision, self.change);
+        match ports.commit_with_detail(actor, action, detail).await {
             Ok(CommandEffect::Config(revision)) => Ok(revision),
             Ok(effect) => Err(AppError::internal(format!("an edit was answered with {effect:?}")).into()),
-            Err(failure) if failure.code == ErrorCode::StaleRevision => {
+            Err(error) if error.code == ErrorCode::StaleRevision => {
                 Err(EditError::Stale(ports.current_config().await?))
             }
-            Err(failure) => Err(failure.into()),
+            Err(error) => Err(error.into()),
         }
     }
 }

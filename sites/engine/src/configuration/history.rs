@@ -8,7 +8,8 @@ use crate::configuration::sealed_passwords;
 use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::config::{
-    ConfigChange, ConfigProblem, ObjectDifference, RealmConfig, UndoError, differences, summary, undone,
+    ConfigChange, ConfigProblem, ObjectDifference, RealmConfig, UndoError, diff_configs, summarize,
+    undo_change,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::config_history::StoredRevision;
@@ -34,37 +35,37 @@ pub struct RevisionSummary {
 }
 
 /// Up to `most` revisions that are newer than `after`, the latest first.
-pub fn entries(
+pub fn list_revisions(
     ports: &Ports,
     state: &RealmState,
     after: Option<Revision>,
-    most: usize,
+    limit: usize,
 ) -> Vec<RevisionSummary> {
     state
         .revisions()
         .rev()
-        .filter(|kept| after.is_none_or(|after| kept.config.revision > after))
-        .take(most)
-        .map(|kept| entry(ports, state, kept))
+        .filter(|stored| after.is_none_or(|after| stored.config.revision > after))
+        .take(limit)
+        .map(|stored| summarize_revision(ports, state, stored))
         .collect()
 }
 
-fn entry(ports: &Ports, state: &RealmState, kept: &StoredRevision) -> RevisionSummary {
-    let revision = kept.config.revision;
+fn summarize_revision(ports: &Ports, state: &RealmState, stored: &StoredRevision) -> RevisionSummary {
+    let revision = stored.config.revision;
     let before = state.revision_before(revision);
-    let origin = kept.origin.as_ref();
+    let origin = stored.origin.as_ref();
     let note = origin.and_then(|origin| origin.detail.as_ref()).map(|sealed| {
         match ports.vault.open(KeyPurpose::AuditDetail, &[], sealed) {
-            Ok(clear) => String::from_utf8_lossy(&clear).into_owned(),
+            Ok(plaintext) => String::from_utf8_lossy(&plaintext).into_owned(),
             Err(_) => "(sealed)".to_owned(),
         }
     });
     RevisionSummary {
         revision,
         at: origin.map(|origin| origin.at),
-        who: origin.map(|origin| audit_text::actor(&origin.actor)),
+        who: origin.map(|origin| audit_text::describe_actor(&origin.actor)),
         note,
-        changes: before.map(|before| differences(&before.config, &kept.config)),
+        changes: before.map(|before| diff_configs(&before.config, &stored.config)),
     }
 }
 
@@ -72,20 +73,20 @@ fn entry(ports: &Ports, state: &RealmState, kept: &StoredRevision) -> RevisionSu
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum RestoreRevisionError {
     /// The revision is not stored.
-    #[error("revision {wanted} is not stored; {kept}")]
+    #[error("revision {revision} is not stored; {stored}")]
     NotStored {
         /// The requested revision.
-        wanted: Revision,
+        revision: Revision,
         /// Which revisions are stored, in words.
-        kept: String,
+        stored: String,
     },
     /// Some of its passwords can no longer be decrypted, or were entered for another server.
     #[error(
-        "revision {wanted} contains passwords that this realm can no longer decrypt, or that were entered for another server, so it was not restored"
+        "revision {revision} contains passwords that this realm can no longer decrypt, or that were entered for another server, so it was not restored"
     )]
     Unreadable {
         /// The requested revision.
-        wanted: Revision,
+        revision: Revision,
         /// The problems with those passwords.
         problems: Vec<ConfigProblem>,
     },
@@ -112,27 +113,34 @@ impl UndoRevisionError {
 }
 
 /// Finds a stored revision. The error says which ones are stored.
-pub fn kept(state: &RealmState, wanted: Revision) -> Result<&StoredRevision, RestoreRevisionError> {
-    let number = |kept: Option<&StoredRevision>| kept.map(|kept| kept.config.revision);
-    state.revision(wanted).ok_or_else(|| {
-        let kept = match (number(state.revisions().next()), number(state.revisions().next_back())) {
+pub fn find_revision(
+    state: &RealmState,
+    revision: Revision,
+) -> Result<&StoredRevision, RestoreRevisionError> {
+    let number = |stored: Option<&StoredRevision>| stored.map(|stored| stored.config.revision);
+    state.revision(revision).ok_or_else(|| {
+        let stored = match (number(state.revisions().next()), number(state.revisions().next_back())) {
             (Some(first), Some(last)) => format!("the stored revisions are {first} to {last}"),
             _ => "no revision is stored yet".to_owned(),
         };
-        RestoreRevisionError::NotStored { wanted, kept }
+        RestoreRevisionError::NotStored { revision, stored }
     })
 }
 
 /// The change that restores a revision. Fails if its passwords can no longer be decrypted.
-pub fn way_back(
+pub fn change_to_restore(
     ports: &Ports,
     state: &RealmState,
-    wanted: Revision,
+    revision: Revision,
 ) -> Result<ConfigChange, RestoreRevisionError> {
-    let config: RealmConfig = (*kept(state, wanted)?.config).clone();
+    let config: RealmConfig = (*find_revision(state, revision)?.config).clone();
     let change = ConfigChange::Replace(Box::new(config));
-    let problems = sealed_passwords::foreign(ports, &change);
-    if problems.is_empty() { Ok(change) } else { Err(RestoreRevisionError::Unreadable { wanted, problems }) }
+    let problems = sealed_passwords::find_undecryptable(ports, &change);
+    if problems.is_empty() {
+        Ok(change)
+    } else {
+        Err(RestoreRevisionError::Unreadable { revision, problems })
+    }
 }
 
 /// Why a change cannot be undone.
@@ -145,44 +153,47 @@ pub enum UndoRevisionError {
     #[error("there is nothing before revision 0")]
     FirstRevision,
     /// A later revision changed the same part again.
-    #[error("revision {wanted} cannot be undone: {why}")]
+    #[error("revision {revision} cannot be undone: {cause}")]
     Conflict {
         /// The revision to undo.
-        wanted: Revision,
+        revision: Revision,
         /// The conflict.
-        why: UndoError,
+        cause: UndoError,
     },
 }
 
 /// The change that undoes one revision and keeps all later changes.
-pub fn way_around(
+pub fn change_to_undo(
     ports: &Ports,
     state: &RealmState,
-    wanted: Revision,
+    revision: Revision,
 ) -> Result<ConfigChange, UndoRevisionError> {
-    let after = kept(state, wanted)?;
-    let before = match state.revision_before(wanted) {
+    let after = find_revision(state, revision)?;
+    let before = match state.revision_before(revision) {
         Some(before) => before,
-        None => kept(state, Revision(wanted.0.checked_sub(1).ok_or(UndoRevisionError::FirstRevision)?))?,
+        None => find_revision(
+            state,
+            Revision(revision.0.checked_sub(1).ok_or(UndoRevisionError::FirstRevision)?),
+        )?,
     };
-    let present = state.config().unwrap_or(&after.config);
-    let config = undone(&before.config, &after.config, present)
-        .map_err(|why| UndoRevisionError::Conflict { wanted, why })?;
+    let current = state.config().unwrap_or(&after.config);
+    let config = undo_change(&before.config, &after.config, current)
+        .map_err(|cause| UndoRevisionError::Conflict { revision, cause })?;
     let change = ConfigChange::Replace(Box::new(config));
-    let mut problems = sealed_passwords::foreign(ports, &change);
+    let mut problems = sealed_passwords::find_undecryptable(ports, &change);
     // The result may mix fields of two revisions. A password must not go to a server that it was not entered for.
-    problems.extend(sealed_passwords::misdirected(state, &change, &BTreeSet::new()));
+    problems.extend(sealed_passwords::find_misdirected(state, &change, &BTreeSet::new()));
     if problems.is_empty() {
         Ok(change)
     } else {
-        Err(RestoreRevisionError::Unreadable { wanted, problems }.into())
+        Err(RestoreRevisionError::Unreadable { revision, problems }.into())
     }
 }
 
 /// Summarises a change for the audit. It names the changed places, but no values.
-pub fn effect(present: &RealmConfig, change: &ConfigChange) -> String {
-    match present.with(change.clone()) {
-        Ok(next) => format!("changes {}", summary(&differences(present, &next))),
+pub fn summarize_change(current: &RealmConfig, change: &ConfigChange) -> String {
+    match current.with_change(change.clone()) {
+        Ok(next) => format!("changes {}", summarize(&diff_configs(current, &next))),
         Err(problems) => format!("would not be valid ({} problems)", problems.len()),
     }
 }
@@ -193,6 +204,6 @@ impl From<RestoreRevisionError> for AppError {
             RestoreRevisionError::NotStored { .. } => ErrorCode::NotFound,
             RestoreRevisionError::Unreadable { .. } => ErrorCode::InvalidConfig,
         };
-        Self::new(code).saying(format!("{error}."))
+        Self::new(code).with_message(format!("{error}."))
     }
 }

@@ -11,7 +11,7 @@ use passquorum_domain::ports::connection_point::ExistingPoint;
 use passquorum_domain::ports::{
     ConnectionPoints, ContainerError, DirectoryError, Fence, PointsError, StorageContainer,
 };
-use passquorum_domain::projections::mirror::{MirrorDocument, SectionSize, advice};
+use passquorum_domain::projections::mirror::{MirrorDocument, SectionSize, size_advice};
 use passquorum_domain::projections::points::{ListedPoint, PointStatus};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -76,20 +76,20 @@ pub struct PointListing {
 /// Points that were found in one domain.
 struct DomainPoints {
     points: Arc<dyn ConnectionPoints>,
-    found: Vec<ExistingPoint>,
+    existing: Vec<ExistingPoint>,
 }
 
-async fn inspect(
+async fn read_domain_points(
     ports: &Ports,
     state: &RealmState,
     connection: &DomainConnection,
 ) -> Result<Option<DomainPoints>, LegacyError> {
-    let Some(points) = ports.directories.points(connection.id).await? else { return Ok(None) };
-    let mut found = points.list().await?;
+    let Some(points) = ports.directories.connection_points(connection.id).await? else { return Ok(None) };
+    let mut existing = points.list().await?;
     // The list may include the mirror's container, which has the same object class.
     let mirror = state.config().and_then(|config| config.general.mirror.as_ref());
-    found.retain(|found| mirror.is_none_or(|mirror| !mirror.container.is_same(&found.dn)));
-    Ok(Some(DomainPoints { points, found }))
+    existing.retain(|found| mirror.is_none_or(|mirror| !mirror.container.is_same(&found.dn)));
+    Ok(Some(DomainPoints { points, existing }))
 }
 
 fn connections(state: &RealmState) -> &[DomainConnection] {
@@ -97,15 +97,15 @@ fn connections(state: &RealmState) -> &[DomainConnection] {
 }
 
 /// Lists the points of every domain. If one domain does not answer, the others are still listed.
-pub async fn points(ports: &Ports, state: &RealmState) -> PointListing {
+pub async fn list_points(ports: &Ports, state: &RealmState) -> PointListing {
     let mut listing = PointListing { points: Vec::new(), unread: Vec::new() };
     for connection in connections(state) {
-        match inspect(ports, state, connection).await {
+        match read_domain_points(ports, state, connection).await {
             Ok(Some(domain)) => listing.points.extend(
                 domain
-                    .found
+                    .existing
                     .iter()
-                    .map(|found| ListedPoint::of(&connection.alias, found, state, ports.now())),
+                    .map(|found| ListedPoint::new(&connection.alias, found, state, ports.now())),
             ),
             Ok(None) => {}
             Err(error) => {
@@ -126,7 +126,7 @@ fn is_mirrored_in(state: &RealmState, connection: ConnectionId) -> bool {
 /// A point that may be removed.
 pub struct PointRemoval {
     points: Arc<dyn ConnectionPoints>,
-    found: ExistingPoint,
+    existing: ExistingPoint,
 }
 
 impl PointRemoval {
@@ -136,35 +136,35 @@ impl PointRemoval {
         state: &RealmState,
         dn: &DistinguishedName,
     ) -> Result<Self, LegacyError> {
-        let mut unread = None;
+        let mut last_error = None;
         for connection in connections(state) {
-            let domain = match inspect(ports, state, connection).await {
+            let domain = match read_domain_points(ports, state, connection).await {
                 Ok(domain) => domain,
                 Err(error) => {
-                    unread = Some(error);
+                    last_error = Some(error);
                     continue;
                 }
             };
-            let Some(DomainPoints { points, found }) = domain else { continue };
-            let Some(found) = found.into_iter().find(|found| found.dn.is_same(dn)) else { continue };
-            return match ListedPoint::of(&connection.alias, &found, state, ports.now()).verdict {
+            let Some(DomainPoints { points, existing }) = domain else { continue };
+            let Some(existing) = existing.into_iter().find(|found| found.dn.is_same(dn)) else { continue };
+            return match ListedPoint::new(&connection.alias, &existing, state, ports.now()).verdict {
                 // The realm maintains its points only in a domain where it is still mirrored.
                 PointStatus::Kept | PointStatus::Stale if is_mirrored_in(state, connection.id) => {
                     Err(LegacyError::ManagedByRealm)
                 }
-                _ => Ok(Self { points, found }),
+                _ => Ok(Self { points, existing }),
             };
         }
-        Err(unread.unwrap_or(LegacyError::NoSuchPoint))
+        Err(last_error.unwrap_or(LegacyError::NoSuchPoint))
     }
 
     /// What the audit record says.
-    pub fn note(&self) -> String {
-        format!("{} ({})", self.found.dn, self.found.urls().join(", "))
+    pub fn audit_note(&self) -> String {
+        format!("{} ({})", self.existing.dn, self.existing.urls().join(", "))
     }
 
-    pub async fn carry_out(self) -> Result<(), LegacyError> {
-        Ok(self.points.remove(&self.found).await?)
+    pub async fn execute(self) -> Result<(), LegacyError> {
+        Ok(self.points.remove(&self.existing).await?)
     }
 }
 
@@ -179,7 +179,7 @@ pub struct MirrorReport {
     pub fence: Option<Fence>,
     /// Whether it shows the realm as this node knows it.
     #[serde(rename = "true")]
-    pub is_true: bool,
+    pub is_current: bool,
     /// Why it was not read.
     pub error: Option<String>,
     /// The size of each section that the container should hold.
@@ -189,28 +189,28 @@ pub struct MirrorReport {
 }
 
 /// Reads the container and compares it with the realm's state.
-pub async fn mirror(ports: &Ports, state: &RealmState) -> MirrorReport {
+pub async fn check_mirror(ports: &Ports, state: &RealmState) -> MirrorReport {
     let setting =
         state.config().and_then(|config| config.general.mirror.as_ref().map(|mirror| (config, mirror)));
     let domain = setting.map(|(config, mirror)| {
         config.connection(mirror.connection).map(|connection| connection.alias.clone()).unwrap_or_default()
     });
     let leader = ports.consensus.status().leader;
-    let projection = leader.and_then(|leader| MirrorDocument::of(state, leader));
-    let (held, error) = match read_container(ports).await {
-        Ok(held) => (held, None),
+    let projection = leader.and_then(|leader| MirrorDocument::from_state(state, leader));
+    let (content, error) = match read_container(ports).await {
+        Ok(content) => (content, None),
         Err(LegacyError::NotMirrored) => (None, None),
         Err(error) => (None, Some(error.to_string())),
     };
-    let sections = projection.as_ref().map(MirrorDocument::sizes).unwrap_or_default();
-    let wanted = projection.map(|projection| projection.to_document());
+    let sections = projection.as_ref().map(MirrorDocument::section_sizes).unwrap_or_default();
+    let expected = projection.map(|projection| projection.to_document());
     MirrorReport {
         domain,
         container: setting.map(|(_, mirror)| mirror.container.clone()),
-        fence: held.as_ref().map(|held| held.fence),
-        is_true: held.is_some_and(|held| Some(held.document) == wanted),
+        fence: content.as_ref().map(|content| content.fence),
+        is_current: content.is_some_and(|content| Some(content.document) == expected),
         error,
-        advice: advice(&sections),
+        advice: size_advice(&sections),
         sections,
     }
 }
@@ -218,11 +218,11 @@ pub async fn mirror(ports: &Ports, state: &RealmState) -> MirrorReport {
 async fn read_container(
     ports: &Ports,
 ) -> Result<Option<passquorum_domain::ports::ContainerContent>, LegacyError> {
-    Ok(container(ports).await?.read().await?)
+    Ok(open_container(ports).await?.read().await?)
 }
 
-async fn container(ports: &Ports) -> Result<Arc<dyn StorageContainer>, LegacyError> {
-    ports.directories.mirrored().await?.ok_or(LegacyError::NotMirrored)
+async fn open_container(ports: &Ports) -> Result<Arc<dyn StorageContainer>, LegacyError> {
+    ports.directories.mirror_container().await?.ok_or(LegacyError::NotMirrored)
 }
 
 /// The objects to remove so that the leader creates them again within seconds: the container, and this realm's points
@@ -234,27 +234,30 @@ pub struct MirrorRebuild {
 
 impl MirrorRebuild {
     pub async fn find(ports: &Ports, state: &RealmState) -> Result<Self, LegacyError> {
-        let container = container(ports).await?;
+        let container = open_container(ports).await?;
         let term = ports.consensus.status().term;
         let mut removals = Vec::new();
-        for connection in connections(state).iter().filter(|one| is_mirrored_in(state, one.id)) {
-            let Some(DomainPoints { points, found }) = inspect(ports, state, connection).await? else {
+        for connection in connections(state).iter().filter(|connection| is_mirrored_in(state, connection.id))
+        {
+            let Some(DomainPoints { points, existing }) =
+                read_domain_points(ports, state, connection).await?
+            else {
                 continue;
             };
             let is_own =
-                |found: &ExistingPoint| state.realm().is_some_and(|realm| found.is_of_a_node_of(realm.id));
+                |found: &ExistingPoint| state.realm().is_some_and(|realm| found.belongs_to(realm.id));
             let is_ahead = |found: &ExistingPoint| found.fence.is_some_and(|fence| fence.term > term);
-            let stuck = found.into_iter().filter(|found| is_own(found) && is_ahead(found));
-            removals.extend(stuck.map(|found| PointRemoval { points: Arc::clone(&points), found }));
+            let stuck = existing.into_iter().filter(|found| is_own(found) && is_ahead(found));
+            removals.extend(stuck.map(|existing| PointRemoval { points: Arc::clone(&points), existing }));
         }
         Ok(Self { container, points: removals })
     }
 
     /// Removes the container and the points.
-    pub async fn carry_out(self) -> Result<(), LegacyError> {
+    pub async fn execute(self) -> Result<(), LegacyError> {
         self.container.remove().await?;
         for point in self.points {
-            point.carry_out().await?;
+            point.execute().await?;
         }
         Ok(())
     }

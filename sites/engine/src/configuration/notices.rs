@@ -16,16 +16,16 @@ const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// All notices, from this node's own state. It needs no quorum.
 pub async fn list(ports: &Ports) -> Vec<Finding> {
-    let state = ports.consensus.local();
+    let state = ports.consensus.local_state();
     let Some(config) = state.config() else { return Vec::new() };
     let ids = timeout(DIRECTORY_TIMEOUT, identity::notices(ports, &state));
     let groups =
         join_all(config.connections.iter().map(|connection| check_groups(ports, config, connection)));
     let (ids, groups) = join(ids, groups).await;
     let mut notices = ids.unwrap_or_else(|_| {
-        let what =
+        let message =
             "It is not known whether two directories hold the same id, because one did not respond in time.";
-        vec![note(what.to_owned(), "Run passquorum doctor --check to see which directory is slow.")]
+        vec![note(message.to_owned(), "Run passquorum doctor --check to see which directory is slow.")]
     });
     notices.extend(groups.into_iter().flatten());
     notices.extend(check_config(ports, config));
@@ -33,11 +33,11 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
 }
 
 /// The notices that a change would add, in whole sentences.
-pub(super) fn list_added(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let known = check_config(ports, present);
+pub(super) fn list_added(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let existing = check_config(ports, current);
     let added = check_config(ports, next)
         .into_iter()
-        .filter(|notice| known.iter().all(|old| old.what != notice.what));
+        .filter(|notice| existing.iter().all(|old| old.what != notice.what));
     added.map(|notice| format!("{} {}", notice.what, notice.remedy)).collect()
 }
 
@@ -56,7 +56,7 @@ fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {
 
 fn describe_claims(ports: &Ports, issuer: &OidcIssuer) -> Finding {
     let cause = format!("The identity provider {} gives roles by a claim.", issuer.name);
-    if !ports.is_at(FeatureLevel::NINTH) {
+    if !ports.has_level(FeatureLevel::NINTH) {
         return note(
             format!(
                 "{cause} Below feature level 9 such staff are not remembered, so the helpdesk can take over their accounts."
@@ -64,7 +64,7 @@ fn describe_claims(ports: &Ports, issuer: &OidcIssuer) -> Finding {
             "Put them into the role's group in the directory too, or run passquorum upgrade finalise and have them sign in.",
         );
     }
-    let count = ports.consensus.local().claimed_staff_count(ports.now());
+    let count = ports.consensus.local_state().claimed_staff_count(ports.now());
     note(
         format!(
             "{cause} Staff who have not signed in with it cannot be known, so the helpdesk can take over their accounts."
@@ -90,8 +90,9 @@ fn may_leave_staff_unserved(config: &RealmConfig, policy: &ManagementPolicy) -> 
     let is_unserved = |scope: &UserScope, role: &RoleScope| {
         let connections = config.connection(scope.connection).zip(config.connection(role.connection));
         let admits = |other: &ManagementPolicy| other.scope.iter().any(|outer| covers(outer, scope, role));
-        connections.is_some_and(|(own, other)| own.id == other.id || own.may_share_users(other))
-            && !scope.denied_groups.contains(&role.group)
+        connections.is_some_and(|(scope_connection, other)| {
+            scope_connection.id == other.id || scope_connection.may_share_users(other)
+        }) && !scope.denied_groups.contains(&role.group)
             && standing::find_policy_index(config, true, admits).is_none()
     };
     config.is_delegated(policy.id)
@@ -112,6 +113,6 @@ fn covers(outer: &UserScope, inner: &UserScope, role: &RoleScope) -> bool {
         && outer.denied_ous.iter().all(|ou| inner.denied_ous.contains(ou))
 }
 
-fn note(what: String, remedy: &str) -> Finding {
-    Finding { severity: Severity::Note, what, remedy: remedy.to_owned() }
+fn note(message: String, remedy: &str) -> Finding {
+    Finding { severity: Severity::Note, what: message, remedy: remedy.to_owned() }
 }

@@ -9,17 +9,17 @@ use passquorum_domain::ports::ExtensionError;
 use std::collections::BTreeSet;
 
 /// The problems of new scripts that do not parse. An invalid change has none here, since other checks report it.
-pub async fn unreadable(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<ConfigProblem> {
-    let Ok(next) = present.with(change.clone()) else { return Vec::new() };
-    let known: BTreeSet<_> = scripts(present).into_iter().map(|(_, script)| script).collect();
+pub async fn check_syntax(ports: &Ports, current: &RealmConfig, change: &ConfigChange) -> Vec<ConfigProblem> {
+    let Ok(next) = current.with_change(change.clone()) else { return Vec::new() };
+    let existing: BTreeSet<_> = scripts(current).into_iter().map(|(_, script)| script).collect();
     let mut problems = Vec::new();
     for (field, script) in scripts(&next) {
-        if known.contains(script) {
+        if existing.contains(script) {
             continue;
         }
-        if let Err(error) = ports.extensions.check(script).await {
+        if let Err(error) = ports.extensions.check_script(script).await {
             let message = match error {
-                ExtensionError::Script(fault) => fault.to_string(),
+                ExtensionError::Script(script_error) => script_error.to_string(),
                 other => format!("the service could not check the script; try again: {other}"),
             };
             problems.push(ConfigProblem { field, message });
@@ -30,10 +30,15 @@ pub async fn unreadable(ports: &Ports, present: &RealmConfig, change: &ConfigCha
 
 /// Warns of commands that `next` adds and this node's settings do not allow. This is no error: the operator may allow
 /// them afterwards.
-pub fn not_allowed(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Option<String> {
-    let known = commands(present);
-    let names =
-        commands(next).into_iter().filter(|name| !known.contains(name) && !ports.extensions.allows(name));
+pub fn disallowed_commands_warning(
+    ports: &Ports,
+    current: &RealmConfig,
+    next: &RealmConfig,
+) -> Option<String> {
+    let existing = commands(current);
+    let names = commands(next)
+        .into_iter()
+        .filter(|name| !existing.contains(name) && !ports.extensions.allows_command(name));
     let names: Vec<_> = names.map(Identifier::as_str).collect();
     let remedy = "Add it on every node that is not in the DMZ, and restart these nodes. Until then the activity that runs it fails.";
     (!names.is_empty()).then(|| {
@@ -43,31 +48,34 @@ pub fn not_allowed(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> 
 
 fn commands(config: &RealmConfig) -> BTreeSet<&Identifier> {
     let workflows = config.policies.iter().flat_map(|policy| &policy.workflows);
-    let own = workflows.flat_map(|workflow| &workflow.activities).filter_map(Activity::command);
-    let of_helpdesks = config.policies.iter().flat_map(|policy| &policy.helpdesk.workflows);
-    own.chain(of_helpdesks.filter_map(HelpdeskWorkflow::command)).collect()
+    let activity_commands = workflows.flat_map(|workflow| &workflow.activities).filter_map(Activity::command);
+    let helpdesk_workflows = config.policies.iter().flat_map(|policy| &policy.helpdesk.workflows);
+    activity_commands.chain(helpdesk_workflows.filter_map(HelpdeskWorkflow::command)).collect()
 }
 
 /// All scripts of a configuration, each with the path of its field.
 fn scripts(config: &RealmConfig) -> Vec<(String, &str)> {
     let mut scripts = Vec::new();
-    for (policy, of_policy) in config.policies.iter().enumerate() {
-        for (workflow, of_workflow) in of_policy.workflows.iter().enumerate() {
-            for (activity, settings) in of_workflow.activities.iter().enumerate() {
+    for (policy_index, policy) in config.policies.iter().enumerate() {
+        for (workflow_index, workflow) in policy.workflows.iter().enumerate() {
+            for (activity_index, settings) in workflow.activities.iter().enumerate() {
                 let (input, script) = match settings {
-                    Activity::Custom(own) => ("script", own.script.as_str()),
-                    built_in => ("around.script", built_in.around().map_or("", |around| &around.script)),
+                    Activity::Custom(custom) => ("script", custom.script.as_str()),
+                    built_in => ("around.script", built_in.hooks().map_or("", |hooks| &hooks.script)),
                 };
                 if !script.trim().is_empty() {
-                    let at = format!("policies[{policy}].workflows[{workflow}].activities[{activity}]");
-                    scripts.push((format!("{at}.{input}"), script));
+                    let path = format!(
+                        "policies[{policy_index}].workflows[{workflow_index}].activities[{activity_index}]"
+                    );
+                    scripts.push((format!("{path}.{input}"), script));
                 }
             }
         }
-        for (workflow, of_workflow) in of_policy.helpdesk.workflows.iter().enumerate() {
-            if let Some(first) = of_workflow.first.as_ref().filter(|first| !first.script.trim().is_empty()) {
-                let at = format!("policies[{policy}].helpdesk.workflows[{workflow}].first.script");
-                scripts.push((at, first.script.as_str()));
+        for (workflow_index, workflow) in policy.helpdesk.workflows.iter().enumerate() {
+            if let Some(first) = workflow.first.as_ref().filter(|first| !first.script.trim().is_empty()) {
+                let path =
+                    format!("policies[{policy_index}].helpdesk.workflows[{workflow_index}].first.script");
+                scripts.push((path, first.script.as_str()));
             }
         }
     }

@@ -14,16 +14,16 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use std::collections::BTreeSet;
 
 /// Every sealed password in a change that this realm cannot open.
-pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<ConfigProblem> {
+pub fn find_undecryptable(ports: &Ports, change: &ConfigChange) -> Vec<ConfigProblem> {
     let general = match change {
         ConfigChange::SetGeneral(general) => Some(general),
         ConfigChange::Replace(config) => Some(&config.general),
         _ => None,
     };
-    let mails = general.and_then(|general| general.mail.as_ref());
-    let servers = mails.into_iter().flat_map(|mail| mail.servers.iter().enumerate());
-    let accounts = servers.filter(|(_, server)| !opens_login(ports, server)).map(|(n, server)| ConfigProblem {
-        field: format!("general.mail.servers[{n}].login.password"),
+    let email_settings = general.and_then(|general| general.email.as_ref());
+    let servers = email_settings.into_iter().flat_map(|email| email.servers.iter().enumerate());
+    let accounts = servers.filter(|(_, server)| !can_open_smtp_password(ports, server)).map(|(index, server)| ConfigProblem {
+        field: format!("general.mail.servers[{index}].login.password"),
         message: format!(
             "the password for the mail server {} was not encrypted by this realm for this host and account, or its \
              key is gone; enter it again with `passquorum mail set`",
@@ -31,33 +31,33 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<ConfigProblem> {
         ),
     });
     let webhooks = general.into_iter().flat_map(|general| general.webhooks.iter().enumerate());
-    let secrets = webhooks.flat_map(|(n, webhook)| {
-        let opens = |context: &[u8], sealed| ports.vault.open(KeyPurpose::Webhook, context, sealed).is_ok();
-        webhook.sealed_values().filter(move |(_, context, sealed)| !opens(context, sealed)).map(move |(name, ..)| ConfigProblem {
-            field: format!("general.webhooks[{n}].{name}"),
+    let secrets = webhooks.flat_map(|(index, webhook)| {
+        let can_open = |context: &[u8], sealed| ports.vault.open(KeyPurpose::Webhook, context, sealed).is_ok();
+        webhook.sealed_values().filter(move |(_, context, sealed)| !can_open(context, sealed)).map(move |(name, ..)| ConfigProblem {
+            field: format!("general.webhooks[{index}].{name}"),
             message: format!(
                 "the {name} of the webhook {} was not encrypted by this realm for it at this host, or its key is gone; enter it again on the Admin site or by PUT /api/v1/webhooks/{}",
                 webhook.name, webhook.id
             ),
         })
     });
-    let of_services = general.into_iter().flat_map(|general| general.service_secrets());
-    let of_services = of_services
+    let service_problems = general.into_iter().flat_map(|general| general.service_secrets());
+    let service_problems = service_problems
         .filter(|secret| ports.vault.open(KeyPurpose::ServiceSecret, &secret.context, secret.sealed).is_err())
         .map(|secret| {
-            let ways = if secret.field.starts_with("general.factors.") {
+            let remedy = if secret.field.starts_with("general.factors.") {
                 "`passquorum factors set-secret` or by PUT /api/v1/factors"
             } else {
                 "`passquorum connected-system set` or by PUT /api/v1/connected-systems/NAME"
             };
             let message = format!(
-                "this realm did not encrypt this secret for this server, or its key is gone; enter it again on the Admin site, with {ways}"
+                "this realm did not encrypt this secret for this server, or its key is gone; enter it again on the Admin site, with {remedy}"
             );
             ConfigProblem { field: secret.field, message }
         });
     let databases = general.into_iter().flat_map(|general| &general.history.database);
     let databases = databases
-        .filter(|one| ports.vault.open(KeyPurpose::ServiceSecret, &one.context(), &one.password).is_err())
+        .filter(|database| ports.vault.open(KeyPurpose::ServiceSecret, &database.context(), &database.password).is_err())
         .map(|_| ConfigProblem {
             field: HistoryDatabase::PASSWORD_FIELD.to_owned(),
             message: "this realm did not encrypt this password for this server and user, or its key is gone; enter it again with `passquorum history move` or by POST /api/v1/history/move"
@@ -65,9 +65,9 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<ConfigProblem> {
         });
     connections(change)
         .into_iter()
-        .filter(|(_, connection)| !opens(ports, connection))
-        .map(|(at, connection)| ConfigProblem {
-            field: format!("{at}.endpoint.Ldaps.bind_password"),
+        .filter(|(_, connection)| !can_open_bind_password(ports, connection))
+        .map(|(path, connection)| ConfigProblem {
+            field: format!("{path}.endpoint.Ldaps.bind_password"),
             message: format!(
                 "the password for {} was not encrypted by this realm for this connection, or its key is gone; enter it again with `passquorum connection set` or PUT /api/v1/connections/{}",
                 connection.alias, connection.id
@@ -75,24 +75,24 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<ConfigProblem> {
         })
         .chain(accounts)
         .chain(secrets)
-        .chain(of_services)
+        .chain(service_problems)
         .chain(databases)
         .collect()
 }
 
 /// Finds access account passwords that the change would use with other servers, certificate authorities or accounts
 /// than the realm knows for them. Skips the connections in `entered`, whose passwords were entered with this change.
-pub fn misdirected(
+pub fn find_misdirected(
     state: &RealmState,
     change: &ConfigChange,
     entered: &BTreeSet<ConnectionId>,
 ) -> Vec<ConfigProblem> {
     let connections = connections(change).into_iter();
     let entered_before = connections.filter(|(_, connection)| !entered.contains(&connection.id));
-    let problems = entered_before.flat_map(|(at, connection)| {
-        let beyond = ldaps_of(connection).map(|ldaps| beyond(state, connection.id, ldaps)).unwrap_or_default();
-        beyond.into_iter().map(move |field| ConfigProblem {
-            field: format!("{at}.endpoint.Ldaps.{field}"),
+    let problems = entered_before.flat_map(|(path, connection)| {
+        let fields = ldaps_settings(connection).map(|ldaps| new_destination_fields(state, connection.id, ldaps)).unwrap_or_default();
+        fields.into_iter().map(move |field| ConfigProblem {
+            field: format!("{path}.endpoint.Ldaps.{field}"),
             message: format!(
                 "the password for {} was not entered for this; enter it again, in the same step, on the Admin site, with \
                  `passquorum connection set` or by PUT /api/v1/connections/{}",
@@ -104,15 +104,16 @@ pub fn misdirected(
 }
 
 /// The fields that would send a sealed password where neither the present configuration nor a stored revision sends it.
-fn beyond(state: &RealmState, id: ConnectionId, ldaps: &LdapsSettings) -> Vec<&'static str> {
-    let kept = state.revisions().rev().map(|kept| &kept.config);
-    let known = state.config().into_iter().chain(kept).filter_map(|config| ldaps_of(config.connection(id)?));
-    let known = known.filter(|known| known.bind_password == ldaps.bind_password);
-    let fewest = known.map(|known| ldaps.leads_beyond(known)).min_by_key(Vec::len);
-    fewest.unwrap_or_else(|| vec!["bind_password"])
+fn new_destination_fields(state: &RealmState, id: ConnectionId, ldaps: &LdapsSettings) -> Vec<&'static str> {
+    let stored = state.revisions().rev().map(|stored| &stored.config);
+    let earlier =
+        state.config().into_iter().chain(stored).filter_map(|config| ldaps_settings(config.connection(id)?));
+    let earlier = earlier.filter(|earlier| earlier.bind_password == ldaps.bind_password);
+    let closest_match = earlier.map(|earlier| ldaps.new_destinations(earlier)).min_by_key(Vec::len);
+    closest_match.unwrap_or_else(|| vec!["bind_password"])
 }
 
-fn ldaps_of(connection: &DomainConnection) -> Option<&LdapsSettings> {
+fn ldaps_settings(connection: &DomainConnection) -> Option<&LdapsSettings> {
     match &connection.endpoint {
         DirectoryEndpoint::Ldaps(ldaps) => Some(ldaps),
         DirectoryEndpoint::Embedded => None,
@@ -125,21 +126,21 @@ fn connections(change: &ConfigChange) -> Vec<(String, &DomainConnection)> {
         ConfigChange::PutConnection(connection) => vec![("connection".to_owned(), connection)],
         ConfigChange::Replace(config) => (0..)
             .zip(&config.connections)
-            .map(|(n, connection)| (format!("connections[{n}]"), connection))
+            .map(|(index, connection)| (format!("connections[{index}]"), connection))
             .collect(),
         _ => Vec::new(),
     }
 }
 
-fn opens_login(ports: &Ports, server: &SmtpServer) -> bool {
+fn can_open_smtp_password(ports: &Ports, server: &SmtpServer) -> bool {
     server.login.as_ref().is_none_or(|login| {
         let context = SmtpServer::context(&server.host, &login.user, login.oauth.as_ref());
         ports.vault.open(KeyPurpose::MailAccount, &context, &login.password).is_ok()
     })
 }
 
-fn opens(ports: &Ports, connection: &DomainConnection) -> bool {
-    ldaps_of(connection).is_none_or(|ldaps| {
+fn can_open_bind_password(ports: &Ports, connection: &DomainConnection) -> bool {
+    ldaps_settings(connection).is_none_or(|ldaps| {
         let context = connection.id.0.as_bytes();
         ports.vault.open(KeyPurpose::ServiceAccount, context, &ldaps.bind_password).is_ok()
     })

@@ -7,7 +7,7 @@ use passquorum_domain::authentication::secret::SecretError;
 use passquorum_domain::config::connected_systems::{ConnectedSystem, ScimTarget};
 use passquorum_domain::config::factors::{FactorSettings, MessageProvider, OidcIssuer, RadiusServer};
 use passquorum_domain::config::{ConfigProblem, GeneralSettings};
-use passquorum_domain::ports::{VaultError, fresh_uuid};
+use passquorum_domain::ports::{VaultError, random_uuid};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::webhook::Webhook;
@@ -46,16 +46,17 @@ pub fn fill_credential(
     entered: Option<SecretEdit>,
 ) -> Result<Option<&'static str>, VaultError> {
     webhook.credential = match &entered {
-        Some(SecretEdit::Set(PlaintextSecret(clear))) => Some(ports.vault.seal(
+        Some(SecretEdit::Set(PlaintextSecret(plaintext))) => Some(ports.vault.seal(
             KeyPurpose::Webhook,
             &webhook.credential_context(),
-            clear.trim().as_bytes(),
+            plaintext.trim().as_bytes(),
         )?),
         Some(SecretEdit::Remove) => None,
-        None => webhook.kept_credential(stored),
+        None => webhook.stored_credential(stored),
     };
-    let had_one = stored.iter().any(|one| one.id == webhook.id && one.credential.is_some());
-    Ok((had_one && entered.is_none() && webhook.credential.is_none()).then_some(SERVER_CHANGED_MESSAGE))
+    let had_credential = stored.iter().any(|other| other.id == webhook.id && other.credential.is_some());
+    Ok((had_credential && entered.is_none() && webhook.credential.is_none())
+        .then_some(SERVER_CHANGED_MESSAGE))
 }
 
 /// Gives a SCIM service the token that was entered, or else the stored one. Returns why it has to be entered, if so.
@@ -65,12 +66,12 @@ pub fn fill_token(
     stored: &[ConnectedSystem],
     entered: Option<&PlaintextSecret>,
 ) -> Result<Option<&'static str>, VaultError> {
-    let seal = |PlaintextSecret(clear): &PlaintextSecret| {
-        ports.vault.seal(KeyPurpose::ServiceSecret, &scim.context(), clear.trim().as_bytes())
+    let seal = |PlaintextSecret(plaintext): &PlaintextSecret| {
+        ports.vault.seal(KeyPurpose::ServiceSecret, &scim.context(), plaintext.trim().as_bytes())
     };
-    let token = entered.map(seal).transpose()?.or_else(|| scim.kept_token(stored));
+    let token = entered.map(seal).transpose()?.or_else(|| scim.stored_token(stored));
     let missing = token.is_none().then_some("no token is stored for this URL; enter it");
-    scim.token = token.unwrap_or_else(pending);
+    scim.token = token.unwrap_or_else(placeholder);
     Ok(missing)
 }
 
@@ -88,21 +89,22 @@ pub enum SecretOwner<'a> {
 }
 
 /// Every holder, with the path of its secret below the settings.
-pub fn holders(settings: &mut FactorSettings) -> impl Iterator<Item = (String, SecretOwner<'_>)> {
+pub fn owners(settings: &mut FactorSettings) -> impl Iterator<Item = (String, SecretOwner<'_>)> {
     let servers = settings.radius.iter_mut().flat_map(|radius| radius.servers.iter_mut().enumerate());
     let providers = settings.providers.iter_mut().enumerate();
     let issuers = settings.issuers.iter_mut().enumerate();
     servers
-        .map(|(index, one)| (format!("radius.servers[{index}].secret"), SecretOwner::Server(one)))
+        .map(|(index, server)| (format!("radius.servers[{index}].secret"), SecretOwner::Server(server)))
+        .chain(providers.map(|(index, provider)| {
+            (format!("providers[{index}].password"), SecretOwner::Provider(provider))
+        }))
         .chain(
-            providers
-                .map(|(index, one)| (format!("providers[{index}].password"), SecretOwner::Provider(one))),
+            issuers.map(|(index, issuer)| (format!("issuers[{index}].secret"), SecretOwner::Issuer(issuer))),
         )
-        .chain(issuers.map(|(index, one)| (format!("issuers[{index}].secret"), SecretOwner::Issuer(one))))
 }
 
 /// Stands for a secret until it is sealed or kept. It opens for no server.
-pub fn pending() -> Sealed {
+pub fn placeholder() -> Sealed {
     Sealed(Blob::from(Vec::new()))
 }
 
@@ -124,9 +126,9 @@ impl SecretOwner<'_> {
         }
     }
 
-    pub fn set(&mut self, secret: Option<Sealed>) {
+    pub fn set_secret(&mut self, secret: Option<Sealed>) {
         match self {
-            Self::Server(server) => server.secret = secret.unwrap_or_else(pending),
+            Self::Server(server) => server.secret = secret.unwrap_or_else(placeholder),
             Self::Provider(provider) => provider.password = secret,
             Self::Issuer(issuer) => issuer.secret = secret,
         }
@@ -134,22 +136,22 @@ impl SecretOwner<'_> {
 
     /// The stored secret that was entered for the same server. A provider or issuer that has a new name gets that of
     /// the same account.
-    pub fn kept(&self, stored: &FactorSettings) -> Option<Sealed> {
+    pub fn stored_secret(&self, stored: &FactorSettings) -> Option<Sealed> {
         match self {
             Self::Server(server) => {
                 let mut servers = stored.radius.iter().flat_map(|radius| &radius.servers);
-                Some(servers.find(|one| one.context() == server.context())?.secret.clone())
+                Some(servers.find(|other| other.context() == server.context())?.secret.clone())
             }
             Self::Provider(provider) => {
-                let is_same = |one: &&MessageProvider| one.context() == provider.context();
-                let of_account =
-                    || stored.providers.iter().filter(is_same).find(|one| one.user == provider.user);
-                stored.provider(&provider.name).or_else(of_account).filter(is_same)?.password.clone()
+                let is_same = |other: &&MessageProvider| other.context() == provider.context();
+                let by_account =
+                    || stored.providers.iter().filter(is_same).find(|other| other.user == provider.user);
+                stored.provider(&provider.name).or_else(by_account).filter(is_same)?.password.clone()
             }
             Self::Issuer(issuer) => {
-                let is_same = |one: &&OidcIssuer| one.context() == issuer.context();
-                let of_client = || stored.issuers.iter().find(is_same);
-                stored.issuer(&issuer.name).or_else(of_client).filter(is_same)?.secret.clone()
+                let is_same = |other: &&OidcIssuer| other.context() == issuer.context();
+                let by_client = || stored.issuers.iter().find(is_same);
+                stored.issuer(&issuer.name).or_else(by_client).filter(is_same)?.secret.clone()
             }
         }
     }
@@ -157,62 +159,64 @@ impl SecretOwner<'_> {
     fn had_secret(&self, stored: &FactorSettings) -> bool {
         match self {
             Self::Server(_) => false,
-            Self::Provider(one) => stored.provider(&one.name).is_some_and(|one| one.password.is_some()),
-            Self::Issuer(one) => stored.issuer(&one.name).is_some_and(|one| one.secret.is_some()),
+            Self::Provider(provider) => {
+                stored.provider(&provider.name).is_some_and(|provider| provider.password.is_some())
+            }
+            Self::Issuer(issuer) => stored.issuer(&issuer.name).is_some_and(|issuer| issuer.secret.is_some()),
         }
     }
 
-    fn seal(&self, ports: &Ports, clear: &str) -> Result<Sealed, VaultError> {
+    fn seal(&self, ports: &Ports, plaintext: &str) -> Result<Sealed, VaultError> {
         let context = match self {
             Self::Server(server) => server.context(),
             Self::Provider(provider) => provider.context(),
             Self::Issuer(issuer) => issuer.context(),
         };
-        ports.vault.seal(KeyPurpose::ServiceSecret, &context, clear.as_bytes())
+        ports.vault.seal(KeyPurpose::ServiceSecret, &context, plaintext.as_bytes())
     }
 }
 
 /// Gives each holder the secret that was entered under its path, or else the stored one. Returns a problem for each
 /// secret that has to be entered.
-pub fn fill(
+pub fn fill_secrets(
     ports: &Ports,
     settings: &mut FactorSettings,
     stored: &FactorSettings,
     entered: &BTreeMap<String, SecretEdit>,
 ) -> Result<Vec<ConfigProblem>, VaultError> {
     let mut problems = Vec::new();
-    for (field, mut holder) in holders(settings) {
+    for (field, mut owner) in owners(settings) {
         let secret = match entered.get(&field) {
-            Some(SecretEdit::Set(PlaintextSecret(clear))) => Some(holder.seal(ports, clear)?),
+            Some(SecretEdit::Set(PlaintextSecret(plaintext))) => Some(owner.seal(ports, plaintext)?),
             Some(SecretEdit::Remove) => None,
-            None => holder.kept(stored),
+            None => owner.stored_secret(stored),
         };
-        if secret.is_none() && matches!(holder, SecretOwner::Server(_)) {
+        if secret.is_none() && matches!(owner, SecretOwner::Server(_)) {
             problems.push(ConfigProblem { field, message: NOT_STORED_MESSAGE.to_owned() });
-        } else if secret.is_none() && !entered.contains_key(&field) && holder.had_secret(stored) {
+        } else if secret.is_none() && !entered.contains_key(&field) && owner.had_secret(stored) {
             problems.push(ConfigProblem { field, message: SERVER_CHANGED_MESSAGE.to_owned() });
         }
-        holder.set(secret);
+        owner.set_secret(secret);
     }
     Ok(problems)
 }
 
 /// Replaces the secrets in another realm's settings by those that this realm stores for the same servers. The other
 /// servers get a random one, which they refuse. They stay in the settings, since policies name them.
-pub fn adopt(
+pub fn adopt_secrets(
     ports: &Ports,
     settings: &mut FactorSettings,
     stored: &FactorSettings,
 ) -> Result<(), VaultError> {
-    for (_, mut holder) in holders(settings).filter(|(_, holder)| holder.secret().is_some()) {
-        let random = || holder.seal(ports, &fresh_uuid(ports.entropy.as_ref()).to_string());
-        let secret = holder.kept(stored).map_or_else(random, Ok)?;
-        holder.set(Some(secret));
+    for (_, mut owner) in owners(settings).filter(|(_, owner)| owner.secret().is_some()) {
+        let random = || owner.seal(ports, &random_uuid(ports.entropy.as_ref()).to_string());
+        let secret = owner.stored_secret(stored).map_or_else(random, Ok)?;
+        owner.set_secret(Some(secret));
     }
     Ok(())
 }
 
-/// Like [`adopt`], for the tokens of another realm's connected systems.
+/// Like [`adopt_secrets`], for the tokens of another realm's connected systems.
 pub fn adopt_tokens(
     ports: &Ports,
     systems: &mut [ConnectedSystem],
@@ -220,22 +224,22 @@ pub fn adopt_tokens(
 ) -> Result<(), VaultError> {
     let stored = stored.map(|general| general.passwords.connected_systems.as_slice()).unwrap_or_default();
     for scim in systems.iter_mut().filter_map(ConnectedSystem::scim_mut) {
-        let random = fresh_uuid(ports.entropy.as_ref());
+        let random = random_uuid(ports.entropy.as_ref());
         let sealed =
             || ports.vault.seal(KeyPurpose::ServiceSecret, &scim.context(), random.to_string().as_bytes());
-        scim.token = scim.kept_token(stored).map_or_else(sealed, Ok)?;
+        scim.token = scim.stored_token(stored).map_or_else(sealed, Ok)?;
     }
     Ok(())
 }
 
 /// Visits each holder in the JSON form of the settings, with the path and the name of its secret.
-fn each_written(settings: &mut Value, mut visit: impl FnMut(String, &str, &mut Map<String, Value>)) {
+fn visit_json_owners(settings: &mut Value, mut visit: impl FnMut(String, &str, &mut Map<String, Value>)) {
     for (list, name) in [("radius.servers", "secret"), ("providers", "password"), ("issuers", "secret")] {
         let items =
             settings.pointer_mut(&format!("/{}", list.replace('.', "/"))).and_then(Value::as_array_mut);
         for (index, item) in items.into_iter().flatten().enumerate() {
-            if let Some(holder) = item.as_object_mut() {
-                visit(format!("{list}[{index}].{name}"), name, holder);
+            if let Some(owner) = item.as_object_mut() {
+                visit(format!("{list}[{index}].{name}"), name, owner);
             }
         }
     }
@@ -243,29 +247,29 @@ fn each_written(settings: &mut Value, mut visit: impl FnMut(String, &str, &mut M
 
 /// The settings as JSON, without their secrets.
 pub fn without_secrets(settings: &FactorSettings) -> Value {
-    let mut written = serde_json::to_value(settings).unwrap_or_default();
-    each_written(&mut written, |_, name, holder| drop(holder.remove(name)));
-    written
+    let mut json = serde_json::to_value(settings).unwrap_or_default();
+    visit_json_owners(&mut json, |_, name, owner| drop(owner.remove(name)));
+    json
 }
 
 /// The settings as JSON, with only the secret at this path, in clear.
-pub fn with_one_secret(settings: &FactorSettings, path: &str, clear: &str) -> Value {
-    let mut written = without_secrets(settings);
-    each_written(&mut written, |field, name, holder| {
+pub fn with_one_secret(settings: &FactorSettings, path: &str, plaintext: &str) -> Value {
+    let mut json = without_secrets(settings);
+    visit_json_owners(&mut json, |field, name, owner| {
         if field == path {
-            holder.insert(name.to_owned(), clear.into());
+            owner.insert(name.to_owned(), plaintext.into());
         }
     });
-    written
+    json
 }
 
-/// Takes the clear secrets out of settings that were sent as JSON, and leaves [`pending`] in their places. `null`
+/// Takes the clear secrets out of settings that were sent as JSON, and leaves [`placeholder`] in their places. `null`
 /// removes a secret.
-pub fn take_entered(written: &mut Value) -> Result<BTreeMap<String, SecretEdit>, Vec<ConfigProblem>> {
+pub fn take_secret_edits(json: &mut Value) -> Result<BTreeMap<String, SecretEdit>, Vec<ConfigProblem>> {
     let mut entered = BTreeMap::new();
     let mut problems = Vec::new();
-    each_written(written, |field, name, holder| {
-        let said = match holder.insert(name.to_owned(), "".into()) {
+    visit_json_owners(json, |field, name, owner| {
+        let edit = match owner.insert(name.to_owned(), "".into()) {
             None => return,
             Some(Value::Null) => Ok(SecretEdit::Remove),
             Some(Value::String(text)) => {
@@ -273,8 +277,8 @@ pub fn take_entered(written: &mut Value) -> Result<BTreeMap<String, SecretEdit>,
             }
             Some(_) => Err("send it as a string, unencrypted".to_owned()),
         };
-        match said {
-            Ok(said) => drop(entered.insert(field, said)),
+        match edit {
+            Ok(edit) => drop(entered.insert(field, edit)),
             Err(message) => problems.push(ConfigProblem { field, message }),
         }
     });

@@ -20,7 +20,7 @@ pub struct Setting {
     pub field: &'static str,
     pub label: &'static str,
     pub hint: &'static str,
-    pub entry: SettingInput,
+    pub input: SettingInput,
 }
 
 /// How a person enters a value.
@@ -61,16 +61,20 @@ pub(crate) const fn setting(
     field: &'static str,
     label: &'static str,
     hint: &'static str,
-    entry: SettingInput,
+    input: SettingInput,
 ) -> Setting {
-    Setting { field, label, hint, entry }
+    Setting { field, label, hint, input }
 }
 
-pub(crate) const fn named(value: &'static str, label: &'static str) -> SettingOption {
+pub(crate) const fn option(value: &'static str, label: &'static str) -> SettingOption {
     SettingOption { value, label, hint: "" }
 }
 
-pub(crate) const fn explained(value: &'static str, label: &'static str, hint: &'static str) -> SettingOption {
+pub(crate) const fn option_with_hint(
+    value: &'static str,
+    label: &'static str,
+    hint: &'static str,
+) -> SettingOption {
     SettingOption { value, label, hint }
 }
 
@@ -82,23 +86,23 @@ pub struct SettingsSection {
     /// What the manual calls it.
     pub title: &'static str,
     /// Where it stands in a tree of files.
-    pub place: &'static str,
+    pub location: &'static str,
     pub settings: &'static [&'static [Setting]],
 }
 
-const fn described(
+const fn section(
     schema: &'static str,
     title: &'static str,
-    place: &'static str,
+    location: &'static str,
     settings: &'static [&'static [Setting]],
 ) -> SettingsSection {
-    SettingsSection { schema, title, place, settings }
+    SettingsSection { schema, title, location, settings }
 }
 
 /// Every type that has settings, in the order of the manual; those of activities are in [`crate::activity`].
 pub const ALL_SECTIONS: &[SettingsSection] = &[
-    described("Connection", "Domains", "connections/NAME.toml", &[connection::DOMAIN_SETTINGS]),
-    described(
+    section("Connection", "Domains", "connections/NAME.toml", &[connection::DOMAIN_SETTINGS]),
+    section(
         "Ldaps",
         "Domain controllers",
         "connections/NAME.toml, [endpoint.ldaps]",
@@ -113,195 +117,190 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
             &[connection::BIND_PASSWORD],
         ],
     ),
-    described(
+    section(
         "Policy",
         "Policies",
         "policies/NAME/policy.toml",
         &[policy::POLICY_SETTINGS, &[policy::CONNECTED_SYSTEMS]],
     ),
-    described(
+    section(
         "MethodList",
         "Methods of a policy",
         "policies/NAME/policy.toml, [methods]",
         &[&[policy::OFFERED_METHODS, factors::PRIVILEGED_REQUIREMENT, policy::QUESTIONS_UNTIL]],
     ),
-    described(
+    section(
         "Safeguards",
         "Safeguards of a policy",
         "policies/NAME/policy.toml, [safeguards]",
         &[policy::SAFEGUARD_SETTINGS, policy::GUESS_LIMIT_SETTINGS, &[policy::PROTECTED_GROUPS]],
     ),
-    described(
+    section(
         "FirstPasswordSettings",
         "First password",
         "policies/NAME/policy.toml, [first_password]",
         &[policy::FIRST_PASSWORD],
     ),
-    described(
+    section(
         "Notices",
         "Email about tasks",
         "policies/NAME/policy.toml, [notices]",
         &[policy::NOTIFICATION_SETTINGS],
     ),
-    described(
+    section(
         "EnforcementRules",
         "Invitations and reminders",
         "policies/NAME/policy.toml, [enforcement]",
         &[&[policy::REGISTRATION_REMINDER, policy::EXPIRY_REMINDER]],
     ),
-    described(
+    section(
         "Lockout",
         "Locks",
         "policies/NAME/policy.toml, [lockout]; general.toml, [source_limit]",
         &[general::LOCKOUT_SETTINGS],
     ),
-    described(
+    section(
         "LanguageSettings",
         "Languages",
         "languages.toml",
         &[&[general::OFFERED_LANGUAGES, general::CUSTOM_TEXTS]],
     ),
-    described(
-        "AttemptSettings",
-        "Attempt counting",
-        "general.toml, [attempts]",
-        &[general::ATTEMPT_SETTINGS],
-    ),
-    described("QaPolicy", "Security questions", "policies/NAME/questions.toml", &[policy::QUESTION_SETTINGS]),
-    described("LengthRule", "Password rule: length", "policies/NAME/password.toml", &[password::LENGTH_RULE]),
-    described(
+    section("AttemptSettings", "Attempt counting", "general.toml, [attempts]", &[general::ATTEMPT_SETTINGS]),
+    section("QaPolicy", "Security questions", "policies/NAME/questions.toml", &[policy::QUESTION_SETTINGS]),
+    section("LengthRule", "Password rule: length", "policies/NAME/password.toml", &[password::LENGTH_RULE]),
+    section(
         "ComplexityRule",
         "Password rule: complexity",
         "policies/NAME/password.toml",
         &[password::COMPLEXITY_RULE],
     ),
-    described(
+    section(
         "RepetitionRule",
         "Password rule: repetition",
         "policies/NAME/password.toml",
         &[password::REPETITION_RULE],
     ),
-    described(
+    section(
         "SequenceRule",
         "Password rule: sequence",
         "policies/NAME/password.toml",
         &[password::SEQUENCE_RULE],
     ),
-    described(
+    section(
         "SymmetryRule",
         "Password rule: symmetry",
         "policies/NAME/password.toml",
         &[password::SYMMETRY_RULE],
     ),
-    described(
+    section(
         "DictionaryRule",
         "Password rule: dictionary",
         "policies/NAME/password.toml",
         &[&[password::REFUSED_WORDS], password::DICTIONARY_RULE],
     ),
-    described(
+    section(
         "PropertiesRule",
         "Password rule: details of the user",
         "policies/NAME/password.toml",
         &[password::USER_PROPERTY_RULE],
     ),
-    described(
+    section(
         "PasswordPolicy",
         "Password policies",
         "passwords.toml, [[policies]]",
         &[password::POLICY_SETTINGS],
     ),
-    described(
+    section(
         "PasswordScope",
         "Users of a password policy",
         "passwords.toml, scope of a policy",
         &[&[password::SCOPE_OUS, password::SCOPE_GROUPS]],
     ),
-    described(
+    section(
         "PolicyRule",
         "Any rule of a password policy",
         "passwords.toml, rules of a policy",
         &[&[password::SITES_ONLY, password::CUSTOM_TEXT]],
     ),
-    described(
+    section(
         "PolicyMessage",
         "Message of a password policy",
         "passwords.toml, message of a policy",
         &[&[password::CUSTOM_MESSAGE, password::HIDES_RULES]],
     ),
-    described(
+    section(
         "RequiredRule",
         "Password policy: required characters",
         "passwords.toml, rule.Required",
         &[password::REQUIRED_CHARS_RULE],
     ),
-    described(
+    section(
         "DisallowedRule",
         "Password policy: disallowed characters",
         "passwords.toml, rule.Disallowed",
         &[password::DISALLOWED_CHARS_RULE],
     ),
-    described(
+    section(
         "KeyboardRule",
         "Password policy: keyboard patterns",
         "passwords.toml, rule.Keyboard",
         &[password::KEYBOARD_RULE],
     ),
-    described(
+    section(
         "WordRule",
         "Password policy: dictionary",
         "passwords.toml, rule.Dictionary",
         &[password::WORD_RULE],
     ),
-    described(
+    section(
         "AttributeRule",
         "Password policy: user properties",
         "passwords.toml, rule.Properties",
         &[password::ATTRIBUTE_RULE],
     ),
-    described(
+    section(
         "SimilarityRule",
         "Password policy: similarity",
         "passwords.toml, rule.Similarity",
         &[password::SIMILARITY_RULE],
     ),
-    described(
+    section(
         "HistoryRule",
         "Password policy: history",
         "passwords.toml, rule.History",
         &[password::HISTORY_RULE],
     ),
-    described(
+    section(
         "AgeRule",
         "Password policy: age",
         "passwords.toml, rule.Age",
         &[password::AGE_RULE, &[password::MAX_AGE_BY_LENGTH]],
     ),
-    described(
+    section(
         "ControllerSettings",
         "Password rules on domain controllers",
         "passwords.toml, [[controllers]]",
         &[&[password::RULES_CONTAINER], password::CONTROLLER_SETTINGS],
     ),
-    described(
+    section(
         "ConnectedSystem",
         "Connected systems",
         "passwords.toml, [[connected_systems]]",
         &[&[password::SYSTEM_NAME], password::SYSTEM_SETTINGS],
     ),
-    described(
+    section(
         "LdapTarget",
         "Connected system: directory",
         "passwords.toml, target.ldap of a connected system",
         &[&[password::SYSTEM_CONNECTION], password::LDAP_TARGET],
     ),
-    described(
+    section(
         "ScimTarget",
         "Connected system: SCIM service",
         "passwords.toml, target.scim of a connected system",
         &[&[password::SCIM_URL, password::SCIM_TOKEN], password::SCIM_TARGET],
     ),
-    described(
+    section(
         "HelpdeskPolicy",
         "Helpdesk",
         "policies/NAME/policy.toml, [helpdesk]",
@@ -310,13 +309,13 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
             &[helpdesk::VERIFICATION_REQUIRED, helpdesk::CALLER_FACTORS, helpdesk::MANUAL_VERIFICATION],
         ],
     ),
-    described(
+    section(
         "Verification",
         "Caller verification",
         "policies/NAME/policy.toml, [helpdesk.verification]",
         &[helpdesk::VERIFICATION_SETTINGS],
     ),
-    described(
+    section(
         "General",
         "General",
         "general.toml",
@@ -328,81 +327,81 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
             general::MONITORING_SETTINGS,
         ],
     ),
-    described(
+    section(
         "Logon",
         "How users identify themselves",
         "general.toml, [logon]",
         &[general::LOGON_SETTINGS, &[general::SEARCH_ENABLED]],
     ),
-    described(
+    section(
         "LogonIdentifier",
         "Alternative to the logon name",
         "general.toml, [logon.identifier]",
         &[general::IDENTIFIER_SETTINGS],
     ),
-    described(
+    section(
         "LogonSearch",
         "Search without signing in",
         "general.toml, [logon.search]",
         &[general::PERSON_SEARCH],
     ),
-    described(
+    section(
         "MirrorSettings",
         "Legacy clients",
         "general.toml, [mirror]",
         &[&[general::MIRROR_CONTAINER, general::MIRROR_CONNECTION]],
     ),
-    described("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE_SETTINGS]),
-    described(
+    section("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE_SETTINGS]),
+    section(
         "ReportSettings",
         "Reports",
         "general.toml, [reports]",
         &[reports::EMAILED_REPORTS, reports::ALLOWANCE_SETTINGS],
     ),
-    described("HistorySettings", "History", "general.toml, [history]", &[general::HISTORY_SETTINGS]),
-    described(
+    section("HistorySettings", "History", "general.toml, [history]", &[general::HISTORY_SETTINGS]),
+    section(
         "Looks",
         "Appearance",
         "looks.toml",
         &[&[general::LOGO, general::DARK_LOGO], general::FOOTER_SETTINGS],
     ),
-    described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT_COLOURS]),
-    described("Mail", "Email", "mail.toml", &[email::EMAIL_SETTINGS]),
-    described("MailServer", "Mail servers", "mail.toml, [[servers]]", &[email::SERVER_SETTINGS]),
-    described(
+    section("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT_COLOURS]),
+    section("Mail", "Email", "mail.toml", &[email::EMAIL_SETTINGS]),
+    section("MailServer", "Mail servers", "mail.toml, [[servers]]", &[email::SERVER_SETTINGS]),
+    section(
         "MailLogin",
         "Mail server account",
         "mail.toml, login of a server",
         &[&[email::SMTP_USER, email::SMTP_PASSWORD]],
     ),
-    described(
+    section(
         "OauthClient",
         "Tokens for a mail server",
         "mail.toml, login.oauth of a server",
         &[&[email::TOKEN_URL, email::OAUTH_CLIENT_ID, email::OAUTH_SCOPE]],
     ),
-    described("Webhook", "Webhooks", "webhooks.toml, [[webhooks]]", &[email::WEBHOOK_SETTINGS]),
-    described("Factors", "Sites and passkeys", "factors.toml", &[factors::SITE_SETTINGS]),
-    described("Radius", "RADIUS", "factors.toml, [radius]", &[factors::RADIUS_SETTINGS]),
-    described(
+    section("Webhook", "Webhooks", "webhooks.toml, [[webhooks]]", &[email::WEBHOOK_SETTINGS]),
+    section("Factors", "Sites and passkeys", "factors.toml", &[factors::SITE_SETTINGS]),
+    section("Radius", "RADIUS", "factors.toml, [radius]", &[factors::RADIUS_SETTINGS]),
+    section(
         "RadiusServer",
         "RADIUS servers",
         "factors.toml, servers of [radius]",
         &[factors::RADIUS_SERVER_SETTINGS],
     ),
-    described(
+    section(
         "Provider",
         "Providers of text messages, calls and push notifications",
         "factors.toml, [[providers]]",
         &[factors::PROVIDER_SETTINGS, factors::RECIPIENT_SETTINGS, factors::CODE_SETTINGS],
     ),
-    described(
+    section(
         "ProviderRequest",
         "Requests to a provider",
         "factors.toml, start, poll and check of a provider",
         &[factors::REQUEST_SETTINGS],
     ),
-    described(
+    section(
         "Issuer",
         "Identity providers",
         "factors.toml, [[issuers]]",
@@ -412,7 +411,7 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
             &[factors::GROUPS_CLAIM, factors::CLAIMED_GROUPS],
         ],
     ),
-    described(
+    section(
         "StaffSignIn",
         "Staff sign-in",
         "factors.toml, [staff]",
@@ -429,13 +428,13 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
             &[factors::BULK_APPROVAL],
         ],
     ),
-    described(
+    section(
         "AuthenticationMethods",
         "Combination of methods",
         "policies/NAME/workflows/NAME.toml, AuthenticationMethods",
         &[&[factors::QUESTIONS_FADE, factors::PRIVILEGED_REQUIREMENT]],
     ),
-    described(
+    section(
         "Requirement",
         "How many methods a user needs",
         "policies/NAME/workflows/NAME.toml, needs and privileged.needs of AuthenticationMethods; the same in [methods] of policy.toml",
@@ -446,12 +445,12 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
 impl SettingsSection {
     /// The paths of the tables that hold this type in one file of a tree, from `place`: `FILE`, `FILE, [TABLE]` or
     /// `FILE, FIELD of [TABLE]`. A path that is not empty ends with a dot.
-    fn tables_in(&self, file: &str) -> impl Iterator<Item = String> {
-        self.place.split("; ").filter_map(move |place| {
-            let rest = place.strip_prefix(file)?;
+    fn table_paths(&self, file: &str) -> impl Iterator<Item = String> {
+        self.location.split("; ").filter_map(move |location| {
+            let rest = location.strip_prefix(file)?;
             let Some(table) = rest.strip_prefix(", ") else { return Some(String::new()) };
             let (field, table) =
-                table.split_once(" of ").map_or((None, table), |(field, of)| (Some(field), of));
+                table.split_once(" of ").map_or((None, table), |(field, parent)| (Some(field), parent));
             let table = table.strip_prefix('[')?.trim_matches(['[', ']']);
             Some(field.map_or_else(|| format!("{table}."), |field| format!("{table}.{field}.")))
         })
@@ -459,22 +458,24 @@ impl SettingsSection {
 }
 
 /// The paths of the lengths of time in one file of a tree, such as `lockout.duration`.
-pub fn times_in(file: &str) -> Vec<String> {
+pub fn duration_paths(file: &str) -> Vec<String> {
     let mut paths = Vec::new();
-    for described in ALL_SECTIONS {
-        let times = described
+    for section in ALL_SECTIONS {
+        let durations = section
             .settings
             .iter()
             .copied()
             .flatten()
-            .filter(|setting| matches!(setting.entry, SettingInput::Seconds));
-        paths.extend(times.flat_map(|time| described.tables_in(file).map(|table| table + time.field)));
+            .filter(|setting| matches!(setting.input, SettingInput::Seconds));
+        paths.extend(
+            durations.flat_map(|duration| section.table_paths(file).map(|table| table + duration.field)),
+        );
     }
     paths
 }
 
 /// The fields of a configuration object by name. Empty if the value is not a JSON object.
-pub fn fields_of(object: &impl Serialize) -> Map<String, Value> {
+pub fn to_json_fields(object: &impl Serialize) -> Map<String, Value> {
     match serde_json::to_value(object) {
         Ok(Value::Object(fields)) => fields,
         _ => Map::new(),

@@ -31,81 +31,85 @@ pub fn is_open(config: &RealmConfig) -> bool {
 }
 
 /// `made` is the number of the audit record about the link. The link of `init` has none.
-fn proof(
+fn link_mac(
     vault: &dyn Vault,
     revision: Revision,
-    made: Option<u64>,
-    until: Timestamp,
+    link_seq: Option<u64>,
+    expires_at: Timestamp,
 ) -> Result<KeyedHash, VaultError> {
-    let made = made.map(|seq| format!(" of record {seq}")).unwrap_or_default();
+    let suffix = link_seq.map(|seq| format!(" of record {seq}")).unwrap_or_default();
     vault.keyed_hash(
         KeyPurpose::Session,
-        format!("set-up link at {revision} until {}{made}", until.0).as_bytes(),
+        format!("set-up link at {revision} until {}{suffix}", expires_at.0).as_bytes(),
     )
 }
 
 /// The audit record about the newest link.
-fn last_made(state: &RealmState) -> Option<u64> {
+fn latest_link_seq(state: &RealmState) -> Option<u64> {
     state.audit().rev().find(|record| record.event == AuditEvent::SetupLinkMade).map(|record| record.seq)
 }
 
 /// The link of a new realm.
 pub fn first_link(vault: &dyn Vault, site_url: &str, now: Timestamp) -> Result<String, VaultError> {
-    link(vault, site_url, RealmConfig::empty().revision, None, now)
+    build_link(vault, site_url, RealmConfig::empty().revision, None, now)
 }
 
-fn link(
+fn build_link(
     vault: &dyn Vault,
     site_url: &str,
     revision: Revision,
-    made: Option<u64>,
+    link_seq: Option<u64>,
     now: Timestamp,
 ) -> Result<String, VaultError> {
-    let until = now.plus(LINK_TTL);
-    let key = [until.0.to_be_bytes().as_slice(), &proof(vault, revision, made, until)?.0].concat();
+    let expires_at = now.plus(LINK_TTL);
+    let key =
+        [expires_at.0.to_be_bytes().as_slice(), &link_mac(vault, revision, link_seq, expires_at)?.0].concat();
     Ok(format!("{}{SETUP_PATH}?key={}", site_url.trim_end_matches('/'), URL_SAFE_NO_PAD.encode(key)))
 }
 
 /// Makes another link on a running node, and records that.
-pub async fn another_link(ports: &Ports, actor: Actor) -> Result<String, AppError> {
+pub async fn issue_link(ports: &Ports, actor: Actor) -> Result<String, AppError> {
     let config = ports.current_config().await?;
     if !is_open(&config) {
-        let why =
+        let cause =
             "the realm has administrators, so its set-up is over; passquorum access set changes their groups";
-        return Err(AppError::new(ErrorCode::NotFound).because(why));
+        return Err(AppError::new(ErrorCode::NotFound).with_cause(cause));
     }
     ports.commit(actor, Action::Record { event: AuditEvent::SetupLinkMade, subject: None }).await?;
-    let state = ports.current().await?;
-    let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.as_str());
-    Ok(link(&*ports.vault, site, config.revision, last_made(&state), ports.now())?)
+    let state = ports.current_state().await?;
+    let site = state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.as_str());
+    Ok(build_link(&*ports.vault, site, config.revision, latest_link_seq(&state), ports.now())?)
 }
 
 /// Whether the key of a link is valid in this state.
-pub fn admits(ports: &Ports, state: &RealmState, key: &str) -> bool {
-    let (Some(config), made) = (state.config(), last_made(state)) else { return false };
+pub fn is_valid_key(ports: &Ports, state: &RealmState, key: &str) -> bool {
+    let (Some(config), link_seq) = (state.config(), latest_link_seq(state)) else { return false };
     // The record about a newer link may have left the audit window.
-    let is_known = made.is_some() || state.audit().next().is_none_or(|oldest| oldest.seq == 1);
-    let is_proved = || {
+    let is_known = link_seq.is_some() || state.audit().next().is_none_or(|oldest| oldest.seq == 1);
+    let verify_key = || {
         let key = URL_SAFE_NO_PAD.decode(key).ok()?;
-        let (until, given) = key.split_first_chunk()?;
-        let until = Timestamp(u64::from_be_bytes(*until));
-        let given = KeyedHash(given.try_into().ok()?);
-        Some(ports.now() < until && proof(&*ports.vault, config.revision, made, until).ok()?.matches(&given))
+        let (expires_at, mac) = key.split_first_chunk()?;
+        let expires_at = Timestamp(u64::from_be_bytes(*expires_at));
+        let mac = KeyedHash(mac.try_into().ok()?);
+        Some(
+            ports.now() < expires_at
+                && link_mac(&*ports.vault, config.revision, link_seq, expires_at).ok()?.matches(&mac),
+        )
     };
-    is_open(config) && is_known && is_proved() == Some(true)
+    is_open(config) && is_known && verify_key() == Some(true)
 }
 
 /// The value of the cookie for the browser that has used a link. `state` is the one that admitted it.
-pub fn session(ports: &Ports, state: &RealmState, browser: BrowserId) -> Result<String, AppError> {
+pub fn seal_session(ports: &Ports, state: &RealmState, browser: BrowserId) -> Result<String, AppError> {
     SealedCookie::Setup.seal(ports, browser, ports.now().plus(SESSION_TTL), &state.totals().audit_seq)
 }
 
 /// Whether a browser with this cookie may change the configuration. The audit must show that no link was made since it came in.
-pub fn continues(ports: &Ports, state: &RealmState, browser: BrowserId, held: &str) -> bool {
+pub fn is_valid_session(ports: &Ports, state: &RealmState, browser: BrowserId, cookie: &str) -> bool {
     let is_latest = |seq: u64| {
         state.audit().next().is_some_and(|oldest| oldest.seq <= seq)
             && state.audit_after(seq).all(|record| record.event != AuditEvent::SetupLinkMade)
     };
     state.config().is_some_and(|config| is_open(config))
-        && SealedCookie::Setup.open(ports, browser, held).is_some_and(is_latest)
+        && SealedCookie::Setup.open(ports, browser, cookie).is_some_and(is_latest)
 }

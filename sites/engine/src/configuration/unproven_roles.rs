@@ -1,6 +1,6 @@
 //! Names the members of a role's group who get no role from it, for `directory check` and `doctor`.
 
-use crate::users::once_each;
+use crate::users::unique_names;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::ports::{Directory, DirectoryError, UserFilter};
@@ -20,13 +20,13 @@ pub fn groups_to_check(config: &RealmConfig, connection: &DomainConnection) -> V
     let mut roles = config.helpdesk.clone();
     roles.extend(config.administrators.iter().map(|group| group.members()));
     roles.extend(config.policies.iter().flat_map(|policy| &policy.helpdesk.groups).cloned());
-    once_each(roles.iter().filter(|role| role.connection == connection.id).map(|role| &role.group))
+    unique_names(roles.iter().filter(|role| role.connection == connection.id).map(|role| &role.group))
 }
 
 /// A sentence for each such member, and one more if the list is incomplete.
-pub async fn notices(directory: &dyn Directory, groups: &[DistinguishedName]) -> Vec<String> {
+pub async fn list_notices(directory: &dyn Directory, groups: &[DistinguishedName]) -> Vec<String> {
     let mut notices = Vec::new();
-    let result = timeout(LOOKUP_TIMEOUT, collect(directory, groups, &mut notices)).await;
+    let result = timeout(LOOKUP_TIMEOUT, collect_notices(directory, groups, &mut notices)).await;
     let cause = match result {
         Ok(Ok(())) => return notices,
         Ok(Err(error)) => error.to_string(),
@@ -36,23 +36,24 @@ pub async fn notices(directory: &dyn Directory, groups: &[DistinguishedName]) ->
     notices
 }
 
-async fn collect(
+async fn collect_notices(
     directory: &dyn Directory,
     groups: &[DistinguishedName],
     notices: &mut Vec<String>,
 ) -> Result<(), DirectoryError> {
-    let missing = directory.missing(groups).await?;
+    let missing = directory.find_missing(groups).await?;
     for group in groups {
         if missing.contains(group) {
             continue;
         }
-        let listing = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
-        let mut pages = directory.list(&listing).await?;
-        while let Some(page) = pages.next().await? {
+        let filter = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
+        let mut pages = directory.list_users(&filter).await?;
+        while let Some(page) = pages.next_page().await? {
             for member in page {
-                let record = directory.read(&member.user).await?;
-                let belonging = directory.belonging(&record, std::slice::from_ref(group), &[]).await?;
-                if !belonging.unproven.is_empty() {
+                let record = directory.read_user(&member.user).await?;
+                let membership =
+                    directory.read_memberships(&record, std::slice::from_ref(group), &[]).await?;
+                if !membership.unproven.is_empty() {
                     notices.push(format!(
                         "{} gets no role from {group}: the membership rests on gidNumber, or on a uid that is shared or not in the DN.",
                         record.dn

@@ -1,6 +1,6 @@
 //! A connected system that is a directory of any kind.
 
-use super::{SystemError, by_value, is_same, values};
+use super::{SystemError, eq_ignore_case, login_by_value, read_values};
 use crate::ports::Ports;
 use crate::users::standing::{self, UserStanding};
 use crate::users::{self, DirectoryMatch, DirectoryMatches};
@@ -24,18 +24,18 @@ pub(super) struct LdapAccount {
 
 pub(super) async fn check(ports: &Ports, target: &LdapTarget) -> Result<(), SystemError> {
     let directory = ports.directories.open(target.connection).await?;
-    directory.check().await?;
-    none_missing(&directory.missing(&target.excluded_groups).await?)
+    directory.check_connection().await?;
+    reject_missing_groups(&directory.find_missing(&target.excluded_groups).await?)
 }
 
-fn none_missing(groups: &[DistinguishedName]) -> Result<(), SystemError> {
+fn reject_missing_groups(groups: &[DistinguishedName]) -> Result<(), SystemError> {
     let missing = |group| {
         SystemError::new(ErrorCode::DirectoryRefused, format!("the excluded group {group} does not exist"))
     };
     groups.first().map(missing).map_or(Ok(()), Err)
 }
 
-pub(super) async fn find(
+pub(super) async fn find_account(
     ports: &Ports,
     config: &RealmConfig,
     target: &LdapTarget,
@@ -44,25 +44,25 @@ pub(super) async fn find(
 ) -> Result<LdapAccount, SystemError> {
     let directory = ports.directories.open(target.connection).await?;
     let attribute = target.attribute;
-    let record = match directory.find(&by_value(attribute, value)).await? {
+    let record = match directory.find_user(&login_by_value(attribute, value)).await? {
         UserLookup::One(record) => record,
         UserLookup::NotFound => return Err(SystemError::no_account(attribute.ldap_name(), value)),
         UserLookup::Ambiguous => return Err(SystemError::ambiguous(attribute.ldap_name(), value)),
     };
-    let (held, owner, belonging, AccountViews { standings, served_as }) = tokio::try_join!(
-        values(&*directory, &record.user, attribute),
+    let (stored, owner, membership, AccountViews { standings, served_as }) = tokio::try_join!(
+        read_values(&*directory, &record.user, attribute),
         directory.password_owner(&record.user),
-        directory.belonging(&record, &target.excluded_groups, &[]),
+        directory.read_memberships(&record, &target.excluded_groups, &[]),
         read_views(ports, config, &record, &directory),
     )?;
-    if !held.iter().any(|held| is_same(held, value)) {
+    if !stored.iter().any(|stored| eq_ignore_case(stored, value)) {
         return Err(SystemError::no_account(attribute.ldap_name(), value));
     }
-    none_missing(&belonging.gone)?;
-    let obstacles = [
+    reject_missing_groups(&membership.not_found)?;
+    let exclusions = [
         (config.user_id(&record.user) == config.user_id(user), "is the user's own account"),
         (owner.record.status.disabled, "is disabled"),
-        (!belonging.to.is_empty(), "is in an excluded group"),
+        (!membership.member_of.is_empty(), "is in an excluded group"),
         (standings.iter().any(|standing| standing.is_protected()), "is a protected account"),
         (
             standings.iter().any(|standing| standing.is_staff()),
@@ -75,8 +75,8 @@ pub(super) async fn find(
         ),
         (!owner.may_change, "may not change its password"),
     ];
-    match obstacles.into_iter().find(|(holds, _)| *holds) {
-        Some((_, why)) => Err(SystemError::forbidden(format!("{} {why}", record.dn))),
+    match exclusions.into_iter().find(|(applies, _)| *applies) {
+        Some((_, reason)) => Err(SystemError::forbidden(format!("{} {reason}", record.dn))),
         None => Ok(LdapAccount { directory, owner, served_as }),
     }
 }
@@ -94,14 +94,14 @@ async fn read_views(
     account: &UserRecord,
     directory: &Arc<dyn Directory>,
 ) -> Result<AccountViews, DirectoryError> {
-    let own = DirectoryMatch { record: Box::new(account.clone()), directory: Arc::clone(directory) };
-    let mut views = Vec::from_iter(DirectoryMatches::new(ports, std::iter::once(own)));
+    let direct_match = DirectoryMatch { record: Box::new(account.clone()), directory: Arc::clone(directory) };
+    let mut views = Vec::from_iter(DirectoryMatches::new(ports, std::iter::once(direct_match)));
     for connection in config.user_connections() {
         if connection.id != account.user.connection
             && connection.ldaps().is_none_or(|ldaps| account.dn.is_within(&ldaps.base))
         {
             let user = UserRef { connection: connection.id, ..account.user.clone() };
-            views.extend(users::matches_of(ports, config, &user).await?);
+            views.extend(users::find_by_ref(ports, config, &user).await?);
         }
     }
     let mut standings = Vec::new();
@@ -115,20 +115,24 @@ async fn read_views(
 }
 
 impl LdapAccount {
-    pub(super) async fn set(&self, new: &Password, may_have_it: bool) -> Result<(), SystemError> {
+    pub(super) async fn set_password(
+        &self,
+        password: &Password,
+        may_be_set: bool,
+    ) -> Result<(), SystemError> {
         let record = &self.owner.record;
         let options = ResetOptions { unlock: true, must_change: false };
-        let Err(error) = self.directory.reset_password(&record.user, new, options).await else {
+        let Err(error) = self.directory.reset_password(&record.user, password, options).await else {
             return Ok(());
         };
         if error.retry == RetrySafety::Unknown {
             return Err(SystemError::new(ErrorCode::UnknownOutcome, error));
         }
-        if !error.reason.refuses_password() {
+        if !error.reason.is_password_rejected() {
             return Err(error.into());
         }
         // The history refuses a password that an unanswered try has set.
-        if may_have_it && self.directory.check_password(record, new).await == Ok(PasswordCheck::Right) {
+        if may_be_set && self.directory.check_password(record, password).await == Ok(PasswordCheck::Right) {
             return Ok(());
         }
         Err(SystemError::new(ErrorCode::PasswordPolicy, error))

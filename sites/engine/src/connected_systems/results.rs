@@ -40,12 +40,12 @@ pub(crate) struct SystemTries {
     /// The state of the latest ticket.
     latest: Option<TicketState>,
     /// The ticket for another try, unless all are used.
-    pub(crate) next: Option<TicketId>,
-    pub(crate) may_have_it: bool,
+    pub(crate) next_ticket: Option<TicketId>,
+    pub(crate) may_be_set: bool,
 }
 
 impl SystemResult {
-    pub(crate) fn of(code: ErrorCode) -> Self {
+    pub(crate) fn from_error_code(code: ErrorCode) -> Self {
         match code {
             ErrorCode::UnknownOutcome => Self::Unknown,
             ErrorCode::NotFound => Self::NoAccount,
@@ -66,7 +66,7 @@ impl SystemResult {
         self == Self::Set
     }
 
-    fn words(self) -> MessageKey {
+    fn message_key(self) -> MessageKey {
         match self {
             Self::Set => MessageKey("system-set"),
             Self::Refused => MessageKey("system-refused"),
@@ -82,28 +82,28 @@ impl SystemReport {
     pub(crate) fn new(system: &ConnectedSystem, result: SystemResult, texts: &Texts) -> Self {
         let name = system.name.to_string();
         let label = system.label.clone();
-        Self { name, label, result, text: texts.text(result.words().0) }
+        Self { name, label, result, text: texts.text(result.message_key().0) }
     }
 }
 
 impl SystemTries {
     /// `main` is the ticket under which the user's own directory took the password. All others derive from it.
-    pub(crate) fn of(
+    pub(crate) fn load(
         ports: &Ports,
         state: &RealmState,
-        main: TicketId,
+        main_ticket: TicketId,
         system: &ConnectedSystem,
     ) -> Result<Self, AppError> {
-        let mut tries = Self { latest: None, next: None, may_have_it: false };
+        let mut tries = Self { latest: None, next_ticket: None, may_be_set: false };
         for number in 0..MAX_TRIES {
-            let named = format!("passquorum ticket {main} in {} {number}", system.name);
-            let hash = ports.vault.keyed_hash(KeyPurpose::Session, named.as_bytes())?.0;
+            let hash_input = format!("passquorum ticket {main_ticket} in {} {number}", system.name);
+            let hash = ports.vault.keyed_hash(KeyPurpose::Session, hash_input.as_bytes())?.0;
             let id = TicketId(
                 uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid(),
             );
-            let Some(ticket) = state.ticket(id) else { return Ok(Self { next: Some(id), ..tries }) };
+            let Some(ticket) = state.ticket(id) else { return Ok(Self { next_ticket: Some(id), ..tries }) };
             tries.latest = Some(ticket.state.clone());
-            tries.may_have_it |= tries.result() == SystemResult::Unknown;
+            tries.may_be_set |= tries.result() == SystemResult::Unknown;
         }
         Ok(tries)
     }
@@ -112,8 +112,8 @@ impl SystemTries {
         self.latest.is_none()
     }
 
-    pub(crate) fn may_be_repeated(&self) -> bool {
-        self.next.is_some() && self.result().is_failure()
+    pub(crate) fn can_retry(&self) -> bool {
+        self.next_ticket.is_some() && self.result().is_failure()
     }
 
     pub(crate) fn result(&self) -> SystemResult {
@@ -121,9 +121,9 @@ impl SystemTries {
             None => SystemResult::Unreachable,
             Some(TicketState::Closed { result: TicketResult::Done, .. }) => SystemResult::Set,
             // A try that failed does not undo an earlier one that got no answer.
-            Some(TicketState::Closed { result: TicketResult::Failed { code }, .. }) if !self.may_have_it => {
+            Some(TicketState::Closed { result: TicketResult::Failed { code }, .. }) if !self.may_be_set => {
                 let known = ErrorCode::ALL.iter().find(|known| known.as_str() == code);
-                known.map_or(SystemResult::Unreachable, |code| SystemResult::of(*code))
+                known.map_or(SystemResult::Unreachable, |code| SystemResult::from_error_code(*code))
             }
             Some(_) => SystemResult::Unknown,
         }

@@ -1,6 +1,6 @@
 //! A connected system that is a SCIM 2.0 service (RFC 7643 and RFC 7644).
 
-use super::{LOOKUP_TIMEOUT, SET_TIMEOUT, SystemError, is_same};
+use super::{LOOKUP_TIMEOUT, SET_TIMEOUT, SystemError, eq_ignore_case};
 use crate::ports::Ports;
 use futures::future::try_join_all;
 use passquorum_domain::authentication::secret::Password;
@@ -24,7 +24,7 @@ const MAX_GROUPS: usize = 200;
 struct ScimClient {
     services: Arc<dyn ExternalServices>,
     url: WebhookUrl,
-    authorities: String,
+    trusted_cas: String,
     authorization: Zeroizing<String>,
 }
 
@@ -60,38 +60,40 @@ struct ScimReference {
 }
 
 pub(super) async fn check(ports: &Ports, target: &ScimTarget) -> Result<(), SystemError> {
-    let client = ScimClient::of(ports, target)?;
-    client.users(target.attribute, "passquorum check").await?;
-    client.excluded_groups(target).await.map(drop)
+    let client = ScimClient::new(ports, target)?;
+    client.search_users(target.attribute, "passquorum check").await?;
+    client.fetch_excluded_groups(target).await.map(drop)
 }
 
-pub(super) async fn find(
+pub(super) async fn find_account(
     ports: &Ports,
     target: &ScimTarget,
     value: &str,
 ) -> Result<ScimAccount, SystemError> {
-    let client = ScimClient::of(ports, target)?;
+    let client = ScimClient::new(ports, target)?;
     let attribute = target.attribute;
-    let user = match <[ScimResource; 1]>::try_from(client.users(attribute, value).await?) {
-        Ok([user]) if user.has(attribute, value) => user,
-        Err(all) if all.len() > 1 => return Err(SystemError::ambiguous(attribute.name(), value)),
+    let user = match <[ScimResource; 1]>::try_from(client.search_users(attribute, value).await?) {
+        Ok([user]) if user.has_value(attribute, value) => user,
+        Err(users) if users.len() > 1 => return Err(SystemError::ambiguous(attribute.name(), value)),
         Ok(_) | Err(_) => return Err(SystemError::no_account(attribute.name(), value)),
     };
     let name = user.user_name.clone().unwrap_or_else(|| user.id.clone());
     if user.active == Some(false) {
         return Err(SystemError::forbidden(format!("{name} is disabled")));
     }
-    let excluded = client.excluded_groups(target).await?;
-    if !excluded.is_empty() && !client.groups_of(&user).await?.is_disjoint(&excluded) {
+    let excluded = client.fetch_excluded_groups(target).await?;
+    if !excluded.is_empty() && !client.fetch_groups(&user).await?.is_disjoint(&excluded) {
         return Err(SystemError::forbidden(format!("{name} is in an excluded group")));
     }
     Ok(ScimAccount { client, id: user.id, name })
 }
 
 impl ScimResource {
-    fn has(&self, attribute: ScimAttribute, value: &str) -> bool {
+    fn has_value(&self, attribute: ScimAttribute, value: &str) -> bool {
         match attribute {
-            ScimAttribute::UserName => self.user_name.as_deref().is_some_and(|name| is_same(name, value)),
+            ScimAttribute::UserName => {
+                self.user_name.as_deref().is_some_and(|name| eq_ignore_case(name, value))
+            }
             ScimAttribute::ExternalId => self.external_id.as_deref() == Some(value),
         }
     }
@@ -99,22 +101,23 @@ impl ScimResource {
 
 impl ScimAccount {
     /// An error names only the status, since a service may quote the password in its answer.
-    pub(super) async fn set(&self, new: &Password) -> Result<(), SystemError> {
+    pub(super) async fn set_password(&self, password: &Password) -> Result<(), SystemError> {
         let mut body = Zeroizing::new(Vec::with_capacity(2048));
         body.extend(br#"{"schemas":["urn:ietf:params:scim:api:messages:2.0:PatchOp"],"#);
         body.extend(br#""Operations":[{"op":"replace","path":"password","value":"#);
-        serde_json::to_writer(&mut *body, new.expose()).map_err(unusable)?;
+        serde_json::to_writer(&mut *body, password.expose()).map_err(permanent_error)?;
         body.extend(b"}]}");
-        let request = self.client.request(HttpMethod::Patch, &format!("Users/{}", encoded(&self.id)))?;
+        let request =
+            self.client.build_request(HttpMethod::Patch, &format!("Users/{}", url_encode(&self.id)))?;
         let timeout = Span::seconds(SET_TIMEOUT.as_secs());
-        match self.client.services.http(HttpRequest { body, timeout, ..request }).await {
+        match self.client.services.send_http(HttpRequest { body, timeout, ..request }).await {
             Ok(HttpResponse { status: 200 | 204, .. }) => Ok(()),
             Ok(HttpResponse { status, .. }) => Err(match status {
                 400 | 422 => SystemError::new(
                     ErrorCode::PasswordPolicy,
                     format!("it refuses the password (HTTP {status})"),
                 ),
-                300..=499 | 501 | 503 => refusal(status),
+                300..=499 | 501 | 503 => status_error(status),
                 _ => SystemError::new(ErrorCode::UnknownOutcome, format!("it answers with HTTP {status}")),
             }),
             Err(error @ (ServiceError::Timeout | ServiceError::Broken(_))) => {
@@ -126,34 +129,34 @@ impl ScimAccount {
 }
 
 impl ScimClient {
-    fn of(ports: &Ports, target: &ScimTarget) -> Result<Self, SystemError> {
+    fn new(ports: &Ports, target: &ScimTarget) -> Result<Self, SystemError> {
         let token = ports
             .vault
             .open(KeyPurpose::ServiceSecret, &target.context(), &target.token)
-            .map_err(unusable)?;
+            .map_err(permanent_error)?;
         Ok(Self {
             services: Arc::clone(&ports.services),
             url: target.url.clone(),
-            authorities: target.authorities.clone(),
+            trusted_cas: target.authorities.clone(),
             authorization: Zeroizing::new(
-                ["Bearer ", std::str::from_utf8(&token).map_err(unusable)?].concat(),
+                ["Bearer ", std::str::from_utf8(&token).map_err(permanent_error)?].concat(),
             ),
         })
     }
 
-    fn request(&self, method: HttpMethod, below: &str) -> Result<HttpRequest, SystemError> {
-        let url = format!("{}/{below}", self.url.as_str().trim_end_matches('/'));
+    fn build_request(&self, method: HttpMethod, path: &str) -> Result<HttpRequest, SystemError> {
+        let url = format!("{}/{path}", self.url.as_str().trim_end_matches('/'));
         let media_type = |name: &str| (name.to_owned(), Zeroizing::new(MEDIA_TYPE.to_owned()));
         Ok(HttpRequest {
             method,
-            url: url.parse().map_err(|_| unusable("the URL of a request is too long"))?,
+            url: url.parse().map_err(|_| permanent_error("the URL of a request is too long"))?,
             headers: vec![
                 ("Authorization".to_owned(), self.authorization.clone()),
                 media_type("Accept"),
                 media_type("Content-Type"),
             ],
             body: Zeroizing::default(),
-            authorities: self.authorities.clone(),
+            ca_pem: self.trusted_cas.clone(),
             timeout: Span::seconds(LOOKUP_TIMEOUT.as_secs()),
         })
     }
@@ -164,25 +167,26 @@ impl ScimClient {
         endpoint: &str,
         attribute: &str,
         value: &str,
-        wanted: &str,
+        attributes: &str,
     ) -> Result<Vec<ScimResource>, SystemError> {
-        let filter = encoded(&format!("{attribute} eq {}", serde_json::Value::from(value)));
-        let request =
-            self.request(HttpMethod::Get, &format!("{endpoint}?filter={filter}&attributes={wanted}"))?;
-        let answer = self
+        let filter = url_encode(&format!("{attribute} eq {}", serde_json::Value::from(value)));
+        let request = self
+            .build_request(HttpMethod::Get, &format!("{endpoint}?filter={filter}&attributes={attributes}"))?;
+        let response = self
             .services
-            .http(request)
+            .send_http(request)
             .await
             .map_err(|error| SystemError::new(ErrorCode::ServiceFailed, error))?;
-        if answer.status != 200 {
-            let SystemError { code, cause } = refusal(answer.status);
+        if response.status != 200 {
+            let SystemError { code, cause } = status_error(response.status);
             return Err(SystemError::new(code, format!("{cause}, at a search in {endpoint} by {attribute}")));
         }
-        let list: ListResponse = serde_json::from_slice(&answer.body)
-            .map_err(|_| unusable(format!("its answer for {endpoint} is not a SCIM list; check the URL")))?;
+        let list: ListResponse = serde_json::from_slice(&response.body).map_err(|_| {
+            permanent_error(format!("its answer for {endpoint} is not a SCIM list; check the URL"))
+        })?;
         let resources = list.resources.unwrap_or_default();
         if resources.len() != list.total {
-            return Err(unusable(format!(
+            return Err(permanent_error(format!(
                 "it returns {} of {} matches in {endpoint}",
                 resources.len(),
                 list.total
@@ -191,17 +195,21 @@ impl ScimClient {
         Ok(resources)
     }
 
-    async fn users(&self, attribute: ScimAttribute, value: &str) -> Result<Vec<ScimResource>, SystemError> {
+    async fn search_users(
+        &self,
+        attribute: ScimAttribute,
+        value: &str,
+    ) -> Result<Vec<ScimResource>, SystemError> {
         self.search("Users", attribute.name(), value, "userName,externalId,active,groups").await
     }
 
     /// Their ids. A group that was renamed must not let its members in.
-    async fn excluded_groups(&self, target: &ScimTarget) -> Result<BTreeSet<String>, SystemError> {
+    async fn fetch_excluded_groups(&self, target: &ScimTarget) -> Result<BTreeSet<String>, SystemError> {
         let mut ids = BTreeSet::new();
         for name in &target.excluded_groups {
             let groups = self.search("Groups", "displayName", name, "displayName").await?;
             if groups.is_empty() {
-                return Err(unusable(format!("the excluded group {name:?} does not exist")));
+                return Err(permanent_error(format!("the excluded group {name:?} does not exist")));
             }
             ids.extend(groups.into_iter().map(|group| group.id));
         }
@@ -209,37 +217,40 @@ impl ScimClient {
     }
 
     /// The ids of the user's groups at any depth. Services need not fill `groups`, nor list nested groups there.
-    async fn groups_of(&self, user: &ScimResource) -> Result<BTreeSet<String>, SystemError> {
-        let mut all: BTreeSet<_> = user.groups.iter().flatten().map(|group| group.value.clone()).collect();
-        let mut members: Vec<_> = all.iter().chain([&user.id]).cloned().collect();
+    async fn fetch_groups(&self, user: &ScimResource) -> Result<BTreeSet<String>, SystemError> {
+        let mut group_ids: BTreeSet<_> =
+            user.groups.iter().flatten().map(|group| group.value.clone()).collect();
+        let mut members: Vec<_> = group_ids.iter().chain([&user.id]).cloned().collect();
         while !members.is_empty() {
-            if all.len() > MAX_GROUPS {
-                return Err(unusable(format!("the account is in more than {MAX_GROUPS} groups")));
+            if group_ids.len() > MAX_GROUPS {
+                return Err(permanent_error(format!("the account is in more than {MAX_GROUPS} groups")));
             }
-            let some = members.split_off(members.len().saturating_sub(8));
-            let asked: Vec<_> =
-                some.iter().map(|id| self.search("Groups", "members.value", id, "displayName")).collect();
-            let above = try_join_all(asked).await?.into_iter().flatten().map(|group| group.id);
-            members.extend(above.filter(|id| all.insert(id.clone())));
+            let batch = members.split_off(members.len().saturating_sub(8));
+            let searches: Vec<_> =
+                batch.iter().map(|id| self.search("Groups", "members.value", id, "displayName")).collect();
+            let parents = try_join_all(searches).await?.into_iter().flatten().map(|group| group.id);
+            members.extend(parents.filter(|id| group_ids.insert(id.clone())));
         }
-        Ok(all)
+        Ok(group_ids)
     }
 }
 
-fn refusal(status: u16) -> SystemError {
+fn status_error(status: u16) -> SystemError {
     match status {
-        401 | 403 => unusable(format!("it does not accept the token for this request (HTTP {status})")),
+        401 | 403 => {
+            permanent_error(format!("it does not accept the token for this request (HTTP {status})"))
+        }
         429 | 500 | 502.. => {
             SystemError::new(ErrorCode::ServiceFailed, format!("it is not available (HTTP {status})"))
         }
-        _ => unusable(format!("it answers with HTTP {status}")),
+        _ => permanent_error(format!("it answers with HTTP {status}")),
     }
 }
 
-fn unusable(cause: impl ToString) -> SystemError {
+fn permanent_error(cause: impl ToString) -> SystemError {
     SystemError::new(ErrorCode::DirectoryRefused, cause)
 }
 
-fn encoded(text: &str) -> String {
+fn url_encode(text: &str) -> String {
     form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>().replace('+', "%20")
 }

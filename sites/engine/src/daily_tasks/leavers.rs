@@ -18,34 +18,36 @@ use tokio::sync::mpsc;
 pub(super) async fn unregister(
     ports: &Ports,
     connection: ConnectionId,
-    leads: impl Fn() -> bool,
+    is_leader: impl Fn() -> bool,
 ) -> Result<TaskCount, AppError> {
     let config = ports.current_config().await?;
     let scope = config.general.leavers.iter().find(|scope| scope.connection == connection);
     let Some((scope, connection)) = scope.zip(config.connection(connection)) else {
         return Ok(TaskCount::default());
     };
-    let desk = TaskContext { ports: Arc::new(ports.clone()), actor: Actor::Realm, dry_run: false };
-    let who = RemovalSelection::Leavers { scope: scope.clone(), config: Arc::clone(&config) };
-    let (lines, mut received) = mpsc::channel::<TaskProgress>(1);
-    let work = profile_tasks::unregister(&desk, connection, &who, false, ProgressListener::new(lines));
-    let is_as_read = || ports.local_config().is_some_and(|now| now.revision == config.revision);
+    let context = TaskContext { ports: Arc::new(ports.clone()), actor: Actor::Realm, dry_run: false };
+    let selection = RemovalSelection::Leavers { scope: scope.clone(), config: Arc::clone(&config) };
+    let (sender, mut receiver) = mpsc::channel::<TaskProgress>(1);
+    let work =
+        profile_tasks::unregister(&context, connection, &selection, false, ProgressListener::new(sender));
+    let is_config_unchanged =
+        || ports.local_config().is_some_and(|current| current.revision == config.revision);
     // Closing the channel ends the work.
     let listen = async {
         let mut last = TaskProgress::default();
-        while let Some(progress) = received.recv().await.filter(|_| leads() && is_as_read()) {
+        while let Some(progress) = receiver.recv().await.filter(|_| is_leader() && is_config_unchanged()) {
             last = progress;
         }
-        received.close();
+        receiver.close();
         last
     };
-    let (done, progress) = join(work, listen).await;
-    match done {
+    let (result, progress) = join(work, listen).await;
+    match result {
         Ok(()) => {
             let TaskProgress { changed, failed, .. } = progress;
             Ok(TaskCount { people: changed, failed, ..TaskCount::default() })
         }
         Err(ProfileTaskError::Disconnected) => Err(AppError::new(ErrorCode::ConditionFailed)),
-        Err(ProfileTaskError::Failed(failure)) => Err(failure),
+        Err(ProfileTaskError::Failed(error)) => Err(error),
     }
 }

@@ -29,12 +29,13 @@ pub struct TaskView {
     pub task: TaskKind,
     /// Whether it needs a mail server.
     #[serde(skip)]
-    pub sends_mail: bool,
+    pub sends_email: bool,
     /// The alias of its domain.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub domain: Option<String>,
     /// Whether an administrator asked for a run now.
-    pub asked: bool,
+    #[serde(rename = "asked")]
+    pub is_requested: bool,
     /// When the next scheduled run starts, if there is one.
     pub next: Option<Timestamp>,
     /// The current run, or else the last one.
@@ -44,14 +45,15 @@ pub struct TaskView {
 #[derive(Serialize)]
 pub struct RunView {
     pub number: u64,
-    pub begun_at: Timestamp,
+    #[serde(rename = "begun_at")]
+    pub started_at: Timestamp,
     pub ended_at: Option<Timestamp>,
     /// The users who got a mail or were counted, and those for whom that failed.
     #[serde(flatten)]
-    pub counted: TaskCount,
+    pub counts: TaskCount,
     /// The code of the error that stops the run now.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub trouble: Option<String>,
+    #[serde(rename = "trouble", skip_serializing_if = "Option::is_none")]
+    pub error_code: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -76,48 +78,49 @@ pub struct PolicyView {
 }
 
 impl TaskOverview {
-    pub fn of(state: &RealmState, config: &RealmConfig, now: Timestamp) -> Self {
+    pub fn new(state: &RealmState, config: &RealmConfig, now: Timestamp) -> Self {
         let alias = |id: ConnectionId| config.connection(id).map(|connection| connection.alias.clone());
-        let kept = state
+        let recorded_tasks = state
             .tasks()
             .map(|(task, _)| task)
             .filter(|task| task.connection().is_none_or(|id| alias(id).is_some()));
-        let tasks: BTreeSet<DailyTask> = DailyTask::of(config).into_iter().chain(kept).collect();
+        let tasks: BTreeSet<DailyTask> =
+            DailyTask::for_config(config).into_iter().chain(recorded_tasks).collect();
         let view = |task: DailyTask| {
             let record = state.task(task);
             let run = record.and_then(|record| record.run.as_ref()).map(|run| RunView {
                 number: run.plan.number,
-                begun_at: run.begun_at,
+                started_at: run.started_at,
                 ended_at: run.ended_at,
-                counted: run.counted,
-                trouble: run.trouble.clone(),
+                counts: run.counted,
+                error_code: run.last_error.clone(),
             });
-            let asked = record.is_some_and(|record| record.asked_at.is_some());
-            let sends_mail = task.sends_mail();
+            let is_requested = record.is_some_and(|record| record.requested_at.is_some());
+            let sends_email = task.sends_email();
             let domain = task.connection().and_then(alias);
             let next = state.next_run(task, now);
-            TaskView { task: task.kind(), sends_mail, domain, asked, next, run }
+            TaskView { task: task.kind(), sends_email, domain, is_requested, next, run }
         };
-        let statistics = state.statistics().map(|counted| StatisticsView {
-            counted_at: counted.counted_at,
-            users: counted.users,
-            unserved: counted.unserved,
-            left_out: counted.left_out.iter().copied().filter_map(alias).collect(),
-            policies: counted
+        let statistics = state.statistics().map(|stats| StatisticsView {
+            counted_at: stats.counted_at,
+            users: stats.users,
+            unserved: stats.unserved,
+            left_out: stats.left_out.iter().copied().filter_map(alias).collect(),
+            policies: stats
                 .policies
                 .iter()
-                .filter_map(|of| {
-                    let name = config.policy(of.policy)?.name.clone();
-                    let users = of.users;
-                    let registered = of.registered;
-                    let must_update = of.must_update;
-                    let locked = of.locked;
+                .filter_map(|policy_stats| {
+                    let name = config.policy(policy_stats.policy)?.name.clone();
+                    let users = policy_stats.users;
+                    let registered = policy_stats.registered;
+                    let must_update = policy_stats.must_update;
+                    let locked = policy_stats.locked;
                     Some(PolicyView {
-                        id: of.policy,
+                        id: policy_stats.policy,
                         name,
                         users,
                         registered,
-                        can_reset: of.ready(),
+                        can_reset: policy_stats.ready_users(),
                         must_update,
                         locked,
                     })
@@ -133,17 +136,24 @@ impl TaskOverview {
 }
 
 /// Requests a run of the tasks with this name now, for one domain or for all. Returns the number of these tasks.
-pub async fn ask(ports: &Ports, actor: &Actor, name: &str, domain: Option<&str>) -> Result<usize, AppError> {
+pub async fn request_run(
+    ports: &Ports,
+    actor: &Actor,
+    name: &str,
+    domain: Option<&str>,
+) -> Result<usize, AppError> {
     let config = ports.current_config().await?;
-    let meant = domain.map(|typed| passquorum_text::named(&config.connections, |one| &one.alias, typed));
-    let is_meant = |task: &DailyTask| {
-        let is_of = |one: &DomainConnection| task.connection() == Some(one.id);
-        task.name() == name && meant.is_none_or(|found| found.is_some_and(is_of))
+    let target = domain.map(|alias| {
+        passquorum_text::find_by_name(&config.connections, |connection| &connection.alias, alias)
+    });
+    let is_selected = |task: &DailyTask| {
+        let has_connection = |connection: &DomainConnection| task.connection() == Some(connection.id);
+        task.name() == name && target.is_none_or(|found| found.is_some_and(has_connection))
     };
-    let tasks: Vec<DailyTask> = DailyTask::of(&config).into_iter().filter(is_meant).collect();
+    let tasks: Vec<DailyTask> = DailyTask::for_config(&config).into_iter().filter(is_selected).collect();
     if tasks.is_empty() {
-        let why = "this task is not set up: configure reminders in a policy that serves the domain, users who have left in the general settings, the maximum age in a password policy, and emailed reports under Reports";
-        return Err(AppError::new(ErrorCode::NotFound).because(why));
+        let cause = "this task is not set up: configure reminders in a policy that serves the domain, users who have left in the general settings, the maximum age in a password policy, and emailed reports under Reports";
+        return Err(AppError::new(ErrorCode::NotFound).with_cause(cause));
     }
     for task in &tasks {
         let action = Action::DailyTask { task: *task, step: TaskStep::Request };

@@ -5,11 +5,11 @@
 use crate::error::AppError;
 use crate::passwords::age;
 use crate::ports::Ports;
-use crate::run::{TicketedChange, carry_out};
+use crate::run::{TicketedChange, execute_with_ticket};
 use crate::users;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ListedUser, UserRef};
-use passquorum_domain::ports::{UserFilter, fresh_uuid};
+use passquorum_domain::ports::{UserFilter, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::daily_task::TaskCount;
 use passquorum_domain::state::ticket::TicketKind;
@@ -18,57 +18,58 @@ use passquorum_domain::types::ids::{ConnectionId, TicketId};
 use std::sync::Arc;
 
 /// Handles one domain, as long as this node leads and the configuration stays. The next run does the rest.
-pub(super) async fn expire(
+pub(super) async fn expire_passwords(
     ports: &Ports,
     connection: ConnectionId,
-    leads: impl Fn() -> bool,
+    is_leader: impl Fn() -> bool,
 ) -> Result<TaskCount, AppError> {
     let config = ports.current_config().await?;
     let may_be_old = |user: &ListedUser| {
-        user.password_set.is_some_and(|set| age::possible_ends(&config, set).any(|end| end <= ports.now()))
+        user.password_set
+            .is_some_and(|set_at| age::possible_expiries(&config, set_at).any(|end| end <= ports.now()))
     };
     let mut pages = ports
         .directories
         .open(connection)
         .await?
-        .list(&UserFilter { expiry: true, ..UserFilter::default() })
+        .list_users(&UserFilter { with_expiry: true, ..UserFilter::default() })
         .await?;
     let mut candidates = Vec::new();
-    while let Some(page) = pages.next().await? {
+    while let Some(page) = pages.next_page().await? {
         candidates.extend(page.into_iter().filter(may_be_old).map(|listed| listed.user));
     }
-    let mut counted = TaskCount::default();
-    let mut in_shadow = 0_u64;
-    let mut left_out = 0_u64;
+    let mut counts = TaskCount::default();
+    let mut shadow_count = 0_u64;
+    let mut skipped = 0_u64;
     for user in candidates {
-        if !leads() || ports.local_config().is_none_or(|now| now.revision != config.revision) {
+        if !is_leader() || ports.local_config().is_none_or(|current| current.revision != config.revision) {
             return Err(AppError::new(ErrorCode::ConditionFailed));
         }
-        match expire_one(ports, &config, &user).await {
+        match expire_if_too_old(ports, &config, &user).await {
             Ok(PasswordAgeOutcome::Allowed) => {}
-            Ok(PasswordAgeOutcome::TooOldInShadow) => in_shadow += 1,
-            Ok(PasswordAgeOutcome::CannotChange) => left_out += 1,
-            Ok(PasswordAgeOutcome::Expired) => counted.people += 1,
-            Err(failure) if failure.code == ErrorCode::DirectoryUnreachable => return Err(failure),
-            Err(failure) => {
-                tracing::warn!(user = %user.guid, %failure, "cannot make a user change a password that is too old");
-                counted.failed += 1;
+            Ok(PasswordAgeOutcome::TooOldInShadow) => shadow_count += 1,
+            Ok(PasswordAgeOutcome::CannotChange) => skipped += 1,
+            Ok(PasswordAgeOutcome::Expired) => counts.people += 1,
+            Err(error) if error.code == ErrorCode::DirectoryUnreachable => return Err(error),
+            Err(error) => {
+                tracing::warn!(user = %user.guid, failure = %error, "cannot make a user change a password that is too old");
+                counts.failed += 1;
             }
         }
     }
-    if in_shadow > 0 {
+    if shadow_count > 0 {
         tracing::info!(
-            users = in_shadow,
+            users = shadow_count,
             "password policies in shadow mode would make users change their passwords"
         );
     }
-    if left_out > 0 {
+    if skipped > 0 {
         tracing::warn!(
-            users = left_out,
+            users = skipped,
             "left out accounts whose password is too old, since they have User cannot change password"
         );
     }
-    Ok(counted)
+    Ok(counts)
 }
 
 enum PasswordAgeOutcome {
@@ -78,12 +79,12 @@ enum PasswordAgeOutcome {
     Expired,
 }
 
-async fn expire_one(
+async fn expire_if_too_old(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
 ) -> Result<PasswordAgeOutcome, AppError> {
-    let Some(matches) = users::matches_of(ports, config, user).await? else {
+    let Some(matches) = users::find_by_ref(ports, config, user).await? else {
         return Ok(PasswordAgeOutcome::Allowed);
     };
     let matched = &matches.first;
@@ -91,10 +92,10 @@ async fn expire_one(
     if status.disabled || status.must_change_password || matches.is_access_account(config) {
         return Ok(PasswordAgeOutcome::Allowed);
     }
-    let ends = age::ends(ports, config, matched).await?;
-    let is_over = |end| end <= ports.now();
-    if !ends.enforced.is_some_and(is_over) {
-        return Ok(if ends.shadow.is_some_and(is_over) {
+    let expiry = age::policy_expiries(ports, config, matched).await?;
+    let is_past = |end| end <= ports.now();
+    if !expiry.enforced.is_some_and(is_past) {
+        return Ok(if expiry.shadow.is_some_and(is_past) {
             PasswordAgeOutcome::TooOldInShadow
         } else {
             PasswordAgeOutcome::Allowed
@@ -107,14 +108,16 @@ async fn expire_one(
         actor: Actor::Realm,
         subject: users::subject(ports, user)?,
         standing: users::standing::assess(config, &matches).await?.standing,
-        ticket: TicketId(fresh_uuid(&*ports.entropy)),
+        ticket: TicketId(random_uuid(&*ports.entropy)),
         kind: TicketKind::MustChange,
         note: format!("{}: the password is older than its password policy allows", matched.record.account),
-        notice: None,
+        notification: None,
         run: None,
     };
     let directory = Arc::clone(&matched.directory);
     let user = matched.record.user.clone();
-    carry_out(ports, change, async move { directory.set_must_change(&user).await }).await?.done()?;
+    execute_with_ticket(ports, change, async move { directory.set_must_change(&user).await })
+        .await?
+        .into_result()?;
     Ok(PasswordAgeOutcome::Expired)
 }

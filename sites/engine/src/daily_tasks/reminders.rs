@@ -47,7 +47,7 @@ pub(super) enum ReminderOutcome {
     Due(TaskEmail),
 }
 
-fn rule(task: DailyTask, policy: &ManagementPolicy) -> Option<&ReminderRule> {
+fn reminder_rule(task: DailyTask, policy: &ManagementPolicy) -> Option<&ReminderRule> {
     match task {
         DailyTask::Registration(_) => policy.enforcement.registration.as_ref(),
         DailyTask::PasswordExpiry(_) => policy.enforcement.password_expiry.as_ref(),
@@ -58,7 +58,7 @@ fn rule(task: DailyTask, policy: &ManagementPolicy) -> Option<&ReminderRule> {
 }
 
 /// Returns the users behind the run's place who may be due, in the order in which a run handles them.
-pub(super) async fn due(
+pub(super) async fn list_candidates(
     ports: &Ports,
     task: DailyTask,
     connection: ConnectionId,
@@ -66,20 +66,21 @@ pub(super) async fn due(
 ) -> Result<Vec<ReminderCandidate>, AppError> {
     let config = ports.current_config().await?;
     let directory = ports.directories.open(connection).await?;
-    let expiry = matches!(task, DailyTask::PasswordExpiry(_));
-    let mut pages = directory.list(&UserFilter { expiry, ..UserFilter::default() }).await?;
-    let mut people = Vec::new();
-    while let Some(page) = pages.next().await? {
+    let with_expiry = matches!(task, DailyTask::PasswordExpiry(_));
+    let mut pages = directory.list_users(&UserFilter { with_expiry, ..UserFilter::default() }).await?;
+    let mut candidates = Vec::new();
+    while let Some(page) = pages.next_page().await? {
         for ListedUser { user, created, password_expires, password_set, .. } in page {
             // An account without a creation date counts as old.
-            let at = if expiry { password_expires } else { Some(created.unwrap_or_default()) };
-            let by_policies = password_set.into_iter().flat_map(|set| age::possible_ends(&config, set));
-            if !at.into_iter().chain(by_policies).any(|at| may_be_due(&config, task, &run.plan, at)) {
+            let at = if with_expiry { password_expires } else { Some(created.unwrap_or_default()) };
+            let policy_expiries =
+                password_set.into_iter().flat_map(|set_at| age::possible_expiries(&config, set_at));
+            if !at.into_iter().chain(policy_expiries).any(|at| may_be_due(&config, task, &run.plan, at)) {
                 continue;
             }
             let subject = users::subject(ports, &user)?;
-            if Some(subject) > run.place {
-                people.push(ReminderCandidate {
+            if Some(subject) > run.cursor {
+                candidates.push(ReminderCandidate {
                     subject,
                     guid: user.guid,
                     at: at.unwrap_or(NEVER),
@@ -88,41 +89,41 @@ pub(super) async fn due(
             }
         }
     }
-    people.sort_unstable_by_key(|person| person.subject);
+    candidates.sort_unstable_by_key(|candidate| candidate.subject);
     // A user who is moved while the list is read may be in it twice.
-    people.dedup_by_key(|person| person.subject);
-    Ok(people)
+    candidates.dedup_by_key(|candidate| candidate.subject);
+    Ok(candidates)
 }
 
 /// Whether any policy could send a mail now to a user with this date.
 fn may_be_due(config: &RealmConfig, task: DailyTask, plan: &TaskPlan, at: Timestamp) -> bool {
     config.policies.iter().any(|policy| {
-        let Some(rule) = rule(task, policy) else { return false };
+        let Some(rule) = reminder_rule(task, policy) else { return false };
         match (task, plan.rounds.get(&policy.id)) {
             (DailyTask::Registration(_), Some(round)) => [ProfileGap::Missing, ProfileGap::Outdated]
                 .into_iter()
-                .any(|lack| plan.call(rule, round.invites_at(lack, at)).is_some()),
-            (DailyTask::PasswordExpiry(_), _) => plan.reminds_of(rule, at),
+                .any(|gap| plan.due_notice(rule, round.invites_at(gap, at)).is_some()),
+            (DailyTask::PasswordExpiry(_), _) => plan.is_expiry_reminder_due(rule, at),
             _ => false,
         }
     })
 }
 
 /// Checks one user, and writes the mail if it is due.
-pub(super) async fn look_at(
+pub(super) async fn check_user(
     ports: &Ports,
     task: DailyTask,
     connection: ConnectionId,
     plan: &TaskPlan,
-    person: &ReminderCandidate,
+    candidate: &ReminderCandidate,
 ) -> Result<ReminderOutcome, AppError> {
-    match judged(ports, task, connection, plan, person).await {
-        Ok(seen) => Ok(seen),
+    match prepare_reminder(ports, task, connection, plan, candidate).await {
+        Ok(outcome) => Ok(outcome),
         Err(ReminderError::User(error)) => {
-            tracing::warn!(user = %person.guid, %error, "cannot check whether a user needs a reminder");
+            tracing::warn!(user = %candidate.guid, %error, "cannot check whether a user needs a reminder");
             Ok(ReminderOutcome::Failed)
         }
-        Err(ReminderError::Fatal(failure)) => Err(failure),
+        Err(ReminderError::Fatal(error)) => Err(error),
     }
 }
 
@@ -150,30 +151,30 @@ impl From<DirectoryError> for ReminderError {
 }
 
 impl From<AppError> for ReminderError {
-    fn from(failure: AppError) -> Self {
-        Self::Fatal(failure)
+    fn from(error: AppError) -> Self {
+        Self::Fatal(error)
     }
 }
 
-async fn judged(
+async fn prepare_reminder(
     ports: &Ports,
     task: DailyTask,
     connection: ConnectionId,
     plan: &TaskPlan,
-    person: &ReminderCandidate,
+    candidate: &ReminderCandidate,
 ) -> Result<ReminderOutcome, ReminderError> {
     let Some(config) = ports.local_config() else { return Ok(ReminderOutcome::NotDue) };
-    let Some(settings) = &config.general.mail else { return Ok(ReminderOutcome::NotDue) };
-    let user = UserRef { connection, guid: person.guid, dc: String::new() };
-    let Some(matches) = users::matches_of(ports, &config, &user).await? else {
+    let Some(settings) = &config.general.email else { return Ok(ReminderOutcome::NotDue) };
+    let user = UserRef { connection, guid: candidate.guid, dc: String::new() };
+    let Some(matches) = users::find_by_ref(ports, &config, &user).await? else {
         return Ok(ReminderOutcome::NotDue);
     };
     let assessment = standing::assess(&config, &matches).await?;
     // A password expires also for a user who cannot register.
     let serving = if matches!(task, DailyTask::PasswordExpiry(_)) {
-        assessment.covering()?
+        assessment.covering_policy()?
     } else {
-        assessment.serving()?
+        assessment.serving_policy()?
     };
     let Some(ServingPolicy { policy, matched, .. }) = serving else { return Ok(ReminderOutcome::NotDue) };
     let record = &matched.record;
@@ -182,21 +183,26 @@ async fn judged(
     if record.user.connection != connection || status.disabled || status.expired {
         return Ok(ReminderOutcome::NotDue);
     }
-    let Some(rule) = rule(task, policy) else { return Ok(ReminderOutcome::NotDue) };
-    if is_left_out(rule, matched).await? {
+    let Some(rule) = reminder_rule(task, policy) else { return Ok(ReminderOutcome::NotDue) };
+    if is_excluded(rule, matched).await? {
         return Ok(ReminderOutcome::NotDue);
     }
-    let by_policy = if person.can_age { age::ends(ports, &config, matched).await?.enforced } else { None };
-    let by_policy = match by_policy {
+    let policy_expiry =
+        if candidate.can_age { age::policy_expiries(ports, &config, matched).await?.enforced } else { None };
+    let policy_expiry = match policy_expiry {
         Some(_) if !matched.directory.may_change_password(&matched.record.user).await? => None,
         end => end,
     };
-    let ends = person.at.min(by_policy.unwrap_or(NEVER));
+    let expires_at = candidate.at.min(policy_expiry.unwrap_or(NEVER));
     let template = match task {
-        DailyTask::PasswordExpiry(_) if ends > ports.now() && plan.reminds_of(rule, ends) => {
+        DailyTask::PasswordExpiry(_)
+            if expires_at > ports.now() && plan.is_expiry_reminder_due(rule, expires_at) =>
+        {
             Some(EmailTemplate::PasswordExpiry)
         }
-        DailyTask::Registration(_) => called(ports, plan, policy, rule, matched, person).await?,
+        DailyTask::Registration(_) => {
+            choose_registration_template(ports, plan, policy, rule, matched, candidate).await?
+        }
         DailyTask::PasswordExpiry(_)
         | DailyTask::Statistics
         | DailyTask::Leavers(_)
@@ -204,59 +210,59 @@ async fn judged(
         | DailyTask::Reports => None,
     };
     let Some(template) = template else { return Ok(ReminderOutcome::NotDue) };
-    if !notify::wants_reminders(ports, policy, person.subject) {
+    if !notify::receives_reminders(ports, policy, candidate.subject) {
         return Ok(ReminderOutcome::NotDue);
     }
-    let Some(to) = notify::address(record) else { return Ok(ReminderOutcome::NoAddress) };
-    let expires = (template == EmailTemplate::PasswordExpiry).then_some(ends);
-    let id = task.mail(plan.number, person.subject);
+    let Some(to) = notify::email_address(record) else { return Ok(ReminderOutcome::NoAddress) };
+    let expires = (template == EmailTemplate::PasswordExpiry).then_some(expires_at);
+    let id = task.email_id(plan.number, candidate.subject);
     let language = notify::preferred_language(matched).await?;
     let recipient = notify::EmailRecipient { record, address: to, language: language.as_ref() };
-    let content = notify::reminder(ports, settings, recipient, id, template, expires)?;
+    let content = notify::compose_reminder(ports, settings, recipient, id, template, expires)?;
     let latest = ports.now().plus(QueuedEmail::MAX_LIFETIME);
     let not_after = expires.map_or(latest, |expires| expires.min(latest));
-    Ok(ReminderOutcome::Due(TaskEmail { subject: person.subject, content, not_after }))
+    Ok(ReminderOutcome::Due(TaskEmail { subject: candidate.subject, content, not_after }))
 }
 
-async fn is_left_out(rule: &ReminderRule, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
-    let here = rule.except.iter().filter(|group| group.connection == matched.record.user.connection);
-    let groups: Vec<DistinguishedName> = here.map(|group| group.group.clone()).collect();
+async fn is_excluded(rule: &ReminderRule, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
+    let local_groups = rule.except.iter().filter(|group| group.connection == matched.record.user.connection);
+    let groups: Vec<DistinguishedName> = local_groups.map(|group| group.group.clone()).collect();
     if groups.is_empty() {
         return Ok(false);
     }
-    let belonging = matched.directory.belonging(&matched.record, &groups, &[]).await?;
-    for group in &belonging.gone {
+    let membership = matched.directory.read_memberships(&matched.record, &groups, &[]).await?;
+    for group in &membership.not_found {
         tracing::warn!(%group, "a group that is excluded from reminders does not exist");
     }
-    Ok(!belonging.to.is_empty())
+    Ok(!membership.member_of.is_empty())
 }
 
 /// Chooses the invitation or reminder for a user, if they still have to register or update and the time has come.
-async fn called(
+async fn choose_registration_template(
     ports: &Ports,
     plan: &TaskPlan,
     policy: &ManagementPolicy,
     rule: &ReminderRule,
     matched: &DirectoryMatch,
-    person: &ReminderCandidate,
+    candidate: &ReminderCandidate,
 ) -> Result<Option<EmailTemplate>, DirectoryError> {
     let Some(round) = plan.rounds.get(&policy.id) else { return Ok(None) };
     let user = &matched.record.user;
     let stored = profile_store::read(ports, &*matched.directory, user).await?;
-    let state = ports.consensus.local();
-    let subject = person.subject;
-    let has_enough = user_methods::are_enough(policy, &state, subject, stored.has_private_address());
+    let state = ports.consensus.local_state();
+    let subject = candidate.subject;
+    let has_enough = user_methods::has_enough_methods(policy, &state, subject, stored.has_private_address());
     let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
     let user = UserRegistration { subject, is_registered: has_answers || has_enough, has_answers };
     let can_reset =
-        state.config().is_none_or(|config| ResetProofs::of(config, policy).are_passed_by(&state, user));
-    let lack = match stored {
+        state.config().is_none_or(|config| ResetProofs::new(config, policy).is_satisfied_by(&state, user));
+    let gap = match stored {
         _ if !can_reset => ProfileGap::Missing,
         _ if has_enough => return Ok(None),
-        StoredProfile::Profile(RegisteredProfile { profile, made_under })
-            if has_answers && user_methods::answers_count(policy, &state, subject) =>
+        StoredProfile::Profile(RegisteredProfile { profile, requirements })
+            if has_answers && user_methods::are_answers_sufficient(policy, &state, subject) =>
         {
-            if policy.qa.is_satisfied_by(&profile, made_under) {
+            if policy.qa.is_satisfied_by(&profile, requirements) {
                 return Ok(None);
             }
             ProfileGap::Outdated
@@ -267,9 +273,9 @@ async fn called(
         | StoredProfile::Foreign => ProfileGap::Missing,
     };
     // A change of the list of methods invites again.
-    let since = if policy.methods.is_some() { ProfileGap::Outdated } else { lack };
-    let call = plan.call(rule, round.invites_at(since, person.at));
-    Ok(call.map(|call| match (lack, call) {
+    let schedule_gap = if policy.methods.is_some() { ProfileGap::Outdated } else { gap };
+    let notice_kind = plan.due_notice(rule, round.invites_at(schedule_gap, candidate.at));
+    Ok(notice_kind.map(|notice_kind| match (gap, notice_kind) {
         (ProfileGap::Missing, ProfileNoticeKind::Invitation) => EmailTemplate::RegistrationInvitation,
         (ProfileGap::Missing, ProfileNoticeKind::Reminder) => EmailTemplate::RegistrationReminder,
         (ProfileGap::Outdated, ProfileNoticeKind::Invitation) => EmailTemplate::UpdateInvitation,

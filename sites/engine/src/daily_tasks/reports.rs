@@ -5,7 +5,7 @@ use crate::ports::Ports;
 use crate::profiles::census;
 use crate::reports;
 use passquorum_domain::config::{PeriodDirection, RealmConfig};
-use passquorum_domain::email::{EmailAddress, EmailMessage, EmailSettings, escaped};
+use passquorum_domain::email::{EmailAddress, EmailMessage, EmailSettings, escape_html};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskCount, TaskRun};
@@ -16,50 +16,50 @@ use passquorum_domain::types::time::Span;
 use passquorum_reports::{Calendar, ReportData, ReportQuery, RowRange};
 use zeroize::Zeroizing;
 
-const EMAIL_ROWS: RowRange = RowRange { skip: 0, most: 50 };
+const EMAIL_ROWS: RowRange = RowRange { skip: 0, limit: 50 };
 /// The most bytes of rows in a mail, as text and as HTML. JSON can double them, and the outbox takes 32 KiB.
 const MAX_TABLE_BYTES: usize = 14_000;
 const EMAIL_TTL: Span = Span::days(1);
 
 /// Queues each report for each recipient. The ids of the mails follow from the run, so a new leader queues only those that are missing.
-pub(super) async fn mail(ports: &Ports, run: &TaskRun) -> Result<TaskCount, AppError> {
+pub(super) async fn queue_emails(ports: &Ports, run: &TaskRun) -> Result<TaskCount, AppError> {
     let config = ports.current_config().await?;
-    let (wanted, Some(settings)) = (&config.general.reports, &config.general.mail) else {
+    let (report_settings, Some(settings)) = (&config.general.reports, &config.general.email) else {
         return Ok(TaskCount::default());
     };
     census::refresh(ports, census::MAX_CENSUS_AGE).await?;
-    let today = Calendar::of(&config).day(run.begun_at);
-    for kind in &wanted.mailed {
+    let today = Calendar::from_config(&config).day(run.started_at);
+    for kind in &report_settings.mailed {
         let day = if kind.direction() == Some(PeriodDirection::Past) { today.plus(-1) } else { today };
-        let query = ReportQuery::around(*kind, day, wanted.days);
-        let table = reports::table(ports, &config, &query, EMAIL_ROWS).await?;
-        for to in &wanted.recipients {
-            let of = ports
+        let query = ReportQuery::for_days(*kind, day, report_settings.days);
+        let table = reports::build_report(ports, &config, &query, EMAIL_ROWS).await?;
+        for to in &report_settings.recipients {
+            let email_key = ports
                 .vault
                 .keyed_hash(KeyPurpose::History, format!("mail {} {to}", kind.name()).as_bytes())?;
-            let id = DailyTask::Reports.mail(run.plan.number, of);
-            if ports.current().await?.mail(id).is_some() {
+            let id = DailyTask::Reports.email_id(run.plan.number, email_key);
+            if ports.current_state().await?.email(id).is_some() {
                 continue;
             }
-            let mail = written(ports, &config, settings, id, to, &query, &table);
-            let clear = Zeroizing::new(serde_json::to_vec(&mail).map_err(AppError::internal)?);
-            let content = ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &clear)?;
+            let email = render_email(ports, &config, settings, id, to, &query, &table);
+            let plaintext = Zeroizing::new(serde_json::to_vec(&email).map_err(AppError::internal)?);
+            let content = ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &plaintext)?;
             ports
-                .record(
+                .record_audit(
                     Actor::Realm,
                     AuditEvent::ReportRead,
                     None,
-                    &format!("{}, mailed to {to}", mail.subject),
+                    &format!("{}, mailed to {to}", email.subject),
                 )
                 .await?;
             let not_after = ports.now().plus(EMAIL_TTL);
             ports.commit(Actor::Realm, Action::QueueMail { id, subject: None, content, not_after }).await?;
         }
     }
-    Ok(TaskCount { people: wanted.recipients.len() as u64, ..TaskCount::default() })
+    Ok(TaskCount { people: report_settings.recipients.len() as u64, ..TaskCount::default() })
 }
 
-fn written(
+fn render_email(
     ports: &Ports,
     config: &RealmConfig,
     settings: &EmailSettings,
@@ -68,8 +68,9 @@ fn written(
     query: &ReportQuery,
     table: &ReportData,
 ) -> EmailMessage {
-    let state = ports.consensus.local();
-    let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.trim_end_matches('/'));
+    let state = ports.consensus.local_state();
+    let site =
+        state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.trim_end_matches('/'));
     let link = format!(
         "{site}/admin/reports/show?report={}&from={}&to={}",
         query.kind.name(),
@@ -77,46 +78,47 @@ fn written(
         query.period.last
     );
     let subject = format!("{}: {query}", config.general.organisation);
-    let (mut text, mut html) = row("th", &table.columns);
-    let mut shown = 0;
+    let (mut text, mut html) = render_row("th", &table.columns);
+    let mut row_count = 0;
     for cells in &table.rows {
-        let (line, markup) = row("td", &cells.iter().map(|cell| table.shown(cell)).collect::<Vec<_>>());
+        let (line, markup) =
+            render_row("td", &cells.iter().map(|cell| table.format_cell(cell)).collect::<Vec<_>>());
         if text.len() + html.len() + line.len() + markup.len() > MAX_TABLE_BYTES {
             break;
         }
         text.push_str(&line);
         html.push_str(&markup);
-        shown += 1;
+        row_count += 1;
     }
-    let end = match shown {
+    let footer = match row_count {
         _ if table.rows.is_empty() => "The report has no rows. It is on the Admin site:".to_owned(),
-        shown if table.has_more || shown < table.rows.len() => {
+        row_count if table.has_more || row_count < table.rows.len() => {
             format!(
-                "These are the first {shown} rows. The whole report is on the Admin site, also as CSV and XLSX:"
+                "These are the first {row_count} rows. The whole report is on the Admin site, also as CSV and XLSX:"
             )
         }
         _ => "The report is on the Admin site too, also as CSV and XLSX:".to_owned(),
     };
-    let end = table.warning().map_or_else(|| end.clone(), |warning| format!("{warning} {end}"));
+    let footer = table.warning().map_or_else(|| footer.clone(), |warning| format!("{warning} {footer}"));
     EmailMessage {
         to: to.clone(),
         message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
         written_at: ports.now(),
         language: Language::english(),
-        text: format!("{subject}\n\n{text}\n{end}\n{link}\n"),
+        text: format!("{subject}\n\n{text}\n{footer}\n{link}\n"),
         html: format!(
             "<!DOCTYPE html>\n<html lang=\"en\"><body>\n<p>{}</p>\n<table cellpadding=\"4\">\n{html}</table>\n<p>{end} <a href=\"{link}\">{link}</a></p>\n</body></html>\n",
-            escaped(&subject),
-            end = escaped(&end),
-            link = escaped(&link),
+            escape_html(&subject),
+            end = escape_html(&footer),
+            link = escape_html(&link),
         ),
         subject,
     }
 }
 
 /// A row as a line of text and as HTML.
-fn row(tag: &str, cells: &[impl AsRef<str>]) -> (String, String) {
+fn render_row(tag: &str, cells: &[impl AsRef<str>]) -> (String, String) {
     let cells: Vec<_> = cells.iter().map(|cell| cell.as_ref().replace(char::is_control, " ")).collect();
-    let markup: Vec<_> = cells.iter().map(|cell| format!("<{tag}>{}</{tag}>", escaped(cell))).collect();
+    let markup: Vec<_> = cells.iter().map(|cell| format!("<{tag}>{}</{tag}>", escape_html(cell))).collect();
     (cells.join(" | ") + "\n", format!("<tr align=\"left\">{}</tr>\n", markup.concat()))
 }

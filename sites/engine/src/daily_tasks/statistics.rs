@@ -9,43 +9,53 @@ use passquorum_domain::config::DomainConnection;
 use passquorum_domain::state::daily_task::{PolicyStatistics, UserStatistics};
 use passquorum_domain::types::feature_level::FeatureLevel;
 
-pub(super) async fn count(ports: &Ports) -> Result<UserStatistics, AppError> {
+pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppError> {
     let config = ports.current_config().await?;
     let (UserCount { users, unserved, policies, left_out, .. }, census) =
-        user_count::with_users(ports, &config).await?;
-    let local = ports.consensus.local();
-    let served = || census.iter().filter(|user| user.policy.is_some());
-    let having =
-        |kind| (kind, served().filter(|user| credentials::has(&local, user.subject, kind)).count() as u64);
-    let with_credentials =
-        CredentialKind::ALL.into_iter().filter(|_| ports.is_at(FeatureLevel::EIGHTH)).map(having).collect();
-    if let Err(error) = ports.history.keep_users(census).await {
+        user_count::take_census(ports, &config).await?;
+    let local = ports.consensus.local_state();
+    let served_users = || census.iter().filter(|user| user.policy.is_some());
+    let count_with = |kind| {
+        (
+            kind,
+            served_users().filter(|user| credentials::has_usable(&local, user.subject, kind)).count() as u64,
+        )
+    };
+    let with_credentials = CredentialKind::ALL
+        .into_iter()
+        .filter(|_| ports.has_level(FeatureLevel::EIGHTH))
+        .map(count_with)
+        .collect();
+    if let Err(error) = ports.history.store_users(census).await {
         tracing::warn!(%error, "the history did not take the census; the next report takes another one");
     }
     let with_questions = policies.iter().map(|policy| policy.with_profile).sum();
-    let of_policy =
+    let to_statistics =
         |PolicyCount { id, users, registered, can_reset, must_update, locked, .. }| PolicyStatistics {
             policy: id,
             users,
             registered,
-            can_reset: ports.is_at(FeatureLevel::EIGHTH).then_some(can_reset),
+            can_reset: ports.has_level(FeatureLevel::EIGHTH).then_some(can_reset),
             must_update,
             locked,
         };
-    let is_left_out =
-        |connection: &&DomainConnection| left_out.iter().any(|out| out.domain == connection.alias);
-    let counted = UserStatistics {
+    let is_skipped =
+        |connection: &&DomainConnection| left_out.iter().any(|skipped| skipped.domain == connection.alias);
+    let statistics = UserStatistics {
         counted_at: ports.now(),
         users,
         unserved,
         with_credentials,
-        policies: policies.into_iter().map(of_policy).collect(),
-        left_out: config.connections.iter().filter(is_left_out).map(|connection| connection.id).collect(),
+        policies: policies.into_iter().map(to_statistics).collect(),
+        left_out: config.connections.iter().filter(is_skipped).map(|connection| connection.id).collect(),
         ..UserStatistics::default()
     };
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     if state.level() < FeatureLevel::SEVENTH {
-        return Ok(counted);
+        return Ok(statistics);
     }
-    Ok(UserStatistics { with_questions: Some(with_questions), ..counted.following(state.statistics()) })
+    Ok(UserStatistics {
+        with_questions: Some(with_questions),
+        ..statistics.with_trend_from(state.statistics())
+    })
 }

@@ -14,17 +14,17 @@ impl FieldErrors {
     }
 
     /// Returns the value of a field, or adds its error.
-    pub fn take<T>(&mut self, field: &str, value: Result<T, MessageKey>) -> Option<T> {
+    pub fn check<T>(&mut self, field: &str, value: Result<T, MessageKey>) -> Option<T> {
         value.map_err(|message| self.add(field, message)).ok()
     }
 
     /// Sorts the problems by the place of their fields in the form.
-    pub fn order_by<K: Ord>(&mut self, place: impl Fn(&str) -> K) {
-        self.0.sort_by_key(|(field, _)| place(field));
+    pub fn sort_by_field<K: Ord>(&mut self, sort_key: impl Fn(&str) -> K) {
+        self.0.sort_by_key(|(field, _)| sort_key(field));
     }
 
-    pub fn extend(&mut self, more: Self) {
-        self.0.extend(more.0);
+    pub fn extend(&mut self, other: Self) {
+        self.0.extend(other.0);
     }
 
     pub fn is_empty(&self) -> bool {
@@ -36,15 +36,15 @@ impl FieldErrors {
     }
 
     /// Translates all messages.
-    pub fn said_in(mut self, texts: &Texts) -> Self {
+    pub fn localize(mut self, texts: &Texts) -> Self {
         for (_, message) in &mut self.0 {
-            *message = message.said_in(texts);
+            *message = message.localize(texts);
         }
         self
     }
 
     /// The first problem of a field.
-    pub fn of(&self, field: &str) -> Option<&Message> {
+    pub fn for_field(&self, field: &str) -> Option<&Message> {
         self.0.iter().find(|(name, _)| name == field).map(|(_, message)| message)
     }
 }

@@ -41,15 +41,15 @@ enum LinkDestination {
 
 /// Where a link goes, and from when it works.
 pub struct LinkOptions {
-    to: LinkDestination,
+    destination: LinkDestination,
     /// None for at once.
-    day: Option<Date>,
+    first_day: Option<Date>,
     language: Option<Language>,
 }
 
 impl LinkOptions {
     /// Reads what the sender has typed. Returns none if that has problems.
-    pub fn read(
+    pub fn parse(
         config: &RealmConfig,
         settings: &FirstPasswordSettings,
         to: &str,
@@ -59,7 +59,7 @@ impl LinkOptions {
     ) -> Option<Self> {
         let provider = settings.provider.as_ref().and_then(|name| config.general.factors.provider(name));
         let to = match (to.trim(), provider) {
-            (to, _) if to.contains('@') && config.general.mail.is_none() => {
+            (to, _) if to.contains('@') && config.general.email.is_none() => {
                 Err(MessageKey("link-no-mail-server"))
             }
             (to, _) if to.contains('@') => {
@@ -71,13 +71,14 @@ impl LinkOptions {
                 .map_err(|_| MessageKey("link-not-a-number")),
         };
         let day = day.filter(|day| !day.trim().is_empty()).map(|day| Date::try_from(day.to_owned()));
-        let to = problems.take(RECIPIENT_FIELD, to);
-        let day = problems.take(VALID_FROM_FIELD, day.transpose().map_err(|_| MessageKey("link-not-a-date")));
-        Some(Self { to: to?, day: day?, language })
+        let to = problems.check(RECIPIENT_FIELD, to);
+        let day =
+            problems.check(VALID_FROM_FIELD, day.transpose().map_err(|_| MessageKey("link-not-a-date")));
+        Some(Self { destination: to?, first_day: day?, language })
     }
 
     fn address(&self) -> String {
-        match &self.to {
+        match &self.destination {
             LinkDestination::Email(address) => address.to_string(),
             LinkDestination::Phone(_, number) => number.canonical(),
         }
@@ -101,56 +102,59 @@ pub struct SentLink {
 }
 
 /// The user with this name, and the settings of their policy. For programs, which have seen no page of the user.
-pub async fn find(ports: &Ports, name: &LoginName) -> Result<(UserRef, FirstPasswordSettings), AppError> {
-    let state = ports.current().await?;
+pub async fn find_user(
+    ports: &Ports,
+    name: &LoginName,
+) -> Result<(UserRef, FirstPasswordSettings), AppError> {
+    let state = ports.current_state().await?;
     let UserMatch::One(matches) = users::find(ports, state.config().ok_or(Rejection::NoRealm)?, name).await?
     else {
         return Err(AppError::new(ErrorCode::NotFound)
-            .saying("No single user has this name. Use DOMAIN\\name or the user principal name."));
+            .with_message("No single user has this name. Use DOMAIN\\name or the user principal name."));
     };
-    let account = NewAccount::of(ports, &state, &matches.first.record.user).await?.map_err(forbidden)?;
+    let account = NewAccount::check(ports, &state, &matches.first.record.user).await?.map_err(forbidden)?;
     Ok((account.record.user, account.policy.first_password.clone()))
 }
 
-pub async fn send(
+pub async fn send_link(
     app: &App,
     sender: LinkSender,
     user: &UserRef,
-    order: LinkOptions,
+    options: LinkOptions,
 ) -> Result<SentLink, AppError> {
     let ports = &app.ports;
-    let state = app.ports.current().await?;
+    let state = app.ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let account = NewAccount::of(ports, &state, user).await?.map_err(forbidden)?;
+    let account = NewAccount::check(ports, &state, user).await?.map_err(forbidden)?;
     let NewAccount { policy, ref record, subject, .. } = account;
-    notify::required(config, policy, policy.notices, record)?;
-    let (from, until) = validity(config, &account, order.day, ports.now())?;
+    notify::ensure_notifiable(config, policy, policy.notices, record)?;
+    let (from, until) = validity_period(config, &account, options.first_day, ports.now())?;
 
     // A repeated request gets the same link, and the same ids for its mail or message.
-    let named = ("passquorum link", sender.request, subject, order.address(), order.day);
-    let named = serde_json::to_vec(&named).map_err(AppError::internal)?;
-    let drawn = Zeroizing::new(ports.vault.keyed_hash(KeyPurpose::Passcode, &named)?.0);
-    let code = LinkCode(user.guid, Zeroizing::new(drawn.first_chunk().copied().unwrap_or_default()));
-    let id = uuid::Builder::from_random_bytes(drawn.last_chunk().copied().unwrap_or_default()).into_uuid();
-    let node = state.instance(ports.consensus.node()).map(|node| node.site_url.clone());
+    let hash_input = ("passquorum link", sender.request, subject, options.address(), options.first_day);
+    let hash_input = serde_json::to_vec(&hash_input).map_err(AppError::internal)?;
+    let derived = Zeroizing::new(ports.vault.keyed_hash(KeyPurpose::Passcode, &hash_input)?.0);
+    let code = LinkCode(user.guid, Zeroizing::new(derived.first_chunk().copied().unwrap_or_default()));
+    let id = uuid::Builder::from_random_bytes(derived.last_chunk().copied().unwrap_or_default()).into_uuid();
+    let node = state.instance(ports.consensus.node_id()).map(|node| node.site_url.clone());
     let site = policy.first_password.address.as_ref().map(ToString::to_string).or(node).unwrap_or_default();
     let link =
-        Zeroizing::new(format!("{}{LINK_PATH}?{CODE_FIELD}={}", site.trim_end_matches('/'), *code.text()));
+        Zeroizing::new(format!("{}{LINK_PATH}?{CODE_FIELD}={}", site.trim_end_matches('/'), *code.encode()));
 
-    let mail = match (&order.to, &config.general.mail) {
+    let email = match (&options.destination, &config.general.email) {
         (LinkDestination::Email(to), Some(settings)) => {
-            let values = notify::about(ports, record, "")
+            let values = notify::user_parameters(ports, record, "")
                 .with(EmailParameter::Link, &link)
                 .with_time(EmailParameter::ValidFrom, from)
                 .with_time(EmailParameter::Expires, until);
             let draft = EmailDraft {
                 template: EmailTemplate::FirstPassword,
-                language: order.language.as_ref(),
+                language: options.language.as_ref(),
                 values: &values,
             };
             Some(SealedEmail {
                 id: EmailId(id),
-                content: notify::written_as(EmailId(id), ports, settings, to.clone(), draft)?,
+                content: notify::seal_email_with_id(EmailId(id), ports, settings, to.clone(), draft)?,
             })
         }
         (LinkDestination::Email(_), None) => {
@@ -160,30 +164,30 @@ pub async fn send(
     };
     let secret = code.hash(ports)?;
     let terms = LinkTerms { connection: record.user.connection, from };
-    let new = NewLink { subject, secret, terms, until, password: account.password(), mail };
-    let note = format!("to {} for {}", order.address(), sender.note);
-    let (valid_from, valid_until) = store(ports, &sender, new, &note).await?;
+    let new_link = NewLink { subject, secret, terms, until, password: account.password_date(), mail: email };
+    let note = format!("to {} for {}", options.address(), sender.note);
+    let (valid_from, valid_until) = store_link(ports, &sender, new_link, &note).await?;
 
-    if let LinkDestination::Phone(provider, number) = &order.to {
+    if let LinkDestination::Phone(provider, number) = &options.destination {
         let message = MessageKey("link-message")
             .with("organisation", config.general.organisation.clone())
             .with("from", from)
-            .with("link", factors::ProviderParameter::Code.written().to_owned());
-        let message = TextMessage { secret: link, message, texts: app.texts_in(order.language.as_ref()) };
+            .with("link", factors::ProviderParameter::Code.as_str().to_owned());
+        let message = TextMessage { secret: link, message, texts: app.texts_in(options.language.as_ref()) };
         let exchanges = ExchangeRunner { ports, subject, actor: sender.actor.clone(), note, until };
-        let sent = send_text(app, &exchanges, ExchangeId(id), provider, number, message).await;
-        withdraw_unsent(ports, &sender, subject, sent).await?;
+        let send_result = send_text(app, &exchanges, ExchangeId(id), provider, number, message).await;
+        withdraw_if_unsent(ports, &sender, subject, send_result).await?;
     }
-    Ok(SentLink { account: record.account.clone(), to: order.address(), valid_from, valid_until })
+    Ok(SentLink { account: record.account.clone(), to: options.address(), valid_from, valid_until })
 }
 
-fn validity(
+fn validity_period(
     config: &RealmConfig,
     account: &NewAccount<'_>,
     day: Option<Date>,
     now: Timestamp,
 ) -> Result<(Timestamp, Timestamp), AppError> {
-    let from = day.map_or(now, |day| config.general.daily_tasks.start_of(day).max(now));
+    let from = day.map_or(now, |day| config.general.daily_tasks.start_of_day(day).max(now));
     if from >= account.new_until {
         return Err(AppError::bad_input(MessageKey("link-too-late").with("until", account.new_until)));
     }
@@ -191,36 +195,41 @@ fn validity(
 }
 
 /// Returns the validity that the realm holds, which is that of the first try if this is a repetition.
-async fn store(
+async fn store_link(
     ports: &Ports,
     sender: &LinkSender,
-    new: NewLink,
+    new_link: NewLink,
     note: &str,
 ) -> Result<(Timestamp, Timestamp), AppError> {
-    let subject = new.subject;
-    let secret = new.secret;
-    let issue = Action::IssueFirstPasswordLink(Box::new(new));
-    ports.commit_as(sender.request, sender.actor.clone(), issue, Some(ports.seal_detail(note)?)).await?;
-    let state =
-        ports.current().await.map_err(|failure| AppError::new(ErrorCode::UnknownOutcome).because(failure))?;
-    let held = state.passcode(subject, ports.now()).filter(|held| held.secret == secret);
-    held.and_then(|held| Some((held.link?.from, held.until)))
+    let subject = new_link.subject;
+    let secret = new_link.secret;
+    let action = Action::IssueFirstPasswordLink(Box::new(new_link));
+    ports
+        .commit_with_id(sender.request, sender.actor.clone(), action, Some(ports.seal_detail(note)?))
+        .await?;
+    let state = ports
+        .current_state()
+        .await
+        .map_err(|error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error))?;
+    let passcode = state.passcode(subject, ports.now()).filter(|passcode| passcode.secret == secret);
+    passcode
+        .and_then(|passcode| Some((passcode.link?.from, passcode.until)))
         .ok_or_else(|| AppError::new(ErrorCode::TicketUsed))
 }
 
 /// The sender reads that the message failed, so a message that arrives all the same must not work.
-async fn withdraw_unsent(
+async fn withdraw_if_unsent(
     ports: &Ports,
     sender: &LinkSender,
     subject: KeyedHash,
-    sent: Result<(), AppError>,
+    send_result: Result<(), AppError>,
 ) -> Result<(), AppError> {
-    if sent.as_ref().is_err_and(|failure| failure.code == ErrorCode::ServiceFailed) {
+    if send_result.as_ref().is_err_and(|error| error.code == ErrorCode::ServiceFailed) {
         passcodes::withdraw(ports, &sender.actor, subject, &sender.note).await?;
     }
-    sent
+    send_result
 }
 
-fn forbidden(why: MessageKey) -> AppError {
-    AppError::new(ErrorCode::Forbidden).saying(why)
+fn forbidden(reason: MessageKey) -> AppError {
+    AppError::new(ErrorCode::Forbidden).with_message(reason)
 }

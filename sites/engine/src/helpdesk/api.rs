@@ -8,7 +8,7 @@ mod operator_sign_in;
 
 pub use super::person_json::{OutcomeJson, PersonJson};
 pub use operator_sign_in::{
-    FactorRequest, SessionResponse, SignInRequest, SignInResponse, pass_factor, sign_in,
+    FactorRequest, SessionResponse, SignInRequest, SignInResponse, sign_in, submit_factor,
 };
 
 use super::lookup::NOT_SERVED;
@@ -27,7 +27,7 @@ use crate::self_service::refusal::ApiRefusal;
 use crate::staff::sign_in::lacks_helpdesk_factor;
 use crate::visitor::session::{OperatorSession, SealedCookie, SealedRun};
 use crate::visitor::{FormData, Visitor};
-use operator_sign_in::needs_second_factor;
+use operator_sign_in::second_factor_error;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -137,49 +137,55 @@ struct TaskFields {
 
 impl TaskFields {
     /// Adds these values to the form.
-    fn onto(self, form: FormData) -> FormData {
+    fn add_to_form(self, form: FormData) -> FormData {
         let Self { new, must_change, computer, challenge, length, hours, credential, to, valid_from } = self;
-        let how = if new.is_some() { "typed" } else { "made" };
+        let password_mode = if new.is_some() { "typed" } else { "made" };
         let must_change = must_change.unwrap_or(true).then(|| "on".to_owned());
         let length = length.unwrap_or(PasscodeText::DEFAULT_LENGTH);
-        form.with("how", Some(how.to_owned()))
+        form.with_field("how", Some(password_mode.to_owned()))
             // A program need not type the password twice.
-            .with("confirm", new.clone())
-            .with("new", new)
-            .with("must-change", must_change)
-            .with(COMPUTER_FIELD, computer)
-            .with(CHALLENGE_FIELD, challenge)
-            .with("length", Some(length.to_string()))
-            .with("hours", hours.map(|hours| hours.to_string()))
-            .with(RECIPIENT_FIELD, to)
-            .with(VALID_FROM_FIELD, valid_from)
-            .with("credential", credential.map(|id| id.to_string()))
+            .with_field("confirm", new.clone())
+            .with_field("new", new)
+            .with_field("must-change", must_change)
+            .with_field(COMPUTER_FIELD, computer)
+            .with_field(CHALLENGE_FIELD, challenge)
+            .with_field("length", Some(length.to_string()))
+            .with_field("hours", hours.map(|hours| hours.to_string()))
+            .with_field(RECIPIENT_FIELD, to)
+            .with_field(VALID_FROM_FIELD, valid_from)
+            .with_field("credential", credential.map(|id| id.to_string()))
     }
 }
 
-pub async fn sign_out(app: &App, visitor: &Visitor, over: SignOutRequest) -> Result<(), ApiRefusal> {
-    let context = context(app, visitor, &over.session, None).await?;
-    let ended = if app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
+pub async fn sign_out(app: &App, visitor: &Visitor, request: SignOutRequest) -> Result<(), ApiRefusal> {
+    let context = open_session(app, visitor, &request.session, None).await?;
+    let result = if app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
         Err(AppError::new(ErrorCode::UpgradeUnfinished))
     } else {
-        context.staff.end(&app.ports, &over.session, "signed out").await
+        context.staff.end(&app.ports, &request.session, "signed out").await
     };
-    ended.map_err(|failure| refusal(&context, &failure))
+    result.map_err(|error| to_refusal(&context, &error))
 }
 
 /// Returns the status of a user.
-pub async fn find(app: &App, visitor: &Visitor, asked: SearchRequest) -> Result<PersonJson, ApiRefusal> {
-    let SearchRequest { session, name, proof } = asked;
-    let context = context(app, visitor, &session, proof).await?;
+pub async fn find_user(
+    app: &App,
+    visitor: &Visitor,
+    request: SearchRequest,
+) -> Result<PersonJson, ApiRefusal> {
+    let SearchRequest { session, name, proof } = request;
+    let context = open_session(app, visitor, &session, proof).await?;
     let texts = &context.texts;
     let form = FormData::from(vec![("name".to_owned(), name)]);
-    match context.search(&form).await.map_err(|failure| refusal(&context, &failure))? {
-        Ok(user) => Ok(PersonJson::of(&context, &user)),
-        Err(NOT_SERVED) => Err(refusal(&context, &AppError::new(ErrorCode::NotFound).saying(NOT_SERVED))),
-        Err(why) => {
+    match context.search(&form).await.map_err(|error| to_refusal(&context, &error))? {
+        Ok(user) => Ok(PersonJson::new(&context, &user)),
+        Err(NOT_SERVED) => {
+            Err(to_refusal(&context, &AppError::new(ErrorCode::NotFound).with_message(NOT_SERVED)))
+        }
+        Err(reason) => {
             let mut problems = FieldErrors::default();
-            problems.add("name", why);
-            Err(ApiRefusal::to_mend(ErrorCode::BadInput, &problems, texts))
+            problems.add("name", reason);
+            Err(ApiRefusal::from_field_errors(ErrorCode::BadInput, &problems, texts))
         }
     }
 }
@@ -188,89 +194,97 @@ pub async fn find(app: &App, visitor: &Visitor, asked: SearchRequest) -> Result<
 pub async fn show_answers(
     app: &App,
     visitor: &Visitor,
-    asked: PersonRequest,
+    request: PersonRequest,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let PersonRequest { session, person } = asked;
-    let (context, form) = about(app, visitor, &session, person, FormData::default()).await?;
+    let PersonRequest { session, person } = request;
+    let (context, form) = open_session_with_user(app, visitor, &session, person, FormData::default()).await?;
     outcome_json(&context, question_verification::show_answers(&context, &form).await)
 }
 
 pub async fn withdraw_passcode(
     app: &App,
     visitor: &Visitor,
-    asked: PersonRequest,
+    request: PersonRequest,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let (context, form) = about(app, visitor, &asked.session, asked.person, FormData::default()).await?;
+    let (context, form) =
+        open_session_with_user(app, visitor, &request.session, request.person, FormData::default()).await?;
     outcome_json(&context, passcode::withdraw(&context, &form).await)
 }
 
 /// Checks what a caller said.
-pub async fn verify(
+pub async fn verify_caller(
     app: &App,
     visitor: &Visitor,
-    said: VerifyCallerRequest,
+    request: VerifyCallerRequest,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let VerifyCallerRequest { session, person, day, answers, knows, method, run, fields, reason } = said;
+    let VerifyCallerRequest { session, person, day, answers, knows, method, run, fields, reason } = request;
     let form = FormData::from(answers.into_iter().chain(fields).collect::<Vec<_>>())
-        .with(factor_verification::METHOD_FIELD, method)
-        .with(factor_verification::RUN_FIELD, run)
-        .with(manual_verification::REASON_FIELD, reason)
-        .with("day", day.map(|day| day.to_string()))
-        .with("knows", knows.map(|knows| if knows { "yes" } else { "no" }.to_owned()));
-    let (context, form) = about(app, visitor, &session, person, form).await?;
+        .with_field(factor_verification::METHOD_FIELD, method)
+        .with_field(factor_verification::RUN_FIELD, run)
+        .with_field(manual_verification::REASON_FIELD, reason)
+        .with_field("day", day.map(|day| day.to_string()))
+        .with_field("knows", knows.map(|knows| if knows { "yes" } else { "no" }.to_owned()));
+    let (context, form) = open_session_with_user(app, visitor, &session, person, form).await?;
     outcome_json(&context, question_verification::verify(&context, &form).await)
 }
 
 /// Does a task. A repeated request with the same `once` does not do it again.
-pub async fn act(
+pub async fn run_task(
     app: &App,
     visitor: &Visitor,
     task: TaskRequest,
-    once: String,
+    idempotency_key: String,
 ) -> Result<OutcomeJson, ApiRefusal> {
     let TaskRequest { session, person, task, fields } = task;
-    let (context, form) =
-        about(app, visitor, &session, person, fields.onto(FormData::default()).with("once", Some(once)))
-            .await?;
-    outcome_json(&context, prepared_task::act(&context, &form, task).await)
+    let (context, form) = open_session_with_user(
+        app,
+        visitor,
+        &session,
+        person,
+        fields.add_to_form(FormData::default()).with_field("once", Some(idempotency_key)),
+    )
+    .await?;
+    outcome_json(&context, prepared_task::run_task(&context, &form, task).await)
 }
 
 /// Runs a workflow. A repeated request with the same `once` does not run it again.
-pub async fn run(
+pub async fn run_workflow(
     app: &App,
     visitor: &Visitor,
-    asked: WorkflowRequest,
-    once: String,
+    request: WorkflowRequest,
+    idempotency_key: String,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let WorkflowRequest { session, person, workflow, first, fields } = asked;
-    let form = fields.onto(FormData::from(first.into_iter().collect::<Vec<_>>()));
-    let form = form.with("once", Some(once)).with("workflow", Some(workflow.to_string()));
-    let (context, form) = about(app, visitor, &session, person, form).await?;
+    let WorkflowRequest { session, person, workflow, first, fields } = request;
+    let form = fields.add_to_form(FormData::from(first.into_iter().collect::<Vec<_>>()));
+    let form =
+        form.with_field("once", Some(idempotency_key)).with_field("workflow", Some(workflow.to_string()));
+    let (context, form) = open_session_with_user(app, visitor, &session, person, form).await?;
     outcome_json(&context, workflow::run(&context, &Arc::new(form)).await)
 }
 
 /// Opens the session of an operator.
-async fn context(
+async fn open_session(
     app: &App,
     visitor: &Visitor,
     session: &str,
     proof: Option<String>,
 ) -> Result<OperatorContext, ApiRefusal> {
     let ports = &app.ports;
-    let refused =
-        |failure: AppError| ApiRefusal::of(&failure, visitor.request(), &Texts::english(), ports.now());
-    let over = || {
-        let why = "The session has ended or belongs to another token. Sign in again.";
-        refused(AppError::new(ErrorCode::SessionExpired).saying(why))
+    let refuse = |error: AppError| {
+        ApiRefusal::from_error(&error, visitor.request_id(), &Texts::english(), ports.now())
+    };
+    let expired = || {
+        let reason = "The session has ended or belongs to another token. Sign in again.";
+        refuse(AppError::new(ErrorCode::SessionExpired).with_message(reason))
     };
     let OperatorSession { staff, language } =
-        SealedCookie::Operator.open(ports, visitor.browser(), session).ok_or_else(over)?;
-    let state = ports.current().await.map_err(refused)?;
+        SealedCookie::Operator.open(ports, visitor.browser(), session).ok_or_else(expired)?;
+    let state = ports.current_state().await.map_err(refuse)?;
     if staff.has_ended(ports, &state, session) {
-        return Err(over());
+        return Err(expired());
     }
     if state.config().is_some_and(|config| lacks_helpdesk_factor(config, &staff)) {
-        return Err(refused(needs_second_factor()));
+        return Err(refuse(second_factor_error()));
     }
     let texts = app.texts_in(language.as_ref());
     let proofs = proof.into_iter().collect();
@@ -278,27 +292,30 @@ async fn context(
 }
 
 /// Opens the session, and adds the user to the form.
-async fn about(
+async fn open_session_with_user(
     app: &App,
     visitor: &Visitor,
     session: &str,
     PersonRef { name, guid, proof }: PersonRef,
     form: FormData,
 ) -> Result<(OperatorContext, FormData), ApiRefusal> {
-    Ok((context(app, visitor, session, proof).await?, form.with("name", Some(name)).with("guid", Some(guid))))
+    Ok((
+        open_session(app, visitor, session, proof).await?,
+        form.with_field("name", Some(name)).with_field("guid", Some(guid)),
+    ))
 }
 
 fn outcome_json(context: &OperatorContext, outcome: HelpdeskOutcome) -> Result<OutcomeJson, ApiRefusal> {
-    let (user, said) = outcome.map_err(|failure| refusal(context, &failure))?;
-    match said.code {
-        Some(code) if !said.problems.is_empty() => {
-            let run = said.asking.map(|asking| SealedRun(asking.run));
-            Err(ApiRefusal { run, ..ApiRefusal::to_mend(code, &said.problems, &context.texts) })
+    let (user, report) = outcome.map_err(|error| to_refusal(context, &error))?;
+    match report.code {
+        Some(code) if !report.problems.is_empty() => {
+            let run = report.prompt.map(|prompt| SealedRun(prompt.run));
+            Err(ApiRefusal { run, ..ApiRefusal::from_field_errors(code, &report.problems, &context.texts) })
         }
-        _ => Ok(OutcomeJson::of(context, &user, said)),
+        _ => Ok(OutcomeJson::new(context, &user, report)),
     }
 }
 
-fn refusal(context: &OperatorContext, failure: &AppError) -> ApiRefusal {
-    ApiRefusal::of(failure, context.visitor.request(), &context.texts, context.app.ports.now())
+fn to_refusal(context: &OperatorContext, error: &AppError) -> ApiRefusal {
+    ApiRefusal::from_error(error, context.visitor.request_id(), &context.texts, context.app.ports.now())
 }

@@ -39,7 +39,7 @@ pub enum CallerStatus {
 
 impl CallerStatus {
     /// Whether the operator may do tasks.
-    pub fn may_be_helped(&self) -> bool {
+    pub fn allows_tasks(&self) -> bool {
         match self {
             Self::VerificationNotRequired | Self::Verified(_) => true,
             Self::Unverified(_) | Self::AnswersRevealed(_) | Self::NoQuestions => false,
@@ -69,39 +69,40 @@ pub struct OperatorCallerPair {
 #[derive(Serialize, Deserialize)]
 pub struct VerificationProof {
     pub pair: OperatorCallerPair,
-    pub by: CallerVerification,
+    #[serde(rename = "by")]
+    pub settings: CallerVerification,
     pub at: Timestamp,
-    #[serde(default)]
-    pub way: VerificationMethod,
+    #[serde(rename = "way", default)]
+    pub method: VerificationMethod,
 }
 
 impl VerificationProof {
     /// Whether it still meets the present settings of the policy.
-    fn suffices(
+    fn is_sufficient(
         &self,
         policy: &ManagementPolicy,
         settings: CallerVerification,
         is_privileged: bool,
         now: Timestamp,
     ) -> bool {
-        let is_allowed = match &self.way {
+        let is_allowed = match &self.method {
             VerificationMethod::Questions => {
-                let by = CallerVerification {
+                let proof_settings = CallerVerification {
                     questions: settings.questions,
                     valid_for: settings.valid_for,
-                    ..self.by
+                    ..self.settings
                 };
-                by == settings && (1..=self.by.questions).contains(&settings.questions)
+                proof_settings == settings && (1..=self.settings.questions).contains(&settings.questions)
             }
-            VerificationMethod::Method(factor) => policy.caller_factors().any(|one| one == factor),
-            VerificationMethod::Another => allows_another_way(&policy.helpdesk, is_privileged),
+            VerificationMethod::Method(factor) => policy.caller_factors().any(|allowed| allowed == factor),
+            VerificationMethod::Another => allows_manual_verification(&policy.helpdesk, is_privileged),
         };
         is_allowed && now < self.at.plus(settings.valid_for)
     }
 }
 
 /// Whether the operator's word is enough. It never is for staff.
-pub fn allows_another_way(helpdesk: &HelpdeskPolicy, is_privileged: bool) -> bool {
+pub fn allows_manual_verification(helpdesk: &HelpdeskPolicy, is_privileged: bool) -> bool {
     helpdesk.another_way && !is_privileged
 }
 
@@ -110,18 +111,18 @@ pub struct CallerChallenge {
     /// The day on which these questions were chosen. The form sends it back.
     pub day: u64,
     pub settings: CallerVerification,
-    pub asked: Vec<CallerQuestion>,
+    pub questions: Vec<CallerQuestion>,
     pub person: CallerProfile,
 }
 
 pub struct CallerQuestion {
     pub text: String,
     /// Its position in the profile.
-    pub place: usize,
+    pub index: usize,
     /// The requested characters of the answer, counted from 1. Empty for the whole answer.
-    pub characters: Vec<usize>,
+    pub char_positions: Vec<usize>,
     /// The answer in clear, if characters of it are compared or the operator sees it.
-    pub kept: Option<SecurityAnswer>,
+    pub stored_answer: Option<SecurityAnswer>,
 }
 
 #[derive(Clone)]
@@ -133,61 +134,61 @@ pub struct CallerProfile {
 
 impl CallerChallenge {
     /// Whether the operator is shown the answers.
-    pub fn shows(&self) -> bool {
-        self.settings.how == CallerCheck::OperatorSees
+    pub fn reveals_answers(&self) -> bool {
+        self.settings.check == CallerCheck::OperatorSees
     }
 
-    pub fn asks_characters(&self) -> bool {
-        matches!(self.settings.how, CallerCheck::Characters(_))
+    pub fn checks_characters(&self) -> bool {
+        matches!(self.settings.check, CallerCheck::Characters(_))
     }
 }
 
 impl CallerQuestion {
     /// The label of the form field: the question, or the question and the requested characters.
     pub fn label(&self, texts: &Texts) -> String {
-        let question = texts.written(&self.text);
-        let numbers: Vec<_> = self.characters.iter().map(ToString::to_string).collect();
+        let question = texts.translate_default(&self.text);
+        let numbers: Vec<_> = self.char_positions.iter().map(ToString::to_string).collect();
         match numbers.split_last() {
             None => question,
-            Some((only, [])) => {
-                texts.say(&MessageKey("verify-one-character").with("number", only).with("question", question))
-            }
+            Some((only, [])) => texts
+                .format(&MessageKey("verify-one-character").with("number", only).with("question", question)),
             Some((last, rest)) => {
                 let message = MessageKey("verify-these-characters").with("numbers", rest.join(", "));
-                texts.say(&message.with("last", last).with("question", question))
+                texts.format(&message.with("last", last).with("question", question))
             }
         }
     }
 
     /// The requested characters of the kept answer.
-    pub fn expected(&self) -> Option<Zeroizing<String>> {
-        let letters = letters(self.kept.as_ref()?);
-        let wanted = |place: &usize| place.checked_sub(1).and_then(|place| letters.chars().nth(place));
-        Some(self.characters.iter().filter_map(wanted).collect::<String>().into())
+    pub fn expected_characters(&self) -> Option<Zeroizing<String>> {
+        let characters = answer_characters(self.stored_answer.as_ref()?);
+        let char_at =
+            |position: &usize| position.checked_sub(1).and_then(|position| characters.chars().nth(position));
+        Some(self.char_positions.iter().filter_map(char_at).collect::<String>().into())
     }
 }
 
 /// The letters of an answer as a caller counts them: normalized, without spaces.
-pub fn letters(answer: &SecurityAnswer) -> Zeroizing<String> {
-    Zeroizing::new(answer.lowercased().chars().filter(|letter| *letter != ' ').collect())
+pub fn answer_characters(answer: &SecurityAnswer) -> Zeroizing<String> {
+    Zeroizing::new(answer.lowercased().chars().filter(|character| *character != ' ').collect())
 }
 
 /// How a policy verifies a caller. For staff the caller always says whole answers and the operator never sees them: with these answers an
 /// operator could become an administrator.
-pub fn settings(policy: &ManagementPolicy, is_privileged: bool) -> Option<CallerVerification> {
+pub fn verification_settings(policy: &ManagementPolicy, is_privileged: bool) -> Option<CallerVerification> {
     let settings = policy.helpdesk.verification?;
     let settings =
         if policy.uses_questions() { settings } else { CallerVerification { questions: 0, ..settings } };
-    let is_hidden = is_privileged && settings.how == CallerCheck::OperatorSees;
+    let is_hidden = is_privileged && settings.check == CallerCheck::OperatorSees;
     Some(if is_hidden {
-        CallerVerification { how: CallerCheck::OperatorTypes, ..settings }
+        CallerVerification { check: CallerCheck::OperatorTypes, ..settings }
     } else {
         settings
     })
 }
 
 /// Returns whether the caller is verified or how to do it. `person` is none if the user has no valid profile.
-pub fn caller(
+pub fn status(
     context: &OperatorContext,
     policy: &ManagementPolicy,
     subject: KeyedHash,
@@ -195,27 +196,27 @@ pub fn caller(
     person: Option<CallerProfile>,
 ) -> Result<CallerStatus, AppError> {
     let ports = &context.app.ports;
-    let Some(settings) = settings(policy, is_privileged) else {
+    let Some(settings) = verification_settings(policy, is_privileged) else {
         return Ok(CallerStatus::VerificationNotRequired);
     };
-    let held: Option<(Timestamp, VerificationProof)> = context.brought(SealedCookie::VerifiedCaller);
+    let proof: Option<(Timestamp, VerificationProof)> = context.open_proof(SealedCookie::VerifiedCaller);
     let pair = OperatorCallerPair { operator: context.staff.subject, person: subject, policy: policy.id };
-    let same = |(_, held): &(Timestamp, VerificationProof)| {
-        held.pair == pair && held.suffices(policy, settings, is_privileged, ports.now())
+    let is_valid = |(_, proof): &(Timestamp, VerificationProof)| {
+        proof.pair == pair && proof.is_sufficient(policy, settings, is_privileged, ports.now())
     };
-    if let Some((until, _)) = held.filter(same) {
+    if let Some((until, _)) = proof.filter(is_valid) {
         return Ok(CallerStatus::Verified(until));
     }
     let day = ports.now().0 / QUESTION_ROTATION_INTERVAL.0;
-    let sheet = match person {
-        Some(person) => sheet(context, policy, settings, day, person)?,
+    let challenge = match person {
+        Some(person) => build_challenge(context, policy, settings, day, person)?,
         None => None,
     };
-    Ok(sheet.map_or(CallerStatus::NoQuestions, CallerStatus::Unverified))
+    Ok(challenge.map_or(CallerStatus::NoQuestions, CallerStatus::Unverified))
 }
 
 /// Chooses the questions of one day. Returns none if the profile has too few.
-pub fn sheet(
+pub fn build_challenge(
     context: &OperatorContext,
     policy: &ManagementPolicy,
     settings: CallerVerification,
@@ -224,43 +225,45 @@ pub fn sheet(
 ) -> Result<Option<CallerChallenge>, AppError> {
     let ports = &context.app.ports;
     let language = context.texts.language();
-    let draw = |what: String| {
-        let data = format!("passquorum verification {} {day} {what}", person.subject);
+    let rank_for = |label: String| {
+        let data = format!("passquorum verification {} {day} {label}", person.subject);
         ports.vault.keyed_hash(KeyPurpose::Session, data.as_bytes())
     };
     let mut ranked = Vec::new();
-    for (place, entry) in person.profile.entries.iter().enumerate() {
+    for (index, entry) in person.profile.entries.iter().enumerate() {
         let QuestionOrigin::Listed(id) = entry.question.origin else { continue };
-        let is_asked =
-            policy.qa.kind_of(&entry.question.origin).is_some_and(|kind| settings.from.include(kind));
-        let kept = settings
-            .how
-            .needs_kept_answers()
+        let is_eligible =
+            policy.qa.kind_of(&entry.question.origin).is_some_and(|kind| settings.from.includes(kind));
+        let stored_answer = settings
+            .check
+            .needs_stored_answers()
             .then(|| stored_answers::open(&*ports.vault, person.guid, entry));
-        if !is_asked || matches!(kept, Some(None)) {
+        if !is_eligible || matches!(stored_answer, Some(None)) {
             continue;
         }
-        let kept = kept.flatten();
-        let mut characters = Vec::new();
-        if let (CallerCheck::Characters(wanted), Some(kept)) = (settings.how, &kept) {
-            let count = letters(kept).chars().count();
-            let places = (1..=count).map(|place| Ok((draw(format!("{id} {place}"))?, place)));
-            let mut places = places.collect::<Result<Vec<_>, AppError>>()?;
-            places.sort_unstable();
+        let stored_answer = stored_answer.flatten();
+        let mut char_positions = Vec::new();
+        if let (CallerCheck::Characters(char_count), Some(stored_answer)) = (settings.check, &stored_answer) {
+            let count = answer_characters(stored_answer).chars().count();
+            let positions = (1..=count).map(|position| Ok((rank_for(format!("{id} {position}"))?, position)));
+            let mut positions = positions.collect::<Result<Vec<_>, AppError>>()?;
+            positions.sort_unstable();
             // Never ask for all characters, unless there is only one.
-            let most = (wanted as usize).min(count.saturating_sub(1).max(1));
-            characters = places.into_iter().map(|(_, place)| place).take(most).collect();
-            characters.sort_unstable();
+            let max_chars = (char_count as usize).min(count.saturating_sub(1).max(1));
+            char_positions = positions.into_iter().map(|(_, position)| position).take(max_chars).collect();
+            char_positions.sort_unstable();
         }
-        let text = policy.qa.text_of(&entry.question, Some(language)).to_owned();
-        ranked.push((draw(id.to_string())?, CallerQuestion { text, place, characters, kept }));
+        let text = policy.qa.question_text(&entry.question, Some(language)).to_owned();
+        ranked
+            .push((rank_for(id.to_string())?, CallerQuestion { text, index, char_positions, stored_answer }));
     }
-    let wanted = settings.questions as usize;
-    if wanted == 0 || ranked.len() < wanted {
+    let question_count = settings.questions as usize;
+    if question_count == 0 || ranked.len() < question_count {
         return Ok(None);
     }
     ranked.sort_unstable_by_key(|(rank, _)| *rank);
-    let mut asked: Vec<CallerQuestion> = ranked.into_iter().map(|(_, asked)| asked).take(wanted).collect();
-    asked.sort_unstable_by_key(|asked| asked.place);
-    Ok(Some(CallerChallenge { day, settings, asked, person }))
+    let mut questions: Vec<CallerQuestion> =
+        ranked.into_iter().map(|(_, question)| question).take(question_count).collect();
+    questions.sort_unstable_by_key(|question| question.index);
+    Ok(Some(CallerChallenge { day, settings, questions, person }))
 }

@@ -2,7 +2,7 @@
 
 use super::caller::OperatorCallerPair;
 use super::operator::OperatorContext;
-use super::person_status::{MethodOption, PersonStatus, pair};
+use super::person_status::{MethodOption, PersonStatus, caller_pair};
 use crate::attempt::Claimant;
 use crate::error::AppError;
 use crate::methods;
@@ -10,7 +10,7 @@ use crate::methods::{DialogueState, IdentityClaim};
 use crate::visitor::session::SealedCookie;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -37,10 +37,10 @@ pub(super) struct CallerRun {
 impl CallerRun {
     pub(super) fn new(context: &OperatorContext, user: &PersonStatus, factor: &Factor) -> Self {
         let ports = &context.app.ports;
-        let id = fresh_uuid(&*ports.entropy);
+        let id = random_uuid(&*ports.entropy);
         let expires = ports.now().plus(DIALOGUE_TTL);
         Self {
-            pair: pair(context, user),
+            pair: caller_pair(context, user),
             factor: factor.clone(),
             id,
             expires,
@@ -58,29 +58,29 @@ impl CallerRun {
             config: &user.config,
             user: Some(&user.record.user),
             subject: user.subject,
-            is_stranger: false,
+            is_unverified: false,
             session: format!("caller {} {}", self.id, self.factor),
             expires: self.expires,
             position: self.position,
             claimant: Claimant {
                 dialogue: self.id,
-                ..Claimant::caller(&context.app.ports, user.subject, Some(user.policy.id))
+                ..Claimant::for_caller(&context.app.ports, user.subject, Some(user.policy.id))
             },
             operator: Some(context.staff.actor()),
             origin: context.visitor.origin(),
-            request: context.visitor.request(),
-            note: format!("{}: {}", context.note(user), self.factor),
+            request: context.visitor.request_id(),
+            note: format!("{}: {}", context.audit_note(user), self.factor),
             texts: context.texts.clone(),
         }
     }
 
-    pub(super) async fn page(
+    pub(super) async fn build_prompt(
         &self,
         context: &OperatorContext,
         user: &PersonStatus,
     ) -> Result<CallerPrompt, AppError> {
-        let method = methods::method(&self.factor, &user.config.general.factors)?;
-        let form = method.form(&self.claim(context, user)).await?;
+        let method = methods::method_for(&self.factor, &user.config.general.factors)?;
+        let form = method.build_form(&self.claim(context, user)).await?;
         let run = SealedCookie::CallerDialogue.seal(
             &context.app.ports,
             context.visitor.browser(),
@@ -92,19 +92,19 @@ impl CallerRun {
 }
 
 /// The methods that can verify the caller now, in the policy's order.
-pub(super) async fn offered(
+pub(super) async fn available_methods(
     context: &OperatorContext,
     user: &PersonStatus,
 ) -> Result<Vec<MethodOption>, AppError> {
-    let mut offered = Vec::new();
-    if user.caller.may_be_helped() || user.locked.is_some() {
-        return Ok(offered);
+    let mut options = Vec::new();
+    if user.caller.allows_tasks() || user.locked.is_some() {
+        return Ok(options);
     }
     for factor in user.policy.caller_factors() {
-        let method = methods::method(factor, &user.config.general.factors)?;
+        let method = methods::method_for(factor, &user.config.general.factors)?;
         if method.is_registered(CallerRun::new(context, user, factor).claim(context, user).owner()).await? {
-            offered.push(MethodOption { method: factor.clone(), label: method.label(&context.texts) });
+            options.push(MethodOption { method: factor.clone(), label: method.label(&context.texts) });
         }
     }
-    Ok(offered)
+    Ok(options)
 }

@@ -8,8 +8,8 @@ use super::caller::VerificationMethod;
 use super::caller_dialogue::CallerRun;
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
-use super::person_status::{PersonStatus, pair};
-use super::verification::{nothing_to_verify, verified};
+use super::person_status::{PersonStatus, caller_pair};
+use super::verification::{mark_verified, nothing_to_verify};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::MessageKey;
@@ -27,51 +27,55 @@ pub(super) const METHOD_FIELD: &str = "method";
 pub(super) const RUN_FIELD: &str = "run";
 
 /// Shows the first page of a method. This counts and sends nothing.
-pub(super) async fn begin(context: &OperatorContext, user: PersonStatus, chosen: &str) -> HelpdeskOutcome {
-    not_locked(&user)?;
-    let chosen =
-        chosen.parse().ok().filter(|factor| user.caller_methods.iter().any(|one| one.method == *factor));
+pub(super) async fn begin(context: &OperatorContext, user: PersonStatus, choice: &str) -> HelpdeskOutcome {
+    ensure_not_locked(&user)?;
+    let choice = choice
+        .parse()
+        .ok()
+        .filter(|factor| user.caller_methods.iter().any(|candidate| candidate.method == *factor));
     let factor: Factor =
-        chosen.ok_or_else(|| AppError::bad_input(MessageKey("caller-method-not-offered")))?;
-    let asking = CallerRun::new(context, &user, &factor).page(context, &user).await?;
-    Ok((user, TaskReport { asking: Some(asking), ..TaskReport::default() }))
+        choice.ok_or_else(|| AppError::bad_input(MessageKey("caller-method-not-offered")))?;
+    let prompt = CallerRun::new(context, &user, &factor).build_prompt(context, &user).await?;
+    Ok((user, TaskReport { prompt: Some(prompt), ..TaskReport::default() }))
 }
 
 /// Hands a form to the method. It does not ask again whether the user has the method: a repeated form may have used up its last code.
-pub(super) async fn step(
+pub(super) async fn submit_step(
     context: &OperatorContext,
     form: &FormData,
     user: PersonStatus,
     sealed: &str,
 ) -> HelpdeskOutcome {
-    let held: Option<CallerRun> =
+    let run: Option<CallerRun> =
         SealedCookie::CallerDialogue.open(&context.app.ports, context.visitor.browser(), sealed);
-    let dialogue = held.filter(|held| held.pair == pair(context, &user)).ok_or_else(nothing_to_verify)?;
+    let dialogue = run.filter(|run| run.pair == caller_pair(context, &user)).ok_or_else(nothing_to_verify)?;
     let factor = dialogue.factor.clone();
     let policy = &user.policy;
-    if policy.helpdesk.verification.is_none() || policy.caller_factors().all(|one| *one != factor) {
+    if policy.helpdesk.verification.is_none() || policy.caller_factors().all(|candidate| *candidate != factor)
+    {
         return Err(AppError::bad_input(MessageKey("caller-method-not-offered")));
     }
-    not_locked(&user)?;
-    let turn = {
-        let method = methods::method(&factor, &user.config.general.factors)?;
+    ensure_not_locked(&user)?;
+    let outcome = {
+        let method = methods::method_for(&factor, &user.config.general.factors)?;
         methods::submit(&*method, &dialogue.claim(context, &user), form).await?
     };
-    let next = CallerRun { position: dialogue.position.after(&turn), ..dialogue };
-    let problems = match turn {
+    let next = CallerRun { position: dialogue.position.advance(&outcome), ..dialogue };
+    let problems = match outcome {
         MethodOutcome::Done => {
-            let how = factor.to_string();
-            return verified(context, form, user, VerificationMethod::Method(factor), Some(&how)).await;
+            let detail = factor.to_string();
+            return mark_verified(context, form, user, VerificationMethod::Method(factor), Some(&detail))
+                .await;
         }
         MethodOutcome::Rejected(problems) => problems,
         MethodOutcome::Next(_) => FieldErrors::default(),
     };
     let code = (!problems.is_empty()).then_some(ErrorCode::WrongCredentials);
-    let asking = Some(next.page(context, &user).await?);
-    Ok((user, TaskReport { asking, problems, code, ..TaskReport::default() }))
+    let prompt = Some(next.build_prompt(context, &user).await?);
+    Ok((user, TaskReport { prompt, problems, code, ..TaskReport::default() }))
 }
 
 /// A locked user gets no message either.
-fn not_locked(user: &PersonStatus) -> Result<(), AppError> {
+fn ensure_not_locked(user: &PersonStatus) -> Result<(), AppError> {
     user.locked.as_ref().map_or(Ok(()), |(_, until)| Err(Rejection::Locked { until: *until }.into()))
 }

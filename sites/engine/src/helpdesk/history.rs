@@ -5,7 +5,7 @@
 mod description;
 mod names;
 
-pub use description::{EventDescription, sentence};
+pub use description::{EventDescription, describe_entry};
 pub use names::OperatorNames;
 
 use crate::audit::audit_text;
@@ -44,7 +44,7 @@ pub struct RecordDeduplicator(BTreeMap<(&'static str, Option<KeyedHash>), usize>
 
 impl RecordDeduplicator {
     /// Whether the record gets a row. One that only began something gets none if its result has been seen.
-    pub fn keeps(&mut self, event: &str, outcome: EventOutcome, subject: Option<KeyedHash>) -> bool {
+    pub fn should_keep(&mut self, event: &str, outcome: EventOutcome, subject: Option<KeyedHash>) -> bool {
         let event = match event {
             // Each started task counts against its network address, and never gets a result.
             "attempt.check" if subject.is_none() => return false,
@@ -53,9 +53,9 @@ impl RecordDeduplicator {
         };
         let Some(event) = event else { return true };
         let results = self.0.entry((event, subject)).or_default();
-        let is_ended = outcome == EventOutcome::Started && *results > 0;
+        let has_result = outcome == EventOutcome::Started && *results > 0;
         *results = if outcome == EventOutcome::Started { results.saturating_sub(1) } else { *results + 1 };
-        !is_ended
+        !has_result
     }
 }
 
@@ -64,7 +64,7 @@ pub struct UserHistory {
     pub rows: Vec<(Timestamp, EventDescription)>,
     pub has_earlier: bool,
     /// Whether earlier events may be missing, because the history store did not answer.
-    pub is_cut: bool,
+    pub is_incomplete: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -76,53 +76,57 @@ pub struct HistorySubject<'a> {
 }
 
 /// Up to `most` things that happened to a user: from the audit window, then from the history store.
-pub async fn of_user(ports: &Ports, user: HistorySubject<'_>, most: usize) -> UserHistory {
-    let state = ports.consensus.local();
-    let mut joiner = RecordDeduplicator::default();
+pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize) -> UserHistory {
+    let state = ports.consensus.local_state();
+    let mut deduplicator = RecordDeduplicator::default();
     let mut events: Vec<(HistoryEntry, Option<FlatRecord<'_>>)> = state
         .audit_of(user.subject)
-        .map(|record| state.flat(record))
-        .filter(|flat| joiner.keeps(flat.event, flat.outcome, flat.record.subject))
-        .take(most + 1)
-        .map(|flat| (audit_text::entry(&*ports.vault, &flat), Some(flat)))
+        .map(|record| state.flatten_record(record))
+        .filter(|flat| deduplicator.should_keep(flat.event, flat.outcome, flat.record.subject))
+        .take(limit + 1)
+        .map(|flat| (audit_text::history_entry(&*ports.vault, &flat), Some(flat)))
         .collect();
-    let mut is_cut = false;
-    if events.len() <= most {
-        let stored = before_the_window(ports, &state, user.subject, most).await;
-        is_cut = stored.is_none() && state.audit().next().is_some_and(|first| first.seq > 1);
+    let mut is_incomplete = false;
+    if events.len() <= limit {
+        let stored = read_older_entries(ports, &state, user.subject, limit).await;
+        is_incomplete = stored.is_none() && state.audit().next().is_some_and(|first| first.seq > 1);
         let stored = stored.into_iter().flatten();
-        let kept = stored.filter(|entry| joiner.keeps(&entry.event, entry.outcome, entry.subject));
-        events.extend(kept.map(|entry| (entry, None)));
+        let older =
+            stored.filter(|entry| deduplicator.should_keep(&entry.event, entry.outcome, entry.subject));
+        events.extend(older.map(|entry| (entry, None)));
     }
-    let has_earlier = events.len() > most && most < MAX_HISTORY_ROWS;
-    events.truncate(most);
+    let has_earlier = events.len() > limit && limit < MAX_HISTORY_ROWS;
+    events.truncate(limit);
     let entries: Vec<&HistoryEntry> = events.iter().map(|(entry, _)| entry).collect();
-    let mut names = OperatorNames::of(ports, &state, &entries, ports.personal_data()).await;
+    let mut names = OperatorNames::resolve(ports, &state, &entries, ports.personal_data()).await;
     // The heading of the page shows this name in any case.
-    names.set(user.subject, user.display_name.to_owned());
+    names.insert(user.subject, user.display_name.to_owned());
     // A record has only the attempts that are left. The policy's threshold fits those since the last change.
-    let changed = state.audit().rev().find(|record| matches!(record.event, AuditEvent::ConfigChanged(_)));
+    let config_change =
+        state.audit().rev().find(|record| matches!(record.event, AuditEvent::ConfigChanged(_)));
     let row = |(entry, flat): &(HistoryEntry, Option<FlatRecord<'_>>)| {
-        let threshold = user.threshold.filter(|_| changed.is_none_or(|changed| changed.seq < entry.seq));
-        (entry.at, sentence(entry, flat.as_ref(), &names, threshold))
+        let threshold = user
+            .threshold
+            .filter(|_| config_change.is_none_or(|config_change| config_change.seq < entry.seq));
+        (entry.at, describe_entry(entry, flat.as_ref(), &names, threshold))
     };
-    UserHistory { rows: events.iter().map(row).collect(), has_earlier, is_cut }
+    UserHistory { rows: events.iter().map(row).collect(), has_earlier, is_incomplete }
 }
 
 /// The stored entries about a user that the window no longer has; none if the store does not answer.
-async fn before_the_window(
+async fn read_older_entries(
     ports: &Ports,
     state: &RealmState,
     user: KeyedHash,
-    most: usize,
+    limit: usize,
 ) -> Option<Vec<HistoryEntry>> {
     let until = Timestamp(state.audit().next()?.at.0.saturating_add(1));
-    let selection = HistoryFilter { from: Timestamp(0), until, events: Vec::new(), person: Some(user) };
+    let filter = HistoryFilter { from: Timestamp(0), until, events: Vec::new(), person: Some(user) };
     // Most rows stand for two entries.
-    let read = ports.history.read(&selection, None, 3 * (most + 1));
+    let read = ports.history.read_entries(&filter, None, 3 * (limit + 1));
     let stored = tokio::time::timeout(HISTORY_TIMEOUT, read).await.ok()?.ok()?;
     let in_window: BTreeSet<_> = state.audit_of(user).map(|record| record.hash).collect();
     // The store also returns what the user did to others, which is not for this page.
-    let is_meant = |entry: &HistoryEntry| entry.subject == Some(user) && !in_window.contains(&entry.hash);
-    Some(stored.into_iter().map(|(_, entry)| entry).filter(is_meant).collect())
+    let is_relevant = |entry: &HistoryEntry| entry.subject == Some(user) && !in_window.contains(&entry.hash);
+    Some(stored.into_iter().map(|(_, entry)| entry).filter(is_relevant).collect())
 }

@@ -7,7 +7,7 @@
 use super::operator::OperatorContext;
 use super::person_status::PersonStatus;
 use crate::activity::custom;
-use crate::activity::script::{FormInput, PreparedScript, ScriptContext, refusal};
+use crate::activity::script::{FormInput, PreparedScript, ScriptContext, refusal_error};
 use crate::app::script_runs::ScriptLocation;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
@@ -38,56 +38,60 @@ pub struct AcceptedInput {
 }
 
 /// The form for the operator, with the values that they entered before.
-pub async fn page(
+pub async fn build_form(
     context: &OperatorContext,
     user: &PersonStatus,
     workflow: &HelpdeskWorkflow,
     form: Option<&FormData>,
 ) -> Result<Option<StepForm>, AppError> {
-    let Some(first) = &workflow.first else { return Ok(None) };
-    let shown = script(context, user, workflow, first).await?.before_page().await?;
-    let own = custom::own_form(first, Some(context.texts.language()), shown, form);
-    Ok(Some(custom::form(own, &context.texts)))
+    let Some(activity) = &workflow.first else { return Ok(None) };
+    let script_texts = prepare_script(context, user, workflow, activity).await?.pre_load().await?;
+    let custom_form = custom::localize_form(activity, Some(context.texts.language()), script_texts, form);
+    Ok(Some(custom::build_form(custom_form, &context.texts)))
 }
 
 /// Reads the valid fields and reports the others as problems.
-pub fn entered(
+pub fn parse_input(
     context: &OperatorContext,
     workflow: &HelpdeskWorkflow,
     form: &FormData,
     problems: &mut FieldErrors,
 ) -> FormInput {
     let language = Some(context.texts.language());
-    workflow.first.as_ref().map(|first| custom::entered(first, language, form, problems)).unwrap_or_default()
+    workflow
+        .first
+        .as_ref()
+        .map(|activity| custom::parse_input(activity, language, form, problems))
+        .unwrap_or_default()
 }
 
 /// Runs the script on the input. Its refusal is a failure with the code of a forbidden request.
-pub async fn judge(
+pub async fn validate_input(
     context: &OperatorContext,
     user: &PersonStatus,
     workflow: &HelpdeskWorkflow,
-    entered: FormInput,
+    input: FormInput,
 ) -> Result<AcceptedInput, AppError> {
-    let Some(first) = &workflow.first else { return Ok(AcceptedInput::default()) };
-    let open = custom::without_secrets(first, &entered);
-    let script = script(context, user, workflow, first).await?;
-    let values = script.before_deed(&open).await?.map_err(refusal)?;
+    let Some(activity) = &workflow.first else { return Ok(AcceptedInput::default()) };
+    let public_input = custom::without_secrets(activity, &input);
+    let script = prepare_script(context, user, workflow, activity).await?;
+    let values = script.pre_execute(&public_input).await?.map_err(refusal_error)?;
     let note: Identifier = NOTE_KEY.parse().map_err(AppError::internal)?;
-    let note = values.all().get(&note).or_else(|| open.get(&note)).map_or("", String::as_str);
+    let note = values.as_map().get(&note).or_else(|| public_input.get(&note)).map_or("", String::as_str);
     let note = note.replace(char::is_control, " ");
-    let ask = |command| -> CommandFuture { Box::pin(script.command(command, entered, values)) };
-    Ok(AcceptedInput { note, command: first.command.as_ref().map(ask) })
+    let prepare_command = |command| -> CommandFuture { Box::pin(script.run_command(command, input, values)) };
+    Ok(AcceptedInput { note, command: activity.command.as_ref().map(prepare_command) })
 }
 
 impl AcceptedInput {
     /// Runs the command, if there is one.
-    pub async fn ask(self) -> Result<(), AppError> {
+    pub async fn run_command(self) -> Result<(), AppError> {
         let Some(command) = self.command else { return Ok(()) };
         match command.await {
             Ok((None, _)) => Ok(()),
-            Ok((Some(why), _)) => Err(refusal(why)),
+            Ok((Some(reason), _)) => Err(refusal_error(reason)),
             Err(error @ ExtensionError::Unknown(_)) => {
-                Err(AppError::from(error).saying(MessageKey("workflow-first-unknown")))
+                Err(AppError::from(error).with_message(MessageKey("workflow-first-unknown")))
             }
             Err(error) => Err(error.into()),
         }
@@ -96,37 +100,39 @@ impl AcceptedInput {
 
 /// The failure as the workflow's ticket stores it. [`ErrorCode::Busy`] becomes [`ErrorCode::CommandFailed`], which only a command can
 /// cause: a later task may be refused as busy too, and then earlier tasks are done.
-pub fn for_the_ticket(failure: AppError) -> AppError {
-    let code = if failure.code == ErrorCode::Busy { ErrorCode::CommandFailed } else { failure.code };
-    AppError { code, ..failure }
+pub fn to_ticket_error(error: AppError) -> AppError {
+    let code = if error.code == ErrorCode::Busy { ErrorCode::CommandFailed } else { error.code };
+    AppError { code, ..error }
 }
 
 /// Whether this code of a workflow's ticket means that its command did nothing. Then no task was started.
-pub fn did_nothing(code: &str) -> bool {
-    [ErrorCode::CommandFailed, ErrorCode::CommandNotAllowed].iter().any(|one| one.as_str() == code)
+pub fn had_no_effect(code: &str) -> bool {
+    [ErrorCode::CommandFailed, ErrorCode::CommandNotAllowed]
+        .iter()
+        .any(|candidate| candidate.as_str() == code)
 }
 
-async fn script<'a>(
+async fn prepare_script<'a>(
     context: &'a OperatorContext,
     user: &'a PersonStatus,
     workflow: &HelpdeskWorkflow,
-    first: &'a CustomActivity,
+    activity: &'a CustomActivity,
 ) -> Result<PreparedScript<'a>, AppError> {
     let operator: Identifier = OPERATOR_KEY.parse().map_err(AppError::internal)?;
-    let values = RunValues::default().with([(operator, user.operator.clone())].into());
-    let place = ScriptLocation {
-        request: context.visitor.request(),
+    let values = RunValues::default().with_updates([(operator, user.operator.clone())].into());
+    let location = ScriptLocation {
+        request: context.visitor.request_id(),
         policy: user.policy.id,
         workflow: Some(workflow.id),
-        activity: first.name.clone(),
+        activity: activity.name.clone(),
         phase: ScriptPhase::PreLoad,
         is_private: false,
     };
-    let scene = ScriptContext {
+    let script_context = ScriptContext {
         app: &context.app,
         user: &user.record.user,
         values: values.ok_or_else(|| AppError::internal("the operator's name is too long for a script"))?,
-        place,
+        location,
     };
-    PreparedScript::at(scene, &first.script, &first.reads).await
+    PreparedScript::new(script_context, &activity.script, &activity.reads).await
 }

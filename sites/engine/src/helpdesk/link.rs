@@ -8,9 +8,13 @@ use crate::first_password::sending::{self, LinkOptions, LinkSender, RECIPIENT_FI
 use crate::locale::{Message, MessageKey};
 use crate::visitor::FormData;
 
-pub(super) fn read(form: &FormData, user: &PersonStatus, problems: &mut FieldErrors) -> Option<LinkOptions> {
+pub(super) fn parse_options(
+    form: &FormData,
+    user: &PersonStatus,
+    problems: &mut FieldErrors,
+) -> Option<LinkOptions> {
     let to = form.text(RECIPIENT_FIELD).unwrap_or("");
-    LinkOptions::read(
+    LinkOptions::parse(
         &user.config,
         &user.policy.first_password,
         to,
@@ -20,11 +24,14 @@ pub(super) fn read(form: &FormData, user: &PersonStatus, problems: &mut FieldErr
     )
 }
 
-pub(super) async fn send(help: &TaskSubmission<'_>, order: LinkOptions) -> Result<Message, AppError> {
-    let TaskSubmission { context, user, .. } = help;
-    let sender =
-        LinkSender { actor: context.staff.actor(), request: help.request()?, note: context.note(user) };
-    let sent = sending::send(&context.app, sender, &user.record.user, order).await?;
+pub(super) async fn send(submission: &TaskSubmission<'_>, options: LinkOptions) -> Result<Message, AppError> {
+    let TaskSubmission { context, user, .. } = submission;
+    let sender = LinkSender {
+        actor: context.staff.actor(),
+        request: submission.request_id()?,
+        note: context.audit_note(user),
+    };
+    let sent = sending::send_link(&context.app, sender, &user.record.user, options).await?;
     Ok(MessageKey("link-sent")
         .with("to", sent.to)
         .with("from", sent.valid_from)

@@ -51,64 +51,65 @@ pub enum LookupOutcome {
 }
 
 /// Looks a user up for an operator in the linearizable state. A user whom the operator may not help looks like an unknown name.
-pub async fn look_up(context: &OperatorContext, wanted: UserQuery<'_>) -> Result<LookupOutcome, AppError> {
+pub async fn find_user(context: &OperatorContext, query: UserQuery<'_>) -> Result<LookupOutcome, AppError> {
     let ports = &context.app.ports;
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     // The operator is looked up each time: one who is disabled or leaves the group loses access at once.
-    let Some(operator) = sign_in::in_use(ports, config, &context.staff).await? else {
+    let Some(operator) = sign_in::find_session_member(ports, config, &context.staff).await? else {
         return Ok(LookupOutcome::NotServed);
     };
-    let helps_all = operator.is_in(&config.helpdesk).await?;
-    let person = match wanted {
-        UserQuery::ByName(name) => {
-            users::find(ports, config, name).await.map_err(|error| users::cannot_ask(error, config, name))?
-        }
+    let is_realm_operator = operator.is_in(&config.helpdesk).await?;
+    let person = match query {
+        UserQuery::ByName(name) => users::find(ports, config, name)
+            .await
+            .map_err(|error| users::lookup_error(error, config, name))?,
         UserQuery::ByRef(user) => {
-            users::matches_of(ports, config, user).await?.map_or(UserMatch::NotFound, UserMatch::One)
+            users::find_by_ref(ports, config, user).await?.map_or(UserMatch::NotFound, UserMatch::One)
         }
     };
     let matches = match person {
         UserMatch::One(matches) => matches,
         // An operator of some policies must not learn about other users.
-        UserMatch::Ambiguous if helps_all => return Ok(LookupOutcome::Ambiguous),
+        UserMatch::Ambiguous if is_realm_operator => return Ok(LookupOutcome::Ambiguous),
         UserMatch::Ambiguous | UserMatch::NotFound => return Ok(LookupOutcome::NotServed),
     };
     let assessment = standing::assess(config, &matches).await?;
-    let Some(serving) = assessment.serving()? else {
+    let Some(serving) = assessment.serving_policy()? else {
         if assessment.standing.is_unknown()
-            && let Some(covering) = assessment.covering()?
-            && may_help(&operator, helps_all, covering.policy).await?
+            && let Some(covering) = assessment.covering_policy()?
+            && may_help(&operator, is_realm_operator, covering.policy).await?
         {
-            return Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("standing-unknown")));
+            return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("standing-unknown")));
         }
         return Ok(LookupOutcome::NotServed);
     };
-    if !may_help(&operator, helps_all, serving.policy).await? {
+    if !may_help(&operator, is_realm_operator, serving.policy).await? {
         return Ok(LookupOutcome::NotServed);
     }
     let status =
-        status_of(context, &state, serving, assessment.standing, &operator.matches, helps_all).await?;
+        load_status(context, &state, serving, assessment.standing, &operator.matches, is_realm_operator)
+            .await?;
     Ok(LookupOutcome::Served(Box::new(status)))
 }
 
 /// Whether an operator may help the users of a policy. `helps_all` says that they are an operator of the realm.
 pub(super) async fn may_help(
     operator: &GroupMember,
-    helps_all: bool,
+    is_realm_operator: bool,
     policy: &ManagementPolicy,
 ) -> Result<bool, DirectoryError> {
-    let is_named = helps_all || operator.is_in(&policy.helpdesk.groups).await?;
-    Ok(is_named && !operator.is_kept_out(&policy.helpdesk.denied).await?)
+    let is_allowed = is_realm_operator || operator.is_in(&policy.helpdesk.groups).await?;
+    Ok(is_allowed && !operator.is_kept_out(&policy.helpdesk.denied).await?)
 }
 
-async fn status_of(
+async fn load_status(
     context: &OperatorContext,
     state: &RealmState,
     ServingPolicy { policy, matched, admitted_by }: ServingPolicy<'_, '_>,
     standing: UserStanding,
     operator: &DirectoryMatches,
-    helps_all: bool,
+    is_realm_operator: bool,
 ) -> Result<PersonStatus, AppError> {
     let ports = &context.app.ports;
     let now = context.app.ports.now();
@@ -118,23 +119,27 @@ async fn status_of(
     let guid = record.user.guid;
     let stored = profile_store::read(ports, &**directory, &record.user).await?;
     // Below feature level 9 the realm does not remember an operator by an issuer's claim.
-    let is_own = subject == context.staff.subject;
-    let is_privileged = is_own || standing.may_be_privileged();
+    let is_own_account = subject == context.staff.subject;
+    let is_privileged = is_own_account || standing.may_be_privileged();
     let counter = state.user_counter(subject, now);
     let locked = counter
-        .and_then(|counter| counter.locked_at(now))
-        .map(|until| (text::in_words(until.since(now)), until));
+        .and_then(|counter| counter.lock_end(now))
+        .map(|until| (text::describe_span(until.since(now)), until));
     let history = state
         .audit_of(subject)
         .take(DEFAULT_HISTORY_ROWS)
-        .map(|record| (record.at, audit_text::actor(&record.actor), audit_text::event(&record.event)))
+        .map(|record| {
+            (record.at, audit_text::describe_actor(&record.actor), audit_text::describe_event(&record.event))
+        })
         .collect();
-    let has_other_methods = user_methods::are_enough(policy, state, subject, stored.has_private_address());
-    let asked =
-        |stored: StoredProfile| stored.profile().map(|profile| CallerProfile { subject, guid, profile });
-    let passcode = passcodes::valid(state, subject, PasswordDate { set: record.password_set }, now);
-    let registration = match (user_methods::answers_count(policy, state, subject), has_other_methods) {
-        (true, _) => PersonRegistration::of(policy, &stored, has_other_methods),
+    let has_other_methods =
+        user_methods::has_enough_methods(policy, state, subject, stored.has_private_address());
+    let to_caller_profile =
+        |stored: StoredProfile| stored.into_profile().map(|profile| CallerProfile { subject, guid, profile });
+    let passcode = passcodes::find_valid(state, subject, PasswordDate { set: record.password_set }, now);
+    let registration = match (user_methods::are_answers_sufficient(policy, state, subject), has_other_methods)
+    {
+        (true, _) => PersonRegistration::from_profile(policy, &stored, has_other_methods),
         (false, true) => PersonRegistration::OtherMethods,
         (false, false) => PersonRegistration::NotRegistered,
     };
@@ -142,8 +147,8 @@ async fn status_of(
     let registrant =
         UserRegistration { subject, is_registered: has_answers || has_other_methods, has_answers };
     let mut status = PersonStatus {
-        verdict: ResetVerdict::of(ports, state, policy, matched, &stored).await?,
-        password: PasswordDates::of(ports, config, matched).await?,
+        verdict: ResetVerdict::evaluate(ports, state, policy, matched, &stored).await?,
+        password: PasswordDates::load(ports, config, matched).await?,
         config: Arc::clone(config),
         policy: policy.clone(),
         admitted_by,
@@ -151,45 +156,48 @@ async fn status_of(
         name: logon_name(config, record),
         guid: record.user.guid.to_string(),
         registration,
-        can_reset: ResetProofs::of(config, policy).are_passed_by(state, registrant),
-        may_be_outdated: policy.registers_questions()
+        can_reset: ResetProofs::new(config, policy).is_satisfied_by(state, registrant),
+        can_enforce_update: policy.registers_questions()
             && matches!(
                 &stored,
                 StoredProfile::Profile(registered) if registered.has_questions() && !registered.is_outdated()
             ),
         locked,
-        any_lock: state.any_lock(subject, now),
+        any_lock_until: state.latest_lock_end(subject, now),
         methods_off: (policy.safeguards.max_failures.into_iter())
-            .flat_map(|max| state.methods_off(subject, AttemptOrigin::SelfService, max))
+            .flat_map(|max| state.disabled_methods(subject, AttemptOrigin::SelfService, max))
             .collect(),
-        is_lock_imposed: counter.is_some_and(|counter| counter.imposed_lock(now).is_some()),
+        is_lock_imposed: counter.is_some_and(|counter| counter.admin_lock_end(now).is_some()),
         failures: counter.map_or(0, |counter| counter.failures),
-        passcode: passcode.filter(|passcode| passcode.link.is_none()).map(|passcode| passcode.until),
-        link: passcode.and_then(|passcode| Some((passcode.link?.from, passcode.until))),
-        is_new: policy.first_password.enabled && NewAccount::of(ports, state, &record.user).await?.is_ok(),
+        passcode_until: passcode.filter(|passcode| passcode.link.is_none()).map(|passcode| passcode.until),
+        link_validity: passcode.and_then(|passcode| Some((passcode.link?.from, passcode.until))),
+        is_new: policy.first_password.enabled && NewAccount::check(ports, state, &record.user).await?.is_ok(),
         standing,
-        is_own,
+        is_own_account,
         operator: logon_name(config, &operator.first.record),
-        helps_all,
-        caller: caller::caller(context, policy, subject, is_privileged, asked(stored))?,
+        is_realm_operator,
+        caller: caller::status(context, policy, subject, is_privileged, to_caller_profile(stored))?,
         caller_methods: Vec::new(),
         credentials: credentials::list(ports, state, subject),
         rules: None,
-        connected: Vec::new(),
+        system_accounts: Vec::new(),
         history,
         record: (**record).clone(),
     };
-    status.caller_methods = caller_dialogue::offered(context, &status).await?;
+    status.caller_methods = caller_dialogue::available_methods(context, &status).await?;
     let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
-    let mut places = std::iter::once(None).chain(workflows);
-    if places.any(|within| status.allows(HelpdeskTask::ResetPassword, within).is_ok()) {
+    let mut workflow_ids = std::iter::once(None).chain(workflows);
+    if workflow_ids.any(|workflow_id| status.check_allowed(HelpdeskTask::ResetPassword, workflow_id).is_ok())
+    {
         let domain = directory.password_rules(&status.record.user).await?;
         if policy.helpdesk.must_change == MustChangeMode::OperatorChooses {
-            status.connected = connected_systems::accounts(ports, config, policy, &record.user).await;
+            status.system_accounts =
+                connected_systems::find_accounts(ports, config, policy, &record.user).await;
         }
-        let domain = connected_systems::with_their_rules(domain, &status.connected);
-        status.rules =
-            Some(UserRules::of(config, Some(policy), &**directory, status.record.clone(), domain).await?);
+        let domain = connected_systems::merge_rules(domain, &status.system_accounts);
+        status.rules = Some(
+            UserRules::for_user(config, Some(policy), &**directory, status.record.clone(), domain).await?,
+        );
     }
     Ok(status)
 }
@@ -206,7 +214,7 @@ impl OperatorContext {
         let Ok(name) = LoginName::parse(form.text("name").unwrap_or("")) else {
             return Ok(Err(text::NAME_INVALID));
         };
-        Ok(match look_up(self, UserQuery::ByName(&name)).await? {
+        Ok(match find_user(self, UserQuery::ByName(&name)).await? {
             LookupOutcome::Served(user) => Ok(*user),
             LookupOutcome::NotServed => Err(NOT_SERVED),
             LookupOutcome::Ambiguous => Err(AMBIGUOUS_NAME),
@@ -214,29 +222,29 @@ impl OperatorContext {
     }
 
     /// Finds the user whom the operator saw. Fails if the name belongs to another account by now.
-    pub async fn seen(&self, form: &FormData) -> Result<PersonStatus, AppError> {
-        let same = |user: &PersonStatus| form.text("guid") == Some(user.guid.as_str());
+    pub async fn resolve_user(&self, form: &FormData) -> Result<PersonStatus, AppError> {
+        let has_same_guid = |user: &PersonStatus| form.text("guid") == Some(user.guid.as_str());
         self.search(form)
             .await?
             .ok()
-            .filter(same)
-            .ok_or_else(|| AppError::new(ErrorCode::NotFound).saying(USER_NOT_FOUND))
+            .filter(has_same_guid)
+            .ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(USER_NOT_FOUND))
     }
 
     /// Looks the user up again after a task. If that fails, the operator still reads the result, beside the earlier status.
-    pub async fn seen_again(&self, form: &FormData, before: PersonStatus) -> PersonStatus {
-        self.seen(form).await.unwrap_or(before)
+    pub async fn refresh_user(&self, form: &FormData, previous: PersonStatus) -> PersonStatus {
+        self.resolve_user(form).await.unwrap_or(previous)
     }
 
     /// Finds the user whom the operator saw and checks that the operator may do this task now. Every task begins with this.
-    pub async fn helped(
+    pub async fn authorize_task(
         &self,
         form: &FormData,
         task: HelpdeskTask,
-        within: Option<WorkflowId>,
+        workflow_id: Option<WorkflowId>,
     ) -> Result<PersonStatus, AppError> {
-        let user = self.seen(form).await?;
-        user.may(task, within)?;
+        let user = self.resolve_user(form).await?;
+        user.authorize(task, workflow_id)?;
         Ok(user)
     }
 }

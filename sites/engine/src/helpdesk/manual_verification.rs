@@ -7,7 +7,7 @@ use super::caller::VerificationMethod;
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::PersonStatus;
-use super::verification::{nothing_to_verify, verified};
+use super::verification::{mark_verified, nothing_to_verify};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::MessageKey;
@@ -24,29 +24,30 @@ pub(super) async fn verify(
     context: &OperatorContext,
     form: &FormData,
     user: PersonStatus,
-    typed: &str,
+    input: &str,
 ) -> HelpdeskOutcome {
-    if user.caller.may_be_helped() {
+    if user.caller.allows_tasks() {
         return Err(nothing_to_verify());
     }
-    if !user.offers_another_way() {
-        let why = if user.is_privileged() { user.privileged_refusal() } else { MessageKey("policy-forbids") };
-        return Err(AppError::new(ErrorCode::Forbidden).saying(why));
+    if !user.offers_manual_verification() {
+        let message =
+            if user.is_privileged() { user.privileged_refusal() } else { MessageKey("policy-forbids") };
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(message));
     }
-    let Some(reason) = reason(typed) else {
+    let Some(reason) = parse_reason(input) else {
         let mut problems = FieldErrors::default();
         problems.add(
             REASON_FIELD,
             MessageKey("reason-length").with("least", MIN_REASON_LEN).with("most", MAX_REASON_LEN),
         );
-        return Ok((user, TaskReport::wrong(ErrorCode::BadInput, problems)));
+        return Ok((user, TaskReport::rejected(ErrorCode::BadInput, problems)));
     };
-    verified(context, form, user, VerificationMethod::Another, Some(&reason)).await
+    mark_verified(context, form, user, VerificationMethod::Another, Some(&reason)).await
 }
 
 /// The reason on one line, if its length is within the bounds.
-pub fn reason(typed: &str) -> Option<String> {
-    let words = typed.split(|letter: char| letter.is_whitespace() || letter.is_control());
+pub fn parse_reason(input: &str) -> Option<String> {
+    let words = input.split(|character: char| character.is_whitespace() || character.is_control());
     let reason = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
     (MIN_REASON_LEN..=MAX_REASON_LEN).contains(&reason.chars().count()).then_some(reason)
 }

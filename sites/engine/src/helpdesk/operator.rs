@@ -22,12 +22,12 @@ pub struct OperatorContext {
 
 impl OperatorContext {
     /// Opens an earlier proof about a caller. A value that was sealed for one cookie does not open as another.
-    pub fn brought<T: DeserializeOwned>(&self, cookie: SealedCookie) -> Option<T> {
+    pub fn open_proof<T: DeserializeOwned>(&self, cookie: SealedCookie) -> Option<T> {
         let mut proofs = self.proofs.iter();
         proofs.find_map(|proof| cookie.open(&self.app.ports, self.visitor.browser(), proof))
     }
 
     pub(super) fn permit(&self) -> Result<ChangePermit, AppError> {
-        ChangePermit::of_staff(&self.staff.actor())
+        ChangePermit::for_staff(&self.staff.actor())
     }
 }

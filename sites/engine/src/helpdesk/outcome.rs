@@ -24,8 +24,8 @@ pub struct TaskReport {
     /// The steps, if it was a workflow.
     pub run: Option<WorkflowReport>,
     /// The next page, while a method verifies the caller.
-    pub asking: Option<CallerPrompt>,
-    pub shown: OneTimeSecrets,
+    pub prompt: Option<CallerPrompt>,
+    pub secrets: OneTimeSecrets,
     pub problems: FieldErrors,
     /// Why the task failed or may have failed.
     pub code: Option<ErrorCode>,
@@ -48,11 +48,11 @@ pub struct OneTimeSecrets {
 }
 
 impl TaskReport {
-    pub fn good(notice: MessageKey) -> Self {
+    pub fn success(notice: MessageKey) -> Self {
         Self { notice: Some(notice.into()), ..Self::default() }
     }
 
-    pub fn wrong(code: ErrorCode, problems: FieldErrors) -> Self {
+    pub fn rejected(code: ErrorCode, problems: FieldErrors) -> Self {
         Self { problems, code: Some(code), ..Self::default() }
     }
 }
@@ -81,15 +81,15 @@ pub(super) fn label(task: HelpdeskTask) -> MessageKey {
 pub struct WorkflowReport {
     pub steps: Vec<StepReport>,
     /// The failure that ended it early.
-    pub stopped: Option<AppError>,
+    pub error: Option<AppError>,
 }
 
 /// The result of one of its tasks.
 pub struct StepReport {
     pub task: HelpdeskTask,
-    pub end: StepStatus,
+    pub status: StepStatus,
     /// The result in words.
-    pub told: Message,
+    pub message: Message,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

@@ -32,26 +32,28 @@ impl PersonStatus {
 /// The length and validity that the operator chose.
 pub struct PasscodeOptions {
     length: usize,
-    life: Span,
+    lifetime: Span,
 }
 
 impl PasscodeOptions {
     /// Reads the form. Fails if the user's policy has no task that takes a passcode.
-    pub fn read(form: &FormData, user: &PersonStatus) -> Result<Self, AppError> {
+    pub fn from_form(form: &FormData, user: &PersonStatus) -> Result<Self, AppError> {
         let lengths = PasscodeText::MIN_LENGTH as u64..=PasscodeText::MAX_LENGTH as u64;
-        let length = number(form, "length", MessageKey("passcode-characters"), lengths)?;
-        let life = Span::hours(match form.text("hours") {
-            Some(_) => number(form, "hours", MessageKey("passcode-hours"), 1..=user.max_passcode_hours())?,
+        let length = parse_number(form, "length", MessageKey("passcode-characters"), lengths)?;
+        let lifetime = Span::hours(match form.text("hours") {
+            Some(_) => {
+                parse_number(form, "hours", MessageKey("passcode-hours"), 1..=user.max_passcode_hours())?
+            }
             None => user.default_passcode_hours(),
         });
-        if !user.policy.takes_passcodes() {
+        if !user.policy.accepts_passcodes() {
             return Err(AppError::bad_input(MessageKey("no-passcode-task")));
         }
-        Ok(Self { length: usize::try_from(length).map_err(AppError::internal)?, life })
+        Ok(Self { length: usize::try_from(length).map_err(AppError::internal)?, lifetime })
     }
 }
 
-fn number(
+fn parse_number(
     form: &FormData,
     field: &str,
     label: MessageKey,
@@ -59,54 +61,66 @@ fn number(
 ) -> Result<u64, AppError> {
     let number = form.text(field).and_then(|text| text.trim().parse().ok());
     number.filter(|number| bounds.contains(number)).ok_or_else(|| {
-        let least = *bounds.start();
-        let most = *bounds.end();
+        let min = *bounds.start();
+        let max = *bounds.end();
         let message = MessageKey("number-between").with("field", Message::from(label));
-        AppError::bad_input(message.with("least", least).with("most", most))
+        AppError::bad_input(message.with("least", min).with("most", max))
     })
 }
 
 pub(crate) async fn assign(
-    help: &TaskSubmission<'_>,
-    PasscodeOptions { length, life }: PasscodeOptions,
-    shown: &mut OneTimeSecrets,
+    submission: &TaskSubmission<'_>,
+    PasscodeOptions { length, lifetime }: PasscodeOptions,
+    secrets: &mut OneTimeSecrets,
 ) -> Result<Message, AppError> {
-    let TaskSubmission { context, user, .. } = help;
+    let TaskSubmission { context, user, .. } = submission;
     let ports = &context.app.ports;
     let actor = context.staff.actor();
     let subject = user.subject;
     let passcode = NewPasscode::generate(ports, PasscodeSource::Helpdesk, subject, length)?;
-    let until = ports.now().plus(life);
-    help.commit_once(passcode.assignment(ports, &user.record, life)).await?;
-    let unsure = |failure| AppError::new(ErrorCode::UnknownOutcome).because(failure);
-    let state = ports.current().await.map_err(unsure)?;
+    let until = ports.now().plus(lifetime);
+    submission.commit_once(passcode.to_action(ports, &user.record, lifetime)).await?;
+    let unknown_outcome = |error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error);
+    let state = ports.current_state().await.map_err(unknown_outcome)?;
     let now = ports.now();
-    let holds = state.passcode(subject, now).is_some_and(|held| held.is(&passcode.secret, now));
+    let is_stored = state.passcode(subject, now).is_some_and(|stored| stored.matches(&passcode.secret, now));
     // A repeated form has changed nothing, and the passcode of the first one is no longer known.
-    if !holds {
+    if !is_stored {
         return Err(AppError::new(ErrorCode::TicketUsed));
     }
     let task = "Helpdesk: assign passcode";
-    notify::helped(ports, actor, &user.policy, &user.record, subject, task, EmailTemplate::PasscodeAssigned)
-        .await;
-    shown.passcode = Some(AssignedPasscode { text: passcode.text.grouped(), until });
+    notify::report_helpdesk_task(
+        ports,
+        actor,
+        &user.policy,
+        &user.record,
+        subject,
+        task,
+        EmailTemplate::PasscodeAssigned,
+    )
+    .await;
+    secrets.passcode = Some(AssignedPasscode { text: passcode.text.format_grouped(), until });
     Ok(MessageKey("passcode-assigned").with("until", until))
 }
 
 /// Needs no verified caller: the operator may have just found out that the caller was not the user.
 pub async fn withdraw(context: &OperatorContext, form: &FormData) -> HelpdeskOutcome {
-    let user = context.seen(form).await?;
-    user.refuse_own_account()?;
+    let user = context.resolve_user(form).await?;
+    user.ensure_not_own_account()?;
     if user.is_privileged() {
-        return Err(AppError::new(ErrorCode::Forbidden).saying(user.privileged_refusal()));
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(user.privileged_refusal()));
     }
-    let had_one =
-        passcodes::withdraw(&context.app.ports, &context.staff.actor(), user.subject, &context.note(&user))
-            .await?;
-    let notice = match (had_one, user.link) {
+    let had_passcode = passcodes::withdraw(
+        &context.app.ports,
+        &context.staff.actor(),
+        user.subject,
+        &context.audit_note(&user),
+    )
+    .await?;
+    let notice = match (had_passcode, user.link_validity) {
         (true, Some(_)) => MessageKey("link-withdrawn"),
         (true, None) => MessageKey("passcode-withdrawn"),
         (false, _) => MessageKey("passcode-none"),
     };
-    Ok((context.seen_again(form, user).await, TaskReport::good(notice)))
+    Ok((context.refresh_user(form, user).await, TaskReport::success(notice)))
 }

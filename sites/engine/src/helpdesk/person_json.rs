@@ -196,14 +196,14 @@ struct PasscodeJson {
 }
 
 impl PersonJson {
-    pub fn of(context: &OperatorContext, user: &PersonStatus) -> Self {
+    pub fn new(context: &OperatorContext, user: &PersonStatus) -> Self {
         let texts = &context.texts;
         let workflow = |workflow: &HelpdeskWorkflow| {
             let WorkflowOffer { id, name, description, tasks: _ } =
                 WorkflowOffer::new(workflow, &context.texts);
             let first = workflow.first.as_ref().map(|first| {
-                let own = custom::own_form(first, Some(texts.language()), Vec::new(), None);
-                custom::form(own, texts).into()
+                let custom_form = custom::localize_form(first, Some(texts.language()), Vec::new(), None);
+                custom::build_form(custom_form, texts).into()
             });
             WorkflowJson { id, name, description, tasks: workflow.tasks.iter().collect(), first }
         };
@@ -213,7 +213,7 @@ impl PersonJson {
             what: what.clone(),
         };
         let tasks: Vec<_> = HelpdeskTask::ALL.into_iter().filter(|task| user.offers(*task)).collect();
-        let workflows: Vec<_> = user.workflows().map(workflow).collect();
+        let workflows: Vec<_> = user.offered_workflows().map(workflow).collect();
         let mut offered = tasks.iter().chain(workflows.iter().flat_map(|workflow| &workflow.tasks));
         let new_password =
             offered.any(|task| *task == HelpdeskTask::ResetPassword).then(|| NewPasswordJson {
@@ -229,17 +229,17 @@ impl PersonJson {
             registration: user.registration,
             can_reset: user.can_reset,
             credentials: user.credentials.iter().map(CredentialJson::from).collect(),
-            first_password_link_until: user.link.map(|(_, until)| until),
+            first_password_link_until: user.link_validity.map(|(_, until)| until),
             methods_off: user.methods_off.clone(),
             locked_until: user.locked.as_ref().map(|(_, until)| *until),
             attempts: user.failures,
-            passcode_until: user.passcode,
+            passcode_until: user.passcode_until,
             account: user.record.status,
-            is_staff: user.is_own || user.standing.is_staff(),
+            is_staff: user.is_own_account || user.standing.is_staff(),
             caller: CallerJson {
-                check: VerificationJson::of(context, user),
+                check: VerificationJson::new(context, user),
                 methods: user.caller_methods.clone(),
-                another_way: user.offers_another_way(),
+                another_way: user.offers_manual_verification(),
             },
             tasks,
             workflows,
@@ -250,32 +250,34 @@ impl PersonJson {
 }
 
 impl VerificationJson {
-    fn of(context: &OperatorContext, user: &PersonStatus) -> Self {
+    fn new(context: &OperatorContext, user: &PersonStatus) -> Self {
         let texts = &context.texts;
-        let question = |(place, asked): (usize, &caller::CallerQuestion)| QuestionJson {
-            name: format!("answer-{place}"),
-            label: asked.label(texts),
-            characters: asked.characters.clone(),
+        let question = |(index, caller_question): (usize, &caller::CallerQuestion)| QuestionJson {
+            name: format!("answer-{index}"),
+            label: caller_question.label(texts),
+            characters: caller_question.char_positions.clone(),
         };
         match &user.caller {
             CallerStatus::VerificationNotRequired => Self::NotRequired,
             CallerStatus::Verified(until) => Self::Verified { until: *until },
-            _ if user.waits_for_lock() => Self::Locked,
-            CallerStatus::Unverified(sheet) if sheet.shows() => Self::ToCompare,
-            CallerStatus::Unverified(sheet) => Self::ToVerify {
-                day: sheet.day,
-                questions: sheet.asked.iter().enumerate().map(question).collect(),
+            _ if user.is_blocked_by_lock() => Self::Locked,
+            CallerStatus::Unverified(challenge) if challenge.reveals_answers() => Self::ToCompare,
+            CallerStatus::Unverified(challenge) => Self::ToVerify {
+                day: challenge.day,
+                questions: challenge.questions.iter().enumerate().map(question).collect(),
             },
             CallerStatus::AnswersRevealed(answers) => Self::Shown {
                 answers: answers
                     .iter()
                     .map(|(question, answer)| RevealedAnswerJson {
-                        question: texts.written(question),
+                        question: texts.translate_default(question),
                         answer: answer.to_string(),
                     })
                     .collect(),
             },
-            CallerStatus::NoQuestions if user.offers_another_way() || !user.caller_methods.is_empty() => {
+            CallerStatus::NoQuestions
+                if user.offers_manual_verification() || !user.caller_methods.is_empty() =>
+            {
                 Self::ToChoose
             }
             CallerStatus::NoQuestions => Self::Impossible,
@@ -284,21 +286,24 @@ impl VerificationJson {
 }
 
 impl OutcomeJson {
-    pub fn of(context: &OperatorContext, user: &PersonStatus, said: TaskReport) -> Self {
+    pub fn new(context: &OperatorContext, user: &PersonStatus, report: TaskReport) -> Self {
         let texts = &context.texts;
         let TaskReport {
             entered: _,
             notice,
             run,
-            asking,
-            shown: OneTimeSecrets { passcode, password, response, systems },
+            prompt,
+            secrets: OneTimeSecrets { passcode, password, response, systems },
             code,
             proof,
             problems: _,
-        } = said;
-        let step =
-            |outcome::StepReport { task, end, told }| StepReportJson { task, end, text: texts.say(&told) };
-        let (page, sealed) = asking.map(|CallerPrompt { form, run }| (form.into(), run)).unzip();
+        } = report;
+        let step = |outcome::StepReport { task, status, message }| StepReportJson {
+            task,
+            end: status,
+            text: texts.format(&message),
+        };
+        let (page, sealed) = prompt.map(|CallerPrompt { form, run }| (form.into(), run)).unzip();
         Self {
             outcome: match code {
                 None if page.is_some() => OutcomeKind::Step,
@@ -307,7 +312,7 @@ impl OutcomeJson {
                 Some(_) => OutcomeKind::Stopped,
             },
             code: code.map(ErrorCode::as_str),
-            text: notice.map(|notice| texts.say(&notice)),
+            text: notice.map(|notice| texts.format(&notice)),
             steps: run.into_iter().flat_map(|run| run.steps).map(step).collect(),
             password: password.map(|password| password.to_string()),
             response: response.map(|response| response.code()),
@@ -317,7 +322,7 @@ impl OutcomeJson {
             systems,
             step: page,
             run: sealed,
-            person: PersonJson::of(context, user),
+            person: PersonJson::new(context, user),
         }
     }
 }

@@ -45,11 +45,11 @@ pub struct PersonStatus {
     /// Whether they can pass the policy's reset.
     pub can_reset: bool,
     /// Whether the operator can still demand new security questions.
-    pub may_be_outdated: bool,
+    pub can_enforce_update: bool,
     /// How long the lock after wrong answers lasts, in words, and when it ends.
     pub locked: Option<(Message, Timestamp)>,
     /// When the last lock ends, including those of the password alone or of one browser.
-    pub any_lock: Option<Timestamp>,
+    pub any_lock_until: Option<Timestamp>,
     /// The methods that only a passcode turns on again.
     pub methods_off: Vec<GuessableMethod>,
     /// Whether an administrator has set the lock.
@@ -57,18 +57,18 @@ pub struct PersonStatus {
     /// Wrong or undecided attempts that count towards a lock.
     pub failures: u32,
     /// When an assigned passcode expires.
-    pub passcode: Option<Timestamp>,
+    pub passcode_until: Option<Timestamp>,
     /// When a link for a first password begins and ends to work.
-    pub link: Option<(Timestamp, Timestamp)>,
+    pub link_validity: Option<(Timestamp, Timestamp)>,
     /// Whether the account may get such a link.
     pub is_new: bool,
     pub standing: UserStanding,
     /// Whether it is the operator's own account. A thief of their password must not help themselves.
-    pub is_own: bool,
+    pub is_own_account: bool,
     /// The logon name of the operator, in the form of `name`.
     pub operator: String,
     /// Whether the operator may help the users of all policies.
-    pub(super) helps_all: bool,
+    pub(super) is_realm_operator: bool,
     pub caller: CallerStatus,
     /// The methods that can verify the caller now.
     pub caller_methods: Vec<MethodOption>,
@@ -76,7 +76,7 @@ pub struct PersonStatus {
     /// The rules for a new password. None if the operator may not set one.
     pub rules: Option<UserRules>,
     /// The accounts that get that password too, unless it is temporary.
-    pub(super) connected: Vec<SystemAccount>,
+    pub(super) system_accounts: Vec<SystemAccount>,
     /// The latest audit records about the user, for programs: time, actor, event.
     pub history: Vec<(Timestamp, String, String)>,
     pub record: UserRecord,
@@ -102,13 +102,17 @@ pub enum PersonRegistration {
 }
 
 impl PersonRegistration {
-    pub(super) fn of(policy: &ManagementPolicy, stored: &StoredProfile, has_other_methods: bool) -> Self {
+    pub(super) fn from_profile(
+        policy: &ManagementPolicy,
+        stored: &StoredProfile,
+        has_other_methods: bool,
+    ) -> Self {
         match stored {
             StoredProfile::Foreign => Self::Foreign,
             StoredProfile::Rewritten(_) => Self::Rewritten,
             StoredProfile::Profile(registered) if registered.is_outdated() => Self::Outdated,
             StoredProfile::Profile(registered)
-                if policy.qa.is_satisfied_by(&registered.profile, registered.made_under) =>
+                if policy.qa.is_satisfied_by(&registered.profile, registered.requirements) =>
             {
                 Self::Registered
             }
@@ -118,7 +122,7 @@ impl PersonRegistration {
         }
     }
 
-    pub fn words(self) -> MessageKey {
+    pub fn message_key(self) -> MessageKey {
         match self {
             Self::NotRegistered => MessageKey("not-registered"),
             Self::Foreign => MessageKey("not-registered-foreign"),
@@ -146,70 +150,74 @@ impl PersonStatus {
     }
 
     /// Whether the operator may do this task now, alone or within a workflow.
-    pub fn may(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), AppError> {
-        self.allows(task, within)?;
-        if self.caller.may_be_helped() { Ok(()) } else { forbidden(MessageKey("verify-first")) }
+    pub fn authorize(&self, task: HelpdeskTask, workflow_id: Option<WorkflowId>) -> Result<(), AppError> {
+        self.check_allowed(task, workflow_id)?;
+        if self.caller.allows_tasks() { Ok(()) } else { forbidden(MessageKey("verify-first")) }
     }
 
     /// The label and the value of the page's line on registration.
-    pub fn registration_fact(&self) -> (MessageKey, MessageKey) {
+    pub fn registration_row(&self) -> (MessageKey, MessageKey) {
         use PersonRegistration::{NotRegistered, OtherMethods, Outdated, Registered};
         match (self.policy.registers_questions(), self.registration) {
             (_, Registered | Outdated | OtherMethods) if !self.can_reset => {
                 (MessageKey("user-methods"), MessageKey("registered-too-few"))
             }
             (_, NotRegistered) if self.can_reset => (MessageKey("user-methods"), MessageKey("registered")),
-            (true, registration) => (MessageKey("fact-questions"), registration.words()),
+            (true, registration) => (MessageKey("fact-questions"), registration.message_key()),
             (false, OtherMethods) => (MessageKey("user-methods"), MessageKey("registered")),
-            (false, registration) => (MessageKey("user-methods"), registration.words()),
+            (false, registration) => (MessageKey("user-methods"), registration.message_key()),
         }
     }
 
     /// Whether an operator who sets a password may get a response for the caller's computer.
-    pub fn resets_offline(&self) -> bool {
+    pub fn can_reset_offline(&self) -> bool {
         self.policy.helpdesk.offline && self.config.general.offline_domain().is_some()
     }
 
     /// Whether the operator may verify the caller in another way now.
-    pub fn offers_another_way(&self) -> bool {
-        !self.caller.may_be_helped()
-            && caller::allows_another_way(&self.policy.helpdesk, self.is_privileged())
+    pub fn offers_manual_verification(&self) -> bool {
+        !self.caller.allows_tasks()
+            && caller::allows_manual_verification(&self.policy.helpdesk, self.is_privileged())
     }
 
     /// Whether only the lock keeps questions or methods from verifying the caller.
-    pub fn waits_for_lock(&self) -> bool {
-        let has_way = match self.caller {
+    pub fn is_blocked_by_lock(&self) -> bool {
+        let has_method = match self.caller {
             CallerStatus::Unverified(_) => true,
             CallerStatus::NoQuestions => self.policy.caller_factors().next().is_some(),
             CallerStatus::VerificationNotRequired
             | CallerStatus::Verified(_)
             | CallerStatus::AnswersRevealed(_) => false,
         };
-        has_way && self.locked.is_some()
+        has_method && self.locked.is_some()
     }
 
     /// Whether the task may be done for this user at all, once the caller is verified.
-    pub(super) fn allows(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), AppError> {
-        self.refuse_own_account()?;
-        if self.is_privileged() && !(task == HelpdeskTask::UnlockProfile && self.helps_all) {
+    pub(super) fn check_allowed(
+        &self,
+        task: HelpdeskTask,
+        workflow_id: Option<WorkflowId>,
+    ) -> Result<(), AppError> {
+        self.ensure_not_own_account()?;
+        if self.is_privileged() && !(task == HelpdeskTask::UnlockProfile && self.is_realm_operator) {
             return forbidden(self.privileged_refusal());
         }
-        if !self.policy.helpdesk.permits(task, within) {
+        if !self.policy.helpdesk.permits(task, workflow_id) {
             return forbidden(MessageKey("policy-forbids"));
         }
         if task == HelpdeskTask::ResetPassword {
-            notify::required(&self.config, &self.policy, self.policy.notices, &self.record)?;
+            notify::ensure_notifiable(&self.config, &self.policy, self.policy.notices, &self.record)?;
         }
         Ok(())
     }
 
     /// Operators cannot reset the passwords of such users, so that none gains more rights or acts as another.
     pub fn is_privileged(&self) -> bool {
-        self.is_own || self.standing.may_be_privileged()
+        self.is_own_account || self.standing.may_be_privileged()
     }
 
     pub(super) fn privileged_refusal(&self) -> MessageKey {
-        if self.is_own || self.standing.is_staff() {
+        if self.is_own_account || self.standing.is_staff() {
             MessageKey("staff-not-helped")
         } else if self.standing.is_unknown() {
             MessageKey("standing-unknown")
@@ -218,33 +226,34 @@ impl PersonStatus {
         }
     }
 
-    pub(super) fn refuse_own_account(&self) -> Result<(), AppError> {
-        if self.is_own { forbidden(MessageKey("own-account")) } else { Ok(()) }
+    pub(super) fn ensure_not_own_account(&self) -> Result<(), AppError> {
+        if self.is_own_account { forbidden(MessageKey("own-account")) } else { Ok(()) }
     }
 
     /// Whether the page offers the task: it is allowed and would change something.
     pub fn offers(&self, task: HelpdeskTask) -> bool {
-        self.has_use_of(task) && self.may(task, None).is_ok()
+        self.is_applicable(task) && self.authorize(task, None).is_ok()
     }
 
     /// The workflows that the page offers: all tasks are allowed, and at least one would change something.
-    pub fn workflows(&self) -> impl Iterator<Item = &HelpdeskWorkflow> {
+    pub fn offered_workflows(&self) -> impl Iterator<Item = &HelpdeskWorkflow> {
         self.policy.helpdesk.workflows.iter().filter(|workflow| {
-            let may = |task| {
-                let has_place = task != HelpdeskTask::AssignPasscode || self.policy.takes_passcodes();
-                has_place && self.may(task, Some(workflow.id)).is_ok()
+            let is_allowed = |task| {
+                let is_usable = task != HelpdeskTask::AssignPasscode || self.policy.accepts_passcodes();
+                is_usable && self.authorize(task, Some(workflow.id)).is_ok()
             };
-            workflow.tasks.iter().all(may) && workflow.tasks.iter().any(|task| self.has_use_of(task))
+            workflow.tasks.iter().all(is_allowed)
+                && workflow.tasks.iter().any(|task| self.is_applicable(task))
         })
     }
 
     /// Whether the task would change something.
-    pub fn has_use_of(&self, task: HelpdeskTask) -> bool {
+    pub fn is_applicable(&self, task: HelpdeskTask) -> bool {
         let AccountStatus { locked, disabled, must_change_password, .. } = self.record.status;
         match task {
-            HelpdeskTask::UnlockProfile => self.any_lock.is_some(),
-            HelpdeskTask::AssignPasscode => self.policy.takes_passcodes(),
-            HelpdeskTask::EnforceUpdate => self.may_be_outdated,
+            HelpdeskTask::UnlockProfile => self.any_lock_until.is_some(),
+            HelpdeskTask::AssignPasscode => self.policy.accepts_passcodes(),
+            HelpdeskTask::EnforceUpdate => self.can_enforce_update,
             HelpdeskTask::ResetPassword => true,
             HelpdeskTask::ForceChange => !must_change_password,
             HelpdeskTask::UnlockAccount => locked,
@@ -256,11 +265,14 @@ impl PersonStatus {
 
     /// The rules for a new password, in words for the operator.
     pub fn rule_texts(&self, texts: &Texts) -> Vec<RuleText> {
-        self.rules.as_ref().map(|rules| rules.lines(RulesAudience::Operator, true, texts)).unwrap_or_default()
+        self.rules
+            .as_ref()
+            .map(|rules| rules.rule_texts(RulesAudience::Operator, true, texts))
+            .unwrap_or_default()
     }
 
     /// The names of [`Self::methods_off`].
-    pub fn methods_off_in(&self, texts: &Texts) -> String {
+    pub fn disabled_method_names(&self, texts: &Texts) -> String {
         let name = |method: &GuessableMethod| match method {
             GuessableMethod::Password => MessageKey("label-password"),
             GuessableMethod::Questions => MessageKey("fact-questions"),
@@ -274,16 +286,16 @@ impl PersonStatus {
     }
 }
 
-fn forbidden(why: MessageKey) -> Result<(), AppError> {
-    Err(AppError::new(ErrorCode::Forbidden).saying(why))
+fn forbidden(reason: MessageKey) -> Result<(), AppError> {
+    Err(AppError::new(ErrorCode::Forbidden).with_message(reason))
 }
 
 impl OperatorContext {
     /// The note for the audit: the user, the operator and, if there was one, the program. The history reads the operator's name from it.
-    pub fn note(&self, user: &PersonStatus) -> String {
+    pub fn audit_note(&self, user: &PersonStatus) -> String {
         let note = format!("{}, by {}", user.name, self.staff.display_name);
-        match self.visitor.origin().by_way_of {
-            Some(way) => format!("{note} by way of {way}"),
+        match self.visitor.origin().via {
+            Some(client) => format!("{note} by way of {client}"),
             None => note,
         }
     }
@@ -299,6 +311,6 @@ pub struct MethodOption {
 /// The rows that a user's page shows at first.
 pub const DEFAULT_HISTORY_ROWS: usize = 15;
 
-pub(super) fn pair(context: &OperatorContext, user: &PersonStatus) -> OperatorCallerPair {
+pub(super) fn caller_pair(context: &OperatorContext, user: &PersonStatus) -> OperatorCallerPair {
     OperatorCallerPair { operator: context.staff.subject, person: user.subject, policy: user.policy.id }
 }

@@ -32,7 +32,7 @@ pub enum PreparedTask {
 
 impl PreparedTask {
     /// Reads the input of a task from the form. Returns none if the form has errors.
-    pub async fn read(
+    pub async fn from_form(
         task: HelpdeskTask,
         context: &OperatorContext,
         form: &FormData,
@@ -41,73 +41,75 @@ impl PreparedTask {
     ) -> Result<Option<Self>, AppError> {
         Ok(Some(match task {
             HelpdeskTask::UnlockProfile => Self::UnlockProfile,
-            HelpdeskTask::AssignPasscode => Self::AssignPasscode(PasscodeOptions::read(form, user)?),
+            HelpdeskTask::AssignPasscode => Self::AssignPasscode(PasscodeOptions::from_form(form, user)?),
             HelpdeskTask::EnforceUpdate => Self::EnforceUpdate,
             HelpdeskTask::ResetPassword => {
-                let new = PreparedReset::read(context, form, user, problems).await?;
-                return Ok(new.map(Box::new).map(Self::ResetPassword));
+                let prepared_reset = PreparedReset::from_form(context, form, user, problems).await?;
+                return Ok(prepared_reset.map(Box::new).map(Self::ResetPassword));
             }
             HelpdeskTask::ForceChange => Self::ForceChange,
             HelpdeskTask::UnlockAccount => Self::UnlockAccount,
             HelpdeskTask::EnableAccount => Self::EnableAccount,
-            HelpdeskTask::RemoveMethod => Self::RemoveMethod(remove_method::chosen(form, user)?),
+            HelpdeskTask::RemoveMethod => Self::RemoveMethod(remove_method::parse_credential_id(form, user)?),
             HelpdeskTask::SendFirstPasswordLink => {
-                return Ok(link::read(form, user, problems).map(Self::SendLink));
+                return Ok(link::parse_options(form, user, problems).map(Self::SendLink));
             }
         }))
     }
 
     /// Does the task and returns the text for the operator. Secrets for the operator go into `shown`, even if the task fails.
-    pub(crate) async fn run(
+    pub(crate) async fn execute(
         self,
-        help: &TaskSubmission<'_>,
-        shown: &mut OneTimeSecrets,
+        submission: &TaskSubmission<'_>,
+        secrets: &mut OneTimeSecrets,
     ) -> Result<Message, AppError> {
         match self {
-            Self::UnlockProfile => tasks::lift_lock(help).await,
-            Self::AssignPasscode(wanted) => passcode::assign(help, wanted, shown).await,
-            Self::EnforceUpdate => tasks::enforce_update(help).await,
-            Self::ResetPassword(new) => reset::reset(help, *new, shown).await,
-            Self::ForceChange => tasks::force_change(help).await,
-            Self::UnlockAccount => tasks::unlock_account(help).await,
-            Self::EnableAccount => tasks::enable_account(help).await,
-            Self::RemoveMethod(id) => remove_method::remove(help, id).await,
-            Self::SendLink(order) => link::send(help, order).await,
+            Self::UnlockProfile => tasks::lift_lock(submission).await,
+            Self::AssignPasscode(options) => passcode::assign(submission, options, secrets).await,
+            Self::EnforceUpdate => tasks::enforce_update(submission).await,
+            Self::ResetPassword(prepared_reset) => {
+                reset::reset_password(submission, *prepared_reset, secrets).await
+            }
+            Self::ForceChange => tasks::force_change(submission).await,
+            Self::UnlockAccount => tasks::unlock_account(submission).await,
+            Self::EnableAccount => tasks::enable_account(submission).await,
+            Self::RemoveMethod(id) => remove_method::remove(submission, id).await,
+            Self::SendLink(options) => link::send(submission, options).await,
         }
     }
 }
 
 /// Does a single task, outside a workflow.
-pub async fn act(context: &OperatorContext, form: &FormData, task: HelpdeskTask) -> HelpdeskOutcome {
-    let user = context.helped(form, task, None).await?;
+pub async fn run_task(context: &OperatorContext, form: &FormData, task: HelpdeskTask) -> HelpdeskOutcome {
+    let user = context.authorize_task(form, task, None).await?;
     let mut problems = FieldErrors::default();
-    let Some(errand) = PreparedTask::read(task, context, form, &user, &mut problems).await? else {
+    let Some(prepared) = PreparedTask::from_form(task, context, form, &user, &mut problems).await? else {
         let code =
             if task == HelpdeskTask::ResetPassword { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
         let entered = [RECIPIENT_FIELD, VALID_FROM_FIELD]
             .map(|field| (field, form.text(field).unwrap_or("").to_owned()))
             .into();
-        return Ok((user, TaskReport { entered, ..TaskReport::wrong(code, problems) }));
+        return Ok((user, TaskReport { entered, ..TaskReport::rejected(code, problems) }));
     };
-    let mut shown = OneTimeSecrets::default();
-    let help = TaskSubmission { context, user: &user, once: form.text("once").unwrap_or("") };
-    let (notice, code) = match errand.run(&help, &mut shown).await {
+    let mut secrets = OneTimeSecrets::default();
+    let submission = TaskSubmission { context, user: &user, form_id: form.text("once").unwrap_or("") };
+    let (notice, code) = match prepared.execute(&submission, &mut secrets).await {
         Ok(notice) => (notice, None),
         // Show the password all the same: it may be in force, and nobody else knows it.
-        Err(failure) if shown.password.is_some() => (failure.what(), Some(failure.code)),
+        Err(error) if secrets.password.is_some() => (error.user_message(), Some(error.code)),
         // The operator may try another password.
-        Err(failure) if failure.code == ErrorCode::PasswordPolicy => {
-            problems.add(if reset::is_made(form) { "" } else { "new" }, failure.what());
-            return Ok((context.seen_again(form, user).await, TaskReport::wrong(failure.code, problems)));
+        Err(error) if error.code == ErrorCode::PasswordPolicy => {
+            problems.add(if reset::requests_generated(form) { "" } else { "new" }, error.user_message());
+            return Ok((context.refresh_user(form, user).await, TaskReport::rejected(error.code, problems)));
         }
-        Err(failure) => return Err(failure),
+        Err(error) => return Err(error),
     };
-    let had_passcode = user.passcode.is_some();
-    let user = context.seen_again(form, user).await;
-    let notice = if had_passcode && user.passcode.is_none() {
+    let had_passcode = user.passcode_until.is_some();
+    let user = context.refresh_user(form, user).await;
+    let notice = if had_passcode && user.passcode_until.is_none() {
         MessageKey("passcode-ended-too").with("done", notice)
     } else {
         notice
     };
-    Ok((user, TaskReport { notice: Some(notice), shown, code, ..TaskReport::default() }))
+    Ok((user, TaskReport { notice: Some(notice), secrets, code, ..TaskReport::default() }))
 }

@@ -9,12 +9,12 @@
 
 use super::caller::{
     CallerChallenge, CallerStatus, OperatorCallerPair, QUESTION_ROTATION_INTERVAL, VerificationMethod,
-    letters,
+    answer_characters,
 };
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
-use super::person_status::{PersonStatus, pair};
-use super::verification::{nothing_to_verify, verified};
+use super::person_status::{PersonStatus, caller_pair};
+use super::verification::{mark_verified, nothing_to_verify};
 use super::{caller, factor_verification, manual_verification};
 use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt};
 use crate::error::AppError;
@@ -40,100 +40,103 @@ const COMPARISON_TIMEOUT: Span = Span::minutes(10);
 
 /// Takes a form that verifies a caller, in the way that its fields show.
 pub async fn verify(context: &OperatorContext, form: &FormData) -> HelpdeskOutcome {
-    let user = context.seen(form).await?;
-    user.refuse_own_account()?;
+    let user = context.resolve_user(form).await?;
+    user.ensure_not_own_account()?;
     if let Some(sealed) = form.text(factor_verification::RUN_FIELD) {
-        factor_verification::step(context, form, user, sealed).await
+        factor_verification::submit_step(context, form, user, sealed).await
     } else if let Some(method) = form.text(factor_verification::METHOD_FIELD) {
         factor_verification::begin(context, user, method).await
     } else if let Some(reason) = form.text(manual_verification::REASON_FIELD) {
         manual_verification::verify(context, form, user, reason).await
     } else {
-        by_questions(context, form, user).await
+        verify_answers(context, form, user).await
     }
 }
 
 /// Checks the answers that the caller said.
-async fn by_questions(context: &OperatorContext, form: &FormData, user: PersonStatus) -> HelpdeskOutcome {
-    let CallerStatus::Unverified(present) = &user.caller else { return Err(nothing_to_verify()) };
-    let settings = present.settings;
-    if settings.how == CallerCheck::OperatorSees {
-        return judge(context, form, user, settings).await;
+async fn verify_answers(context: &OperatorContext, form: &FormData, user: PersonStatus) -> HelpdeskOutcome {
+    let CallerStatus::Unverified(challenge) = &user.caller else { return Err(nothing_to_verify()) };
+    let settings = challenge.settings;
+    if settings.check == CallerCheck::OperatorSees {
+        return submit_comparison(context, form, user, settings).await;
     }
     let ports = &context.app.ports;
-    let CallerChallenge { asked, person, day, .. } = begun(context, &user, present, form)?;
+    let CallerChallenge { questions, person, day, .. } = challenge_for_form(context, &user, challenge, form)?;
     let mut problems = FieldErrors::default();
-    let fields = (0..asked.len()).map(|place| format!("answer-{place}"));
-    let answers: Vec<_> = fields.filter_map(|field| problems.take(&field, form.answer(&field))).collect();
+    let fields = (0..questions.len()).map(|index| format!("answer-{index}"));
+    let answers: Vec<_> = fields.filter_map(|field| problems.check(&field, form.answer(&field))).collect();
     if !problems.is_empty() {
-        return Ok((user, TaskReport::wrong(ErrorCode::BadInput, problems)));
+        return Ok((user, TaskReport::rejected(ErrorCode::BadInput, problems)));
     }
-    let counted = count(context, &user, form, day).await?;
-    let right = match settings.how {
+    let attempt = count_attempt(context, &user, form, day).await?;
+    let correct = match settings.check {
         CallerCheck::Characters(_) => {
-            let expected: Vec<_> = asked.iter().map(caller::CallerQuestion::expected).collect();
+            let expected: Vec<_> =
+                questions.iter().map(caller::CallerQuestion::expected_characters).collect();
             expected
                 .iter()
                 .zip(&answers)
-                .map(|(expected, given)| is_right(expected.as_ref(), given))
+                .map(|(expected, answer)| characters_match(expected.as_ref(), answer))
                 .collect()
         }
         CallerCheck::OperatorTypes | CallerCheck::OperatorSees => {
-            let places: Vec<_> = asked.iter().map(|asked| asked.place).collect();
-            context.app.hasher.run(move || person.profile.verify(&places, &answers)).await??
+            let indices: Vec<_> = questions.iter().map(|question| question.index).collect();
+            context.app.hasher.run(move || person.profile.verify(&indices, &answers)).await??
         }
     };
-    let right = !right.is_empty() && right.iter().all(|right| *right);
-    counted.decide(ports, right).await?;
-    if right {
-        verified(context, form, user, VerificationMethod::Questions, None).await
+    let correct = !correct.is_empty() && correct.iter().all(|correct| *correct);
+    attempt.commit_result(ports, correct).await?;
+    if correct {
+        mark_verified(context, form, user, VerificationMethod::Questions, None).await
     } else {
-        refused(context, form, user, &counted).await
+        reject_caller(context, form, user, &attempt).await
     }
 }
 
-fn is_right(expected: Option<&Zeroizing<String>>, given: &SecurityAnswer) -> bool {
-    expected.is_some_and(|expected| bool::from(expected.as_bytes().ct_eq(letters(given).as_bytes())))
+fn characters_match(expected: Option<&Zeroizing<String>>, answer: &SecurityAnswer) -> bool {
+    expected
+        .is_some_and(|expected| bool::from(expected.as_bytes().ct_eq(answer_characters(answer).as_bytes())))
 }
 
 /// Shows the operator the answers that the caller should know.
 pub async fn show_answers(context: &OperatorContext, form: &FormData) -> HelpdeskOutcome {
-    let mut user = context.seen(form).await?;
-    let CallerStatus::Unverified(present) = &user.caller else { return Err(nothing_to_verify()) };
-    if !present.shows() {
+    let mut user = context.resolve_user(form).await?;
+    let CallerStatus::Unverified(challenge) = &user.caller else { return Err(nothing_to_verify()) };
+    if !challenge.reveals_answers() {
         return Err(nothing_to_verify());
     }
-    let present_settings = present.settings;
-    let CallerChallenge { asked, day, .. } = begun(context, &user, present, form)?;
+    let settings = challenge.settings;
+    let CallerChallenge { questions, day, .. } = challenge_for_form(context, &user, challenge, form)?;
     let ports = &context.app.ports;
-    let counted = count(context, &user, form, day).await?;
-    let answers = u32::try_from(asked.len()).unwrap_or(u32::MAX);
+    let attempt = count_attempt(context, &user, form, day).await?;
+    let answers = u32::try_from(questions.len()).unwrap_or(u32::MAX);
     let event = AuditEvent::AnswersShown { answers };
-    ports.record(context.staff.actor(), event, Some(user.subject), &context.note(&user)).await?;
+    ports.record_audit(context.staff.actor(), event, Some(user.subject), &context.audit_note(&user)).await?;
     let until = ports.now().plus(COMPARISON_TIMEOUT);
-    let held = (pair(context, &user), present_settings, counted);
-    let proof = SealedCookie::RevealedAnswers.seal(ports, context.visitor.browser(), until, &held)?;
-    let shown = asked.into_iter().filter_map(|asked| {
-        let answer = asked.kept?.expose().to_owned();
-        Some((asked.text, Zeroizing::new(answer)))
+    let payload = (caller_pair(context, &user), settings, attempt);
+    let proof = SealedCookie::RevealedAnswers.seal(ports, context.visitor.browser(), until, &payload)?;
+    let revealed = questions.into_iter().filter_map(|question| {
+        let answer = question.stored_answer?.expose().to_owned();
+        Some((question.text, Zeroizing::new(answer)))
     });
-    user.caller = CallerStatus::AnswersRevealed(shown.collect());
+    user.caller = CallerStatus::AnswersRevealed(revealed.collect());
     Ok((user, TaskReport { proof: Some((SealedCookie::RevealedAnswers, proof)), ..TaskReport::default() }))
 }
 
 /// Takes the decision of an operator who saw the answers.
-async fn judge(
+async fn submit_comparison(
     context: &OperatorContext,
     form: &FormData,
     user: PersonStatus,
     settings: CallerVerification,
 ) -> HelpdeskOutcome {
-    let held: Option<(OperatorCallerPair, CallerVerification, CountedAttempt)> =
-        context.brought(SealedCookie::RevealedAnswers);
-    let same = |(of, by, _): &(OperatorCallerPair, CallerVerification, CountedAttempt)| {
-        *of == pair(context, &user) && *by == settings
-    };
-    let Some((.., counted)) = held.filter(same) else {
+    let payload: Option<(OperatorCallerPair, CallerVerification, CountedAttempt)> =
+        context.open_proof(SealedCookie::RevealedAnswers);
+    let is_same =
+        |(stored_pair, stored_settings, _): &(OperatorCallerPair, CallerVerification, CountedAttempt)| {
+            *stored_pair == caller_pair(context, &user) && *stored_settings == settings
+        };
+    let Some((.., attempt)) = payload.filter(is_same) else {
         return Err(nothing_to_verify());
     };
     let knows = match form.text("knows") {
@@ -141,68 +144,73 @@ async fn judge(
         Some("no") => false,
         _ => return Err(nothing_to_verify()),
     };
-    match counted.settle(&context.app.ports, knows).await {
+    match attempt.commit_result_once(&context.app.ports, knows).await {
         // The operator decided before: going back in the browser does not verify a refused caller.
-        Err(failure) if failure.code == ErrorCode::NotFound => Err(nothing_to_verify()),
-        Err(failure) => Err(failure),
-        Ok(()) if knows => verified(context, form, user, VerificationMethod::Questions, None).await,
-        Ok(()) => refused(context, form, user, &counted).await,
+        Err(error) if error.code == ErrorCode::NotFound => Err(nothing_to_verify()),
+        Err(error) => Err(error),
+        Ok(()) if knows => mark_verified(context, form, user, VerificationMethod::Questions, None).await,
+        Ok(()) => reject_caller(context, form, user, &attempt).await,
     }
 }
 
 /// The questions that the form is about. A form from before midnight is checked against the questions of that day.
-fn begun(
+fn challenge_for_form(
     context: &OperatorContext,
     user: &PersonStatus,
-    present: &CallerChallenge,
+    challenge: &CallerChallenge,
     form: &FormData,
 ) -> Result<CallerChallenge, AppError> {
     let ports = &context.app.ports;
-    let day = form.text("day").and_then(|day| day.parse().ok()).unwrap_or(present.day);
-    let is_just_over = ports.now().0 % QUESTION_ROTATION_INTERVAL.0 < MIDNIGHT_GRACE_PERIOD.0;
-    let before = present.day.saturating_sub(u64::from(is_just_over));
-    let day = day.clamp(before, present.day);
-    let sheet = caller::sheet(context, &user.policy, present.settings, day, present.person.clone())?;
-    sheet.ok_or_else(|| AppError::internal("the questions for the caller could not be chosen again"))
+    let day = form.text("day").and_then(|day| day.parse().ok()).unwrap_or(challenge.day);
+    let is_in_grace_period = ports.now().0 % QUESTION_ROTATION_INTERVAL.0 < MIDNIGHT_GRACE_PERIOD.0;
+    let earliest_day = challenge.day.saturating_sub(u64::from(is_in_grace_period));
+    let day = day.clamp(earliest_day, challenge.day);
+    let rebuilt =
+        caller::build_challenge(context, &user.policy, challenge.settings, day, challenge.person.clone())?;
+    rebuilt.ok_or_else(|| AppError::internal("the questions for the caller could not be chosen again"))
 }
 
 /// Counts an attempt. A form that the browser sends again when it reloads the page is not counted again.
-async fn count(
+async fn count_attempt(
     context: &OperatorContext,
     user: &PersonStatus,
     form: &FormData,
     day: u64,
 ) -> Result<CountedAttempt, AppError> {
     let ports = &context.app.ports;
-    let once = form.text("once").filter(|_| ports.consensus.local().level() >= FeatureLevel::SEVENTH);
-    let named = once.map(|once| {
+    let idempotency_key =
+        form.text("once").filter(|_| ports.consensus.local_state().level() >= FeatureLevel::SEVENTH);
+    let attempt_hash = idempotency_key.map(|idempotency_key| {
         let answers = form.iter().filter(|(name, _)| name.starts_with("answer-")).map(|(_, answer)| answer);
-        let said = Zeroizing::new(answers.collect::<Vec<_>>().join("\n"));
+        let input = Zeroizing::new(answers.collect::<Vec<_>>().join("\n"));
         let caller = user.subject;
         let operator = context.staff.subject;
-        let state = format!("passquorum caller {caller} of {operator} on {day} by {once}\n");
-        let data = Zeroizing::new([state.as_bytes(), said.as_bytes()].concat());
+        let state = format!("passquorum caller {caller} of {operator} on {day} by {idempotency_key}\n");
+        let data = Zeroizing::new([state.as_bytes(), input.as_bytes()].concat());
         ports.vault.keyed_hash(KeyPurpose::Session, &data)
     });
-    let names = named.transpose()?.map_or_else(|| Ok(AttemptIds::fresh(ports)), AttemptIds::for_a_day)?;
+    let ids = attempt_hash
+        .transpose()?
+        .map_or_else(|| Ok(AttemptIds::random(ports)), AttemptIds::from_hash_for_day)?;
     let attempt = UncountedAttempt {
         app: &context.app,
         config: &user.config,
-        claimant: Claimant::caller(ports, user.subject, Some(user.policy.id)),
+        claimant: Claimant::for_caller(ports, user.subject, Some(user.policy.id)),
         method: Some(GuessableMethod::Questions),
         operator: Some(context.staff.actor()),
-        note: &context.note(user),
+        note: &context.audit_note(user),
     };
-    attempt.count(names, None).await
+    attempt.count(ids, None).await
 }
 
-async fn refused(
+async fn reject_caller(
     context: &OperatorContext,
     form: &FormData,
     user: PersonStatus,
-    counted: &CountedAttempt,
+    attempt: &CountedAttempt,
 ) -> HelpdeskOutcome {
     let mut problems = FieldErrors::default();
-    problems.add("", counted.left_after(text::CALLER_NOT_VERIFIED, &user.policy, &context.app.ports)?);
-    Ok((context.seen_again(form, user).await, TaskReport::wrong(ErrorCode::WrongCredentials, problems)))
+    problems
+        .add("", attempt.attempts_left_message(text::CALLER_NOT_VERIFIED, &user.policy, &context.app.ports)?);
+    Ok((context.refresh_user(form, user).await, TaskReport::rejected(ErrorCode::WrongCredentials, problems)))
 }

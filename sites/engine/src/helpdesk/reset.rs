@@ -37,105 +37,121 @@ const GUESS_WINDOW: Span = Span::hours(1);
 
 /// A password that meets the rules.
 pub struct PreparedReset {
-    new: Password,
+    new_password: Password,
     accepted: AcceptedPassword,
     /// Whether it was generated, so that the operator has to see it.
-    is_made: bool,
+    is_generated: bool,
     must_change: bool,
     offline: Option<PreparedResponse>,
 }
 
 /// Whether the form asks for a generated password.
-pub fn is_made(form: &FormData) -> bool {
+pub fn requests_generated(form: &FormData) -> bool {
     form.text("how") == Some("made")
 }
 
 impl PreparedReset {
     /// Takes the typed password from the form, or generates one.
-    pub async fn read(
+    pub async fn from_form(
         context: &OperatorContext,
         form: &FormData,
         user: &PersonStatus,
         problems: &mut FieldErrors,
     ) -> Result<Option<Self>, AppError> {
         let rules = user.rules.as_ref().ok_or_else(|| AppError::new(ErrorCode::Forbidden))?;
-        let is_made = is_made(form);
-        let mut wrong = FieldErrors::default();
-        let asked = OfflineChallenge::read(form, &mut wrong);
-        if asked.is_some() && !user.resets_offline() {
-            return Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("policy-forbids")));
+        let is_generated = requests_generated(form);
+        let mut offline_problems = FieldErrors::default();
+        let challenge = OfflineChallenge::from_form(form, &mut offline_problems);
+        if challenge.is_some() && !user.can_reset_offline() {
+            return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("policy-forbids")));
         }
-        let is_typed =
-            ["new", "confirm"].iter().any(|field| form.text(field).is_some_and(|typed| !typed.is_empty()));
-        let new = if is_made && is_typed {
+        let has_input =
+            ["new", "confirm"].iter().any(|field| form.text(field).is_some_and(|input| !input.is_empty()));
+        let new = if is_generated && has_input {
             problems.add("new", MessageKey("reset-typed-and-generated"));
             None
-        } else if is_made {
-            rules.generated(&context.app.ports).or_else(|| {
+        } else if is_generated {
+            rules.generate(&context.app.ports).or_else(|| {
                 problems.add("", text::CANNOT_GENERATE_PASSWORD);
                 None
             })
         } else {
-            new_password::chosen(form, problems)
+            new_password::parse(form, problems)
         };
-        let offline = match asked.zip(new.as_ref()) {
-            Some((asked, new)) => {
-                offline::prepare(&context.app, asker(context, form, user)?, &asked, new, &mut wrong).await?
+        let offline = match challenge.zip(new.as_ref()) {
+            Some((challenge, new)) => {
+                offline::prepare_response(
+                    &context.app,
+                    offline_requester(context, form, user)?,
+                    &challenge,
+                    new,
+                    &mut offline_problems,
+                )
+                .await?
             }
             None => None,
         };
-        let new = new.filter(|_| wrong.is_empty());
-        problems.extend(wrong);
-        let Some(new) = new else { return Ok(None) };
-        let accepted = if is_made || matches!(offline, Some(PreparedResponse::Repeated(_))) {
+        let new = new.filter(|_| offline_problems.is_empty());
+        problems.extend(offline_problems);
+        let Some(new_password) = new else { return Ok(None) };
+        let accepted = if is_generated || matches!(offline, Some(PreparedResponse::Repeated(_))) {
             Some(AcceptedPassword::default())
         } else {
-            rules.judge(&context.app, &new, None, Some(context.texts.language()), problems).await?
+            rules
+                .validate(&context.app, &new_password, None, Some(context.texts.language()), problems)
+                .await?
         };
         let must_change = match user.policy.helpdesk.must_change {
             MustChangeMode::Always => true,
             MustChangeMode::OperatorChooses => form.text("must-change") == Some("on"),
         };
-        Ok(accepted.map(|accepted| Self { new, accepted, is_made, must_change, offline }))
+        Ok(accepted.map(|accepted| Self { new_password, accepted, is_generated, must_change, offline }))
     }
 }
 
-fn asker<'u>(
+fn offline_requester<'u>(
     context: &OperatorContext,
     form: &FormData,
     user: &'u PersonStatus,
 ) -> Result<OfflineRequester<'u>, AppError> {
-    let once = form.text("once").unwrap_or("").as_bytes();
-    let named = [b"passquorum helpdesk response".as_slice(), &context.staff.subject.0, &user.subject.0, once]
-        .concat();
-    let run = context.app.ports.vault.keyed_hash(KeyPurpose::Session, &named)?;
+    let idempotency_key = form.text("once").unwrap_or("").as_bytes();
+    let hash_input = [
+        b"passquorum helpdesk response".as_slice(),
+        &context.staff.subject.0,
+        &user.subject.0,
+        idempotency_key,
+    ]
+    .concat();
+    let run = context.app.ports.vault.keyed_hash(KeyPurpose::Session, &hash_input)?;
     Ok(OfflineRequester {
         actor: context.staff.actor(),
         user: &user.record,
         subject: user.subject,
         run,
-        note: context.note(user),
+        note: context.audit_note(user),
     })
 }
 
-pub(crate) async fn reset(
-    help: &TaskSubmission<'_>,
-    PreparedReset { new, accepted, is_made, must_change, offline }: PreparedReset,
-    shown: &mut OneTimeSecrets,
+pub(crate) async fn reset_password(
+    submission: &TaskSubmission<'_>,
+    PreparedReset { new_password, accepted, is_generated, must_change, offline }: PreparedReset,
+    secrets: &mut OneTimeSecrets,
 ) -> Result<Message, AppError> {
-    let (directory, who) = help.directory().await?;
+    let (directory, user_ref) = submission.open_directory().await?;
     let is_temporary = must_change;
     let (must_change, notice) = match must_change {
         false => (false, MessageKey("reset-done")),
-        true if directory.may_change_password(&who).await? => (true, MessageKey("reset-done-must-change")),
+        true if directory.may_change_password(&user_ref).await? => {
+            (true, MessageKey("reset-done-must-change"))
+        }
         // The user could not log on any more.
         true => (false, MessageKey("reset-done-cannot-change")),
     };
     let notice = notice.into();
-    let spelled = |response| SpelledResponse::of(response, &help.context.texts);
+    let spell = |response| SpelledResponse::new(response, &submission.context.texts);
     let pending = match offline {
         Some(PreparedResponse::Repeated(response)) => {
-            shown.response = Some(spelled(response));
+            secrets.response = Some(spell(response));
             return Ok(notice);
         }
         Some(PreparedResponse::New(pending)) => Some(pending),
@@ -143,62 +159,64 @@ pub(crate) async fn reset(
     };
     // Unlocking the account is a task of its own.
     let options = ResetOptions { unlock: false, must_change };
-    if !is_made {
-        limit_guesses(help).await?;
+    if !is_generated {
+        check_guess_limit(submission).await?;
     }
-    let reuse = accepted.reuse();
-    let made = is_made.then(|| Zeroizing::new(new.expose().to_owned()));
+    let reuse = accepted.reuse_refusal();
+    let generated = is_generated.then(|| Zeroizing::new(new_password.expose().to_owned()));
     let task = "Helpdesk: reset password";
-    let known = TaskDescriptor { kind: TicketKind::Reset, task, mail: EmailTemplate::HelpdeskReset };
-    let ports = help.context.app.ports.clone();
-    let password = new.clone();
+    let descriptor = TaskDescriptor { kind: TicketKind::Reset, task, template: EmailTemplate::HelpdeskReset };
+    let ports = submission.context.app.ports.clone();
+    let password = new_password.clone();
     let work = async move {
-        accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await?;
-        Ok(offline::commit(pending, &ports).await)
+        accepted
+            .set_with(directory.reset_password(&user_ref, &new_password, options), &ports, &*directory)
+            .await?;
+        Ok(offline::commit_response(pending, &ports).await)
     };
-    let (main, ticketed) = help.ticketed(known, work)?;
-    let TaskSubmission { context, user, .. } = help;
+    let (main_ticket, ticketed) = submission.prepare_ticketed(descriptor, work)?;
+    let TaskSubmission { context, user, .. } = submission;
     let delivery = PasswordDelivery {
         ports: context.app.ports.clone(),
         user: user.record.user.clone(),
-        email: user.record.mail.clone(),
-        task: task.to_owned(),
+        email: user.record.email.clone(),
+        task_name: task.to_owned(),
         password,
-        accounts: if is_temporary { Vec::new() } else { user.connected.clone() },
-        main,
+        accounts: if is_temporary { Vec::new() } else { user.system_accounts.clone() },
+        main: main_ticket,
         actor: context.staff.actor(),
         subject: user.subject,
         standing: user.standing,
-        note: context.note(user),
-        notice: None,
+        note: context.audit_note(user),
+        notification: None,
     };
-    let (end, response) = delivery.after(ticketed).await?.apart();
-    match &end {
-        TicketedOutcome::Refused(error) if error.reason.refuses_password() => {
+    let (outcome, response) = delivery.run_after(ticketed).await?.split_value();
+    match &outcome {
+        TicketedOutcome::Refused(error) if error.reason.is_password_rejected() => {
             if reuse.is_some()
                 || error.reason == DirectoryErrorKind::PasswordRule(PasswordRuleError::UsedBefore)
             {
-                record_reuse(help).await?;
+                record_reuse(submission).await?;
             }
-            let why = reuse.unwrap_or_else(|| new_password::refusal(error.reason));
-            return Err(AppError::new(ErrorCode::PasswordPolicy).saying(why));
+            let reason = reuse.unwrap_or_else(|| new_password::refusal_message(error.reason));
+            return Err(AppError::new(ErrorCode::PasswordPolicy).with_message(reason));
         }
-        TicketedOutcome::Unknown if is_made => {
-            shown.password = made;
-            return Err(AppError::new(ErrorCode::UnknownOutcome).saying(MessageKey("reset-unknown")));
+        TicketedOutcome::Unknown if is_generated => {
+            secrets.password = generated;
+            return Err(AppError::new(ErrorCode::UnknownOutcome).with_message(MessageKey("reset-unknown")));
         }
-        _ => end.done()?,
+        _ => outcome.into_result()?,
     }
-    shown.password = made;
-    shown.systems = system_reports(help, main, is_temporary).await;
-    shown.response = response.transpose()?.flatten().map(spelled);
+    secrets.password = generated;
+    secrets.systems = system_reports(submission, main_ticket, is_temporary).await;
+    secrets.response = response.transpose()?.flatten().map(spell);
     Ok(notice)
 }
 
 /// A temporary password goes to no connected system, since it would stay valid there.
 async fn system_reports(
     TaskSubmission { context, user, .. }: &TaskSubmission<'_>,
-    main: TicketId,
+    main_ticket: TicketId,
     is_temporary: bool,
 ) -> Vec<SystemReport> {
     let ports = &context.app.ports;
@@ -211,7 +229,10 @@ async fn system_reports(
                 ..SystemReport::new(system, SystemResult::NotAllowed, texts)
             }
         } else {
-            let tries = ports.current().await.and_then(|state| SystemTries::of(ports, &state, main, system));
+            let tries = ports
+                .current_state()
+                .await
+                .and_then(|state| SystemTries::load(ports, &state, main_ticket, system));
             SystemReport::new(system, tries.map_or(SystemResult::Unknown, |tries| tries.result()), texts)
         });
     }
@@ -219,8 +240,10 @@ async fn system_reports(
 }
 
 /// Fails if operators have typed too many refused passwords for this user lately. A guess that is not refused sets the password.
-async fn limit_guesses(TaskSubmission { context, user, .. }: &TaskSubmission<'_>) -> Result<(), AppError> {
-    let state = context.app.ports.current().await?;
+async fn check_guess_limit(
+    TaskSubmission { context, user, .. }: &TaskSubmission<'_>,
+) -> Result<(), AppError> {
+    let state = context.app.ports.current_state().await?;
     let now = context.app.ports.now();
     let is_refused = |record: &&AuditRecord| {
         let AuditEvent::TicketClosed(id, TicketResult::Failed { code }) = &record.event else { return false };
@@ -232,21 +255,21 @@ async fn limit_guesses(TaskSubmission { context, user, .. }: &TaskSubmission<'_>
     if recent.filter(is_refused).count() < MAX_GUESSES {
         return Ok(());
     }
-    Err(AppError::new(ErrorCode::PasswordPolicy).saying(MessageKey("reset-too-many-guesses")))
+    Err(AppError::new(ErrorCode::PasswordPolicy).with_message(MessageKey("reset-too-many-guesses")))
 }
 
 /// Below feature level 8 the audit has only the failed reset.
 async fn record_reuse(TaskSubmission { context, user, .. }: &TaskSubmission<'_>) -> Result<(), AppError> {
     let ports = &context.app.ports;
-    if !ports.is_at(FeatureLevel::EIGHTH) {
+    if !ports.has_level(FeatureLevel::EIGHTH) {
         return Ok(());
     }
     ports
-        .record(
+        .record_audit(
             context.staff.actor(),
             AuditEvent::EarlierPasswordTyped,
             Some(user.subject),
-            &context.note(user),
+            &context.audit_note(user),
         )
         .await
 }

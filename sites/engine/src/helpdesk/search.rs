@@ -21,7 +21,7 @@ use passquorum_domain::directory::{PersonQuery, UserRecord};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserCandidate};
 use passquorum_domain::state::audit::AuditEvent;
-use passquorum_text::unaccented;
+use passquorum_text::fold_accents;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
@@ -43,9 +43,9 @@ pub struct SearchResult {
 pub struct SearchResults {
     pub users: Vec<SearchResult>,
     /// Why a matching user may be missing.
-    pub gap: Option<IncompleteReason>,
+    pub incomplete: Option<IncompleteReason>,
     /// The words that offer the full search, if it could find more.
-    pub further: Option<MessageKey>,
+    pub full_search_label: Option<MessageKey>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -61,7 +61,7 @@ pub enum IncompleteReason {
 }
 
 impl IncompleteReason {
-    pub fn words(self) -> MessageKey {
+    pub fn message_key(self) -> MessageKey {
         match self {
             Self::MoreResults => MessageKey("find-more"),
             Self::TimedOut => MessageKey("find-unfinished"),
@@ -79,150 +79,172 @@ pub enum SearchDepth {
 }
 
 /// Lists the users who match what the operator typed. Returns none if the text is no search.
-pub async fn list(
+pub async fn list_users(
     context: &OperatorContext,
-    typed: &str,
+    input: &str,
     depth: SearchDepth,
 ) -> Result<Option<SearchResults>, AppError> {
     let ports = &context.app.ports;
     let config = ports.current_config().await?;
-    let (connections, text) = match typed.trim().split_once('\\') {
-        Some((domain, text)) => (config.connections_called(domain), text),
-        None => (config.user_connections().collect(), typed),
+    let (connections, text) = match input.trim().split_once('\\') {
+        Some((domain, text)) => (config.resolve_domain(domain), text),
+        None => (config.user_connections().collect(), input),
     };
     let Ok([quick, slow]) = PersonQuery::for_operator(text) else { return Ok(None) };
-    let Some(operator) = sign_in::in_use(ports, &config, &context.staff).await? else {
+    let Some(operator) = sign_in::find_session_member(ports, &config, &context.staff).await? else {
         return Ok(Some(SearchResults::default()));
     };
     let note = format!("{:?}, by {}", text.trim(), context.staff.display_name);
-    ports.record(context.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
-    let helps_all = operator.is_in(&config.helpdesk).await?;
-    let books = &context.app.address_books;
-    let search =
-        SearchContext { ports, books, config: &config, operator, helps_all, failure: OnceLock::new() };
-    let connections: Vec<_> = connections.into_iter().filter(|one| config.may_serve_users_of(one)).collect();
+    ports.record_audit(context.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
+    let is_realm_operator = operator.is_in(&config.helpdesk).await?;
+    let indexes = &context.app.search_indexes;
+    let search = SearchContext {
+        ports,
+        indexes,
+        config: &config,
+        operator,
+        is_realm_operator,
+        failure: OnceLock::new(),
+    };
+    let connections: Vec<_> =
+        connections.into_iter().filter(|connection| config.may_serve_users_of(connection)).collect();
     let is_only_domain = connections.len() == 1;
-    let results = search.in_all(connections, [quick, slow], depth).await?;
+    let results = search.search_all(connections, [quick, slow], depth).await?;
     match search.failure.into_inner() {
         Some(error) if is_only_domain => Err(error.into()),
-        Some(_) => Ok(Some(SearchResults { gap: Some(IncompleteReason::Unreachable), ..results })),
+        Some(_) => Ok(Some(SearchResults { incomplete: Some(IncompleteReason::Unreachable), ..results })),
         None => Ok(Some(results)),
     }
 }
 
 struct SearchContext<'s> {
     ports: &'s Ports,
-    books: &'s SearchIndexCache,
+    indexes: &'s SearchIndexCache,
     config: &'s RealmConfig,
     operator: GroupMember,
-    helps_all: bool,
+    is_realm_operator: bool,
     /// Why a domain was left out.
     failure: OnceLock<DirectoryError>,
 }
 
 impl<'s> SearchContext<'s> {
-    async fn in_all(
+    async fn search_all(
         &self,
         connections: Vec<&DomainConnection>,
         [quick, slow]: [PersonQuery; 2],
         depth: SearchDepth,
     ) -> Result<SearchResults, DirectoryError> {
         let ports = self.ports;
-        let books = self.books;
-        let mut from_books = Vec::new();
-        let mut asked = Vec::new();
+        let indexes = self.indexes;
+        let mut index_hits = Vec::new();
+        let mut unindexed = Vec::new();
         for connection in connections {
-            match (books.of(ports, connection.id), &slow, depth) {
-                (Some(book), PersonQuery::Substrings { words, digits }, SearchDepth::QuickFirst) => {
-                    from_books.push(book.search(words, digits.as_deref(), MAX_CANDIDATES as usize));
+            match (indexes.get(ports, connection.id), &slow, depth) {
+                (Some(index), PersonQuery::Substrings { words, digits }, SearchDepth::QuickFirst) => {
+                    index_hits.push(index.search(words, digits.as_deref(), MAX_CANDIDATES as usize));
                 }
-                _ => asked.push(connection),
+                _ => unindexed.push(connection),
             }
         }
-        let in_directory = (!from_books.is_empty()).then_some(MessageKey("find-in-directory"));
-        let first = [from_books, self.hits(&asked, &quick).await].concat();
+        let directory_label = (!index_hits.is_empty()).then_some(MessageKey("find-in-directory"));
+        let quick_hits = [index_hits, self.search_directories(&unindexed, &quick).await].concat();
         if depth == SearchDepth::QuickFirst {
-            let results = self.among(first.clone()).await?;
-            if !results.users.is_empty() || asked.is_empty() {
-                let further = if asked.is_empty() { in_directory } else { Some(MessageKey("find-further")) };
-                return Ok(SearchResults { further, ..results });
+            let results = self.filter_hits(quick_hits.clone()).await?;
+            if !results.users.is_empty() || unindexed.is_empty() {
+                let full_search_label =
+                    if unindexed.is_empty() { directory_label } else { Some(MessageKey("find-further")) };
+                return Ok(SearchResults { full_search_label, ..results });
             }
         }
-        let began = ports.now();
-        let mut all = self.hits(&asked, &slow).await;
-        let is_late = ports.now().since(began) >= PersonQuery::SCAN_TIMEOUT;
+        let started_at = ports.now();
+        let mut all_hits = self.search_directories(&unindexed, &slow).await;
+        let is_timed_out = ports.now().since(started_at) >= PersonQuery::SCAN_TIMEOUT;
         if depth == SearchDepth::Full {
             // A scan that stops early may miss what the index has found.
-            all.extend(first);
+            all_hits.extend(quick_hits);
         }
-        let results = SearchResults { further: in_directory, ..self.among(all).await? };
-        Ok(if is_late { SearchResults { gap: Some(IncompleteReason::TimedOut), ..results } } else { results })
+        let results =
+            SearchResults { full_search_label: directory_label, ..self.filter_hits(all_hits).await? };
+        Ok(if is_timed_out {
+            SearchResults { incomplete: Some(IncompleteReason::TimedOut), ..results }
+        } else {
+            results
+        })
     }
 
     /// The matching accounts of each connection, as its directory finds them.
-    async fn hits(&self, connections: &[&DomainConnection], query: &PersonQuery) -> Vec<Vec<SearchHit>> {
-        let hit = |UserCandidate { record, shown }| SearchHit {
-            order: (false, unaccented(&record.display_name)),
+    async fn search_directories(
+        &self,
+        connections: &[&DomainConnection],
+        query: &PersonQuery,
+    ) -> Vec<Vec<SearchHit>> {
+        let hit = |UserCandidate { record, attribute_values }| SearchHit {
+            sort_key: (false, fold_accents(&record.display_name)),
             user: record.user,
-            department: shown.into_iter().next(),
+            department: attribute_values.into_iter().next(),
         };
-        let mut asked = Vec::new();
+        let mut searches = Vec::new();
         for connection in connections {
-            asked.push(async move {
+            searches.push(async move {
                 let directory = self.ports.directories.open(connection.id).await?;
-                let began = self.ports.now();
-                let found = directory.search(query, &["department"], MAX_CANDIDATES).await;
-                if self.ports.now().since(began) >= search_index::SLOW_SEARCH_THRESHOLD {
-                    self.books.begin_reading(self.ports, connection.id);
+                let started_at = self.ports.now();
+                let found = directory.search_users(query, &["department"], MAX_CANDIDATES).await;
+                if self.ports.now().since(started_at) >= search_index::SLOW_SEARCH_THRESHOLD {
+                    self.indexes.start_refresh(self.ports, connection.id);
                 }
                 Ok(found?.into_iter().map(hit).collect())
             });
         }
-        let keep = |found: Result<_, DirectoryError>| found.map_err(|error| self.failure.set(error)).ok();
-        join_all(asked).await.into_iter().filter_map(keep).collect()
+        let ok_or_record =
+            |found: Result<_, DirectoryError>| found.map_err(|error| self.failure.set(error)).ok();
+        join_all(searches).await.into_iter().filter_map(ok_or_record).collect()
     }
 
     /// The first users by name whom the operator may help.
-    async fn among(&self, found: Vec<Vec<SearchHit>>) -> Result<SearchResults, DirectoryError> {
-        let is_cut = found.iter().any(|candidates| candidates.len() >= MAX_CANDIDATES as usize);
-        let mut candidates = found.concat();
+    async fn filter_hits(&self, hits: Vec<Vec<SearchHit>>) -> Result<SearchResults, DirectoryError> {
+        let is_truncated = hits.iter().any(|candidates| candidates.len() >= MAX_CANDIDATES as usize);
+        let mut candidates = hits.concat();
         let mut seen = BTreeSet::new();
         candidates.retain(|candidate| seen.insert(self.config.user_id(&candidate.user)));
-        candidates.sort_by(|one, other| one.order.cmp(&other.order));
+        candidates.sort_by(|left, right| left.sort_key.cmp(&right.sort_key));
         let mut users = Vec::new();
         let mut allowed = BTreeMap::new();
-        for some in candidates.chunks(CONCURRENT_LOOKUPS) {
-            let asked: Vec<_> = some.iter().map(|candidate| self.served(candidate)).collect();
-            for (policy, listed) in try_join_all(asked).await?.into_iter().flatten() {
-                let may = match allowed.get(&policy.id) {
-                    Some(may) => *may,
-                    None => may_help(&self.operator, self.helps_all, policy).await?,
+        for chunk in candidates.chunks(CONCURRENT_LOOKUPS) {
+            let lookups: Vec<_> = chunk.iter().map(|candidate| self.resolve_hit(candidate)).collect();
+            for (policy, result) in try_join_all(lookups).await?.into_iter().flatten() {
+                let is_allowed = match allowed.get(&policy.id) {
+                    Some(is_allowed) => *is_allowed,
+                    None => may_help(&self.operator, self.is_realm_operator, policy).await?,
                 };
-                allowed.insert(policy.id, may);
-                users.extend(may.then_some(listed));
+                allowed.insert(policy.id, is_allowed);
+                users.extend(is_allowed.then_some(result));
             }
             if users.len() > MAX_USERS {
                 users.truncate(MAX_USERS);
-                return Ok(SearchResults { users, gap: Some(IncompleteReason::MoreResults), further: None });
+                return Ok(SearchResults {
+                    users,
+                    incomplete: Some(IncompleteReason::MoreResults),
+                    full_search_label: None,
+                });
             }
         }
-        let gap = if self.helps_all {
-            is_cut.then_some(IncompleteReason::MoreResults)
+        let incomplete = if self.is_realm_operator {
+            is_truncated.then_some(IncompleteReason::MoreResults)
         } else {
             Some(IncompleteReason::Undisclosed)
         };
-        Ok(SearchResults { users, gap, further: None })
+        Ok(SearchResults { users, incomplete, full_search_label: None })
     }
 
     /// The policy that serves an account, and the account as that policy sees it.
-    async fn served(
+    async fn resolve_hit(
         &self,
         candidate: &SearchHit,
     ) -> Result<Option<(&'s ManagementPolicy, SearchResult)>, DirectoryError> {
         // An address book proposes users of a domain that is down too.
-        let read = users::matches_of(self.ports, self.config, &candidate.user).await;
+        let read = users::find_by_ref(self.ports, self.config, &candidate.user).await;
         let Ok(Some(matches)) = read.map_err(|error| self.failure.set(error)) else { return Ok(None) };
-        let serving = match users::serving(self.config, &matches).await {
+        let serving = match users::find_serving_policy(self.config, &matches).await {
             // One account that is gone, or whose scope cannot be decided, must not hide the others.
             Err(error) if error.reason == DirectoryErrorKind::NotFound => None,
             serving => serving?,

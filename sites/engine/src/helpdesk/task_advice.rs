@@ -8,46 +8,58 @@ use passquorum_domain::policy::helpdesk::HelpdeskTask;
 
 impl PersonStatus {
     /// The task that removes what is in the user's way, whether or not the operator may do it.
-    pub fn fitting_task(&self) -> Option<HelpdeskTask> {
+    pub fn suggested_task(&self) -> Option<HelpdeskTask> {
         let task = match self.verdict.obstacle {
             Some(ResetObstacle::Disabled) => HelpdeskTask::EnableAccount,
             _ if self.record.status.locked => HelpdeskTask::UnlockAccount,
-            _ if self.any_lock.is_some() => HelpdeskTask::UnlockProfile,
+            _ if self.any_lock_until.is_some() => HelpdeskTask::UnlockProfile,
             _ if self.is_new => HelpdeskTask::SendFirstPasswordLink,
             Some(ResetObstacle::NotRegistered | ResetObstacle::TooFewMethods) => HelpdeskTask::AssignPasscode,
             _ if !self.methods_off.is_empty() => HelpdeskTask::AssignPasscode,
             _ => return None,
         };
-        Some(task).filter(|task| self.has_use_of(*task))
+        Some(task).filter(|task| self.is_applicable(*task))
     }
 
     /// The name of a task and why the operator cannot do it now, if so.
     pub fn refusal(&self, task: HelpdeskTask) -> Option<(MessageKey, Message)> {
-        let why = self.may(task, None).err()?;
+        let reason = self.authorize(task, None).err()?;
         Some((
             outcome::label(task),
-            if self.is_in_workflow(task) { MessageKey("only-in-workflow").into() } else { why.what() },
+            if self.is_in_workflow(task) {
+                MessageKey("only-in-workflow").into()
+            } else {
+                reason.user_message()
+            },
         ))
     }
 
     fn is_in_workflow(&self, task: HelpdeskTask) -> bool {
-        self.workflows().any(|workflow| workflow.tasks.contains(task))
+        self.offered_workflows().any(|workflow| workflow.tasks.contains(task))
     }
 
     /// The tasks that would change something but are not allowed, even for a verified caller, grouped by the reason.
     pub fn forbidden_tasks(&self) -> Vec<(Message, Vec<MessageKey>)> {
         let mut groups: Vec<(Message, Vec<MessageKey>)> = Vec::new();
         for task in HelpdeskTask::ALL {
-            let is_meant =
-                self.has_use_of(task) && !self.is_in_workflow(task) && self.fitting_task() != Some(task);
-            let Some(why) = self.allows(task, None).err().filter(|_| is_meant).map(|why| why.what()) else {
+            let is_relevant =
+                self.is_applicable(task) && !self.is_in_workflow(task) && self.suggested_task() != Some(task);
+            let Some(reason) = self
+                .check_allowed(task, None)
+                .err()
+                .filter(|_| is_relevant)
+                .map(|reason| reason.user_message())
+            else {
                 continue;
             };
-            let why =
-                if self.standing.is_staff() && !self.is_own { MessageKey("is-staff").into() } else { why };
-            match groups.iter_mut().find(|(known, _)| *known == why) {
+            let reason = if self.standing.is_staff() && !self.is_own_account {
+                MessageKey("is-staff").into()
+            } else {
+                reason
+            };
+            match groups.iter_mut().find(|(existing, _)| *existing == reason) {
                 Some((_, tasks)) => tasks.push(outcome::label(task)),
-                None => groups.push((why, vec![outcome::label(task)])),
+                None => groups.push((reason, vec![outcome::label(task)])),
             }
         }
         groups

@@ -9,11 +9,11 @@ use crate::locale::{Message, MessageKey};
 use crate::notify;
 use crate::notify::TaskNotification;
 use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
-use crate::run::{TicketFuture, TicketedChange, TicketedOutcome, carry_out};
+use crate::run::{TicketFuture, TicketedChange, TicketedOutcome, execute_with_ticket};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::policy::profile::RequirementsDigest;
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, fresh_uuid};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, random_uuid};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -30,29 +30,29 @@ pub(crate) struct TaskSubmission<'a> {
     pub context: &'a OperatorContext,
     pub user: &'a PersonStatus,
     /// The id of the form, which makes a repetition harmless.
-    pub once: &'a str,
+    pub form_id: &'a str,
 }
 
 /// How the log, the administrators' mail and the user's mail name a task.
 pub(crate) struct TaskDescriptor {
     pub kind: TicketKind,
     pub task: &'static str,
-    pub mail: EmailTemplate,
+    pub template: EmailTemplate,
 }
 
 /// Ends the self-service lock that wrong answers caused.
-pub(crate) async fn lift_lock(help: &TaskSubmission<'_>) -> Result<Message, AppError> {
-    let TaskSubmission { context, user, .. } = help;
-    if user.any_lock.is_none() {
+pub(crate) async fn lift_lock(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+    let TaskSubmission { context, user, .. } = submission;
+    if user.any_lock_until.is_none() {
         return Ok(NO_LOCK.into());
     }
     let ports = &context.app.ports;
     let actor = context.staff.actor();
-    let detail = Some(ports.seal_detail(&context.note(user))?);
-    match ports.commit_with(actor.clone(), Action::LiftLock(user.subject), detail).await {
+    let detail = Some(ports.seal_detail(&context.audit_note(user))?);
+    match ports.commit_with_detail(actor.clone(), Action::LiftLock(user.subject), detail).await {
         Ok(_) => {
             let task = "Helpdesk: unlock profile";
-            notify::helped(
+            notify::report_helpdesk_task(
                 ports,
                 actor,
                 &user.policy,
@@ -64,113 +64,123 @@ pub(crate) async fn lift_lock(help: &TaskSubmission<'_>) -> Result<Message, AppE
             .await;
             Ok(MessageKey("lock-lifted").into())
         }
-        Err(failure) if failure.code == ErrorCode::NotFound => Ok(NO_LOCK.into()),
-        Err(failure) => Err(failure),
+        Err(error) if error.code == ErrorCode::NotFound => Ok(NO_LOCK.into()),
+        Err(error) => Err(error),
     }
 }
 
 /// Unlocks the account in the domain.
-pub(crate) async fn unlock_account(help: &TaskSubmission<'_>) -> Result<Message, AppError> {
-    let known = TaskDescriptor {
+pub(crate) async fn unlock_account(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+    let descriptor = TaskDescriptor {
         kind: TicketKind::Unlock,
         task: "Helpdesk: unlock account",
-        mail: EmailTemplate::HelpdeskUnlocked,
+        template: EmailTemplate::HelpdeskUnlocked,
     };
-    let (directory, who) = help.directory().await?;
-    help.under_ticket(known, async move { directory.unlock(&who).await }).await?.done()?;
-    let was_locked = help.user.record.status.locked;
+    let (directory, user_ref) = submission.open_directory().await?;
+    submission
+        .run_ticketed(descriptor, async move { directory.unlock(&user_ref).await })
+        .await?
+        .into_result()?;
+    let was_locked = submission.user.record.status.locked;
     Ok(if was_locked { MessageKey("account-unlocked") } else { MessageKey("account-was-not-locked") }.into())
 }
 
-pub(crate) async fn enable_account(help: &TaskSubmission<'_>) -> Result<Message, AppError> {
-    let known = TaskDescriptor {
+pub(crate) async fn enable_account(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+    let descriptor = TaskDescriptor {
         kind: TicketKind::Enable,
         task: "Helpdesk: enable account",
-        mail: EmailTemplate::HelpdeskEnabled,
+        template: EmailTemplate::HelpdeskEnabled,
     };
-    let (directory, who) = help.directory().await?;
-    help.under_ticket(known, async move { directory.enable(&who).await }).await?.done()?;
+    let (directory, user_ref) = submission.open_directory().await?;
+    submission
+        .run_ticketed(descriptor, async move { directory.enable(&user_ref).await })
+        .await?
+        .into_result()?;
     Ok(MessageKey("account-enabled").into())
 }
 
 /// Makes the user change the password at the next logon.
-pub(crate) async fn force_change(help: &TaskSubmission<'_>) -> Result<Message, AppError> {
-    let known = TaskDescriptor {
+pub(crate) async fn force_change(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+    let descriptor = TaskDescriptor {
         kind: TicketKind::MustChange,
         task: "Helpdesk: force password change",
-        mail: EmailTemplate::MustChangePassword,
+        template: EmailTemplate::MustChangePassword,
     };
-    let (directory, who) = help.directory().await?;
-    match help.under_ticket(known, async move { directory.set_must_change(&who).await }).await? {
+    let (directory, user_ref) = submission.open_directory().await?;
+    match submission
+        .run_ticketed(descriptor, async move { directory.set_must_change(&user_ref).await })
+        .await?
+    {
         TicketedOutcome::Refused(error) if error.reason == DirectoryErrorKind::NeverDemanded => {
-            Err(AppError::from(error).saying(MessageKey("change-never-demanded")))
+            Err(AppError::from(error).with_message(MessageKey("change-never-demanded")))
         }
         TicketedOutcome::Refused(error) if error.reason == DirectoryErrorKind::CannotChange => {
-            Err(AppError::from(error).saying(MessageKey("change-not-possible")))
+            Err(AppError::from(error).with_message(MessageKey("change-not-possible")))
         }
-        end => end.done().map(|()| MessageKey("change-forced").into()),
+        outcome => outcome.into_result().map(|()| MessageKey("change-forced").into()),
     }
 }
 
 /// Makes the user choose new security questions.
-pub(crate) async fn enforce_update(help: &TaskSubmission<'_>) -> Result<Message, AppError> {
-    let known = TaskDescriptor {
+pub(crate) async fn enforce_update(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+    let descriptor = TaskDescriptor {
         kind: TicketKind::EnforceUpdate,
         task: "Helpdesk: enforce update of profile",
-        mail: EmailTemplate::MustUpdateProfile,
+        template: EmailTemplate::MustUpdateProfile,
     };
-    let (directory, who) = help.directory().await?;
-    let ports = &help.context.app.ports;
-    let held = directory.read_profile(&who).await?;
-    let profile = match profile_store::open(ports, &who, &held) {
+    let (directory, user_ref) = submission.open_directory().await?;
+    let ports = &submission.context.app.ports;
+    let stored = directory.read_profile(&user_ref).await?;
+    let profile = match profile_store::open(ports, &user_ref, &stored) {
         StoredProfile::Profile(registered) if registered.has_questions() => registered.profile,
-        _ => return Err(AppError::new(ErrorCode::NoProfile).saying(MessageKey("user-not-registered"))),
+        _ => return Err(AppError::new(ErrorCode::NoProfile).with_message(MessageKey("user-not-registered"))),
     };
-    let registered = RegisteredProfile { profile, made_under: RequirementsDigest::OUTDATED };
-    let sealed = profile_store::seal_for(ports, &who, registered, &held)?;
-    let permit = help.context.permit()?;
-    let work = async move { profile_store::write(&permit, &*directory, &who, &held, Some(&sealed)).await };
-    help.under_ticket(known, work).await?.done()?;
+    let registered = RegisteredProfile { profile, requirements: RequirementsDigest::OUTDATED };
+    let sealed = profile_store::seal_for(ports, &user_ref, registered, &stored)?;
+    let permit = submission.context.permit()?;
+    let work =
+        async move { profile_store::write(&permit, &*directory, &user_ref, &stored, Some(&sealed)).await };
+    submission.run_ticketed(descriptor, work).await?.into_result()?;
     Ok(MessageKey("update-enforced").into())
 }
 
 impl TaskSubmission<'_> {
     /// The user's domain and their identity in it.
-    pub(crate) async fn directory(&self) -> Result<(Arc<dyn Directory>, UserRef), AppError> {
-        let who = self.user.record.user.clone();
-        Ok((self.context.app.ports.directories.open(who.connection).await?, who))
+    pub(crate) async fn open_directory(&self) -> Result<(Arc<dyn Directory>, UserRef), AppError> {
+        let user_ref = self.user.record.user.clone();
+        Ok((self.context.app.ports.directories.open(user_ref.connection).await?, user_ref))
     }
 
     /// Runs `work` under the ticket of the form.
-    pub(crate) async fn under_ticket<T: Send + 'static>(
+    pub(crate) async fn run_ticketed<T: Send + 'static>(
         &self,
-        known: TaskDescriptor,
+        descriptor: TaskDescriptor,
         work: impl Future<Output = Result<T, DirectoryError>> + Send + 'static,
     ) -> Result<TicketedOutcome<T>, AppError> {
-        self.ticketed(known, work)?.1.await
+        self.prepare_ticketed(descriptor, work)?.1.await
     }
 
     /// The same, not started yet, with the id of the ticket.
-    pub(super) fn ticketed<T: Send + 'static>(
+    pub(super) fn prepare_ticketed<T: Send + 'static>(
         &self,
-        known: TaskDescriptor,
+        descriptor: TaskDescriptor,
         work: impl Future<Output = Result<T, DirectoryError>> + Send + 'static,
     ) -> Result<(TicketId, TicketFuture<T>), AppError> {
-        let TaskDescriptor { kind, task, mail } = known;
+        let TaskDescriptor { kind, task, template } = descriptor;
         let Self { context, user, .. } = self;
         let actor = context.staff.actor();
-        let notice = TaskNotification::by_helpdesk(
+        let notification = TaskNotification::for_helpdesk_task(
             &user.config,
             &user.policy,
             &user.record.user,
             user.subject,
             actor,
             task,
-            mail,
+            template,
         );
-        let change = TicketedChange { notice, ..self.ticketed_change(kind, context.note(user))? };
+        let change = TicketedChange { notification, ..self.ticketed_change(kind, context.audit_note(user))? };
         let ports = context.app.ports.clone();
-        Ok((change.ticket, Box::pin(async move { carry_out(&ports, change, work).await })))
+        Ok((change.ticket, Box::pin(async move { execute_with_ticket(&ports, change, work).await })))
     }
 
     /// Commits an action that changes only the log. A repeated form does not commit it again.
@@ -178,17 +188,17 @@ impl TaskSubmission<'_> {
         let Self { context, user, .. } = self;
         let ports = &context.app.ports;
         let actor = context.staff.actor();
-        let detail = Some(ports.seal_detail(&context.note(user))?);
-        ports.commit_as(self.request()?, actor, action, detail).await.map(drop)
+        let detail = Some(ports.seal_detail(&context.audit_note(user))?);
+        ports.commit_with_id(self.request_id()?, actor, action, detail).await.map(drop)
     }
 
     /// The id of the form's command. A form without an id gets a new one each time.
-    pub(crate) fn request(&self) -> Result<RequestId, AppError> {
+    pub(crate) fn request_id(&self) -> Result<RequestId, AppError> {
         let ports = &self.context.app.ports;
-        if self.once.is_empty() {
-            return Ok(RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy)));
+        if self.form_id.is_empty() {
+            return Ok(RequestId::internal(ports.now(), random_uuid(&*ports.entropy)));
         }
-        Ok(RequestId::Client(self.ticket()?.0))
+        Ok(RequestId::Client(self.ticket_id()?.0))
     }
 
     /// A change under the ticket of the form that sends no mail.
@@ -199,44 +209,48 @@ impl TaskSubmission<'_> {
             actor,
             subject,
             standing: self.user.standing,
-            ticket: self.ticket()?,
+            ticket: self.ticket_id()?,
             kind,
             note,
-            notice: None,
+            notification: None,
             run: None,
         })
     }
 
     /// The ticket of one form. It depends on the operator, the user and the id of the form. If a ticket ended and surely changed
     /// nothing, the next one is derived from it, so that the operator can send the form again.
-    fn ticket(&self) -> Result<TicketId, AppError> {
-        let Self { context, user, once } = self;
-        if once.is_empty() || once.len() > MAX_FORM_ID_LEN {
+    fn ticket_id(&self) -> Result<TicketId, AppError> {
+        let Self { context, user, form_id } = self;
+        if form_id.is_empty() || form_id.len() > MAX_FORM_ID_LEN {
             return Err(AppError::bad_input(MessageKey("form-not-whole")));
         }
         let ports = &context.app.ports;
         // A node that does not know yet that a ticket ended refuses the form as a repetition.
-        let state = ports.consensus.local();
-        let parts =
-            [b"passquorum helpdesk".as_slice(), &context.staff.subject.0, &user.subject.0, once.as_bytes()];
-        let mut named = parts.concat();
+        let state = ports.consensus.local_state();
+        let parts = [
+            b"passquorum helpdesk".as_slice(),
+            &context.staff.subject.0,
+            &user.subject.0,
+            form_id.as_bytes(),
+        ];
+        let mut hash_input = parts.concat();
         loop {
-            let bytes = ports.vault.keyed_hash(KeyPurpose::Session, &named)?.0;
+            let bytes = ports.vault.keyed_hash(KeyPurpose::Session, &hash_input)?.0;
             let (first, _) = bytes.split_at(16);
             let first = first.try_into().map_err(AppError::internal)?;
             let ticket = TicketId(uuid::Builder::from_random_bytes(first).into_uuid());
-            if !state.ticket(ticket).is_some_and(came_to_nothing) {
+            if !state.ticket(ticket).is_some_and(had_no_effect) {
                 return Ok(ticket);
             }
-            named = bytes.to_vec();
+            hash_input = bytes.to_vec();
         }
     }
 }
 
 /// Whether a ticket surely changed nothing. A workflow that stopped early may have done some tasks, unless its command did nothing.
-fn came_to_nothing(ticket: &Ticket) -> bool {
+fn had_no_effect(ticket: &Ticket) -> bool {
     let TicketState::Closed { result: TicketResult::Failed { code }, .. } = &ticket.state else {
         return false;
     };
-    ticket.kind != TicketKind::HelpdeskWorkflow || intake_form::did_nothing(code)
+    ticket.kind != TicketKind::HelpdeskWorkflow || intake_form::had_no_effect(code)
 }

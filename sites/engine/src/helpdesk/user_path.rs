@@ -1,7 +1,7 @@
 //! The part of an address that identifies a user's page: the connection and the `objectGUID`. It holds no name, because browsers and
 //! proxies keep addresses. It gives no rights: each use is judged like a search.
 
-use super::lookup::{LookupOutcome, UserQuery, look_up};
+use super::lookup::{LookupOutcome, UserQuery, find_user};
 use super::operator::OperatorContext;
 use super::person_status::PersonStatus;
 use crate::error::AppError;
@@ -9,7 +9,7 @@ use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::types::ids::ConnectionId;
 use uuid::Uuid;
 
-pub fn of(user: &UserRef) -> String {
+pub fn encode(user: &UserRef) -> String {
     format!("{}_{}", user.connection.0, user.guid)
 }
 
@@ -25,9 +25,9 @@ fn parse(text: &str) -> Option<UserRef> {
 }
 
 /// Finds the user again. Returns none if there is no such user, or if the operator may not help the user now.
-pub async fn open(context: &OperatorContext, text: &str) -> Result<Option<PersonStatus>, AppError> {
+pub async fn resolve(context: &OperatorContext, text: &str) -> Result<Option<PersonStatus>, AppError> {
     let Some(user) = parse(text) else { return Ok(None) };
-    Ok(match look_up(context, UserQuery::ByRef(&user)).await? {
+    Ok(match find_user(context, UserQuery::ByRef(&user)).await? {
         LookupOutcome::Served(user) => Some(*user),
         LookupOutcome::NotServed | LookupOutcome::Ambiguous => None,
     })

@@ -4,7 +4,7 @@ use super::caller;
 use super::caller::{CallerStatus, VerificationMethod, VerificationProof};
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
-use super::person_status::{PersonStatus, pair};
+use super::person_status::{PersonStatus, caller_pair};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::visitor::FormData;
@@ -17,34 +17,38 @@ pub(super) fn nothing_to_verify() -> AppError {
 }
 
 /// Records a verification and gives the operator its proof. `how` is added to the note for the audit.
-pub(super) async fn verified(
+pub(super) async fn mark_verified(
     context: &OperatorContext,
     form: &FormData,
     user: PersonStatus,
-    way: VerificationMethod,
-    how: Option<&str>,
+    method: VerificationMethod,
+    detail: Option<&str>,
 ) -> HelpdeskOutcome {
     let ports = &context.app.ports;
-    let by = caller::settings(&user.policy, user.is_privileged()).ok_or_else(nothing_to_verify)?;
+    let settings =
+        caller::verification_settings(&user.policy, user.is_privileged()).ok_or_else(nothing_to_verify)?;
     let at = ports.now();
-    let until = at.plus(by.valid_for);
-    let event = match way {
+    let until = at.plus(settings.valid_for);
+    let event = match method {
         VerificationMethod::Questions | VerificationMethod::Method(_) => AuditEvent::CallerVerified { until },
         VerificationMethod::Another => AuditEvent::CallerVerifiedAnotherWay { until },
     };
-    let note = how.map_or_else(|| context.note(&user), |how| format!("{}: {how}", context.note(&user)));
-    ports.record(context.staff.actor(), event, Some(user.subject), &note).await?;
-    let held: (Timestamp, VerificationProof) =
-        (until, VerificationProof { pair: pair(context, &user), by, at, way });
-    let proof = SealedCookie::VerifiedCaller.seal(ports, context.visitor.browser(), until, &held)?;
-    let mut user = context.seen_again(form, user).await;
+    let note = detail.map_or_else(
+        || context.audit_note(&user),
+        |detail| format!("{}: {detail}", context.audit_note(&user)),
+    );
+    ports.record_audit(context.staff.actor(), event, Some(user.subject), &note).await?;
+    let payload: (Timestamp, VerificationProof) =
+        (until, VerificationProof { pair: caller_pair(context, &user), settings, at, method });
+    let proof = SealedCookie::VerifiedCaller.seal(ports, context.visitor.browser(), until, &payload)?;
+    let mut user = context.refresh_user(form, user).await;
     user.caller = CallerStatus::Verified(until);
     user.caller_methods.clear();
     Ok((
         user,
         TaskReport {
             proof: Some((SealedCookie::VerifiedCaller, proof)),
-            ..TaskReport::good(MessageKey("caller-verified"))
+            ..TaskReport::success(MessageKey("caller-verified"))
         },
     ))
 }

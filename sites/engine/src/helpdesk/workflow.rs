@@ -15,7 +15,7 @@ use super::tasks::TaskSubmission;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts};
-use crate::run::{TicketedOutcome, carry_out};
+use crate::run::{TicketedOutcome, execute_with_ticket};
 use crate::visitor::FormData;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow};
 use passquorum_domain::state::ticket::TicketKind;
@@ -36,89 +36,90 @@ impl WorkflowOffer {
     pub fn new(workflow: &HelpdeskWorkflow, texts: &Texts) -> Self {
         Self {
             id: workflow.id,
-            name: texts.said(&workflow.name, &workflow.names),
-            description: texts.said(&workflow.description, &workflow.descriptions),
+            name: texts.translate_custom(&workflow.name, &workflow.names),
+            description: texts.translate_custom(&workflow.description, &workflow.descriptions),
             tasks: workflow.tasks.iter().map(label).collect(),
         }
     }
 }
 
 /// The workflow that a form names.
-pub fn named(form: &FormData) -> Option<WorkflowId> {
+pub fn parse_id(form: &FormData) -> Option<WorkflowId> {
     form.text("workflow").and_then(|id| id.parse().ok())
 }
 
 /// Returns the user whom the operator saw and the workflow that the form names. Fails if the operator may not run it for this user now.
-pub async fn chosen(
+pub async fn authorize(
     context: &OperatorContext,
     form: &FormData,
 ) -> Result<(PersonStatus, HelpdeskWorkflow), AppError> {
-    let user = context.seen(form).await?;
-    let workflow = named(form).and_then(|id| user.policy.helpdesk.workflow(id)).cloned();
-    let workflow =
-        workflow.ok_or_else(|| AppError::new(ErrorCode::Forbidden).saying(MessageKey("policy-forbids")))?;
+    let user = context.resolve_user(form).await?;
+    let workflow = parse_id(form).and_then(|id| user.policy.helpdesk.workflow(id)).cloned();
+    let workflow = workflow
+        .ok_or_else(|| AppError::new(ErrorCode::Forbidden).with_message(MessageKey("policy-forbids")))?;
     for task in workflow.tasks.iter() {
-        user.may(task, Some(workflow.id))?;
+        user.authorize(task, Some(workflow.id))?;
     }
     Ok((user, workflow))
 }
 
 /// Carries the form out, or reports its errors.
 pub async fn run(context: &OperatorContext, form: &Arc<FormData>) -> HelpdeskOutcome {
-    let (user, workflow) = chosen(context, form).await?;
+    let (user, workflow) = authorize(context, form).await?;
     let mut problems = FieldErrors::default();
-    let entered = intake_form::entered(context, &workflow, form, &mut problems);
+    let input = intake_form::parse_input(context, &workflow, form, &mut problems);
     let code = if problems.is_empty() { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
-    let mut errands = Vec::new();
-    for task in order_of(&workflow) {
-        let errand = PreparedTask::read(task, context, form, &user, &mut problems).await?;
-        errands.extend(errand.map(|errand| (task, errand)));
+    let mut prepared_tasks = Vec::new();
+    for task in ordered_tasks(&workflow) {
+        let prepared = PreparedTask::from_form(task, context, form, &user, &mut problems).await?;
+        prepared_tasks.extend(prepared.map(|prepared| (task, prepared)));
     }
     if !problems.is_empty() {
-        return Ok((user, TaskReport::wrong(code, problems)));
+        return Ok((user, TaskReport::rejected(code, problems)));
     }
-    let judged = match intake_form::judge(context, &user, &workflow, entered).await {
-        Ok(judged) => judged,
-        Err(failure) => return not_begun(user, failure),
+    let accepted = match intake_form::validate_input(context, &user, &workflow, input).await {
+        Ok(accepted) => accepted,
+        Err(error) => return report_refusal(user, error),
     };
-    let help = TaskSubmission { context, user: &user, once: form.text("once").unwrap_or("") };
-    let mut note = format!("{}: {}", context.note(&user), workflow.name);
-    if !judged.note.is_empty() {
-        note = format!("{note}; {}", judged.note);
+    let submission = TaskSubmission { context, user: &user, form_id: form.text("once").unwrap_or("") };
+    let mut note = format!("{}: {}", context.audit_note(&user), workflow.name);
+    if !accepted.note.is_empty() {
+        note = format!("{note}; {}", accepted.note);
     }
-    let change = help.ticketed_change(TicketKind::HelpdeskWorkflow, note)?;
-    let own = context.clone();
-    let sent = Arc::clone(form);
+    let change = submission.ticketed_change(TicketKind::HelpdeskWorkflow, note)?;
+    let owned_context = context.clone();
+    let owned_form = Arc::clone(form);
     let ticket = change.ticket;
     // The ticket stores only how the workflow ended. The details for the operator go through this channel, and are lost if the browser
     // is gone.
-    let (tell, told) = oneshot::channel();
+    let (sender, receiver) = oneshot::channel();
     let work = async move {
-        if let Err(failure) = judged.ask().await {
-            drop(tell.send(Err(failure.clone())));
-            return Err(intake_form::for_the_ticket(failure));
+        if let Err(error) = accepted.run_command().await {
+            drop(sender.send(Err(error.clone())));
+            return Err(intake_form::to_ticket_error(error));
         }
-        let mut shown = OneTimeSecrets::default();
-        let run = in_order(&own, &sent, workflow.id, ticket, errands, &mut shown).await;
-        let end = run.stopped.clone().map_or(Ok(()), Err);
-        drop(tell.send(Ok((run, shown))));
-        end
+        let mut secrets = OneTimeSecrets::default();
+        let run =
+            run_tasks(&owned_context, &owned_form, workflow.id, ticket, prepared_tasks, &mut secrets).await;
+        let result = run.error.clone().map_or(Ok(()), Err);
+        drop(sender.send(Ok((run, secrets))));
+        result
     };
-    if let TicketedOutcome::NotOpened(failure) = carry_out(&context.app.ports, change, work).await? {
-        return Err(failure);
+    if let TicketedOutcome::NotOpened(error) = execute_with_ticket(&context.app.ports, change, work).await? {
+        return Err(error);
     }
-    let broke_off = |error| AppError::new(ErrorCode::UnknownOutcome).because(error);
-    let (run, shown) = match told.await.map_err(broke_off)? {
-        Ok(ended) => ended,
-        Err(failure) => return not_begun(user, failure),
+    let unknown_outcome = |error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error);
+    let (run, secrets) = match receiver.await.map_err(unknown_outcome)? {
+        Ok(result) => result,
+        Err(error) => return report_refusal(user, error),
     };
-    let code = run.stopped.as_ref().map(|failure| failure.code);
-    let said = TaskReport { run: Some(run), shown, code, ..TaskReport::default() };
-    Ok((context.seen_again(form, user).await, said))
+    let code = run.error.as_ref().map(|error| error.code);
+    let report = TaskReport { run: Some(run), secrets, code, ..TaskReport::default() };
+    Ok((context.refresh_user(form, user).await, report))
 }
 
 /// The tasks in their order, except that a passcode is assigned after those that would end it.
-fn order_of(workflow: &HelpdeskWorkflow) -> Vec<HelpdeskTask> {
+fn ordered_tasks(workflow: &HelpdeskWorkflow) -> Vec<HelpdeskTask> {
     use HelpdeskTask::{AssignPasscode, ForceChange, RemoveMethod, ResetPassword};
     let mut tasks: Vec<_> = workflow.tasks.iter().collect();
     let passcode = tasks.iter().position(|task| *task == AssignPasscode);
@@ -134,45 +135,45 @@ fn order_of(workflow: &HelpdeskWorkflow) -> Vec<HelpdeskTask> {
 }
 
 /// If the first form's script or command refuses, the operator stays at the form and reads the reason.
-fn not_begun(user: PersonStatus, failure: AppError) -> HelpdeskOutcome {
-    if failure.code != ErrorCode::Forbidden {
-        return Err(failure);
+fn report_refusal(user: PersonStatus, error: AppError) -> HelpdeskOutcome {
+    if error.code != ErrorCode::Forbidden {
+        return Err(error);
     }
     let mut problems = FieldErrors::default();
-    problems.add("", failure.what());
-    Ok((user, TaskReport::wrong(failure.code, problems)))
+    problems.add("", error.user_message());
+    Ok((user, TaskReport::rejected(error.code, problems)))
 }
 
-async fn in_order(
+async fn run_tasks(
     context: &OperatorContext,
     form: &FormData,
     id: WorkflowId,
     ticket: TicketId,
-    errands: Vec<(HelpdeskTask, PreparedTask)>,
-    shown: &mut OneTimeSecrets,
+    prepared_tasks: Vec<(HelpdeskTask, PreparedTask)>,
+    secrets: &mut OneTimeSecrets,
 ) -> WorkflowReport {
-    let mut run = WorkflowReport { steps: Vec::new(), stopped: None };
-    for (task, errand) in errands {
-        let (end, told) = if run.stopped.is_some() {
+    let mut report = WorkflowReport { steps: Vec::new(), error: None };
+    for (task, prepared) in prepared_tasks {
+        let (status, message) = if report.error.is_some() {
             (StepStatus::NotStarted, MessageKey("workflow-not-begun").into())
         } else {
             // Each task has a ticket of its own, derived from that of the workflow.
-            let once = format!("{ticket} {task:?}");
-            let done = async {
-                let user = context.helped(form, task, Some(id)).await?;
-                if !user.has_use_of(task) {
+            let form_id = format!("{ticket} {task:?}");
+            let execution = async {
+                let user = context.authorize_task(form, task, Some(id)).await?;
+                if !user.is_applicable(task) {
                     return Ok((StepStatus::NothingToDo, MessageKey("workflow-nothing").into()));
                 }
-                let help = TaskSubmission { context, user: &user, once: &once };
-                errand.run(&help, shown).await.map(|told| (StepStatus::Done, told))
+                let submission = TaskSubmission { context, user: &user, form_id: &form_id };
+                prepared.execute(&submission, secrets).await.map(|message| (StepStatus::Done, message))
             };
-            done.await.unwrap_or_else(|failure: AppError| {
-                let told = failure.what();
-                run.stopped = Some(failure);
-                (StepStatus::Stopped, told)
+            execution.await.unwrap_or_else(|error: AppError| {
+                let message = error.user_message();
+                report.error = Some(error);
+                (StepStatus::Stopped, message)
             })
         };
-        run.steps.push(StepReport { task, end, told });
+        report.steps.push(StepReport { task, status, message });
     }
-    run
+    report
 }

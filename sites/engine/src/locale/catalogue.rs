@@ -20,7 +20,7 @@ pub(super) type ParametersByKey = BTreeMap<String, BTreeSet<String>>;
 /// Those of the program's English texts.
 pub(super) static KNOWN_KEYS: LazyLock<ParametersByKey> = LazyLock::new(|| {
     let english = super::Texts::english();
-    english.layers.first().and_then(|layer| keys(&layer.source).ok()).unwrap_or_default()
+    english.layers.first().and_then(|layer| parse_keys(&layer.source).ok()).unwrap_or_default()
 });
 
 /// Texts of earlier releases that no page shows any more. Operators' catalogues and trees may still have them.
@@ -28,39 +28,41 @@ const RETIRED_KEYS: [&str; 2] = ["methods-not-for-staff", "reset-not-for-staff"]
 
 /// An error in a file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}: {why}")]
+#[error("line {line}: {reason}")]
 pub struct CatalogueError {
     /// The line, counted from 1.
     pub line: usize,
-    pub why: String,
+    pub reason: String,
 }
 
 /// Checks the syntax of a file.
-pub(super) fn keys(source: &str) -> Result<ParametersByKey, CatalogueError> {
+pub(super) fn parse_keys(source: &str) -> Result<ParametersByKey, CatalogueError> {
     check_brackets(source)?;
     let resource = FluentResource::try_new(source.to_owned()).map_err(|(_, errors)| {
         let first = errors.first();
         let before = first.and_then(|error| source.get(..error.pos.start)).unwrap_or_default();
-        let why = first.map(ToString::to_string).unwrap_or_default();
-        CatalogueError { line: before.matches('\n').count().saturating_add(1), why }
+        let reason = first.map(ToString::to_string).unwrap_or_default();
+        CatalogueError { line: before.matches('\n').count().saturating_add(1), reason }
     })?;
-    keys_of(&resource, source)
+    collect_keys(&resource, source)
 }
 
 /// Checks a file of somebody else: it may have only keys and parameters that the program knows.
-pub(super) fn check(source: &str) -> Result<(), CatalogueError> {
-    for (key, values) in keys(source)?.into_iter().filter(|(key, _)| !RETIRED_KEYS.contains(&key.as_str())) {
-        let mistake = |why| CatalogueError { line: line_of(source, &key), why };
-        let known = KNOWN_KEYS.get(&key).ok_or_else(|| mistake(format!("there is no text named {key}")))?;
+pub(super) fn validate(source: &str) -> Result<(), CatalogueError> {
+    for (key, values) in
+        parse_keys(source)?.into_iter().filter(|(key, _)| !RETIRED_KEYS.contains(&key.as_str()))
+    {
+        let to_error = |reason| CatalogueError { line: find_line(source, &key), reason };
+        let known = KNOWN_KEYS.get(&key).ok_or_else(|| to_error(format!("there is no text named {key}")))?;
         if let Some(value) = values.difference(known).next() {
-            return Err(mistake(format!("the text {key} has no value named ${value}")));
+            return Err(to_error(format!("the text {key} has no value named ${value}")));
         }
     }
     Ok(())
 }
 
 fn identifier(language: &Language) -> LanguageIdentifier {
-    language.nearest().find_map(|language| language.as_str().parse().ok()).unwrap_or_default()
+    language.fallback_chain().find_map(|language| language.as_str().parse().ok()).unwrap_or_default()
 }
 
 pub(super) fn is_rtl(language: &Language) -> bool {
@@ -69,7 +71,7 @@ pub(super) fn is_rtl(language: &Language) -> bool {
 
 impl Catalogue {
     /// Leaves out the texts that have a mistake. The source must have passed [`check_brackets`].
-    pub(super) fn readable_part(language: &Language, source: &str) -> Self {
+    pub(super) fn parse_lenient(language: &Language, source: &str) -> Self {
         let mut bundle = FluentBundle::new_concurrent(vec![identifier(language)]);
         // In a right-to-left text each parameter keeps its own direction.
         bundle.set_use_isolating(is_rtl(language));
@@ -80,18 +82,18 @@ impl Catalogue {
     }
 
     /// Returns none if the text or one of its parameters is missing. `inner` formats messages within the message.
-    pub(super) fn say(
+    pub(super) fn format_message(
         &self,
         key: &str,
         values: &[(&str, MessageArg)],
-        inner: impl Fn(&Message) -> String,
+        format_nested: impl Fn(&Message) -> String,
     ) -> Option<String> {
         let mut args = FluentArgs::with_capacity(values.len());
         for (name, value) in values {
             match value {
                 MessageArg::Number(number) => args.set(*name, *number),
                 MessageArg::Text(text) => args.set(*name, text.as_str()),
-                MessageArg::Message(message) => args.set(*name, inner(message)),
+                MessageArg::Message(message) => args.set(*name, format_nested(message)),
             }
         }
         self.format(key, &args)
@@ -112,72 +114,75 @@ impl Catalogue {
 
 pub(super) fn check_brackets(source: &str) -> Result<(), CatalogueError> {
     let is_name = |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
-    let mut opened = 0;
+    let mut bracket_count = 0;
     for (line, text) in (1..).zip(source.lines()) {
         if text.split_once('=').is_some_and(|(name, _)| !name.trim().is_empty() && is_name(name.trim_end())) {
-            opened = 0;
+            bracket_count = 0;
         }
-        opened += text.matches(['{', '(']).count();
-        if opened > MAX_BRACKETS {
+        bracket_count += text.matches(['{', '(']).count();
+        if bracket_count > MAX_BRACKETS {
             return Err(CatalogueError {
                 line,
-                why: format!("a text may open at most {MAX_BRACKETS} brackets"),
+                reason: format!("a text may open at most {MAX_BRACKETS} brackets"),
             });
         }
     }
     Ok(())
 }
 
-fn line_of(source: &str, key: &str) -> usize {
-    let begins = |line: &str| line.split_once('=').is_some_and(|(name, _)| name.trim() == key);
-    source.lines().position(begins).unwrap_or(0).saturating_add(1)
+fn find_line(source: &str, key: &str) -> usize {
+    let defines_key = |line: &str| line.split_once('=').is_some_and(|(name, _)| name.trim() == key);
+    source.lines().position(defines_key).unwrap_or(0).saturating_add(1)
 }
 
-fn keys_of(resource: &FluentResource, source: &str) -> Result<ParametersByKey, CatalogueError> {
+fn collect_keys(resource: &FluentResource, source: &str) -> Result<ParametersByKey, CatalogueError> {
     let mut keys = BTreeMap::new();
     for entry in resource.entries() {
         let Entry::Message(message) = entry else { continue };
         let mut values = BTreeSet::new();
         if let Some(pattern) = &message.value {
-            of_pattern(pattern, &mut values);
+            visit_pattern(pattern, &mut values);
         }
         let key = message.id.name;
         if keys.insert(key.to_owned(), values).is_some() {
-            return Err(CatalogueError { line: line_of(source, key), why: format!("{key} appears twice") });
+            return Err(CatalogueError {
+                line: find_line(source, key),
+                reason: format!("{key} appears twice"),
+            });
         }
     }
     Ok(keys)
 }
 
-fn of_pattern(pattern: &Pattern<&str>, values: &mut BTreeSet<String>) {
+fn visit_pattern(pattern: &Pattern<&str>, values: &mut BTreeSet<String>) {
     for element in &pattern.elements {
         if let PatternElement::Placeable { expression } = element {
-            of_expression(expression, values);
+            visit_expression(expression, values);
         }
     }
 }
 
-fn of_expression(expression: &Expression<&str>, values: &mut BTreeSet<String>) {
+fn visit_expression(expression: &Expression<&str>, values: &mut BTreeSet<String>) {
     match expression {
-        Expression::Inline(inline) => of_inline(inline, values),
+        Expression::Inline(inline) => visit_inline(inline, values),
         Expression::Select { selector, variants } => {
-            of_inline(selector, values);
+            visit_inline(selector, values);
             for variant in variants {
-                of_pattern(&variant.value, values);
+                visit_pattern(&variant.value, values);
             }
         }
     }
 }
 
-fn of_inline(inline: &InlineExpression<&str>, values: &mut BTreeSet<String>) {
+fn visit_inline(inline: &InlineExpression<&str>, values: &mut BTreeSet<String>) {
     match inline {
         InlineExpression::VariableReference { id } => {
             values.insert(id.name.to_owned());
         }
-        InlineExpression::Placeable { expression } => of_expression(expression, values),
+        InlineExpression::Placeable { expression } => visit_expression(expression, values),
         InlineExpression::FunctionReference { arguments: CallArguments { positional, .. }, .. } => {
             for argument in positional {
-                of_inline(argument, values);
+                visit_inline(argument, values);
             }
         }
         _ => {}

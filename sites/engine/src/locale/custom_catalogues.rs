@@ -1,7 +1,7 @@
 //! An operator's own catalogues: a directory of files that are named after their languages, such as `de.ftl` and `fr.ftl`.
 
 use super::Locales;
-use super::catalogue::{CatalogueError, check};
+use super::catalogue::{CatalogueError, validate};
 use super::layer::CatalogueLayer;
 use passquorum_domain::config::clock_zone::ClockZone;
 use passquorum_domain::config::languages::LanguageSettings;
@@ -13,13 +13,13 @@ use std::sync::Arc;
 pub enum LocaleError {
     #[error("{}: {error}", path.display())]
     Unreadable { path: PathBuf, error: std::io::Error },
-    #[error("{}: {why}", path.display())]
-    NotText { path: PathBuf, why: passquorum_text::DecodeTextError },
+    #[error("{}: {error}", path.display())]
+    NotText { path: PathBuf, error: passquorum_text::DecodeTextError },
     /// The name of a file is not a language.
     #[error("{}: name the file after its language, such as fr.ftl or pt-br.ftl", .0.display())]
     InvalidFileName(PathBuf),
-    #[error("{}, {mistake}", path.display())]
-    InvalidCatalogue { path: PathBuf, mistake: CatalogueError },
+    #[error("{}, {error}", path.display())]
+    InvalidCatalogue { path: PathBuf, error: CatalogueError },
 }
 
 const MAX_FILE_MIB: u64 = 16;
@@ -36,27 +36,27 @@ impl Locales {
             tracing::warn!(path = %path.display(), "ignored a file among the languages, because its name does not end with .ftl");
         }
         paths.sort();
-        let mut layers = paths.iter().map(|path| read(path)).collect::<Result<Vec<_>, _>>()?;
+        let mut layers = paths.iter().map(|path| read_catalogue(path)).collect::<Result<Vec<_>, _>>()?;
         let languages = layers.iter().map(|layer| layer.language.clone()).collect();
         layers.extend(Self::built_in().0.layers.iter().cloned());
-        Ok(Self::of(layers, languages, &LanguageSettings::default(), ClockZone::UTC))
+        Ok(Self::new(layers, languages, &LanguageSettings::default(), ClockZone::UTC))
     }
 }
 
-fn read(path: &Path) -> Result<Arc<CatalogueLayer>, LocaleError> {
+fn read_catalogue(path: &Path) -> Result<Arc<CatalogueLayer>, LocaleError> {
     let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
     let language: Language = stem.parse().map_err(|_| LocaleError::InvalidFileName(path.to_owned()))?;
     let unreadable = |error| LocaleError::Unreadable { path: path.to_owned(), error };
     if std::fs::metadata(path).map_err(unreadable)?.len() > MAX_FILE_MIB << 20 {
         return Err(unreadable(std::io::Error::other(format!("it is larger than {MAX_FILE_MIB} MiB"))));
     }
-    let saved = std::fs::read(path).map_err(unreadable)?;
-    let decoded =
-        passquorum_text::decode(&saved).map_err(|why| LocaleError::NotText { path: path.to_owned(), why })?;
-    if let Some(assumption) = decoded.assumption() {
+    let bytes = std::fs::read(path).map_err(unreadable)?;
+    let decoded = passquorum_text::decode(&bytes)
+        .map_err(|error| LocaleError::NotText { path: path.to_owned(), error })?;
+    if let Some(assumption) = decoded.encoding_warning() {
         tracing::warn!(path = %path.display(), assumption, "a language may show wrong letters");
     }
-    check(&decoded.text)
-        .map_err(|mistake| LocaleError::InvalidCatalogue { path: path.to_owned(), mistake })?;
+    validate(&decoded.text)
+        .map_err(|error| LocaleError::InvalidCatalogue { path: path.to_owned(), error })?;
     Ok(CatalogueLayer::new(language, decoded.text.to_string().into()))
 }

@@ -8,41 +8,47 @@ use passquorum_language::{PlainCatalogues, catalogues};
 
 static BUILT_IN_CATALOGUES: PlainCatalogues = PlainCatalogues::new(catalogues!("../locales/", "/mail.ftl"));
 
-fn built_in(template: EmailTemplate, language: &Language) -> Option<(String, String)> {
+fn built_in_text(template: EmailTemplate, language: &Language) -> Option<(String, String)> {
     let text = |key: &str| BUILT_IN_CATALOGUES.text(language.as_str(), key);
     Some((text(&format!("{}-subject", template.name()))?.to_owned(), format!("{}\n", text(template.name())?)))
 }
 
-fn own(settings: &EmailSettings, template: EmailTemplate, language: &Language) -> Option<(String, String)> {
+fn custom_text(
+    settings: &EmailSettings,
+    template: EmailTemplate,
+    language: &Language,
+) -> Option<(String, String)> {
     let text = settings.texts.iter().find(|text| text.template == template && text.language == *language)?;
     Some((text.subject.clone(), text.body.clone()))
 }
 
 /// The subject and body of a mail in one language, with placeholders.
-pub fn own_or_built_in(
+pub fn template_text(
     settings: &EmailSettings,
     template: EmailTemplate,
     language: &Language,
 ) -> Option<(String, String)> {
-    own(settings, template, language).or_else(|| built_in(template, language))
+    custom_text(settings, template, language).or_else(|| built_in_text(template, language))
 }
 
 /// A mail in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
 /// languages that the realm offers.
-pub fn words(
+pub fn render_email(
     general: &GeneralSettings,
     settings: &EmailSettings,
     template: EmailTemplate,
-    wanted: Option<&Language>,
+    preferred: Option<&Language>,
     values: &EmailParameters,
 ) -> RenderedEmail {
     let english = Language::english();
-    let mut order = wanted.into_iter().chain([&settings.language, &english]).flat_map(Language::nearest);
-    let found = order.find_map(|language| {
-        let offered = || general.languages.offers(&language).then(|| built_in(template, &language)).flatten();
-        Some((own(settings, template, &language).or_else(offered)?, language))
+    let mut languages =
+        preferred.into_iter().chain([&settings.language, &english]).flat_map(Language::fallback_chain);
+    let found = languages.find_map(|language| {
+        let offered =
+            || general.languages.offers(&language).then(|| built_in_text(template, &language)).flatten();
+        Some((custom_text(settings, template, &language).or_else(offered)?, language))
     });
     let ((subject, body), language) = found.unwrap_or_default();
-    let texts = Locales::built_in().in_realm(general).texts(&language);
-    RenderedEmail::new(language, &subject, &body, &values.with_times_as(|at| texts.time(at)))
+    let texts = Locales::built_in().for_realm(general).texts(&language);
+    RenderedEmail::new(language, &subject, &body, &values.with_formatted_times(|at| texts.format_time(at)))
 }

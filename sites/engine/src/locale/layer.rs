@@ -23,7 +23,7 @@ impl CatalogueLayer {
     }
 
     pub(super) fn catalogue(&self) -> &Catalogue {
-        self.catalogue.get_or_init(|| Catalogue::readable_part(&self.language, &self.source))
+        self.catalogue.get_or_init(|| Catalogue::parse_lenient(&self.language, &self.source))
     }
 
     #[cfg(feature = "testing")]

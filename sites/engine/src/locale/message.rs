@@ -48,15 +48,15 @@ impl Message {
     }
 
     /// Translates the message into plain words.
-    pub fn said_in(&self, texts: &Texts) -> Self {
-        texts.say(self).into()
+    pub fn localize(&self, texts: &Texts) -> Self {
+        texts.format(self).into()
     }
 }
 
 /// In English.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Texts::english().say(self).fmt(f)
+        Texts::english().format(self).fmt(f)
     }
 }
 
@@ -79,14 +79,14 @@ impl From<MessageKey> for Message {
 }
 
 impl From<&'static str> for Message {
-    fn from(words: &'static str) -> Self {
-        Self(MessageBody::Literal(Cow::Borrowed(words)))
+    fn from(text: &'static str) -> Self {
+        Self(MessageBody::Literal(Cow::Borrowed(text)))
     }
 }
 
 impl From<String> for Message {
-    fn from(words: String) -> Self {
-        Self(MessageBody::Literal(Cow::Owned(words)))
+    fn from(text: String) -> Self {
+        Self(MessageBody::Literal(Cow::Owned(text)))
     }
 }
 

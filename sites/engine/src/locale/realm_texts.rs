@@ -1,6 +1,6 @@
 //! The texts that administrators change or add: between the configuration, which has each as its Fluent pattern, and files.
 
-use super::catalogue::{Catalogue, CatalogueError, KNOWN_KEYS, check, check_brackets};
+use super::catalogue::{Catalogue, CatalogueError, KNOWN_KEYS, check_brackets, validate};
 use super::{Locales, MessageArg, Texts};
 use fluent_syntax::ast::{Entry, Message, Resource};
 use passquorum_domain::config::languages::CustomTexts;
@@ -10,25 +10,28 @@ use passquorum_domain::types::language::Language;
 const MAX_TEXT_LEN: usize = 2000;
 
 /// One message of a file. Its further lines are indented, so a text cannot begin another message.
-fn message(key: &str, text: &str) -> String {
+fn to_fluent_message(key: &str, text: &str) -> String {
     let start = if text.contains('\n') { "\n    " } else { " " };
     format!("{key} ={start}{}\n", text.replace('\n', "\n    "))
 }
 
 /// The texts as a file, without those that this release does not know or must not parse.
-pub fn catalogue(texts: &CustomTexts) -> String {
+pub fn to_catalogue(texts: &CustomTexts) -> String {
     let known = texts.iter().filter(|(key, _)| KNOWN_KEYS.contains_key(*key));
-    known.map(|(key, text)| message(key, text)).filter(|message| check_brackets(message).is_ok()).collect()
+    known
+        .map(|(key, text)| to_fluent_message(key, text))
+        .filter(|message| check_brackets(message).is_ok())
+        .collect()
 }
 
 /// The texts of a file, each in one spelling, so that equal ones compare equal.
-fn patterns(source: &str) -> CustomTexts {
+fn parse_patterns(source: &str) -> CustomTexts {
     let pattern = |entry| {
         let Entry::Message::<&str>(message) = entry else { return None };
         let key = message.id.name;
         let body = vec![Entry::Message(Message { attributes: Vec::new(), comment: None, ..message })];
-        let written = fluent_syntax::serializer::serialize(&Resource { body });
-        Some((key.to_owned(), written.split_once('=')?.1.replace("\n    ", "\n").trim().to_owned()))
+        let serialized = fluent_syntax::serializer::serialize(&Resource { body });
+        Some((key.to_owned(), serialized.split_once('=')?.1.replace("\n    ", "\n").trim().to_owned()))
     };
     let resource = fluent_syntax::parser::parse_runtime(source).unwrap_or_else(|(part, _)| part);
     resource.body.into_iter().filter_map(pattern).collect()
@@ -36,44 +39,50 @@ fn patterns(source: &str) -> CustomTexts {
 
 impl Texts {
     /// The pattern of every text, from the nearest language that has it.
-    pub fn patterns(&self) -> CustomTexts {
-        self.layers.iter().rev().flat_map(|layer| patterns(&layer.source)).collect()
+    pub fn all_patterns(&self) -> CustomTexts {
+        self.layers.iter().rev().flat_map(|layer| parse_patterns(&layer.source)).collect()
     }
 }
 
 /// The texts of a file that differ from those that a node has without the realm.
-pub fn differing(file: &str, node: &Locales, language: &Language) -> Result<CustomTexts, CatalogueError> {
+pub fn parse_overrides(
+    file: &str,
+    node: &Locales,
+    language: &Language,
+) -> Result<CustomTexts, CatalogueError> {
     let file = file.replace("\r\n", "\n");
-    let usual = node.texts(language).patterns();
-    check(&file)?;
-    Ok(patterns(&file).into_iter().filter(|(key, text)| usual.get(key) != Some(text)).collect())
+    let defaults = node.texts(language).all_patterns();
+    validate(&file)?;
+    Ok(parse_patterns(&file).into_iter().filter(|(key, text)| defaults.get(key) != Some(text)).collect())
 }
 
 /// The names of the values that a text may have.
-pub fn values(key: &str) -> impl Iterator<Item = &'static str> {
+pub fn parameter_names(key: &str) -> impl Iterator<Item = &'static str> {
     KNOWN_KEYS.get(key).into_iter().flatten().map(String::as_str)
 }
 
 /// What users read of a text when each value is this number, or why it cannot be used.
-pub fn example(language: &Language, key: &str, text: &str, number: u64) -> Result<String, String> {
+pub fn render_example(language: &Language, key: &str, text: &str, number: u64) -> Result<String, String> {
     if text.chars().count() > MAX_TEXT_LEN {
         return Err(format!("use at most {MAX_TEXT_LEN} characters"));
     }
     if key == "language-name" && (text.contains(['\n', '{']) || text.chars().count() > 40) {
         return Err("use one line of at most 40 characters, without braces".to_owned());
     }
-    let source = message(key, text);
-    check(&source).map_err(|mistake| {
-        format!("{}. Write a value as {{ $name }}, and a brace as {{ \"{{\" }}", mistake.why)
+    let source = to_fluent_message(key, text);
+    validate(&source).map_err(|error| {
+        format!("{}. Write a value as {{ $name }}, and a brace as {{ \"{{\" }}", error.reason)
     })?;
-    let values: Vec<_> = values(key).map(|name| (name, MessageArg::Number(number))).collect();
-    let said = Catalogue::readable_part(language, &source).say(key, &values, |_| String::new());
-    said.ok_or_else(|| "a text cannot refer to another text, a term or a function; write it out".to_owned())
+    let values: Vec<_> = parameter_names(key).map(|name| (name, MessageArg::Number(number))).collect();
+    let rendered =
+        Catalogue::parse_lenient(language, &source).format_message(key, &values, |_| String::new());
+    rendered
+        .ok_or_else(|| "a text cannot refer to another text, a term or a function; write it out".to_owned())
 }
 
 /// The problems of the texts and languages that are new in `next`.
-pub fn problems(present: &RealmConfig, next: &RealmConfig) -> Vec<ConfigProblem> {
-    let before = &present.general.languages;
+pub fn validate_changes(current: &RealmConfig, next: &RealmConfig) -> Vec<ConfigProblem> {
+    let before = &current.general.languages;
     let after = &next.general.languages;
     let mut problems = Vec::new();
     for (language, texts) in &after.texts {
@@ -82,16 +91,16 @@ pub fn problems(present: &RealmConfig, next: &RealmConfig) -> Vec<ConfigProblem>
         {
             let field = format!("general.languages.texts.{language}.{key}");
             problems.extend(
-                example(language, key, text, 2).err().map(|message| ConfigProblem { field, message }),
+                render_example(language, key, text, 2).err().map(|message| ConfigProblem { field, message }),
             );
         }
     }
-    let shipped = Locales::built_in().known();
+    let built_in = Locales::built_in().known_languages();
     for language in after.offered.difference(&before.offered) {
-        if !shipped.contains(language) && !after.texts.contains_key(language) {
+        if !built_in.contains(language) && !after.texts.contains_key(language) {
             let message = format!(
                 "there are no texts in {language}; add some, or choose from {}",
-                shipped.iter().map(Language::as_str).collect::<Vec<_>>().join(", ")
+                built_in.iter().map(Language::as_str).collect::<Vec<_>>().join(", ")
             );
             problems.push(ConfigProblem { field: "general.languages.offered".to_owned(), message });
         }

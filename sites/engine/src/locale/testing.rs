@@ -19,8 +19,8 @@ pub fn unparsed_locales() -> Locales {
     let shared = Locales::built_in();
     let layers =
         shared.0.layers.iter().map(|layer| CatalogueLayer::new(layer.language.clone(), layer.source.clone()));
-    let settings = LanguageSettings { offered: shared.known(), ..LanguageSettings::default() };
-    Locales::of(layers.collect(), BTreeSet::new(), &settings, ClockZone::UTC)
+    let settings = LanguageSettings { offered: shared.known_languages(), ..LanguageSettings::default() };
+    Locales::new(layers.collect(), BTreeSet::new(), &settings, ClockZone::UTC)
 }
 
 pub fn parsed_languages(locales: &Locales) -> Vec<&str> {

@@ -60,28 +60,32 @@ pub fn profile_problem(problem: &QaProfileError) -> Message {
         QaProfileError::MissingMandatory { text, .. } => {
             MessageKey("question-unanswered").with("question", text.clone())
         }
-        QaProfileError::OptionalCount { wanted } => MessageKey("optional-count").with("wanted", *wanted),
-        QaProfileError::UserDefinedCount { wanted } => MessageKey("own-count").with("wanted", *wanted),
+        QaProfileError::OptionalCount { expected: required } => {
+            MessageKey("optional-count").with("wanted", *required)
+        }
+        QaProfileError::UserDefinedCount { expected: required } => {
+            MessageKey("own-count").with("wanted", *required)
+        }
     }
 }
 
 /// The message for an answer that is faster than a human could give it.
-pub fn too_early(left: Span) -> Message {
-    MessageKey("too-early").with("count", left.0.div_ceil(1000).max(1))
+pub fn too_early(remaining: Span) -> Message {
+    MessageKey("too-early").with("count", remaining.0.div_ceil(1000).max(1))
 }
 
 /// The message for a code with the wrong form.
-pub fn not_a_code(digits: u8) -> Message {
+pub fn malformed_code(digits: u8) -> Message {
     MessageKey("code-digits").with("count", digits)
 }
 
 /// The message for a visitor who asks for another code too soon.
-pub fn too_many_codes(left: Option<Span>) -> Message {
-    MessageKey("too-many-codes").with("span", in_words(left.unwrap_or_default()))
+pub fn too_many_codes(remaining: Option<Span>) -> Message {
+    MessageKey("too-many-codes").with("span", describe_span(remaining.unwrap_or_default()))
 }
 
 /// The name of a kind of mail notification.
-pub fn notification(event: NotificationEvent) -> MessageKey {
+pub fn notification_label(event: NotificationEvent) -> MessageKey {
     match event {
         NotificationEvent::Password => MessageKey("notification-password"),
         NotificationEvent::Account => MessageKey("notification-account"),
@@ -94,7 +98,7 @@ pub fn notification(event: NotificationEvent) -> MessageKey {
 }
 
 /// What happened, for the visitor.
-pub fn what_happened(code: ErrorCode) -> Message {
+pub fn error_message(code: ErrorCode) -> Message {
     match code {
         ErrorCode::NoQuorum => MessageKey("happened-no-quorum").into(),
         ErrorCode::NoVoter => MessageKey("happened-no-voter").into(),
@@ -126,9 +130,9 @@ pub fn what_happened(code: ErrorCode) -> Message {
 
 /// What the visitor of a site can do about a failure. Only visitors of the Self-Service site are sent to the helpdesk: operators and
 /// administrators are the people whom they would call.
-pub fn what_to_do(code: ErrorCode, site: Site) -> Message {
+pub fn error_remedy(code: ErrorCode, site: Site) -> Message {
     match (code, site) {
-        (_, Site::SelfService) => visitors_remedy(code),
+        (_, Site::SelfService) => visitor_remedy(code),
         (ErrorCode::Locked, _) => MessageKey("remedy-staff-locked").into(),
         (ErrorCode::UnknownOutcome, _) => MessageKey("remedy-staff-unknown").into(),
         (ErrorCode::NoProfile, _) => MessageKey("remedy-staff-no-profile").into(),
@@ -149,19 +153,19 @@ pub fn what_to_do(code: ErrorCode, site: Site) -> Message {
             | ErrorCode::ServiceFailed,
             _,
         ) => match site {
-            Site::Admin => administrators_remedy(code),
+            Site::Admin => admin_remedy(code),
             Site::Helpdesk | Site::SelfService => MessageKey("remedy-staff").into(),
         },
-        _ => visitors_remedy(code),
+        _ => visitor_remedy(code),
     }
 }
 
-fn administrators_remedy(code: ErrorCode) -> Message {
+fn admin_remedy(code: ErrorCode) -> Message {
     let doctor = format!("passquorum doctor --explain {code} says what to do");
     format!("Try again in a few minutes. If this continues, read the log of this node. {doctor}.").into()
 }
 
-fn visitors_remedy(code: ErrorCode) -> Message {
+fn visitor_remedy(code: ErrorCode) -> Message {
     match code {
         ErrorCode::NoQuorum | ErrorCode::NoVoter | ErrorCode::Busy => MessageKey("remedy-no-quorum").into(),
         ErrorCode::UnknownOutcome => MessageKey("remedy-unknown-outcome").into(),
@@ -191,7 +195,7 @@ fn visitors_remedy(code: ErrorCode) -> Message {
 }
 
 /// A span in words, such as `about 14 minutes`.
-pub fn in_words(span: Span) -> Message {
+pub fn describe_span(span: Span) -> Message {
     let minutes = span.0.div_ceil(60_000).max(1);
     if minutes < 120 {
         MessageKey("span-minutes").with("count", minutes)
@@ -200,17 +204,17 @@ pub fn in_words(span: Span) -> Message {
     }
 }
 
-pub fn lock_ends(until: Timestamp, now: Timestamp) -> Message {
-    MessageKey("lock-ends").with("span", in_words(until.since(now))).with("at", until)
+pub fn describe_lock_end(until: Timestamp, now: Timestamp) -> Message {
+    MessageKey("lock-ends").with("span", describe_span(until.since(now))).with("at", until)
 }
 
 /// An instant as `2026-03-04 09:05 UTC`.
-pub fn utc(at: Timestamp) -> String {
+pub fn format_utc(at: Timestamp) -> String {
     utc::strftime(at, "%Y-%m-%d %H:%M UTC").unwrap_or_else(|| format!("{} ms", at.0))
 }
 
 /// The heading of the page for a failure.
-pub fn failure_title(code: ErrorCode) -> Message {
+pub fn error_title(code: ErrorCode) -> Message {
     match code {
         ErrorCode::NoQuorum | ErrorCode::NoVoter | ErrorCode::Busy | ErrorCode::DirectoryUnreachable => {
             MessageKey("title-no-quorum").into()
@@ -254,12 +258,12 @@ pub fn field_label(field: &str) -> Option<Message> {
 }
 
 /// What keeps a user from logging on to the domain.
-pub fn account_troubles(status: AccountStatus) -> Vec<MessageKey> {
-    let words = [
+pub fn account_problems(status: AccountStatus) -> Vec<MessageKey> {
+    let flags = [
         (status.locked, MessageKey("account-locked")),
         (status.disabled, MessageKey("account-disabled")),
         (status.expired, MessageKey("account-expired")),
         (status.must_change_password, MessageKey("account-must-change")),
     ];
-    words.into_iter().filter_map(|(holds, word)| holds.then_some(word)).collect()
+    flags.into_iter().filter_map(|(is_set, key)| is_set.then_some(key)).collect()
 }

@@ -29,37 +29,50 @@ impl FactorMethod for AppMethod {
 
     fn preview(&self, texts: &Texts) -> StepForm {
         StepForm::new(AUTH_FORM_KIND, texts.text("app-title"), texts)
-            .saying(Paragraph::soft([texts.text("app-lead")]))
-            .asking([code_field(texts)])
+            .with_text(Paragraph::muted([texts.text("app-lead")]))
+            .with_fields([code_field(texts)])
     }
 
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
-        Ok(credentials::has(&*owner.ports.current().await?, owner.subject, CredentialKind::App))
+        Ok(credentials::has_usable(&*owner.ports.current_state().await?, owner.subject, CredentialKind::App))
     }
 }
 
 #[async_trait]
 impl MethodDialogue for AppMethod {
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         Ok(self.preview(&claim.texts))
     }
 
-    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
-        let Some(typed) = typed(form) else {
-            return Ok(MethodOutcome::wrong(CODE_FIELD, text::not_a_code(totp::CODE_DIGITS)));
+    async fn handle_form(
+        &self,
+        claim: &IdentityClaim<'_>,
+        form: &FormData,
+    ) -> Result<MethodOutcome, AppError> {
+        let Some(code) = parse_code(form) else {
+            return Ok(MethodOutcome::rejected(CODE_FIELD, text::malformed_code(totp::CODE_DIGITS)));
         };
         let now = claim.app.ports.now();
-        let used = |(credential, key): (&Credential, totp::TotpKey)| {
-            let TotpMatch { step, drift } = key.find(typed.expose(), now, credential.drift)?;
+        let match_code = |(credential, key): (&Credential, totp::TotpKey)| {
+            let TotpMatch { step, drift } = key.verify_code(code.expose(), now, credential.drift)?;
             Some((credential.id, CredentialUse::TimeStep { step, drift }))
         };
         let find = |state: &RealmState| {
-            credentials::secrets(claim, state, CredentialKind::App).into_iter().find_map(used)
+            credentials::open_claim_secrets(claim, state, CredentialKind::App)
+                .into_iter()
+                .find_map(match_code)
         };
         // The same digits are another guess in the next time step.
-        let moment = totp::step_at(now).to_string();
+        let time_step = totp::step_at(now).to_string();
         claim
-            .spend(Some(GuessableMethod::App), CODE_FIELD, text::WRONG_CODE, typed.expose(), &moment, find)
+            .consume_credential(
+                Some(GuessableMethod::App),
+                CODE_FIELD,
+                text::WRONG_CODE,
+                code.expose(),
+                &time_step,
+                find,
+            )
             .await
     }
 }
@@ -68,51 +81,62 @@ pub(super) struct AppRegistration(pub(super) ChangePermit);
 
 #[async_trait]
 impl MethodDialogue for AppRegistration {
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
-        let key = new_key(claim)?;
-        let account = claim.record().await?.map(|record| record.account).unwrap_or_default();
+        let key = derive_key(claim)?;
+        let account = claim.read_record().await?.map(|record| record.account).unwrap_or_default();
         // An app may replace its entry with the same label, which still works if this registration is cancelled.
-        let [a, b, c, ..] = claim.draw("app label", &[])?;
-        let address =
-            key.address(&claim.config.general.organisation, &format!("{account} ({a:02X}{b:02X}{c:02X})"));
+        let [a, b, c, ..] = claim.derive_bytes("app label", &[])?;
+        let address = key
+            .otpauth_url(&claim.config.general.organisation, &format!("{account} ({a:02X}{b:02X}{c:02X})"));
         Ok(StepForm::new(REGISTRATION_FORM_KIND, texts.text("new-app-title"), texts)
-            .saying(Paragraph::soft([texts.text("new-app-lead")]))
-            .asking([
-                StepField::secret_shown(
+            .with_text(Paragraph::muted([texts.text("new-app-lead")]))
+            .with_fields([
+                StepField::displayed_secret(
                     "address",
                     texts.text("new-app-picture"),
                     InputKind::QrCode,
                     &address,
                 ),
-                StepField::secret_shown("key", texts.text("new-app-key"), InputKind::Shown, &key.text()),
+                StepField::displayed_secret(
+                    "key",
+                    texts.text("new-app-key"),
+                    InputKind::Shown,
+                    &key.to_base32(),
+                ),
                 code_field(texts),
                 credentials::name_field(texts),
             ]))
     }
 
-    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
-        let Some(typed) = typed(form) else {
-            return Ok(MethodOutcome::wrong(CODE_FIELD, text::not_a_code(totp::CODE_DIGITS)));
+    async fn handle_form(
+        &self,
+        claim: &IdentityClaim<'_>,
+        form: &FormData,
+    ) -> Result<MethodOutcome, AppError> {
+        let Some(code) = parse_code(form) else {
+            return Ok(MethodOutcome::rejected(CODE_FIELD, text::malformed_code(totp::CODE_DIGITS)));
         };
         // This is no attempt: the page shows the key.
-        let key = new_key(claim)?;
-        let Some(TotpMatch { step, drift }) = key.find_first(typed.expose(), claim.app.ports.now()) else {
-            return Ok(MethodOutcome::wrong(CODE_FIELD, MessageKey("new-app-wrong")));
+        let key = derive_key(claim)?;
+        let Some(TotpMatch { step, drift }) = key.verify_first_code(code.expose(), claim.app.ports.now())
+        else {
+            return Ok(MethodOutcome::rejected(CODE_FIELD, MessageKey("new-app-wrong")));
         };
-        let new = VerifiedCredential::of(CredentialKind::App, credentials::typed_name(form), key);
-        credential_changes::add(claim, &self.0, VerifiedCredential { counter: step, drift, ..new }).await
+        let credential = VerifiedCredential::new(CredentialKind::App, credentials::parse_name(form), key);
+        credential_changes::add(claim, &self.0, VerifiedCredential { counter: step, drift, ..credential })
+            .await
     }
 }
 
-fn new_key(claim: &IdentityClaim<'_>) -> Result<totp::TotpKey, AppError> {
-    Ok(totp::TotpKey::new(&claim.draw("app", &[])?))
+fn derive_key(claim: &IdentityClaim<'_>) -> Result<totp::TotpKey, AppError> {
+    Ok(totp::TotpKey::new(&claim.derive_bytes("app", &[])?))
 }
 
 fn code_field(texts: &Texts) -> StepField {
-    StepField::typed(CODE_FIELD, texts.text("app-code"), TextInputKind::Code).long(None, 32)
+    StepField::text_input(CODE_FIELD, texts.text("app-code"), TextInputKind::Code).with_length(None, 32)
 }
 
-fn typed(form: &FormData) -> Option<EmailCodeText> {
+fn parse_code(form: &FormData) -> Option<EmailCodeText> {
     EmailCodeText::parse(form.text(CODE_FIELD).unwrap_or(""), totp::CODE_DIGITS)
 }

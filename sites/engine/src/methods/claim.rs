@@ -33,7 +33,7 @@ pub struct IdentityClaim<'a> {
     /// The key of the user's credentials and exchanges.
     pub subject: KeyedHash,
     /// Whether the visitor has proved nothing so far. Then no answer, and not its time, may depend on the user.
-    pub is_stranger: bool,
+    pub is_unverified: bool,
     /// Names this one dialogue, and contains a random id that no visitor knows. Challenges and ids derive from it.
     pub session: String,
     /// When the dialogue ends at the latest.
@@ -70,15 +70,15 @@ pub struct DialogueState {
 
 impl DialogueState {
     #[must_use]
-    pub fn after(self, turn: &MethodOutcome) -> Self {
-        let pending = if let MethodOutcome::Next(pending) = turn { *pending } else { self.pending };
+    pub fn advance(self, outcome: &MethodOutcome) -> Self {
+        let pending = if let MethodOutcome::Next(pending) = outcome { *pending } else { self.pending };
         Self { tries: self.tries.saturating_add(1), pending }
     }
 }
 
 impl<'a> IdentityClaim<'a> {
     /// Unpredictable bytes that are the same throughout the dialogue, at every node.
-    pub fn draw(&self, purpose: &str, values: &[&str]) -> Result<[u8; 32], AppError> {
+    pub fn derive_bytes(&self, purpose: &str, values: &[&str]) -> Result<[u8; 32], AppError> {
         let data = Zeroizing::new(
             serde_json::to_vec(&("passquorum claim", &self.session, self.subject, purpose, values))
                 .map_err(AppError::internal)?,
@@ -86,14 +86,14 @@ impl<'a> IdentityClaim<'a> {
         Ok(self.app.ports.vault.keyed_hash(KeyPurpose::Session, &data)?.0)
     }
 
-    /// Like [`Self::draw`], but only a repetition of the same form gets the same bytes.
-    pub fn draw_for_form(&self, purpose: &str, values: &[&str]) -> Result<[u8; 32], AppError> {
-        self.draw(&format!("{purpose} {}", self.position.tries), values)
+    /// Like [`Self::derive_bytes`], but only a repetition of the same form gets the same bytes.
+    pub fn derive_form_bytes(&self, purpose: &str, values: &[&str]) -> Result<[u8; 32], AppError> {
+        self.derive_bytes(&format!("{purpose} {}", self.position.tries), values)
     }
 
     /// The id of the exchange that this form starts with these values.
-    pub fn exchange(&self, purpose: &str, values: &[&str]) -> Result<ExchangeId, AppError> {
-        Ok(ExchangeId(id_of(self.draw_for_form(&format!("exchange {purpose}"), values)?)))
+    pub fn exchange_id(&self, purpose: &str, values: &[&str]) -> Result<ExchangeId, AppError> {
+        Ok(ExchangeId(uuid_from_hash(self.derive_form_bytes(&format!("exchange {purpose}"), values)?)))
     }
 
     pub fn owner(&self) -> FactorOwner<'a> {
@@ -103,12 +103,14 @@ impl<'a> IdentityClaim<'a> {
     /// Remembers a passed outside factor, since the realm does not see when the user loses it.
     pub(super) async fn mark_had_factor(&self) {
         let ports = &self.app.ports;
-        if !ports.is_at(FeatureLevel::NINTH) || ports.consensus.local().ever_had_factor(self.subject) {
+        if !ports.has_level(FeatureLevel::NINTH)
+            || ports.consensus.local_state().ever_had_factor(self.subject)
+        {
             return;
         }
         // The proof is used up, so the user could not try again. Their next proof sets the mark.
-        if let Err(failure) = ports.commit(self.actor(), Action::MarkHadFactor(self.subject)).await {
-            tracing::warn!(%failure, "could not record that a user has passed an outside factor");
+        if let Err(error) = ports.commit(self.actor(), Action::MarkHadFactor(self.subject)).await {
+            tracing::warn!(failure = %error, "could not record that a user has passed an outside factor");
         }
     }
 
@@ -123,41 +125,46 @@ impl<'a> IdentityClaim<'a> {
     }
 
     /// The id of the credential that this dialogue registers.
-    pub fn new_credential(&self) -> Result<CredentialId, AppError> {
-        Ok(CredentialId(id_of(self.draw("credential", &[])?)))
+    pub fn new_credential_id(&self) -> Result<CredentialId, AppError> {
+        Ok(CredentialId(uuid_from_hash(self.derive_bytes("credential", &[])?)))
     }
 
     /// The id of a command that the dialogue commits once for these values. The cluster remembers it until the end.
-    pub(super) fn command(&self, purpose: &str, values: &[&str]) -> Result<RequestId, AppError> {
-        Ok(RequestId::internal(self.expires, id_of(self.draw(&format!("command {purpose}"), values)?)))
+    pub(super) fn command_id(&self, purpose: &str, values: &[&str]) -> Result<RequestId, AppError> {
+        Ok(RequestId::internal(
+            self.expires,
+            uuid_from_hash(self.derive_bytes(&format!("command {purpose}"), values)?),
+        ))
     }
 
     /// The user's account. None for an unknown name.
-    pub async fn record(&self) -> Result<Option<UserRecord>, AppError> {
+    pub async fn read_record(&self) -> Result<Option<UserRecord>, AppError> {
         let Some(user) = self.user else { return Ok(None) };
-        Ok(Some(self.app.ports.directories.open(user.connection).await?.read(user).await?))
+        Ok(Some(self.app.ports.directories.open(user.connection).await?.read_user(user).await?))
     }
 
     pub(super) fn actor(&self) -> Actor {
-        let visitor = if self.is_stranger { Actor::Anonymous } else { Actor::User(self.subject) };
+        let visitor = if self.is_unverified { Actor::Anonymous } else { Actor::User(self.subject) };
         self.operator.clone().unwrap_or(visitor)
     }
 
     /// Counts an attempt with these values. A repetition of the same form is the same attempt, so the values must contain
     /// everything that decides the result.
-    pub async fn count(
+    pub async fn count_attempt(
         &self,
         method: Option<GuessableMethod>,
         values: &[&str],
     ) -> Result<CountedAttempt, AppError> {
         let source = match self.operator {
             None => Some(
-                limits::count_source(&self.app.ports, self.origin).await?.in_dialogue(self.claimant.dialogue),
+                limits::count_source(&self.app.ports, self.origin)
+                    .await?
+                    .with_dialogue_step(self.claimant.dialogue),
             ),
             Some(_) => None,
         };
-        let names = AttemptIds::until(self.expires, self.draw_for_form("attempt", values)?)?;
-        self.attempt(method).count(names, source).await
+        let ids = AttemptIds::from_hash_until(self.expires, self.derive_form_bytes("attempt", values)?)?;
+        self.attempt(method).count(ids, source).await
     }
 
     pub(super) fn attempt(&self, method: Option<GuessableMethod>) -> UncountedAttempt<'_> {
@@ -166,66 +173,67 @@ impl<'a> IdentityClaim<'a> {
     }
 
     /// Whether messages count against an allowance that no stranger can use up.
-    pub(crate) fn has_own_messages(&self) -> bool {
-        !self.is_stranger && self.claimant.rules(self.config).separate_counters
+    pub(crate) fn has_separate_message_quota(&self) -> bool {
+        !self.is_unverified && self.claimant.guess_rules(self.config).separate_counters
     }
 
     /// Commits that an attempt was right.
-    pub async fn passed(&self, counted: &CountedAttempt) -> MethodOutcome {
+    pub async fn record_success(&self, attempt: &CountedAttempt) -> MethodOutcome {
         // The proof is used up, so the user could not try again. An attempt that stays counted does no harm.
-        if let Err(failure) = counted.decide(&self.app.ports, true).await {
-            tracing::warn!(%failure, "could not take back an attempt that was right");
+        if let Err(error) = attempt.commit_result(&self.app.ports, true).await {
+            tracing::warn!(failure = %error, "could not take back an attempt that was right");
         }
         MethodOutcome::Done
     }
 
     /// Commits that an attempt was wrong, and says so at a field. Fails if it was the last one before the lock.
-    pub async fn failed(
+    pub async fn record_failure(
         &self,
-        counted: &CountedAttempt,
+        attempt: &CountedAttempt,
         field: &str,
         message: MessageKey,
     ) -> Result<MethodOutcome, AppError> {
         let ports = &self.app.ports;
-        counted.decide(ports, false).await?;
+        attempt.commit_result(ports, false).await?;
         let policy = self.claimant.policy.and_then(|policy| self.config.policy(policy));
         let lockout = policy.map_or(LockoutSettings::DEFAULT, |policy| policy.lockout);
-        Ok(MethodOutcome::wrong(field, counted.left_under(message, lockout, ports)?))
+        Ok(MethodOutcome::rejected(field, attempt.attempts_left_message_for(message, lockout, ports)?))
     }
 
     /// Proves the claim with a credential. `find` says which use `typed` is, if any, and the cluster accepts each use once.
     /// `moment` names whatever else the result of `find` depends on.
-    pub(super) async fn spend(
+    pub(super) async fn consume_credential(
         &self,
         method: Option<GuessableMethod>,
         field: &str,
-        wrong: MessageKey,
-        typed: &str,
-        moment: &str,
+        error_key: MessageKey,
+        input: &str,
+        context: &str,
         find: impl FnOnce(&RealmState) -> Option<(CredentialId, CredentialUse)>,
     ) -> Result<MethodOutcome, AppError> {
         let ports = &self.app.ports;
-        let request = self.command("use", &[typed])?;
+        let request = self.command_id("use", &[input])?;
         // One state for both questions: a repetition at another node may use the credential up at any time.
-        let state = ports.current().await?;
-        if matches!(state.answered(request), Some(Ok(_))) {
+        let state = ports.current_state().await?;
+        if matches!(state.stored_outcome(request), Some(Ok(_))) {
             return Ok(MethodOutcome::Done);
         }
-        let counted = self.count(method, &[typed, moment]).await?;
+        let attempt = self.count_attempt(method, &[input, context]).await?;
         let Some((id, used)) = find(&state).filter(|_| self.user.is_some()) else {
-            return self.failed(&counted, field, wrong).await;
+            return self.record_failure(&attempt, field, error_key).await;
         };
         let action = Action::UseCredential { subject: self.subject, id, used };
-        match ports.commit_as(request, self.actor(), action, Some(ports.seal_detail(&self.note)?)).await {
-            Ok(_) => Ok(self.passed(&counted).await),
-            Err(failure) if failure.code == ErrorCode::TokenInvalid => {
-                self.failed(&counted, field, wrong).await
+        match ports.commit_with_id(request, self.actor(), action, Some(ports.seal_detail(&self.note)?)).await
+        {
+            Ok(_) => Ok(self.record_success(&attempt).await),
+            Err(error) if error.code == ErrorCode::TokenInvalid => {
+                self.record_failure(&attempt, field, error_key).await
             }
-            Err(failure) => Err(failure),
+            Err(error) => Err(error),
         }
     }
 }
 
-fn id_of(hash: [u8; 32]) -> Uuid {
+fn uuid_from_hash(hash: [u8; 32]) -> Uuid {
     uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid()
 }

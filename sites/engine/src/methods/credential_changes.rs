@@ -12,7 +12,7 @@ use passquorum_domain::authentication::credential::{Credential, CredentialChange
 use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::email::EmailTemplate;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -32,7 +32,7 @@ pub(super) struct VerifiedCredential<T> {
 }
 
 impl<T> VerifiedCredential<T> {
-    pub(super) fn of(kind: CredentialKind, name: String, secret: T) -> Self {
+    pub(super) fn new(kind: CredentialKind, name: String, secret: T) -> Self {
         Self { kind, name, secret, counter: 0, drift: 0, codes: Vec::new() }
     }
 }
@@ -41,12 +41,12 @@ impl<T> VerifiedCredential<T> {
 pub(super) async fn add<T: Serialize>(
     claim: &IdentityClaim<'_>,
     permit: &ChangePermit,
-    new: VerifiedCredential<T>,
+    verified: VerifiedCredential<T>,
 ) -> Result<MethodOutcome, AppError> {
-    let VerifiedCredential { kind, name, secret, counter, drift, codes } = new;
+    let VerifiedCredential { kind, name, secret, counter, drift, codes } = verified;
     let ports = &claim.app.ports;
     let subject = claim.subject;
-    let id = claim.new_credential()?;
+    let id = claim.new_credential_id()?;
     let content = credentials::seal(&*ports.vault, subject, id, name, secret)?;
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
@@ -55,11 +55,12 @@ pub(super) async fn add<T: Serialize>(
     let policy = claim.claimant.policy.and_then(|policy| claim.config.policy(policy));
     let owner = CredentialOwner { user, subject, policy, language: Some(claim.texts.language()) };
     let task = format!("Add method: {kind}");
-    let mails = credential_emails::write(ports, &owner, id, kind, EmailTemplate::MethodAdded, &task).await?;
-    let update = CredentialUpdate { subject, change: CredentialChange::Add(credential), mails };
-    match commit(ports, permit, claim.command("add", &[])?, update, &claim.note).await {
-        Err(failure) if failure.code == ErrorCode::TooLarge => {
-            return Ok(MethodOutcome::wrong("", MessageKey("credentials-full")));
+    let emails =
+        credential_emails::compose(ports, &owner, id, kind, EmailTemplate::MethodAdded, &task).await?;
+    let update = CredentialUpdate { subject, change: CredentialChange::Add(credential), mails: emails };
+    match commit(ports, permit, claim.command_id("add", &[])?, update, &claim.note).await {
+        Err(error) if error.code == ErrorCode::TooLarge => {
+            return Ok(MethodOutcome::rejected("", MessageKey("credentials-full")));
         }
         other => other?,
     }
@@ -78,18 +79,18 @@ pub async fn remove(
     permit: &ChangePermit,
     subject: KeyedHash,
     id: CredentialId,
-    mails: Vec<SealedEmail>,
+    emails: Vec<SealedEmail>,
     note: &str,
 ) -> Result<bool, AppError> {
-    let request = RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy));
-    let update = CredentialUpdate { subject, change: CredentialChange::Remove(id), mails };
+    let request = RequestId::internal(ports.now(), random_uuid(&*ports.entropy));
+    let update = CredentialUpdate { subject, change: CredentialChange::Remove(id), mails: emails };
     match commit(ports, permit, request, update, note).await {
         Ok(()) => {
-            passcodes::end_unrevoked(ports, permit.actor(), subject).await;
+            passcodes::withdraw_unrevoked(ports, permit.actor(), subject).await;
             Ok(true)
         }
-        Err(failure) if failure.code == ErrorCode::NotFound => Ok(false),
-        Err(failure) => Err(failure),
+        Err(error) if error.code == ErrorCode::NotFound => Ok(false),
+        Err(error) => Err(error),
     }
 }
 
@@ -106,16 +107,16 @@ async fn commit(
     update: CredentialUpdate,
     note: &str,
 ) -> Result<(), AppError> {
-    let CredentialUpdate { subject, change, mails } = update;
-    let (action, left) = match change {
-        change if ports.is_at(FeatureLevel::EIGHTH) => {
-            (Action::ChangeCredential { subject, by: permit.run(), change, mails }, Vec::new())
+    let CredentialUpdate { subject, change, mails: emails } = update;
+    let (action, unqueued) = match change {
+        change if ports.has_level(FeatureLevel::EIGHTH) => {
+            (Action::ChangeCredential { subject, by: permit.run(), change, emails }, Vec::new())
         }
-        CredentialChange::Add(credential) => (Action::AddCredential { subject, credential }, mails),
-        CredentialChange::Remove(id) => (Action::RemoveCredential { subject, id }, mails),
+        CredentialChange::Add(credential) => (Action::AddCredential { subject, credential }, emails),
+        CredentialChange::Remove(id) => (Action::RemoveCredential { subject, id }, emails),
     };
-    ports.commit_as(request, permit.actor().clone(), action, Some(ports.seal_detail(note)?)).await?;
-    credential_emails::queue(ports, permit.actor(), subject, left).await;
+    ports.commit_with_id(request, permit.actor().clone(), action, Some(ports.seal_detail(note)?)).await?;
+    credential_emails::queue(ports, permit.actor(), subject, unqueued).await;
     Ok(())
 }
 
@@ -132,6 +133,7 @@ pub async fn remove_and_notify(
         Actor::Helpdesk(_) => format!("Helpdesk: remove method: {kind}"),
         _ => format!("Administrator: remove method: {kind}"),
     };
-    let mails = credential_emails::write(ports, owner, id, kind, EmailTemplate::MethodRemoved, &task).await?;
-    remove(ports, permit, owner.subject, id, mails, note).await
+    let emails =
+        credential_emails::compose(ports, owner, id, kind, EmailTemplate::MethodRemoved, &task).await?;
+    remove(ports, permit, owner.subject, id, emails, note).await
 }

@@ -6,7 +6,7 @@
 use super::credentials;
 use crate::error::AppError;
 use crate::locale::Locales;
-use crate::notify::{EmailDraft, about, address, preferred_language, written_as};
+use crate::notify::{EmailDraft, email_address, preferred_language, seal_email_with_id, user_parameters};
 use crate::ports::Ports;
 use crate::users;
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -14,7 +14,7 @@ use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate, NoticeRecipients, QueuedEmail};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::ports::{RetrySafety, fresh_uuid};
+use passquorum_domain::ports::{RetrySafety, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::{CredentialId, EmailId, KeyedHash, RequestId};
@@ -33,7 +33,7 @@ pub struct CredentialOwner<'a> {
 }
 
 /// The mails about a change that is not committed yet. `task` names it for administrators. Fails if the user's account cannot be read.
-pub(super) async fn write(
+pub(super) async fn compose(
     ports: &Ports,
     owner: &CredentialOwner<'_>,
     id: CredentialId,
@@ -43,17 +43,17 @@ pub(super) async fn write(
 ) -> Result<Vec<SealedEmail>, AppError> {
     let config = ports.local_config();
     let notices = owner.policy.map_or_else(NoticeRecipients::default, |policy| policy.notices);
-    let settings = config.as_ref().and_then(|config| Some((&config.general, config.general.mail.as_ref()?)));
+    let settings = config.as_ref().and_then(|config| Some((&config.general, config.general.email.as_ref()?)));
     let Some((general, settings)) = settings.filter(|_| notices.user || notices.administrators) else {
         return Ok(Vec::new());
     };
-    let record = ports.directories.open(owner.user.connection).await?.read(owner.user).await?;
+    let record = ports.directories.open(owner.user.connection).await?.read_user(owner.user).await?;
     let texts = Locales::built_in()
-        .in_realm(general)
-        .first_of(owner.language.into_iter().chain([&settings.language]));
-    let values =
-        about(ports, &record, task).with(EmailParameter::Method, &texts.text(credentials::title(kind).0));
-    let to_user = address(&record)
+        .for_realm(general)
+        .first_available(owner.language.into_iter().chain([&settings.language]));
+    let values = user_parameters(ports, &record, task)
+        .with(EmailParameter::Method, &texts.text(credentials::title(kind).0));
+    let to_user = email_address(&record)
         .filter(|_| notices.user)
         .map(|to| (to, EmailDraft { template: event, language: owner.language, values: &values }));
     let administrators = settings.administrators.iter().filter(|_| notices.administrators);
@@ -63,59 +63,60 @@ pub(super) async fn write(
             EmailDraft { template: EmailTemplate::AdministratorDone, language: None, values: &values },
         )
     });
-    let sealed = |(to, draft): (EmailAddress, EmailDraft<'_>)| {
-        let named = format!("passquorum mail {} {} {id} {to}", event.name(), draft.template.name());
-        let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, named.as_bytes())?;
+    let seal = |(to, draft): (EmailAddress, EmailDraft<'_>)| {
+        let hash_input = format!("passquorum mail {} {} {id} {to}", event.name(), draft.template.name());
+        let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, hash_input.as_bytes())?;
         let id = EmailId(
             uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid(),
         );
-        Ok(SealedEmail { id, content: written_as(id, ports, settings, to, draft)? })
+        Ok(SealedEmail { id, content: seal_email_with_id(id, ports, settings, to, draft)? })
     };
-    to_user.into_iter().chain(to_administrators).map(sealed).collect()
+    to_user.into_iter().chain(to_administrators).map(seal).collect()
 }
 
 /// The email to a user from whom a task removes all credentials. Administrators get none, since a task may have thousands of users.
-pub(crate) async fn write_all_removed(
+pub(crate) async fn compose_all_removed(
     ports: &Ports,
     user: &UserRef,
     removed_at: Timestamp,
 ) -> Result<Option<SealedEmail>, AppError> {
     let Some(config) = ports.local_config() else { return Ok(None) };
-    let Some(settings) = &config.general.mail else { return Ok(None) };
-    let matches = match users::matches_of(ports, &config, user).await {
+    let Some(settings) = &config.general.email else { return Ok(None) };
+    let matches = match users::find_by_ref(ports, &config, user).await {
         Ok(Some(matches)) => matches,
         Err(error) if error.retry != RetrySafety::Pointless => return Err(error.into()),
         Ok(None) | Err(_) => return Ok(None),
     };
-    let policy = match users::likely(&config, &matches).await {
+    let policy = match users::find_likely_policy(&config, &matches).await {
         // A broken scope must not hold up the emails to all later users.
         Err(error) if error.retry == RetrySafety::Pointless => None,
         other => other?,
     };
     let record = &matches.first.record;
-    let Some(to) = address(record).filter(|_| policy.is_none_or(|policy| policy.notices.user)) else {
+    let Some(to) = email_address(record).filter(|_| policy.is_none_or(|policy| policy.notices.user)) else {
         return Ok(None);
     };
     let language = preferred_language(&matches.first).await?;
-    let texts =
-        Locales::built_in().in_realm(&config.general).first_of(language.iter().chain([&settings.language]));
-    let values = about(ports, record, "")
+    let texts = Locales::built_in()
+        .for_realm(&config.general)
+        .first_available(language.iter().chain([&settings.language]));
+    let values = user_parameters(ports, record, "")
         .with(EmailParameter::Method, &texts.text("credentials-all"))
         .with_time(EmailParameter::Time, removed_at);
-    let id = EmailId::of_a_task(fresh_uuid(&*ports.entropy).into_bytes());
+    let id = EmailId::for_task(random_uuid(&*ports.entropy).into_bytes());
     let draft =
         EmailDraft { template: EmailTemplate::MethodRemoved, language: language.as_ref(), values: &values };
-    let content = written_as(id, ports, settings, to, draft)?;
+    let content = seal_email_with_id(id, ports, settings, to, draft)?;
     Ok(Some(SealedEmail { id, content }))
 }
 
 /// Queues the mails after their change, as realms below feature level 8 must. Errors are only logged.
-pub(super) async fn queue(ports: &Ports, actor: &Actor, subject: KeyedHash, mails: Vec<SealedEmail>) {
-    for SealedEmail { id, content } in mails {
+pub(super) async fn queue(ports: &Ports, actor: &Actor, subject: KeyedHash, emails: Vec<SealedEmail>) {
+    for SealedEmail { id, content } in emails {
         let not_after = ports.now().plus(QueuedEmail::NOTICE_LIFETIME);
         let action = Action::QueueMail { id, subject: Some(subject), content, not_after };
-        if let Err(failure) = ports.commit_as(RequestId::Client(id.0), actor.clone(), action, None).await {
-            tracing::warn!(%failure, "a mail about a method could not be queued");
+        if let Err(error) = ports.commit_with_id(RequestId::Client(id.0), actor.clone(), action, None).await {
+            tracing::warn!(failure = %error, "a mail about a method could not be queued");
         }
     }
 }

@@ -34,9 +34,9 @@ pub fn seal<T: Serialize>(
     name: String,
     secret: T,
 ) -> Result<Sealed, AppError> {
-    let clear =
+    let plaintext =
         Zeroizing::new(serde_json::to_vec(&CredentialPayload { name, secret }).map_err(AppError::internal)?);
-    Ok(vault.seal(KeyPurpose::Credential, &Credential::context(subject, id), &clear)?)
+    Ok(vault.seal(KeyPurpose::Credential, &Credential::context(subject, id), &plaintext)?)
 }
 
 /// A credential as its user, the helpdesk and administrators see it.
@@ -58,22 +58,22 @@ fn open<T: DeserializeOwned>(
     credential: &Credential,
 ) -> Option<CredentialPayload<T>> {
     let context = Credential::context(subject, credential.id);
-    let clear = ports.vault.open(KeyPurpose::Credential, &context, &credential.content);
-    let clear =
-        clear.inspect_err(|error| tracing::warn!(%error, id = %credential.id, "cannot open a credential"));
-    serde_json::from_slice(&clear.ok()?).ok()
+    let plaintext = ports.vault.open(KeyPurpose::Credential, &context, &credential.content);
+    let plaintext = plaintext
+        .inspect_err(|error| tracing::warn!(%error, id = %credential.id, "cannot open a credential"));
+    serde_json::from_slice(&plaintext.ok()?).ok()
 }
 
 /// A user's credentials of one kind, with their secrets.
-pub(super) fn secrets<'s, T: DeserializeOwned>(
+pub(super) fn open_claim_secrets<'s, T: DeserializeOwned>(
     claim: &IdentityClaim<'_>,
     state: &'s RealmState,
     kind: CredentialKind,
 ) -> Vec<(&'s Credential, T)> {
-    secrets_of(&claim.app.ports, claim.subject, state, kind)
+    open_secrets(&claim.app.ports, claim.subject, state, kind)
 }
 
-pub(super) fn secrets_of<'s, T: DeserializeOwned>(
+pub(super) fn open_secrets<'s, T: DeserializeOwned>(
     ports: &Ports,
     subject: KeyedHash,
     state: &'s RealmState,
@@ -84,13 +84,13 @@ pub(super) fn secrets_of<'s, T: DeserializeOwned>(
 }
 
 /// Whether a user has a usable credential of this kind.
-pub fn has(state: &RealmState, subject: KeyedHash, kind: CredentialKind) -> bool {
+pub fn has_usable(state: &RealmState, subject: KeyedHash, kind: CredentialKind) -> bool {
     state.credentials(subject).any(|credential| credential.kind == kind && credential.is_usable())
 }
 
 /// A user's credentials by kind, the oldest first.
 pub fn list(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Vec<CredentialSummary> {
-    let listed = |credential: &Credential| CredentialSummary {
+    let summarize = |credential: &Credential| CredentialSummary {
         id: credential.id,
         kind: credential.kind,
         name: open::<IgnoredAny>(ports, subject, credential).map(|content| content.name).unwrap_or_default(),
@@ -98,21 +98,21 @@ pub fn list(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Vec<Creden
         last_used: credential.last_used,
         codes: credential.codes.len(),
     };
-    let mut all: Vec<_> = state.credentials(subject).map(listed).collect();
-    all.sort_by_key(|listed| (listed.kind, listed.added));
-    all
+    let mut summaries: Vec<_> = state.credentials(subject).map(summarize).collect();
+    summaries.sort_by_key(|summary| (summary.kind, summary.added));
+    summaries
 }
 
 pub(super) fn name_field(texts: &Texts) -> StepField {
-    let field = StepField::typed(NAME_FIELD, texts.text("credential-name"), TextInputKind::Words)
-        .long(None, MAX_NAME_LEN);
+    let field = StepField::text_input(NAME_FIELD, texts.text("credential-name"), TextInputKind::Words)
+        .with_length(None, MAX_NAME_LEN);
     StepField { is_required: false, hints: vec![texts.text("credential-name-hint")], ..field }
 }
 
 /// The name that the user typed, on one line and cut to its greatest length.
-pub(super) fn typed_name(form: &FormData) -> String {
+pub(super) fn parse_name(form: &FormData) -> String {
     let words: Vec<_> = form.text(NAME_FIELD).unwrap_or("").split_whitespace().collect();
-    words.join(" ").chars().filter(|letter| !letter.is_control()).take(MAX_NAME_LEN as usize).collect()
+    words.join(" ").chars().filter(|character| !character.is_control()).take(MAX_NAME_LEN as usize).collect()
 }
 
 /// What users call a kind of credential.
@@ -127,21 +127,21 @@ pub fn title(kind: CredentialKind) -> MessageKey {
 
 impl CredentialSummary {
     /// Whether none of the user's other credentials is usable.
-    pub fn is_last_of(&self, all: &[Self]) -> bool {
-        all.iter().all(|other| {
+    pub fn is_last_usable(&self, summaries: &[Self]) -> bool {
+        summaries.iter().all(|other| {
             other.id == self.id || (other.kind == CredentialKind::RecoveryCodes && other.codes == 0)
         })
     }
 
     /// Its kind, and what distinguishes it from others of that kind.
-    pub fn described(&self, texts: &Texts) -> String {
+    pub fn describe(&self, texts: &Texts) -> String {
         let kind = texts.text(title(self.kind).0);
-        let called = texts.say(&self.called());
-        if called == kind { kind } else { format!("{kind}: {called}") }
+        let name = texts.format(&self.display_name());
+        if name == kind { kind } else { format!("{kind}: {name}") }
     }
 
     /// What distinguishes it from others of its kind.
-    pub fn called(&self) -> Message {
+    pub fn display_name(&self) -> Message {
         match self.kind {
             CredentialKind::RecoveryCodes => MessageKey("recovery-codes-left").with("count", self.codes),
             kind if self.name.is_empty() => title(kind).into(),
@@ -150,7 +150,7 @@ impl CredentialSummary {
     }
 
     /// When it was added and last used.
-    pub fn history(&self) -> Message {
+    pub fn usage_summary(&self) -> Message {
         match self.last_used {
             Some(used) => MessageKey("credential-used").with("added", self.added).with("used", used),
             None => MessageKey("credential-unused").with("added", self.added),

@@ -2,7 +2,7 @@
 //!
 //! Invariants: a test proves nothing and cannot lock the user; the audit has each request under the administrator's name.
 
-use super::{DialogueState, IdentityClaim, MethodOutcome, method};
+use super::{DialogueState, IdentityClaim, MethodOutcome, method_for};
 use crate::app::App;
 use crate::attempt::Claimant;
 use crate::error::AppError;
@@ -17,7 +17,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -55,10 +55,12 @@ pub enum FactorTestOutcome {
 
 impl FactorTest {
     /// The factors that can be tested, with their labels.
-    pub fn offered(settings: &FactorSettings) -> Vec<(Factor, &str)> {
+    pub fn testable_factors(settings: &FactorSettings) -> Vec<(Factor, &str)> {
         let radius = settings.radius.iter().map(|radius| (Factor::Radius, radius.label.as_str()));
-        let providers =
-            settings.providers.iter().map(|one| (Factor::Provider(one.name.clone()), one.label.as_str()));
+        let providers = settings
+            .providers
+            .iter()
+            .map(|provider| (Factor::Provider(provider.name.clone()), provider.label.as_str()));
         radius.chain(providers).collect()
     }
 
@@ -71,7 +73,7 @@ impl FactorTest {
         let ports = &tester.app.ports;
         let UserMatch::One(matches) = users::find(ports, tester.config, name).await? else { return Ok(None) };
         Ok(Some(Self {
-            id: fresh_uuid(&*ports.entropy),
+            id: random_uuid(&*ports.entropy),
             factor,
             subject: users::subject(ports, matches.user())?,
             account: matches.first.record.account.clone(),
@@ -81,28 +83,28 @@ impl FactorTest {
         }))
     }
 
-    pub async fn form(&self, tester: &FactorTester<'_>) -> Result<StepForm, AppError> {
-        method(&self.factor, &tester.config.general.factors)?.form(&self.claim(tester)?).await
+    pub async fn build_form(&self, tester: &FactorTester<'_>) -> Result<StepForm, AppError> {
+        method_for(&self.factor, &tester.config.general.factors)?.build_form(&self.claim(tester)?).await
     }
 
-    pub async fn take(
+    pub async fn handle_form(
         &mut self,
         tester: &FactorTester<'_>,
         form: &FormData,
     ) -> Result<FactorTestOutcome, AppError> {
-        let method = method(&self.factor, &tester.config.general.factors)?;
-        let turn = match method.take(&self.claim(tester)?, form).await {
-            Err(failure) if failure.code == ErrorCode::ServiceFailed => MethodOutcome::wrong(
+        let method = method_for(&self.factor, &tester.config.general.factors)?;
+        let outcome = match method.handle_form(&self.claim(tester)?, form).await {
+            Err(error) if error.code == ErrorCode::ServiceFailed => MethodOutcome::rejected(
                 "",
-                failure
+                error
                     .cause
                     .as_ref()
-                    .map_or_else(|| failure.what(), |cause| format!("Failed: {cause}.").into()),
+                    .map_or_else(|| error.user_message(), |cause| format!("Failed: {cause}.").into()),
             ),
             other => other?,
         };
-        self.position = self.position.after(&turn);
-        Ok(match turn {
+        self.position = self.position.advance(&outcome);
+        Ok(match outcome {
             MethodOutcome::Done => FactorTestOutcome::Passed,
             MethodOutcome::Rejected(problems) => FactorTestOutcome::Pending(problems),
             MethodOutcome::Next(_) => FactorTestOutcome::Pending(FieldErrors::default()),
@@ -117,14 +119,14 @@ impl FactorTest {
             config: tester.config,
             user: Some(&self.user),
             subject: self.subject,
-            is_stranger: false,
+            is_unverified: false,
             session,
             expires: self.expires,
             position: self.position,
-            claimant: Claimant::caller(&tester.app.ports, counter, None),
+            claimant: Claimant::for_caller(&tester.app.ports, counter, None),
             operator: Some(tester.staff.actor()),
             origin: tester.visitor.origin(),
-            request: tester.visitor.request(),
+            request: tester.visitor.request_id(),
             note: format!("test of {} for {}, by {}", self.factor, self.account, tester.staff.display_name),
             texts: Texts::english(),
         })

@@ -32,18 +32,19 @@ pub struct ExchangeRunner<'a> {
 
 impl ExchangeRunner<'_> {
     /// Commits the beginning. Returns false if an earlier request has begun this exchange.
-    pub async fn begin(&self, id: ExchangeId, kind: ExchangeKind) -> Result<bool, AppError> {
+    pub async fn try_begin(&self, id: ExchangeId, kind: ExchangeKind) -> Result<bool, AppError> {
         let ports = self.ports;
-        let life = self.until.since(ports.now());
-        let action = Action::BeginExchange { subject: self.subject, id, kind, life };
-        match ports.commit_with(self.actor.clone(), action, Some(ports.seal_detail(&self.note)?)).await {
+        let lifetime = self.until.since(ports.now());
+        let action = Action::BeginExchange { subject: self.subject, id, kind, life: lifetime };
+        match ports.commit_with_detail(self.actor.clone(), action, Some(ports.seal_detail(&self.note)?)).await
+        {
             Ok(_) => Ok(true),
-            Err(failure) if failure.code == ErrorCode::TicketUsed => Ok(false),
-            Err(failure) if failure.code == ErrorCode::Locked => {
-                let wait = failure.until.map(|until| until.since(ports.now()));
-                Err(AppError::new(ErrorCode::ServiceFailed).saying(text::too_many_codes(wait)))
+            Err(error) if error.code == ErrorCode::TicketUsed => Ok(false),
+            Err(error) if error.code == ErrorCode::Locked => {
+                let wait = error.until.map(|until| until.since(ports.now()));
+                Err(AppError::new(ErrorCode::ServiceFailed).with_message(text::too_many_codes(wait)))
             }
-            Err(failure) => Err(failure),
+            Err(error) => Err(error),
         }
     }
 
@@ -55,7 +56,7 @@ impl ExchangeRunner<'_> {
         kind: ExchangeKind,
         work: impl Future<Output = Result<T, String>> + Send + 'static,
     ) -> Result<(), AppError> {
-        if !self.begin(id, kind).await? {
+        if !self.try_begin(id, kind).await? {
             return Ok(());
         }
         let ports = self.ports.clone();
@@ -63,8 +64,8 @@ impl ExchangeRunner<'_> {
         let note = self.note.clone();
         tokio::spawn(async move {
             let result = work.await;
-            if let Err(failure) = end(&ports, subject, id, kind, result, &note).await {
-                tracing::warn!(%failure, "could not commit the result of an exchange with an outside service");
+            if let Err(error) = commit_result(&ports, subject, id, kind, result, &note).await {
+                tracing::warn!(failure = %error, "could not commit the result of an exchange with an outside service");
             }
         });
         Ok(())
@@ -72,43 +73,49 @@ impl ExchangeRunner<'_> {
 
     /// The result, for which it waits until `patience` has passed since the beginning. Fails with [`ErrorCode::ServiceFailed`] if
     /// the work failed, or if its node died.
-    pub async fn result<T: DeserializeOwned>(&self, id: ExchangeId, patience: Span) -> Result<T, AppError> {
-        self.result_within(id, patience, patience).await?.ok_or_else(no_result)
+    pub async fn wait_for_result<T: DeserializeOwned>(
+        &self,
+        id: ExchangeId,
+        timeout: Span,
+    ) -> Result<T, AppError> {
+        self.poll_result(id, timeout, timeout).await?.ok_or_else(no_result_error)
     }
 
     /// The same, but this call waits only for `wait`. Returns `None` if the result may still come.
-    pub async fn result_within<T: DeserializeOwned>(
+    pub async fn poll_result<T: DeserializeOwned>(
         &self,
         id: ExchangeId,
-        patience: Span,
+        timeout: Span,
         wait: Span,
     ) -> Result<Option<T>, AppError> {
         let ports = self.ports;
-        let mut state = ports.current().await?;
-        let begun =
-            state.exchange(self.subject, id).ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?.begun;
-        let left = begun.plus(patience).since(ports.now());
-        let deadline = Instant::now() + Duration::from_millis(left.min(wait).0);
+        let mut state = ports.current_state().await?;
+        let started_at = state
+            .exchange(self.subject, id)
+            .ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?
+            .started_at;
+        let remaining = started_at.plus(timeout).since(ports.now());
+        let deadline = Instant::now() + Duration::from_millis(remaining.min(wait).0);
         loop {
             if let Some(sealed) =
                 state.exchange(self.subject, id).and_then(|exchange| exchange.result.as_ref())
             {
-                return opened(ports, id, sealed).map(Some);
+                return open_result(ports, id, sealed).map(Some);
             }
             if Instant::now() >= deadline {
-                return if left > wait { Ok(None) } else { Err(no_result()) };
+                return if remaining > wait { Ok(None) } else { Err(no_result_error()) };
             }
             tokio::time::sleep(POLL_INTERVAL).await;
-            state = ports.consensus.local();
+            state = ports.consensus.local_state();
         }
     }
 }
 
-fn no_result() -> AppError {
-    AppError::new(ErrorCode::ServiceFailed).because("the node that asked gave no result")
+fn no_result_error() -> AppError {
+    AppError::new(ErrorCode::ServiceFailed).with_cause("the node that asked gave no result")
 }
 
-async fn end<T: Serialize>(
+async fn commit_result<T: Serialize>(
     ports: &Ports,
     subject: KeyedHash,
     id: ExchangeId,
@@ -119,15 +126,15 @@ async fn end<T: Serialize>(
     if let Err(cause) = &result {
         tracing::warn!(cause, "an outside service gave no usable answer");
         let event = AuditEvent::ExchangeFailed(kind);
-        ports.record(Actor::Realm, event, Some(subject), &format!("{note}: {cause}")).await?;
+        ports.record_audit(Actor::Realm, event, Some(subject), &format!("{note}: {cause}")).await?;
     }
-    let clear = Zeroizing::new(serde_json::to_vec(&result).map_err(AppError::internal)?);
-    let result = ports.vault.seal(KeyPurpose::Exchange, id.0.as_bytes(), &clear)?;
+    let plaintext = Zeroizing::new(serde_json::to_vec(&result).map_err(AppError::internal)?);
+    let result = ports.vault.seal(KeyPurpose::Exchange, id.0.as_bytes(), &plaintext)?;
     ports.commit(Actor::Realm, Action::EndExchange { subject, id, result }).await.map(drop)
 }
 
-fn opened<T: DeserializeOwned>(ports: &Ports, id: ExchangeId, sealed: &Sealed) -> Result<T, AppError> {
-    let clear = ports.vault.open(KeyPurpose::Exchange, id.0.as_bytes(), sealed)?;
-    let result: Result<T, String> = serde_json::from_slice(&clear).map_err(AppError::internal)?;
-    result.map_err(|cause| AppError::new(ErrorCode::ServiceFailed).because(cause))
+fn open_result<T: DeserializeOwned>(ports: &Ports, id: ExchangeId, sealed: &Sealed) -> Result<T, AppError> {
+    let plaintext = ports.vault.open(KeyPurpose::Exchange, id.0.as_bytes(), sealed)?;
+    let result: Result<T, String> = serde_json::from_slice(&plaintext).map_err(AppError::internal)?;
+    result.map_err(|cause| AppError::new(ErrorCode::ServiceFailed).with_cause(cause))
 }

@@ -1,6 +1,6 @@
 //! Whether a user has a factor: the one answer for the guard, the registration, the move from questions, verdicts and reports.
 
-use super::{FactorOwner, credential_of, credentials, method};
+use super::{FactorOwner, credential_kind, credentials, method_for};
 use crate::error::AppError;
 use passquorum_domain::authentication::credential::Credential;
 use passquorum_domain::config::factors::FactorSettings;
@@ -31,19 +31,20 @@ impl FactorStatus {
         policy: &ManagementPolicy,
         staff_factors: &[Factor],
     ) -> Result<Self, AppError> {
-        let mut held = Vec::new();
-        for factor in settings.available() {
-            let is_stored = credential_of(&factor, settings)
-                .is_some_and(|kind| credentials::has(state, owner.subject, kind));
+        let mut factors = Vec::new();
+        for factor in settings.available_factors() {
+            let is_stored = credential_kind(&factor, settings)
+                .is_some_and(|kind| credentials::has_usable(state, owner.subject, kind));
             let is_accepted = policy.factors().chain(staff_factors).any(|accepted| *accepted == factor);
-            let method = method(&factor, settings)?;
-            let is_outside = method.is_outside_factor() && !planted::on(PlantedBug::IgnoreOutsideFactors);
-            if is_stored || (is_accepted && is_outside && method.is_registered(owner).await?) {
-                held.push(factor);
+            let method = method_for(&factor, settings)?;
+            let is_external =
+                method.is_external_factor() && !planted::is_active(PlantedBug::IgnoreOutsideFactors);
+            if is_stored || (is_accepted && is_external && method.is_registered(owner).await?) {
+                factors.push(factor);
             }
         }
-        Ok(if !held.is_empty() {
-            Self::Available(held)
+        Ok(if !factors.is_empty() {
+            Self::Available(factors)
         } else if state.ever_had_factor(owner.subject) {
             Self::Lost
         } else {
@@ -51,7 +52,7 @@ impl FactorStatus {
         })
     }
 
-    pub(crate) fn held(&self) -> &[Factor] {
+    pub(crate) fn factors(&self) -> &[Factor] {
         match self {
             Self::Available(factors) => factors,
             Self::NeverHad | Self::Lost => &[],
@@ -60,22 +61,22 @@ impl FactorStatus {
 }
 
 /// The estimate for counts, which cannot ask the directory about each user: everybody holds a factor that users do not register.
-pub(crate) fn is_presumed_held(
+pub(crate) fn is_presumed_available(
     state: &RealmState,
     settings: &FactorSettings,
     subject: KeyedHash,
     factor: &Factor,
 ) -> bool {
-    credential_of(factor, settings).is_none_or(|kind| credentials::has(state, subject, kind))
+    credential_kind(factor, settings).is_none_or(|kind| credentials::has_usable(state, subject, kind))
 }
 
 /// The estimate of [`FactorStatus::Available`] for counts.
-pub(crate) fn is_any_presumed_held(
+pub(crate) fn is_any_presumed_available(
     state: &RealmState,
     settings: &FactorSettings,
     subject: KeyedHash,
     policy: &ManagementPolicy,
 ) -> bool {
     state.credentials(subject).any(Credential::is_usable)
-        || policy.factors().any(|factor| is_presumed_held(state, settings, subject, factor))
+        || policy.factors().any(|factor| is_presumed_available(state, settings, subject, factor))
 }

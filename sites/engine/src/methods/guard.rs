@@ -25,7 +25,7 @@ pub struct ChangePermit {
 
 impl ChangePermit {
     /// The permit of an operator, an administrator, an API token or the realm, whose role the caller has checked.
-    pub fn of_staff(actor: &Actor) -> Result<Self, AppError> {
+    pub fn for_staff(actor: &Actor) -> Result<Self, AppError> {
         match actor {
             Actor::Realm
             | Actor::LocalOperator(_)
@@ -39,7 +39,7 @@ impl ChangePermit {
     }
 
     /// The permit of a member of staff who is signing in, and has shown an administrator's passcode or has just set the realm up.
-    pub(crate) fn of_enrolment(subject: KeyedHash) -> Self {
+    pub(crate) fn for_enrolment(subject: KeyedHash) -> Self {
         Self { actor: Actor::User(subject), run: None }
     }
 
@@ -78,21 +78,24 @@ pub(crate) async fn check(
     let ports = &claim.app.ports;
     let config = claim.config;
     let subject = claim.subject;
-    let user =
-        claim.user.filter(|_| !claim.is_stranger).ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?;
+    let user = claim
+        .user
+        .filter(|_| !claim.is_unverified)
+        .ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?;
     let granted = GuardDecision::Granted(ChangePermit { actor: Actor::User(subject), run: Some(proofs.run) });
-    let state = ports.current().await?;
-    let new = claim.new_credential()?;
+    let state = ports.current_state().await?;
+    let new_id = claim.new_credential_id()?;
     // A repeated form finds the credential that it has added, which counts as shown.
-    let added = state.credentials(subject).find(|credential| credential.id == new);
-    let strength =
-        added.map_or(proofs.strength, |added| proofs.strength.max(MethodStrength::of_kind(added.kind)));
+    let added = state.credentials(subject).find(|credential| credential.id == new_id);
+    let strength = added.map_or(proofs.strength, |added| {
+        proofs.strength.max(MethodStrength::for_credential_kind(added.kind))
+    });
     if proofs.has_passcode || strength == MethodStrength::PhishingResistant {
         return Ok(granted);
     }
-    let of_staff = standing.second_factors(config);
-    if credentials::has(&state, subject, CredentialKind::Passkey)
-        && (of_staff == [Factor::Passkey] || demands_passkey(claim, policy, user).await?)
+    let staff_factors = standing.second_factors(config);
+    if credentials::has_usable(&state, subject, CredentialKind::Passkey)
+        && (staff_factors == [Factor::Passkey] || requires_passkey(claim, policy, user).await?)
     {
         return Ok(GuardDecision::NeedsConfirmation(vec![Factor::Passkey]));
     }
@@ -100,30 +103,31 @@ pub(crate) async fn check(
         return Ok(granted);
     }
     let settings = &config.general.factors;
-    let status = FactorStatus::read(claim.owner(), &state, settings, policy, of_staff).await?;
-    let needs_passcode = settings.staff.first_factor_needs_passcode && !of_staff.is_empty();
+    let status = FactorStatus::read(claim.owner(), &state, settings, policy, staff_factors).await?;
+    let needs_passcode = settings.staff.first_factor_needs_passcode && !staff_factors.is_empty();
     Ok(if status == FactorStatus::NeverHad && !needs_passcode {
         granted
     } else {
-        GuardDecision::NeedsConfirmation(status.held().to_vec())
+        GuardDecision::NeedsConfirmation(status.factors().to_vec())
     })
 }
 
 /// Whether the user cannot pass some step of the policy without a passkey.
-async fn demands_passkey(
+async fn requires_passkey(
     claim: &IdentityClaim<'_>,
     policy: &ManagementPolicy,
     user: &UserRef,
 ) -> Result<bool, AppError> {
-    let listed = policy.method_choice().map(Activity::AuthenticationMethods);
-    let steps = policy.enabled_activities().chain(&listed);
-    for activity in steps.filter(|step| step.factors().any(|one| *one == Factor::Passkey)) {
+    let policy_choice = policy.method_choice().map(Activity::AuthenticationMethods);
+    let steps = policy.enabled_activities().chain(&policy_choice);
+    for activity in steps.filter(|step| step.factors().any(|factor| *factor == Factor::Passkey)) {
         let Activity::AuthenticationMethods(choice) = activity else { return Ok(true) };
         let strengths = choice.offered.iter().map(AuthenticationMethod::strength);
         let others: Vec<_> =
             strengths.filter(|strength| *strength < MethodStrength::PhishingResistant).collect();
-        let privileged = standing::privileged_needs(&claim.app.ports, claim.config, user, choice).await?;
-        if privileged.unwrap_or(choice.needs).missing(&others) > 0 {
+        let privileged =
+            standing::privileged_requirement(&claim.app.ports, claim.config, user, choice).await?;
+        if privileged.unwrap_or(choice.needs).missing_count(&others) > 0 {
             return Ok(true);
         }
     }

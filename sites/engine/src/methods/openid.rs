@@ -30,7 +30,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-pub use passquorum_factors::openid::{AuthorizationResponse, returning_to};
+pub use passquorum_factors::openid::{AuthorizationResponse, with_redirect_uri};
 
 /// The path at each site to which every issuer sends browsers back.
 pub const RETURN_PATH: &str = "/openid/return";
@@ -42,21 +42,19 @@ pub const ISSUER_LINK_FIELD: &str = "issuer";
 const REDEEM_TIMEOUT: Span = Span(4 * REQUEST_TIMEOUT.0);
 
 #[must_use]
-pub fn return_address(site: &SiteUrl) -> String {
+pub fn redirect_uri(site: &SiteUrl) -> String {
     format!("{}{}{RETURN_PATH}", site.origin(), site.prefix())
 }
 
-/// Why a return from an issuer proves nothing, as far as the visitor learns it.
+/// Why a return from an issuer proves nothing, as far as the visitor learns it. Audit notes quote these names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum IssuerRefusal {
     /// It belongs to another sign-in, or its code is used up.
     Stale,
     /// The user has not signed in there.
     Declined,
-    #[serde(rename = "Away")]
-    Unreachable,
-    #[serde(rename = "Clocks")]
-    ClockSkew,
+    Away,
+    Clocks,
     NotFresh,
     /// The issuer's answer fails a check, or the issuer refuses this realm.
     Unusable,
@@ -65,24 +63,24 @@ pub(crate) enum IssuerRefusal {
 }
 
 impl IssuerRefusal {
-    fn of(error: &OpenIdError) -> Self {
+    fn from_error(error: &OpenIdError) -> Self {
         match error {
             OpenIdError::State | OpenIdError::Nonce | OpenIdError::CodeRefused => Self::Stale,
             OpenIdError::Declined(_) => Self::Declined,
-            OpenIdError::Unreachable(..) | OpenIdError::Status(..) => Self::Unreachable,
-            OpenIdError::ClockSkew(_) | OpenIdError::Expired(_) => Self::ClockSkew,
+            OpenIdError::Unreachable(..) | OpenIdError::Status(..) => Self::Away,
+            OpenIdError::ClockSkew(_) | OpenIdError::Expired(_) => Self::Clocks,
             OpenIdError::NotFresh(_) => Self::NotFresh,
             OpenIdError::InsufficientAssurance(..) => Self::Weak,
             _ => Self::Unusable,
         }
     }
 
-    pub(crate) fn key(self) -> MessageKey {
+    pub(crate) fn message_key(self) -> MessageKey {
         match self {
             Self::Stale => MessageKey("identity-stale"),
             Self::Declined => MessageKey("identity-declined"),
-            Self::Unreachable => MessageKey("identity-away"),
-            Self::ClockSkew => MessageKey("identity-clocks"),
+            Self::Away => MessageKey("identity-away"),
+            Self::Clocks => MessageKey("identity-clocks"),
             Self::NotFresh => MessageKey("identity-not-fresh"),
             Self::Unusable => MessageKey("identity-unusable"),
             Self::Weak => MessageKey("identity-weak"),
@@ -96,46 +94,58 @@ pub(crate) struct RealmIssuer<'s> {
     pub(crate) issuer: &'s OidcIssuer,
     settings: &'s FactorSettings,
     /// The site to which browsers return, unless the page names another.
-    first: &'s SiteUrl,
+    default_site: &'s SiteUrl,
 }
 
 impl<'s> RealmIssuer<'s> {
-    pub(crate) fn named(name: &Identifier, settings: &'s FactorSettings) -> Option<Self> {
-        Some(Self { issuer: settings.issuer(name)?, settings, first: settings.sites.first()? })
+    pub(crate) fn by_name(name: &Identifier, settings: &'s FactorSettings) -> Option<Self> {
+        Some(Self { issuer: settings.issuer(name)?, settings, default_site: settings.sites.first()? })
     }
 
     /// A text with the issuer's label in it.
-    pub(crate) fn says(self, key: MessageKey, texts: &Texts) -> String {
-        texts.say(&key.with("issuer", texts.written(&self.issuer.label)))
+    pub(crate) fn format_with_label(self, key: MessageKey, texts: &Texts) -> String {
+        texts.format(&key.with("issuer", texts.translate_default(&self.issuer.label)))
     }
 
-    pub(crate) async fn metadata(self, app: &App) -> Result<Arc<IssuerMetadata>, AppError> {
-        let away = |cause| {
-            AppError::new(ErrorCode::ServiceFailed).saying(IssuerRefusal::Unreachable.key()).because(cause)
+    pub(crate) async fn fetch_metadata(self, app: &App) -> Result<Arc<IssuerMetadata>, AppError> {
+        let unreachable_error = |cause| {
+            AppError::new(ErrorCode::ServiceFailed)
+                .with_message(IssuerRefusal::Away.message_key())
+                .with_cause(cause)
         };
-        app.discoveries.of(&app.ports, self.issuer).await.map_err(away)
+        app.discoveries.get(&app.ports, self.issuer).await.map_err(unreachable_error)
     }
 
-    pub(crate) async fn link(self, app: &App, flow: &AuthorizationFlow) -> Result<String, AppError> {
-        Ok(flow.link(&*self.metadata(app).await?, self.issuer, &return_address(self.first)))
+    pub(crate) async fn authorization_url(
+        self,
+        app: &App,
+        flow: &AuthorizationFlow,
+    ) -> Result<String, AppError> {
+        Ok(flow.authorization_url(
+            &*self.fetch_metadata(app).await?,
+            self.issuer,
+            &redirect_uri(self.default_site),
+        ))
     }
 
     /// The code that a form brings for this flow: in the whole URL, or in the fields `code`, `state` and `iss`.
-    pub(crate) fn grant(
+    pub(crate) fn parse_grant(
         self,
         flow: &AuthorizationFlow,
         form: &FormData,
     ) -> Result<AuthorizationGrant, IssuerRefusal> {
-        let returned = match form.text(RETURN_URL_FIELD) {
+        let response = match form.text(RETURN_URL_FIELD) {
             Some(url) => AuthorizationResponse::parse(url),
-            None => AuthorizationResponse::of(&return_address(self.first), |name| form.text(name)),
+            None => {
+                AuthorizationResponse::from_fields(&redirect_uri(self.default_site), |name| form.text(name))
+            }
         };
-        if !self.settings.sites.iter().any(|site| return_address(site) == returned.address()) {
+        if !self.settings.sites.iter().any(|site| redirect_uri(site) == response.redirect_uri()) {
             return Err(IssuerRefusal::Stale);
         }
-        flow.accept(returned).map_err(|cause| {
+        flow.accept(response).map_err(|cause| {
             tracing::info!(issuer = self.issuer.name.as_str(), %cause, "a return from an identity provider brings no code");
-            IssuerRefusal::of(&cause)
+            IssuerRefusal::from_error(&cause)
         })
     }
 
@@ -146,7 +156,7 @@ impl<'s> RealmIssuer<'s> {
         exchanges: &ExchangeRunner<'_>,
         id: ExchangeId,
         grant: AuthorizationGrant,
-        keep: impl FnOnce(OpenIdIdentity) -> T + Send + 'static,
+        extract: impl FnOnce(OpenIdIdentity) -> T + Send + 'static,
     ) -> Result<Result<T, IssuerRefusal>, AppError> {
         let ports = app.ports.clone();
         let issuer = self.issuer.clone();
@@ -156,29 +166,29 @@ impl<'s> RealmIssuer<'s> {
         let subject = exchanges.subject;
         let note = exchanges.note.clone();
         let work = async move {
-            let metadata = discoveries.of(&ports, &issuer).await?;
+            let metadata = discoveries.get(&ports, &issuer).await?;
             let secret = secret.as_ref().map(|secret| std::str::from_utf8(secret)).transpose();
             let secret = secret.map_err(|_| "the client's secret is not text; enter it again")?;
             let client = OpenIdClient { services: &*ports.services, issuer: &issuer };
             let cause = match client.redeem(&metadata, secret, &grant, ports.now()).await {
-                Ok(identity) => return Ok(Ok(keep(identity))),
+                Ok(identity) => return Ok(Ok(extract(identity))),
                 Err(cause) => cause,
             };
             tracing::warn!(issuer = issuer.name.as_str(), %cause, "a sign-in at an identity provider proves nothing");
             let event = AuditEvent::ExchangeFailed(ExchangeKind::Identity);
             let note = format!("{note}: {cause}");
             ports
-                .record(Actor::Realm, event, Some(subject), &note)
+                .record_audit(Actor::Realm, event, Some(subject), &note)
                 .await
-                .map_err(|failure| failure.to_string())?;
-            Ok(Err(IssuerRefusal::of(&cause)))
+                .map_err(|error| error.to_string())?;
+            Ok(Err(IssuerRefusal::from_error(&cause)))
         };
         exchanges.start(id, ExchangeKind::Identity, work).await?;
-        exchanges.result(id, REDEEM_TIMEOUT).await
+        exchanges.wait_for_result(id, REDEEM_TIMEOUT).await
     }
 
     /// The accounts, in all domains, whose attribute has the claim's value.
-    pub(crate) async fn owner(
+    pub(crate) async fn find_owner(
         self,
         ports: &Ports,
         config: &RealmConfig,

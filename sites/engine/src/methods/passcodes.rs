@@ -26,7 +26,7 @@ pub enum PasscodeSource {
 }
 
 /// The keyed hash of a user's passcode.
-pub fn secret(
+pub fn hash_passcode(
     ports: &Ports,
     source: PasscodeSource,
     subject: KeyedHash,
@@ -54,34 +54,34 @@ impl NewPasscode {
     ) -> Result<Self, AppError> {
         let mut random = Zeroizing::new([0; PasscodeText::MAX_LENGTH]);
         ports.entropy.fill(&mut *random);
-        let text = PasscodeText::made_of(&random, length);
-        Ok(Self { secret: secret(ports, source, subject, &text)?, text, subject })
+        let text = PasscodeText::from_random(&random, length);
+        Ok(Self { secret: hash_passcode(ports, source, subject, &text)?, text, subject })
     }
 
     /// The action that assigns it to the user with this account.
-    pub fn assignment(&self, ports: &Ports, record: &UserRecord, life: Span) -> Action {
+    pub fn to_action(&self, ports: &Ports, record: &UserRecord, lifetime: Span) -> Action {
         let Self { subject, secret, .. } = *self;
-        if ports.is_at(FeatureLevel::EIGHTH) {
+        if ports.has_level(FeatureLevel::EIGHTH) {
             Action::IssuePasscode {
                 subject,
                 secret,
-                life,
+                life: lifetime,
                 password: PasswordDate { set: record.password_set },
             }
         } else {
-            Action::AssignPasscode { subject, secret, life }
+            Action::AssignPasscode { subject, secret, life: lifetime }
         }
     }
 }
 
 /// The passcode that a user can still use, whose password has this date.
-pub fn valid(
+pub fn find_valid(
     state: &RealmState,
     subject: KeyedHash,
     password: PasswordDate,
     now: Timestamp,
 ) -> Option<&Passcode> {
-    state.passcode(subject, now).filter(|passcode| passcode.survives(password))
+    state.passcode(subject, now).filter(|passcode| passcode.is_valid_for(password))
 }
 
 /// Withdraws a user's passcode. Returns false if they have none.
@@ -91,7 +91,7 @@ pub async fn withdraw(
     subject: KeyedHash,
     note: &str,
 ) -> Result<bool, AppError> {
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let Some(&Passcode { secret, .. }) = state.passcode(subject, ports.now()) else { return Ok(false) };
     // Below feature level 8 only its use removes a passcode.
     let (action, note) = if state.level() >= FeatureLevel::EIGHTH {
@@ -99,18 +99,18 @@ pub async fn withdraw(
     } else {
         (Action::SpendPasscode { subject, secret }, format!("{note}: withdrawn"))
     };
-    match ports.commit_with(actor.clone(), action, Some(ports.seal_detail(&note)?)).await {
-        Err(failure) if failure.code == ErrorCode::TokenInvalid => Ok(false),
-        committed => committed.map(|_| true),
+    match ports.commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&note)?)).await {
+        Err(error) if error.code == ErrorCode::TokenInvalid => Ok(false),
+        result => result.map(|_| true),
     }
 }
 
 /// Does below feature level 8 what a revocation does from then on. A failure is only logged.
-pub(crate) async fn end_unrevoked(ports: &Ports, actor: &Actor, subject: KeyedHash) {
-    if !ports.is_at(FeatureLevel::EIGHTH)
-        && ports.consensus.local().passcode(subject, ports.now()).is_some()
-        && let Err(failure) = withdraw(ports, actor, subject, "the account has changed").await
+pub(crate) async fn withdraw_unrevoked(ports: &Ports, actor: &Actor, subject: KeyedHash) {
+    if !ports.has_level(FeatureLevel::EIGHTH)
+        && ports.consensus.local_state().passcode(subject, ports.now()).is_some()
+        && let Err(error) = withdraw(ports, actor, subject, "the account has changed").await
     {
-        tracing::warn!(%failure, "could not withdraw the passcode of a user whose account has changed");
+        tracing::warn!(failure = %error, "could not withdraw the passcode of a user whose account has changed");
     }
 }

@@ -29,23 +29,23 @@ pub(super) struct PasskeyMethod {
 }
 
 impl PasskeyMethod {
-    pub(super) fn of(settings: &FactorSettings) -> Option<Self> {
+    pub(super) fn from_settings(settings: &FactorSettings) -> Option<Self> {
         // Browsers treat `http://localhost` as secure. The tour runs there.
         let local = settings.sites.iter().filter(|site| site.host() == "localhost");
         let plain = local.map(|site| site.origin().replacen("https:", "http:", 1));
         let origins = settings.sites.iter().map(SiteUrl::origin).chain(plain).collect();
-        Some(Self { domain: settings.relying_party()?, origins })
+        Some(Self { domain: settings.relying_party_id()?, origins })
     }
 
-    fn party(&self, name: &str) -> RelyingParty {
+    fn relying_party(&self, name: &str) -> RelyingParty {
         RelyingParty { id: self.domain.clone(), name: name.to_owned(), origins: self.origins.clone() }
     }
 
     fn page(&self, challenge: &[u8], texts: &Texts) -> StepForm {
         StepForm::new(AUTH_FORM_KIND, texts.text("passkey-title"), texts)
-            .saying(Paragraph::soft([texts.text("passkey-lead")]))
-            .asking([field(self.party("").request_options(challenge), false, texts)])
-            .ending_with([StepButton::new("", texts.text("passkey-use"))])
+            .with_text(Paragraph::muted([texts.text("passkey-lead")]))
+            .with_fields([response_field(self.relying_party("").request_options(challenge), false, texts)])
+            .with_buttons([StepButton::new("", texts.text("passkey-use"))])
     }
 }
 
@@ -60,29 +60,37 @@ impl FactorMethod for PasskeyMethod {
     }
 
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
-        Ok(credentials::has(&*owner.ports.current().await?, owner.subject, CredentialKind::Passkey))
+        Ok(credentials::has_usable(
+            &*owner.ports.current_state().await?,
+            owner.subject,
+            CredentialKind::Passkey,
+        ))
     }
 }
 
 #[async_trait]
 impl MethodDialogue for PasskeyMethod {
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
-        Ok(self.page(&challenge(claim)?, &claim.texts))
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
+        Ok(self.page(&derive_challenge(claim)?, &claim.texts))
     }
 
-    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
-        let Some(response) = response(form) else {
-            return Ok(MethodOutcome::wrong("", MessageKey("passkey-none")));
+    async fn handle_form(
+        &self,
+        claim: &IdentityClaim<'_>,
+        form: &FormData,
+    ) -> Result<MethodOutcome, AppError> {
+        let Some(response) = submitted_response(form) else {
+            return Ok(MethodOutcome::rejected("", MessageKey("passkey-none")));
         };
-        let challenge = challenge(claim)?;
+        let challenge = derive_challenge(claim)?;
         let find = |state: &RealmState| {
-            let own = credentials::secrets::<Passkey>(claim, state, CredentialKind::Passkey);
-            let own = own.iter().map(|(credential, passkey)| (credential.id, passkey));
-            let signed = self.party("").authenticate(&challenge, response, own);
-            let (id, counter) = signed.inspect_err(|error| log(claim, *error)).ok()?;
+            let passkeys = credentials::open_claim_secrets::<Passkey>(claim, state, CredentialKind::Passkey);
+            let passkeys = passkeys.iter().map(|(credential, passkey)| (credential.id, passkey));
+            let result = self.relying_party("").authenticate(&challenge, response, passkeys);
+            let (id, counter) = result.inspect_err(|error| log_refusal(claim, *error)).ok()?;
             Some((id, CredentialUse::Signature { counter }))
         };
-        claim.spend(None, "", MessageKey("passkey-wrong"), response, "", find).await
+        claim.consume_credential(None, "", MessageKey("passkey-wrong"), response, "", find).await
     }
 }
 
@@ -90,71 +98,84 @@ pub(super) struct PasskeyRegistration(pub(super) PasskeyMethod, pub(super) Chang
 
 #[async_trait]
 impl MethodDialogue for PasskeyRegistration {
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
-        let names =
-            claim.record().await?.map(|record| (record.upn.unwrap_or(record.account), record.display_name));
+        let names = claim
+            .read_record()
+            .await?
+            .map(|record| (record.upn.unwrap_or(record.account), record.display_name));
         let (name, display_name) = names.unwrap_or_default();
         let account = PasskeyUser { handle: &claim.subject.0, name: &name, display_name: &display_name };
-        let party = self.0.party(&claim.config.general.organisation);
-        let options = party.creation_options(&challenge(claim)?, &account, &others(claim).await?);
+        let party = self.0.relying_party(&claim.config.general.organisation);
+        let options =
+            party.creation_options(&derive_challenge(claim)?, &account, &other_passkeys(claim).await?);
         Ok(StepForm::new(REGISTRATION_FORM_KIND, texts.text("new-passkey-title"), texts)
-            .saying(Paragraph::soft([texts.text("new-passkey-lead")]))
-            .asking([credentials::name_field(texts), field(options, true, texts)])
-            .ending_with([StepButton::new("", texts.text("new-passkey-create"))]))
+            .with_text(Paragraph::muted([texts.text("new-passkey-lead")]))
+            .with_fields([credentials::name_field(texts), response_field(options, true, texts)])
+            .with_buttons([StepButton::new("", texts.text("new-passkey-create"))]))
     }
 
-    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
-        let Some(response) = response(form) else {
-            return Ok(MethodOutcome::wrong("", MessageKey("passkey-none")));
+    async fn handle_form(
+        &self,
+        claim: &IdentityClaim<'_>,
+        form: &FormData,
+    ) -> Result<MethodOutcome, AppError> {
+        let Some(response) = submitted_response(form) else {
+            return Ok(MethodOutcome::rejected("", MessageKey("passkey-none")));
         };
-        let created = self.0.party("").register(&challenge(claim)?, response);
-        let Ok((passkey, counter)) = created.inspect_err(|error| log(claim, *error)) else {
-            return Ok(MethodOutcome::wrong("", MessageKey("new-passkey-wrong")));
+        let result = self.0.relying_party("").register(&derive_challenge(claim)?, response);
+        let Ok((passkey, counter)) = result.inspect_err(|error| log_refusal(claim, *error)) else {
+            return Ok(MethodOutcome::rejected("", MessageKey("new-passkey-wrong")));
         };
-        if others(claim).await?.iter().any(|other| other.is(&passkey)) {
-            return Ok(MethodOutcome::wrong("", MessageKey("new-passkey-known")));
+        if other_passkeys(claim).await?.iter().any(|other| other.has_same_id(&passkey)) {
+            return Ok(MethodOutcome::rejected("", MessageKey("new-passkey-known")));
         }
-        let new = VerifiedCredential::of(CredentialKind::Passkey, credentials::typed_name(form), passkey);
-        credential_changes::add(claim, &self.1, VerifiedCredential { counter: counter.into(), ..new }).await
+        let credential =
+            VerifiedCredential::new(CredentialKind::Passkey, credentials::parse_name(form), passkey);
+        credential_changes::add(claim, &self.1, VerifiedCredential { counter: counter.into(), ..credential })
+            .await
     }
 }
 
 /// The field by which a page tells the browser all passkeys of a user. An authenticator may delete those that it lacks, so there is none
 /// unless every passkey can be read.
-pub(crate) fn accepted(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Option<StepField> {
-    let party = PasskeyMethod::of(&state.config()?.general.factors)?.party("");
-    let read = credentials::secrets_of(ports, subject, state, CredentialKind::Passkey);
-    let read: Vec<Passkey> = read.into_iter().map(|(_, passkey)| passkey).collect();
+pub(crate) fn accepted_passkeys_field(
+    ports: &Ports,
+    state: &RealmState,
+    subject: KeyedHash,
+) -> Option<StepField> {
+    let party = PasskeyMethod::from_settings(&state.config()?.general.factors)?.relying_party("");
+    let passkeys = credentials::open_secrets(ports, subject, state, CredentialKind::Passkey);
+    let passkeys: Vec<Passkey> = passkeys.into_iter().map(|(_, passkey)| passkey).collect();
     let stored = state.credentials(subject).filter(|credential| credential.kind == CredentialKind::Passkey);
-    (read.len() == stored.count()).then(|| StepField {
-        value: party.accepted_options(&subject.0, &read),
+    (passkeys.len() == stored.count()).then(|| StepField {
+        value: party.signal_accepted_options(&subject.0, &passkeys),
         is_required: false,
         ..StepField::new(ACCEPTED_PASSKEYS_FIELD, String::new(), InputKind::Fixed)
     })
 }
 
 /// The user's passkeys, except one that this dialogue has registered.
-async fn others(claim: &IdentityClaim<'_>) -> Result<Vec<Passkey>, AppError> {
-    let state = claim.app.ports.current().await?;
-    let new = claim.new_credential()?;
-    let all = credentials::secrets(claim, &state, CredentialKind::Passkey).into_iter();
-    Ok(all.filter(|(credential, _)| credential.id != new).map(|(_, passkey)| passkey).collect())
+async fn other_passkeys(claim: &IdentityClaim<'_>) -> Result<Vec<Passkey>, AppError> {
+    let state = claim.app.ports.current_state().await?;
+    let new_id = claim.new_credential_id()?;
+    let passkeys = credentials::open_claim_secrets(claim, &state, CredentialKind::Passkey).into_iter();
+    Ok(passkeys.filter(|(credential, _)| credential.id != new_id).map(|(_, passkey)| passkey).collect())
 }
 
-fn challenge(claim: &IdentityClaim<'_>) -> Result<[u8; 32], AppError> {
-    claim.draw_for_form("passkey", &[])
+fn derive_challenge(claim: &IdentityClaim<'_>) -> Result<[u8; 32], AppError> {
+    claim.derive_form_bytes("passkey", &[])
 }
 
 /// The field for the browser's response. A page shows its label if the browser gives none.
-fn field(options: String, creates: bool, texts: &Texts) -> StepField {
+fn response_field(options: String, creates: bool, texts: &Texts) -> StepField {
     StepField::new(RESPONSE_FIELD, texts.text("passkey-none"), InputKind::Passkey { options, creates })
 }
 
-fn response(form: &FormData) -> Option<&str> {
+fn submitted_response(form: &FormData) -> Option<&str> {
     form.text(RESPONSE_FIELD).filter(|response| !response.is_empty())
 }
 
-fn log(claim: &IdentityClaim<'_>, error: PasskeyError) {
+fn log_refusal(claim: &IdentityClaim<'_>, error: PasskeyError) {
     tracing::info!(request = %claim.request, %error, "refused a passkey");
 }

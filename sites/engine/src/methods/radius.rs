@@ -39,12 +39,14 @@ pub(super) struct RadiusMethod<'s>(pub(super) &'s RadiusSettings);
 /// The result of one request.
 #[derive(Serialize, Deserialize)]
 struct RadiusRound {
-    answer: RadiusResponse,
+    #[serde(rename = "answer")]
+    response: RadiusResponse,
     server: HostPort,
     /// The user's name at the server. None if the server got a decoy.
     user: Option<String>,
     /// A keyed hash of what was typed.
-    typed: [u8; 32],
+    #[serde(rename = "typed")]
+    input_hash: [u8; 32],
     /// The attempts of the dialogue so far.
     attempts: Vec<CountedAttempt>,
     /// Whether the last of them has locked the user, who may still answer this challenge.
@@ -58,94 +60,102 @@ impl FactorMethod for RadiusMethod<'_> {
     }
 
     fn preview(&self, texts: &Texts) -> StepForm {
-        self.first_page(MessageKey("radius-lead"), texts)
+        self.start_page(MessageKey("radius-lead"), texts)
     }
 
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
-        Ok(self.user_name(owner).await?.is_some())
+        Ok(self.read_user_name(owner).await?.is_some())
     }
 }
 
 #[async_trait]
 impl MethodDialogue for RadiusMethod<'_> {
-    fn is_outside_factor(&self) -> bool {
+    fn is_external_factor(&self) -> bool {
         true
     }
 
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
-        let (lead, more) = match claim.operator {
+        let (lead, challenge_lead) = match claim.operator {
             Some(_) => (MessageKey("radius-lead-caller"), MessageKey("radius-challenge-caller")),
             None => (MessageKey("radius-lead"), MessageKey("radius-challenge")),
         };
-        let Some(challenge) = claim.position.pending else { return Ok(self.first_page(lead, texts)) };
-        if let Some(page) = self.page_of_push(claim, challenge, lead).await? {
+        let Some(challenge) = claim.position.pending else { return Ok(self.start_page(lead, texts)) };
+        if let Some(page) = self.push_page(claim, challenge, lead).await? {
             return Ok(page);
         }
-        if is_begun(claim, response_to(claim, challenge)?).await? {
-            return Ok(self.first_page(lead, texts));
+        if is_started(claim, response_exchange_id(claim, challenge)?).await? {
+            return Ok(self.start_page(lead, texts));
         }
-        let message = self.round(claim, challenge).await?.answer.message;
+        let message = self.wait_for_round(claim, challenge).await?.response.message;
         let mut page = StepForm::new(AUTH_FORM_KIND, self.label(texts), texts)
-            .saying(Paragraph::soft([texts.text(more.0)]));
+            .with_text(Paragraph::muted([texts.text(challenge_lead.0)]));
         page.text.extend((!message.is_empty()).then(|| message.into()));
-        Ok(page.asking([field(RESPONSE_FIELD, texts.text("radius-response"))]))
+        Ok(page.with_fields([secret_field(RESPONSE_FIELD, texts.text("radius-response"))]))
     }
 
-    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
+    async fn handle_form(
+        &self,
+        claim: &IdentityClaim<'_>,
+        form: &FormData,
+    ) -> Result<MethodOutcome, AppError> {
         if let Some(id) = claim.position.pending.filter(|_| form.text(push_approval::WAIT_FIELD).is_some()) {
-            return self.wait(claim, id).await;
+            return self.wait_for_approval(claim, id).await;
         }
         let challenge = claim.position.pending.filter(|_| form.text(RESPONSE_FIELD).is_some());
         let name = if challenge.is_some() { RESPONSE_FIELD } else { PASSCODE_FIELD };
         let fixed = self.0.fixed_passcode.as_deref().filter(|_| challenge.is_none());
-        let typed = fixed.or(form.text(name)).unwrap_or("");
-        if typed.is_empty() {
-            return Ok(MethodOutcome::wrong(name, text::FIELD_EMPTY));
+        let input = fixed.or(form.text(name)).unwrap_or("");
+        if input.is_empty() {
+            return Ok(MethodOutcome::rejected(name, text::FIELD_EMPTY));
         }
-        if typed.len() > radius::MAX_PASSWORD_BYTES {
-            return Ok(MethodOutcome::wrong(name, MessageKey("radius-too-long")));
+        if input.len() > radius::MAX_PASSWORD_BYTES {
+            return Ok(MethodOutcome::rejected(name, MessageKey("radius-too-long")));
         }
         let id = match challenge {
-            Some(challenge) => response_to(claim, challenge)?,
-            None => claim.exchange("radius", &[typed])?,
+            Some(challenge) => response_exchange_id(claim, challenge)?,
+            None => claim.exchange_id("radius", &[input])?,
         };
-        if !is_begun(claim, id).await? {
-            self.start(claim, id, challenge, typed).await?;
+        if !is_started(claim, id).await? {
+            self.start(claim, id, challenge, input).await?;
         }
-        let patience = servers::patience(self.0);
-        let wait = if self.0.pushes() { push_approval::FIRST_WAIT } else { patience };
-        let Some(round) = claim.exchanges().result_within::<RadiusRound>(id, patience, wait).await? else {
+        let timeout = servers::result_timeout(self.0);
+        let wait = if self.0.uses_push() { push_approval::FIRST_WAIT } else { timeout };
+        let Some(round) = claim.exchanges().poll_result::<RadiusRound>(id, timeout, wait).await? else {
             return Ok(MethodOutcome::Next(Some(id)));
         };
-        if !bool::from(round.typed.ct_eq(&claim.draw("radius typed", &[typed])?)) {
-            return Ok(MethodOutcome::wrong(PASSCODE_FIELD, RADIUS_EXPIRED));
+        if !bool::from(round.input_hash.ct_eq(&claim.derive_bytes("radius typed", &[input])?)) {
+            return Ok(MethodOutcome::rejected(PASSCODE_FIELD, RADIUS_EXPIRED));
         }
-        decide(claim, id, round).await
+        settle_round(claim, id, round).await
     }
 }
 
 impl RadiusMethod<'_> {
-    fn first_page(&self, lead: MessageKey, texts: &Texts) -> StepForm {
+    fn start_page(&self, lead: MessageKey, texts: &Texts) -> StepForm {
         let page = StepForm::new(AUTH_FORM_KIND, self.label(texts), texts);
         if self.0.fixed_passcode.is_some() {
-            let page = page.saying(Paragraph::soft([texts.text("radius-lead-push")]));
-            return page.ending_with([StepButton::new("send", texts.text("provider-send-push"))]);
+            let page = page.with_text(Paragraph::muted([texts.text("radius-lead-push")]));
+            return page.with_buttons([StepButton::new("send", texts.text("provider-send-push"))]);
         }
-        page.saying(Paragraph::soft([texts.text(lead.0)]))
-            .asking([field(PASSCODE_FIELD, texts.text("radius-passcode"))])
+        page.with_text(Paragraph::muted([texts.text(lead.0)]))
+            .with_fields([secret_field(PASSCODE_FIELD, texts.text("radius-passcode"))])
     }
 
-    async fn user_name(&self, owner: FactorOwner<'_>) -> Result<Option<String>, AppError> {
+    async fn read_user_name(&self, owner: FactorOwner<'_>) -> Result<Option<String>, AppError> {
         let Some(user) = owner.user else { return Ok(None) };
         let directory = owner.ports.directories.open(user.connection).await?;
-        let wanted = self.0.user_attribute;
-        let name = directory.attributes(user, &[wanted].into()).await?.remove(&wanted);
+        let attribute = self.0.user_attribute;
+        let name = directory.read_attributes(user, &[attribute].into()).await?.remove(&attribute);
         Ok(name.filter(|name| (1..=253).contains(&name.len())))
     }
 
-    async fn round(&self, claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<RadiusRound, AppError> {
-        claim.exchanges().result(id, servers::patience(self.0)).await
+    async fn wait_for_round(
+        &self,
+        claim: &IdentityClaim<'_>,
+        id: ExchangeId,
+    ) -> Result<RadiusRound, AppError> {
+        claim.exchanges().wait_for_result(id, servers::result_timeout(self.0)).await
     }
 
     /// Counts the attempt and sends the request.
@@ -154,56 +164,58 @@ impl RadiusMethod<'_> {
         claim: &IdentityClaim<'_>,
         id: ExchangeId,
         challenge: Option<ExchangeId>,
-        typed: &str,
+        input: &str,
     ) -> Result<(), AppError> {
         let (user, state, server, mut attempts, had_grace) = match challenge {
             Some(challenge) => {
-                let RadiusRound { user, answer, server, attempts, has_grace, .. } =
-                    self.round(claim, challenge).await?;
-                (user, answer.state, Some(server), attempts, has_grace)
+                let RadiusRound { user, response, server, attempts, has_grace, .. } =
+                    self.wait_for_round(claim, challenge).await?;
+                (user, response.state, Some(server), attempts, has_grace)
             }
-            None => (self.name_for(claim).await?, None, None, Vec::new(), false),
+            None => (self.resolve_user_name(claim).await?, None, None, Vec::new(), false),
         };
         let mut has_grace = false;
         if !had_grace {
-            let counted = claim.count(Some(GuessableMethod::Radius), &[&id.to_string(), typed]).await?;
-            has_grace =
-                counted.left_under(RADIUS_REJECTED, LockoutSettings::DEFAULT, &claim.app.ports).is_err();
-            attempts.push(counted);
+            let attempt =
+                claim.count_attempt(Some(GuessableMethod::Radius), &[&id.to_string(), input]).await?;
+            has_grace = attempt
+                .attempts_left_message_for(RADIUS_REJECTED, LockoutSettings::DEFAULT, &claim.app.ports)
+                .is_err();
+            attempts.push(attempt);
         }
-        let question = RadiusRequest {
+        let request = RadiusRequest {
             user: user.clone().map_or_else(|| decoy_name(claim), Ok)?,
-            password: Zeroizing::new(typed.to_owned()),
+            password: Zeroizing::new(input.to_owned()),
             nas_identifier: self.0.nas_identifier.clone(),
             state,
         };
         let app = claim.app.clone();
-        let servers = self.servers(claim, server.as_ref())?;
-        let time = servers::time(self.0);
-        let typed = claim.draw("radius typed", &[typed])?;
+        let servers = self.endpoints(claim, server.as_ref())?;
+        let timeout = servers::request_timeout(self.0);
+        let input_hash = claim.derive_bytes("radius typed", &[input])?;
         let work = async move {
-            let (server, answer) = servers::ask_in_turn(&app, servers, &question, time).await?;
-            Ok(RadiusRound { answer, server, user, typed, attempts, has_grace })
+            let (server, response) = servers::send_with_failover(&app, servers, &request, timeout).await?;
+            Ok(RadiusRound { response, server, user, input_hash, attempts, has_grace })
         };
         claim.exchanges().start(id, ExchangeKind::Radius, work).await
     }
 
     /// A failure of the directory would show a stranger that the name exists.
-    async fn name_for(&self, claim: &IdentityClaim<'_>) -> Result<Option<String>, AppError> {
-        match self.user_name(claim.owner()).await {
-            Err(failure) if claim.is_stranger => {
-                failure.log(claim.request);
+    async fn resolve_user_name(&self, claim: &IdentityClaim<'_>) -> Result<Option<String>, AppError> {
+        match self.read_user_name(claim.owner()).await {
+            Err(error) if claim.is_unverified => {
+                error.log(claim.request);
                 Ok(None)
             }
-            Ok(None) if !claim.is_stranger => Err(AppError::new(ErrorCode::ServiceFailed)
-                .saying(MessageKey("provider-unreachable"))
-                .because(format!("the user has no usable {}", self.0.user_attribute))),
+            Ok(None) if !claim.is_unverified => Err(AppError::new(ErrorCode::ServiceFailed)
+                .with_message(MessageKey("provider-unreachable"))
+                .with_cause(format!("the user has no usable {}", self.0.user_attribute))),
             other => other,
         }
     }
 
     /// The servers to ask, in order.
-    fn servers(
+    fn endpoints(
         &self,
         claim: &IdentityClaim<'_>,
         only: Option<&HostPort>,
@@ -212,45 +224,45 @@ impl RadiusMethod<'_> {
         for server in self.0.servers.iter().filter(|server| only.is_none_or(|only| *only == server.address)) {
             let secret =
                 claim.app.ports.vault.open(KeyPurpose::ServiceSecret, &server.context(), &server.secret)?;
-            let RadiusServer { timeout, accept_unsigned, pushes, .. } = *server;
+            let RadiusServer { timeout, accept_unsigned, pushes: sends_push, .. } = *server;
             servers.push(RadiusEndpoint {
                 address: server.address.clone(),
                 secret,
                 timeout,
                 accept_unsigned,
-                pushes,
+                sends_push,
             });
         }
-        servers.sort_by_cached_key(|server| claim.app.radius_health.failed(&server.address));
-        if servers.is_empty() { Err(super::gone()) } else { Ok(servers) }
+        servers.sort_by_cached_key(|server| claim.app.radius_health.failed_at(&server.address));
+        if servers.is_empty() { Err(super::method_removed_error()) } else { Ok(servers) }
     }
 }
 
-async fn decide(
+async fn settle_round(
     claim: &IdentityClaim<'_>,
     id: ExchangeId,
     round: RadiusRound,
 ) -> Result<MethodOutcome, AppError> {
-    let RadiusRound { answer, user, attempts, .. } = round;
+    let RadiusRound { response, user, attempts, .. } = round;
     let last = attempts.last().ok_or_else(|| AppError::internal("a RADIUS request has no attempt"))?;
-    match answer.verdict {
+    match response.verdict {
         RadiusResponseCode::Accept if user.is_some() => {
-            for counted in &attempts {
-                claim.passed(counted).await;
+            for attempt in &attempts {
+                claim.record_success(attempt).await;
             }
             Ok(MethodOutcome::Done)
         }
         RadiusResponseCode::Challenge if attempts.len() < MAX_FORMS => Ok(MethodOutcome::Next(Some(id))),
         _ => {
-            let mut turn = claim.failed(last, PASSCODE_FIELD, RADIUS_REJECTED).await?;
+            let mut outcome = claim.record_failure(last, PASSCODE_FIELD, RADIUS_REJECTED).await?;
             // The server's reason may say whether it knows the user.
-            if let MethodOutcome::Rejected(problems) = &mut turn
+            if let MethodOutcome::Rejected(problems) = &mut outcome
                 && claim.operator.is_some()
-                && !answer.message.is_empty()
+                && !response.message.is_empty()
             {
-                problems.add("", answer.message);
+                problems.add("", response.message);
             }
-            Ok(turn)
+            Ok(outcome)
         }
     }
 }
@@ -263,15 +275,15 @@ fn decoy_name(claim: &IdentityClaim<'_>) -> Result<String, AppError> {
 }
 
 /// The one exchange that can answer a challenge.
-fn response_to(claim: &IdentityClaim<'_>, challenge: ExchangeId) -> Result<ExchangeId, AppError> {
-    let hash = claim.draw("radius response", &[&challenge.to_string()])?;
+fn response_exchange_id(claim: &IdentityClaim<'_>, challenge: ExchangeId) -> Result<ExchangeId, AppError> {
+    let hash = claim.derive_bytes("radius response", &[&challenge.to_string()])?;
     Ok(ExchangeId(Uuid::from_bytes(hash.first_chunk().copied().unwrap_or_default())))
 }
 
-async fn is_begun(claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<bool, AppError> {
-    Ok(claim.app.ports.current().await?.exchange(claim.subject, id).is_some())
+async fn is_started(claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<bool, AppError> {
+    Ok(claim.app.ports.current_state().await?.exchange(claim.subject, id).is_some())
 }
 
-fn field(name: &str, label: String) -> StepField {
-    StepField::typed(name, label, TextInputKind::Secret).long(None, 128)
+fn secret_field(name: &str, label: String) -> StepField {
+    StepField::text_input(name, label, TextInputKind::Secret).with_length(None, 128)
 }

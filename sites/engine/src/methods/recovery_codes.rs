@@ -32,36 +32,50 @@ impl FactorMethod for RecoveryCodeMethod {
 
     fn preview(&self, texts: &Texts) -> StepForm {
         StepForm::new(AUTH_FORM_KIND, texts.text("recovery-code-title"), texts)
-            .saying(Paragraph::soft([texts.text("recovery-code-lead")]))
-            .asking([StepField::typed(CODE_FIELD, texts.text("recovery-code"), TextInputKind::Passcode)
-                .long(None, 64)])
+            .with_text(Paragraph::muted([texts.text("recovery-code-lead")]))
+            .with_fields([StepField::text_input(
+                CODE_FIELD,
+                texts.text("recovery-code"),
+                TextInputKind::Passcode,
+            )
+            .with_length(None, 64)])
     }
 
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
-        Ok(credentials::has(&*owner.ports.current().await?, owner.subject, CredentialKind::RecoveryCodes))
+        Ok(credentials::has_usable(
+            &*owner.ports.current_state().await?,
+            owner.subject,
+            CredentialKind::RecoveryCodes,
+        ))
     }
 }
 
 #[async_trait]
 impl MethodDialogue for RecoveryCodeMethod {
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         Ok(self.preview(&claim.texts))
     }
 
-    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
-        let typed = PasscodeText::parse(form.text(CODE_FIELD).unwrap_or("")).ok();
-        let Some(typed) = typed.filter(|typed| typed.expose().len() == CODE_LEN) else {
-            return Ok(MethodOutcome::wrong(
+    async fn handle_form(
+        &self,
+        claim: &IdentityClaim<'_>,
+        form: &FormData,
+    ) -> Result<MethodOutcome, AppError> {
+        let input = PasscodeText::parse(form.text(CODE_FIELD).unwrap_or("")).ok();
+        let Some(input) = input.filter(|input| input.expose().len() == CODE_LEN) else {
+            return Ok(MethodOutcome::rejected(
                 CODE_FIELD,
                 MessageKey("not-a-recovery-code").with("count", CODE_LEN),
             ));
         };
-        let code = hashed(claim, &typed)?;
+        let code = hash_code(claim, &input)?;
         let find = |state: &RealmState| {
             let set = state.credentials(claim.subject).find(|credential| credential.has_code(code))?;
             Some((set.id, CredentialUse::RecoveryCode(code)))
         };
-        claim.spend(None, CODE_FIELD, MessageKey("wrong-recovery-code"), typed.expose(), "", find).await
+        claim
+            .consume_credential(None, CODE_FIELD, MessageKey("wrong-recovery-code"), input.expose(), "", find)
+            .await
     }
 }
 
@@ -70,28 +84,29 @@ pub(super) struct RecoveryCodeRegistration(pub(super) ChangePermit);
 
 #[async_trait]
 impl MethodDialogue for RecoveryCodeRegistration {
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
         let mut lines = Zeroizing::new(String::new());
-        for code in new_codes(claim)? {
-            lines.push_str(&code.grouped());
+        for code in derive_codes(claim)? {
+            lines.push_str(&code.format_grouped());
             lines.push('\n');
         }
         let label = texts.text("credential-recovery-codes");
         Ok(StepForm::new(REGISTRATION_FORM_KIND, texts.text("new-codes-title"), texts)
-            .saying(Paragraph::soft([texts.text("new-codes-lead")]))
-            .asking([StepField::secret_shown("codes", label, InputKind::Shown, lines.trim_end())])
-            .ending_with([StepButton::new("", texts.text("new-codes-kept"))]))
+            .with_text(Paragraph::muted([texts.text("new-codes-lead")]))
+            .with_fields([StepField::displayed_secret("codes", label, InputKind::Shown, lines.trim_end())])
+            .with_buttons([StepButton::new("", texts.text("new-codes-kept"))]))
     }
 
-    async fn take(&self, claim: &IdentityClaim<'_>, _: &FormData) -> Result<MethodOutcome, AppError> {
-        let codes = new_codes(claim)?.iter().map(|code| hashed(claim, code)).collect::<Result<_, _>>()?;
+    async fn handle_form(&self, claim: &IdentityClaim<'_>, _: &FormData) -> Result<MethodOutcome, AppError> {
+        let codes =
+            derive_codes(claim)?.iter().map(|code| hash_code(claim, code)).collect::<Result<_, _>>()?;
         credential_changes::add(
             claim,
             &self.0,
             VerifiedCredential {
                 codes,
-                ..VerifiedCredential::of(CredentialKind::RecoveryCodes, String::new(), ())
+                ..VerifiedCredential::new(CredentialKind::RecoveryCodes, String::new(), ())
             },
         )
         .await
@@ -99,13 +114,14 @@ impl MethodDialogue for RecoveryCodeRegistration {
 }
 
 /// The codes of this dialogue. A reload shows the same ones.
-fn new_codes(claim: &IdentityClaim<'_>) -> Result<Vec<PasscodeText>, AppError> {
-    let code =
-        |number: usize| Ok(PasscodeText::made_of(&claim.draw("code", &[&number.to_string()])?, CODE_LEN));
+fn derive_codes(claim: &IdentityClaim<'_>) -> Result<Vec<PasscodeText>, AppError> {
+    let code = |number: usize| {
+        Ok(PasscodeText::from_random(&claim.derive_bytes("code", &[&number.to_string()])?, CODE_LEN))
+    };
     (0..Credential::RECOVERY_CODE_COUNT).map(code).collect()
 }
 
-fn hashed(claim: &IdentityClaim<'_>, code: &PasscodeText) -> Result<KeyedHash, AppError> {
+fn hash_code(claim: &IdentityClaim<'_>, code: &PasscodeText) -> Result<KeyedHash, AppError> {
     let data = Zeroizing::new([&claim.subject.0, code.expose().as_bytes()].concat());
     Ok(claim.app.ports.vault.keyed_hash(KeyPurpose::Credential, &data)?)
 }

@@ -10,11 +10,16 @@ use passquorum_domain::types::ids::KeyedHash;
 
 /// `by` is the run that made the change, which continues. A failure is only logged: runs, sessions and passcodes also compare the
 /// account with the one that they began with.
-pub(crate) async fn revoke(ports: &Ports, actor: &Actor, subject: KeyedHash, by: Option<SessionId>) {
-    if !ports.is_at(FeatureLevel::EIGHTH) {
-        return passcodes::end_unrevoked(ports, actor, subject).await;
+pub(crate) async fn revoke_proofs(
+    ports: &Ports,
+    actor: &Actor,
+    subject: KeyedHash,
+    except_run: Option<SessionId>,
+) {
+    if !ports.has_level(FeatureLevel::EIGHTH) {
+        return passcodes::withdraw_unrevoked(ports, actor, subject).await;
     }
-    if let Err(failure) = ports.commit(actor.clone(), Action::RevokeProofs { subject, by }).await {
-        tracing::warn!(%failure, "could not end the open tasks and sessions of a user");
+    if let Err(error) = ports.commit(actor.clone(), Action::RevokeProofs { subject, by: except_run }).await {
+        tracing::warn!(failure = %error, "could not end the open tasks and sessions of a user");
     }
 }

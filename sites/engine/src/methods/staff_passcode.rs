@@ -24,32 +24,40 @@ pub(crate) struct StaffPasscode;
 
 #[async_trait]
 impl MethodDialogue for StaffPasscode {
-    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
+    async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
         Ok(StepForm::new("AuthenticateWithPasscode", texts.text("passcode-title"), texts)
-            .saying(Paragraph::soft([texts.text("sign-in-passcode-lead")]))
-            .asking([StepField::typed(PASSCODE_FIELD, texts.text("passcode"), TextInputKind::Passcode)
-                .long(None, 64)]))
+            .with_text(Paragraph::muted([texts.text("sign-in-passcode-lead")]))
+            .with_fields([StepField::text_input(
+                PASSCODE_FIELD,
+                texts.text("passcode"),
+                TextInputKind::Passcode,
+            )
+            .with_length(None, 64)]))
     }
 
-    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
-        let Ok(typed) = PasscodeText::parse(form.text(PASSCODE_FIELD).unwrap_or("")) else {
-            let least = PasscodeText::MIN_LENGTH;
-            let most = PasscodeText::MAX_LENGTH;
-            return Ok(MethodOutcome::wrong(
+    async fn handle_form(
+        &self,
+        claim: &IdentityClaim<'_>,
+        form: &FormData,
+    ) -> Result<MethodOutcome, AppError> {
+        let Ok(passcode) = PasscodeText::parse(form.text(PASSCODE_FIELD).unwrap_or("")) else {
+            let min_len = PasscodeText::MIN_LENGTH;
+            let max_len = PasscodeText::MAX_LENGTH;
+            return Ok(MethodOutcome::rejected(
                 PASSCODE_FIELD,
-                MessageKey("not-a-passcode").with("least", least).with("most", most),
+                MessageKey("not-a-passcode").with("least", min_len).with("most", max_len),
             ));
         };
-        let state = claim.app.ports.current().await?;
-        if matches!(state.answered(claim.command("passcode", &[typed.expose()])?), Some(Ok(_))) {
+        let state = claim.app.ports.current_state().await?;
+        if matches!(state.stored_outcome(claim.command_id("passcode", &[passcode.expose()])?), Some(Ok(_))) {
             return Ok(MethodOutcome::Done);
         }
-        let counted = claim.count(typed.guessable_as(), &[typed.expose()]).await?;
-        if is_valid(claim, &state, &typed).await? && spend(claim, &typed).await? {
-            return Ok(claim.passed(&counted).await);
+        let attempt = claim.count_attempt(passcode.guessable_method(), &[passcode.expose()]).await?;
+        if is_valid(claim, &state, &passcode).await? && consume(claim, &passcode).await? {
+            return Ok(claim.record_success(&attempt).await);
         }
-        claim.failed(&counted, PASSCODE_FIELD, text::WRONG_PASSCODE).await
+        claim.record_failure(&attempt, PASSCODE_FIELD, text::WRONG_PASSCODE).await
     }
 }
 
@@ -57,49 +65,52 @@ impl MethodDialogue for StaffPasscode {
 /// All who hold the passcode count as one known browser, so more browsers give no more guesses.
 pub(crate) async fn verify(
     claim: &IdentityClaim<'_>,
-    typed: &PasscodeText,
+    passcode: &PasscodeText,
 ) -> Result<Option<Claimant>, AppError> {
     let ports = &claim.app.ports;
-    let state = ports.current().await?;
-    let counted = claim.count(typed.guessable_as(), &[typed.expose()]).await?;
-    if !is_valid(claim, &state, typed).await? {
-        claim.failed(&counted, PASSCODE_FIELD, text::WRONG_PASSCODE).await?;
+    let state = ports.current_state().await?;
+    let attempt = claim.count_attempt(passcode.guessable_method(), &[passcode.expose()]).await?;
+    if !is_valid(claim, &state, passcode).await? {
+        claim.record_failure(&attempt, PASSCODE_FIELD, text::WRONG_PASSCODE).await?;
         return Ok(None);
     }
-    counted.decide(ports, true).await?;
-    let holder =
-        Claimant { browser: Some(BrowserId::of_passcode(ports, secret(claim, typed)?)?), ..claim.claimant };
-    holder.remember_browser(ports, claim.config, &[GuessableMethod::Password]).await;
-    Ok(Some(holder))
+    attempt.commit_result(ports, true).await?;
+    let claimant = Claimant {
+        browser: Some(BrowserId::for_passcode(ports, hash_passcode(claim, passcode)?)?),
+        ..claim.claimant
+    };
+    claimant.remember_browser(ports, claim.config, &[GuessableMethod::Password]).await;
+    Ok(Some(claimant))
 }
 
 /// Uses up a passcode that was found right, which turns the user's methods on again. Returns false if it is gone by now.
-pub(crate) async fn spend(claim: &IdentityClaim<'_>, typed: &PasscodeText) -> Result<bool, AppError> {
+pub(crate) async fn consume(claim: &IdentityClaim<'_>, passcode: &PasscodeText) -> Result<bool, AppError> {
     let ports = &claim.app.ports;
-    let request = claim.command("passcode", &[typed.expose()])?;
-    let action = Action::SpendPasscode { subject: claim.subject, secret: secret(claim, typed)? };
-    match ports.commit_as(request, claim.actor(), action, Some(ports.seal_detail(&claim.note)?)).await {
+    let request = claim.command_id("passcode", &[passcode.expose()])?;
+    let action = Action::SpendPasscode { subject: claim.subject, secret: hash_passcode(claim, passcode)? };
+    match ports.commit_with_id(request, claim.actor(), action, Some(ports.seal_detail(&claim.note)?)).await {
         Ok(_) => {
             claim.claimant.remember_browser(ports, claim.config, &GuessableMethod::ALL).await;
             Ok(true)
         }
-        Err(failure) if failure.code == ErrorCode::TokenInvalid => Ok(false),
-        Err(failure) => Err(failure),
+        Err(error) if error.code == ErrorCode::TokenInvalid => Ok(false),
+        Err(error) => Err(error),
     }
 }
 
 async fn is_valid(
     claim: &IdentityClaim<'_>,
     state: &RealmState,
-    typed: &PasscodeText,
+    passcode: &PasscodeText,
 ) -> Result<bool, AppError> {
-    let secret = secret(claim, typed)?;
-    let password = PasswordDate { set: claim.record().await?.and_then(|record| record.password_set) };
+    let secret = hash_passcode(claim, passcode)?;
+    let password = PasswordDate { set: claim.read_record().await?.and_then(|record| record.password_set) };
     let now = claim.app.ports.now();
-    Ok(passcodes::valid(state, claim.subject, password, now).is_some_and(|held| held.is(&secret, now)))
+    Ok(passcodes::find_valid(state, claim.subject, password, now)
+        .is_some_and(|stored| stored.matches(&secret, now)))
 }
 
 /// An operator's passcode has another hash, and so never matches.
-fn secret(claim: &IdentityClaim<'_>, typed: &PasscodeText) -> Result<KeyedHash, AppError> {
-    Ok(passcodes::secret(&claim.app.ports, PasscodeSource::Administrator, claim.subject, typed)?)
+fn hash_passcode(claim: &IdentityClaim<'_>, passcode: &PasscodeText) -> Result<KeyedHash, AppError> {
+    Ok(passcodes::hash_passcode(&claim.app.ports, PasscodeSource::Administrator, claim.subject, passcode)?)
 }

@@ -59,41 +59,43 @@ pub enum ComputerReadiness {
     Revoked,
 }
 
-fn is_on(state: &RealmState) -> bool {
+fn is_enabled(state: &RealmState) -> bool {
     state.config().is_some_and(|config| config.general.offline_domain().is_some())
 }
 
-pub async fn status(ports: &Ports) -> Result<OfflineStatus, AppError> {
-    let state = ports.current().await?;
+pub async fn read_status(ports: &Ports) -> Result<OfflineStatus, AppError> {
+    let state = ports.current_state().await?;
     let offline = state.offline();
-    let listed = |key: &OfflineKey| ListedKey { fingerprint: key.public.fingerprint(), made: key.made };
+    let describe_key =
+        |key: &OfflineKey| ListedKey { fingerprint: key.public.fingerprint(), made: key.created_at };
     Ok(OfflineStatus {
-        is_on: is_on(&state),
-        keys: offline.keys().iter().map(listed).collect(),
+        is_on: is_enabled(&state),
+        keys: offline.keys().iter().map(describe_key).collect(),
         closed_until: offline.closed_until(ports.now()),
-        answered: offline.answered(),
+        answered: offline.answered_count(),
     })
 }
 
-fn domain(state: &RealmState) -> Result<ConnectionId, AppError> {
+fn mirror_connection(state: &RealmState) -> Result<ConnectionId, AppError> {
     let mirror = state.config().ok_or(Rejection::NoRealm)?.general.mirror.as_ref();
     mirror.map(|mirror| mirror.connection).ok_or_else(|| {
         AppError::new(ErrorCode::NotFound)
-            .saying("The realm publishes nothing for computers. Name a container under Legacy clients on the General page.")
+            .with_message("The realm publishes nothing for computers. Name a container under Legacy clients on the General page.")
     })
 }
 
 /// The enrolled computers, by name.
-pub async fn computers(ports: &Ports) -> Result<Vec<ListedComputer>, AppError> {
-    let state = ports.current().await?;
+pub async fn list_computers(ports: &Ports) -> Result<Vec<ListedComputer>, AppError> {
+    let state = ports.current_state().await?;
     let groups = &state.config().ok_or(Rejection::NoRealm)?.general.offline.computers;
-    let found = ports.directories.open(domain(&state)?).await?.enrolled_computers(groups).await?;
-    let mut listed: Vec<_> = found.into_iter().filter_map(|computer| listed(&state, computer)).collect();
-    listed.sort_by(|one, other| one.name.cmp(&other.name));
-    Ok(listed)
+    let found = ports.directories.open(mirror_connection(&state)?).await?.enrolled_computers(groups).await?;
+    let mut computers: Vec<_> =
+        found.into_iter().filter_map(|computer| describe_computer(&state, computer)).collect();
+    computers.sort_by(|left, right| left.name.cmp(&right.name));
+    Ok(computers)
 }
 
-fn listed(state: &RealmState, computer: ComputerAccount) -> Option<ListedComputer> {
+fn describe_computer(state: &RealmState, computer: ComputerAccount) -> Option<ListedComputer> {
     let offline = state.offline();
     let enrolment = computer.enrolment?;
     let keys = enrolment.keys.first()?;
@@ -105,13 +107,14 @@ fn listed(state: &RealmState, computer: ComputerAccount) -> Option<ListedCompute
         ComputerReadiness::NotInGroups
     } else if offline.key(keys.realm).is_none() {
         ComputerReadiness::UnknownKey
-    } else if offline.offered() == Some(keys.realm) {
+    } else if offline.offered_key() == Some(keys.realm) {
         ComputerReadiness::Ready
     } else {
         ComputerReadiness::OlderKey
     };
     // JSON numbers are exact only so far, and a computer may write any.
-    let [seen, key_made] = [enrolment.seen, keys.made].map(|seconds| Timestamp(seconds.min(1 << 37) * 1000));
+    let [seen, key_made] =
+        [enrolment.last_seen, keys.created_at].map(|seconds| Timestamp(seconds.min(1 << 37) * 1000));
     let guid = computer.guid.to_string();
     let realm_key = keys.realm.fingerprint();
     Some(ListedComputer {
@@ -132,59 +135,60 @@ pub async fn set_revoked(
     name: &ComputerName,
     is_revoked: bool,
 ) -> Result<(), AppError> {
-    let state = ports.current().await?;
-    let computer = ports.directories.open(domain(&state)?).await?.computer(name, &[]).await?;
-    let missing = || AppError::new(ErrorCode::NotFound).saying(format!("The domain has no computer {name}."));
+    let state = ports.current_state().await?;
+    let computer = ports.directories.open(mirror_connection(&state)?).await?.find_computer(name, &[]).await?;
+    let missing =
+        || AppError::new(ErrorCode::NotFound).with_message(format!("The domain has no computer {name}."));
     let guid = computer.ok_or_else(missing)?.guid;
     if state.offline().revoked_at(guid).is_some() == is_revoked {
         return Ok(());
     }
     let change = if is_revoked { OfflineChange::Revoke(guid) } else { OfflineChange::Reinstate(guid) };
     let detail = Some(ports.seal_detail(&format!("{name} ({guid})"))?);
-    ports.commit_with(actor, Action::Offline(change), detail).await.map(drop)
+    ports.commit_with_detail(actor, Action::Offline(change), detail).await.map(drop)
 }
 
 /// Makes the key that the realm offers from now on, and returns its fingerprint.
-pub async fn rotate(ports: &Ports, actor: Actor) -> Result<String, AppError> {
-    add_key(ports, actor, &*ports.current().await?).await
+pub async fn rotate_key(ports: &Ports, actor: Actor) -> Result<String, AppError> {
+    add_key(ports, actor, &*ports.current_state().await?).await
 }
 
 /// Makes a key once offline reset is turned on, and after a restore. The leader calls this at intervals.
-pub(crate) async fn make_missing_key(ports: &Ports) {
-    let state = ports.consensus.local();
-    if is_on(&state)
+pub(crate) async fn create_missing_key(ports: &Ports) {
+    let state = ports.consensus.local_state();
+    if is_enabled(&state)
         && state.offline().needs_key()
-        && let Err(failure) = add_key(ports, Actor::Realm, &state).await
+        && let Err(error) = add_key(ports, Actor::Realm, &state).await
     {
-        tracing::warn!(%failure, "could not make the key for offline reset; trying again");
+        tracing::warn!(failure = %error, "could not make the key for offline reset; trying again");
     }
 }
 
 async fn add_key(ports: &Ports, actor: Actor, state: &RealmState) -> Result<String, AppError> {
     if !state.offline().has_room() {
         let text = "The realm has as many keys for offline reset as it may. Remove one with passquorum offline retire.";
-        return Err(AppError::new(ErrorCode::OfflineKeys).saying(text));
+        return Err(AppError::new(ErrorCode::OfflineKeys).with_message(text));
     }
     let mut random = Zeroizing::new([0; 32]);
     ports.entropy.fill(&mut *random);
-    let public = SecretKey::from_bytes(*random).public();
+    let public = SecretKey::from_bytes(*random).public_key();
     let secret = ports.vault.seal(KeyPurpose::OfflineKey, &OfflineKey::context(public), &*random)?;
-    let change = OfflineChange::AddKey { after: state.offline().offered(), public, secret };
+    let change = OfflineChange::AddKey { after: state.offline().offered_key(), public, secret };
     ports.commit(actor, Action::Offline(change)).await?;
     Ok(public.fingerprint())
 }
 
 /// Removes an older key. Computers that still use it get no response until they have reached the domain.
-pub async fn retire(ports: &Ports, actor: Actor, fingerprint: &str) -> Result<(), AppError> {
-    let state = ports.current().await?;
+pub async fn retire_key(ports: &Ports, actor: Actor, fingerprint: &str) -> Result<(), AppError> {
+    let state = ports.current_state().await?;
     let mut keys = state.offline().keys().iter().map(|key| key.public);
     let key = keys.find(|key| key.fingerprint().eq_ignore_ascii_case(fingerprint)).ok_or_else(|| {
         AppError::new(ErrorCode::NotFound)
-            .saying("The realm has no such key. passquorum offline status lists them.")
+            .with_message("The realm has no such key. passquorum offline status lists them.")
     })?;
-    if state.offline().offered() == Some(key) {
+    if state.offline().offered_key() == Some(key) {
         let text = "The realm still offers this key. Create a new one first: passquorum offline rotate.";
-        return Err(AppError::new(ErrorCode::OfflineKeys).saying(text));
+        return Err(AppError::new(ErrorCode::OfflineKeys).with_message(text));
     }
     ports.commit(actor, Action::Offline(OfflineChange::RetireKey(key))).await.map(drop)
 }

@@ -16,16 +16,16 @@ pub struct SpelledGroup {
 }
 
 impl SpelledResponse {
-    pub fn of(response: ResponseCode, texts: &Texts) -> Self {
+    pub fn new(response: ResponseCode, texts: &Texts) -> Self {
         let alphabet = texts.text("spelling-alphabet");
-        let word = |letter: char| {
-            let place = letter.to_digit(36).and_then(|value| value.checked_sub(10));
-            let word = place.and_then(|place| alphabet.split_whitespace().nth(place as usize));
-            word.map_or_else(|| letter.to_string(), str::to_owned)
+        let word = |character: char| {
+            let index = character.to_digit(36).and_then(|value| value.checked_sub(10));
+            let word = index.and_then(|index| alphabet.split_whitespace().nth(index as usize));
+            word.map_or_else(|| character.to_string(), str::to_owned)
         };
-        let group = |letters: &str| SpelledGroup {
-            letters: letters.to_owned(),
-            words: letters.chars().map(word).collect::<Vec<_>>().join(", "),
+        let group = |characters: &str| SpelledGroup {
+            letters: characters.to_owned(),
+            words: characters.chars().map(word).collect::<Vec<_>>().join(", "),
         };
         Self { groups: response.to_string().split('-').map(group).collect() }
     }

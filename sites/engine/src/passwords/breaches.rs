@@ -14,37 +14,44 @@ use passquorum_domain::types::ids::PolicyId;
 use std::sync::Arc;
 
 /// Fails if this node cannot read its list.
-pub async fn can_check(app: &App) -> Result<(), AppError> {
+pub async fn ensure_readable(app: &App) -> Result<(), AppError> {
     let list = Arc::clone(&app.ports.breaches);
-    app.hasher.run(move || list.check()).await?.map(drop).map_err(not_checked)
+    app.hasher.run(move || list.count_entries()).await?.map(drop).map_err(unreadable_list_error)
 }
 
 /// Whether the password is on the list.
-pub async fn holds(app: &App, password: &Password) -> Result<bool, AppError> {
+pub async fn is_breached(app: &App, password: &Password) -> Result<bool, AppError> {
     let list = Arc::clone(&app.ports.breaches);
     let password = password.clone();
-    app.hasher.run(move || list.holds(&password)).await?.map_err(not_checked)
+    app.hasher.run(move || list.contains(&password)).await?.map_err(unreadable_list_error)
 }
 
-fn not_checked(error: BreachListError) -> AppError {
-    AppError::new(ErrorCode::NoBreachList).because(error)
+fn unreadable_list_error(error: BreachListError) -> AppError {
+    AppError::new(ErrorCode::NoBreachList).with_cause(error)
 }
 
 /// The policies that have the rule, each with the place of its rules.
-fn refusing(config: &RealmConfig) -> impl Iterator<Item = (PolicyId, String)> {
-    let carried = config.policies.iter().enumerate().filter(|(_, policy)| policy.refuses_breached());
-    let own = config.general.passwords.policies.iter().enumerate();
-    let own = own.filter(|(_, policy)| policy.mode != PolicyMode::Off && policy.refuses_breached());
-    let own = own.map(|(place, policy)| (policy.id, format!("general.passwords.policies[{place}].rules")));
-    carried.map(|(place, policy)| (policy.id, format!("policies[{place}].password_rules"))).chain(own)
+fn policies_with_rule(config: &RealmConfig) -> impl Iterator<Item = (PolicyId, String)> {
+    let management_policies =
+        config.policies.iter().enumerate().filter(|(_, policy)| policy.refuses_breached());
+    let password_policies = config.general.passwords.policies.iter().enumerate();
+    let password_policies =
+        password_policies.filter(|(_, policy)| policy.mode != PolicyMode::Off && policy.refuses_breached());
+    let password_policies = password_policies
+        .map(|(index, policy)| (policy.id, format!("general.passwords.policies[{index}].rules")));
+    management_policies
+        .map(|(index, policy)| (policy.id, format!("policies[{index}].password_rules")))
+        .chain(password_policies)
 }
 
 /// The problems of a change that turns the rule on in a policy while this node cannot read a list.
-pub fn unchecked(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<ConfigProblem> {
-    let Ok(next) = present.with(change.clone()) else { return Vec::new() };
-    let mut new = refusing(&next).filter(|(id, _)| refusing(present).all(|(did, _)| did != *id)).peekable();
-    let Some(Err(error)) = new.peek().map(|_| ports.breaches.check()) else { return Vec::new() };
+pub fn validate_change(ports: &Ports, current: &RealmConfig, change: &ConfigChange) -> Vec<ConfigProblem> {
+    let Ok(next) = current.with_change(change.clone()) else { return Vec::new() };
+    let mut added = policies_with_rule(&next)
+        .filter(|(id, _)| policies_with_rule(current).all(|(existing_id, _)| existing_id != *id))
+        .peekable();
+    let Some(Err(error)) = added.peek().map(|_| ports.breaches.count_entries()) else { return Vec::new() };
     let message =
         format!("{error}; create one with passquorum breaches build and name it on every node first");
-    new.map(|(_, field)| ConfigProblem { field, message: message.clone() }).collect()
+    added.map(|(_, field)| ConfigProblem { field, message: message.clone() }).collect()
 }

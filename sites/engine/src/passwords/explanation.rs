@@ -58,20 +58,22 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
         UserMatch::NotFound => return Ok(RulesExplanation::NotFound),
         UserMatch::Ambiguous => return Ok(RulesExplanation::Several),
     };
-    let serving = users::serving(&config, &matches).await?;
+    let serving = users::find_serving_policy(&config, &matches).await?;
     let DirectoryMatch { record, directory } = serving.map_or(&matches.first, |(_, matched)| matched);
     let (domain, ages) =
         tokio::try_join!(directory.password_rules(&record.user), directory.password_ages(&record.user))?;
     let serving_policy = serving.map(|(policy, _)| policy);
     let rules =
-        UserRules::of(&config, serving_policy, &**directory, (**record).clone(), domain.clone()).await?;
+        UserRules::for_user(&config, serving_policy, &**directory, (**record).clone(), domain.clone())
+            .await?;
 
     let mut remarks = Vec::new();
-    let is_windows =
-        config.connection(record.user.connection).is_none_or(|own| own.kind().is_windows_domain());
-    let special = if is_windows { "PSO" } else { "directory's password policy" };
-    let theirs = match &domain.source {
-        RulesSource::Pso(pso) => (RuleSource::Pso, format!("the {special} {pso}")),
+    let is_windows = config
+        .connection(record.user.connection)
+        .is_none_or(|connection| connection.kind().is_windows_domain());
+    let pso_label = if is_windows { "PSO" } else { "directory's password policy" };
+    let domain_source = match &domain.source {
+        RulesSource::Pso(pso) => (RuleSource::Pso, format!("the {pso_label} {pso}")),
         RulesSource::Domain => (RuleSource::Domain, "the domain".to_owned()),
         RulesSource::Unreadable => {
             remarks.push("The server does not show its own rules to the access account. It checks them when a password is set.".to_owned());
@@ -79,19 +81,20 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
         }
         RulesSource::UnreadablePso(pso) => {
             remarks.push(format!(
-                "The {special} {pso} replaces the domain's rules, but the access account may not read it."
+                "The {pso_label} {pso} replaces the domain's rules, but the access account may not read it."
             ));
             (RuleSource::Domain, "the domain".to_owned())
         }
     };
     let policy = &rules.enforced;
-    let ours = match config.policy(policy.id) {
+    let policy_source = match config.policy(policy.id) {
         Some(_) => (RuleSource::ManagementPolicy, format!("the management policy {}", policy.name)),
         None => (RuleSource::PasswordPolicy, format!("the password policy {}", policy.name)),
     };
     let mut controllers = config.general.passwords.controllers.iter();
-    let is_sent = controllers.any(|domain| config.is_one_domain(domain.connection, record.user.connection));
-    if !is_sent && !policy.rules.is_empty() {
+    let is_on_controllers =
+        controllers.any(|domain| config.is_same_domain(domain.connection, record.user.connection));
+    if !is_on_controllers && !policy.rules.is_empty() {
         remarks.push(
             "The controllers of this domain do not get the realm's rules, so these apply at the sites only."
                 .to_owned(),
@@ -106,12 +109,14 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
     };
     let texts = Texts::english();
     if let Some((serving, _)) = serving {
-        for account in connected_systems::accounts(ports, &config, serving, &record.user).await {
-            let none = PasswordPolicy::none();
-            let lines = none
-                .with_domain(account.rules())
-                .into_iter()
-                .map(|one| texts.say(&rule_texts::line(&one.requirement, RulesAudience::Operator)));
+        for account in connected_systems::find_accounts(ports, &config, serving, &record.user).await {
+            let empty_policy = PasswordPolicy::empty();
+            let lines = empty_policy.effective_requirements(account.rules()).into_iter().map(|effective| {
+                texts.format(&rule_texts::describe_requirement(
+                    &effective.requirement,
+                    RulesAudience::Operator,
+                ))
+            });
             let lines = lines.collect::<Vec<_>>().join("; ");
             remarks.extend(
                 (!lines.is_empty())
@@ -119,42 +124,54 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
             );
         }
     }
-    let in_force = |EffectiveRequirement { requirement, rule: own, decides }| {
-        let text = texts.say(&rule_texts::line(&requirement, RulesAudience::Operator));
-        match own {
-            Some(own) => rule(&ours, text, is_sent && own.holds_everywhere(), decides),
-            None => rule(&theirs, text, true, decides),
+    let explain_requirement = |EffectiveRequirement { requirement, rule: policy_rule, is_strictest }| {
+        let text = texts.format(&rule_texts::describe_requirement(&requirement, RulesAudience::Operator));
+        match policy_rule {
+            Some(policy_rule) => rule(
+                &policy_source,
+                text,
+                is_on_controllers && policy_rule.applies_on_controllers(),
+                is_strictest,
+            ),
+            None => rule(&domain_source, text, true, is_strictest),
         }
     };
-    let mut listed: Vec<_> = policy.with_domain(Some(&domain)).into_iter().map(in_force).collect();
-    let own_most = policy.age().and_then(|age| age.days_for(Some(u32::MAX))).map(Span::days);
-    let own_shortest = policy.age().and_then(|age| age.most_days).map(Span::days);
-    let DomainPasswordAges { least, most, resets_obey_history } = ages;
-    let ends_sooner = own_shortest.is_some_and(|own| most.is_none_or(|most| own < most));
-    listed.extend(rule_texts::greatest_age(policy).map(|text| rule(&ours, text, true, ends_sooner)));
+    let mut explained: Vec<_> =
+        policy.effective_requirements(Some(&domain)).into_iter().map(explain_requirement).collect();
+    let policy_upper_age = policy.age_rule().and_then(|age| age.max_days_for(Some(u32::MAX))).map(Span::days);
+    let policy_base_age = policy.age_rule().and_then(|age| age.max_days).map(Span::days);
+    let DomainPasswordAges { min_age, max_age, resets_obey_history } = ages;
+    let ends_sooner =
+        policy_base_age.is_some_and(|policy_age| max_age.is_none_or(|max_age| policy_age < max_age));
+    explained.extend(
+        rule_texts::describe_max_age(policy).map(|text| rule(&policy_source, text, true, ends_sooner)),
+    );
     let history = (domain.history > 0).then(|| {
-        let except = match (resets_obey_history, least) {
+        let except = match (resets_obey_history, min_age) {
             (false, _) => ", except on a reset",
             (true, Some(_)) => ", except on a reset to a temporary password or before the minimum age",
             (true, None) => ", except on a reset to a temporary password",
         };
         (format!("None of the last {} passwords{except}", domain.history), true)
     });
-    let least = least.map(|least| (format!("Can be changed after {}", in_days(least)), true));
-    let most = most.map(|most| {
-        (format!("Must be changed after {}", in_days(most)), own_most.is_none_or(|own| most <= own))
+    let min_age = min_age.map(|min_age| (format!("Can be changed after {}", format_days(min_age)), true));
+    let max_age = max_age.map(|max_age| {
+        (
+            format!("Must be changed after {}", format_days(max_age)),
+            policy_upper_age.is_none_or(|policy_age| max_age <= policy_age),
+        )
     });
-    listed.extend(
-        [history, least, most]
+    explained.extend(
+        [history, min_age, max_age]
             .into_iter()
             .flatten()
-            .map(|(text, decides)| rule(&theirs, text, true, decides)),
+            .map(|(text, decides)| rule(&domain_source, text, true, decides)),
     );
     let shadow = rules.shadow.as_ref().map(|shadow| shadow.name.clone());
-    Ok(RulesExplanation::One { dn: record.dn.to_string(), rules: listed, shadow, remarks })
+    Ok(RulesExplanation::One { dn: record.dn.to_string(), rules: explained, shadow, remarks })
 }
 
-fn in_days(age: Span) -> String {
+fn format_days(age: Span) -> String {
     match (age.0 / Span::days(1).0, age.0.is_multiple_of(Span::days(1).0)) {
         (1, true) => "1 day".to_owned(),
         (days, true) => format!("{days} days"),

@@ -7,7 +7,7 @@ use crate::error::AppError;
 use crate::locale::Message;
 use crate::ports::Ports;
 use crate::users;
-use passquorum_domain::authentication::password_record::{LongPassword, stretched};
+use passquorum_domain::authentication::password_record::{LongPassword, stretch_password};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::policy::password_policy::PasswordPolicy;
@@ -22,10 +22,10 @@ use passquorum_domain::types::sealed::KeyPurpose;
 pub struct AcceptedPassword {
     user: Option<(UserRef, KeyedHash)>,
     /// The keyed hashes of the new password and the present one, if a rule needs them.
-    newest: Vec<KeyedHash>,
-    keep: u32,
+    recent_hashes: Vec<KeyedHash>,
+    history_len: u32,
     /// The greatest length of a rule on age that the password reaches.
-    reached: Option<u32>,
+    length_tier: Option<u32>,
     /// The policy in shadow mode that would refuse it, with the note for the audit.
     shadow: Option<(PolicyId, String)>,
     /// The refusal by the rule on history.
@@ -33,44 +33,57 @@ pub struct AcceptedPassword {
 }
 
 impl AcceptedPassword {
-    pub(super) async fn of(
+    pub(super) async fn new(
         app: &App,
         rules: &UserRules,
         record: Option<&UserRecord>,
-        new: &Password,
-        present: Option<&Password>,
+        new_password: &Password,
+        current_password: Option<&Password>,
     ) -> Result<Self, AppError> {
         let Some(record) = record else { return Ok(Self::default()) };
         let subject = users::subject(&app.ports, &record.user)?;
-        let keep = rules.policies().map(PasswordPolicy::remembered).max().unwrap_or_default();
-        let mut newest = Vec::new();
-        for password in std::iter::once(new).chain(present).filter(|_| keep > 0) {
+        let history_len = rules.policies().map(PasswordPolicy::history_len).max().unwrap_or_default();
+        let mut recent_hashes = Vec::new();
+        for password in std::iter::once(new_password).chain(current_password).filter(|_| history_len > 0) {
             let password = password.clone();
-            let slow = app.hasher.run(move || stretched(&password, subject)).await?;
-            let slow = slow.ok_or_else(|| AppError::internal("a password could not be hashed (Argon2id)"))?;
-            newest.push(app.ports.vault.keyed_hash(KeyPurpose::EarlierPassword, &*slow)?);
+            let slow_hash = app.hasher.run(move || stretch_password(&password, subject)).await?;
+            let slow_hash =
+                slow_hash.ok_or_else(|| AppError::internal("a password could not be hashed (Argon2id)"))?;
+            recent_hashes.push(app.ports.vault.keyed_hash(KeyPurpose::EarlierPassword, &*slow_hash)?);
         }
-        let lengths = rules.policies().filter_map(PasswordPolicy::age).flat_map(|age| &age.by_length);
-        let reached = lengths
+        let lengths = rules.policies().filter_map(PasswordPolicy::age_rule).flat_map(|age| &age.by_length);
+        let length_tier = lengths
             .map(|step| step.length)
-            .filter(|length| *length as usize <= new.expose().chars().count())
+            .filter(|length| *length as usize <= new_password.expose().chars().count())
             .max();
-        Ok(Self { user: Some((record.user.clone(), subject)), newest, keep, reached, ..Self::default() })
+        Ok(Self {
+            user: Some((record.user.clone(), subject)),
+            recent_hashes,
+            history_len,
+            length_tier,
+            ..Self::default()
+        })
     }
 
     /// How many passwords ago the user had the new one.
-    pub(super) async fn used_before(&self, ports: &Ports) -> Result<Option<u32>, AppError> {
-        let Some(((_, subject), new)) = self.user.as_ref().zip(self.newest.first()) else { return Ok(None) };
-        Ok(ports.current().await?.password_record(*subject).and_then(|record| record.used_before(*new)))
+    pub(super) async fn history_position(&self, ports: &Ports) -> Result<Option<u32>, AppError> {
+        let Some(((_, subject), new_hash)) = self.user.as_ref().zip(self.recent_hashes.first()) else {
+            return Ok(None);
+        };
+        Ok(ports
+            .current_state()
+            .await?
+            .password_record(*subject)
+            .and_then(|record| record.history_position(*new_hash)))
     }
 
-    pub(super) fn would_break(&mut self, policy: &PasswordPolicy, rules: &[&str]) {
+    pub(super) fn note_shadow_violations(&mut self, policy: &PasswordPolicy, rules: &[&str]) {
         self.shadow =
             (!rules.is_empty()).then(|| (policy.id, format!("{}: {}", policy.name, rules.join(", "))));
     }
 
-    /// Why [`Self::set_by`] will refuse the password. Show it only after that.
-    pub fn reuse(&self) -> Option<Message> {
+    /// Why [`Self::set_with`] will refuse the password. Show it only after that.
+    pub fn reuse_refusal(&self) -> Option<Message> {
         self.reuse.clone()
     }
 
@@ -78,7 +91,7 @@ impl AcceptedPassword {
     ///
     /// The rule on history applies here, under the ticket, as the domain's own does. Any earlier, a form that is refused for another
     /// reason would test guesses at the user's password.
-    pub async fn set_by(
+    pub async fn set_with(
         self,
         call: impl Future<Output = Result<(), DirectoryError>>,
         ports: &Ports,
@@ -97,27 +110,33 @@ impl AcceptedPassword {
             });
         }
         call.await?;
-        if let Err(failure) = self.commit(ports, directory).await {
-            tracing::warn!(%failure, "a password was set, but its password policy could not take note of it");
+        if let Err(error) = self.commit(ports, directory).await {
+            tracing::warn!(failure = %error, "a password was set, but its password policy could not take note of it");
         }
         Ok(())
     }
 
     async fn commit(self, ports: &Ports, directory: &dyn Directory) -> Result<(), AppError> {
-        let Self { user: Some((user, subject)), newest, keep, reached, shadow, .. } = self else {
+        let Self { user: Some((user, subject)), recent_hashes, history_len, length_tier, shadow, .. } = self
+        else {
             return Ok(());
         };
-        if keep > 0 || reached.is_some() {
-            let set = match reached {
-                Some(_) => directory.read(&user).await.ok().and_then(|record| record.password_set),
+        if history_len > 0 || length_tier.is_some() {
+            let set = match length_tier {
+                Some(_) => directory.read_user(&user).await.ok().and_then(|record| record.password_set),
                 None => None,
             };
-            let long = set.zip(reached).map(|(set, at_least)| LongPassword { set, at_least });
-            ports.commit(Actor::Realm, Action::RememberPasswords { subject, newest, keep, long }).await?;
+            let long = set.zip(length_tier).map(|(set, at_least)| LongPassword { set, at_least });
+            ports
+                .commit(
+                    Actor::Realm,
+                    Action::RememberPasswords { subject, newest: recent_hashes, keep: history_len, long },
+                )
+                .await?;
         }
         if let Some((policy, note)) = shadow {
             ports
-                .record(Actor::Realm, AuditEvent::PasswordWouldBeRefused(policy), Some(subject), &note)
+                .record_audit(Actor::Realm, AuditEvent::PasswordWouldBeRefused(policy), Some(subject), &note)
                 .await?;
         }
         Ok(())

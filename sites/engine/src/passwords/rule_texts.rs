@@ -21,67 +21,78 @@ impl UserRules {
     /// The lines of a page. With `shows_names` the browser gets the user's names, to check at once whether a password
     /// contains one.
     #[must_use]
-    pub fn lines(&self, reader: RulesAudience, shows_names: bool, texts: &Texts) -> Vec<RuleText> {
-        let owner = self.known.as_ref().filter(|_| shows_names).map(|_| &self.owner);
-        lines(&self.enforced, self.deciding(), |requirement| requirement.standalone(owner), reader, texts)
+    pub fn rule_texts(&self, audience: RulesAudience, shows_names: bool, texts: &Texts) -> Vec<RuleText> {
+        let owner = self.account.as_ref().filter(|_| shows_names).map(|_| &self.owner);
+        render_rules(
+            &self.enforced,
+            self.strictest_requirements(),
+            |requirement| requirement.to_standalone(owner),
+            audience,
+            texts,
+        )
     }
 }
 
 /// The lines for the requirements of a policy. `for_browser` returns a requirement in the form that a browser can check.
-pub fn lines<'p>(
+pub fn render_rules<'p>(
     policy: &PasswordPolicy,
     requirements: impl Iterator<Item = EffectiveRequirement<'p>>,
     for_browser: impl Fn(&PasswordRequirement) -> Option<PasswordRequirement>,
-    reader: RulesAudience,
+    audience: RulesAudience,
     texts: &Texts,
 ) -> Vec<RuleText> {
     let message = policy.message.as_ref();
     let mut lines = Vec::new();
-    let needs_present = |one: &EffectiveRequirement<'_>| {
-        matches!(one.requirement, PasswordRequirement::NotSimilar(_) | PasswordRequirement::MinAge(_))
+    let needs_current = |item: &EffectiveRequirement<'_>| {
+        matches!(item.requirement, PasswordRequirement::NotSimilar(_) | PasswordRequirement::MinAge(_))
     };
-    let shown = requirements.filter(|one| reader == RulesAudience::ChangingUser || !needs_present(one));
+    let visible = requirements.filter(|item| audience == RulesAudience::ChangingUser || !needs_current(item));
     for EffectiveRequirement { requirement, rule, .. } in
-        shown.filter(|_| !message.is_some_and(|message| message.hides_rules))
+        visible.filter(|_| !message.is_some_and(|message| message.hides_rules))
     {
-        let text =
-            own_text(rule, Some(texts.language())).unwrap_or_else(|| texts.say(&line(&requirement, reader)));
+        let text = custom_text(rule, Some(texts.language()))
+            .unwrap_or_else(|| texts.format(&describe_requirement(&requirement, audience)));
         let check = for_browser(&requirement);
         // A rule with a text of its own has one line for all its requirements.
         match lines.iter_mut().find(|line: &&mut RuleText| line.text == text) {
             Some(line) => {
-                line.check = line.check.take().zip(check).map(|(all, one)| [all, vec![one]].concat())
+                line.check = line.check.take().zip(check).map(|(checks, item)| [checks, vec![item]].concat())
             }
-            None => lines.push(RuleText { text, check: check.map(|one| vec![one]) }),
+            None => lines.push(RuleText { text, check: check.map(|item| vec![item]) }),
         }
     }
-    lines.extend(
-        message.map(|message| RuleText { text: texts.said(&message.text, &message.texts), check: None }),
-    );
+    lines.extend(message.map(|message| RuleText {
+        text: texts.translate_custom(&message.text, &message.texts),
+        check: None,
+    }));
     if lines.is_empty() {
         // The page shows its strength meter and the line for the confirmation only beside rules.
         let any = PasswordRequirement::MinLength(1);
-        lines.push(RuleText { text: texts.say(&line(&any, reader)), check: Some(vec![any]) });
+        lines.push(RuleText {
+            text: texts.format(&describe_requirement(&any, audience)),
+            check: Some(vec![any]),
+        });
     }
     lines
 }
 
-fn own_text(rule: Option<&PolicyRule>, language: Option<&Language>) -> Option<String> {
-    rule.filter(|rule| !rule.text.is_empty()).map(|rule| rule.texts.of(&rule.text, language).to_owned())
+fn custom_text(rule: Option<&PolicyRule>, language: Option<&Language>) -> Option<String> {
+    rule.filter(|rule| !rule.text.is_empty()).map(|rule| rule.texts.localize(&rule.text, language).to_owned())
 }
 
 /// The messages about a password that breaks these requirements, each once.
-pub(super) fn refusals<'p>(
+pub(super) fn violation_messages<'p>(
     policy: &PasswordPolicy,
-    broken: impl Iterator<Item = EffectiveRequirement<'p>>,
+    violated: impl Iterator<Item = EffectiveRequirement<'p>>,
     language: Option<&Language>,
 ) -> Vec<Message> {
-    let instead = policy.message.as_ref().filter(|message| message.hides_rules);
-    let instead = instead.map(|message| message.texts.of(&message.text, language).to_owned());
+    let replacement = policy.message.as_ref().filter(|message| message.hides_rules);
+    let replacement = replacement.map(|message| message.texts.localize(&message.text, language).to_owned());
     let mut messages = Vec::new();
-    for EffectiveRequirement { requirement, rule, .. } in broken {
-        let own = instead.clone().or_else(|| own_text(rule, language));
-        let message = own.map_or_else(|| refusal(&requirement), |text| breaks(text.into()));
+    for EffectiveRequirement { requirement, rule, .. } in violated {
+        let custom = replacement.clone().or_else(|| custom_text(rule, language));
+        let message =
+            custom.map_or_else(|| violation_message(&requirement), |text| broken_rule_message(text.into()));
         if !messages.contains(&message) {
             messages.push(message);
         }
@@ -89,11 +100,11 @@ pub(super) fn refusals<'p>(
     messages
 }
 
-fn breaks(rule: Message) -> Message {
+fn broken_rule_message(rule: Message) -> Message {
     MessageKey("password-breaks-rule").with("rule", rule)
 }
 
-fn kind(kind: &CharacterKind) -> Message {
+fn kind_label(kind: &CharacterKind) -> Message {
     match kind {
         CharacterKind::Capital => MessageKey("kind-capitals").into(),
         CharacterKind::Small => MessageKey("kind-small").into(),
@@ -108,60 +119,62 @@ fn kind(kind: &CharacterKind) -> Message {
 }
 
 /// A requirement as a line of the page.
-pub(super) fn line(requirement: &PasswordRequirement, reader: RulesAudience) -> Message {
-    let either = |own: MessageKey, of_user: MessageKey| {
-        if reader == RulesAudience::Operator { of_user } else { own }.into()
+pub(super) fn describe_requirement(requirement: &PasswordRequirement, audience: RulesAudience) -> Message {
+    let for_audience = |user_key: MessageKey, operator_key: MessageKey| {
+        if audience == RulesAudience::Operator { operator_key } else { user_key }.into()
     };
     match requirement {
         PasswordRequirement::MinLength(count) => MessageKey("rule-min").with("count", count),
         PasswordRequirement::MaxLength(count) => MessageKey("rule-max").with("count", count),
         PasswordRequirement::Kinds(count) => MessageKey("rule-kinds").with("count", count),
-        PasswordRequirement::NoNames => either(MessageKey("rule-names"), MessageKey("rule-names-of-user")),
-        PasswordRequirement::MinOfKind { kind: of, least } => {
-            MessageKey("rule-at-least").with("kind", kind(of)).with("count", least)
+        PasswordRequirement::NoNames => {
+            for_audience(MessageKey("rule-names"), MessageKey("rule-names-of-user"))
         }
-        PasswordRequirement::MaxOfKind { kind: of, most: 0 } => {
-            MessageKey("rule-none").with("kind", kind(of))
+        PasswordRequirement::MinOfKind { kind: char_kind, min } => {
+            MessageKey("rule-at-least").with("kind", kind_label(char_kind)).with("count", min)
         }
-        PasswordRequirement::MaxOfKind { kind: of, most } => {
-            MessageKey("rule-at-most").with("kind", kind(of)).with("count", most)
+        PasswordRequirement::MaxOfKind { kind: char_kind, max: 0 } => {
+            MessageKey("rule-none").with("kind", kind_label(char_kind))
         }
-        PasswordRequirement::Different(least) => MessageKey("rule-at-least")
+        PasswordRequirement::MaxOfKind { kind: char_kind, max } => {
+            MessageKey("rule-at-most").with("kind", kind_label(char_kind)).with("count", max)
+        }
+        PasswordRequirement::Different(min) => MessageKey("rule-at-least")
             .with("kind", Message::from(MessageKey("kind-different")))
-            .with("count", least),
-        PasswordRequirement::InARow { most, .. } => MessageKey("rule-row").with("count", most),
-        PasswordRequirement::Anywhere { most, .. } => MessageKey("rule-often").with("count", most),
-        PasswordRequirement::Sequence(rule) => MessageKey("rule-sequence").with("count", rule.longest),
-        PasswordRequirement::Keyboard(rule) => MessageKey("rule-keyboard").with("count", rule.longest),
+            .with("count", min),
+        PasswordRequirement::InARow { max, .. } => MessageKey("rule-row").with("count", max),
+        PasswordRequirement::Anywhere { max, .. } => MessageKey("rule-often").with("count", max),
+        PasswordRequirement::Sequence(rule) => MessageKey("rule-sequence").with("count", rule.max_len),
+        PasswordRequirement::Keyboard(rule) => MessageKey("rule-keyboard").with("count", rule.max_len),
         PasswordRequirement::NoPalindrome { .. } => MessageKey("rule-palindrome").into(),
-        PasswordRequirement::MirroredEnds { most, .. } => MessageKey("rule-ends").with("count", most),
-        PasswordRequirement::PalindromeInside { most, .. } => MessageKey("rule-part").with("count", most),
+        PasswordRequirement::MirroredEnds { max, .. } => MessageKey("rule-ends").with("count", max),
+        PasswordRequirement::PalindromeInside { max, .. } => MessageKey("rule-part").with("count", max),
         PasswordRequirement::NoWords(rule) if rule.anywhere => MessageKey("rule-words").into(),
         PasswordRequirement::NoWords(_) => MessageKey("rule-word").into(),
         PasswordRequirement::NoProperties(_) => {
-            either(MessageKey("rule-properties"), MessageKey("rule-properties-of-user"))
+            for_audience(MessageKey("rule-properties"), MessageKey("rule-properties-of-user"))
         }
         PasswordRequirement::NotBreached => MessageKey("rule-breached").into(),
         PasswordRequirement::NotCommon => MessageKey("rule-common").into(),
-        PasswordRequirement::NotSimilar(most) => MessageKey("rule-similar").with("count", most),
+        PasswordRequirement::NotSimilar(max) => MessageKey("rule-similar").with("count", max),
         PasswordRequirement::NotUsedBefore(count) => MessageKey("rule-history").with("count", count),
         PasswordRequirement::MinAge(days) => MessageKey("rule-age").with("count", days),
     }
 }
 
 /// What to tell a user whose password breaks the requirement.
-fn refusal(requirement: &PasswordRequirement) -> Message {
+fn violation_message(requirement: &PasswordRequirement) -> Message {
     match requirement {
         PasswordRequirement::MinLength(min) => MessageKey("password-too-short").with("min", min),
         PasswordRequirement::MaxLength(max) => MessageKey("password-too-long").with("max", max),
         PasswordRequirement::Kinds(kinds) => MessageKey("password-kinds").with("kinds", kinds),
         PasswordRequirement::NoNames => MessageKey("password-holds-name").into(),
-        PasswordRequirement::InARow { most, .. } => MessageKey("password-row").with("most", most),
-        PasswordRequirement::Anywhere { most, .. } => MessageKey("password-often").with("most", most),
-        PasswordRequirement::Sequence(rule) => MessageKey("password-sequence").with("most", rule.longest),
+        PasswordRequirement::InARow { max, .. } => MessageKey("password-row").with("most", max),
+        PasswordRequirement::Anywhere { max, .. } => MessageKey("password-often").with("most", max),
+        PasswordRequirement::Sequence(rule) => MessageKey("password-sequence").with("most", rule.max_len),
         PasswordRequirement::NoPalindrome { .. } => MessageKey("password-palindrome").into(),
-        PasswordRequirement::MirroredEnds { most, .. } => MessageKey("password-ends").with("most", most),
-        PasswordRequirement::PalindromeInside { most, .. } => MessageKey("password-part").with("most", most),
+        PasswordRequirement::MirroredEnds { max, .. } => MessageKey("password-ends").with("most", max),
+        PasswordRequirement::PalindromeInside { max, .. } => MessageKey("password-part").with("most", max),
         PasswordRequirement::NoWords(_) => MessageKey("password-word").into(),
         PasswordRequirement::NoProperties(_) => MessageKey("password-properties").into(),
         PasswordRequirement::NotBreached => MessageKey("password-breached").into(),
@@ -172,27 +185,29 @@ fn refusal(requirement: &PasswordRequirement) -> Message {
         | PasswordRequirement::MaxOfKind { .. }
         | PasswordRequirement::Different(_)
         | PasswordRequirement::Keyboard(_)
-        | PasswordRequirement::NotSimilar(_) => breaks(line(requirement, RulesAudience::ChangingUser)),
+        | PasswordRequirement::NotSimilar(_) => {
+            broken_rule_message(describe_requirement(requirement, RulesAudience::ChangingUser))
+        }
     }
 }
 
 /// What a policy demands, in English for administrators.
 #[must_use]
-pub fn for_administrators(policy: &PasswordPolicy) -> Vec<String> {
+pub fn describe_policy(policy: &PasswordPolicy) -> Vec<String> {
     let texts = Texts::english();
     let lines = policy
-        .with_domain(None)
+        .effective_requirements(None)
         .into_iter()
-        .map(|one| texts.say(&line(&one.requirement, RulesAudience::Operator)));
-    lines.chain(greatest_age(policy)).collect()
+        .map(|item| texts.format(&describe_requirement(&item.requirement, RulesAudience::Operator)));
+    lines.chain(describe_max_age(policy)).collect()
 }
 
 /// The greatest age is no demand on a new password, so users' pages do not show it.
-pub(super) fn greatest_age(policy: &PasswordPolicy) -> Option<String> {
-    let age = policy.age()?;
+pub(super) fn describe_max_age(policy: &PasswordPolicy) -> Option<String> {
+    let age = policy.age_rule()?;
     let longer = age
         .by_length
         .iter()
         .map(|step| format!("; from {} characters, after {} days", step.length, step.days));
-    Some(format!("Must be changed after {} days{}", age.most_days?, longer.collect::<String>()))
+    Some(format!("Must be changed after {} days{}", age.max_days?, longer.collect::<String>()))
 }

@@ -32,7 +32,7 @@ pub struct PolicyChangeEffect {
 }
 
 impl PolicyChangeEffect {
-    fn changes_nothing(&self) -> bool {
+    fn is_unchanged(&self) -> bool {
         self.before == self.after
             && self.added.is_empty()
             && self.dropped.is_empty()
@@ -42,16 +42,16 @@ impl PolicyChangeEffect {
 
 impl fmt::Display for PolicyChangeEffect {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let named = |policy: &Option<String>| {
+        let describe = |policy: &Option<String>| {
             policy
                 .as_ref()
                 .map_or("the domain's rules alone".to_owned(), |name| format!("the rules of {name}"))
         };
         write!(f, "{} {} ", self.users, if self.users == 1 { "user" } else { "users" })?;
         if self.before == self.after {
-            write!(f, "would keep {}.", named(&self.after))?;
+            write!(f, "would keep {}.", describe(&self.after))?;
         } else {
-            write!(f, "would get {} instead of {}.", named(&self.after), named(&self.before))?;
+            write!(f, "would get {} instead of {}.", describe(&self.after), describe(&self.before))?;
         }
         for (label, rules) in [("New", &self.added), ("Dropped", &self.dropped)] {
             if !rules.is_empty() {
@@ -71,48 +71,49 @@ impl fmt::Display for PolicyChangeEffect {
 }
 
 /// The effects on the members of a group: changes first, and then by size. `None` if no domain has the group.
-pub async fn what_if(
+pub async fn preview_change(
     app: &App,
-    present: &RealmConfig,
+    current: &RealmConfig,
     next: &RealmConfig,
     group: &DistinguishedName,
 ) -> Result<Option<Vec<PolicyChangeEffect>>, AppError> {
-    let _place = app.sources.count_users()?;
+    let _permit = app.sources.reserve_user_count()?;
     let mut counts = BTreeMap::<_, u64>::new();
     let mut seen = BTreeSet::new();
     let mut is_found = false;
-    for connection in present.user_connections().map(|connection| connection.id) {
+    for connection in current.user_connections().map(|connection| connection.id) {
         let directory = app.ports.directories.open(connection).await?;
-        if !directory.missing(std::slice::from_ref(group)).await?.is_empty() {
+        if !directory.find_missing(std::slice::from_ref(group)).await?.is_empty() {
             continue;
         }
         is_found = true;
-        let (groups, ous) = named([present, next], connection);
+        let (groups, ous) = referenced_scopes([current, next], connection);
         let mut memberships = Vec::new();
         for name in groups {
-            let members = members(&*directory, name).await?;
+            let members = list_members(&*directory, name).await?;
             memberships
                 .push((name, members.iter().map(|user| user.user.guid).collect::<BTreeSet<ObjectGuid>>()));
         }
-        for user in members(&*directory, group)
+        for user in list_members(&*directory, group)
             .await?
             .into_iter()
-            .filter(|user| seen.insert(present.user_id(&user.user)))
+            .filter(|user| seen.insert(current.user_id(&user.user)))
         {
-            let of_groups = memberships.iter().filter(|(_, members)| members.contains(&user.user.guid));
-            let of_ous = ous.iter().filter(|ou| user.dn.is_within(ou));
-            let to = of_groups.map(|(name, _)| name).chain(of_ous).map(|name| (*name).clone()).collect();
-            let belonging = ScopeMemberships { to, ..ScopeMemberships::default() };
+            let user_groups = memberships.iter().filter(|(_, members)| members.contains(&user.user.guid));
+            let user_ous = ous.iter().filter(|ou| user.dn.is_within(ou));
+            let member_of =
+                user_groups.map(|(name, _)| name).chain(user_ous).map(|name| (*name).clone()).collect();
+            let membership = ScopeMemberships { member_of, ..ScopeMemberships::default() };
             *counts
-                .entry([present, next].map(|config| policy_of(config, connection, &belonging)))
+                .entry([current, next].map(|config| effective_policy(config, connection, &membership)))
                 .or_default() += 1;
         }
     }
     let mut effects: Vec<_> = counts
         .into_iter()
-        .map(|([before, after], users)| effect(users, (present, before), (next, after)))
+        .map(|([before, after], users)| compare_policies(users, (current, before), (next, after)))
         .collect();
-    effects.sort_by_key(|effect| (effect.changes_nothing(), std::cmp::Reverse(effect.users)));
+    effects.sort_by_key(|effect| (effect.is_unchanged(), std::cmp::Reverse(effect.users)));
     Ok(is_found.then_some(effects))
 }
 
@@ -121,11 +122,11 @@ fn scopes_in<'p>(
     policy: &'p ManagementPolicy,
     connection: ConnectionId,
 ) -> impl Iterator<Item = &'p UserScope> {
-    policy.scope.iter().filter(move |scope| config.is_one_domain(scope.connection, connection))
+    policy.scope.iter().filter(move |scope| config.is_same_domain(scope.connection, connection))
 }
 
 /// The groups and the OUs on which it depends which policy a user of this domain gets.
-fn named(
+fn referenced_scopes(
     configs: [&RealmConfig; 2],
     connection: ConnectionId,
 ) -> (BTreeSet<&DistinguishedName>, BTreeSet<&DistinguishedName>) {
@@ -145,45 +146,54 @@ fn named(
 }
 
 /// A group that does not exist has no members.
-async fn members(
+async fn list_members(
     directory: &dyn Directory,
     group: &DistinguishedName,
 ) -> Result<Vec<ListedUser>, DirectoryError> {
-    let mut pages =
-        match directory.list(&UserFilter { member_of: Some(group.clone()), ..UserFilter::default() }).await {
-            Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(Vec::new()),
-            pages => pages?,
-        };
+    let mut pages = match directory
+        .list_users(&UserFilter { member_of: Some(group.clone()), ..UserFilter::default() })
+        .await
+    {
+        Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(Vec::new()),
+        pages => pages?,
+    };
     let mut members = Vec::new();
-    while let Some(page) = pages.next().await? {
+    while let Some(page) = pages.next_page().await? {
         members.extend(page);
     }
     Ok(members)
 }
 
-fn policy_of(config: &RealmConfig, connection: ConnectionId, user: &ScopeMemberships) -> Option<PolicyId> {
+fn effective_policy(
+    config: &RealmConfig,
+    connection: ConnectionId,
+    user: &ScopeMemberships,
+) -> Option<PolicyId> {
     let serves =
         |policy: &&ManagementPolicy| scopes_in(config, policy, connection).any(|scope| scope.includes(user));
-    let own = config.password_policies_of(connection, &user.to).enforced.map(|policy| policy.id);
-    own.or_else(|| config.policies.iter().find(serves).map(|policy| policy.id))
+    let password_policy =
+        config.password_policies_of(connection, &user.member_of).enforced.map(|policy| policy.id);
+    password_policy.or_else(|| config.policies.iter().find(serves).map(|policy| policy.id))
 }
 
 type PolicyInConfig<'c> = (&'c RealmConfig, Option<PolicyId>);
 
-fn effect(users: u64, before: PolicyInConfig<'_>, after: PolicyInConfig<'_>) -> PolicyChangeEffect {
+fn compare_policies(users: u64, before: PolicyInConfig<'_>, after: PolicyInConfig<'_>) -> PolicyChangeEffect {
     let policy = |(config, id): PolicyInConfig<'_>| {
-        let own = config.general.passwords.policies.iter().find(|policy| Some(policy.id) == id).cloned();
-        own.or_else(|| Some(config.policy(id?)?.password_policy()))
+        let password_policy =
+            config.general.passwords.policies.iter().find(|policy| Some(policy.id) == id).cloned();
+        password_policy.or_else(|| Some(config.policy(id?)?.password_policy()))
     };
     let lists_differ = before.0.general.passwords.word_lists != after.0.general.passwords.word_lists;
     let before = policy(before);
     let after = policy(after);
-    let [old, new] = [&before, &after]
-        .map(|policy| policy.as_ref().map(rule_texts::for_administrators).unwrap_or_default());
-    let only_in =
-        |one: &[String], other: &[String]| one.iter().filter(|line| !other.contains(line)).cloned().collect();
+    let [old, new] =
+        [&before, &after].map(|policy| policy.as_ref().map(rule_texts::describe_policy).unwrap_or_default());
+    let only_in = |lines: &[String], other: &[String]| {
+        lines.iter().filter(|line| !other.contains(line)).cloned().collect()
+    };
     let rules = |policy: &Option<PasswordPolicy>| {
-        policy.iter().flat_map(PasswordPolicy::bare_rules).cloned().collect::<Vec<_>>()
+        policy.iter().flat_map(PasswordPolicy::iter_rules).cloned().collect::<Vec<_>>()
     };
     let has_dictionary = rules(&after).iter().any(|rule| matches!(rule, Rule::Dictionary(_)));
     PolicyChangeEffect {

@@ -34,9 +34,11 @@ const CONCURRENT_USERS: usize = 8;
 const MAX_PENDING_TASKS: usize = BulkTask::MAX_STORED / 2;
 
 /// The measures in words, in the order in which a user gets them.
-pub fn in_words(measures: BulkMeasures) -> Vec<String> {
+pub fn describe_measures(measures: BulkMeasures) -> Vec<String> {
     let lock = measures.lock.map(|change| match change {
-        LockChange::Lock(span) => format!("Lock self-service for {}", crate::locale::text::in_words(span)),
+        LockChange::Lock(span) => {
+            format!("Lock self-service for {}", crate::locale::text::describe_span(span))
+        }
         LockChange::Unlock => "Unlock self-service".to_owned(),
     });
     let others = [
@@ -44,7 +46,8 @@ pub fn in_words(measures: BulkMeasures) -> Vec<String> {
         (measures.force_change, "Force a password change"),
         (measures.unregister, "Unregister"),
     ];
-    let others = others.into_iter().filter(|(is_taken, _)| *is_taken).map(|(_, words)| words.to_owned());
+    let others =
+        others.into_iter().filter(|(is_selected, _)| *is_selected).map(|(_, label)| label.to_owned());
     lock.into_iter().chain(others).collect()
 }
 
@@ -52,70 +55,81 @@ pub fn in_words(measures: BulkMeasures) -> Vec<String> {
 ///
 /// The id depends on the users and the measures. Otherwise a requester could put another task in the place of one that an approver has
 /// looked at.
-pub async fn request(
+pub async fn create(
     ports: &Ports,
     staff: &StaffSession,
     rights: &AdminRights,
     form: Uuid,
-    found: &BulkDryRun,
+    dry_run: &BulkDryRun,
     reason: &str,
 ) -> Result<BulkTaskId, AppError> {
     let KeyedHash(hash) = ports
         .vault
-        .keyed_hash(KeyPurpose::BulkUsers, &[&found.digest(ports)?.0[..], form.as_bytes()].concat())?;
+        .keyed_hash(KeyPurpose::BulkUsers, &[&dry_run.digest(ports)?.0[..], form.as_bytes()].concat())?;
     let id =
         BulkTaskId(Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid());
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let waiting = state
         .bulk_tasks()
         .filter(|(other, task)| *other != id && task.status(ports.now()) == BulkStatus::AwaitsApproval);
-    if !rights.are_full() && waiting.count() >= MAX_PENDING_TASKS {
-        let why = format!(
+    if !rights.is_full() && waiting.count() >= MAX_PENDING_TASKS {
+        let message = format!(
             "{MAX_PENDING_TASKS} bulk tasks await approval. Stop one of yours, or wait for an administrator."
         );
-        return Err(AppError::new(ErrorCode::TooLarge).saying(why));
+        return Err(AppError::new(ErrorCode::TooLarge).with_message(message));
     }
-    let BulkDryRun { connection, measures, users, .. } = found;
+    let BulkDryRun { connection, measures, users, .. } = dry_run;
     let count = u32::try_from(users.len()).map_err(AppError::internal)?;
     let users = seal_users(ports, id, users.iter().map(|user| user.guid))?;
     let plan = BulkPlan { connection: *connection, measures: *measures, users: count };
     let step =
-        if rights.are_full() { BulkStep::Request { plan, users } } else { BulkStep::Propose { plan, users } };
-    let note =
-        format!("{}: {reason}. {}: {}", staff.display_name, in_words(*measures).join(", "), found.selected);
-    decide(ports, staff, id, step, &note).await.map(|()| id).map_err(|failure| match failure.code {
+        if rights.is_full() { BulkStep::Request { plan, users } } else { BulkStep::Propose { plan, users } };
+    let note = format!(
+        "{}: {reason}. {}: {}",
+        staff.display_name,
+        describe_measures(*measures).join(", "),
+        dry_run.description
+    );
+    commit_decision(ports, staff, id, step, &note).await.map(|()| id).map_err(|error| match error.code {
         ErrorCode::TooLarge => {
-            let most = BulkTask::MAX_STORED;
-            failure.saying(format!("{most} bulk tasks are running or waiting. Stop one of them first."))
+            let max_tasks = BulkTask::MAX_STORED;
+            error.with_message(format!(
+                "{max_tasks} bulk tasks are running or waiting. Stop one of them first."
+            ))
         }
-        _ => failure,
+        _ => error,
     })
 }
 
 pub async fn approve(ports: &Ports, staff: &StaffSession, id: BulkTaskId) -> Result<(), AppError> {
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let task = state.bulk_task(id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let listed = user_in(task.plan.connection, staff.user.guid);
-    if user_id(&state, &listed) == user_id(&state, &staff.user)
-        && users(ports, &state, id)?.contains(&listed.guid)
+    let approver = user_ref(task.plan.connection, staff.user.guid);
+    if user_id(&state, &approver) == user_id(&state, &staff.user)
+        && open_users(ports, &state, id)?.contains(&approver.guid)
     {
-        let why = "You are among the users of this task, which could keep you out of this site. Another administrator has to approve it.";
-        return Err(AppError::new(ErrorCode::ConditionFailed).saying(why));
+        let message = "You are among the users of this task, which could keep you out of this site. Another administrator has to approve it.";
+        return Err(AppError::new(ErrorCode::ConditionFailed).with_message(message));
     }
-    let why = "Only a task that waits can be approved, and only by an administrator who did not request it.";
-    decide(ports, staff, id, BulkStep::Approve, &staff.display_name).await.map_err(refused_with(why))
+    let message =
+        "Only a task that waits can be approved, and only by an administrator who did not request it.";
+    commit_decision(ports, staff, id, BulkStep::Approve, &staff.display_name)
+        .await
+        .map_err(with_refusal_message(message))
 }
 
 pub async fn stop(ports: &Ports, staff: &StaffSession, id: BulkTaskId) -> Result<(), AppError> {
-    let why = "This task has already ended.";
-    decide(ports, staff, id, BulkStep::Stop, &staff.display_name).await.map_err(refused_with(why))
+    let message = "This task has already ended.";
+    commit_decision(ports, staff, id, BulkStep::Stop, &staff.display_name)
+        .await
+        .map_err(with_refusal_message(message))
 }
 
-fn refused_with(why: &'static str) -> impl Fn(AppError) -> AppError {
-    move |failure| if failure.code == ErrorCode::ConditionFailed { failure.saying(why) } else { failure }
+fn with_refusal_message(message: &'static str) -> impl Fn(AppError) -> AppError {
+    move |error| if error.code == ErrorCode::ConditionFailed { error.with_message(message) } else { error }
 }
 
-async fn decide(
+async fn commit_decision(
     ports: &Ports,
     staff: &StaffSession,
     id: BulkTaskId,
@@ -123,13 +137,13 @@ async fn decide(
     note: &str,
 ) -> Result<(), AppError> {
     let detail = Some(ports.seal_detail(note)?);
-    ports.commit_with(staff.actor(), Action::BulkTask { id, step }, detail).await.map(drop)
+    ports.commit_with_detail(staff.actor(), Action::BulkTask { id, step }, detail).await.map(drop)
 }
 
 /// Who made a decision, and for a request what they asked for. A decision without a note is that of a restore.
-pub fn note(ports: &Ports, decision: &BulkDecision) -> Option<String> {
-    let clear = ports.vault.open(KeyPurpose::AuditDetail, &[], decision.note.as_ref()?).ok()?;
-    Some(String::from_utf8_lossy(&clear).into_owned())
+pub fn open_note(ports: &Ports, decision: &BulkDecision) -> Option<String> {
+    let plaintext = ports.vault.open(KeyPurpose::AuditDetail, &[], decision.note.as_ref()?).ok()?;
+    Some(String::from_utf8_lossy(&plaintext).into_owned())
 }
 
 fn seal_users(
@@ -141,31 +155,32 @@ fn seal_users(
     Ok(ports.vault.seal(KeyPurpose::BulkUsers, id.0.as_bytes(), &list)?)
 }
 
-fn users(ports: &Ports, state: &RealmState, id: BulkTaskId) -> Result<Vec<ObjectGuid>, AppError> {
+fn open_users(ports: &Ports, state: &RealmState, id: BulkTaskId) -> Result<Vec<ObjectGuid>, AppError> {
     let sealed = state.bulk_users(id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let clear = ports.vault.open(KeyPurpose::BulkUsers, id.0.as_bytes(), sealed)?;
-    Ok(clear.as_chunks().0.iter().copied().map(ObjectGuid).collect())
+    let plaintext = ports.vault.open(KeyPurpose::BulkUsers, id.0.as_bytes(), sealed)?;
+    Ok(plaintext.as_chunks().0.iter().copied().map(ObjectGuid).collect())
 }
 
-fn user_in(connection: ConnectionId, guid: ObjectGuid) -> UserRef {
+fn user_ref(connection: ConnectionId, guid: ObjectGuid) -> UserRef {
     UserRef { connection, guid, dc: String::new() }
 }
 
 /// The logon names of a task's users at these places. A user who cannot be read has the `objectGUID` instead.
-pub async fn names(
+pub async fn read_names(
     ports: &Ports,
     state: &RealmState,
     id: BulkTaskId,
     task: &BulkTask,
-    places: &[u32],
+    indices: &[u32],
 ) -> Result<Vec<String>, AppError> {
-    let all = users(ports, state, id)?;
+    let all_guids = open_users(ports, state, id)?;
     let guids: Vec<ObjectGuid> =
-        places.iter().filter_map(|place| all.get(*place as usize).copied()).collect();
+        indices.iter().filter_map(|index| all_guids.get(*index as usize).copied()).collect();
     let mut names = Vec::new();
     if let Ok(directory) = ports.directories.open(task.plan.connection).await {
         let directory = &directory;
-        let read = |guid| async move { (guid, directory.read(&user_in(task.plan.connection, guid)).await) };
+        let read =
+            |guid| async move { (guid, directory.read_user(&user_ref(task.plan.connection, guid)).await) };
         let mut records = stream::iter(guids.clone()).map(read).buffered(CONCURRENT_USERS);
         while let Some((guid, record)) = records.next().await {
             match record {

@@ -18,17 +18,21 @@ const CENSUS_TIMEOUT: Duration = Duration::from_secs(8);
 /// How old the census must be before an unknown user causes another one.
 const MIN_REFRESH_INTERVAL: Span = Span::minutes(10);
 
-async fn is_younger(ports: &Ports, age: Span) -> Result<bool, AppError> {
-    Ok(ports.history.counted_at().await?.is_some_and(|counted| ports.now().since(counted) < age))
+async fn is_newer_than(ports: &Ports, max_age: Span) -> Result<bool, AppError> {
+    Ok(ports
+        .history
+        .last_census_at()
+        .await?
+        .is_some_and(|counted_at| ports.now().since(counted_at) < max_age))
 }
 
 /// Takes a census, unless the history has one that is younger than `age`.
-pub async fn refresh(ports: &Ports, age: Span) -> Result<(), AppError> {
-    if is_younger(ports, age).await? {
+pub async fn refresh(ports: &Ports, max_age: Span) -> Result<(), AppError> {
+    if is_newer_than(ports, max_age).await? {
         return Ok(());
     }
-    let (_, users) = user_count::with_users(ports, &*ports.current_config().await?).await?;
-    Ok(ports.history.keep_users(users).await?)
+    let (_, users) = user_count::take_census(ports, &*ports.current_config().await?).await?;
+    Ok(ports.history.store_users(users).await?)
 }
 
 /// How far a census has come when a page stops waiting for it.
@@ -39,28 +43,28 @@ pub enum CensusStatus {
 }
 
 /// Refreshes the census for a page. It goes on after the page is sent. A page that finds one under way waits for that one.
-pub async fn soon(app: &App, age: Span) -> CensusStatus {
-    let taken = async {
-        let Ok(turn) = Arc::clone(&app.census).try_lock_owned() else {
+pub async fn refresh_with_timeout(app: &App, max_age: Span) -> CensusStatus {
+    let work = async {
+        let Ok(guard) = Arc::clone(&app.census).try_lock_owned() else {
             drop(app.census.lock().await);
-            let is_fresh = is_younger(&app.ports, MAX_CENSUS_AGE).await?;
+            let is_fresh = is_newer_than(&app.ports, MAX_CENSUS_AGE).await?;
             return is_fresh.then_some(()).ok_or_else(|| AppError::new(ErrorCode::DirectoryUnreachable));
         };
         let ports = app.ports.clone();
-        let own = tokio::spawn(async move {
-            let _turn = turn;
-            refresh(&ports, age).await
+        let task = tokio::spawn(async move {
+            let _guard = guard;
+            refresh(&ports, max_age).await
         });
-        own.await.map_err(AppError::internal)?
+        task.await.map_err(AppError::internal)?
     };
-    match tokio::time::timeout(CENSUS_TIMEOUT, taken).await {
+    match tokio::time::timeout(CENSUS_TIMEOUT, work).await {
         Err(_) => CensusStatus::InProgress,
-        Ok(ended) => ended.map_or_else(CensusStatus::Failed, |()| CensusStatus::Fresh),
+        Ok(result) => result.map_or_else(CensusStatus::Failed, |()| CensusStatus::Fresh),
     }
 }
 
 /// The logon name of a user. This may take a census, and so as long as the directory needs to list all users.
-pub async fn name_of(ports: &Ports, subject: KeyedHash) -> Result<Option<String>, AppError> {
+pub async fn find_logon_name(ports: &Ports, subject: KeyedHash) -> Result<Option<String>, AppError> {
     if ports.history.user(subject).await?.is_none() {
         refresh(ports, MIN_REFRESH_INTERVAL).await?;
     }

@@ -101,7 +101,7 @@ fn describe_missing(group: &MissingGroup) -> String {
     format!("{} {}", group.describe(), group.remedy())
 }
 
-fn in_words(decision: &ScopeDecision, serves: bool, missing: &[MissingGroup]) -> String {
+fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingGroup]) -> String {
     if let ScopeDecision::Protected(part) = decision
         && let Some(group) = missing.iter().find(|group| group.purpose == GroupPurpose::Protected)
     {
@@ -139,7 +139,7 @@ fn describe_skip(reason: SkipReason, is_unknown: bool) -> &'static str {
 }
 
 pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanation, AppError> {
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let matches = match users::find(ports, config, name).await? {
         UserMatch::One(matches) => matches,
@@ -157,12 +157,12 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     let claimed = state.claimed_groups(subject, ports.now());
     let standing = Box::new(StandingSummary::new(assessment.standing, claimed, &missing));
     let is_unknown = assessment.standing.is_unknown();
-    let is_passed_over = assessment.skip_reason() == Some(SkipReason::Delegated);
-    let is_undecided = assessment.serving().is_err();
-    let decided = assessment.decisions.into_iter().map(
-        |PolicyDecision { policy, matched, scope: decision, skipped }| {
+    let is_skipped = assessment.skip_reason() == Some(SkipReason::Delegated);
+    let is_undecided = assessment.serving_policy().is_err();
+    let decisions = assessment.decisions.into_iter().map(
+        |PolicyDecision { policy, matched, scope: decision, skip_reason }| {
             let is_first = serving.is_none()
-                && skipped.is_none()
+                && skip_reason.is_none()
                 && matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Protected(_));
             let serves = is_first && matches!(decision, ScopeDecision::Allowed(_));
             if is_first {
@@ -171,8 +171,8 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
             ExplainedDecision {
                 id: policy.id,
                 name: policy.name.clone(),
-                why: skipped.map_or_else(
-                    || in_words(&decision, serves, &missing),
+                why: skip_reason.map_or_else(
+                    || describe_decision(&decision, serves, &missing),
                     |reason| describe_skip(reason, is_unknown).to_owned(),
                 ),
                 decision,
@@ -180,21 +180,25 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
             }
         },
     );
-    let policies: Vec<ExplainedDecision> = decided.collect();
+    let policies: Vec<ExplainedDecision> = decisions.collect();
     let matched = serving.unwrap_or(&matches.first);
     let record = &matched.record;
-    let verdict = match policies.iter().find(|one| one.serves).and_then(|one| config.policy(one.id)) {
+    let verdict = match policies
+        .iter()
+        .find(|decision| decision.serves)
+        .and_then(|decision| config.policy(decision.id))
+    {
         Some(policy) if !is_undecided => {
             let stored = profile_store::read(ports, &*matched.directory, &record.user).await?;
-            ResetVerdict::of(ports, &state, policy, matched, &stored).await?
+            ResetVerdict::evaluate(ports, &state, policy, matched, &stored).await?
         }
-        _ if is_passed_over && !is_unknown => ResetObstacle::Staff.into(),
+        _ if is_skipped && !is_unknown => ResetObstacle::Staff.into(),
         _ => ResetObstacle::NoPolicy.into(),
     };
     let account = Box::new(ExplainedAccount {
         record: UserRecord::clone(record),
         subject,
-        password: PasswordDates::of(ports, config, matched).await?,
+        password: PasswordDates::load(ports, config, matched).await?,
     });
     let domain = config.connection(record.user.connection).ok_or(Rejection::NotFound)?.alias.clone();
     Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain, standing, policies, verdict, account })

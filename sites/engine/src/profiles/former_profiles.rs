@@ -10,31 +10,35 @@ pub const ABANDON_FLAG: &str = "--abandon-former-profiles";
 
 /// The profiles that a change would leave behind, as problems of the configuration. An invalid change has none, since it does not take
 /// effect.
-pub async fn left_behind(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<ConfigProblem> {
+pub async fn check_orphaned(
+    ports: &Ports,
+    current: &RealmConfig,
+    change: &ConfigChange,
+) -> Vec<ConfigProblem> {
     let mut problems = Vec::new();
-    let Ok(next) = present.with(change.clone()) else { return problems };
-    for (place, after) in next.connections.iter().enumerate() {
-        if let Some(before) = present.connection(after.id) {
-            problems.extend(left_between(ports, before, place, after).await);
+    let Ok(next) = current.with_change(change.clone()) else { return problems };
+    for (index, after) in next.connections.iter().enumerate() {
+        if let Some(before) = current.connection(after.id) {
+            problems.extend(check_connection(ports, before, index, after).await);
         }
     }
     problems
 }
 
 /// The same for one connection that takes the place of another. `place` is its index in the configuration.
-pub async fn left_between(
+pub async fn check_connection(
     ports: &Ports,
     before: &DomainConnection,
-    place: usize,
+    index: usize,
     after: &DomainConnection,
 ) -> Vec<ConfigProblem> {
     let mut problems = Vec::new();
-    for (attribute, having, field) in attributes(before) {
-        if looks_in(after, attribute) {
+    for (attribute, filter, field) in profile_attributes(before) {
+        if reads_attribute(after, attribute) {
             continue;
         }
         let alias = &before.alias;
-        let first = match field {
+        let remedy = match field {
             AttributeSetting::Former => format!("run passquorum profiles migrate --alias {alias} first"),
             AttributeSetting::Current => {
                 format!(
@@ -42,11 +46,15 @@ pub async fn left_between(
                 )
             }
         };
-        let why = match first_page(ports, before, &UserFilter { profile: having, ..UserFilter::default() })
-            .await
+        let reason = match count_first_page(
+            ports,
+            before,
+            &UserFilter { profile: filter, ..UserFilter::default() },
+        )
+        .await
         {
             Ok(0) => continue,
-            Ok(number) => format!("at least {number} profiles are still in {attribute}: {first}"),
+            Ok(count) => format!("at least {count} profiles are still in {attribute}: {remedy}"),
             Err(error) => {
                 format!(
                     "the service could not check whether {attribute} still contains profiles ({error}): try again later"
@@ -54,8 +62,8 @@ pub async fn left_between(
             }
         };
         problems.push(ConfigProblem {
-            field: format!("connections[{place}].{}", field.name()),
-            message: format!("{why}, or discard these profiles with {ABANDON_FLAG}"),
+            field: format!("connections[{index}].{}", field.name()),
+            message: format!("{reason}, or discard these profiles with {ABANDON_FLAG}"),
         });
     }
     problems
@@ -63,19 +71,19 @@ pub async fn left_between(
 
 /// Warns of other programs' data in the attributes that the next version would use for profiles. These are no problems of the
 /// configuration, since passquorum never overwrites such data.
-pub async fn attribute_conflicts(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+pub async fn attribute_conflicts(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     for after in next.user_connections() {
-        let Some(before) = present.connection(after.id) else { continue };
+        let Some(before) = current.connection(after.id) else { continue };
         let attribute = &after.profile_attribute;
-        if looks_in(before, attribute) {
+        if reads_attribute(before, attribute) {
             continue;
         }
-        let listing = UserFilter { foreign_in: Some(attribute.clone()), ..UserFilter::default() };
-        match first_page(ports, before, &listing).await {
+        let filter = UserFilter { foreign_value_in: Some(attribute.clone()), ..UserFilter::default() };
+        match count_first_page(ports, before, &filter).await {
             Ok(0) => {}
-            Ok(number) => warnings.push(format!(
-                "At least {number} users of {} have other data in {attribute}. The service never overwrites it. These users cannot register until an administrator removes that data.",
+            Ok(count) => warnings.push(format!(
+                "At least {count} users of {} have other data in {attribute}. The service never overwrites it. These users cannot register until an administrator removes that data.",
                 after.alias
             )),
             Err(error) => warnings.push(format!(
@@ -103,28 +111,28 @@ impl AttributeSetting {
     }
 }
 
-fn attributes(
+fn profile_attributes(
     connection: &DomainConnection,
 ) -> impl Iterator<Item = (&str, ProfileFilter, AttributeSetting)> {
     let former = connection.former_profile_attribute.as_deref();
     let former = former.map(|former| (former, ProfileFilter::InFormerAttribute, AttributeSetting::Former));
-    let present = connection.profile_attribute.as_str();
-    std::iter::once((present, ProfileFilter::InCurrentAttribute, AttributeSetting::Current)).chain(former)
+    let current = connection.profile_attribute.as_str();
+    std::iter::once((current, ProfileFilter::InCurrentAttribute, AttributeSetting::Current)).chain(former)
 }
 
-fn looks_in(connection: &DomainConnection, attribute: &str) -> bool {
+fn reads_attribute(connection: &DomainConnection, attribute: &str) -> bool {
     let former = connection.former_profile_attribute.iter();
     former.chain([&connection.profile_attribute]).any(|name| name.eq_ignore_ascii_case(attribute))
 }
 
-async fn first_page(
+async fn count_first_page(
     ports: &Ports,
     connection: &DomainConnection,
-    listing: &UserFilter,
+    filter: &UserFilter,
 ) -> Result<usize, DirectoryError> {
     let directory = ports.directories.open(connection.id).await?;
-    let mut pages = directory.list(listing).await?;
-    while let Some(page) = pages.next().await? {
+    let mut pages = directory.list_users(filter).await?;
+    while let Some(page) = pages.next_page().await? {
         if !page.is_empty() {
             return Ok(page.len());
         }

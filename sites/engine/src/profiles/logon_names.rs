@@ -20,52 +20,52 @@ pub type NamesByHash = BTreeMap<KeyedHash, String>;
 #[async_trait]
 pub trait LogonNames: Send + Sync {
     /// The names of those of these users who are found soon.
-    async fn of(&self, users: BTreeSet<KeyedHash>) -> NamesByHash;
+    async fn resolve(&self, users: BTreeSet<KeyedHash>) -> NamesByHash;
 }
 
 /// The names of the census.
 pub struct CensusNames {
     ports: Ports,
     /// One census at a time.
-    turn: Arc<Semaphore>,
+    census_lock: Arc<Semaphore>,
 }
 
 impl CensusNames {
     #[must_use]
     pub fn new(ports: Ports) -> Self {
-        Self { ports, turn: Arc::new(Semaphore::new(1)) }
+        Self { ports, census_lock: Arc::new(Semaphore::new(1)) }
     }
 
-    async fn find(&self, users: BTreeSet<KeyedHash>, names: &mut NamesByHash) {
+    async fn collect_names(&self, users: BTreeSet<KeyedHash>, names: &mut NamesByHash) {
         let mut unknown = Vec::new();
         for user in users {
             match self.ports.history.user(user).await {
-                Ok(Some(counted)) => drop(names.insert(user, counted.name)),
+                Ok(Some(census_user)) => drop(names.insert(user, census_user.name)),
                 Ok(None) => unknown.push(user),
-                Err(why) => return tracing::debug!(%why, "records are sent without names"),
+                Err(error) => return tracing::debug!(why = %error, "records are sent without names"),
             }
         }
         if unknown.is_empty() {
             return;
         }
-        let Ok(turn) = Arc::clone(&self.turn).try_acquire_owned() else { return };
+        let Ok(permit) = Arc::clone(&self.census_lock).try_acquire_owned() else { return };
         let ports = self.ports.clone();
-        let (finds, mut found) = mpsc::unbounded_channel();
+        let (sender, mut receiver) = mpsc::unbounded_channel();
         tokio::spawn(async move {
-            let _turn = turn;
+            let _permit = permit;
             for user in unknown {
-                match census::name_of(&ports, user).await {
+                match census::find_logon_name(&ports, user).await {
                     // The caller may have stopped waiting.
-                    Ok(name) => drop(finds.send(name.map(|name| (user, name)))),
-                    Err(failure) => {
-                        tracing::warn!(code = %failure.code, "the census failed; records of new users are sent without names");
-                        drop(finds);
+                    Ok(name) => drop(sender.send(name.map(|name| (user, name)))),
+                    Err(error) => {
+                        tracing::warn!(code = %error.code, "the census failed; records of new users are sent without names");
+                        drop(sender);
                         return sleep(RETRY_DELAY).await;
                     }
                 }
             }
         });
-        while let Some(name) = found.recv().await {
+        while let Some(name) = receiver.recv().await {
             names.extend(name);
         }
     }
@@ -73,9 +73,9 @@ impl CensusNames {
 
 #[async_trait]
 impl LogonNames for CensusNames {
-    async fn of(&self, users: BTreeSet<KeyedHash>) -> NamesByHash {
+    async fn resolve(&self, users: BTreeSet<KeyedHash>) -> NamesByHash {
         let mut names = NamesByHash::new();
-        if timeout(LOOKUP_TIMEOUT, self.find(users, &mut names)).await.is_err() {
+        if timeout(LOOKUP_TIMEOUT, self.collect_names(users, &mut names)).await.is_err() {
             tracing::debug!("records are sent without the names that were not found in time");
         }
         names

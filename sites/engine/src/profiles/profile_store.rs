@@ -26,7 +26,7 @@ const FORMAT_VERSION: u8 = 2;
 pub struct RegisteredProfile {
     pub profile: QaProfile,
     /// The policy's requirements when the user registered.
-    pub made_under: RequirementsDigest,
+    pub requirements: RequirementsDigest,
 }
 
 impl RegisteredProfile {
@@ -37,7 +37,7 @@ impl RegisteredProfile {
 
     /// Whether the helpdesk demands new questions.
     pub fn is_outdated(&self) -> bool {
-        self.made_under == RequirementsDigest::OUTDATED
+        self.requirements == RequirementsDigest::OUTDATED
     }
 }
 
@@ -62,7 +62,7 @@ pub enum StoredProfile {
 
 impl StoredProfile {
     /// The valid profile. Anything else counts as no profile, except for administrators.
-    pub fn profile(self) -> Option<QaProfile> {
+    pub fn into_profile(self) -> Option<QaProfile> {
         match self {
             Self::Profile(registered) => Some(registered.profile),
             Self::Empty | Self::Rewritten(_) | Self::Foreign => None,
@@ -75,12 +75,12 @@ impl StoredProfile {
     }
 
     /// The private mail address in the valid profile.
-    pub fn private_address(self) -> Option<EmailAddress> {
-        self.profile()?.private_address
+    pub fn into_private_address(self) -> Option<EmailAddress> {
+        self.into_profile()?.private_address
     }
 }
 
-fn context(id: &[u8]) -> Vec<u8> {
+fn seal_context(id: &[u8]) -> Vec<u8> {
     [id, &[FORMAT_VERSION]].concat()
 }
 
@@ -89,15 +89,15 @@ pub(crate) fn seal_for(
     ports: &Ports,
     user: &UserRef,
     registered: RegisteredProfile,
-    held: &DirectoryProfile,
+    current: &DirectoryProfile,
 ) -> Result<ProfileValue, AppError> {
-    let state = ports.consensus.local();
+    let state = ports.consensus.local_state();
     let id = identity::user_id(&state, user);
     let is_default = state.default_owner() == Some(id.directory) && identity::owns_id(ports, user)?;
     if is_default || state.level() < FeatureLevel::NINTH {
-        seal(&*ports.vault, user.guid, registered, held)
+        seal(&*ports.vault, user.guid, registered, current)
     } else {
-        seal_bound(&*ports.vault, &id.to_bytes(), registered, held)
+        seal_bound(&*ports.vault, &id.to_bytes(), registered, current)
     }
 }
 
@@ -106,22 +106,22 @@ pub fn seal(
     vault: &dyn Vault,
     guid: ObjectGuid,
     registered: RegisteredProfile,
-    held: &DirectoryProfile,
+    current: &DirectoryProfile,
 ) -> Result<ProfileValue, AppError> {
-    seal_bound(vault, &guid.0, registered, held)
+    seal_bound(vault, &guid.0, registered, current)
 }
 
 fn seal_bound(
     vault: &dyn Vault,
     id: &[u8],
     registered: RegisteredProfile,
-    held: &DirectoryProfile,
+    current: &DirectoryProfile,
 ) -> Result<ProfileValue, AppError> {
-    let RegisteredProfile { profile, made_under } = registered;
-    let digest = made_under;
-    let inside = ProfilePayload { digest, stamp: held.stamp(), profile };
-    let clear = Zeroizing::new(serde_json::to_vec(&inside).map_err(AppError::internal)?);
-    let Sealed(sealed) = vault.seal(KeyPurpose::Profile, &context(id), &clear)?;
+    let RegisteredProfile { profile, requirements } = registered;
+    let digest = requirements;
+    let payload = ProfilePayload { digest, stamp: current.next_stamp(), profile };
+    let plaintext = Zeroizing::new(serde_json::to_vec(&payload).map_err(AppError::internal)?);
+    let Sealed(sealed) = vault.seal(KeyPurpose::Profile, &seal_context(id), &plaintext)?;
     Ok(ProfileValue {
         sealed: Blob::from([&[FORMAT_VERSION], sealed.as_bytes()].concat()),
         digest: Some(digest),
@@ -133,16 +133,16 @@ pub(crate) async fn write(
     _: &ChangePermit,
     directory: &dyn Directory,
     user: &UserRef,
-    held: &DirectoryProfile,
-    new: Option<&ProfileValue>,
+    current: &DirectoryProfile,
+    new_value: Option<&ProfileValue>,
 ) -> Result<(), DirectoryError> {
-    directory.write_profile(user, held, new).await
+    directory.write_profile(user, current, new_value).await
 }
 
 /// Whether a value is sealed under another generation of the realm's data key.
-pub fn is_older(value: &ProfileValue, sealing: Option<u32>) -> bool {
+pub fn needs_reseal(value: &ProfileValue, generation: Option<u32>) -> bool {
     let Some((_, sealed)) = value.sealed.as_bytes().split_first() else { return true };
-    Sealed(Blob::from(sealed)).generation() != sealing
+    Sealed(Blob::from(sealed)).generation() != generation
 }
 
 /// Reads a profile that the caller will not write. A note in the attribute counts as [`StoredProfile::Foreign`], so it blocks only questions.
@@ -153,23 +153,23 @@ pub async fn read(
 ) -> Result<StoredProfile, DirectoryError> {
     match directory.read_profile(user).await {
         Err(error) if error.reason == DirectoryErrorKind::ForeignValue => Ok(StoredProfile::Foreign),
-        held => Ok(open(ports, user, &held?)),
+        current => Ok(open(ports, user, &current?)),
     }
 }
 
 /// Opens the value of the attribute.
-pub fn open(ports: &Ports, user: &UserRef, held: &DirectoryProfile) -> StoredProfile {
-    let Some(value) = &held.value else { return StoredProfile::Empty };
+pub fn open(ports: &Ports, user: &UserRef, current: &DirectoryProfile) -> StoredProfile {
+    let Some(value) = &current.value else { return StoredProfile::Empty };
     let guid = user.guid;
-    let bare = opened(&*ports.vault, &guid.0, value);
+    let by_guid = open_payload(&*ports.vault, &guid.0, value);
     // A profile that is bound to the id alone may be a copy from the directory that owns the id.
-    let is_own = bare.is_none() || identity::owns_id(ports, user).unwrap_or(false);
-    let content = bare.or_else(|| {
-        let id = identity::user_id(&ports.consensus.local(), user);
-        opened(&*ports.vault, &id.to_bytes(), value)
+    let is_own = by_guid.is_none() || identity::owns_id(ports, user).unwrap_or(false);
+    let content = by_guid.or_else(|| {
+        let id = identity::user_id(&ports.consensus.local_state(), user);
+        open_payload(&*ports.vault, &id.to_bytes(), value)
     });
     let stored = content.map_or(StoredProfile::Foreign, |(registered, stamp)| {
-        if is_own && stamp.fits(&held.at) {
+        if is_own && stamp.matches(&current.read_from) {
             StoredProfile::Profile(registered)
         } else {
             StoredProfile::Rewritten(registered)
@@ -187,12 +187,16 @@ pub fn open(ports: &Ports, user: &UserRef, held: &DirectoryProfile) -> StoredPro
     stored
 }
 
-fn opened(vault: &dyn Vault, id: &[u8], value: &ProfileValue) -> Option<(RegisteredProfile, ProfileStamp)> {
+fn open_payload(
+    vault: &dyn Vault,
+    id: &[u8],
+    value: &ProfileValue,
+) -> Option<(RegisteredProfile, ProfileStamp)> {
     let (format, sealed) = value.sealed.as_bytes().split_first()?;
     if *format != FORMAT_VERSION {
         return None;
     }
-    let clear = vault.open(KeyPurpose::Profile, &context(id), &Sealed(Blob::from(sealed))).ok()?;
-    let ProfilePayload { digest, stamp, profile } = serde_json::from_slice(&clear).ok()?;
-    Some((RegisteredProfile { profile, made_under: digest }, stamp))
+    let plaintext = vault.open(KeyPurpose::Profile, &seal_context(id), &Sealed(Blob::from(sealed))).ok()?;
+    let ProfilePayload { digest, stamp, profile } = serde_json::from_slice(&plaintext).ok()?;
+    Some((RegisteredProfile { profile, requirements: digest }, stamp))
 }

@@ -11,7 +11,7 @@ mod unregister;
 
 pub use import::{AnswerHashing, ImportedProfile, import};
 pub use migrate::{RewriteHandling, migrate};
-pub use questions_only::{QuestionsOnlyProgress, questions_only};
+pub use questions_only::{QuestionsOnlyProgress, report_questions_only};
 pub use unregister::{RemovalSelection, unregister};
 
 use crate::error::AppError;
@@ -54,8 +54,8 @@ pub struct TaskContext {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct TaskProgress {
     /// The number of users, if it is known.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub of: Option<u64>,
+    #[serde(rename = "of", skip_serializing_if = "Option::is_none")]
+    pub total: Option<u64>,
     /// Users that were checked.
     pub seen: u64,
     /// Profiles that were changed, or would be in a dry run.
@@ -80,8 +80,8 @@ pub struct UserProblem {
 }
 
 impl UserProblem {
-    fn new(user: &str, code: ErrorCode, why: impl ToString) -> Self {
-        Self { user: user.to_owned(), code: code.as_str(), why: why.to_string() }
+    fn new(user: &str, code: ErrorCode, reason: impl ToString) -> Self {
+        Self { user: user.to_owned(), code: code.as_str(), why: reason.to_string() }
     }
 }
 
@@ -106,16 +106,17 @@ struct ProfileWrite {
     /// The logon name, for reports.
     name: String,
     /// The value that was read. The change fails if it is no longer there.
-    held: DirectoryProfile,
+    current: DirectoryProfile,
     next: Option<ProfileValue>,
 }
 
 impl ProfileWrite {
-    async fn carry_out(self, permit: &ChangePermit) -> Result<ProfileOutcome, ProfileTaskError> {
-        match profile_store::write(permit, &*self.directory, &self.user, &self.held, self.next.as_ref()).await
+    async fn execute(self, permit: &ChangePermit) -> Result<ProfileOutcome, ProfileTaskError> {
+        match profile_store::write(permit, &*self.directory, &self.user, &self.current, self.next.as_ref())
+            .await
         {
             Ok(()) => Ok(ProfileOutcome::Changed),
-            Err(error) => about(&self.name, error),
+            Err(error) => to_user_failure(&self.name, error),
         }
     }
 }
@@ -123,7 +124,7 @@ impl ProfileWrite {
 /// Receives the progress of a task. The task ends when the listener is gone.
 pub struct ProgressListener {
     progress: TaskProgress,
-    lines: mpsc::Sender<TaskProgress>,
+    sender: mpsc::Sender<TaskProgress>,
 }
 
 /// Why a task ended early.
@@ -141,11 +142,11 @@ impl<E: Into<AppError>> From<E> for ProfileTaskError {
 }
 
 impl ProgressListener {
-    pub fn new(lines: mpsc::Sender<TaskProgress>) -> Self {
-        Self { progress: TaskProgress::default(), lines }
+    pub fn new(sender: mpsc::Sender<TaskProgress>) -> Self {
+        Self { progress: TaskProgress::default(), sender }
     }
 
-    fn count(&mut self, outcome: ProfileOutcome) {
+    fn record(&mut self, outcome: ProfileOutcome) {
         self.progress.seen += 1;
         match outcome {
             ProfileOutcome::Changed => self.progress.changed += 1,
@@ -158,16 +159,16 @@ impl ProgressListener {
     }
 
     async fn report(&mut self) -> Result<(), ProfileTaskError> {
-        let line = self.progress.clone();
+        let progress = self.progress.clone();
         self.progress.problems.clear();
-        match timeout(LISTENER_TIMEOUT, self.lines.send(line)).await {
+        match timeout(LISTENER_TIMEOUT, self.sender.send(progress)).await {
             Ok(Ok(())) => Ok(()),
             _ => Err(ProfileTaskError::Disconnected),
         }
     }
 
     /// Sends the last report.
-    async fn end(mut self) -> Result<(), ProfileTaskError> {
+    async fn finish(mut self) -> Result<(), ProfileTaskError> {
         self.progress.done = true;
         self.report().await
     }
@@ -175,12 +176,12 @@ impl ProgressListener {
 
 impl TaskContext {
     fn permit(&self) -> Result<ChangePermit, AppError> {
-        ChangePermit::of_staff(&self.actor)
+        ChangePermit::for_staff(&self.actor)
     }
 
     async fn begin(&self, task: ProfileTask, note: &str) -> Result<(), ProfileTaskError> {
         if !self.dry_run {
-            self.ports.record(self.actor.clone(), AuditEvent::ProfilesBegun(task), None, note).await?;
+            self.ports.record_audit(self.actor.clone(), AuditEvent::ProfilesBegun(task), None, note).await?;
         }
         Ok(())
     }
@@ -191,14 +192,14 @@ impl TaskContext {
             let event = AuditEvent::ProfilesEnded { task, changed, failed };
             self.commit(event, None).await?;
         }
-        listener.end().await
+        listener.finish().await
     }
 
     /// Writes the audit record that has to exist before the answers of these users change.
-    async fn note(&self, task: ProfileTask, people: &[&UserRef]) -> Result<(), AppError> {
-        let people =
-            people.iter().map(|user| users::subject(&self.ports, user)).collect::<Result<Vec<_>, _>>()?;
-        self.commit(AuditEvent::ProfilesTaken { task, people }, None).await
+    async fn audit_batch(&self, task: ProfileTask, batch: &[&UserRef]) -> Result<(), AppError> {
+        let subjects =
+            batch.iter().map(|user| users::subject(&self.ports, user)).collect::<Result<Vec<_>, _>>()?;
+        self.commit(AuditEvent::ProfilesTaken { task, people: subjects }, None).await
     }
 
     async fn commit(&self, event: AuditEvent, subject: Option<KeyedHash>) -> Result<(), AppError> {
@@ -206,10 +207,10 @@ impl TaskContext {
     }
 
     /// One step of a task: it plans the changes for some users, records them in the audit, and makes them.
-    async fn step<T, F, Fut>(
+    async fn run_batch<T, F, Fut>(
         &self,
         task: ProfileTask,
-        people: Vec<T>,
+        batch: Vec<T>,
         listener: &mut ProgressListener,
         plan: F,
     ) -> Result<(), ProfileTaskError>
@@ -218,46 +219,46 @@ impl TaskContext {
         Fut: Future<Output = Result<ProfileAction, ProfileTaskError>>,
     {
         listener.report().await?;
-        let mut plans = stream::iter(people).map(plan).buffered(CONCURRENT_USERS);
+        let mut plans = stream::iter(batch).map(plan).buffered(CONCURRENT_USERS);
         let mut writes = Vec::new();
         while let Some(plan) = plans.next().await {
             match plan? {
-                ProfileAction::Done(outcome) => listener.count(outcome),
-                ProfileAction::Write(_) if self.dry_run => listener.count(ProfileOutcome::Changed),
+                ProfileAction::Done(outcome) => listener.record(outcome),
+                ProfileAction::Write(_) if self.dry_run => listener.record(ProfileOutcome::Changed),
                 ProfileAction::Write(write) => writes.push(write),
             }
         }
         if !writes.is_empty() {
-            let people: Vec<&UserRef> = writes.iter().map(|write| &write.user).collect();
-            self.note(task, &people).await?;
+            let batch: Vec<&UserRef> = writes.iter().map(|write| &write.user).collect();
+            self.audit_batch(task, &batch).await?;
         }
         let permit = self.permit()?;
         let mut outcomes =
-            stream::iter(writes).map(|write| write.carry_out(&permit)).buffered(CONCURRENT_USERS);
+            stream::iter(writes).map(|write| write.execute(&permit)).buffered(CONCURRENT_USERS);
         while let Some(outcome) = outcomes.next().await {
-            listener.count(outcome?);
+            listener.record(outcome?);
         }
         Ok(())
     }
 
     /// Runs `act` for each user of a list.
-    async fn go_over<F, Fut>(
+    async fn for_each_user<F, Fut>(
         &self,
         directory: &dyn Directory,
-        listing: &UserFilter,
+        filter: &UserFilter,
         listener: &mut ProgressListener,
-        act: F,
+        action: F,
     ) -> Result<(), ProfileTaskError>
     where
         F: Fn(ListedUser) -> Fut,
         Fut: Future<Output = Result<ProfileOutcome, ProfileTaskError>>,
     {
-        let mut pages = directory.list(listing).await?;
-        while let Some(page) = pages.next().await? {
-            for people in steps(page) {
-                let mut outcomes = stream::iter(people).map(&act).buffer_unordered(CONCURRENT_USERS);
+        let mut pages = directory.list_users(filter).await?;
+        while let Some(page) = pages.next_page().await? {
+            for batch in batches(page) {
+                let mut outcomes = stream::iter(batch).map(&action).buffer_unordered(CONCURRENT_USERS);
                 while let Some(outcome) = outcomes.next().await {
-                    listener.count(outcome?);
+                    listener.record(outcome?);
                 }
                 listener.report().await?;
             }
@@ -267,24 +268,24 @@ impl TaskContext {
 }
 
 /// Splits users into steps.
-fn steps<T>(people: Vec<T>) -> impl Iterator<Item = Vec<T>> {
-    let mut people = people.into_iter();
+fn batches<T>(items: Vec<T>) -> impl Iterator<Item = Vec<T>> {
+    let mut items = items.into_iter();
     std::iter::from_fn(move || {
-        let step: Vec<T> = people.by_ref().take(BATCH_SIZE).collect();
-        (!step.is_empty()).then_some(step)
+        let batch: Vec<T> = items.by_ref().take(BATCH_SIZE).collect();
+        (!batch.is_empty()).then_some(batch)
     })
 }
 
 /// Counts the users of a list. It reports after each page, since a long list takes time and the listener would give up.
-async fn count(
+async fn count_users(
     directory: &dyn Directory,
-    listing: &UserFilter,
+    filter: &UserFilter,
     listener: &mut ProgressListener,
 ) -> Result<u64, ProfileTaskError> {
     listener.report().await?;
-    let mut pages = directory.list(listing).await?;
+    let mut pages = directory.list_users(filter).await?;
     let mut users = 0;
-    while let Some(page) = pages.next().await? {
+    while let Some(page) = pages.next_page().await? {
         users += page.len() as u64;
         listener.report().await?;
     }
@@ -292,7 +293,7 @@ async fn count(
 }
 
 /// The result for an error that affects only this user. Any other error ends the task.
-fn about(user: &str, error: DirectoryError) -> Result<ProfileOutcome, ProfileTaskError> {
+fn to_user_failure(user: &str, error: DirectoryError) -> Result<ProfileOutcome, ProfileTaskError> {
     match error.reason {
         DirectoryErrorKind::AccessDenied
         | DirectoryErrorKind::Changed
@@ -308,6 +309,6 @@ fn about(user: &str, error: DirectoryError) -> Result<ProfileOutcome, ProfileTas
 }
 
 /// The logon name in the form `ALIAS\account`.
-fn name_of(connection: &DomainConnection, account: &str) -> String {
+fn logon_name(connection: &DomainConnection, account: &str) -> String {
     format!("{}\\{account}", connection.alias)
 }

@@ -37,13 +37,15 @@ pub struct UserRegistration {
 
 impl<'c> ResetProofs<'c> {
     /// For counts, in which questions that users are moving away from do not count.
-    pub fn of(config: &'c RealmConfig, policy: &'c ManagementPolicy) -> Self {
-        Self::at(config, policy, Timestamp(u64::MAX))
+    pub fn new(config: &'c RealmConfig, policy: &'c ManagementPolicy) -> Self {
+        Self::at_time(config, policy, Timestamp(u64::MAX))
     }
 
-    pub(super) fn at(config: &'c RealmConfig, policy: &'c ManagementPolicy, now: Timestamp) -> Self {
-        let forgot = policy.workflow(WorkflowKind::ForgotPassword);
-        let mut steps = forgot.map(|workflow| config.activities(policy, workflow, now)).unwrap_or_default();
+    pub(super) fn at_time(config: &'c RealmConfig, policy: &'c ManagementPolicy, now: Timestamp) -> Self {
+        let reset_workflow = policy.workflow(WorkflowKind::ForgotPassword);
+        let mut steps = reset_workflow
+            .map(|workflow| config.expand_activities(policy, workflow, now))
+            .unwrap_or_default();
         steps.retain(Activity::authenticates);
         Self { config, policy, steps, factors: None }
     }
@@ -58,7 +60,8 @@ impl<'c> ResetProofs<'c> {
         self.factors = Some(factors);
         for step in &mut self.steps {
             if let Activity::AuthenticationMethods(choice) = step
-                && let Some(needs) = standing::privileged_needs(ports, self.config, user, choice).await?
+                && let Some(needs) =
+                    standing::privileged_requirement(ports, self.config, user, choice).await?
             {
                 (choice.needs, choice.questions_suffice) = (needs, false);
             }
@@ -66,12 +69,12 @@ impl<'c> ResetProofs<'c> {
         Ok(self)
     }
 
-    pub fn are_same(&self, other: &ResetProofs<'_>) -> bool {
+    pub fn has_same_steps(&self, other: &ResetProofs<'_>) -> bool {
         self.steps == other.steps
     }
 
     pub(super) fn presumes_factor(&self, state: &RealmState, subject: KeyedHash) -> bool {
-        factor_status::is_any_presumed_held(state, &self.config.general.factors, subject, self.policy)
+        factor_status::is_any_presumed_available(state, &self.config.general.factors, subject, self.policy)
     }
 
     fn ever_had_factor(&self, state: &RealmState, subject: KeyedHash) -> bool {
@@ -82,7 +85,7 @@ impl<'c> ResetProofs<'c> {
     }
 
     /// A user with neither a registration nor a factor never counts, although a code by email might reach them.
-    pub fn are_passed_by(&self, state: &RealmState, user: UserRegistration) -> bool {
+    pub fn is_satisfied_by(&self, state: &RealmState, user: UserRegistration) -> bool {
         (user.is_registered || self.presumes_factor(state, user.subject))
             && self.usable_methods(state, user, |_| true).is_some()
     }
@@ -92,18 +95,25 @@ impl<'c> ResetProofs<'c> {
         &self,
         state: &RealmState,
         user: UserRegistration,
-        gets_email: impl Fn(CodeAddress) -> bool,
+        receives_email: impl Fn(CodeAddress) -> bool,
     ) -> Option<Vec<ListedMethod>> {
-        let has = |factor: &Factor| match &self.factors {
-            Some(status) => status.held().contains(factor),
-            None => {
-                factor_status::is_presumed_held(state, &self.config.general.factors, user.subject, factor)
-            }
+        let has_factor = |factor: &Factor| match &self.factors {
+            Some(status) => status.factors().contains(factor),
+            None => factor_status::is_presumed_available(
+                state,
+                &self.config.general.factors,
+                user.subject,
+                factor,
+            ),
         };
-        let held = |method: &AuthenticationMethod| match method {
+        let if_available = |method: &AuthenticationMethod| match method {
             AuthenticationMethod::Questions(_) => user.has_answers.then_some(ListedMethod::Questions),
-            AuthenticationMethod::Factor(factor) => has(factor).then(|| ListedMethod::Factor(factor.clone())),
-            AuthenticationMethod::MailCode(code) => gets_email(code.to).then_some(ListedMethod::EmailCode),
+            AuthenticationMethod::Factor(factor) => {
+                has_factor(factor).then(|| ListedMethod::Factor(factor.clone()))
+            }
+            AuthenticationMethod::MailCode(code) => {
+                receives_email(code.to).then_some(ListedMethod::EmailCode)
+            }
             AuthenticationMethod::Password(_) => None,
         };
         let mut usable = Vec::new();
@@ -112,11 +122,12 @@ impl<'c> ResetProofs<'c> {
                 Activity::AuthenticationMethods(choice) => {
                     let has_faded = choice.questions_fade && self.ever_had_factor(state, user.subject);
                     let (strengths, methods): (Vec<_>, Vec<_>) = (choice.offered.iter())
-                        .filter_map(|method| Some((method.strength(), held(method)?)))
+                        .filter_map(|method| Some((method.strength(), if_available(method)?)))
                         .filter(|(_, method)| !(has_faded && *method == ListedMethod::Questions))
                         .unzip();
-                    let suffice = choice.questions_suffice && methods.contains(&ListedMethod::Questions);
-                    if !suffice && choice.needs.missing(&strengths) > 0 {
+                    let questions_suffice =
+                        choice.questions_suffice && methods.contains(&ListedMethod::Questions);
+                    if !questions_suffice && choice.needs.missing_count(&strengths) > 0 {
                         return None;
                     }
                     usable.extend(methods);
@@ -125,10 +136,10 @@ impl<'c> ResetProofs<'c> {
                     usable.push(user.has_answers.then_some(ListedMethod::Questions)?)
                 }
                 Activity::AuthenticateWithMailCode(code) => {
-                    usable.push(gets_email(code.to).then_some(ListedMethod::EmailCode)?)
+                    usable.push(receives_email(code.to).then_some(ListedMethod::EmailCode)?)
                 }
                 Activity::AuthenticateWithFactor(proof) => {
-                    usable.push(held(&AuthenticationMethod::Factor(proof.factor.clone()))?)
+                    usable.push(if_available(&AuthenticationMethod::Factor(proof.factor.clone()))?)
                 }
                 _ => {}
             }

@@ -59,7 +59,7 @@ impl From<ResetObstacle> for ResetVerdict {
 
 impl ResetVerdict {
     /// Checks what *Forgot My Password* checks, apart from scripts. What the user cannot change by registering comes first.
-    pub async fn of(
+    pub async fn evaluate(
         ports: &Ports,
         state: &RealmState,
         policy: &ManagementPolicy,
@@ -69,19 +69,26 @@ impl ResetVerdict {
         let config = state.config().ok_or(Rejection::NoRealm)?;
         let now = ports.now();
         let subject = users::subject(ports, &record.user)?;
-        let Some(forgot) = policy.workflow(WorkflowKind::ForgotPassword) else {
+        let Some(reset_workflow) = policy.workflow(WorkflowKind::ForgotPassword) else {
             return Ok(ResetObstacle::NotOffered.into());
         };
-        let enables = forgot.activities.iter().any(|step| matches!(step, Activity::EnableAccount(_)));
+        let enables_account =
+            reset_workflow.activities.iter().any(|step| matches!(step, Activity::EnableAccount(_)));
         let is_locked = state.user_counter(subject, now).is_some_and(|counter| {
-            counter.imposed_lock(now).is_some()
-                || (counter.locked_at(now).is_some() && !policy.safeguards.separate_counters)
+            counter.admin_lock_end(now).is_some()
+                || (counter.lock_end(now).is_some() && !policy.safeguards.separate_counters)
         });
-        let obstacle = if record.status.disabled && !enables {
+        let obstacle = if record.status.disabled && !enables_account {
             Some(ResetObstacle::Disabled)
         } else if !directory.may_change_password(&record.user).await? {
             Some(ResetObstacle::PasswordManaged)
-        } else if notify::required(config, policy, forgot.notices.unwrap_or(policy.notices), record).is_err()
+        } else if notify::ensure_notifiable(
+            config,
+            policy,
+            reset_workflow.notices.unwrap_or(policy.notices),
+            record,
+        )
+        .is_err()
         {
             Some(ResetObstacle::NoNotification)
         } else {
@@ -92,9 +99,9 @@ impl ResetVerdict {
         }
 
         let has_answers = matches!(stored, StoredProfile::Profile(registered) if registered.has_questions());
-        let is_registered = has_answers || user_methods::has_any(state, subject);
-        let gets_email = |to| {
-            (to != CodeAddress::Private && notify::address(record).is_some())
+        let is_registered = has_answers || user_methods::has_usable_credential(state, subject);
+        let receives_email = |to| {
+            (to != CodeAddress::Private && notify::email_address(record).is_some())
                 || (to != CodeAddress::Directory && stored.has_private_address())
         };
         let owner = FactorOwner { ports, user: Some(&record.user), subject };
@@ -102,15 +109,15 @@ impl ResetVerdict {
         let needs_passcode = factors == FactorStatus::Lost;
         let obstacle =
             if is_registered { ResetObstacle::TooFewMethods } else { ResetObstacle::NotRegistered };
-        let proofs = ResetProofs::at(config, policy, now).for_user(ports, &record.user, factors).await?;
+        let proofs = ResetProofs::at_time(config, policy, now).for_user(ports, &record.user, factors).await?;
         Ok(
             match proofs.usable_methods(
                 state,
                 UserRegistration { subject, is_registered, has_answers },
-                gets_email,
+                receives_email,
             ) {
                 Some(methods) => {
-                    Self { can_reset: true, obstacle: None, text: can_reset_with(config, &methods) }
+                    Self { can_reset: true, obstacle: None, text: describe_methods(config, &methods) }
                 }
                 None if needs_passcode => {
                     Self { text: MessageKey("verdict-needs-passcode").into(), ..Self::from(obstacle) }
@@ -121,7 +128,7 @@ impl ResetVerdict {
     }
 }
 
-fn can_reset_with(config: &RealmConfig, methods: &[ListedMethod]) -> Message {
+fn describe_methods(config: &RealmConfig, methods: &[ListedMethod]) -> Message {
     let name = |method: &ListedMethod| -> Message {
         match method {
             ListedMethod::Questions => MessageKey("with-questions").into(),
@@ -129,7 +136,7 @@ fn can_reset_with(config: &RealmConfig, methods: &[ListedMethod]) -> Message {
             ListedMethod::Factor(Factor::App) => MessageKey("with-app").into(),
             ListedMethod::Factor(Factor::Passkey) => MessageKey("with-passkey").into(),
             ListedMethod::Factor(Factor::RecoveryCode) => MessageKey("with-recovery-code").into(),
-            ListedMethod::Factor(outside) => config.general.factors.label(outside).into(),
+            ListedMethod::Factor(external) => config.general.factors.label(external).into(),
         }
     };
     let list = methods

@@ -45,7 +45,7 @@ pub struct UserCount {
     people: Vec<PendingUser>,
     /// The users since the last report, for a census.
     #[serde(skip)]
-    found: Vec<CensusUser>,
+    census_users: Vec<CensusUser>,
     /// Whether the count is finished.
     pub done: bool,
 }
@@ -111,7 +111,7 @@ struct UserStatus {
 }
 
 impl UserStatus {
-    fn must(self) -> Option<RequiredAction> {
+    fn required_action(self) -> Option<RequiredAction> {
         match self {
             Self { can_reset: false, .. } => Some(RequiredAction::Register),
             Self { must_update: true, .. } => Some(RequiredAction::Update),
@@ -120,7 +120,7 @@ impl UserStatus {
     }
 
     fn registration(self) -> CensusRegistration {
-        match self.must() {
+        match self.required_action() {
             Some(RequiredAction::Register) => CensusRegistration::Missing,
             Some(RequiredAction::Update) => CensusRegistration::Outdated,
             None => CensusRegistration::Current,
@@ -138,91 +138,94 @@ pub struct SkippedDomain {
 }
 
 /// Counts the users of one policy within a time limit. Returns what was counted until then, if anything.
-pub async fn within(
+pub async fn count_with_timeout(
     limit: Duration,
     ports: &Ports,
     config: &RealmConfig,
-    only: PolicyId,
+    policy_id: PolicyId,
 ) -> Result<Option<UserCount>, AppError> {
     let mut last = None;
     match timeout(
         limit,
-        gather(ports, config, Some(only), UserListMode::None, |counted| last = Some(counted)),
+        count_with_callback(ports, config, Some(policy_id), UserListMode::None, |counts| last = Some(counts)),
     )
     .await
     {
-        Ok(Err(why)) => Err(why),
+        Ok(Err(error)) => Err(error),
         Ok(Ok(())) | Err(_) => Ok(last),
     }
 }
 
 /// How many users can reset their password under a configuration. None if not all could be counted in time.
-pub async fn who_can_reset(limit: Duration, ports: &Ports, config: &RealmConfig) -> Option<u64> {
+pub async fn count_able_to_reset(limit: Duration, ports: &Ports, config: &RealmConfig) -> Option<u64> {
     let mut last = None;
-    timeout(limit, gather(ports, config, None, UserListMode::None, |counted| last = Some(counted)))
-        .await
-        .ok()?
-        .ok()?;
-    let offers_reset = |counted: &&PolicyCount| {
-        config
-            .policy(counted.id)
-            .is_some_and(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some())
+    timeout(
+        limit,
+        count_with_callback(ports, config, None, UserListMode::None, |counts| last = Some(counts)),
+    )
+    .await
+    .ok()?
+    .ok()?;
+    let offers_reset = |counts: &&PolicyCount| {
+        config.policy(counts.id).is_some_and(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some())
     };
     let count = last.filter(|count| count.done && count.left_out.is_empty())?;
-    Some(count.policies.iter().filter(offers_reset).map(|counted| counted.can_reset).sum())
+    Some(count.policies.iter().filter(offers_reset).map(|counts| counts.can_reset).sum())
 }
 
 /// Counts the users of all policies, however long that takes. Also returns each user of the domains that answered to the end.
-pub async fn with_users(
+pub async fn take_census(
     ports: &Ports,
     config: &RealmConfig,
 ) -> Result<(UserCount, Vec<CensusUser>), AppError> {
     let mut last = None;
     let mut users = BTreeMap::new();
-    let began = ports.now();
-    let take = |mut counted: UserCount| {
+    let started_at = ports.now();
+    let on_progress = |mut counts: UserCount| {
         // A user whom several connections show comes again if an earlier policy serves them there.
-        users.extend(counted.found.drain(..).map(|user| (user.subject, CensusUser { seen: began, ..user })));
-        last = Some(counted);
+        users.extend(
+            counts.census_users.drain(..).map(|user| (user.subject, CensusUser { seen: started_at, ..user })),
+        );
+        last = Some(counts);
     };
-    gather(ports, config, None, UserListMode::All, take).await?;
-    let counted = last.ok_or_else(|| AppError::internal("a count of users ended without a result"))?;
-    let is_whole = |user: &CensusUser| {
+    count_with_callback(ports, config, None, UserListMode::All, on_progress).await?;
+    let counts = last.ok_or_else(|| AppError::internal("a count of users ended without a result"))?;
+    let is_complete = |user: &CensusUser| {
         let alias = config.connection(user.connection).map(|connection| &connection.alias);
-        counted.left_out.iter().all(|out| Some(&out.domain) != alias)
+        counts.left_out.iter().all(|skipped| Some(&skipped.domain) != alias)
     };
-    let users = users.into_values().filter(is_whole).collect();
-    Ok((counted, users))
+    let users = users.into_values().filter(is_complete).collect();
+    Ok((counts, users))
 }
 
 /// Counts, and passes each report to `take`.
-async fn gather(
+async fn count_with_callback(
     ports: &Ports,
     config: &RealmConfig,
-    only: Option<PolicyId>,
-    naming: UserListMode,
-    mut take: impl FnMut(UserCount),
+    policy_id: Option<PolicyId>,
+    list_mode: UserListMode,
+    mut on_progress: impl FnMut(UserCount),
 ) -> Result<(), AppError> {
-    let (line, mut told) = mpsc::channel(1);
-    let work = async move { count(ports, config, only, naming, &line).await };
+    let (sender, mut receiver) = mpsc::channel(1);
+    let work = async move { count_users(ports, config, policy_id, list_mode, &sender).await };
     let listen = async {
-        while let Some(counted) = told.recv().await {
-            take(counted);
+        while let Some(counts) = receiver.recv().await {
+            on_progress(counts);
         }
     };
     match join(work, listen).await {
-        (Err(ProfileTaskError::Failed(why)), ()) => Err(why),
+        (Err(ProfileTaskError::Failed(error)), ()) => Err(error),
         _ => Ok(()),
     }
 }
 
 /// Counts the users of all policies, or only in the domains of one. It reports after each page of a list.
-pub async fn count(
+pub async fn count_users(
     ports: &Ports,
     config: &RealmConfig,
-    only: Option<PolicyId>,
-    naming: UserListMode,
-    line: &mpsc::Sender<UserCount>,
+    policy_id: Option<PolicyId>,
+    list_mode: UserListMode,
+    sender: &mpsc::Sender<UserCount>,
 ) -> Result<(), ProfileTaskError> {
     let blank = |policy: &ManagementPolicy| PolicyCount {
         id: policy.id,
@@ -239,256 +242,267 @@ pub async fn count(
     let policies = config.policies.iter().map(blank).collect();
     let left_out = Vec::new();
     let people = Vec::new();
-    let found = Vec::new();
-    let mut counted = UserCount { users: 0, unserved: 0, policies, left_out, people, found, done: false };
-    let is_meant = |policy: &&ManagementPolicy| only.is_none_or(|only| policy.id == only);
-    let named = connections_of(config.policies.iter());
-    let meant = connections_of(config.policies.iter().filter(is_meant));
+    let census_users = Vec::new();
+    let mut counts =
+        UserCount { users: 0, unserved: 0, policies, left_out, people, census_users, done: false };
+    let is_selected = |policy: &&ManagementPolicy| policy_id.is_none_or(|policy_id| policy.id == policy_id);
+    let referenced = scope_connections(config.policies.iter());
+    let selected = scope_connections(config.policies.iter().filter(is_selected));
     // An earlier policy may serve the same users through another connection. Then they count for that policy.
-    let may_show_them = |connection: &DomainConnection| {
-        let mut meant = config.connections.iter().filter(|one| meant.contains(&one.id));
-        meant.any(|one| one.id == connection.id || one.may_share_users(connection))
+    let may_overlap = |connection: &DomainConnection| {
+        let mut selected = config.connections.iter().filter(|candidate| selected.contains(&candidate.id));
+        selected.any(|candidate| candidate.id == connection.id || candidate.may_share_users(connection))
     };
-    let is_wanted =
-        |connection: &&DomainConnection| named.contains(&connection.id) && may_show_them(connection);
-    let connections: Vec<_> = config.connections.iter().filter(is_wanted).collect();
+    let is_relevant =
+        |connection: &&DomainConnection| referenced.contains(&connection.id) && may_overlap(connection);
+    let connections: Vec<_> = config.connections.iter().filter(is_relevant).collect();
     let mut is_any_counted = connections.is_empty();
     let mut failure = None;
-    let mut tally = CountedUserMap::over(&connections);
+    let mut tally = CountedUserMap::for_connections(&connections);
     for connection in connections {
-        match count_in(&mut counted, &mut tally, ports, config, connection, naming, line).await {
+        match count_connection(&mut counts, &mut tally, ports, config, connection, list_mode, sender).await {
             Ok(()) => is_any_counted = true,
             Err(ProfileTaskError::Disconnected) => return Err(ProfileTaskError::Disconnected),
-            Err(ProfileTaskError::Failed(why)) => {
+            Err(ProfileTaskError::Failed(error)) => {
                 let domain = connection.alias.clone();
-                let code = why.code.as_str();
-                counted.left_out.push(SkippedDomain { domain, code, why: said(&why) });
-                failure = failure.or(Some(why));
+                let code = error.code.as_str();
+                counts.left_out.push(SkippedDomain { domain, code, why: error_text(&error) });
+                failure = failure.or(Some(error));
             }
         }
     }
     match failure {
-        Some(why) if !is_any_counted => Err(ProfileTaskError::Failed(why)),
+        Some(error) if !is_any_counted => Err(ProfileTaskError::Failed(error)),
         _ => {
-            counted.done = true;
-            send_count(line, &counted).await
+            counts.done = true;
+            send_count(sender, &counts).await
         }
     }
 }
 
 /// The connections that policies name.
-fn connections_of<'c>(policies: impl Iterator<Item = &'c ManagementPolicy>) -> BTreeSet<ConnectionId> {
+fn scope_connections<'c>(policies: impl Iterator<Item = &'c ManagementPolicy>) -> BTreeSet<ConnectionId> {
     policies.flat_map(|policy| &policy.scope).map(|scope| scope.connection).collect()
 }
 
 /// The text of a failure for administrators.
-fn said(failure: &AppError) -> String {
-    failure.cause.clone().unwrap_or_else(|| failure.what().to_string())
+fn error_text(error: &AppError) -> String {
+    error.cause.clone().unwrap_or_else(|| error.user_message().to_string())
 }
 
-async fn send_count(line: &mpsc::Sender<UserCount>, counted: &UserCount) -> Result<(), ProfileTaskError> {
-    line.send(counted.clone()).await.map_err(|_| ProfileTaskError::Disconnected)
+async fn send_count(sender: &mpsc::Sender<UserCount>, counts: &UserCount) -> Result<(), ProfileTaskError> {
+    sender.send(counts.clone()).await.map_err(|_| ProfileTaskError::Disconnected)
 }
 
 /// The policy and status under which each user was counted. Only needed if several connections may show the same users.
 struct CountedUserMap(Option<HashMap<UserId, (Option<usize>, UserStatus)>>);
 
 impl CountedUserMap {
-    fn over(connections: &[&DomainConnection]) -> Self {
+    fn for_connections(connections: &[&DomainConnection]) -> Self {
         let mut pairs = connections
             .iter()
             .enumerate()
-            .flat_map(|(place, one)| connections.iter().skip(place + 1).map(move |other| (one, other)));
-        Self(pairs.any(|(one, other)| one.may_share_users(other)).then(HashMap::new))
+            .flat_map(|(index, first)| connections.iter().skip(index + 1).map(move |second| (first, second)));
+        Self(pairs.any(|(first, second)| first.may_share_users(second)).then(HashMap::new))
     }
 
     /// Counts a user once, for the first policy that serves them through any connection. Returns whether they count for the policy in
     /// this place now.
-    fn count(
+    fn record(
         &mut self,
-        counted: &mut UserCount,
+        counts: &mut UserCount,
         id: UserId,
-        place: Option<usize>,
+        index: Option<usize>,
         status: UserStatus,
     ) -> bool {
         if let Some(seen) = &mut self.0 {
             let before = seen.get(&id).copied();
-            let is_earlier = |(before, _): (Option<usize>, UserStatus)| match (place, before) {
-                (Some(place), Some(before)) => place < before,
-                (place, before) => place.is_some() && before.is_none(),
+            let is_earlier = |(before, _): (Option<usize>, UserStatus)| match (index, before) {
+                (Some(index), Some(before)) => index < before,
+                (index, before) => index.is_some() && before.is_none(),
             };
             match before {
                 Some(before) if !is_earlier(before) => return false,
-                Some((place, status)) => counted.add(place, status, |number, by| *number -= by),
+                Some((index, status)) => counts.adjust(index, status, |number, amount| *number -= amount),
                 None => {}
             }
-            seen.insert(id, (place, status));
+            seen.insert(id, (index, status));
         }
-        counted.add(place, status, |number, by| *number += by);
+        counts.adjust(index, status, |number, amount| *number += amount);
         true
     }
 }
 
 impl UserCount {
-    fn add(&mut self, place: Option<usize>, status: UserStatus, add: impl Fn(&mut u64, u64)) {
-        add(&mut self.users, 1);
-        match place {
-            Some(place) => {
-                if let Some(policy) = self.policies.get_mut(place) {
-                    add(&mut policy.users, 1);
-                    add(&mut policy.registered, u64::from(status.registered));
-                    add(&mut policy.can_reset, u64::from(status.can_reset));
-                    add(&mut policy.profile_only, u64::from(status.profile_only));
-                    add(&mut policy.with_profile, u64::from(status.has_profile));
-                    add(&mut policy.must_update, u64::from(status.must_update));
-                    add(&mut policy.locked, u64::from(status.locked));
+    fn adjust(&mut self, index: Option<usize>, status: UserStatus, apply: impl Fn(&mut u64, u64)) {
+        apply(&mut self.users, 1);
+        match index {
+            Some(index) => {
+                if let Some(policy) = self.policies.get_mut(index) {
+                    apply(&mut policy.users, 1);
+                    apply(&mut policy.registered, u64::from(status.registered));
+                    apply(&mut policy.can_reset, u64::from(status.can_reset));
+                    apply(&mut policy.profile_only, u64::from(status.profile_only));
+                    apply(&mut policy.with_profile, u64::from(status.has_profile));
+                    apply(&mut policy.must_update, u64::from(status.must_update));
+                    apply(&mut policy.locked, u64::from(status.locked));
                 }
             }
-            None => add(&mut self.unserved, 1),
+            None => apply(&mut self.unserved, 1),
         }
     }
 }
 
-async fn count_in(
-    counted: &mut UserCount,
+async fn count_connection(
+    counts: &mut UserCount,
     tally: &mut CountedUserMap,
     ports: &Ports,
     config: &RealmConfig,
     connection: &DomainConnection,
-    naming: UserListMode,
-    line: &mpsc::Sender<UserCount>,
+    list_mode: UserListMode,
+    sender: &mpsc::Sender<UserCount>,
 ) -> Result<(), ProfileTaskError> {
     let directory = ports.directories.open(connection.id).await?;
     let directory = directory.as_ref();
     let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
     let scopes: Vec<_> = scopes.filter(|scope| scope.connection == connection.id).collect();
     // A census also needs each user's password policy, if one of them ends passwords.
-    let has_ages = naming == UserListMode::All && age::possible_ends(config, ports.now()).next().is_some();
-    let of_passwords = || config.password_scopes(connection.id).filter(|_| has_ages).map(|(_, scope)| scope);
+    let has_ages =
+        list_mode == UserListMode::All && age::possible_expiries(config, ports.now()).next().is_some();
+    let password_scopes =
+        || config.password_scopes(connection.id).filter(|_| has_ages).map(|(_, scope)| scope);
     // Only a delegated policy treats staff differently.
     let has_delegated = config.policies.iter().any(|policy| config.is_delegated(policy.id));
     let staff = if has_delegated { standing::staff_groups(config) } else { Vec::new() };
     let local_staff: Vec<_> =
         staff.iter().filter(|role| role.connection == connection.id).map(|role| &role.group).collect();
     let groups = scopes.iter().flat_map(|scope| scope.groups()).chain(local_staff.iter().copied());
-    let groups: BTreeSet<_> = groups.chain(of_passwords().flat_map(|scope| &scope.groups)).collect();
+    let groups: BTreeSet<_> = groups.chain(password_scopes().flat_map(|scope| &scope.groups)).collect();
     let ous = scopes.iter().flat_map(|scope| scope.ous());
-    let ous: BTreeSet<_> = ous.chain(of_passwords().flat_map(|scope| &scope.ous)).collect();
-    let named: BTreeSet<_> = groups.union(&ous).copied().collect();
-    let gone = directory.missing(&named.into_iter().cloned().collect::<Vec<_>>()).await?;
-    note_gone(counted, config, connection.id, &gone);
+    let ous: BTreeSet<_> = ous.chain(password_scopes().flat_map(|scope| &scope.ous)).collect();
+    let referenced: BTreeSet<_> = groups.union(&ous).copied().collect();
+    let missing = directory.find_missing(&referenced.into_iter().cloned().collect::<Vec<_>>()).await?;
+    record_missing(counts, config, connection.id, &missing);
     let mut members: BTreeMap<&DistinguishedName, HashSet<ObjectGuid>> = BTreeMap::new();
-    for group in groups.into_iter().filter(|group| !gone.contains(group)) {
-        let listing = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
-        members.insert(group, identities(directory, &listing, line, counted).await?);
+    for group in groups.into_iter().filter(|group| !missing.contains(group)) {
+        let filter = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
+        members.insert(group, list_guids(directory, &filter, sender, counts).await?);
     }
-    let having = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
-    let registered = identities(directory, &having, line, counted).await?;
+    let with_profile = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
+    let registered = list_guids(directory, &with_profile, sender, counts).await?;
     let requirements: Vec<_> =
-        config.policies.iter().map(|policy| RequirementsDigest::of(&policy.qa)).collect();
+        config.policies.iter().map(|policy| RequirementsDigest::from_policy(&policy.qa)).collect();
     let mut outdated: BTreeMap<RequirementsDigest, HashSet<ObjectGuid>> = BTreeMap::new();
     for requirements in &requirements {
         if !outdated.contains_key(requirements) {
             let profile = ProfileFilter::DigestOtherThan(*requirements);
-            let listing = UserFilter { profile, ..UserFilter::default() };
-            outdated.insert(*requirements, identities(directory, &listing, line, counted).await?);
+            let filter = UserFilter { profile, ..UserFilter::default() };
+            outdated.insert(*requirements, list_guids(directory, &filter, sender, counts).await?);
         }
     }
-    let outdated_for = |place: usize| requirements.get(place).and_then(|one| outdated.get(one));
-    let state = ports.consensus.local();
+    let outdated_for = |index: usize| requirements.get(index).and_then(|digest| outdated.get(digest));
+    let state = ports.consensus.local_state();
     let now = ports.now();
-    let proofs: Vec<_> = config.policies.iter().map(|policy| ResetProofs::of(config, policy)).collect();
+    let proofs: Vec<_> = config.policies.iter().map(|policy| ResetProofs::new(config, policy)).collect();
 
-    let mut pages =
-        directory.list(&UserFilter { expiry: naming == UserListMode::All, ..UserFilter::default() }).await?;
-    while let Some(page) = pages.next().await? {
+    let mut pages = directory
+        .list_users(&UserFilter { with_expiry: list_mode == UserListMode::All, ..UserFilter::default() })
+        .await?;
+    while let Some(page) = pages.next_page().await? {
         for listed in page {
             let guid = listed.user.guid;
-            let holding = members.iter().filter(|(_, members)| members.contains(&guid));
-            let lies_in = ous.iter().filter(|ou| listed.dn.is_within(ou));
-            let to = holding.map(|(group, _)| *group).chain(lies_in.copied()).cloned().collect();
-            let belonging = ScopeMemberships { to, gone: gone.clone(), ..ScopeMemberships::default() };
-            let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&belonging);
+            let user_groups = members.iter().filter(|(_, members)| members.contains(&guid));
+            let user_ous = ous.iter().filter(|ou| listed.dn.is_within(ou));
+            let member_of = user_groups.map(|(group, _)| *group).chain(user_ous.copied()).cloned().collect();
+            let membership =
+                ScopeMemberships { member_of, not_found: missing.clone(), ..ScopeMemberships::default() };
+            let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&membership);
             let subject = users::subject(ports, &listed.user)?;
-            let is_staff = belonging.to.iter().any(|group| local_staff.contains(&group))
+            let is_staff = membership.member_of.iter().any(|group| local_staff.contains(&group))
                 || state.claimed_groups(subject, now).iter().any(|group| standing::is_among(group, &staff));
-            let place =
+            let index =
                 standing::find_policy_index(config, is_staff, |policy| policy.scope.iter().any(serves));
-            let policy = place.and_then(|place| config.policies.get(place));
+            let policy = index.and_then(|index| config.policies.get(index));
             // A list does not show private addresses.
             let has_enough =
-                policy.is_some_and(|policy| user_methods::are_enough(policy, &state, subject, false));
+                policy.is_some_and(|policy| user_methods::has_enough_methods(policy, &state, subject, false));
             let has_profile = registered.contains(&guid);
             let answers_count =
-                policy.is_none_or(|policy| user_methods::answers_count(policy, &state, subject));
+                policy.is_none_or(|policy| user_methods::are_answers_sufficient(policy, &state, subject));
             let is_registered = (has_profile && answers_count) || has_enough;
             let user = UserRegistration { subject, is_registered, has_answers: has_profile };
-            let reset = place.and_then(|index| proofs.get(index));
+            let reset = index.and_then(|index| proofs.get(index));
             let status = UserStatus {
                 registered: is_registered,
-                can_reset: reset.map_or(is_registered, |proofs| proofs.are_passed_by(&state, user)),
+                can_reset: reset.map_or(is_registered, |proofs| proofs.is_satisfied_by(&state, user)),
                 has_profile,
                 profile_only: has_profile
                     && reset.is_some_and(|proofs| !proofs.presumes_factor(&state, subject)),
                 must_update: !has_enough
                     && answers_count
-                    && place.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
-                locked: state.any_lock(subject, now).is_some(),
+                    && index.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
+                locked: state.latest_lock_end(subject, now).is_some(),
             };
-            let counts = tally.count(counted, config.user_id(&listed.user), place, status);
+            let is_counted = tally.record(counts, config.user_id(&listed.user), index, status);
             let name = || format!("{}\\{}", connection.alias, listed.account);
-            if naming == UserListMode::All && counts {
-                counted.found.push(CensusUser {
+            if list_mode == UserListMode::All && is_counted {
+                counts.census_users.push(CensusUser {
                     subject,
                     connection: connection.id,
                     name: name(),
                     unit: listed.dn.parent(),
                     policy: policy.map(|policy| policy.id),
                     registration: status.registration(),
-                    password_expires: age::end_of_listed(ports, config, &listed, subject, &belonging.to),
+                    password_expires: age::listed_user_expiry(
+                        ports,
+                        config,
+                        &listed,
+                        subject,
+                        &membership.member_of,
+                    ),
                     seen: now,
                 });
             }
-            if naming == UserListMode::Pending
-                && counts
+            if list_mode == UserListMode::Pending
+                && is_counted
                 && let Some(policy) = policy
-                && let Some(must) = status.must()
+                && let Some(action) = status.required_action()
             {
-                counted.people.push(PendingUser { user: name(), policy: policy.id, must });
+                counts.people.push(PendingUser { user: name(), policy: policy.id, must: action });
             }
         }
-        send_count(line, counted).await?;
-        counted.people.clear();
-        counted.found.clear();
+        send_count(sender, counts).await?;
+        counts.people.clear();
+        counts.census_users.clear();
     }
     Ok(())
 }
 
 /// Notes missing groups and OUs with their policies. They do not stop the count.
-fn note_gone(
-    counted: &mut UserCount,
+fn record_missing(
+    counts: &mut UserCount,
     config: &RealmConfig,
     connection: ConnectionId,
-    gone: &[DistinguishedName],
+    missing: &[DistinguishedName],
 ) {
-    for (policy, of_it) in config.policies.iter().zip(&mut counted.policies) {
+    for (policy, policy_count) in config.policies.iter().zip(&mut counts.policies) {
         let scopes = policy.scope.iter().filter(|scope| scope.connection == connection);
-        let named = scopes.flat_map(|scope| scope.groups().chain(scope.ous()));
-        of_it.gone.extend(named.filter(|name| gone.contains(name)).cloned());
+        let referenced = scopes.flat_map(|scope| scope.groups().chain(scope.ous()));
+        policy_count.gone.extend(referenced.filter(|name| missing.contains(name)).cloned());
     }
 }
 
-async fn identities(
+async fn list_guids(
     directory: &dyn Directory,
-    listing: &UserFilter,
-    line: &mpsc::Sender<UserCount>,
-    counted: &UserCount,
+    filter: &UserFilter,
+    sender: &mpsc::Sender<UserCount>,
+    counts: &UserCount,
 ) -> Result<HashSet<ObjectGuid>, ProfileTaskError> {
-    let mut pages = directory.list(listing).await?;
+    let mut pages = directory.list_users(filter).await?;
     let mut found = HashSet::new();
-    while let Some(page) = pages.next().await? {
+    while let Some(page) = pages.next_page().await? {
         found.extend(page.into_iter().map(|listed| listed.user.guid));
-        send_count(line, counted).await?;
+        send_count(sender, counts).await?;
     }
     Ok(found)
 }

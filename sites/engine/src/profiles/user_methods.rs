@@ -30,43 +30,44 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use serde::Serialize;
 
 /// Whether a user has a credential that can still prove who they are.
-pub fn has_any(state: &RealmState, subject: KeyedHash) -> bool {
+pub fn has_usable_credential(state: &RealmState, subject: KeyedHash) -> bool {
     state.credentials(subject).any(Credential::is_usable)
 }
 
 /// Whether a user who is not privileged could pass a list. The realm cannot know who holds a token, a number in the directory or a
 /// mailbox, so these count for everybody.
-fn pass_list(list: &MethodList, state: &RealmState, subject: KeyedHash, has_answers: bool) -> bool {
+fn can_pass_list(list: &MethodList, state: &RealmState, subject: KeyedHash, has_answers: bool) -> bool {
     let Some(config) = state.config() else { return false };
-    let holds = |method: &&ListedMethod| match method {
+    let is_available = |method: &&ListedMethod| match method {
         ListedMethod::Questions => has_answers,
         ListedMethod::EmailCode => true,
         ListedMethod::Factor(factor) => {
-            factor_status::is_presumed_held(state, &config.general.factors, subject, factor)
+            factor_status::is_presumed_available(state, &config.general.factors, subject, factor)
         }
     };
-    let held = list.offered.iter().filter(holds).map(|method| method.with_settings().strength());
-    list.needs.missing(&held.collect::<Vec<_>>()) == 0
+    let strengths =
+        list.offered.iter().filter(is_available).map(|method| method.to_authentication_method().strength());
+    list.needs.missing_count(&strengths.collect::<Vec<_>>()) == 0
 }
 
 /// Whether answers to security questions make a user registered, with whatever else they have.
-pub fn answers_count(policy: &ManagementPolicy, state: &RealmState, subject: KeyedHash) -> bool {
+pub fn are_answers_sufficient(policy: &ManagementPolicy, state: &RealmState, subject: KeyedHash) -> bool {
     policy
         .methods
         .as_ref()
-        .is_none_or(|list| list.offers_questions() && pass_list(list, state, subject, true))
+        .is_none_or(|list| list.offers_questions() && can_pass_list(list, state, subject, true))
 }
 
 /// Whether a user counts as registered without security questions: they can pass the policy's list of methods. Without a list they
 /// have a credential, and the policy's *Register* would let them finish with what they have.
-pub fn are_enough(
+pub fn has_enough_methods(
     policy: &ManagementPolicy,
     state: &RealmState,
     subject: KeyedHash,
     has_private_address: bool,
 ) -> bool {
     if let Some(list) = &policy.methods {
-        return pass_list(list, state, subject, false);
+        return can_pass_list(list, state, subject, false);
     }
     let activities =
         policy.workflow(WorkflowKind::Register).into_iter().flat_map(|workflow| &workflow.activities);
@@ -75,11 +76,11 @@ pub fn are_enough(
         match activity {
             Activity::EditProfile(_) => return false,
             Activity::RegisterMethods(settings) => {
-                let kinds = settings.offered.iter().filter_map(|what| what.credential());
-                let kinds = kinds.filter(|kind| credentials::has(state, subject, *kind)).count();
+                let kinds = settings.offered.iter().filter_map(|method| method.credential_kind());
+                let kinds = kinds.filter(|kind| credentials::has_usable(state, subject, *kind)).count();
                 let address =
                     has_private_address && settings.offered.contains(&RegistrableMethod::PrivateAddress);
-                if kinds + usize::from(address) < settings.least.into() {
+                if kinds + usize::from(address) < settings.min_count.into() {
                     return false;
                 }
                 is_enough |= kinds > 0;
@@ -131,8 +132,12 @@ struct UserCredentials {
     credentials: Vec<CredentialSummary>,
 }
 
-async fn find(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<UserCredentials, AppError> {
-    let missing = |why: &'static str| Err(AppError::new(ErrorCode::NotFound).saying(why));
+async fn find_user(
+    ports: &Ports,
+    config: &RealmConfig,
+    name: &LoginName,
+) -> Result<UserCredentials, AppError> {
+    let missing = |reason: &'static str| Err(AppError::new(ErrorCode::NotFound).with_message(reason));
     let matches = match users::find(ports, config, name).await? {
         UserMatch::One(matches) => matches,
         UserMatch::NotFound => return missing("No user has this name."),
@@ -144,13 +149,13 @@ async fn find(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<U
     let alias = config.connection(record.user.connection).map_or("", |connection| connection.alias.as_str());
     let name = format!("{alias}\\{}", record.account);
     let subject = users::subject(ports, matches.user())?;
-    let credentials = credentials::list(ports, &*ports.current().await?, subject);
+    let credentials = credentials::list(ports, &*ports.current_state().await?, subject);
     Ok(UserCredentials { matches, name, subject, credentials })
 }
 
 pub async fn list(ports: &Ports, name: &LoginName) -> Result<UserMethods, AppError> {
     let UserCredentials { name, credentials, .. } =
-        find(ports, &*ports.current_config().await?, name).await?;
+        find_user(ports, &*ports.current_config().await?, name).await?;
     Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
 }
 
@@ -159,21 +164,28 @@ pub async fn remove(
     ports: &Ports,
     actor: &Actor,
     name: &LoginName,
-    which: CredentialSelection,
+    selection: CredentialSelection,
 ) -> Result<UserMethods, AppError> {
     let config = ports.current_config().await?;
-    let UserCredentials { matches, name, subject, mut credentials } = find(ports, &config, name).await?;
-    credentials
-        .retain(|listed| [CredentialSelection::All, CredentialSelection::One(listed.id)].contains(&which));
-    if credentials.is_empty() && which != CredentialSelection::All {
-        let why = "This user has no method with this id. List their methods again.";
-        return Err(AppError::new(ErrorCode::NotFound).saying(why));
+    let UserCredentials { matches, name, subject, mut credentials } = find_user(ports, &config, name).await?;
+    credentials.retain(|credential| {
+        [CredentialSelection::All, CredentialSelection::One(credential.id)].contains(&selection)
+    });
+    if credentials.is_empty() && selection != CredentialSelection::All {
+        let reason = "This user has no method with this id. List their methods again.";
+        return Err(AppError::new(ErrorCode::NotFound).with_message(reason));
     }
-    let policy = users::likely(&config, &matches).await?;
+    let policy = users::find_likely_policy(&config, &matches).await?;
     let owner = CredentialOwner { user: &matches.first.record.user, subject, policy, language: None };
-    for listed in &credentials {
-        credential_changes::remove_and_notify(ports, &ChangePermit::of_staff(actor)?, &owner, listed, &name)
-            .await?;
+    for credential in &credentials {
+        credential_changes::remove_and_notify(
+            ports,
+            &ChangePermit::for_staff(actor)?,
+            &owner,
+            credential,
+            &name,
+        )
+        .await?;
     }
     Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
 }
@@ -191,26 +203,27 @@ pub async fn assign_passcode(
     ports: &Ports,
     actor: &Actor,
     name: &LoginName,
-    life: Span,
+    lifetime: Span,
 ) -> Result<UserPasscode, AppError> {
     let config = ports.current_config().await?;
-    let UserCredentials { matches, name, subject, .. } = find(ports, &config, name).await?;
+    let UserCredentials { matches, name, subject, .. } = find_user(ports, &config, name).await?;
     if *actor == Actor::Administrator(subject) {
         return Err(AppError::bad_input(
             "This is your own account. Ask another administrator, or use passquorum methods passcode.",
         ));
     }
     let assessment = standing::assess(&config, &matches).await?;
-    let serving = assessment.serving()?.map(|serving| (serving.policy, serving.matched));
+    let serving = assessment.serving_policy()?.map(|serving| (serving.policy, serving.matched));
     let record = &serving.map_or(&matches.first, |(_, matched)| matched).record;
-    let enrols = ports.is_at(FeatureLevel::EIGHTH) && !assessment.standing.second_factors(&config).is_empty();
+    let can_enrol =
+        ports.has_level(FeatureLevel::EIGHTH) && !assessment.standing.second_factors(&config).is_empty();
     let is_excluded =
         assessment.decisions.iter().any(|decision| matches!(decision.scope, ScopeDecision::Protected(_)));
-    let why_unusable = match serving {
+    let refusal = match serving {
         _ if assessment.standing.is_access_account() => {
             Some("This is an access account, which no policy serves.")
         }
-        _ if enrols => None,
+        _ if can_enrol => None,
         None if is_excluded => Some(
             "This is a protected account, and its policy excludes those (exclude_protected). Set its password in the directory, or add one of its groups to that policy's exceptions (protected_groups).",
         ),
@@ -221,25 +234,33 @@ pub async fn assign_passcode(
             "Staff and protected accounts cannot register in a policy that has administrators of its own. Let a policy that requires a factor serve this user.",
         ),
         None => Some("No policy serves this user. Add them to one that has the workflow I Have a Passcode."),
-        Some((policy, _)) if !policy.takes_passcodes() => {
+        Some((policy, _)) if !policy.accepts_passcodes() => {
             Some("No workflow of this user's policy takes a passcode. Turn on I Have a Passcode there.")
         }
         Some(_) => None,
     };
-    if let Some(why) = why_unusable {
-        return Err(AppError::bad_input(why));
+    if let Some(reason) = refusal {
+        return Err(AppError::bad_input(reason));
     }
     let passcode =
         NewPasscode::generate(ports, PasscodeSource::Administrator, subject, PasscodeText::DEFAULT_LENGTH)?;
-    let until = ports.now().plus(life);
-    let action = passcode.assignment(ports, record, life);
-    ports.commit_with(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
+    let until = ports.now().plus(lifetime);
+    let action = passcode.to_action(ports, record, lifetime);
+    ports.commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
     let task = "Administrator: assign passcode";
     if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {
-        notify::helped(ports, actor.clone(), policy, record, subject, task, EmailTemplate::PasscodeAssigned)
-            .await;
+        notify::report_helpdesk_task(
+            ports,
+            actor.clone(),
+            policy,
+            record,
+            subject,
+            task,
+            EmailTemplate::PasscodeAssigned,
+        )
+        .await;
     }
-    Ok(UserPasscode { user: name, passcode: passcode.text.grouped().to_string(), until })
+    Ok(UserPasscode { user: name, passcode: passcode.text.format_grouped().to_string(), until })
 }
 
 /// Withdraws a passcode, and returns the credentials that the user has. Fails if they have no passcode.
@@ -249,9 +270,9 @@ pub async fn withdraw_passcode(
     name: &LoginName,
 ) -> Result<UserMethods, AppError> {
     let UserCredentials { name, subject, credentials, .. } =
-        find(ports, &*ports.current_config().await?, name).await?;
+        find_user(ports, &*ports.current_config().await?, name).await?;
     if !passcodes::withdraw(ports, actor, subject, &name).await? {
-        return Err(AppError::new(ErrorCode::NotFound).saying("This user has no passcode."));
+        return Err(AppError::new(ErrorCode::NotFound).with_message("This user has no passcode."));
     }
     Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
 }

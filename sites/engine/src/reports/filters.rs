@@ -23,7 +23,7 @@ pub struct ReportFilters {
     /// The alias or the id of a domain connection.
     pub domain: String,
     /// The distinguished name of an OU.
-    pub unit: String,
+    pub ou: String,
     pub action: String,
 }
 
@@ -33,80 +33,87 @@ pub struct FilterError {
 }
 
 impl FilterError {
-    pub fn new(field: &'static str, label: &str, why: impl Display) -> Self {
-        Self { field, message: format!("{label}: {why}.") }
+    pub fn new(field: &'static str, label: &str, reason: impl Display) -> Self {
+        Self { field, message: format!("{label}: {reason}.") }
     }
 }
 
 impl ReportFilters {
-    pub fn query(
+    pub fn to_query(
         &self,
         kind: ReportKind,
         config: &RealmConfig,
         now: Timestamp,
     ) -> Result<ReportQuery, FilterError> {
         let day = |field, label, text: &str| {
-            given(text).map(str::parse::<Day>).transpose().map_err(|why| FilterError::new(field, label, why))
+            non_empty(text)
+                .map(str::parse::<Day>)
+                .transpose()
+                .map_err(|reason| FilterError::new(field, label, reason))
         };
         let first = day("from", "From", &self.from)?;
         let last = day("to", "To", &self.to)?;
-        let today = Calendar::of(config).day(now);
-        let mut query = ReportQuery::around(kind, today, DEFAULT_PERIOD_DAYS);
-        let usual = query.period;
+        let today = Calendar::from_config(config).day(now);
+        let mut query = ReportQuery::for_days(kind, today, DEFAULT_PERIOD_DAYS);
+        let default = query.period;
         let length = i64::from(DEFAULT_PERIOD_DAYS) - 1;
         // A date that is given alone moves the other end, unless the report begins today and can go on doing so.
-        let moved = last.filter(|last| usual.first < today || *last < today).map(|last| last.plus(-length));
-        query.period.first = first.or(moved.filter(|first| *first < usual.first)).unwrap_or(usual.first);
-        let moved = first.filter(|first| *first > usual.last).map(|first| first.plus(length));
-        query.period.last = last.or(moved).unwrap_or(usual.last);
+        let shifted =
+            last.filter(|last| default.first < today || *last < today).map(|last| last.plus(-length));
+        query.period.first =
+            first.or(shifted.filter(|first| *first < default.first)).unwrap_or(default.first);
+        let shifted = first.filter(|first| *first > default.last).map(|first| first.plus(length));
+        query.period.last = last.or(shifted).unwrap_or(default.last);
         if query.period.last < query.period.first {
             let message = "The period ends before it begins. Change one of its dates.".to_owned();
             return Err(FilterError { field: "to", message });
         }
-        if given(&self.action).is_some() && !kind.has_actions() {
+        if non_empty(&self.action).is_some() && !kind.has_actions() {
             return Err(FilterError::new("action", "Action", "this report has no filter by action"));
         }
-        let unit = given(&self.unit).map(DistinguishedName::parse).transpose();
-        let policies = config.policies.iter().map(|one| (one.name.as_str(), one.id.to_string(), one.id));
-        let domains = config.user_connections().map(|one| (one.alias.as_str(), one.id.to_string(), one.id));
-        let actions = ActionFilter::ALL.into_iter().map(|one| (one.name, one.label.to_owned(), one));
+        let ou = non_empty(&self.ou).map(DistinguishedName::parse).transpose();
+        let policies = config.policies.iter().map(|item| (item.name.as_str(), item.id.to_string(), item.id));
+        let domains =
+            config.user_connections().map(|item| (item.alias.as_str(), item.id.to_string(), item.id));
+        let actions = ActionFilter::ALL.into_iter().map(|item| (item.name, item.label.to_owned(), item));
         Ok(ReportQuery {
-            policy: chosen(&self.policy, policies)
-                .map_err(|why| FilterError::new("policy", "Policy", why))?,
-            connection: chosen(&self.domain, domains)
-                .map_err(|why| FilterError::new("domain", "Domain", why))?,
-            action: chosen(&self.action, actions).map_err(|why| FilterError::new("action", "Action", why))?,
-            unit: unit.map_err(|why| FilterError::new("unit", "OU", why))?,
+            policy: find_option(&self.policy, policies)
+                .map_err(|reason| FilterError::new("policy", "Policy", reason))?,
+            connection: find_option(&self.domain, domains)
+                .map_err(|reason| FilterError::new("domain", "Domain", reason))?,
+            action: find_option(&self.action, actions)
+                .map_err(|reason| FilterError::new("action", "Action", reason))?,
+            ou: ou.map_err(|reason| FilterError::new("unit", "OU", reason))?,
             ..query
         })
     }
 }
 
-fn given(text: &str) -> Option<&str> {
+fn non_empty(text: &str) -> Option<&str> {
     Some(text.trim()).filter(|text| !text.is_empty())
 }
 
 /// The option that a text names by its name or its other spelling.
-pub fn chosen<'a, T: Copy>(
+pub fn find_option<'a, T: Copy>(
     text: &str,
     options: impl Iterator<Item = (&'a str, String, T)>,
 ) -> Result<Option<T>, String> {
-    let Some(text) = given(text) else { return Ok(None) };
+    let Some(text) = non_empty(text) else { return Ok(None) };
     let options: Vec<_> = options.collect();
     let spellings: Vec<_> =
         options.iter().flat_map(|(name, other, option)| [(*name, *option), (other, *option)]).collect();
     let names = || options.iter().map(|(name, ..)| *name).collect::<Vec<_>>().join(", ");
-    let found = passquorum_text::named(&spellings, |(spelling, _)| spelling, text);
+    let found = passquorum_text::find_by_name(&spellings, |(spelling, _)| spelling, text);
     found.map(|(_, option)| Some(*option)).ok_or_else(|| format!("use one of {}", names()))
 }
 
 /// The user with this name. The census still knows users who have left.
-pub async fn user_named(
+pub async fn find_user(
     ports: &Ports,
     config: &RealmConfig,
-    typed: &str,
+    input: &str,
 ) -> Result<Result<KeyedHash, FilterError>, AppError> {
-    let found = match LoginName::parse(typed) {
+    let found = match LoginName::parse(input) {
         Ok(name) => users::find(ports, config, &name).await?,
         Err(_) => UserMatch::NotFound,
     };
@@ -114,11 +121,11 @@ pub async fn user_named(
         UserMatch::One(matches) => vec![users::subject(ports, matches.user())?],
         UserMatch::Ambiguous => Vec::new(),
         UserMatch::NotFound => {
-            let is_meant = |name: &str| passquorum_text::same(name, typed);
+            let is_match = |name: &str| passquorum_text::eq_folded(name, input);
             let users = ports.history.users().await?.into_iter();
-            let named = users
-                .filter(|user| is_meant(&user.name) || user.name.rsplit('\\').next().is_some_and(is_meant));
-            named.map(|user| user.subject).collect()
+            let matching = users
+                .filter(|user| is_match(&user.name) || user.name.rsplit('\\').next().is_some_and(is_match));
+            matching.map(|user| user.subject).collect()
         }
     };
     Ok(match subjects.as_slice() {

@@ -12,14 +12,14 @@ use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::Arc;
 
 impl RunContext<'_> {
-    pub async fn directory(&self, user: &UserRef) -> Result<Arc<dyn Directory>, AppError> {
+    pub async fn open_directory(&self, user: &UserRef) -> Result<Arc<dyn Directory>, AppError> {
         Ok(self.app.ports.directories.open(user.connection).await?)
     }
 
     /// What a new password depends on. A request reads it once, before it changes anything.
     pub(crate) async fn password_owner(&self) -> Result<&PasswordOwner, AppError> {
-        let user = self.known_user()?;
-        let read = async || Ok(self.directory(user).await?.password_owner(user).await?);
+        let user = self.require_user()?;
+        let read = async || Ok(self.open_directory(user).await?.password_owner(user).await?);
         self.password_owner.get_or_try_init(read).await
     }
 
@@ -32,35 +32,40 @@ impl RunContext<'_> {
     async fn read_standing(&self) -> Result<UserStanding, AppError> {
         let ports = &self.app.ports;
         let policy = self.policy()?.id;
-        let user = self.known_user()?;
+        let user = self.require_user()?;
         let was_ordinary =
             matches!(self.progress.subject, RunSubject::User { basis: Some(basis), .. } if basis.is_ordinary);
-        let record = self.account().await?;
-        if let Some(matches) = users::matches_with(ports, self.config(), user, Some(&record)).await? {
+        let record = self.read_account().await?;
+        if let Some(matches) = users::find_by_ref_cached(ports, self.config(), user, Some(&record)).await? {
             let assessment = standing::assess(self.config(), &matches).await?;
-            if assessment.serving()?.is_some_and(|serving| serving.policy.id == policy)
+            if assessment.serving_policy()?.is_some_and(|serving| serving.policy.id == policy)
                 && !(was_ordinary && assessment.standing.is_privileged())
                 && users::subject(ports, user)? == self.subject()
             {
                 return Ok(assessment.standing);
             }
         }
-        let note = format!("{}: the user's standing or policy changed during the task", self.note());
+        let note = format!("{}: the user's standing or policy changed during the task", self.audit_note());
         ports
-            .record(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), Some(self.subject()), &note)
+            .record_audit(
+                Actor::Anonymous,
+                AuditEvent::NotServed(Site::SelfService),
+                Some(self.subject()),
+                &note,
+            )
             .await?;
         if self.progress.link.is_some() {
-            return Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("link-void")));
+            return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("link-void")));
         }
-        Err(AppError::new(ErrorCode::SessionExpired).saying(MessageKey("task-standing-changed")))
+        Err(AppError::new(ErrorCode::SessionExpired).with_message(MessageKey("task-standing-changed")))
     }
 
     /// The account before the present step has acted.
-    pub(crate) async fn account(&self) -> Result<UserRecord, AppError> {
+    pub(crate) async fn read_account(&self) -> Result<UserRecord, AppError> {
         if self.activity().is_some_and(proof_basis::sets_password) {
             return Ok(self.password_owner().await?.record.clone());
         }
-        let user = self.known_user()?;
-        Ok(self.directory(user).await?.read(user).await?)
+        let user = self.require_user()?;
+        Ok(self.open_directory(user).await?.read_user(user).await?)
     }
 }

@@ -8,17 +8,18 @@ use passquorum_domain::types::time::Timestamp;
 /// The first step stands for the link, so the run begins at the second.
 pub(crate) const START_INDEX: usize = 1;
 
-pub(super) fn steps(config: &RealmConfig, policy: &ManagementPolicy, now: Timestamp) -> Vec<Activity> {
-    let reset = ResetPassword { unlock: true, must_change: false, offline: false, around: None };
-    let register =
-        policy.workflow(WorkflowKind::Register).map(|workflow| config.activities(policy, workflow, now));
-    let is_done = |step: &Activity| {
+pub(super) fn plan_steps(config: &RealmConfig, policy: &ManagementPolicy, now: Timestamp) -> Vec<Activity> {
+    let reset = ResetPassword { unlock: true, must_change: false, offline: false, hooks: None };
+    let register = policy
+        .workflow(WorkflowKind::Register)
+        .map(|workflow| config.expand_activities(policy, workflow, now));
+    let is_redundant = |step: &Activity| {
         use Activity::{Captcha, ChangePassword, ResetPassword, RestartOnError};
         step.authenticates()
             || matches!(step, Captcha(_) | ChangePassword(_) | ResetPassword(_) | RestartOnError(_))
     };
     [Activity::AuthenticateWithPasscode(PasscodeAuthentication {}), Activity::ResetPassword(reset)]
         .into_iter()
-        .chain(register.iter().flat_map(|steps| steps.iter()).filter(|step| !is_done(step)).cloned())
+        .chain(register.iter().flat_map(|steps| steps.iter()).filter(|step| !is_redundant(step)).cloned())
         .collect()
 }

@@ -3,7 +3,7 @@
 //!
 //! Invariant: the added password step is one that the user could reach with their new answers alone, or with the policy's list of methods.
 
-use super::plan;
+use super::plan::plan_steps;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{
@@ -14,27 +14,27 @@ use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeSet;
 
 /// The steps of a workflow, in a realm at this feature level.
-pub(crate) fn steps(
+pub(crate) fn plan_after_passcode(
     config: &RealmConfig,
     policy: &ManagementPolicy,
     workflow: &Workflow,
     level: FeatureLevel,
     now: Timestamp,
 ) -> Vec<Activity> {
-    let mut steps = plan(&config.activities(policy, workflow, now));
+    let mut steps = plan_steps(&config.expand_activities(policy, workflow, now));
     // Nodes of the previous release do not know the added step.
     if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::SEVENTH {
-        steps.extend(new_password(policy, &workflow.activities));
+        steps.extend(new_password_step(policy, &workflow.activities));
     }
     // It comes last, so that a run keeps its position when the level rises.
     if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::NINTH {
-        steps.extend(missing_factor(policy, workflow));
+        steps.extend(missing_factor_step(policy, workflow));
     }
     steps
 }
 
 /// The step that registers a factor, if the workflow has none. A user who has lost their factors can register nowhere else.
-fn missing_factor(policy: &ManagementPolicy, workflow: &Workflow) -> Option<Activity> {
+fn missing_factor_step(policy: &ManagementPolicy, workflow: &Workflow) -> Option<Activity> {
     let takes_passcode =
         workflow.activities.iter().any(|step| matches!(step, Activity::AuthenticateWithPasscode(_)));
     if policy.methods.is_some() || !takes_passcode || !registrable_factors(workflow).is_empty() {
@@ -46,7 +46,11 @@ fn missing_factor(policy: &ManagementPolicy, workflow: &Workflow) -> Option<Acti
         .flat_map(registrable_factors)
         .collect();
     let goal = RegistrationGoal::MissingFactor;
-    (!offered.is_empty()).then_some(Activity::RegisterMethods(RegisterMethods { offered, least: 0, goal }))
+    (!offered.is_empty()).then_some(Activity::RegisterMethods(RegisterMethods {
+        offered,
+        min_count: 0,
+        goal,
+    }))
 }
 
 fn registrable_factors(workflow: &Workflow) -> Vec<RegistrableMethod> {
@@ -54,24 +58,24 @@ fn registrable_factors(workflow: &Workflow) -> Vec<RegistrableMethod> {
         Activity::RegisterMethods(settings) => Some(&settings.offered),
         _ => None,
     });
-    offers.flatten().copied().filter(|method| method.credential().is_some()).collect()
+    offers.flatten().copied().filter(|method| method.credential_kind().is_some()).collect()
 }
 
 /// The step that sets a new password, if what the user has just registered would allow it, and the workflow has no such step itself.
-fn new_password(policy: &ManagementPolicy, before: &[Activity]) -> Option<Activity> {
-    let has_answers = before
+fn new_password_step(policy: &ManagementPolicy, earlier: &[Activity]) -> Option<Activity> {
+    let has_answers = earlier
         .iter()
         .any(|step| matches!(step, Activity::EditProfile(EditProfile { only_when_out_of_date: false, .. })));
-    let has_methods = before.iter().any(|step| matches!(step, Activity::RegisterPolicyMethods(_)));
-    let sets =
+    let has_methods = earlier.iter().any(|step| matches!(step, Activity::RegisterPolicyMethods(_)));
+    let sets_password =
         |activity: &&Activity| matches!(activity, Activity::ResetPassword(_) | Activity::ChangePassword(_));
-    if !(has_answers || has_methods) || before.iter().any(|activity| sets(&activity)) {
+    if !(has_answers || has_methods) || earlier.iter().any(|activity| sets_password(&activity)) {
         return None;
     }
     let is_passable = |step: &Activity| match step {
         Activity::AuthenticateWithPolicyMethods(_) => has_methods,
         _ => step.traits().passable_with_answers_only && (has_answers || !step.authenticates()),
     };
-    let forgot = &policy.workflow(WorkflowKind::ForgotPassword)?.activities;
-    forgot.iter().all(is_passable).then(|| forgot.iter().find(sets).cloned()).flatten()
+    let reset_steps = &policy.workflow(WorkflowKind::ForgotPassword)?.activities;
+    reset_steps.iter().all(is_passable).then(|| reset_steps.iter().find(sets_password).cloned()).flatten()
 }

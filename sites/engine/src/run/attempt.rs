@@ -8,21 +8,21 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 
 /// Counts an attempt with the typed values, against the address and the user. A repetition of the same form, at any node, is the same
 /// attempt and reveals nothing new.
-pub async fn count_typed<'t>(
+pub async fn count_attempt<'t>(
     context: &RunContext<'_>,
     method: Option<GuessableMethod>,
-    typed: impl IntoIterator<Item = &'t str>,
+    inputs: impl IntoIterator<Item = &'t str>,
 ) -> Result<CountedAttempt, AppError> {
     let app = context.app;
     let claimant = context.claimant();
     let ports = &app.ports;
     // In the previous release all forms of a step have the same id.
-    let names = if ports.consensus.local().level() < FeatureLevel::SEVENTH {
-        AttemptIds::fresh(ports)
+    let ids = if ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
+        AttemptIds::random(ports)
     } else {
-        context.progress.attempt(ports, typed)?
+        context.progress.attempt_ids(ports, inputs)?
     };
-    let source = limits::count_source(ports, context.origin).await?.in_dialogue(claimant.dialogue);
+    let source = limits::count_source(ports, context.origin).await?.with_dialogue_step(claimant.dialogue);
     context.policy()?;
     let attempt = UncountedAttempt {
         app,
@@ -30,9 +30,9 @@ pub async fn count_typed<'t>(
         claimant,
         method,
         operator: None,
-        note: &context.note(),
+        note: &context.audit_note(),
     };
-    attempt.count(names, Some(source)).await
+    attempt.count(ids, Some(source)).await
 }
 
 impl RunContext<'_> {
@@ -41,14 +41,14 @@ impl RunContext<'_> {
             subject: self.subject(),
             counter: self.subject(),
             policy: Some(self.progress.policy),
-            place: AttemptOrigin::SelfService,
+            origin: AttemptOrigin::SelfService,
             dialogue: self.progress.run,
             browser: self.browser,
         }
     }
 
     /// Whether messages count against an allowance that no stranger can use up.
-    pub(crate) fn has_own_messages(&self) -> bool {
-        self.claim(&"").has_own_messages()
+    pub(crate) fn has_private_message_quota(&self) -> bool {
+        self.identity_claim(&"").has_separate_message_quota()
     }
 }

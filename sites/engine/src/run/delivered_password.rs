@@ -18,15 +18,16 @@ pub struct DeliveredPassword {
 }
 
 impl DeliveredPassword {
-    pub(super) fn new(ports: &Ports, main: TicketId, password: &Password) -> Result<Self, AppError> {
+    pub(super) fn new(ports: &Ports, main_ticket: TicketId, password: &Password) -> Result<Self, AppError> {
         let data = Zeroizing::new(
-            [b"passquorum delivers ", main.0.as_bytes().as_slice(), password.expose().as_bytes()].concat(),
+            [b"passquorum delivers ", main_ticket.0.as_bytes().as_slice(), password.expose().as_bytes()]
+                .concat(),
         );
         let KeyedHash([high, low, ..]) = ports.vault.keyed_hash(KeyPurpose::Session, &data)?;
-        Ok(Self { main, check: u16::from_be_bytes([high, low]) })
+        Ok(Self { main: main_ticket, check: u16::from_be_bytes([high, low]) })
     }
 
-    pub(crate) fn may_be(self, ports: &Ports, password: &Password) -> Result<bool, AppError> {
+    pub(crate) fn may_match(self, ports: &Ports, password: &Password) -> Result<bool, AppError> {
         Ok(Self::new(ports, self.main, password)? == self)
     }
 }

@@ -23,91 +23,98 @@ const LONG_IDLE_TIMEOUT: Span = Span::minutes(10);
 const MAX_CLOCK_SKEW: Span = Span::minutes(5);
 
 /// The failure for a run that its user left.
-pub fn ended() -> AppError {
-    AppError::new(ErrorCode::SessionExpired).saying(MessageKey("task-ended"))
+pub fn ended_error() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).with_message(MessageKey("task-ended"))
 }
 
 /// The failure for a window whose run was replaced by one in another window.
-pub fn replaced() -> AppError {
-    AppError::new(ErrorCode::SessionExpired).saying(MessageKey("task-replaced"))
+pub fn replaced_error() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).with_message(MessageKey("task-replaced"))
 }
 
 impl RunConfig {
     /// When the run expires unless the user takes the next step.
-    pub fn awaits(&self, progress: &RunProgress, now: Timestamp) -> Timestamp {
-        let present = self.present(progress).filter(|_| self.has_proved(progress));
-        let patience = present.map(|activity| match activity.traits().idle_timeout {
+    pub fn idle_deadline(&self, progress: &RunProgress, now: Timestamp) -> Timestamp {
+        let current = self.current_activity(progress).filter(|_| self.is_authenticated(progress));
+        let timeout = current.map(|activity| match activity.traits().idle_timeout {
             // A step to choose new questions may come first.
-            IdleTimeout::Short if !progress.update => SHORT_IDLE_TIMEOUT,
+            IdleTimeout::Short if !progress.must_update_questions => SHORT_IDLE_TIMEOUT,
             IdleTimeout::Short | IdleTimeout::Long => LONG_IDLE_TIMEOUT,
         });
-        patience.map_or(progress.expires, |patience| progress.expires.min(now.plus(patience)))
+        timeout.map_or(progress.expires, |timeout| progress.expires.min(now.plus(timeout)))
     }
 
     /// Whether any copy of the run's cookie may contain a proof. An earlier copy may, if a failure sent the run back to its start.
     fn may_hold_proof(&self, progress: &RunProgress) -> bool {
-        let leads_back = |activity: &Activity| matches!(activity, Activity::RestartOnError(_));
-        let has_proof = self.has_proved(progress) || progress.within.passed != 0;
-        progress.ending.is_none() && (has_proof || self.activities().iter().any(leads_back))
+        let is_restart = |activity: &Activity| matches!(activity, Activity::RestartOnError(_));
+        let has_proof = self.is_authenticated(progress) || progress.activity_state.passed_methods != 0;
+        progress.outcome.is_none() && (has_proof || self.activities().iter().any(is_restart))
     }
 }
 
 /// Ends a run for every copy of its cookie. A run without a proof is worthless to others, so nothing is committed for it.
 pub async fn end(app: &App, progress: &RunProgress) -> Result<(), AppError> {
-    let stage = match RunConfig::of(app, progress, None).await {
-        Ok(stage) => stage,
+    let run_config = match RunConfig::load(app, progress, None).await {
+        Ok(run_config) => run_config,
         // The run is over already.
-        Err(failure) if failure.code == ErrorCode::SessionExpired => return Ok(()),
-        Err(failure) => return Err(failure),
+        Err(error) if error.code == ErrorCode::SessionExpired => return Ok(()),
+        Err(error) => return Err(error),
     };
-    if !stage.may_hold_proof(progress) {
+    if !run_config.may_hold_proof(progress) {
         return Ok(());
     }
     let subject = progress.subject.hash();
-    let actor = if stage.has_proved(progress) { Actor::User(subject) } else { Actor::Anonymous };
-    let session = progress.session(&app.ports)?;
+    let actor = if run_config.is_authenticated(progress) { Actor::User(subject) } else { Actor::Anonymous };
+    let session = progress.session_id(&app.ports)?;
     let site = Site::SelfService;
     let until = progress.expires.plus(MAX_CLOCK_SKEW);
-    let end = Action::EndSession { session, site, subject: Some(subject), until };
-    app.ports.commit(actor, end).await.map(drop)
+    let action = Action::EndSession { session, site, subject: Some(subject), until };
+    app.ports.commit(actor, action).await.map(drop)
 }
 
 /// Ends every earlier copy of a run that this form has finished. A failure is only logged, since the user's task is done.
-pub(crate) async fn finish(ports: &Ports, progress: &RunProgress, form: &FormData, ending: RunOutcome) {
+pub(crate) async fn finish(ports: &Ports, progress: &RunProgress, form: &FormData, outcome: RunOutcome) {
     let commit = async {
         let run = progress.finish_id(ports)?;
         let subject = progress.subject.hash();
         let until = progress.expires.plus(MAX_CLOCK_SKEW);
-        let action = if ports.is_at(FeatureLevel::EIGHTH) {
+        let action = if ports.has_level(FeatureLevel::EIGHTH) {
             Action::FinishRun { run, until }
         } else {
             Action::EndSession { session: run, site: Site::SelfService, subject: Some(subject), until }
         };
-        ports.commit_as(progress.finishing(ports, form, ending)?, Actor::User(subject), action, None).await
+        ports
+            .commit_with_id(
+                progress.finish_request_id(ports, form, outcome)?,
+                Actor::User(subject),
+                action,
+                None,
+            )
+            .await
     };
-    if ports.is_at(FeatureLevel::SEVENTH)
-        && let Err(failure) = commit.await
+    if ports.has_level(FeatureLevel::SEVENTH)
+        && let Err(error) = commit.await
     {
-        tracing::warn!(%failure, "could not end a finished task; a copy of its cookie stays valid for some minutes");
+        tracing::warn!(failure = %error, "could not end a finished task; a copy of its cookie stays valid for some minutes");
     }
 }
 
 /// The finished run, if this very form has finished it before. Its answer may have been lost.
-pub(crate) fn finished_by(
+pub(crate) fn find_finished_run(
     app: &App,
     state: &RealmState,
     progress: &RunProgress,
     form: &FormData,
 ) -> Result<Option<RunProgress>, AppError> {
-    if !state.has_ended(progress.finish_id(&app.ports)?) {
+    if !state.is_session_ended(progress.finish_id(&app.ports)?) {
         return Ok(None);
     }
-    for ending in [RunOutcome::Done, RunOutcome::Needless, RunOutcome::Unknown] {
-        if state.answered(progress.finishing(&app.ports, form, ending)?).is_some() {
-            let mut finished = RunProgress { ending: Some(ending), ..progress.clone() };
-            if ending != RunOutcome::Unknown {
-                finished.position = RunConfig::in_state(app, state, &finished, None)?.activities().len();
-                finished.left_out.extend(progress.position.saturating_add(1)..finished.position);
+    for outcome in [RunOutcome::Done, RunOutcome::Needless, RunOutcome::Unknown] {
+        if state.stored_outcome(progress.finish_request_id(&app.ports, form, outcome)?).is_some() {
+            let mut finished = RunProgress { outcome: Some(outcome), ..progress.clone() };
+            if outcome != RunOutcome::Unknown {
+                finished.position = RunConfig::from_state(app, state, &finished, None)?.activities().len();
+                finished.skipped.extend(progress.position.saturating_add(1)..finished.position);
             }
             return Ok(Some(finished));
         }

@@ -8,7 +8,7 @@ use crate::error::field_errors::RejectedForm;
 use crate::locale::MessageKey;
 use crate::offline::OfflineChallenge;
 use crate::ports::Ports;
-use crate::visitor::session::{BrowserId, MAX_PLAINTEXT_LEN, SealedCookie, SealedRun, length_hiding};
+use crate::visitor::session::{BrowserId, MAX_PLAINTEXT_LEN, SealedCookie, SealedRun, worst_case_len};
 use crate::visitor::{FormData, csrf};
 use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::authentication::session::SessionId;
@@ -16,7 +16,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::email::EmailAddress;
 use passquorum_domain::policy::workflow::{Factor, MethodStrength, RegistrableMethod, WorkflowKind};
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{
     ExchangeId, KeyedHash, PolicyId, RequestId, Revision, TicketId, WorkflowId,
@@ -80,31 +80,34 @@ pub struct RunProgress {
     pub plan: Option<WorkflowRevision>,
     pub subject: RunSubject,
     /// The typed name, shortened. Pages show it.
-    pub typed: String,
+    #[serde(rename = "typed")]
+    pub login_name: String,
     /// The index of the present activity.
     pub position: usize,
     /// The number of tickets that were used.
-    pub tickets: u32,
+    #[serde(rename = "tickets")]
+    pub tickets_used: u32,
     /// Set when the run is over.
-    pub ending: Option<RunOutcome>,
+    #[serde(rename = "ending")]
+    pub outcome: Option<RunOutcome>,
     /// The user's preferred language. Mails are written in it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
     /// Whether the user must choose new security questions before any other change.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub update: bool,
+    #[serde(rename = "update", default, skip_serializing_if = "std::ops::Not::not")]
+    pub must_update_questions: bool,
     /// Whether the user has shown or registered a factor.
     #[serde(default, rename = "shown", skip_serializing_if = "std::ops::Not::not")]
-    pub by_factor: bool,
+    pub has_factor: bool,
     /// Whether one of these was a passkey.
     #[serde(default, rename = "key", skip_serializing_if = "std::ops::Not::not")]
-    pub by_passkey: bool,
+    pub has_passkey: bool,
     /// The place in the present activity, if that has more than one page.
-    #[serde(default, skip_serializing_if = "ActivityState::is_start")]
-    pub within: ActivityState,
+    #[serde(rename = "within", default, skip_serializing_if = "ActivityState::is_start")]
+    pub activity_state: ActivityState,
     /// The indexes of skipped activities.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub left_out: Vec<usize>,
+    #[serde(rename = "left_out", default, skip_serializing_if = "Vec::is_empty")]
+    pub skipped: Vec<usize>,
     /// The values that custom activities store for later ones.
     #[serde(default, skip_serializing_if = "RunValues::is_empty")]
     pub values: RunValues,
@@ -132,20 +135,20 @@ pub struct ActivityState {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<EmailAddress>,
     /// The offered methods that the user has passed, one bit for each place.
-    #[serde(default, skip_serializing_if = "is_zero")]
-    pub passed: u16,
+    #[serde(rename = "passed", default, skip_serializing_if = "is_zero")]
+    pub passed_methods: u16,
     /// The exchange with an outside service that the page is about.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pending: Option<ExchangeId>,
     /// Where the user went from the overview of their methods.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub detour: Option<NestedDialogue>,
+    #[serde(rename = "detour", default, skip_serializing_if = "Option::is_none")]
+    pub nested_dialogue: Option<NestedDialogue>,
     /// The number of submitted forms with errors. It makes the id of each form unique, so that none is processed twice.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub tries: u32,
     /// The errors in the last form.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub wrong: Option<RejectedForm>,
+    #[serde(rename = "wrong", default, skip_serializing_if = "Option::is_none")]
+    pub rejected_form: Option<RejectedForm>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -161,7 +164,7 @@ fn is_zero<N: Default + PartialEq>(number: &N) -> bool {
 
 impl ActivityState {
     /// The activity's first page again, under a new marker.
-    pub(crate) fn afresh(&self) -> Self {
+    pub(crate) fn restarted(&self) -> Self {
         Self { tries: self.tries.saturating_add(1), ..Self::default() }
     }
 
@@ -186,26 +189,26 @@ impl RunProgress {
         config: &RealmConfig,
         policy: PolicyId,
         subject: RunSubject,
-        typed: &str,
+        login_name: &str,
     ) -> Self {
         Self {
-            run: fresh_uuid(&*ports.entropy),
+            run: random_uuid(&*ports.entropy),
             expires: ports.now().plus(config.general.session),
             policy,
             kind: WorkflowKind::Custom,
             name: String::new(),
             plan: None,
             subject,
-            typed: typed.chars().take(64).collect(),
+            login_name: login_name.chars().take(64).collect(),
             position: 0,
-            tickets: 0,
-            ending: None,
+            tickets_used: 0,
+            outcome: None,
             language: None,
-            update: false,
-            by_factor: false,
-            by_passkey: false,
-            within: ActivityState::default(),
-            left_out: Vec::new(),
+            must_update_questions: false,
+            has_factor: false,
+            has_passkey: false,
+            activity_state: ActivityState::default(),
+            skipped: Vec::new(),
             values: RunValues::default(),
             offline: None,
             link: None,
@@ -214,28 +217,28 @@ impl RunProgress {
     }
 
     /// Opens the progress from a browser. Fails if it belongs to another browser, is damaged or has expired.
-    pub fn read(ports: &Ports, browser: BrowserId, run: &SealedRun) -> Result<Self, AppError> {
-        let over = || AppError::new(ErrorCode::SessionExpired);
+    pub fn open(ports: &Ports, browser: BrowserId, run: &SealedRun) -> Result<Self, AppError> {
+        let expired = || AppError::new(ErrorCode::SessionExpired);
         let (until, progress): (_, Self) =
-            SealedCookie::Progress.open_late(ports, browser, &run.0).ok_or_else(over)?;
+            SealedCookie::Progress.open_ignoring_expiry(ports, browser, &run.0).ok_or_else(expired)?;
         let now = ports.now();
         if now < until {
             Ok(progress)
         } else if now < progress.expires {
-            Err(over().saying(IDLE_TIMEOUT_MESSAGE))
+            Err(expired().with_message(IDLE_TIMEOUT_MESSAGE))
         } else {
-            Err(over())
+            Err(expired())
         }
     }
 
     /// Seals the progress for this browser. `until` is the latest time for the next step.
-    pub fn keep(&self, ports: &Ports, browser: BrowserId, until: Timestamp) -> Result<SealedRun, AppError> {
-        SealedCookie::Progress.seal_hiding(ports, browser, until, self, &self.subject).map(SealedRun)
+    pub fn seal(&self, ports: &Ports, browser: BrowserId, until: Timestamp) -> Result<SealedRun, AppError> {
+        SealedCookie::Progress.seal_hiding_length(ports, browser, until, self, &self.subject).map(SealedRun)
     }
 
     /// The strength of the best method that the user has shown.
     pub(crate) fn strength(&self) -> MethodStrength {
-        match (self.by_passkey, self.by_factor) {
+        match (self.has_passkey, self.has_factor) {
             (true, _) => MethodStrength::PhishingResistant,
             (false, true) => MethodStrength::Strong,
             (false, false) => MethodStrength::Basic,
@@ -243,133 +246,138 @@ impl RunProgress {
     }
 
     /// The progress after the user has shown a method of this strength.
-    pub(crate) fn having_shown(&self, strength: MethodStrength) -> Self {
+    pub(crate) fn with_strength(&self, strength: MethodStrength) -> Self {
         let best = self.strength().max(strength);
         Self {
-            by_factor: best >= MethodStrength::Strong,
-            by_passkey: best == MethodStrength::PhishingResistant,
+            has_factor: best >= MethodStrength::Strong,
+            has_passkey: best == MethodStrength::PhishingResistant,
             ..self.clone()
         }
     }
 
-    /// The id under which the realm remembers that the run is finished. Under [`Self::session`], nodes of the previous release would
+    /// The id under which the realm remembers that the run is finished. Under [`Self::session_id`], nodes of the previous release would
     /// refuse its last page too.
     pub(super) fn finish_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
-        Ok(SessionId(KeyedHash(self.draw(ports, "finish", 0)?)))
+        Ok(SessionId(KeyedHash(self.derive_bytes(ports, "finish", 0)?)))
     }
 
     /// The id of the request by which this form ends the run in this way. The cluster remembers it until the run expires.
-    pub(super) fn finishing(
+    pub(super) fn finish_request_id(
         &self,
         ports: &Ports,
         form: &FormData,
-        ending: RunOutcome,
+        outcome: RunOutcome,
     ) -> Result<RequestId, AppError> {
         let fields: Vec<_> = form.iter().filter(|(name, _)| *name != csrf::TOKEN_FIELD).collect();
-        let named = ("passquorum run finishes", self.run, self.tickets, ending, fields);
-        let data = Zeroizing::new(serde_json::to_vec(&named).map_err(AppError::internal)?);
+        let input = ("passquorum run finishes", self.run, self.tickets_used, outcome, fields);
+        let data = Zeroizing::new(serde_json::to_vec(&input).map_err(AppError::internal)?);
         let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, &data)?;
-        Ok(RequestId::internal(self.expires, as_uuid(hash)?))
+        Ok(RequestId::internal(self.expires, uuid_from_hash(hash)?))
     }
 
     /// The id under which the realm remembers that the run has ended.
-    pub fn session(&self, ports: &Ports) -> Result<SessionId, AppError> {
-        Ok(SessionId(KeyedHash(self.draw(ports, "end", 0)?)))
+    pub fn session_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
+        Ok(SessionId(KeyedHash(self.derive_bytes(ports, "end", 0)?)))
     }
 
     /// The name under which the realm keeps the run's response for a computer.
-    pub fn response_name(&self, ports: &Ports) -> Result<KeyedHash, AppError> {
-        self.draw(ports, "response", 0).map(KeyedHash)
+    pub fn offline_response_key(&self, ports: &Ports) -> Result<KeyedHash, AppError> {
+        self.derive_bytes(ports, "response", 0).map(KeyedHash)
     }
 
     /// The id of the request that uses up a code at this state of the run. A repeated form has the same id and gets the same answer;
     /// no other run has it. It starts with the end of the run, so the cluster remembers it that long.
-    pub fn spending(&self, ports: &Ports, code: KeyedHash) -> Result<RequestId, AppError> {
-        let state = format!("passquorum run {} spends {} {} ", self.run, self.position, self.tickets);
+    pub fn spend_request_id(&self, ports: &Ports, code: KeyedHash) -> Result<RequestId, AppError> {
+        let state = format!("passquorum run {} spends {} {} ", self.run, self.position, self.tickets_used);
         let data = [state.as_bytes(), &code.0].concat();
         let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, &data)?;
-        Ok(RequestId::internal(self.expires, as_uuid(hash)?))
+        Ok(RequestId::internal(self.expires, uuid_from_hash(hash)?))
     }
 
     /// The run's link, and the id of the request that uses it up.
-    pub(crate) fn link_use(&self, ports: &Ports) -> Result<Option<(KeyedHash, RequestId)>, AppError> {
-        let request = RequestId::internal(self.expires, as_uuid(self.draw(ports, "link", 0)?)?);
+    pub(crate) fn link_redemption(&self, ports: &Ports) -> Result<Option<(KeyedHash, RequestId)>, AppError> {
+        let request =
+            RequestId::internal(self.expires, uuid_from_hash(self.derive_bytes(ports, "link", 0)?)?);
         Ok(self.link.map(|link| (link, request)))
     }
 
     /// The ids of an attempt with these typed values at this state of the run. A repetition of the same form, at any node, has the
     /// same ids. Other values give other ids.
-    pub fn attempt<'t>(
+    pub fn attempt_ids<'t>(
         &self,
         ports: &Ports,
-        typed: impl IntoIterator<Item = &'t str>,
+        inputs: impl IntoIterator<Item = &'t str>,
     ) -> Result<AttemptIds, AppError> {
         let position = self.position;
-        let tickets = self.tickets;
-        let tries = self.within.tries;
+        let tickets = self.tickets_used;
+        let tries = self.activity_state.tries;
         let state = format!("passquorum run {} tries at {position} {tickets} {tries}\n", self.run);
         // Typed values contain no control characters, so one value cannot look like two.
-        let typed = Zeroizing::new(typed.into_iter().collect::<Vec<_>>().join("\n"));
-        let data = Zeroizing::new([state.as_bytes(), typed.as_bytes()].concat());
+        let inputs = Zeroizing::new(inputs.into_iter().collect::<Vec<_>>().join("\n"));
+        let data = Zeroizing::new([state.as_bytes(), inputs.as_bytes()].concat());
         let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, &data)?;
-        AttemptIds::until(self.expires, hash)
+        AttemptIds::from_hash_until(self.expires, hash)
     }
 
     /// The same step after a form with errors.
-    pub fn tried(mut self) -> Self {
-        self.within.tries = self.within.tries.saturating_add(1);
+    pub fn with_next_try(mut self) -> Self {
+        self.activity_state.tries = self.activity_state.tries.saturating_add(1);
         self
     }
 
     /// Adds the errors of the last form. Returns none if the cookie has no room for them. One that `may_grow` has more.
-    pub fn with_wrong(&self, wrong: RejectedForm, may_grow: bool) -> Option<Self> {
-        let mut told = self.clone();
-        told.within.wrong = Some(wrong);
-        let room = if may_grow { MAX_PLAINTEXT_LEN } else { SealedCookie::Progress.padded() };
-        (length_hiding(&(told.expires, &told), &told.subject).ok()? <= room).then_some(told)
+    pub fn with_rejected_form(&self, rejected: RejectedForm, may_grow: bool) -> Option<Self> {
+        let mut updated = self.clone();
+        updated.activity_state.rejected_form = Some(rejected);
+        let max_len = if may_grow { MAX_PLAINTEXT_LEN } else { SealedCookie::Progress.padded_len() };
+        (worst_case_len(&(updated.expires, &updated), &updated.subject).ok()? <= max_len).then_some(updated)
     }
 
     /// The progress after a ticket was used. The next try gets another one.
     pub fn with_next_ticket(mut self) -> Self {
-        self.tickets = self.tickets.saturating_add(1);
+        self.tickets_used = self.tickets_used.saturating_add(1);
         self
     }
 
     /// The ticket for this state of the run and this purpose. The same state always gives the same ticket, which the log opens only once.
-    pub fn ticket(&self, ports: &Ports, for_use: TicketPurpose) -> Result<TicketId, AppError> {
-        let purpose = match for_use {
+    pub fn ticket_id(&self, ports: &Ports, purpose: TicketPurpose) -> Result<TicketId, AppError> {
+        let label = match purpose {
             TicketPurpose::Change => "ticket",
             TicketPurpose::PreExecute => "ticket to ask first",
         };
-        Ok(TicketId(as_uuid(self.draw(ports, purpose, self.tickets)?)?))
+        Ok(TicketId(uuid_from_hash(self.derive_bytes(ports, label, self.tickets_used)?)?))
     }
 
     /// Bytes that depend only on the run, the purpose and the number. Without the realm key they are unpredictable.
-    pub fn draw(&self, ports: &Ports, purpose: &str, number: u32) -> Result<[u8; 32], AppError> {
+    pub fn derive_bytes(&self, ports: &Ports, purpose: &str, number: u32) -> Result<[u8; 32], AppError> {
         let data = format!("passquorum run {} {purpose} {number}", self.run);
         Ok(ports.vault.keyed_hash(KeyPurpose::Session, data.as_bytes())?.0)
     }
 
     /// The id of the present step in its form. So a form of another step or run is recognised.
-    pub fn marker(&self) -> String {
-        let method = self.within.method.map(|place| format!("-{place}")).unwrap_or_default();
-        let code = if self.within.code_sent { "-code" } else { "" };
-        let tries = if self.within.tries == 0 { String::new() } else { format!(".{}", self.within.tries) };
-        format!("{}-{}{method}{code}{tries}", self.mark(), self.position)
+    pub fn step_marker(&self) -> String {
+        let method = self.activity_state.method.map(|index| format!("-{index}")).unwrap_or_default();
+        let code = if self.activity_state.code_sent { "-code" } else { "" };
+        let tries = if self.activity_state.tries == 0 {
+            String::new()
+        } else {
+            format!(".{}", self.activity_state.tries)
+        };
+        format!("{}-{}{method}{code}{tries}", self.run_marker(), self.position)
     }
 
     /// The part of the marker that names the run.
-    fn mark(&self) -> String {
+    fn run_marker(&self) -> String {
         format!("{:.8}", self.run.simple().to_string())
     }
 
     /// Whether a form's marker names another run.
-    pub fn is_not_in(&self, marker: &str) -> bool {
-        marker.split_once('-').is_some_and(|(run, _)| run != self.mark())
+    pub fn is_foreign_marker(&self, marker: &str) -> bool {
+        marker.split_once('-').is_some_and(|(run, _)| run != self.run_marker())
     }
 }
 
-fn as_uuid(hash: [u8; 32]) -> Result<Uuid, AppError> {
+fn uuid_from_hash(hash: [u8; 32]) -> Result<Uuid, AppError> {
     let (first, _) = hash.split_at(16);
     let first = first.try_into().map_err(AppError::internal)?;
     Ok(uuid::Builder::from_random_bytes(first).into_uuid())

@@ -16,53 +16,55 @@ use passquorum_domain::types::error_code::ErrorCode;
 
 /// Fails if the run has a proof that no longer holds, or if the account is disabled and the workflow does not enable it.
 pub(crate) async fn verify(context: &RunContext<'_>) -> Result<(), AppError> {
-    if context.is_stranger() { Ok(()) } else { verify_proved(context).await }
+    if context.is_anonymous() { Ok(()) } else { verify_after_proof(context).await }
 }
 
 /// The same within a step that has just accepted a proof.
-pub(crate) async fn verify_proved(context: &RunContext<'_>) -> Result<(), AppError> {
-    let stage = context.stage;
+pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), AppError> {
+    let run_config = context.run_config;
     let progress = context.progress;
     let ports = &context.app.ports;
     let RunSubject::User { hash, basis, .. } = &progress.subject else { return Ok(()) };
-    if let Some(until) = stage.user.imposed_lock {
+    if let Some(until) = run_config.user.admin_locked_until {
         return Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) });
     }
-    let began_at = basis.map(|basis| basis.revocation).unwrap_or_default();
-    if stage.user.revocation.ends(began_at, Some(progress.session(ports)?)) {
-        return Err(revoked());
+    let initial_mark = basis.map(|basis| basis.revocation).unwrap_or_default();
+    if run_config.user.revocation.revokes(initial_mark, Some(progress.session_id(ports)?)) {
+        return Err(revoked_error());
     }
-    let now = ProofBasis::new(began_at, &context.account().await?);
+    let current = ProofBasis::new(initial_mark, &context.read_account().await?);
     // A node of the previous release has dropped the basis.
-    let then = basis.unwrap_or(now);
-    if now.is_disabled && !then.is_disabled {
+    let initial = basis.unwrap_or(current);
+    if current.is_disabled && !initial.is_disabled {
         // The proofs stay void when the account is enabled again.
-        revocation::revoke(ports, &Actor::Realm, *hash, None).await;
-        return Err(revoked());
+        revocation::revoke_proofs(ports, &Actor::Realm, *hash, None).await;
+        return Err(revoked_error());
     }
-    if now.is_disabled && !stage.activities().iter().any(|step| matches!(step, Activity::EnableAccount(_))) {
-        return Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("task-account-disabled")));
+    if current.is_disabled
+        && !run_config.activities().iter().any(|step| matches!(step, Activity::EnableAccount(_)))
+    {
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("task-account-disabled")));
     }
-    if then.password.is_replaced_by(now.password) && !stage.has_set_password {
-        Err(revoked())
+    if initial.password.is_replaced_by(current.password) && !run_config.has_set_password {
+        Err(revoked_error())
     } else {
         Ok(())
     }
 }
 
 /// Lets a run continue after its own step has set the password or enabled the account.
-pub(crate) async fn follow(context: &RunContext<'_>, next: &mut RunProgress) {
-    let Some(done) = context.activity().filter(|_| next.ending.is_none()) else { return };
+pub(crate) async fn update_after_step(context: &RunContext<'_>, next: &mut RunProgress) {
+    let Some(completed) = context.activity().filter(|_| next.outcome.is_none()) else { return };
     let RunSubject::User { user, basis: Some(basis), .. } = &mut next.subject else { return };
-    if matches!(done, Activity::EnableAccount(_)) {
+    if matches!(completed, Activity::EnableAccount(_)) {
         basis.is_disabled = false;
     }
-    if sets_password(done) {
-        let read = async { Ok::<_, AppError>(context.directory(user).await?.read(user).await?) };
+    if sets_password(completed) {
+        let read = async { Ok::<_, AppError>(context.open_directory(user).await?.read_user(user).await?) };
         match read.await {
             Ok(record) => basis.password = PasswordDate { set: record.password_set },
-            Err(failure) => {
-                tracing::warn!(%failure, "cannot read an account after its new password; its task ends here")
+            Err(error) => {
+                tracing::warn!(failure = %error, "cannot read an account after its new password; its task ends here")
             }
         }
     }
@@ -72,6 +74,6 @@ pub(super) fn sets_password(activity: &Activity) -> bool {
     matches!(activity, Activity::ResetPassword(_) | Activity::ChangePassword(_))
 }
 
-fn revoked() -> AppError {
-    AppError::new(ErrorCode::SessionExpired).saying(MessageKey("task-revoked"))
+fn revoked_error() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).with_message(MessageKey("task-revoked"))
 }

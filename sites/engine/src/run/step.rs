@@ -75,8 +75,8 @@ impl StepResult {
         Self::after_ticket(NextStep::Advance(StepCompletion::Scripted(values)))
     }
 
-    pub fn failed(failure: AppError) -> Self {
-        Self::after_ticket(NextStep::Fail(failure))
+    pub fn failed(error: AppError) -> Self {
+        Self::after_ticket(NextStep::Fail(error))
     }
 
     pub fn is_passed(&self) -> bool {

@@ -11,7 +11,7 @@ use crate::users::standing::UserStanding;
 use futures::future::{BoxFuture, OptionFuture, join};
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::email::EmailAddress;
-use passquorum_domain::ports::{DirectoryError, ExtensionError, RetrySafety, fresh_uuid};
+use passquorum_domain::ports::{DirectoryError, ExtensionError, RetrySafety, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
@@ -65,34 +65,34 @@ pub enum TicketedOutcome<T = (), E = DirectoryError> {
 
 impl<T> TicketedOutcome<T> {
     /// The end without its value, and the value if the work was done.
-    pub fn apart(self) -> (TicketedOutcome, Option<T>) {
+    pub fn split_value(self) -> (TicketedOutcome, Option<T>) {
         match self {
             Self::Done(value) => (TicketedOutcome::Done(()), Some(value)),
             Self::Refused(error) => (TicketedOutcome::Refused(error), None),
             Self::Unknown => (TicketedOutcome::Unknown, None),
-            Self::NotOpened(failure) => (TicketedOutcome::NotOpened(failure), None),
+            Self::NotOpened(error) => (TicketedOutcome::NotOpened(error), None),
         }
     }
 }
 
 impl TicketedOutcome {
     /// Fails unless the work is known to be done.
-    pub fn done(self) -> Result<(), AppError> {
+    pub fn into_result(self) -> Result<(), AppError> {
         match self {
             Self::Done(()) => Ok(()),
             Self::Refused(error) => Err(error.into()),
             Self::Unknown => Err(AppError::new(ErrorCode::UnknownOutcome)),
-            Self::NotOpened(failure) => Err(failure),
+            Self::NotOpened(error) => Err(error),
         }
     }
 
     /// The result of a step whose user cannot correct a refusal of the directory.
-    pub fn verdict(self) -> StepResult {
+    pub fn into_step_result(self) -> StepResult {
         match self {
             Self::Done(()) => StepResult::changed(),
             Self::Unknown => StepResult::unknown(),
             Self::Refused(error) => StepResult::failed(error.into()),
-            Self::NotOpened(failure) => StepResult::failed(failure),
+            Self::NotOpened(error) => StepResult::failed(error),
         }
     }
 }
@@ -109,7 +109,7 @@ pub struct TicketedChange {
     /// The note for the audit.
     pub note: String,
     /// The mails about the outcome.
-    pub notice: Option<TaskNotification>,
+    pub notification: Option<TaskNotification>,
     /// The user's own run, which outlives a password that it sets.
     pub run: Option<SessionId>,
 }
@@ -119,115 +119,123 @@ pub type TicketFuture<T = (), E = DirectoryError> =
     BoxFuture<'static, Result<TicketedOutcome<T, E>, AppError>>;
 
 /// Runs `work` under the run's ticket.
-pub async fn under_ticket<T: Send + 'static, E: HasErrorCode>(
+pub async fn prepare_change<T: Send + 'static, E: HasErrorCode>(
     context: &RunContext<'_>,
     kind: TicketKind,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketFuture<T, E>, AppError> {
-    taking_away(context, None, kind, work).await
+    prepare_email_removal(context, None, kind, work).await
 }
 
 /// The same for work that removes a private mail address. That address is notified too.
-pub async fn taking_away<T: Send + 'static, E: HasErrorCode>(
+pub async fn prepare_email_removal<T: Send + 'static, E: HasErrorCode>(
     context: &RunContext<'_>,
-    former: Option<EmailAddress>,
+    removed_email: Option<EmailAddress>,
     kind: TicketKind,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketFuture<T, E>, AppError> {
-    let notice = context.notice(kind).map(|notice| notice.also_to(former));
-    let change = TicketedChange { notice, ..ticketed_change(context, kind, TicketPurpose::Change).await? };
-    Ok(ticketed(context, change, work))
+    let notification = context
+        .prepare_notification(kind)
+        .map(|notification| notification.with_former_address(removed_email));
+    let change =
+        TicketedChange { notification, ..change_for_run(context, kind, TicketPurpose::Change).await? };
+    Ok(ticket_future(context, change, work))
 }
 
 /// Removes a private mail address beside a step's own work. It has a new ticket each time, so the step can be sent again after a failure.
-pub async fn aside(
+pub async fn remove_email_separately(
     context: &RunContext<'_>,
-    former: EmailAddress,
+    removed_email: EmailAddress,
     kind: TicketKind,
     work: impl Future<Output = Result<(), DirectoryError>> + Send + 'static,
 ) -> Result<(), AppError> {
-    let ticket = TicketId(fresh_uuid(&*context.app.ports.entropy));
-    let notice = context.notice(kind).map(|notice| notice.also_to(Some(former)));
-    let change =
-        TicketedChange { ticket, notice, ..ticketed_change(context, kind, TicketPurpose::Change).await? };
-    ticketed(context, change, work).await?.done()
+    let ticket = TicketId(random_uuid(&*context.app.ports.entropy));
+    let notification = context
+        .prepare_notification(kind)
+        .map(|notification| notification.with_former_address(Some(removed_email)));
+    let change = TicketedChange {
+        ticket,
+        notification,
+        ..change_for_run(context, kind, TicketPurpose::Change).await?
+    };
+    ticket_future(context, change, work).await?.into_result()
 }
 
 /// Runs a command before the step's own work. It has a ticket of its own and sends no mail.
-pub async fn ask_first<T: Send + 'static>(
+pub async fn prepare_pre_execute<T: Send + 'static>(
     context: &RunContext<'_>,
     work: impl Future<Output = Result<T, ExtensionError>> + Send + 'static,
 ) -> Result<TicketFuture<T, ExtensionError>, AppError> {
-    Ok(ticketed(
+    Ok(ticket_future(
         context,
-        ticketed_change(context, TicketKind::RunCommand, TicketPurpose::PreExecute).await?,
+        change_for_run(context, TicketKind::RunCommand, TicketPurpose::PreExecute).await?,
         work,
     ))
 }
 
-fn ticketed<T: Send + 'static, E: HasErrorCode>(
+fn ticket_future<T: Send + 'static, E: HasErrorCode>(
     context: &RunContext<'_>,
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> TicketFuture<T, E> {
     let ports = context.app.ports.clone();
-    Box::pin(async move { carry_out(&ports, change, work).await })
+    Box::pin(async move { execute_with_ticket(&ports, change, work).await })
 }
 
 /// A change for the run's user that sends no mail.
-async fn ticketed_change(
+async fn change_for_run(
     context: &RunContext<'_>,
     kind: TicketKind,
-    for_use: TicketPurpose,
+    purpose: TicketPurpose,
 ) -> Result<TicketedChange, AppError> {
     let subject = context.subject();
     Ok(TicketedChange {
         actor: Actor::User(subject),
         subject,
         standing: context.standing().await?,
-        ticket: context.progress.ticket(&context.app.ports, for_use)?,
+        ticket: context.progress.ticket_id(&context.app.ports, purpose)?,
         kind,
-        note: context.note(),
-        notice: None,
-        run: Some(context.progress.session(&context.app.ports)?),
+        note: context.audit_note(),
+        notification: None,
+        run: Some(context.progress.session_id(&context.app.ports)?),
     })
 }
 
 /// Opens a ticket, runs `work`, and closes the ticket. This continues even if the browser goes away: otherwise a ticket without work
 /// could stay open and block the next try.
-pub async fn carry_out<T: Send + 'static, E: HasErrorCode>(
+pub async fn execute_with_ticket<T: Send + 'static, E: HasErrorCode>(
     ports: &Ports,
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketedOutcome<T, E>, AppError> {
     let ports = ports.clone();
-    tokio::spawn(open_and_do(ports, change, work)).await.unwrap_or_else(|error| {
+    tokio::spawn(open_and_execute(ports, change, work)).await.unwrap_or_else(|error| {
         tracing::error!(%error, "the task that changes the directory panicked");
         Ok(TicketedOutcome::Unknown)
     })
 }
 
-async fn open_and_do<T, E: HasErrorCode>(
+async fn open_and_execute<T, E: HasErrorCode>(
     ports: Ports,
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>>,
 ) -> Result<TicketedOutcome<T, E>, AppError> {
-    let TicketedChange { actor, subject, standing, ticket, kind, note, notice, run } = change;
+    let TicketedChange { actor, subject, standing, ticket, kind, note, notification, run } = change;
     // A helpdesk workflow changes nothing under its own ticket, and may lift the lock of staff.
     let is_by_operator = matches!(actor, Actor::Helpdesk(_)) && kind != TicketKind::HelpdeskWorkflow;
     if standing.is_access_account() || (is_by_operator && standing.may_be_privileged()) {
         return Err(AppError::new(ErrorCode::Forbidden));
     }
-    let letter = match notice {
-        Some(notice) => notice.look_up(&ports).await,
+    let email = match notification {
+        Some(notification) => notification.prepare(&ports).await,
         None => None,
     };
-    let life = if kind == TicketKind::ConnectedPassword { SYSTEM_TICKET_TTL } else { TICKET_TTL };
-    let open = Action::OpenTicket { ticket, subject, kind, node: ports.consensus.node(), life };
+    let ttl = if kind == TicketKind::ConnectedPassword { SYSTEM_TICKET_TTL } else { TICKET_TTL };
+    let open = Action::OpenTicket { ticket, subject, kind, node: ports.consensus.node_id(), life: ttl };
     let detail = Some(ports.seal_detail(&note)?);
-    match ports.commit_with(actor.clone(), open, detail).await {
-        Err(failure) if failure.code == ErrorCode::UnknownOutcome => {
-            return Ok(TicketedOutcome::NotOpened(failure.saying(text::TICKET_UNSURE)));
+    match ports.commit_with_detail(actor.clone(), open, detail).await {
+        Err(error) if error.code == ErrorCode::UnknownOutcome => {
+            return Ok(TicketedOutcome::NotOpened(error.with_message(text::TICKET_UNSURE)));
         }
         other => other?,
     };
@@ -236,31 +244,33 @@ async fn open_and_do<T, E: HasErrorCode>(
         tracing::warn!(%ticket, %error, "a directory change failed");
     }
     let outcome = result.as_ref().map(drop).map_err(HasErrorCode::code);
-    if let Some(letter) = letter {
+    if let Some(email) = email {
         // The answer to the user does not wait for the mail. A node that stops waits only for open tickets, so the mail is started before
         // this one is closed.
         let ports = ports.clone();
-        tokio::spawn(async move { letter.queue(&ports, outcome).await });
+        tokio::spawn(async move { email.queue(&ports, outcome).await });
     }
-    let may_have_set = matches!(kind, TicketKind::Reset | TicketKind::Change)
+    let may_have_set_password = matches!(kind, TicketKind::Reset | TicketKind::Change)
         && matches!(outcome, Ok(()) | Err(ErrorCode::UnknownOutcome));
-    let revoke = OptionFuture::from(may_have_set.then(|| revocation::revoke(&ports, &actor, subject, run)));
-    join(revoke, close(&ports, actor.clone(), ticket, outcome)).await;
+    let revoke = OptionFuture::from(
+        may_have_set_password.then(|| revocation::revoke_proofs(&ports, &actor, subject, run)),
+    );
+    join(revoke, close_ticket(&ports, actor.clone(), ticket, outcome)).await;
     Ok(match result {
-        Ok(answer) => TicketedOutcome::Done(answer),
+        Ok(value) => TicketedOutcome::Done(value),
         Err(error) if error.code() == ErrorCode::UnknownOutcome => TicketedOutcome::Unknown,
         Err(error) => TicketedOutcome::Refused(error),
     })
 }
 
 /// Commits the outcome. If that fails, the leader's sweep closes the ticket as unknown, but the user still reads the real answer.
-async fn close(ports: &Ports, actor: Actor, ticket: TicketId, outcome: Result<(), ErrorCode>) {
+async fn close_ticket(ports: &Ports, actor: Actor, ticket: TicketId, outcome: Result<(), ErrorCode>) {
     let result = match outcome {
         Ok(()) => TicketResult::Done,
         Err(ErrorCode::UnknownOutcome) => TicketResult::Unknown,
         Err(code) => TicketResult::Failed { code: code.as_str().to_owned() },
     };
-    if let Err(failure) = ports.commit(actor, Action::CloseTicket { ticket, result }).await {
-        tracing::warn!(%ticket, %failure, "could not record the outcome of a directory change");
+    if let Err(error) = ports.commit(actor, Action::CloseTicket { ticket, result }).await {
+        tracing::warn!(%ticket, failure = %error, "could not record the outcome of a directory change");
     }
 }

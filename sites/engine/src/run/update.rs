@@ -12,39 +12,40 @@ use passquorum_domain::policy::workflow::{Activity, EditProfile};
 /// Whether the user must choose new questions now. Never after a change in this run, since the earlier steps must keep their
 /// positions. Also not for unknown names or unreadable profiles: the next steps report these.
 pub(crate) async fn is_due(context: &RunContext<'_>) -> bool {
-    let proves = context.stage.present(context.progress).is_some_and(Activity::authenticates);
-    let acted = context.stage.has_acted(context.progress);
-    let activities = context.stage.activities();
-    let first = first_change(activities).and_then(|first| activities.get(first));
+    let is_proof = context.run_config.current_activity(context.progress).is_some_and(Activity::authenticates);
+    let has_acted = context.run_config.has_acted(context.progress);
+    let activities = context.run_config.activities();
+    let first = first_change_index(activities).and_then(|first| activities.get(first));
     let resets = matches!(first, Some(Activity::ResetPassword(_)));
-    if !proves || acted || !resets || !context.policy().is_ok_and(ManagementPolicy::registers_questions) {
+    if !is_proof || has_acted || !resets || !context.policy().is_ok_and(ManagementPolicy::registers_questions)
+    {
         return false;
     }
-    registered(context).await.is_some_and(|registered| registered.is_outdated())
+    read_profile(context).await.is_some_and(|registered| registered.is_outdated())
 }
 
 /// Whether the user's profile meets the present policy. If the profile cannot be read the answer is no, so that the step itself reports the
 /// reason.
-pub(crate) async fn satisfies(context: &RunContext<'_>) -> bool {
+pub(crate) async fn profile_meets_policy(context: &RunContext<'_>) -> bool {
     let Ok(policy) = context.policy() else { return false };
-    let fits = |RegisteredProfile { profile, made_under }: RegisteredProfile| {
-        policy.qa.is_satisfied_by(&profile, made_under)
+    let meets_policy = |RegisteredProfile { profile, requirements }: RegisteredProfile| {
+        policy.qa.is_satisfied_by(&profile, requirements)
     };
-    registered(context).await.is_some_and(fits)
+    read_profile(context).await.is_some_and(meets_policy)
 }
 
 /// The user's valid profile, if it can be read.
-async fn registered(context: &RunContext<'_>) -> Option<RegisteredProfile> {
+async fn read_profile(context: &RunContext<'_>) -> Option<RegisteredProfile> {
     let user = context.user()?;
-    let held = match context.directory(user).await {
+    let stored = match context.open_directory(user).await {
         Ok(directory) => directory.read_profile(user).await,
-        Err(failure) => {
-            tracing::warn!(%failure, "cannot check whether a user has to update their Q&A profile");
+        Err(error) => {
+            tracing::warn!(failure = %error, "cannot check whether a user has to update their Q&A profile");
             return None;
         }
     };
-    match held {
-        Ok(held) => match profile_store::open(&context.app.ports, user, &held) {
+    match stored {
+        Ok(stored) => match profile_store::open(&context.app.ports, user, &stored) {
             StoredProfile::Profile(registered) => Some(registered),
             StoredProfile::Empty | StoredProfile::Rewritten(_) | StoredProfile::Foreign => None,
         },
@@ -56,13 +57,13 @@ async fn registered(context: &RunContext<'_>) -> Option<RegisteredProfile> {
 }
 
 /// The position of the first activity that changes something. The registration of a private address does not count.
-fn first_change(activities: &[Activity]) -> Option<usize> {
+fn first_change_index(activities: &[Activity]) -> Option<usize> {
     activities.iter().position(|activity| activity.traits().follows_new_questions)
 }
 
 /// Inserts the step for new questions before the first change, unless that change is this step.
-pub(crate) fn inserted(mut activities: Vec<Activity>) -> Vec<Activity> {
-    let first = first_change(&activities);
+pub(crate) fn insert_profile_step(mut activities: Vec<Activity>) -> Vec<Activity> {
+    let first = first_change_index(&activities);
     if let Some(first) =
         first.filter(|first| !matches!(activities.get(*first), Some(Activity::EditProfile(_))))
     {

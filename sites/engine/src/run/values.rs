@@ -17,14 +17,14 @@ impl RunValues {
         self.0.is_empty()
     }
 
-    pub fn all(&self) -> &BTreeMap<Identifier, String> {
+    pub fn as_map(&self) -> &BTreeMap<Identifier, String> {
         &self.0
     }
 
     /// Sets values. An empty one removes the value with its name. Returns none if the result is too large.
-    pub fn with(&self, set: BTreeMap<Identifier, String>) -> Option<Self> {
+    pub fn with_updates(&self, updates: BTreeMap<Identifier, String>) -> Option<Self> {
         let mut values = self.clone();
-        values.0.extend(set);
+        values.0.extend(updates);
         values.0.retain(|_, value| !value.is_empty());
         let json = serde_json::to_vec(&values).ok()?;
         (json.len() <= Self::MAX_BYTES).then_some(values)

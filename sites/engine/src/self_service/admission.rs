@@ -9,7 +9,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::RealmState;
 
 /// Counts a started task or search against its origin. Fails if the origin has reached its limit.
-pub(super) fn admit(
+pub(super) fn check_start_limit(
     app: &App,
     state: &RealmState,
     config: &RealmConfig,
@@ -18,9 +18,12 @@ pub(super) fn admit(
     let now = app.ports.now();
     let source = limits::source_hash(&app.ports, origin)?;
     if let Some(until) = state.locked_until(AttemptTarget::Source(source), now) {
-        return Err(limits::too_many_until(until));
+        return Err(limits::rate_limit_error(until));
     }
     // Each node counts the starts for itself, and a task may succeed at another node. So successes raise the limit instead.
-    let most = config.general.source_limit.threshold.saturating_add(state.right_attempts(source, now));
-    app.sources.begin(origin, most, now).map_err(|wait| limits::too_many_until(now.plus(wait)))
+    let max_starts =
+        config.general.source_limit.threshold.saturating_add(state.successful_attempts(source, now));
+    app.sources
+        .count_task_start(origin, max_starts, now)
+        .map_err(|wait| limits::rate_limit_error(now.plus(wait)))
 }

@@ -59,7 +59,7 @@ pub struct StepRequest {
 pub struct RunPosition {
     run: SealedRun,
     #[serde(flatten)]
-    at: PositionJson,
+    position: PositionJson,
     /// The errors in the input. If there are any, the step is the same as before.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     problems: Vec<ConfigProblem>,
@@ -81,56 +81,59 @@ pub struct ApiUser {
 
 impl ApiUser {
     /// Starts a run and returns its first step.
-    pub async fn begin(
+    pub async fn start_run(
         app: &App,
         visitor: Visitor,
-        beginning: StartRunRequest,
+        request: StartRunRequest,
     ) -> Result<RunPosition, ApiRefusal> {
-        let StartRunRequest { workflow, name, domain, language, computer, challenge } = beginning;
-        let person = Self::new(app, visitor, language.as_ref());
+        let StartRunRequest { workflow, name, domain, language, computer, challenge } = request;
+        let user = Self::new(app, visitor, language.as_ref());
         let form = FormData::from(vec![("name".to_owned(), name)])
-            .with(DOMAIN_FIELD, domain)
-            .with(COMPUTER_FIELD, computer)
-            .with(CHALLENGE_FIELD, challenge)
-            .with(LANGUAGE_FIELD, language.map(String::from));
-        let begun = async {
-            let task = RequestedTask::named(&workflow)
-                .ok_or_else(|| AppError::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))?;
-            person.engine.start_run(&person.visitor, task, person.signed(form)?).await
+            .with_field(DOMAIN_FIELD, domain)
+            .with_field(COMPUTER_FIELD, computer)
+            .with_field(CHALLENGE_FIELD, challenge)
+            .with_field(LANGUAGE_FIELD, language.map(String::from));
+        let start = async {
+            let task = RequestedTask::from_slug(&workflow)
+                .ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(text::TASK_NOT_OFFERED))?;
+            user.engine.start_run(&user.visitor, task, user.add_hidden_fields(form)?).await
         };
-        match begun.await {
-            Ok(run) => person.show_step(run).await,
-            Err(failure) => Err(person.refusal(failure, None)),
+        match start.await {
+            Ok(run) => user.show_step(run).await,
+            Err(error) => Err(user.to_refusal(error, None)),
         }
     }
 
     /// Submits or shows a step, and returns the place of the run after it.
-    pub async fn go_on(app: &App, visitor: Visitor, taken: StepRequest) -> Result<RunPosition, ApiRefusal> {
-        let StepRequest { run, fields } = taken;
-        let progress = RunProgress::read(&app.ports, visitor.browser(), &run);
+    pub async fn continue_run(
+        app: &App,
+        visitor: Visitor,
+        request: StepRequest,
+    ) -> Result<RunPosition, ApiRefusal> {
+        let StepRequest { run, fields } = request;
+        let progress = RunProgress::open(&app.ports, visitor.browser(), &run);
         let language = progress.as_ref().ok().and_then(|progress| progress.language.as_ref());
-        let person = Self::new(app, visitor, language);
-        let progress = progress.map_err(|failure| person.refusal(failure, None))?;
-        let Some(fields) = fields else { return person.show_step(run).await };
+        let user = Self::new(app, visitor, language);
+        let progress = progress.map_err(|error| user.to_refusal(error, None))?;
+        let Some(fields) = fields else { return user.show_step(run).await };
         let form = FormData::from(fields.into_iter().collect::<Vec<_>>())
-            .with("step", Some(progress.marker()))
-            .with(LANGUAGE_FIELD, None);
-        let submitted = async {
-            let form = person.signed(form)?;
-            person.engine.submit_step(&person.visitor, None, run.clone(), form).await
+            .with_field("step", Some(progress.step_marker()))
+            .with_field(LANGUAGE_FIELD, None);
+        let submit = async {
+            let form = user.add_hidden_fields(form)?;
+            user.engine.submit_step(&user.visitor, None, run.clone(), form).await
         };
-        match submitted.await {
-            Ok(SubmitResponse::Continue(run)) => person.show_step(run).await,
+        match submit.await {
+            Ok(SubmitResponse::Continue(run)) => user.show_step(run).await,
             // The run had ended before.
-            Ok(SubmitResponse::Stale) => person.show_step(run).await,
-            Ok(SubmitResponse::Retry { run, problems, shown: Ok(shown) }) => {
-                person.turn(run, *shown, &problems)
+            Ok(SubmitResponse::Stale) => user.show_step(run).await,
+            Ok(SubmitResponse::Retry { run, problems, step: Ok(step) }) => {
+                user.build_position(run, *step, &problems)
             }
             Ok(
-                SubmitResponse::Retry { run, shown: Err(failure), .. }
-                | SubmitResponse::Failed { run, failure },
-            ) => Err(person.refusal(failure, Some(run))),
-            Err(failure) => Err(person.refusal(failure, None)),
+                SubmitResponse::Retry { run, step: Err(error), .. } | SubmitResponse::Failed { run, error },
+            ) => Err(user.to_refusal(error, Some(run))),
+            Err(error) => Err(user.to_refusal(error, None)),
         }
     }
 
@@ -139,40 +142,40 @@ impl ApiUser {
     }
 
     /// Adds the CSRF token and the language, as a page would.
-    fn signed(&self, form: FormData) -> Result<FormData, AppError> {
+    fn add_hidden_fields(&self, form: FormData) -> Result<FormData, AppError> {
         let token = csrf::token(&self.engine.0.ports, self.visitor.browser())?;
         let language = self.texts.language().to_string();
-        Ok(form.with(csrf::TOKEN_FIELD, Some(token)).with(PAGE_LANGUAGE_FIELD, Some(language)))
+        Ok(form.with_field(csrf::TOKEN_FIELD, Some(token)).with_field(PAGE_LANGUAGE_FIELD, Some(language)))
     }
 
     async fn show_step(&self, run: SealedRun) -> Result<RunPosition, ApiRefusal> {
         let language = self.texts.language().clone();
         match self.engine.show_step(&self.visitor, language, run.clone()).await {
-            Ok(shown) => self.turn(run, *shown, &FieldErrors::default()),
-            Err(failure) => Err(self.refusal(failure, Some(run))),
+            Ok(step) => self.build_position(run, *step, &FieldErrors::default()),
+            Err(error) => Err(self.to_refusal(error, Some(run))),
         }
     }
 
-    fn turn(
+    fn build_position(
         &self,
         run: SealedRun,
-        shown: CurrentStep,
+        step: CurrentStep,
         problems: &FieldErrors,
     ) -> Result<RunPosition, ApiRefusal> {
-        let page = shown.in_words(&self.texts).map_err(|failure| self.refusal(failure, None))?;
-        let at = match page.at {
+        let page = step.into_page(&self.texts).map_err(|error| self.to_refusal(error, None))?;
+        let position = match page.content {
             PageContent::Step { form, .. } => PositionJson::Step(form.into()),
             PageContent::End(end) => PositionJson::End(end.into()),
         };
         let problem = |(field, message): &(String, _)| ConfigProblem {
             field: field.clone(),
-            message: self.texts.say(message),
+            message: self.texts.format(message),
         };
-        Ok(RunPosition { run, at, problems: problems.all().iter().map(problem).collect() })
+        Ok(RunPosition { run, position, problems: problems.all().iter().map(problem).collect() })
     }
 
-    fn refusal(&self, failure: AppError, run: Option<SealedRun>) -> ApiRefusal {
+    fn to_refusal(&self, error: AppError, run: Option<SealedRun>) -> ApiRefusal {
         let now = self.engine.0.ports.now();
-        ApiRefusal { run, ..ApiRefusal::of(&failure, self.visitor.request(), &self.texts, now) }
+        ApiRefusal { run, ..ApiRefusal::from_error(&error, self.visitor.request_id(), &self.texts, now) }
     }
 }

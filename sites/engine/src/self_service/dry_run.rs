@@ -6,7 +6,9 @@ use crate::app::App;
 use crate::app::script_runs::ScriptRun;
 use crate::error::AppError;
 use crate::locale::Texts;
-use crate::run::{RunConfig, RunContext, RunProgress, RunSubject, UserState, after_passcode, plan, update};
+use crate::run::{
+    RunConfig, RunContext, RunProgress, RunSubject, UserState, after_passcode, plan_steps, update,
+};
 use crate::visitor::Visitor;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::config::RealmConfig;
@@ -23,13 +25,13 @@ pub struct DryRunStep {
     /// Whether the user would reach it.
     pub reached: bool,
     /// Whether the run skips it because the user does not need it.
-    pub left_out: bool,
+    pub skipped: bool,
     /// The page that the user would see. None if the activity has no page.
     pub view: Option<Result<StepForm, AppError>>,
     /// Why the user could not pass it with any input.
-    pub obstacle: Option<String>,
+    pub blocker: Option<String>,
     /// The runs of its script, one for each phase.
-    pub script: Vec<ScriptRun>,
+    pub script_runs: Vec<ScriptRun>,
 }
 
 /// The workflow, the user and the administrator of a dry run.
@@ -41,95 +43,95 @@ pub struct DryRunRequest<'a> {
     pub user: &'a UserRef,
     pub subject: KeyedHash,
     /// The typed name.
-    pub typed: String,
+    pub login_name: String,
     /// The language of the pages. None for the original texts.
     pub language: Option<Language>,
     /// The administrator who started the dry run.
     pub visitor: Visitor,
     /// Whether the user could start the workflow.
-    pub begins: bool,
+    pub can_start: bool,
 }
 
-pub async fn rehearse(
+pub async fn simulate_run(
     app: &App,
-    trial: DryRunRequest<'_>,
+    request: DryRunRequest<'_>,
     texts: &Texts,
 ) -> Result<Vec<DryRunStep>, AppError> {
     // The output of scripts goes to this administrator only, not into the list of users' runs.
-    let app = &app.with_own_runs();
+    let app = &app.with_empty_script_runs();
     let ports = &app.ports;
-    let activities = match trial.config.policy(trial.policy) {
-        Some(policy) => after_passcode::steps(
-            &trial.config,
+    let activities = match request.config.policy(request.policy) {
+        Some(policy) => after_passcode::plan_after_passcode(
+            &request.config,
             policy,
-            trial.workflow,
-            ports.consensus.local().level(),
+            request.workflow,
+            ports.consensus.local_state().level(),
             ports.now(),
         ),
-        None => plan(&trial.workflow.activities),
+        None => plan_steps(&request.workflow.activities),
     };
-    let subject = RunSubject::User { user: trial.user.clone(), hash: trial.subject, basis: None };
+    let subject = RunSubject::User { user: request.user.clone(), hash: request.subject, basis: None };
     let mut progress = RunProgress {
-        kind: trial.workflow.kind,
-        name: trial.workflow.name.clone(),
-        ..RunProgress::new(ports, &trial.config, trial.policy, subject, &trial.typed)
+        kind: request.workflow.kind,
+        name: request.workflow.name.clone(),
+        ..RunProgress::new(ports, &request.config, request.policy, subject, &request.login_name)
     };
-    let names = trial.workflow.names.clone();
-    let mut stage = RunConfig {
+    let names = request.workflow.names.clone();
+    let mut run_config = RunConfig {
         has_set_password: false,
-        config: trial.config,
+        config: request.config,
         activities,
         names,
-        notices: None,
-        language: trial.language,
+        recipients: None,
+        language: request.language,
         user: UserState::default(),
     };
-    let mut tried = Vec::new();
-    let mut reached = trial.begins;
-    while let Some(activity) = stage.present(&progress).cloned() {
-        let context = RunContext::new(app, &stage, &progress, &trial.visitor);
-        if activity::is_needless(&context, &activity, false).await {
+    let mut steps = Vec::new();
+    let mut reached = request.can_start;
+    while let Some(activity) = run_config.current_activity(&progress).cloned() {
+        let context = RunContext::new(app, &run_config, &progress, &request.visitor);
+        if activity::should_skip(&context, &activity, false).await {
             let view = None;
-            let obstacle = None;
-            let script = Vec::new();
-            tried.push(DryRunStep { activity, reached, left_out: true, view, obstacle, script });
-            progress.left_out.push(progress.position);
+            let blocker = None;
+            let script_runs = Vec::new();
+            steps.push(DryRunStep { activity, reached, skipped: true, view, blocker, script_runs });
+            progress.skipped.push(progress.position);
             progress.position = progress.position.saturating_add(1);
             continue;
         }
         // These calls only read. Attempts, mails and changes happen only when a step is submitted.
         let view = match &activity {
             Activity::RestartOnError(_) => None,
-            shown => Some(activity::show(&context, shown, None, texts).await),
+            other => Some(activity::show(&context, other, None, texts).await),
         };
-        let obstacle = match &view {
-            Some(Err(failure)) => Some(why(failure)),
-            _ => activity::obstacle(&context, &activity).await?.map(str::to_owned),
+        let blocker = match &view {
+            Some(Err(error)) => Some(describe_error(error)),
+            _ => activity::find_blocker(&context, &activity).await?.map(str::to_owned),
         };
-        let (obstacle, values) = match activity::would_keep(&context, &activity).await {
-            Ok(values) => (obstacle, values),
-            Err(failure) => (obstacle.or_else(|| Some(why(&failure))), progress.values.clone()),
+        let (blocker, values) = match activity::dry_run_values(&context, &activity).await {
+            Ok(values) => (blocker, values),
+            Err(error) => (blocker.or_else(|| Some(describe_error(&error))), progress.values.clone()),
         };
-        let passes = obstacle.is_none();
-        if passes && !progress.update && update::is_due(&context).await {
-            stage.activities = update::inserted(stage.activities);
-            progress.update = true;
+        let passes = blocker.is_none();
+        if passes && !progress.must_update_questions && update::is_due(&context).await {
+            run_config.activities = update::insert_profile_step(run_config.activities);
+            progress.must_update_questions = true;
         }
-        let mut script = Vec::from(app.script_runs.take());
+        let mut script_runs = Vec::from(app.script_runs.take_all());
         // The script runs once more for its page when the form is submitted.
-        script.dedup_by_key(|run| run.place.phase);
-        tried.push(DryRunStep { activity, reached, left_out: false, view, obstacle, script });
+        script_runs.dedup_by_key(|run| run.location.phase);
+        steps.push(DryRunStep { activity, reached, skipped: false, view, blocker, script_runs });
         reached &= passes;
         progress.values = values;
         progress.position = progress.position.saturating_add(1);
     }
-    Ok(tried)
+    Ok(steps)
 }
 
 /// The text of a failure for the administrator. For a failed script it says where it failed.
-fn why(failure: &AppError) -> String {
-    match &failure.cause {
-        Some(cause) if failure.code == ErrorCode::ScriptFailed => cause.clone(),
-        _ => failure.what().to_string(),
+fn describe_error(error: &AppError) -> String {
+    match &error.cause {
+        Some(cause) if error.code == ErrorCode::ScriptFailed => cause.clone(),
+        _ => error.user_message().to_string(),
     }
 }

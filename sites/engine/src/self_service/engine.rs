@@ -1,10 +1,10 @@
 //! Carries out the requests of the Self-Service site on a node with the realm key.
 
-use super::admission::admit;
+use super::admission::check_start_limit;
 use super::outcome::RetryForm;
 use super::run_page::{PageContent, ProofKind};
 use super::tasks::{
-    CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask, offered,
+    CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask, find_offering_policy,
 };
 use super::{
     CurrentStep, RunSummary, SearchOutcome, SelfService, StepState, SubmitResponse, search, steps, systems,
@@ -17,7 +17,7 @@ use crate::locale::{Texts, text};
 use crate::offline::spelling::SpelledResponse;
 use crate::run::{
     self, NextStep, ProofBasis, RunConfig, RunContext, RunProgress, RunSubject, WorkflowRevision, after_link,
-    plan,
+    plan_steps,
 };
 use crate::users::UserMatch;
 use crate::users::standing::{self, ServingPolicy};
@@ -47,7 +47,7 @@ pub struct Engine(pub App);
 #[async_trait]
 impl SelfService for Engine {
     async fn csrf_token(&self, visitor: &Visitor) -> Result<String, AppError> {
-        self.token(visitor).map_err(|failure| failure.said_in(&self.texts_in(None)))
+        self.derive_csrf_token(visitor).map_err(|error| error.localize(&self.texts_in(None)))
     }
 
     async fn start_run(
@@ -57,20 +57,18 @@ impl SelfService for Engine {
         form: FormData,
     ) -> Result<SealedRun, AppError> {
         let texts = self.page_texts(&form);
-        self.begin(visitor, task, &form).await.map_err(|failure| failure.said_in(&texts))
+        self.begin(visitor, task, &form).await.map_err(|error| error.localize(&texts))
     }
 
     async fn search(&self, visitor: &Visitor, form: FormData) -> Result<SearchOutcome, AppError> {
         let texts = self.page_texts(&form);
-        self.check(visitor, &form).map_err(|failure| failure.said_in(&texts))?;
-        Ok(
-            match search::search(&self.0, visitor, &form).await.map_err(|failure| failure.said_in(&texts))? {
-                SearchOutcome::Check { view, problems } => {
-                    SearchOutcome::Check { view, problems: problems.said_in(&texts) }
-                }
-                other => other,
-            },
-        )
+        self.check_csrf(visitor, &form).map_err(|error| error.localize(&texts))?;
+        Ok(match search::search(&self.0, visitor, &form).await.map_err(|error| error.localize(&texts))? {
+            SearchOutcome::Check { view, problems } => {
+                SearchOutcome::Check { view, problems: problems.localize(&texts) }
+            }
+            other => other,
+        })
     }
 
     async fn show_step(
@@ -80,27 +78,33 @@ impl SelfService for Engine {
         run: SealedRun,
     ) -> Result<Box<CurrentStep>, AppError> {
         let texts = self.texts_in(Some(&language));
-        let progress = self.read(visitor, &run).await.map_err(|failure| failure.said_in(&texts))?;
-        self.show(visitor, &progress, Some(language), None).await.map_err(|failure| failure.said_in(&texts))
+        let progress = self.open_run(visitor, &run).await.map_err(|error| error.localize(&texts))?;
+        self.build_step(visitor, &progress, Some(language), None)
+            .await
+            .map_err(|error| error.localize(&texts))
     }
 
     async fn submit_step(
         &self,
         visitor: &Visitor,
-        only: Option<WorkflowKind>,
+        only_task: Option<WorkflowKind>,
         run: SealedRun,
         form: FormData,
     ) -> Result<SubmitResponse, AppError> {
         let texts = self.page_texts(&form);
         Ok(
-            match self.submit(visitor, only, &run, &form).await.map_err(|failure| failure.said_in(&texts))? {
-                SubmitResponse::Retry { run, problems, shown } => SubmitResponse::Retry {
+            match self
+                .process_step(visitor, only_task, &run, &form)
+                .await
+                .map_err(|error| error.localize(&texts))?
+            {
+                SubmitResponse::Retry { run, problems, step } => SubmitResponse::Retry {
                     run,
-                    problems: problems.said_in(&texts),
-                    shown: shown.map_err(|failure| failure.said_in(&texts)),
+                    problems: problems.localize(&texts),
+                    step: step.map_err(|error| error.localize(&texts)),
                 },
-                SubmitResponse::Failed { run, failure } => {
-                    SubmitResponse::Failed { run, failure: failure.said_in(&texts) }
+                SubmitResponse::Failed { run, error } => {
+                    SubmitResponse::Failed { run, error: error.localize(&texts) }
                 }
                 other => other,
             },
@@ -109,48 +113,49 @@ impl SelfService for Engine {
 
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError> {
         // A run that cannot be read has expired already.
-        let Ok(progress) = self.read(visitor, &run).await else { return Ok(()) };
-        run::end(&self.0, &progress).await.map_err(|failure| failure.said_in(&self.texts_in(None)))
+        let Ok(progress) = self.open_run(visitor, &run).await else { return Ok(()) };
+        run::end(&self.0, &progress).await.map_err(|error| error.localize(&self.texts_in(None)))
     }
 }
 
 impl Engine {
     /// The texts in the language of the visitor's page.
     fn page_texts(&self, form: &FormData) -> Texts {
-        self.texts_in(language_of(form, PAGE_LANGUAGE_FIELD).as_ref())
+        self.texts_in(parse_language(form, PAGE_LANGUAGE_FIELD).as_ref())
     }
 
     fn texts_in(&self, language: Option<&Language>) -> Texts {
-        self.0.locales().first_of(language)
+        self.0.locales().first_available(language)
     }
 
-    fn token(&self, visitor: &Visitor) -> Result<String, AppError> {
+    fn derive_csrf_token(&self, visitor: &Visitor) -> Result<String, AppError> {
         Ok(csrf::token(&self.0.ports, visitor.browser())?)
     }
 
-    fn check(&self, visitor: &Visitor, form: &FormData) -> Result<(), AppError> {
+    fn check_csrf(&self, visitor: &Visitor, form: &FormData) -> Result<(), AppError> {
         csrf::check(&self.0.ports, visitor.browser(), form.text(csrf::TOKEN_FIELD))
     }
 
-    async fn read(&self, visitor: &Visitor, run: &SealedRun) -> Result<RunProgress, AppError> {
-        let whole = store::fetch(&self.0.ports, &run.0).await?.map(SealedRun);
-        RunProgress::read(&self.0.ports, visitor.browser(), whole.as_ref().unwrap_or(run))
+    async fn open_run(&self, visitor: &Visitor, run: &SealedRun) -> Result<RunProgress, AppError> {
+        let sealed = store::fetch(&self.0.ports, &run.0).await?.map(SealedRun);
+        RunProgress::open(&self.0.ports, visitor.browser(), sealed.as_ref().unwrap_or(run))
     }
 
     /// Seals the run for the browser until the next step.
-    async fn keep(
+    async fn seal_run(
         &self,
         visitor: &Visitor,
-        stage: Option<&RunConfig>,
+        run_config: Option<&RunConfig>,
         progress: &RunProgress,
     ) -> Result<SealedRun, AppError> {
         let ports = &self.0.ports;
         if visitor.is_program() {
-            return progress.keep(ports, visitor.browser(), progress.expires);
+            return progress.seal(ports, visitor.browser(), progress.expires);
         }
-        let until = stage.map_or(progress.expires, |stage| stage.awaits(progress, ports.now()));
-        let SealedRun(whole) = progress.keep(ports, visitor.browser(), until)?;
-        Ok(SealedRun(store::shorten(ports, SealedCookie::Progress, whole, progress.expires).await))
+        let until =
+            run_config.map_or(progress.expires, |run_config| run_config.idle_deadline(progress, ports.now()));
+        let SealedRun(sealed) = progress.seal(ports, visitor.browser(), until)?;
+        Ok(SealedRun(store::store_if_long(ports, SealedCookie::Progress, sealed, progress.expires).await))
     }
 
     async fn begin(
@@ -159,73 +164,90 @@ impl Engine {
         task: RequestedTask,
         form: &FormData,
     ) -> Result<SealedRun, AppError> {
-        self.check(visitor, form)?;
+        self.check_csrf(visitor, form)?;
         if let Some(code) = form.text(first_password::CODE_FIELD) {
             let texts = self.page_texts(form);
-            let mut progress = begin_by_link(&self.0, visitor.origin(), code, &texts).await?;
-            progress.language = language_of(form, LANGUAGE_FIELD);
-            return self.keep(visitor, None, &progress).await;
+            let mut progress = begin_run_from_link(&self.0, visitor.origin(), code, &texts).await?;
+            progress.language = parse_language(form, LANGUAGE_FIELD);
+            return self.seal_run(visitor, None, &progress).await;
         }
-        let (person, name) = search::chosen(&self.0, visitor.browser(), form)?.unzip();
-        let asked = RequestedUser {
-            typed: name.as_deref().or(form.text("name")).unwrap_or("").trim(),
-            person,
+        let (search_result, name) = search::selected_user(&self.0, visitor.browser(), form)?.unzip();
+        let requested = RequestedUser {
+            login_name: name.as_deref().or(form.text("name")).unwrap_or("").trim(),
+            search_result,
             domain: form.text(DOMAIN_FIELD).filter(|domain| !domain.is_empty()),
-            near: form.text(CONTROLLER_FIELD).and_then(ClientController::parse),
+            client_dc: form.text(CONTROLLER_FIELD).and_then(ClientController::parse),
         };
         let mut problems = FieldErrors::default();
-        let offline = offline::OfflineChallenge::read(form, &mut problems);
+        let offline = offline::OfflineChallenge::from_form(form, &mut problems);
         if let Some((_, message)) = problems.all().first() {
             return Err(AppError::bad_input(message.clone()));
         }
-        let mut progress = self.0.with_fixed_timing(begin(&self.0, visitor.origin(), task, &asked)).await?;
-        progress.language = language_of(form, LANGUAGE_FIELD);
+        let mut progress =
+            self.0.with_fixed_timing(begin_run(&self.0, visitor.origin(), task, &requested)).await?;
+        progress.language = parse_language(form, LANGUAGE_FIELD);
         progress.offline = offline;
-        self.keep(visitor, None, &progress).await
+        self.seal_run(visitor, None, &progress).await
     }
 
-    async fn show(
+    async fn build_step(
         &self,
         visitor: &Visitor,
         progress: &RunProgress,
         language: Option<Language>,
         form: Option<&FormData>,
     ) -> Result<Box<CurrentStep>, AppError> {
-        let stage = RunConfig::of(&self.0, progress, language).await?;
-        let texts = self.texts_in(stage.language());
-        let step = match progress.ending {
-            Some(ending) => StepState::Ended(ending),
+        let run_config = RunConfig::load(&self.0, progress, language).await?;
+        let texts = self.texts_in(run_config.language());
+        let step = match progress.outcome {
+            Some(outcome) => StepState::Ended(outcome),
             None => {
-                stage.admits(progress)?;
-                let wrong = progress.within.wrong.as_ref();
-                let entered = wrong.map(|wrong| FormData::from(wrong.entered.clone()));
-                let showing =
-                    steps::show(&self.0, &stage, progress, visitor, form.or(entered.as_ref()), &texts);
-                let view = self.guarded(&stage, progress, showing).await?;
-                StepState::Open { view, csrf: self.token(visitor)? }
+                run_config.check_not_locked(progress)?;
+                let rejected = progress.activity_state.rejected_form.as_ref();
+                let last_input = rejected.map(|rejected| FormData::from(rejected.entered.clone()));
+                let render = steps::show(
+                    &self.0,
+                    &run_config,
+                    progress,
+                    visitor,
+                    form.or(last_input.as_ref()),
+                    &texts,
+                );
+                let view = self.with_timing_guard(&run_config, progress, render).await?;
+                StepState::Open { view, csrf: self.derive_csrf_token(visitor)? }
             }
         };
-        let called = called(&self.0, &stage, progress).await;
-        let shown = CurrentStep { run: RunSummary::of(progress, &stage, called), step };
-        if !self.0.ports.is_at(FeatureLevel::SEVENTH) {
-            return Ok(Box::new(shown));
+        let user_name = display_name(&self.0, &run_config, progress).await;
+        let current = CurrentStep { run: RunSummary::new(progress, &run_config, user_name), step };
+        if !self.0.ports.has_level(FeatureLevel::SEVENTH) {
+            return Ok(Box::new(current));
         }
-        let run = RunSummary { activities: Vec::new(), ..shown.run.clone() };
-        let wrong = progress.within.wrong.as_ref().map(|wrong| wrong.problems.clone()).unwrap_or_default();
-        let mut page = shown.in_words(&texts)?;
-        match &mut page.at {
+        let run = RunSummary { activities: Vec::new(), ..current.run.clone() };
+        let rejected = progress
+            .activity_state
+            .rejected_form
+            .as_ref()
+            .map(|rejected| rejected.problems.clone())
+            .unwrap_or_default();
+        let mut page = current.into_page(&texts)?;
+        match &mut page.content {
             PageContent::Step { problems, proof, .. } => {
-                let confirms = matches!(progress.within.detour, Some(run::NestedDialogue::Confirm(_)));
-                (*problems, *proof) = (wrong, proof.or(confirms.then_some(ProofKind::Other)));
+                let is_confirming =
+                    matches!(progress.activity_state.nested_dialogue, Some(run::NestedDialogue::Confirm(_)));
+                (*problems, *proof) = (rejected, proof.or(is_confirming.then_some(ProofKind::Other)));
             }
             PageContent::End(end) => {
-                end.response =
-                    self.response(progress).await?.map(|response| SpelledResponse::of(response, &texts));
-                if systems::report(&RunContext::new(&self.0, &stage, progress, visitor), end).await? {
+                end.response = self
+                    .offline_response(progress)
+                    .await?
+                    .map(|response| SpelledResponse::new(response, &texts));
+                if systems::add_results(&RunContext::new(&self.0, &run_config, progress, visitor), end)
+                    .await?
+                {
                     end.retry = Some(RetryForm {
                         form: systems::retry_form(&texts).into(),
-                        csrf: self.token(visitor)?,
-                        problems: wrong,
+                        csrf: self.derive_csrf_token(visitor)?,
+                        problems: rejected,
                     });
                 }
             }
@@ -236,100 +258,113 @@ impl Engine {
     }
 
     /// The response for the user's computer. The last page shows it.
-    async fn response(&self, progress: &RunProgress) -> Result<Option<ResponseCode>, AppError> {
-        if progress.ending.is_none() || progress.offline.is_none() {
+    async fn offline_response(&self, progress: &RunProgress) -> Result<Option<ResponseCode>, AppError> {
+        if progress.outcome.is_none() || progress.offline.is_none() {
             return Ok(None);
         }
         let ports = &self.0.ports;
-        offline::kept(ports, &*ports.current().await?, progress.response_name(ports)?)
+        offline::stored_response(ports, &*ports.current_state().await?, progress.offline_response_key(ports)?)
     }
 
-    async fn submit(
+    async fn process_step(
         &self,
         visitor: &Visitor,
-        only: Option<WorkflowKind>,
+        only_task: Option<WorkflowKind>,
         run: &SealedRun,
         form: &FormData,
     ) -> Result<SubmitResponse, AppError> {
-        self.check(visitor, form)?;
-        let mut progress = self.read(visitor, run).await?;
+        self.check_csrf(visitor, form)?;
+        let mut progress = self.open_run(visitor, run).await?;
         // A mail has the language of the page that caused it.
-        progress.language = language_of(form, LANGUAGE_FIELD).or(progress.language);
+        progress.language = parse_language(form, LANGUAGE_FIELD).or(progress.language);
         // These errors belong to the form before.
-        progress.within.wrong = None;
+        progress.activity_state.rejected_form = None;
         let progress = &progress;
         // A task that the user started at the full site continues there, not at a page that offers only one task.
-        if only.is_some_and(|only| only != progress.kind) {
+        if only_task.is_some_and(|only_task| only_task != progress.kind) {
             return Err(AppError::new(ErrorCode::SessionExpired));
         }
-        let step = form.text("step").unwrap_or("");
-        if progress.is_not_in(step) {
-            return Err(run::replaced());
+        let marker = form.text("step").unwrap_or("");
+        if progress.is_foreign_marker(marker) {
+            return Err(run::replaced_error());
         }
         let is_retry = progress.delivered.is_some() && form.text(systems::PASSWORD_FIELD).is_some();
-        if (progress.ending.is_some() && !is_retry) || step != progress.marker() {
+        if (progress.outcome.is_some() && !is_retry) || marker != progress.step_marker() {
             return Ok(SubmitResponse::Stale);
         }
-        let language = language_of(form, PAGE_LANGUAGE_FIELD);
-        let state = self.0.ports.current().await?;
-        if progress.ending.is_none()
-            && let Some(mut finished) = run::finished_by(&self.0, &state, progress, form)?
+        let language = parse_language(form, PAGE_LANGUAGE_FIELD);
+        let state = self.0.ports.current_state().await?;
+        if progress.outcome.is_none()
+            && let Some(mut finished) = run::find_finished_run(&self.0, &state, progress, form)?
         {
-            if let Ok(stage) = RunConfig::in_state(&self.0, &state, progress, None) {
+            if let Ok(run_config) = RunConfig::from_state(&self.0, &state, progress, None) {
                 finished.delivered =
-                    RunContext::new(&self.0, &stage, progress, visitor).delivered_by(form)?;
+                    RunContext::new(&self.0, &run_config, progress, visitor).delivered_password(form)?;
             }
-            return Ok(SubmitResponse::Continue(self.keep(visitor, None, &finished).await?));
+            return Ok(SubmitResponse::Continue(self.seal_run(visitor, None, &finished).await?));
         }
-        let stage = RunConfig::in_state(&self.0, &state, progress, language.clone())?;
-        let taking = steps::submit(&self.0, &stage, progress, visitor, form);
-        let (next, destination) = self.guarded(&stage, progress, taking).await?;
-        Ok(match destination {
+        let run_config = RunConfig::from_state(&self.0, &state, progress, language.clone())?;
+        let submission = steps::submit(&self.0, &run_config, progress, visitor, form);
+        let (updated, next) = self.with_timing_guard(&run_config, progress, submission).await?;
+        Ok(match next {
             NextStep::Advance(_) | NextStep::Stay(_) | NextStep::End(_) => {
-                if let Some(ending) = next.ending.filter(|_| progress.ending.is_none()) {
-                    run::finish(&self.0.ports, progress, form, ending).await;
+                if let Some(outcome) = updated.outcome.filter(|_| progress.outcome.is_none()) {
+                    run::finish(&self.0.ports, progress, form, outcome).await;
                 }
-                SubmitResponse::Continue(self.keep(visitor, Some(&stage), &next).await?)
+                SubmitResponse::Continue(self.seal_run(visitor, Some(&run_config), &updated).await?)
             }
             NextStep::Retry(problems) => {
                 // In the previous release all forms of a step have the same id, and errors are shown in the answer to the form.
-                let is_known = self.0.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
-                let next = if is_known { next.tried() } else { next };
-                let told = if is_known && !visitor.is_program() {
-                    let entered = stage.present(&next).map(|activity| activity::shown_again(activity, form));
-                    let problems = problems.clone().said_in(&self.texts_in(language.as_ref()));
+                let counts_tries = self.0.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
+                let updated = if counts_tries { updated.with_next_try() } else { updated };
+                let with_errors = if counts_tries && !visitor.is_program() {
+                    let last_input = run_config
+                        .current_activity(&updated)
+                        .map(|activity| activity::retained_fields(activity, form));
+                    let problems = problems.clone().localize(&self.texts_in(language.as_ref()));
                     // A long cookie is stored, and a stranger must not write to the log with each form.
-                    let may_grow = stage.has_proved(&next) && self.0.ports.is_at(FeatureLevel::EIGHTH);
-                    next.with_wrong(RejectedForm { problems, entered: entered.unwrap_or_default() }, may_grow)
+                    let may_grow =
+                        run_config.is_authenticated(&updated) && self.0.ports.has_level(FeatureLevel::EIGHTH);
+                    updated.with_rejected_form(
+                        RejectedForm { problems, entered: last_input.unwrap_or_default() },
+                        may_grow,
+                    )
                 } else {
                     None
                 };
-                if let Some(told) = told {
-                    return Ok(SubmitResponse::Continue(self.keep(visitor, Some(&stage), &told).await?));
+                if let Some(with_errors) = with_errors {
+                    return Ok(SubmitResponse::Continue(
+                        self.seal_run(visitor, Some(&run_config), &with_errors).await?,
+                    ));
                 }
                 // Even if the step cannot be shown again, the browser must learn that a ticket was used.
-                let run = self.keep(visitor, Some(&stage), &next).await?;
+                let run = self.seal_run(visitor, Some(&run_config), &updated).await?;
                 SubmitResponse::Retry {
                     run,
                     problems,
-                    shown: self.show(visitor, &next, language, Some(form)).await,
+                    step: self.build_step(visitor, &updated, language, Some(form)).await,
                 }
             }
-            NextStep::Fail(failure) => {
-                let failure = stage.told(progress, failure);
-                SubmitResponse::Failed { run: self.keep(visitor, Some(&stage), &next).await?, failure }
+            NextStep::Fail(error) => {
+                let error = run_config.reword_error(progress, error);
+                SubmitResponse::Failed {
+                    run: self.seal_run(visitor, Some(&run_config), &updated).await?,
+                    error,
+                }
             }
         })
     }
 
     /// Runs a step. As long as the user has not proved who they are, it ends at the time grid.
-    async fn guarded<T>(
+    async fn with_timing_guard<T>(
         &self,
-        stage: &RunConfig,
+        run_config: &RunConfig,
         progress: &RunProgress,
         step: impl Future<Output = Result<T, AppError>>,
     ) -> Result<T, AppError> {
-        if !stage.has_proved(progress) || stage.present(progress).is_some_and(Activity::authenticates) {
+        if !run_config.is_authenticated(progress)
+            || run_config.current_activity(progress).is_some_and(Activity::authenticates)
+        {
             self.0.with_fixed_timing(step).await
         } else {
             step.await
@@ -339,88 +374,95 @@ impl Engine {
 
 /// The name of the user on the pages of a run. Before a proof it depends only on the typed name, so that an unknown name looks like
 /// any other.
-async fn called(app: &App, stage: &RunConfig, progress: &RunProgress) -> String {
-    let shown = stage.config().general.personal_data;
-    let typed = shown.account(&progress.typed).into_owned();
-    let RunSubject::User { user, .. } = &progress.subject else { return typed };
-    if shown != PersonalData::DisplayName || progress.ending.is_some() || !stage.has_proved(progress) {
-        return typed;
+async fn display_name(app: &App, run_config: &RunConfig, progress: &RunProgress) -> String {
+    let personal_data = run_config.config().general.personal_data;
+    let login_name = personal_data.account_name(&progress.login_name).into_owned();
+    let RunSubject::User { user, .. } = &progress.subject else { return login_name };
+    if personal_data != PersonalData::DisplayName
+        || progress.outcome.is_some()
+        || !run_config.is_authenticated(progress)
+    {
+        return login_name;
     }
     let record = match app.ports.directories.open(user.connection).await {
-        Ok(directory) => directory.read(user).await,
+        Ok(directory) => directory.read_user(user).await,
         Err(error) => Err(error),
     };
     // If the domain does not answer, the typed name is good enough.
-    record.map_or(typed, |record| record.display_name)
+    record.map_or(login_name, |record| record.display_name)
 }
 
-fn language_of(form: &FormData, field: &str) -> Option<Language> {
+fn parse_language(form: &FormData, field: &str) -> Option<Language> {
     form.text(field).and_then(|tag| tag.parse().ok())
 }
 
 /// The user for whom a visitor starts a run.
 struct RequestedUser<'a> {
-    typed: &'a str,
+    login_name: &'a str,
     /// The user whom the visitor chose from a search.
-    person: Option<UserRef>,
+    search_result: Option<UserRef>,
     /// The domain that the visitor chose from the list.
     domain: Option<&'a str>,
     /// The domain controller that the visitor's computer uses.
-    near: Option<ClientController>,
+    client_dc: Option<ClientController>,
 }
 
 /// Starts a run: finds the user, the policy and the workflow by a linearizable read.
-async fn begin(
+async fn begin_run(
     app: &App,
     origin: VisitorOrigin,
     task: RequestedTask,
-    asked: &RequestedUser<'_>,
+    requested: &RequestedUser<'_>,
 ) -> Result<RunProgress, AppError> {
-    let RequestedUser { typed, domain, .. } = asked;
+    let RequestedUser { login_name, domain, .. } = requested;
     let ports = &app.ports;
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let name =
-        &config.general.logon.name(typed, *domain).map_err(|_| AppError::bad_input(text::NAME_INVALID))?;
+    let name = &config
+        .general
+        .logon
+        .parse_login_name(login_name, *domain)
+        .map_err(|_| AppError::bad_input(text::NAME_INVALID))?;
     let now = ports.now();
-    admit(app, &state, config, origin)?;
-    let (policy, workflow, subject) = match served(app, &state, config, task, name, asked).await? {
-        Ok(served) => served,
-        Err(why) => {
-            not_served(app, origin, name, why).await?;
+    check_start_limit(app, &state, config, origin)?;
+    let (policy, workflow, subject) = match resolve_user(app, &state, config, task, name, requested).await? {
+        Ok(resolved) => resolved,
+        Err(reason) => {
+            audit_not_served(app, origin, name, reason).await?;
             let decoy = users::DecoyUser::new(ports, config, name)?;
-            let own = decoy.policies().find_map(|policy| Some((policy, task.of(policy)?)));
-            let (policy, workflow) = own.map_or_else(|| offered(config, task), Ok)?;
+            let decoy_workflow =
+                decoy.policies().find_map(|policy| Some((policy, task.find_workflow(policy)?)));
+            let (policy, workflow) = decoy_workflow.map_or_else(|| find_offering_policy(config, task), Ok)?;
             (policy, workflow, RunSubject::Decoy { hash: decoy.subject })
         }
     };
     if let Some(until) = state.locked_until(AttemptTarget::User(subject.hash()), now) {
         return Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) });
     }
-    let activities = plan(&workflow.activities);
-    let typed = name.to_string();
+    let activities = plan_steps(&workflow.activities);
+    let login_name = name.to_string();
     let plan = WorkflowRevision { revision: config.revision, workflow: workflow.id };
     Ok(RunProgress {
         kind: workflow.kind,
         name: workflow.name.clone(),
-        position: run::step_from(&activities, 0),
+        position: run::first_step_from(&activities, 0),
         plan: Some(plan),
-        ..RunProgress::new(ports, config, policy.id, subject, &typed)
+        ..RunProgress::new(ports, config, policy.id, subject, &login_name)
     })
 }
 
 /// Starts the run of a link for a first password.
-async fn begin_by_link(
+async fn begin_run_from_link(
     app: &App,
     origin: VisitorOrigin,
     code: &str,
     texts: &Texts,
 ) -> Result<RunProgress, AppError> {
     let ports = &app.ports;
-    let state = app.ports.current().await?;
+    let state = app.ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let (NewAccount { policy, record, subject: hash, .. }, link) =
-        first_password::open(ports, &state, origin, code).await?;
+        first_password::verify_link(ports, &state, origin, code).await?;
     let basis =
         Some(ProofBasis { is_ordinary: true, ..ProofBasis::new(state.revocation(hash).mark, &record) });
     let plan = WorkflowRevision { revision: config.revision, workflow: WorkflowId(Uuid::nil()) };
@@ -428,7 +470,7 @@ async fn begin_by_link(
         kind: WorkflowKind::UsePasscode,
         name: texts.text("link-title"),
         position: after_link::START_INDEX,
-        left_out: (0..after_link::START_INDEX).collect(),
+        skipped: (0..after_link::START_INDEX).collect(),
         link: Some(link),
         plan: Some(plan),
         ..RunProgress::new(
@@ -455,27 +497,27 @@ enum NotServedReason {
 
 type ResolvedUser<'c> = (&'c ManagementPolicy, &'c Workflow, RunSubject);
 
-async fn served<'c>(
+async fn resolve_user<'c>(
     app: &App,
     state: &RealmState,
     config: &'c RealmConfig,
     task: RequestedTask,
     name: &LoginName,
-    asked: &RequestedUser<'_>,
+    requested: &RequestedUser<'_>,
 ) -> Result<Result<ResolvedUser<'c>, NotServedReason>, AppError> {
-    let found = match &asked.person {
-        Some(user) => users::matches_of(&app.ports, config, user)
+    let found = match &requested.search_result {
+        Some(user) => users::find_by_ref(&app.ports, config, user)
             .await
             .map(|matches| matches.map_or(UserMatch::NotFound, UserMatch::One)),
-        None => users::find_near(&app.ports, config, name, asked.near.as_ref()).await,
+        None => users::find_near(&app.ports, config, name, requested.client_dc.as_ref()).await,
     };
-    let matches = match found.map_err(|error| users::cannot_ask(error, config, name))? {
+    let matches = match found.map_err(|error| users::lookup_error(error, config, name))? {
         UserMatch::One(matches) => matches,
         UserMatch::NotFound => return Ok(Err(NotServedReason::NoSuchUser)),
         UserMatch::Ambiguous => return Ok(Err(NotServedReason::Ambiguous)),
     };
     let assessment = standing::assess(config, &matches).await?;
-    let Some(ServingPolicy { policy, matched, .. }) = assessment.serving()? else {
+    let Some(ServingPolicy { policy, matched, .. }) = assessment.serving_policy()? else {
         return Ok(Err(match assessment.skip_reason() {
             _ if assessment.standing.is_access_account() => NotServedReason::AccessAccount,
             Some(_) if assessment.standing.is_unknown() => NotServedReason::AdministratorGroupMissing,
@@ -483,7 +525,7 @@ async fn served<'c>(
             None => NotServedReason::OutsideEveryScope,
         }));
     };
-    let Some(workflow) = task.of(policy) else { return Ok(Err(NotServedReason::TaskNotOffered)) };
+    let Some(workflow) = task.find_workflow(policy) else { return Ok(Err(NotServedReason::TaskNotOffered)) };
     let hash = users::subject(&app.ports, matches.user())?;
     let is_ordinary = !assessment.standing.is_privileged();
     let basis =
@@ -491,12 +533,12 @@ async fn served<'c>(
     Ok(Ok((policy, workflow, RunSubject::User { user: matched.record.user.clone(), hash, basis })))
 }
 
-async fn not_served(
+async fn audit_not_served(
     app: &App,
     origin: VisitorOrigin,
     name: &LoginName,
-    why: NotServedReason,
+    reason: NotServedReason,
 ) -> Result<(), AppError> {
-    let note = format!("{name} from {origin}: {why:?}");
-    app.ports.record(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), None, &note).await
+    let note = format!("{name} from {origin}: {reason:?}");
+    app.ports.record_audit(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), None, &note).await
 }

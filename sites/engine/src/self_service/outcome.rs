@@ -35,19 +35,19 @@ pub struct RetryForm {
 }
 
 impl EndPage {
-    pub fn of(run: &RunSummary, ending: RunOutcome, texts: &Texts) -> Self {
-        let about = what_it_was(run, ending);
-        let is_registration = matches!(about, WorkflowKind::Register | WorkflowKind::Custom)
+    pub fn new(run: &RunSummary, outcome: RunOutcome, texts: &Texts) -> Self {
+        let kind = effective_kind(run, outcome);
+        let is_registration = matches!(kind, WorkflowKind::Register | WorkflowKind::Custom)
             && run.activities.iter().any(|activity| matches!(activity, Activity::RegisterMethods(_)));
-        if is_registration && ending != RunOutcome::Unknown {
+        if is_registration && outcome != RunOutcome::Unknown {
             let title = texts.text("done-title-methods");
             let text = vec![texts.text("done-methods")];
             return Self { is_certain: true, title, text, response: None, systems: Vec::new(), retry: None };
         }
         Self {
-            is_certain: ending != RunOutcome::Unknown,
-            title: texts.text(end_title(about, ending).0),
-            text: end_texts(about, ending).into_iter().map(|text| texts.text(text.0)).collect(),
+            is_certain: outcome != RunOutcome::Unknown,
+            title: texts.text(end_title(kind, outcome).0),
+            text: end_texts(kind, outcome).into_iter().map(|text| texts.text(text.0)).collect(),
             response: None,
             systems: Vec::new(),
             retry: None,
@@ -57,14 +57,14 @@ impl EndPage {
 
 /// The kind of task that the texts describe. It depends on what was done, not on the kind of the workflow. If several things were done, the
 /// most important one for the user counts.
-fn what_it_was(run: &RunSummary, ending: RunOutcome) -> WorkflowKind {
-    let done = match ending {
+fn effective_kind(run: &RunSummary, outcome: RunOutcome) -> WorkflowKind {
+    let completed = match outcome {
         RunOutcome::Done | RunOutcome::Needless => &run.activities[..],
         RunOutcome::Unknown => {
             run.activities.get(run.position..).and_then(|rest| rest.get(..1)).unwrap_or_default()
         }
     };
-    let any = |is_it: fn(&Activity) -> bool| done.iter().any(is_it);
+    let any = |predicate: fn(&Activity) -> bool| completed.iter().any(predicate);
     if any(|activity| matches!(activity, Activity::ResetPassword(_))) {
         WorkflowKind::ForgotPassword
     } else if any(|activity| matches!(activity, Activity::ChangePassword(_))) {
@@ -75,17 +75,17 @@ fn what_it_was(run: &RunSummary, ending: RunOutcome) -> WorkflowKind {
         WorkflowKind::Register
     } else if any(|activity| matches!(activity, Activity::SubscribeToNotifications(_))) {
         WorkflowKind::Notifications
-    } else if done.is_empty() {
+    } else if completed.is_empty() {
         run.kind
     } else {
         WorkflowKind::Custom
     }
 }
 
-fn end_title(about: WorkflowKind, ending: RunOutcome) -> MessageKey {
-    match about {
-        _ if ending == RunOutcome::Unknown => MessageKey("title-unknown-outcome"),
-        WorkflowKind::UnlockAccount if ending == RunOutcome::Needless => MessageKey("done-title-not-locked"),
+fn end_title(kind: WorkflowKind, outcome: RunOutcome) -> MessageKey {
+    match kind {
+        _ if outcome == RunOutcome::Unknown => MessageKey("title-unknown-outcome"),
+        WorkflowKind::UnlockAccount if outcome == RunOutcome::Needless => MessageKey("done-title-not-locked"),
         WorkflowKind::Register | WorkflowKind::ManageProfile | WorkflowKind::UsePasscode => {
             MessageKey("done-title-questions")
         }
@@ -96,10 +96,10 @@ fn end_title(about: WorkflowKind, ending: RunOutcome) -> MessageKey {
     }
 }
 
-fn end_texts(about: WorkflowKind, ending: RunOutcome) -> Vec<MessageKey> {
-    match (ending, about) {
+fn end_texts(kind: WorkflowKind, outcome: RunOutcome) -> Vec<MessageKey> {
+    match (outcome, kind) {
         (RunOutcome::Needless, WorkflowKind::UnlockAccount) => vec![MessageKey("done-not-locked")],
-        (RunOutcome::Needless, _) => end_texts(about, RunOutcome::Done),
+        (RunOutcome::Needless, _) => end_texts(kind, RunOutcome::Done),
         (
             RunOutcome::Done,
             WorkflowKind::Register | WorkflowKind::ManageProfile | WorkflowKind::UsePasscode,

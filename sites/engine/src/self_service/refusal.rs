@@ -12,36 +12,36 @@ use uuid::Uuid;
 pub struct ApiRefusal {
     pub code: ErrorCode,
     /// What happened, for the user.
-    pub what: String,
+    pub message: String,
     /// The errors in single fields.
     pub fields: Vec<ConfigProblem>,
     /// The remaining time of a lock, in seconds.
-    pub wait: Option<u64>,
+    pub retry_after_secs: Option<u64>,
     /// The run, if it has changed.
     pub run: Option<SealedRun>,
 }
 
 impl ApiRefusal {
     /// Turns a failure into a refusal. Its cause only goes to the log, as with a page.
-    pub fn of(failure: &AppError, request: Uuid, texts: &Texts, now: Timestamp) -> Self {
-        failure.log(request);
-        let mut what = texts.say(&failure.what());
-        if let Some(until) = failure.until {
-            what = format!("{what} {}", texts.say(&text::lock_ends(until, now)));
+    pub fn from_error(error: &AppError, request_id: Uuid, texts: &Texts, now: Timestamp) -> Self {
+        error.log(request_id);
+        let mut message = texts.format(&error.user_message());
+        if let Some(until) = error.until {
+            message = format!("{message} {}", texts.format(&text::describe_lock_end(until, now)));
         }
-        let wait = failure.until.map(|until| until.since(now).0.div_ceil(1000));
-        Self { code: failure.code, what, fields: Vec::new(), wait, run: None }
+        let retry_after_secs = error.until.map(|until| until.since(now).0.div_ceil(1000));
+        Self { code: error.code, message, fields: Vec::new(), retry_after_secs, run: None }
     }
 
     /// A refusal because of errors in the input.
-    pub fn to_mend(code: ErrorCode, problems: &FieldErrors, texts: &Texts) -> Self {
-        let said = |(field, message): &(String, _)| ConfigProblem {
+    pub fn from_field_errors(code: ErrorCode, problems: &FieldErrors, texts: &Texts) -> Self {
+        let localize = |(field, message): &(String, _)| ConfigProblem {
             field: field.clone(),
-            message: texts.say(message),
+            message: texts.format(message),
         };
-        let mut fields: Vec<_> = problems.all().iter().map(said).collect();
-        let what = fields.iter().map(|problem| problem.message.as_str()).collect::<Vec<_>>().join(" ");
+        let mut fields: Vec<_> = problems.all().iter().map(localize).collect();
+        let message = fields.iter().map(|problem| problem.message.as_str()).collect::<Vec<_>>().join(" ");
         fields.retain(|problem| !problem.field.is_empty());
-        Self { code, what, fields, wait: None, run: None }
+        Self { code, message, fields, retry_after_secs: None, run: None }
     }
 }

@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Serialize, Deserialize)]
 pub struct RunPage {
     pub bar: Vec<ProgressSegment>,
-    pub at: PageContent,
+    #[serde(rename = "at")]
+    pub content: PageContent,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -41,7 +42,7 @@ pub enum ProofKind {
 }
 
 impl ProofKind {
-    pub fn of(activity: &Activity) -> Option<Self> {
+    pub fn for_activity(activity: &Activity) -> Option<Self> {
         match activity {
             Activity::AuthenticateWithPasscode(_) => Some(Self::Passcode),
             // Its page asks for the present password.
@@ -56,43 +57,45 @@ impl ProofKind {
 pub struct ProgressSegment {
     pub label: String,
     pub is_done: bool,
-    pub is_here: bool,
+    #[serde(rename = "is_here")]
+    pub is_current: bool,
 }
 
 /// The progress bar for these activities. `here` is 0 at the page that asks for the name.
-pub fn bar(plan: &[Activity], here: usize, texts: &Texts) -> Vec<ProgressSegment> {
-    let end = |MessageKey(key)| std::iter::once(Some(texts.text(key)));
-    let steps = plan.iter().map(|activity| activity::part(activity).map(|part| texts.text(part.0)));
-    let part = |(position, label): (usize, Option<String>)| {
-        Some(ProgressSegment { label: label?, is_done: position < here, is_here: position == here })
+pub fn progress_bar(activities: &[Activity], current: usize, texts: &Texts) -> Vec<ProgressSegment> {
+    let fixed_label = |MessageKey(key)| std::iter::once(Some(texts.text(key)));
+    let steps =
+        activities.iter().map(|activity| activity::progress_label(activity).map(|key| texts.text(key.0)));
+    let segment = |(position, label): (usize, Option<String>)| {
+        Some(ProgressSegment { label: label?, is_done: position < current, is_current: position == current })
     };
-    end(MessageKey("part-who"))
+    fixed_label(MessageKey("part-who"))
         .chain(steps)
-        .chain(end(MessageKey("part-done")))
+        .chain(fixed_label(MessageKey("part-done")))
         .enumerate()
-        .filter_map(part)
+        .filter_map(segment)
         .collect()
 }
 
 impl CurrentStep {
     /// Returns the page with its texts.
-    pub fn in_words(self, texts: &Texts) -> Result<RunPage, AppError> {
+    pub fn into_page(self, texts: &Texts) -> Result<RunPage, AppError> {
         let Self { run, step } = self;
         let end = run.activities.len().saturating_add(1);
         Ok(match step {
             StepState::Localized(page) => serde_json::from_str(&page).map_err(AppError::internal)?,
             StepState::Open { view, csrf } => RunPage {
-                bar: bar(&run.activities, run.position.saturating_add(1).min(end), texts),
-                at: PageContent::Step {
-                    form: activity::form(view, texts),
+                bar: progress_bar(&run.activities, run.position.saturating_add(1).min(end), texts),
+                content: PageContent::Step {
+                    form: activity::build_form(view, texts),
                     problems: FieldErrors::default(),
                     csrf,
-                    proof: run.activities.get(run.position).and_then(ProofKind::of),
+                    proof: run.activities.get(run.position).and_then(ProofKind::for_activity),
                 },
             },
-            StepState::Ended(ending) => RunPage {
-                bar: bar(&run.activities, end, texts),
-                at: PageContent::End(EndPage::of(&run, ending, texts)),
+            StepState::Ended(outcome) => RunPage {
+                bar: progress_bar(&run.activities, end, texts),
+                content: PageContent::End(EndPage::new(&run, outcome, texts)),
             },
         })
     }

@@ -1,7 +1,7 @@
 //! The search for the visitor's own account by name. It reveals users' names to strangers, so it is off until an administrator turns
 //! it on. Each search needs a check first and counts as a started task, and only users whom a policy serves are shown.
 
-use super::admission::admit;
+use super::admission::check_start_limit;
 use super::tasks::PERSON_FIELD;
 use crate::activity::{CaptchaCheck, StepView};
 use crate::app::App;
@@ -29,36 +29,36 @@ const MAX_CANDIDATES: u32 = 50;
 pub(super) async fn search(app: &App, visitor: &Visitor, form: &FormData) -> Result<SearchOutcome, AppError> {
     let ports = &app.ports;
     let origin = visitor.origin();
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let settings = config.general.logon.search.as_ref().ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let typed = form.text("name").unwrap_or("").trim();
-    let query = PersonQuery::parse(typed).map_err(|_| AppError::bad_input(text::SEARCH_INVALID))?;
+    let input = form.text("name").unwrap_or("").trim();
+    let query = PersonQuery::parse(input).map_err(|_| AppError::bad_input(text::SEARCH_INVALID))?;
     // The check is valid for this browser and these words only. Passing it twice shows the same result again.
-    let draw = |purpose: &str| {
-        let words = format!("passquorum search {purpose} {typed}");
-        let data = [visitor.browser().as_bytes(), words.as_bytes()].concat();
+    let derive = |purpose: &str| {
+        let label = format!("passquorum search {purpose} {input}");
+        let data = [visitor.browser().as_bytes(), label.as_bytes()].concat();
         Ok(ports.vault.keyed_hash(KeyPurpose::Session, &data)?.0)
     };
-    let check = CaptchaCheck { ports, origin, settings: Captcha::default(), draw: Box::new(draw) };
+    let check = CaptchaCheck { ports, origin, settings: Captcha::default(), derive_bytes: Box::new(derive) };
     if form.text("challenge").is_none() {
         return Ok(SearchOutcome::Check {
             view: StepView::for_captcha(&check, None)?,
             problems: FieldErrors::default(),
         });
     }
-    let problems = check.judge(form).await?;
+    let problems = check.verify(form).await?;
     if !problems.is_empty() {
         return Ok(SearchOutcome::Check { view: StepView::for_captcha(&check, Some(form))?, problems });
     }
-    admit(app, &state, config, origin)?;
-    let note = format!("{typed:?} from {origin}");
-    ports.record(Actor::Anonymous, AuditEvent::PeopleSearched, None, &note).await?;
-    people(app, config, settings, &query, visitor.browser()).await
+    check_start_limit(app, &state, config, origin)?;
+    let note = format!("{input:?} from {origin}");
+    ports.record_audit(Actor::Anonymous, AuditEvent::PeopleSearched, None, &note).await?;
+    find_people(app, config, settings, &query, visitor.browser()).await
 }
 
 /// Finds the matching users whom a policy serves.
-async fn people(
+async fn find_people(
     app: &App,
     config: &RealmConfig,
     settings: &PersonSearch,
@@ -66,13 +66,13 @@ async fn people(
     browser: BrowserId,
 ) -> Result<SearchOutcome, AppError> {
     let ports = &app.ports;
-    let shown: Vec<_> = settings.shown.iter().copied().map(VisibleAttribute::ldap_name).collect();
+    let attributes: Vec<_> = settings.attributes.iter().copied().map(VisibleAttribute::ldap_name).collect();
     let expires = ports.now().plus(config.general.session);
     let mut seen = Vec::new();
     let mut people = Vec::new();
-    for connection in config.connections.iter().filter(|one| config.may_serve_users_of(one)) {
+    for connection in config.connections.iter().filter(|connection| config.may_serve_users_of(connection)) {
         let directory = ports.directories.open(connection.id).await?;
-        let candidates = directory.search(query, &shown, MAX_CANDIDATES).await?;
+        let candidates = directory.search_users(query, &attributes, MAX_CANDIDATES).await?;
         if candidates.len() >= MAX_CANDIDATES as usize {
             return Ok(SearchOutcome::TooMany);
         }
@@ -83,21 +83,21 @@ async fn people(
                 continue;
             }
             seen.push(id);
-            let matches = match users::matches_of(ports, config, user).await {
+            let matches = match users::find_by_ref(ports, config, user).await {
                 Err(error) if error.reason == DirectoryErrorKind::Ambiguous => None,
                 other => other?,
             };
             let Some(matches) = matches else { continue };
-            if users::serving(config, &matches).await?.is_none() {
+            if users::find_serving_policy(config, &matches).await?.is_none() {
                 continue;
             }
             let name: String = candidate.record.display_name.chars().take(64).collect();
-            let chosen: (&UserRef, &str) = (user, &name);
-            let person = SealedCookie::SearchResult.seal(ports, browser, expires, &chosen)?;
-            people.push(FoundPerson { name, about: candidate.shown, person });
+            let selection: (&UserRef, &str) = (user, &name);
+            let person = SealedCookie::SearchResult.seal(ports, browser, expires, &selection)?;
+            people.push(FoundPerson { name, about: candidate.attribute_values, person });
         }
     }
-    if people.len() > settings.most as usize {
+    if people.len() > settings.max_results as usize {
         Ok(SearchOutcome::TooMany)
     } else {
         Ok(SearchOutcome::People(people))
@@ -105,7 +105,7 @@ async fn people(
 }
 
 /// The user whom the visitor chose from the results, and the user's name.
-pub(super) fn chosen(
+pub(super) fn selected_user(
     app: &App,
     browser: BrowserId,
     form: &FormData,

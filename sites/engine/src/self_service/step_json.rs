@@ -37,7 +37,7 @@ struct FieldJson {
     name: String,
     label: String,
     #[serde(flatten)]
-    takes: InputKindJson,
+    input: InputKindJson,
     secret: bool,
     required: bool,
     #[serde(skip_serializing_if = "String::is_empty")]
@@ -93,7 +93,7 @@ impl From<StepForm> for StepJson {
     fn from(form: StepForm) -> Self {
         let has_link = form.has_link();
         let StepForm { kind, title, text, groups, notes, buttons } = form;
-        let mut text: Vec<_> = text.into_iter().flat_map(Paragraph::lines).collect();
+        let mut text: Vec<_> = text.into_iter().flat_map(Paragraph::into_lines).collect();
         let mut fields = Vec::new();
         for group in groups {
             // The names of numbered fields distinguish them already.
@@ -101,16 +101,16 @@ impl From<StepForm> for StepJson {
                 text.push(heading);
             }
             for field in group.fields {
-                match typed(field) {
+                match field_to_json(field) {
                     Ok(field) => fields.push(field),
                     Err(note) => text.extend(note),
                 }
             }
         }
-        text.extend(notes.into_iter().flat_map(Paragraph::lines));
+        text.extend(notes.into_iter().flat_map(Paragraph::into_lines));
         // The first one is *Continue*, unless it has a name.
         let buttons = buttons.into_iter().enumerate().filter(|(_, button)| !button.name.is_empty());
-        fields.extend(buttons.map(|(place, button)| pressed(button, place == 0 && !has_link)));
+        fields.extend(buttons.map(|(index, button)| button_to_json(button, index == 0 && !has_link)));
         Self { kind, title, text, fields }
     }
 }
@@ -130,25 +130,23 @@ impl From<EndPage> for EndJson {
 }
 
 /// Returns the field, or the texts of a note as an error.
-fn typed(field: step_form::StepField) -> Result<FieldJson, Vec<String>> {
-    let step_form::StepField { name, label, takes, is_secret, is_required, value, mut hints, rules } = field;
-    let takes = match takes {
+fn field_to_json(field: step_form::StepField) -> Result<FieldJson, Vec<String>> {
+    let step_form::StepField { name, label, input, is_secret, is_required, value, mut hints, rules } = field;
+    let input = match input {
         InputKind::Note => return Err(std::iter::once(label).chain(hints).collect()),
-        InputKind::Text { min_length, max_length, typing: _ } => {
-            InputKindJson::Text { min_length, max_length }
-        }
+        InputKind::Text { min_length, max_length, kind: _ } => InputKindJson::Text { min_length, max_length },
         InputKind::Choice { options, is_open: _ } => {
             let option = |step_form::StepChoice { value, label }| ChoiceJson { value, label };
             InputKindJson::Choice { options: options.into_iter().map(option).collect() }
         }
         InputKind::Checkbox => InputKindJson::Checkbox,
         InputKind::Fixed => InputKindJson::Fixed,
-        InputKind::Work { challenge, bits, instead: _ } => InputKindJson::Work { challenge, bits },
+        InputKind::Work { challenge, bits, fallback_field: _ } => InputKindJson::Work { challenge, bits },
         InputKind::Shown => InputKindJson::Shown,
         InputKind::QrCode => InputKindJson::QrCode,
         InputKind::Link => InputKindJson::Link,
-        InputKind::Button { about } => {
-            hints.splice(..0, Some(about).filter(|about| !about.is_empty()));
+        InputKind::Button { target } => {
+            hints.splice(..0, Some(target).filter(|target| !target.is_empty()));
             InputKindJson::Button
         }
         InputKind::Passkey { options, creates } => {
@@ -157,11 +155,11 @@ fn typed(field: step_form::StepField) -> Result<FieldJson, Vec<String>> {
         InputKind::Wait { seconds } => InputKindJson::Wait { seconds },
     };
     hints.extend(rules.into_iter().map(|rule| rule.text));
-    Ok(FieldJson { name, label, takes, secret: is_secret, required: is_required, value, hints })
+    Ok(FieldJson { name, label, input, secret: is_secret, required: is_required, value, hints })
 }
 
-fn pressed(StepButton { name, label }: StepButton, required: bool) -> FieldJson {
+fn button_to_json(StepButton { name, label }: StepButton, required: bool) -> FieldJson {
     let value = String::new();
     let hints = Vec::new();
-    FieldJson { name, label, takes: InputKindJson::Button, secret: false, required, value, hints }
+    FieldJson { name, label, input: InputKindJson::Button, secret: false, required, value, hints }
 }

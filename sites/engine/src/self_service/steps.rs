@@ -17,131 +17,135 @@ use passquorum_domain::types::error_code::ErrorCode;
 /// The page of the present step. `form` is the last input, if the step is shown again.
 pub(crate) async fn show(
     app: &App,
-    stage: &RunConfig,
+    run_config: &RunConfig,
     progress: &RunProgress,
     visitor: &Visitor,
     form: Option<&FormData>,
     texts: &Texts,
 ) -> Result<StepView, AppError> {
-    let context = RunContext::new(app, stage, progress, visitor);
-    proof_basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
-    StepView::for_step(&context, present(stage, progress)?, form, texts).await
+    let context = RunContext::new(app, run_config, progress, visitor);
+    proof_basis::verify(&context).await.map_err(|error| run_config.reword_error(progress, error))?;
+    StepView::for_step(&context, require_activity(run_config, progress)?, form, texts).await
 }
 
 /// Takes a step. Returns the progress that the browser must store, and where the run goes. After an error the progress is unchanged.
 pub(crate) async fn submit(
     app: &App,
-    stage: &RunConfig,
+    run_config: &RunConfig,
     progress: &RunProgress,
     visitor: &Visitor,
     form: &FormData,
 ) -> Result<(RunProgress, NextStep), AppError> {
-    let context = RunContext::new(app, stage, progress, visitor);
-    if let Some(ending) = progress.ending {
-        let problems = systems::retry(&context, form).await?;
+    let context = RunContext::new(app, run_config, progress, visitor);
+    if let Some(outcome) = progress.outcome {
+        let problems = systems::retry_delivery(&context, form).await?;
         let next = progress.clone();
         return Ok(if problems.is_empty() {
-            (next.tried(), NextStep::End(ending))
+            (next.with_next_try(), NextStep::End(outcome))
         } else {
             (next, NextStep::Retry(problems))
         });
     }
-    proof_basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
-    if !context.is_stranger() && context.activity().is_some_and(Activity::needs_proof) {
-        context.standing().await.map_err(|failure| stage.told(progress, failure))?;
+    proof_basis::verify(&context).await.map_err(|error| run_config.reword_error(progress, error))?;
+    if !context.is_anonymous() && context.activity().is_some_and(Activity::needs_proof) {
+        context.standing().await.map_err(|error| run_config.reword_error(progress, error))?;
     }
-    let taken = if stage.has_set_password && systems::resume(&context, form).await? {
+    let submitted = if run_config.has_set_password && systems::resume_delivery(&context, form).await? {
         Ok(StepResult::changed())
     } else {
-        activity::submit(&context, present(stage, progress)?, form).await
+        activity::submit(&context, require_activity(run_config, progress)?, form).await
     };
-    let result = match taken {
+    let result = match submitted {
         Ok(result) => result,
-        Err(failure) if stops_one_method(&context, &failure) && !visitor.is_program() => {
+        Err(error) if locks_single_method(&context, &error) && !visitor.is_program() => {
             let mut problems = FieldErrors::default();
-            let ends =
-                |until| MessageKey("method-locked").with("ends", text::lock_ends(until, app.ports.now()));
-            problems.add("", failure.until.map_or_else(|| failure.what(), ends));
+            let lock_message = |until| {
+                MessageKey("method-locked").with("ends", text::describe_lock_end(until, app.ports.now()))
+            };
+            problems.add("", error.until.map_or_else(|| error.user_message(), lock_message));
             StepResult::retry(problems)
         }
-        Err(failure) => {
-            let again = stage.after_failure(progress.clone(), &failure);
-            return if again.position == progress.position {
-                Err(stage.told(progress, failure))
+        Err(error) => {
+            let restarted = run_config.progress_after_error(progress.clone(), &error);
+            return if restarted.position == progress.position {
+                Err(run_config.reword_error(progress, error))
             } else {
-                Ok((again, NextStep::Fail(failure)))
+                Ok((restarted, NextStep::Fail(error)))
             };
         }
     };
-    let updated = apply_result(&context, stage, visitor, form, &result).await?;
+    let updated = apply_result(&context, run_config, visitor, form, &result).await?;
     Ok((updated, result.next))
 }
 
 /// The run's progress after a step with this result.
 async fn apply_result(
     context: &RunContext<'_>,
-    stage: &RunConfig,
+    run_config: &RunConfig,
     visitor: &Visitor,
     form: &FormData,
     result: &StepResult,
 ) -> Result<RunProgress, AppError> {
-    let mut progress = context.progress.having_shown(result.strength);
+    let mut progress = context.progress.with_strength(result.strength);
     if result.ticket_used {
         progress = progress.with_next_ticket();
     }
     match &result.next {
         NextStep::Retry(_) => return Ok(progress),
-        NextStep::Fail(failure) => return Ok(stage.after_failure(progress, failure)),
-        NextStep::Stay(within) => progress.within = within.clone(),
-        NextStep::End(ending) => progress.ending = Some(*ending),
+        NextStep::Fail(error) => return Ok(run_config.progress_after_error(progress, error)),
+        NextStep::Stay(state) => progress.activity_state = state.clone(),
+        NextStep::End(outcome) => progress.outcome = Some(*outcome),
         NextStep::Advance(completion) => {
             match completion {
-                StepCompletion::Passed => progress.update |= update::is_due(context).await,
+                StepCompletion::Passed => progress.must_update_questions |= update::is_due(context).await,
                 StepCompletion::Scripted(values) => progress.values = values.clone(),
                 StepCompletion::Changed if matches!(context.activity(), Some(Activity::EditProfile(_))) => {
                     let methods = [GuessableMethod::Questions];
-                    context.claimant().remember_browser(&context.app.ports, stage.config(), &methods).await;
+                    context
+                        .claimant()
+                        .remember_browser(&context.app.ports, run_config.config(), &methods)
+                        .await;
                 }
                 StepCompletion::Changed | StepCompletion::Unchanged => {}
             }
-            progress = on(context, stage, progress, visitor).await;
+            progress = advance(context, run_config, progress, visitor).await;
             if matches!(completion, StepCompletion::Unchanged) {
-                progress.ending = progress.ending.map(|_| RunOutcome::Needless);
+                progress.outcome = progress.outcome.map(|_| RunOutcome::Needless);
             }
         }
     }
-    progress.delivered = context.delivered_by(form)?;
-    proof_basis::follow(context, &mut progress).await;
+    progress.delivered = context.delivered_password(form)?;
+    proof_basis::update_after_step(context, &mut progress).await;
     Ok(progress)
 }
 
 /// Whether a lock leaves other methods open. Then the user stays on the page that leads to them.
-fn stops_one_method(context: &RunContext<'_>, failure: &AppError) -> bool {
-    let is_off = failure.until.is_none();
-    failure.code == ErrorCode::Locked
-        && (is_off || context.claimant().rules(context.config()).separate_counters)
+fn locks_single_method(context: &RunContext<'_>, error: &AppError) -> bool {
+    let is_method_disabled = error.until.is_none();
+    error.code == ErrorCode::Locked
+        && (is_method_disabled || context.claimant().guess_rules(context.config()).separate_counters)
 }
 
 /// The progress after a passed step. Skips activities that this user does not need.
-async fn on(
-    passed: &RunContext<'_>,
-    stage: &RunConfig,
+async fn advance(
+    previous: &RunContext<'_>,
+    run_config: &RunConfig,
     progress: RunProgress,
     visitor: &Visitor,
 ) -> RunProgress {
-    let mut next = stage.after(progress);
-    let used_recovery_code = activity::used_recovery_code(passed);
-    while let Some(present) = stage.present(&next) {
-        let context = RunContext::new(passed.app, stage, &next, visitor);
-        if !activity::is_needless(&context, present, used_recovery_code).await {
+    let mut next = run_config.advance(progress);
+    let used_recovery_code = activity::used_recovery_code(previous);
+    while let Some(current) = run_config.current_activity(&next) {
+        let context = RunContext::new(previous.app, run_config, &next, visitor);
+        if !activity::should_skip(&context, current, used_recovery_code).await {
             break;
         }
-        next.left_out.push(next.position);
-        next = stage.after(next);
+        next.skipped.push(next.position);
+        next = run_config.advance(next);
     }
     next
 }
 
-fn present<'s>(stage: &'s RunConfig, progress: &RunProgress) -> Result<&'s Activity, AppError> {
-    stage.present(progress).ok_or_else(|| AppError::new(ErrorCode::SessionExpired))
+fn require_activity<'s>(run_config: &'s RunConfig, progress: &RunProgress) -> Result<&'s Activity, AppError> {
+    run_config.current_activity(progress).ok_or_else(|| AppError::new(ErrorCode::SessionExpired))
 }

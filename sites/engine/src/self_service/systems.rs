@@ -16,70 +16,81 @@ use passquorum_domain::state::ticket::{TicketResult, TicketState};
 /// The field of the last page's form.
 pub(super) const PASSWORD_FIELD: &str = "password";
 
-async fn tries<'c>(context: &'c RunContext<'_>) -> Result<Vec<(&'c ConnectedSystem, SystemTries)>, AppError> {
+async fn load_tries<'c>(
+    context: &'c RunContext<'_>,
+) -> Result<Vec<(&'c ConnectedSystem, SystemTries)>, AppError> {
     let ports = &context.app.ports;
-    let main = context.password_ticket()?;
-    let state = ports.current().await?;
-    let of = |system| Ok((system, SystemTries::of(ports, &state, main, system)?));
-    context.systems().into_iter().map(of).collect()
+    let main_ticket = context.password_ticket()?;
+    let state = ports.current_state().await?;
+    let with_tries = |system| Ok((system, SystemTries::load(ports, &state, main_ticket, system)?));
+    context.connected_systems().into_iter().map(with_tries).collect()
 }
 
 /// Adds the results to the last page. Returns whether another try is possible.
-pub(super) async fn report(context: &RunContext<'_>, end: &mut EndPage) -> Result<bool, AppError> {
+pub(super) async fn add_results(context: &RunContext<'_>, page: &mut EndPage) -> Result<bool, AppError> {
     if context.progress.delivered.is_none() {
         return Ok(false);
     }
-    let tries = tries(context).await?;
+    let tries = load_tries(context).await?;
     let texts = context.texts();
-    end.systems =
+    page.systems =
         tries.iter().map(|(system, tries)| SystemReport::new(system, tries.result(), &texts)).collect();
-    Ok(tries.iter().any(|(_, tries)| tries.may_be_repeated()))
+    Ok(tries.iter().any(|(_, tries)| tries.can_retry()))
 }
 
 pub(super) fn retry_form(texts: &Texts) -> StepForm {
     let mut field =
-        StepField::typed(PASSWORD_FIELD, texts.text("label-new-password"), TextInputKind::Password);
+        StepField::text_input(PASSWORD_FIELD, texts.text("label-new-password"), TextInputKind::Password);
     field.hints.push(texts.text("systems-retry"));
-    StepForm::new("ConnectedSystems", texts.text("systems-title"), texts).asking([field])
+    StepForm::new("ConnectedSystems", texts.text("systems-title"), texts).with_fields([field])
 }
 
 /// Tries the failed systems again, if the form has the new password.
-pub(super) async fn retry(context: &RunContext<'_>, form: &FormData) -> Result<FieldErrors, AppError> {
+pub(super) async fn retry_delivery(
+    context: &RunContext<'_>,
+    form: &FormData,
+) -> Result<FieldErrors, AppError> {
     let ports = &context.app.ports;
     let mut problems = FieldErrors::default();
-    let password = problems.take(PASSWORD_FIELD, form.password(PASSWORD_FIELD));
+    let password = problems.check(PASSWORD_FIELD, form.password(PASSWORD_FIELD));
     let Some((password, delivered)) = password.zip(context.progress.delivered) else { return Ok(problems) };
-    proof_basis::verify_proved(context).await?;
-    match check_password::check(context, &password).await? {
-        PasswordCheckOutcome::Wrong(counted) => {
-            problems.add(PASSWORD_FIELD, counted.left_after(text::WRONG_PASSWORD, context.policy()?, ports)?)
-        }
-        PasswordCheckOutcome::Correct if !delivered.may_be(ports, &password)? => {
+    proof_basis::verify_after_proof(context).await?;
+    match check_password::verify_password(context, &password).await? {
+        PasswordCheckOutcome::Wrong(attempt) => problems.add(
+            PASSWORD_FIELD,
+            attempt.attempts_left_message(text::WRONG_PASSWORD, context.policy()?, ports)?,
+        ),
+        PasswordCheckOutcome::Correct if !delivered.may_match(ports, &password)? => {
             problems.add(PASSWORD_FIELD, MessageKey("systems-other-password"))
         }
-        PasswordCheckOutcome::Correct => deliver(context, &password, SystemTries::may_be_repeated).await?,
+        PasswordCheckOutcome::Correct => deliver(context, &password, SystemTries::can_retry).await?,
     }
     Ok(problems)
 }
 
 /// Completes a step whose node stopped after the user's own directory had taken the password. Returns whether this form is that one.
-pub(super) async fn resume(context: &RunContext<'_>, form: &FormData) -> Result<bool, AppError> {
-    let Some(new) = form.password("new").ok().filter(|_| context.delivers()) else { return Ok(false) };
-    let state = context.app.ports.current().await?;
-    let main = context.password_ticket()?;
+pub(super) async fn resume_delivery(context: &RunContext<'_>, form: &FormData) -> Result<bool, AppError> {
+    let Some(new_password) = form.password("new").ok().filter(|_| context.delivers_password()) else {
+        return Ok(false);
+    };
+    let state = context.app.ports.current_state().await?;
+    let main_ticket = context.password_ticket()?;
     let is_set = state
-        .ticket(main)
+        .ticket(main_ticket)
         .is_some_and(|ticket| matches!(ticket.state, TicketState::Closed { result: TicketResult::Done, .. }));
     // The directory may still accept the old password.
-    let is_old = form.password("current").is_ok_and(|current| current.expose() == new.expose());
+    let is_old = form.password("current").is_ok_and(|current| current.expose() == new_password.expose());
     if !is_set
         || is_old
-        || matches!(check_password::check(context, &new).await?, PasswordCheckOutcome::Wrong(_))
+        || matches!(
+            check_password::verify_password(context, &new_password).await?,
+            PasswordCheckOutcome::Wrong(_)
+        )
     {
         return Ok(false);
     }
-    proof_basis::verify_proved(context).await?;
-    deliver(context, &new, SystemTries::is_untried).await.map(|()| true)
+    proof_basis::verify_after_proof(context).await?;
+    deliver(context, &new_password, SystemTries::is_untried).await.map(|()| true)
 }
 
 async fn deliver(
@@ -88,10 +99,10 @@ async fn deliver(
     is_due: fn(&SystemTries) -> bool,
 ) -> Result<(), AppError> {
     let mut systems = Vec::new();
-    for (system, tries) in tries(context).await? {
+    for (system, tries) in load_tries(context).await? {
         systems.extend(is_due(&tries).then_some(system));
     }
     let accounts = context.find_accounts(systems).await?;
-    context.delivery(password, &accounts).await?.deliver().await;
+    context.prepare_delivery(password, &accounts).await?.deliver().await;
     Ok(())
 }

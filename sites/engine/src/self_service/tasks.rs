@@ -30,22 +30,22 @@ pub enum RequestedTask {
 
 impl RequestedTask {
     /// Finds a task by its name in URLs.
-    pub fn named(name: &str) -> Option<Self> {
-        let ready = TASK_SLUGS.iter().find(|(_, known)| *known == name).map(|(kind, _)| Self::Kind(*kind));
-        ready.or_else(|| name.parse().ok().map(Self::Custom))
+    pub fn from_slug(name: &str) -> Option<Self> {
+        let built_in = TASK_SLUGS.iter().find(|(_, slug)| *slug == name).map(|(kind, _)| Self::Kind(*kind));
+        built_in.or_else(|| name.parse().ok().map(Self::Custom))
     }
 
     /// The workflow of a policy for this task.
-    pub fn of(self, policy: &ManagementPolicy) -> Option<&Workflow> {
+    pub fn find_workflow(self, policy: &ManagementPolicy) -> Option<&Workflow> {
         match self {
             Self::Kind(kind) => policy.workflow(kind),
-            Self::Custom(id) => policy.custom(id),
+            Self::Custom(id) => policy.custom_workflow(id),
         }
     }
 }
 
 /// The first policy that offers the task. Its texts are shown before the user is known.
-pub fn offered(
+pub fn find_offering_policy(
     config: &RealmConfig,
     task: RequestedTask,
 ) -> Result<(&ManagementPolicy, &Workflow), AppError> {
@@ -55,8 +55,8 @@ pub fn offered(
     serving
         .into_iter()
         .chain(idle)
-        .find_map(|policy| task.of(policy).map(|workflow| (policy, workflow)))
-        .ok_or_else(|| AppError::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))
+        .find_map(|policy| task.find_workflow(policy).map(|workflow| (policy, workflow)))
+        .ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(text::TASK_NOT_OFFERED))
 }
 
 /// The tasks with their names in URLs. The most needed come first.

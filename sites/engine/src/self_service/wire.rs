@@ -70,21 +70,21 @@ impl<T: VoterTransport> SelfService for T {
     async fn submit_step(
         &self,
         visitor: &Visitor,
-        only: Option<WorkflowKind>,
+        only_task: Option<WorkflowKind>,
         run: SealedRun,
         form: FormData,
     ) -> Result<SubmitResponse, AppError> {
-        let request = match only {
+        let request = match only_task {
             Some(task) => SelfServiceRequest::SubmitOnly { task, run, form },
             None => SelfServiceRequest::Submit { run, form },
         };
         match self.send(visitor, request).await? {
             SelfServiceResponse::Elsewhere => Ok(SubmitResponse::Stale),
             SelfServiceResponse::Advanced(run) => Ok(SubmitResponse::Continue(run)),
-            SelfServiceResponse::Retry { run, problems, shown } => {
-                Ok(SubmitResponse::Retry { run, problems, shown })
+            SelfServiceResponse::Retry { run, problems, step } => {
+                Ok(SubmitResponse::Retry { run, problems, step })
             }
-            SelfServiceResponse::Failed { run, failure } => Ok(SubmitResponse::Failed { run, failure }),
+            SelfServiceResponse::Failed { run, error } => Ok(SubmitResponse::Failed { run, error }),
             _ => Err(unexpected_response()),
         }
     }
@@ -139,8 +139,8 @@ impl From<SubmitResponse> for SelfServiceResponse {
         match response {
             SubmitResponse::Stale => Self::Elsewhere,
             SubmitResponse::Continue(run) => Self::Advanced(run),
-            SubmitResponse::Retry { run, problems, shown } => Self::Retry { run, problems, shown },
-            SubmitResponse::Failed { run, failure } => Self::Failed { run, failure },
+            SubmitResponse::Retry { run, problems, step } => Self::Retry { run, problems, step },
+            SubmitResponse::Failed { run, error } => Self::Failed { run, error },
         }
     }
 }

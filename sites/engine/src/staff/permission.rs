@@ -36,7 +36,7 @@ pub enum Permission {
 
 impl Permission {
     /// Whether a role includes this permission. `policy` is the one that the URL names.
-    fn is_in(self, role: &AdminRole, policy: Option<PolicyId>) -> bool {
+    fn is_granted_by(self, role: &AdminRole, policy: Option<PolicyId>) -> bool {
         match role {
             AdminRole::Full => true,
             AdminRole::ReadOnly => {
@@ -46,9 +46,11 @@ impl Permission {
                 matches!(self, Self::Enter | Self::ViewHistory | Self::ViewAudit | Self::LookUp)
             }
             AdminRole::Responder => matches!(self, Self::Enter | Self::LookUp | Self::Respond),
-            AdminRole::PolicyAdministrator(own) => match self {
+            AdminRole::PolicyAdministrator(policies) => match self {
                 Self::Enter | Self::ViewPolicies | Self::ViewHistory | Self::Revert => true,
-                Self::ViewPolicy | Self::EditPolicy => policy.is_some_and(|policy| own.contains(&policy)),
+                Self::ViewPolicy | Self::EditPolicy => {
+                    policy.is_some_and(|policy| policies.contains(&policy))
+                }
                 Self::ViewSettings | Self::ViewAudit | Self::LookUp | Self::Respond | Self::Administer => {
                     false
                 }
@@ -63,7 +65,7 @@ pub struct AdminRights(BTreeSet<AdminRole>);
 
 impl AdminRights {
     /// The rights of an administrator who is in all these groups.
-    pub fn of<'g>(groups: impl IntoIterator<Item = &'g AdministratorGroup>) -> Self {
+    pub fn from_groups<'g>(groups: impl IntoIterator<Item = &'g AdministratorGroup>) -> Self {
         Self(groups.into_iter().map(|group| group.role.clone()).collect())
     }
 
@@ -71,54 +73,54 @@ impl AdminRights {
         Self([AdminRole::Full].into())
     }
 
-    pub fn is_none(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Whether any role has this permission. `policy` is the one that the URL names.
-    pub fn permit(&self, permission: Permission, policy: Option<PolicyId>) -> bool {
-        self.0.iter().any(|role| permission.is_in(role, policy))
+    pub fn allows(&self, permission: Permission, policy: Option<PolicyId>) -> bool {
+        self.0.iter().any(|role| permission.is_granted_by(role, policy))
     }
 
-    pub fn are_full(&self) -> bool {
-        self.permit(Permission::Administer, None)
+    pub fn is_full(&self) -> bool {
+        self.allows(Permission::Administer, None)
     }
 
     /// Whether the administrator may put an activity into a workflow, given the present state of both.
-    pub fn permit_activity(
+    pub fn allows_activity(
         &self,
         activity: &Activity,
         policy: &ManagementPolicy,
         workflow: &Workflow,
     ) -> bool {
-        let is_theirs = self.permit(Permission::EditPolicy, Some(policy.id));
-        self.are_full() || (is_theirs && policy.is_open_to(activity, workflow))
+        let can_edit = self.allows(Permission::EditPolicy, Some(policy.id));
+        self.is_full() || (can_edit && policy.can_delegate_add(activity, workflow))
     }
 
     /// The changes in an edit that the administrator may not make.
-    pub fn exceeded_by(&self, present: &RealmConfig, next: &RealmConfig) -> Vec<ObjectDifference> {
-        if self.are_full() { Vec::new() } else { present.beyond_policies(&self.policies(), next) }
+    pub fn forbidden_changes(&self, current: &RealmConfig, next: &RealmConfig) -> Vec<ObjectDifference> {
+        if self.is_full() { Vec::new() } else { current.forbidden_changes(&self.editable_policies(), next) }
     }
 
     /// Whether the administrator may see a change of the configuration. `change` has the versions before and after it, if both are known.
-    pub fn show_change(&self, change: Option<(&RealmConfig, &RealmConfig)>) -> bool {
+    pub fn can_view_change(&self, change: Option<(&RealmConfig, &RealmConfig)>) -> bool {
         let sees_all = self.0.iter().any(|role| matches!(role, AdminRole::Full | AdminRole::Auditor));
-        sees_all || change.is_some_and(|(before, after)| self.exceeded_by(before, after).is_empty())
+        sees_all || change.is_some_and(|(before, after)| self.forbidden_changes(before, after).is_empty())
     }
 
     /// The policies that the administrator may edit, unless they may edit all.
-    fn policies(&self) -> BTreeSet<PolicyId> {
-        let of = |role: &AdminRole| match role {
+    fn editable_policies(&self) -> BTreeSet<PolicyId> {
+        let role_policies = |role: &AdminRole| match role {
             AdminRole::PolicyAdministrator(policies) => policies.clone(),
             AdminRole::Full | AdminRole::ReadOnly | AdminRole::Auditor | AdminRole::Responder => {
                 BTreeSet::new()
             }
         };
-        self.0.iter().flat_map(of).collect()
+        self.0.iter().flat_map(role_policies).collect()
     }
 
     /// The roles in words. None for an administrator with all rights.
-    pub fn told(&self) -> Option<String> {
+    pub fn role_names(&self) -> Option<String> {
         let name = |role: &AdminRole| match role {
             AdminRole::Full => "administrator",
             AdminRole::ReadOnly => "read-only",
@@ -127,6 +129,6 @@ impl AdminRights {
             AdminRole::PolicyAdministrator(_) => "policy administrator",
         };
         let names: BTreeSet<_> = self.0.iter().map(name).collect();
-        (!self.are_full()).then(|| names.into_iter().collect::<Vec<_>>().join(", "))
+        (!self.is_full()).then(|| names.into_iter().collect::<Vec<_>>().join(", "))
     }
 }

@@ -1,6 +1,6 @@
 //! Signs operators and administrators in to the Helpdesk and Admin sites.
 //!
-//! Some way identifies the user: a password, a Kerberos ticket, a passkey or an issuer. Then [`admit`] decides, in the same manner for
+//! Some way identifies the user: a password, a Kerberos ticket, a passkey or an issuer. Then [`authorize`] decides, in the same manner for
 //! all of them. Invariant: a session whose roles need a second factor is neither created nor accepted without one.
 
 pub mod kerberos;
@@ -14,10 +14,13 @@ use crate::users::roles::GroupMember;
 use crate::users::standing::claims;
 use crate::visitor::Visitor;
 use passquorum_domain::authentication::method_attempt::AttemptOrigin;
-pub use password::{credentials, sign_in};
+pub use password::{parse_credentials, sign_in};
 pub(crate) use pending::OTHER_FACTOR_FIELD as OTHER_FACTOR;
-pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, first_administrator};
-pub use session_check::{SessionCheck, check_session, in_use, lacks_helpdesk_factor, rights, rights_on};
+pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, seal_first_admin_cookie};
+pub use session_check::{
+    SessionCheck, check_session, find_session_member, lacks_helpdesk_factor, resolve_rights,
+    rights_from_check,
+};
 use uuid::Uuid;
 
 use crate::error::AppError;
@@ -43,9 +46,9 @@ pub struct IdentifiedUser {
     /// The name for the audit.
     pub name: String,
     pub matches: DirectoryMatches,
-    pub way: SignInMethod,
+    pub method: SignInMethod,
     /// The groups that the issuer's claim stands for. With none, the directory decides about roles.
-    pub claimed: Option<Vec<RoleScope>>,
+    pub claimed_groups: Option<Vec<RoleScope>>,
 }
 
 pub enum SignInDecision {
@@ -56,25 +59,25 @@ pub enum SignInDecision {
 
 /// Checks the account and the role of an identified user, and records the result in the audit. Fails with [`ErrorCode::Forbidden`] if
 /// the user may not use the site.
-pub async fn admit(
+pub async fn authorize(
     ports: &Ports,
     config: &RealmConfig,
     site: Site,
-    IdentifiedUser { name, matches, way, claimed }: IdentifiedUser,
+    IdentifiedUser { name, matches, method, claimed_groups }: IdentifiedUser,
     origin: VisitorOrigin,
 ) -> Result<SignInDecision, AppError> {
-    if let Some(groups) = &claimed {
+    if let Some(groups) = &claimed_groups {
         // First of all: a user who is refused here, or still lacks a second factor, needs the protection too.
         claims::remember(ports, config, &matches, groups).await?;
     }
-    let marks = claimed.as_deref().map(|groups| GroupHash::all(ports, groups)).transpose()?;
-    let proof = SignInProof { at: ports.now(), way, second_factor: None, claimed: marks };
-    let member = GroupMember { matches, claimed };
+    let hashes = claimed_groups.as_deref().map(|groups| GroupHash::for_groups(ports, groups)).transpose()?;
+    let proof = SignInProof { at: ports.now(), method, second_factor: None, claimed: hashes };
+    let member = GroupMember { matches, claimed_groups };
     let note = format!("{name} from {origin}, {proof}");
-    let (staff, lacks_factor) = session_of(ports, config, site, &member, proof.clone(), &note).await?;
+    let (staff, lacks_factor) = build_session(ports, config, site, &member, proof.clone(), &note).await?;
     if lacks_factor {
         let policy = lockout_policy(config, &member.matches).await?;
-        return Ok(SignInDecision::Pending(Box::new(PendingSignIn::after(
+        return Ok(SignInDecision::Pending(Box::new(PendingSignIn::after_first_proof(
             ports, &name, staff, proof, policy,
         ))));
     }
@@ -83,7 +86,7 @@ pub async fn admit(
 }
 
 /// The session that a user would get, and whether it still lacks a second factor.
-async fn session_of(
+async fn build_session(
     ports: &Ports,
     config: &RealmConfig,
     site: Site,
@@ -96,29 +99,29 @@ async fn session_of(
         Err(SignInRefusal::AccessAccount)
     } else if !is_usable(matches) {
         Err(SignInRefusal::NotUsable)
-    } else if proof.claimed.as_ref().is_some_and(|marks| marks.len() > GroupHash::MAX_PER_COOKIE) {
+    } else if proof.claimed.as_ref().is_some_and(|hashes| hashes.len() > GroupHash::MAX_PER_COOKIE) {
         Err(SignInRefusal::TooManyClaimedGroups)
     } else {
-        member.with_role(config, site).await?.ok_or(SignInRefusal::NoRole)
+        member.find_role_match(config, site).await?.ok_or(SignInRefusal::NoRole)
     };
     let UserRecord { user, display_name, .. } = match checked {
         Ok(matched) => (*matched.record).clone(),
-        Err(why) => {
-            let failure = AppError::new(ErrorCode::Forbidden).saying(MessageKey("sign-in-no-role"));
-            return Err(refused(ports, site, &format!("{note}: {why:?}"), failure).await);
+        Err(refusal) => {
+            let error = AppError::new(ErrorCode::Forbidden).with_message(MessageKey("sign-in-no-role"));
+            return Err(record_refusal(ports, site, &format!("{note}: {refusal:?}"), error).await);
         }
     };
     let (groups, needs_factor) = if site == Site::Admin {
         let groups = member.administrator_groups(config).await?;
         let scopes: Vec<_> =
             groups.iter().take(GroupHash::MAX_PER_COOKIE).map(|group| group.members()).collect();
-        (Some(GroupHash::all(ports, &scopes)?), roles::need_factor(config, &groups))
+        (Some(GroupHash::for_groups(ports, &scopes)?), roles::roles_need_factor(config, &groups))
     } else {
         (None, roles::operators_need_factor(config))
     };
     let subject = users::subject(ports, matches.user())?;
-    let password_set = password_set(matches);
-    let revocation = ports.consensus.local().revocation(subject).mark;
+    let password_set = password_last_set(matches);
+    let revocation = ports.consensus.local_state().revocation(subject).mark;
     let staff = StaffSession {
         site,
         user,
@@ -135,7 +138,7 @@ async fn session_of(
 
 async fn record_sign_in(ports: &Ports, staff: &StaffSession, note: &str) -> Result<(), AppError> {
     ports
-        .record(Actor::User(staff.subject), AuditEvent::SignedIn(staff.site), Some(staff.subject), note)
+        .record_audit(Actor::User(staff.subject), AuditEvent::SignedIn(staff.site), Some(staff.subject), note)
         .await
 }
 
@@ -158,23 +161,28 @@ enum SignInRefusal {
 }
 
 /// Records a refused sign-in in the audit, and returns the failure to show.
-pub async fn refused(ports: &Ports, site: Site, note: &str, failure: AppError) -> AppError {
-    ports.record(Actor::Anonymous, AuditEvent::SignInRefused(site), None, note).await.err().unwrap_or(failure)
+pub async fn record_refusal(ports: &Ports, site: Site, note: &str, error: AppError) -> AppError {
+    ports
+        .record_audit(Actor::Anonymous, AuditEvent::SignInRefused(site), None, note)
+        .await
+        .err()
+        .unwrap_or(error)
 }
 
 /// The key under which wrong passwords and factors of a user at a site are counted. It differs from that of Self-Service, where any
 /// stranger could lock staff out by wrong answers. This lock only ends by time: the helpdesk cannot end it while its own sign-in is locked.
-fn counter(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, VaultError> {
+fn counter_key(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, VaultError> {
     // Programs of the previous release count both sites together, under the Admin site's key.
-    let is_apart = site == Site::Helpdesk && ports.consensus.local().level() >= FeatureLevel::SEVENTH;
-    let place: &[u8] =
-        if is_apart { b"passquorum helpdesk sign-in: " } else { b"passquorum staff sign-in: " };
-    let data = [place, &subject.0].concat();
+    let has_own_counter =
+        site == Site::Helpdesk && ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
+    let prefix: &[u8] =
+        if has_own_counter { b"passquorum helpdesk sign-in: " } else { b"passquorum staff sign-in: " };
+    let data = [prefix, &subject.0].concat();
     ports.vault.keyed_hash(KeyPurpose::Subject, &data)
 }
 
 /// A visitor who signs in as this user. `dialogue` is the random id of the sign-in.
-fn claimant(
+fn sign_in_claimant(
     ports: &Ports,
     visitor: &Visitor,
     site: Site,
@@ -182,14 +190,17 @@ fn claimant(
     subject: KeyedHash,
     policy: Option<PolicyId>,
 ) -> Result<Claimant, VaultError> {
-    let counter = counter(ports, site, subject)?;
-    let browser = visitor.own_browser();
-    Ok(Claimant { subject, counter, policy, place: AttemptOrigin::SignIn, dialogue, browser })
+    let counter = counter_key(ports, site, subject)?;
+    let browser = visitor.unique_browser();
+    Ok(Claimant { subject, counter, policy, origin: AttemptOrigin::SignIn, dialogue, browser })
 }
 
 /// The keys of a user's counters at both sites.
-pub fn counters(ports: &Ports, subject: KeyedHash) -> Vec<KeyedHash> {
-    [Site::Admin, Site::Helpdesk].into_iter().filter_map(|site| counter(ports, site, subject).ok()).collect()
+pub fn counter_keys(ports: &Ports, subject: KeyedHash) -> Vec<KeyedHash> {
+    [Site::Admin, Site::Helpdesk]
+        .into_iter()
+        .filter_map(|site| counter_key(ports, site, subject).ok())
+        .collect()
 }
 
 /// The policy whose lockout settings apply to a sign-in. None if the policy has administrators of its own: they could lock others out, or
@@ -199,21 +210,24 @@ async fn lockout_policy(
     matches: &DirectoryMatches,
 ) -> Result<Option<PolicyId>, AppError> {
     // A guess is enough here: only administrators can correct a scope that cannot be decided, so they must get in.
-    let own = users::likely(config, matches).await?;
-    Ok(own.or(config.policies.first()).map(|policy| policy.id).filter(|policy| !config.is_delegated(*policy)))
+    let user_policy = users::find_likely_policy(config, matches).await?;
+    Ok(user_policy
+        .or(config.policies.first())
+        .map(|policy| policy.id)
+        .filter(|policy| !config.is_delegated(*policy)))
 }
 
 /// Whether the account is active and its password need not be changed first.
 fn is_usable(matches: &DirectoryMatches) -> bool {
-    let is_out = |matched: &DirectoryMatch| {
+    let is_unusable = |matched: &DirectoryMatch| {
         let AccountStatus { disabled, expired, must_change_password, locked: _ } = matched.record.status;
         // A lock in the domain does not count: any stranger could cause one by wrong passwords and so end a session.
         disabled || expired || must_change_password
     };
-    !matches.iter().any(is_out)
+    !matches.iter().any(is_unusable)
 }
 
 /// When the user's password was last set, as far as the queried domain controllers know.
-fn password_set(matches: &DirectoryMatches) -> Option<Timestamp> {
+fn password_last_set(matches: &DirectoryMatches) -> Option<Timestamp> {
     matches.iter().filter_map(|matched| matched.record.password_set).max()
 }

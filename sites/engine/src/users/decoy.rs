@@ -36,23 +36,27 @@ pub fn questions(
     subject: KeyedHash,
     language: Option<&Language>,
 ) -> Result<Vec<(QuestionCategory, String)>, AppError> {
-    let mandatory = qa.of_kind(QuestionKind::Mandatory).map(|question| question.said_in(language).to_owned());
+    let mandatory =
+        qa.questions_of_kind(QuestionKind::Mandatory).map(|question| question.localize(language).to_owned());
     let mandatory = mandatory.collect();
-    let optional = qa.of_kind(QuestionKind::Optional);
-    let optional = optional.map(|question| (question.text.as_str(), question.said_in(language)));
-    let optional = pick(ports, subject, optional, qa.optional_to_register)?;
-    let own = pick(
+    let optional = qa.questions_of_kind(QuestionKind::Optional);
+    let optional = optional.map(|question| (question.text.as_str(), question.localize(language)));
+    let optional = pick_questions(ports, subject, optional, qa.optional_to_register)?;
+    let custom = pick_questions(
         ports,
         subject,
         CUSTOM_QUESTIONS.into_iter().map(|text| (text, text)),
         qa.user_defined_to_register,
     )?;
-    let sorted = [
+    let by_category = [
         (QuestionCategory::Mandatory, mandatory),
         (QuestionCategory::Optional, optional),
-        (QuestionCategory::Own, own),
+        (QuestionCategory::Own, custom),
     ];
-    Ok(sorted.into_iter().flat_map(|(sort, texts)| texts.into_iter().map(move |text| (sort, text))).collect())
+    Ok(by_category
+        .into_iter()
+        .flat_map(|(category, texts)| texts.into_iter().map(move |text| (category, text)))
+        .collect())
 }
 
 /// An invented, masked address in a domain of the realm. Most users' addresses begin with the same letter as their account, so most of
@@ -62,22 +66,26 @@ pub fn masked_address(
     config: &RealmConfig,
     subject: KeyedHash,
     user: Option<&UserRef>,
-    typed: &str,
+    login_name: &str,
     sender: &EmailAddress,
 ) -> Result<String, AppError> {
-    let name = LoginName::parse(typed).map(|name| name.normalize_blanks().to_string()).unwrap_or_default();
+    let name =
+        LoginName::parse(login_name).map(|name| name.normalize_blanks().to_string()).unwrap_or_default();
     let account = name.rsplit('\\').next().unwrap_or_default();
     let identifier = config.general.logon.identifier.as_ref();
-    let by_mail = identifier.is_some_and(|identifier| identifier.attribute.eq_ignore_ascii_case("mail"));
-    if let (true, Ok(address)) = (by_mail, account.parse::<EmailAddress>()) {
+    let is_email_login =
+        identifier.is_some_and(|identifier| identifier.attribute.eq_ignore_ascii_case("mail"));
+    if let (true, Ok(address)) = (is_email_login, account.parse::<EmailAddress>()) {
         return Ok(address.masked());
     }
     let data = [b"passquorum decoy address: ".as_slice(), &subject.0].concat();
-    let KeyedHash([chance, letter, side, ..]) = ports.vault.keyed_hash(KeyPurpose::Subject, &data)?;
-    let may_be_own = identifier.is_none() && chance < 208;
-    let own = account.chars().next().filter(|first| first.is_ascii_alphanumeric() && may_be_own);
-    let first = own.unwrap_or(char::from(b'a' + letter % 26));
-    let connection = match (user, config.general.logon.name(typed, None)) {
+    let KeyedHash([chance, initial_seed, domain_seed, ..]) =
+        ports.vault.keyed_hash(KeyPurpose::Subject, &data)?;
+    let may_use_initial = identifier.is_none() && chance < 208;
+    let account_initial =
+        account.chars().next().filter(|first| first.is_ascii_alphanumeric() && may_use_initial);
+    let first = account_initial.unwrap_or(char::from(b'a' + initial_seed % 26));
+    let connection = match (user, config.general.logon.parse_login_name(login_name, None)) {
         (Some(user), _) => config.connection(user.connection),
         (None, Ok(name)) => DecoyUser::new(ports, config, &name)?.connection,
         (None, Err(_)) => None,
@@ -85,23 +93,24 @@ pub fn masked_address(
     // The users of several directories may have the sender's domain or their directory's, so neither must prove that a user exists.
     let domain = connection
         .and_then(DomainConnection::dns_domain)
-        .filter(|_| side < 128 && config.has_several_domains());
+        .filter(|_| domain_seed < 128 && config.has_several_domains());
     Ok(EmailAddress::mask(first, domain.as_deref().unwrap_or(sender.domain())))
 }
 
 /// A complete set of questions for a preview: the first of each list.
-pub fn example(qa: &QaPolicy, language: Option<&Language>) -> Vec<(QuestionCategory, String)> {
-    let listed =
-        |kind, sort| qa.of_kind(kind).map(move |question| (sort, question.said_in(language).to_owned()));
+pub fn example_questions(qa: &QaPolicy, language: Option<&Language>) -> Vec<(QuestionCategory, String)> {
+    let listed = |kind, category| {
+        qa.questions_of_kind(kind).map(move |question| (category, question.localize(language).to_owned()))
+    };
     let optional =
         listed(QuestionKind::Optional, QuestionCategory::Optional).take(qa.optional_to_register as usize);
-    let own = CUSTOM_QUESTIONS.iter().map(|text| (QuestionCategory::Own, (*text).to_owned()));
-    let own = own.take(qa.user_defined_to_register as usize);
-    listed(QuestionKind::Mandatory, QuestionCategory::Mandatory).chain(optional).chain(own).collect()
+    let custom = CUSTOM_QUESTIONS.iter().map(|text| (QuestionCategory::Own, (*text).to_owned()));
+    let custom = custom.take(qa.user_defined_to_register as usize);
+    listed(QuestionKind::Mandatory, QuestionCategory::Mandatory).chain(optional).chain(custom).collect()
 }
 
 /// Picks `count` of the candidates. Each is a pair of the text that decides its rank, together with the subject, and the text to show.
-fn pick<'a>(
+fn pick_questions<'a>(
     ports: &Ports,
     subject: KeyedHash,
     candidates: impl Iterator<Item = (&'a str, &'a str)>,
@@ -111,8 +120,9 @@ fn pick<'a>(
         let data = [b"passquorum decoy: ".as_slice(), &subject.0, text.as_bytes()].concat();
         ports.vault.keyed_hash(KeyPurpose::Subject, &data)
     };
-    let mut ranked =
-        candidates.map(|(text, shown)| Ok((rank(text)?, shown))).collect::<Result<Vec<_>, AppError>>()?;
+    let mut ranked = candidates
+        .map(|(text, localized)| Ok((rank(text)?, localized)))
+        .collect::<Result<Vec<_>, AppError>>()?;
     ranked.sort_unstable();
     Ok(ranked.into_iter().take(count as usize).map(|(_, text)| text.to_owned()).collect())
 }

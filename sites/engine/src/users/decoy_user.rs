@@ -12,7 +12,7 @@ use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::KeyPurpose;
 
 /// The key of the counter of an unknown name, so that it gets locked like a user's.
-pub fn nobody(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<KeyedHash, AppError> {
+pub fn decoy_subject(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<KeyedHash, AppError> {
     Ok(DecoyUser::new(ports, config, name)?.subject)
 }
 
@@ -31,7 +31,7 @@ impl<'c> DecoyUser<'c> {
             ports.vault.keyed_hash(KeyPurpose::Subject, data.as_bytes())
         };
         let name = name.normalize_blanks();
-        let (account, searched) = resolve(config, &name);
+        let (account, searched) = resolve_name(config, &name);
         let mut candidates = Vec::new();
         for (index, connection) in config.user_connections().enumerate() {
             let mut earlier = config.user_connections().take(index);
@@ -71,7 +71,7 @@ impl<'c> DecoyUser<'c> {
 
     fn may_be_served_by(&self, policy: &ManagementPolicy) -> bool {
         let mut served = policy.scope.iter().filter_map(|scope| self.config.connection(scope.connection));
-        served.any(|served| self.connection.is_none_or(|own| covers(served, own)))
+        served.any(|served| self.connection.is_none_or(|connection| covers(served, connection)))
     }
 
     fn rotate(&self, mut policies: Vec<&'c ManagementPolicy>) -> std::vec::IntoIter<&'c ManagementPolicy> {
@@ -83,11 +83,14 @@ impl<'c> DecoyUser<'c> {
 }
 
 /// The account in a name, and the connections in which this spelling would find it.
-fn resolve<'n, 'c>(config: &'c RealmConfig, name: &'n LoginName) -> (&'n str, Vec<&'c DomainConnection>) {
+fn resolve_name<'n, 'c>(
+    config: &'c RealmConfig,
+    name: &'n LoginName,
+) -> (&'n str, Vec<&'c DomainConnection>) {
     match name {
         LoginName::Account { domain, account } | LoginName::Value { domain, value: account, .. } => {
             match domain {
-                Some(domain) => (account.as_str(), config.connections_called(domain)),
+                Some(domain) => (account.as_str(), config.resolve_domain(domain)),
                 None => (account.as_str(), config.user_connections().collect()),
             }
         }
@@ -100,16 +103,16 @@ fn resolve<'n, 'c>(config: &'c RealmConfig, name: &'n LoginName) -> (&'n str, Ve
 
 /// The connections whose users probably have addresses in this domain.
 fn connections_with_suffix<'c>(config: &'c RealmConfig, suffix: &str) -> Vec<&'c DomainConnection> {
-    let own: Vec<_> = config
+    let matching: Vec<_> = config
         .user_connections()
         .filter(|connection| connection.dns_domain().as_deref() == Some(suffix))
         .collect();
-    let of_groups = config.administrators.iter().filter_map(|scope| scope.group.dns_domain());
-    let senders = config.general.mail.iter().map(|mail| mail.sender.domain().to_lowercase());
-    if own.is_empty() && of_groups.chain(senders).any(|domain| domain == suffix) {
+    let group_domains = config.administrators.iter().filter_map(|scope| scope.group.dns_domain());
+    let senders = config.general.email.iter().map(|email| email.sender.domain().to_lowercase());
+    if matching.is_empty() && group_domains.chain(senders).any(|domain| domain == suffix) {
         return config.user_connections().collect();
     }
-    own
+    matching
 }
 
 /// Whether `outer` finds every user of `inner`.

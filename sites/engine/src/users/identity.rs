@@ -3,7 +3,7 @@
 
 pub mod owners;
 
-use super::{is_looked_for, staff_connections};
+use super::{is_in_search_base, staff_connections};
 use crate::error::AppError;
 use crate::ports::Ports;
 use futures::future::{join_all, try_join_all};
@@ -30,15 +30,15 @@ const MAX_IDS_IN_NOTICE: usize = 20;
 
 /// The key of a user's credentials, counters, tickets and audit records.
 pub fn subject(ports: &Ports, user: &UserRef) -> Result<KeyedHash, VaultError> {
-    let state = ports.consensus.local();
+    let state = ports.consensus.local_state();
     let bare = bare_key(ports, user.guid)?;
     let id = user_id(&state, user);
     let is_owner = match state.id_owner(bare) {
-        IdOwner::NotRecorded => config_of(&state, user).is_some(),
+        IdOwner::NotRecorded => config_for_user(&state, user).is_some(),
         IdOwner::Directory(owner) => owner == id.directory,
         IdOwner::Unknown => false,
     };
-    if is_owner || planted::on(PlantedBug::ShareIdsAcrossDirectories) {
+    if is_owner || planted::is_active(PlantedBug::ShareIdsAcrossDirectories) {
         Ok(bare)
     } else {
         qualified_key(ports, id)
@@ -59,15 +59,16 @@ fn qualified_key(ports: &Ports, id: UserId) -> Result<KeyedHash, VaultError> {
 }
 
 pub(crate) fn user_id(state: &RealmState, user: &UserRef) -> UserId {
-    let directory = config_of(state, user)
+    let directory = config_for_user(state, user)
         .and_then(|config| Some(state.directory_of(config, config.connection(user.connection)?)));
     directory
         .map_or_else(|| RealmConfig::empty().user_id(user), |directory| UserId { directory, guid: user.guid })
 }
 
 /// The newest configuration with the user's connection. A bulk task may outlive its connection.
-fn config_of<'s>(state: &'s RealmState, user: &UserRef) -> Option<&'s RealmConfig> {
-    let mut configs = state.config().into_iter().chain(state.revisions().rev().map(|kept| &kept.config));
+fn config_for_user<'s>(state: &'s RealmState, user: &UserRef) -> Option<&'s RealmConfig> {
+    let mut configs =
+        state.config().into_iter().chain(state.revisions().rev().map(|revision| &revision.config));
     configs.find(|config| config.connection(user.connection).is_some()).map(|config| &**config)
 }
 
@@ -77,15 +78,21 @@ fn is_in_use(config: &RealmConfig, connection: &DomainConnection) -> bool {
 }
 
 /// The connections in which a twin would have this user's key.
-fn twin_connections<'c>(ports: &Ports, config: &'c RealmConfig, user: &UserRef) -> Vec<&'c DomainConnection> {
-    let state = ports.consensus.local();
+fn connections_sharing_key<'c>(
+    ports: &Ports,
+    config: &'c RealmConfig,
+    user: &UserRef,
+) -> Vec<&'c DomainConnection> {
+    let state = ports.consensus.local_state();
     let lacks_owner = state.lacks_id_owners()
         && !bare_key(ports, user.guid).is_ok_and(|key| state.id_owner(key) != IdOwner::NotRecorded)
-        && !planted::on(PlantedBug::ShareIdsAcrossDirectories);
+        && !planted::is_active(PlantedBug::ShareIdsAcrossDirectories);
     let directory = config.user_id(user).directory;
     let shares_key = |other: &DomainConnection| {
         if config.directory_of(other) == directory {
-            config.connection(user.connection).is_some_and(|own| may_choose_ids_apart(own, other))
+            config
+                .connection(user.connection)
+                .is_some_and(|connection| may_have_independent_ids(connection, other))
         } else {
             lacks_owner
         }
@@ -94,7 +101,7 @@ fn twin_connections<'c>(ports: &Ports, config: &'c RealmConfig, user: &UserRef) 
 }
 
 /// Outside Active Directory, two branches of one naming root may lie on servers that know nothing of each other.
-fn may_choose_ids_apart(one: &DomainConnection, other: &DomainConnection) -> bool {
+fn may_have_independent_ids(one: &DomainConnection, other: &DomainConnection) -> bool {
     !one.kind().is_windows_domain()
         && !one.may_share_users(other)
         && one.ldaps().zip(other.ldaps()).is_some_and(|(one, other)| one.servers != other.servers)
@@ -107,20 +114,20 @@ async fn read_name(
     guid: ObjectGuid,
 ) -> Result<Option<String>, DirectoryError> {
     let user = UserRef { connection: connection.id, guid, dc: String::new() };
-    let record = match ports.directories.open(connection.id).await?.read(&user).await {
+    let record = match ports.directories.open(connection.id).await?.read_user(&user).await {
         Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(None),
         other => other?,
     };
-    let is_held = match connection.ldaps().filter(|ldaps| ldaps.kind.is_windows_domain()) {
+    let is_in_directory = match connection.ldaps().filter(|ldaps| ldaps.kind.is_windows_domain()) {
         // A global catalog also shows the users of other domains.
         Some(ldaps) => Some(NamingRoot::new(ldaps.kind, &record.dn)) == connection.naming_root(),
-        None => is_looked_for(&record, connection),
+        None => is_in_search_base(&record, connection),
     };
-    Ok(is_held.then(|| format!("{}\\{}", connection.alias, record.account)))
+    Ok(is_in_directory.then(|| format!("{}\\{}", connection.alias, record.account)))
 }
 
 /// One name for each directory that holds the id. A directory that is down must not stop the others, so it is passed over.
-async fn find_holders(
+async fn find_accounts_by_id(
     ports: &Ports,
     config: &RealmConfig,
     connections: &[&DomainConnection],
@@ -141,35 +148,40 @@ async fn find_holders(
 }
 
 /// Whether an account in another directory has this user's key. Neither is served then.
-pub(super) async fn has_twin(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> bool {
+pub(super) async fn has_duplicate_id(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> bool {
     let user = &record.user;
-    let twins = find_holders(ports, config, &twin_connections(ports, config, user), user.guid).await;
-    if twins.is_empty() {
+    let duplicates =
+        find_accounts_by_id(ports, config, &connections_sharing_key(ports, config, user), user.guid).await;
+    if duplicates.is_empty() {
         return false;
     }
     tracing::warn!(guid = %user.guid, "two directories hold one id, so neither account is served; the audit log names them");
-    let note = format!("{} has the same id as {}, so neither is served", record.dn, twins.join(" and "));
-    if let Err(failure) = audit_twin(ports, user.guid, &note).await {
-        tracing::warn!(%failure, "cannot record that two directories hold one id");
+    let note = format!("{} has the same id as {}, so neither is served", record.dn, duplicates.join(" and "));
+    if let Err(error) = audit_duplicate_id(ports, user.guid, &note).await {
+        tracing::warn!(failure = %error, "cannot record that two directories hold one id");
     }
     true
 }
 
 /// Strangers can cause any number of lookups, so an id gets one record in the audit window.
-async fn audit_twin(ports: &Ports, guid: ObjectGuid, note: &str) -> Result<(), AppError> {
+async fn audit_duplicate_id(ports: &Ports, guid: ObjectGuid, note: &str) -> Result<(), AppError> {
     let key = bare_key(ports, guid)?;
     let event = AuditEvent::NotServed(Site::SelfService);
-    let state = ports.consensus.local();
+    let state = ports.consensus.local_state();
     if state.audit_of(key).any(|record| record.actor == Actor::Realm && record.event == event) {
         return Ok(());
     }
-    ports.record(Actor::Realm, event, Some(key), note).await
+    ports.record_audit(Actor::Realm, event, Some(key), note).await
 }
 
-/// Makes an unknown name take as long as [`has_twin`] takes for a user of this connection.
-pub(super) async fn search_decoy_twin(ports: &Ports, config: &RealmConfig, connection: &DomainConnection) {
+/// Makes an unknown name take as long as [`has_duplicate_id`] takes for a user of this connection.
+pub(super) async fn simulate_duplicate_search(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: &DomainConnection,
+) {
     let decoy = UserRef { connection: connection.id, guid: ObjectGuid([0xff; 16]), dc: String::new() };
-    find_holders(ports, config, &twin_connections(ports, config, &decoy), decoy.guid).await;
+    find_accounts_by_id(ports, config, &connections_sharing_key(ports, config, &decoy), decoy.guid).await;
 }
 
 /// Makes sure that `key` is this user's alone, before a credential is stored under it. Here every other directory has to answer.
@@ -180,20 +192,20 @@ pub(crate) async fn reserve_key(
     key: KeyedHash,
 ) -> Result<(), AppError> {
     let mut requests = Vec::new();
-    for connection in twin_connections(ports, config, user) {
+    for connection in connections_sharing_key(ports, config, user) {
         requests.push(read_name(ports, connection, user.guid));
     }
-    let twins = try_join_all(requests).await?;
-    if twins.iter().any(Option::is_some) {
+    let duplicates = try_join_all(requests).await?;
+    if duplicates.iter().any(Option::is_some) {
         return Err(AppError::new(ErrorCode::SessionExpired));
     }
-    if owners::are_due(&ports.consensus.local()) {
+    if owners::needs_recording(&ports.consensus.local_state()) {
         // The leader may have listed this directory before the account existed.
-        let directory = user_id(&ports.consensus.local(), user).directory;
+        let directory = user_id(&ports.consensus.local_state(), user).directory;
         let record = OwnerRecord::Owned { directory, keys: vec![bare_key(ports, user.guid)?] };
         ports.commit(Actor::User(key), Action::RecordIdOwners(record)).await?;
         // Brings the local state, from which the key comes, up to date.
-        ports.current().await?;
+        ports.current_state().await?;
     }
     if subject(ports, user)? == key { Ok(()) } else { Err(AppError::new(ErrorCode::SessionExpired)) }
 }
@@ -207,9 +219,13 @@ pub async fn notices(ports: &Ports, state: &RealmState) -> Vec<Finding> {
         } else {
             "The leader records it once it can list the users of every connection. If this lasts, read the leader's log."
         };
-        let what = "The realm has not recorded which directory owns each user's id. Until then, accounts with equal ids are not \
+        let message = "The realm has not recorded which directory owns each user's id. Until then, accounts with equal ids are not \
                     served, and registering a method needs all directories.";
-        notices.push(Finding { severity: Severity::Note, what: what.to_owned(), remedy: remedy.to_owned() });
+        notices.push(Finding {
+            severity: Severity::Note,
+            what: message.to_owned(),
+            remedy: remedy.to_owned(),
+        });
     }
     notices
 }
@@ -219,12 +235,12 @@ async fn shared_ids_notice(ports: &Ports, state: &RealmState) -> Option<Finding>
     let connections: Vec<_> = config.user_connections().collect();
     let mut requests = Vec::new();
     for guid in state.shared_ids().take(MAX_IDS_IN_NOTICE) {
-        requests.push(find_holders(ports, config, &connections, guid));
+        requests.push(find_accounts_by_id(ports, config, &connections, guid));
     }
-    let holders = join_all(requests).await;
+    let accounts = join_all(requests).await;
     let mut pairs: Vec<_> =
-        holders.iter().filter(|names| names.len() > 1).map(|names| names.join(" and ")).collect();
-    let more = state.shared_ids().count() - holders.len();
+        accounts.iter().filter(|names| names.len() > 1).map(|names| names.join(" and ")).collect();
+    let more = state.shared_ids().count() - accounts.len();
     pairs.extend((more > 0 && !pairs.is_empty()).then(|| format!("the accounts of up to {more} more ids")));
     let remedy = "Find out why the ids are equal, and delete any account that is a copy. Give the others a passcode to register again.";
     (!pairs.is_empty()).then(|| Finding {

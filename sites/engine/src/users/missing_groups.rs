@@ -1,7 +1,7 @@
 //! The groups that decide users' standing but are not in the directory, for notices and explanations.
 
-use super::once_each;
-use super::roles::{groups_of, is_claimable};
+use super::roles::{is_claimable, site_groups};
+use super::unique_names;
 use crate::ports::Ports;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
@@ -59,9 +59,9 @@ pub(crate) async fn find(
     connection: &DomainConnection,
 ) -> Result<Vec<MissingGroup>, DirectoryError> {
     let role_groups = |site| {
-        let mut roles = groups_of(config, site);
+        let mut roles = site_groups(config, site);
         roles.retain(|role| !is_claimable(config, role));
-        once_each(roles.iter().filter(|role| role.connection == connection.id).map(|role| &role.group))
+        unique_names(roles.iter().filter(|role| role.connection == connection.id).map(|role| &role.group))
     };
     let protected = connection.ldaps().map(|ldaps| ldaps.protected_groups.clone()).unwrap_or_default();
     let mut groups = Vec::new();
@@ -77,8 +77,8 @@ pub(crate) async fn find(
         }));
     }
     if !groups.is_empty() {
-        let names = once_each(groups.iter().map(|group| &group.name));
-        let missing = ports.directories.open(connection.id).await?.missing(&names).await?;
+        let names = unique_names(groups.iter().map(|group| &group.name));
+        let missing = ports.directories.open(connection.id).await?.find_missing(&names).await?;
         groups.retain(|group| missing.contains(&group.name));
     }
     Ok(groups)

@@ -12,7 +12,7 @@ use passquorum_domain::state::audit::Site;
 pub struct GroupMember {
     pub matches: DirectoryMatches,
     /// The groups that an issuer has claimed. They give roles instead of the directory's groups.
-    pub(crate) claimed: Option<Vec<RoleScope>>,
+    pub(crate) claimed_groups: Option<Vec<RoleScope>>,
 }
 
 impl GroupMember {
@@ -22,16 +22,16 @@ impl GroupMember {
 
     /// Whether the user is in a denied group. The directory counts here too, so that a missing claim opens nothing.
     pub async fn is_kept_out(&self, denied: &[RoleScope]) -> Result<bool, DirectoryError> {
-        Ok(self.is_claimed_in(denied) || is_kept_out(denied, &self.matches).await?)
+        Ok(self.is_claimed_in(denied) || is_denied(denied, &self.matches).await?)
     }
 
     /// The connection through which the user may use a site, if any.
-    pub(crate) async fn with_role(
+    pub(crate) async fn find_role_match(
         &self,
         config: &RealmConfig,
         site: Site,
     ) -> Result<Option<&DirectoryMatch>, DirectoryError> {
-        self.match_in(&groups_of(config, site)).await
+        self.match_in(&site_groups(config, site)).await
     }
 
     /// The groups of administrators that the user is in. The search stops at a group with all rights, unless another role might need a
@@ -46,7 +46,9 @@ impl GroupMember {
         for group in full.into_iter().chain(limited.iter().copied()) {
             if self.is_in(&[group.members()]).await? {
                 groups.push(group);
-                if group.role.is_full() && (need_factor(config, &groups) || !need_factor(config, &limited)) {
+                if group.role.is_full()
+                    && (roles_need_factor(config, &groups) || !roles_need_factor(config, &limited))
+                {
                     break;
                 }
             }
@@ -55,21 +57,23 @@ impl GroupMember {
     }
 
     async fn match_in(&self, scopes: &[RoleScope]) -> Result<Option<&DirectoryMatch>, DirectoryError> {
-        match self.claimed {
+        match self.claimed_groups {
             Some(_) => Ok(self.is_claimed_in(scopes).then_some(&self.matches.first)),
-            None => match_in(scopes, &self.matches).await,
+            None => find_match_in(scopes, &self.matches).await,
         }
     }
 
     fn is_claimed_in(&self, scopes: &[RoleScope]) -> bool {
-        self.claimed.iter().flatten().any(|own| {
-            scopes.iter().any(|scope| scope.connection == own.connection && scope.group.is_same(&own.group))
+        self.claimed_groups.iter().flatten().any(|claimed| {
+            scopes
+                .iter()
+                .any(|scope| scope.connection == claimed.connection && scope.group.is_same(&claimed.group))
         })
     }
 }
 
 /// Whether the role of any of these groups needs a second factor.
-pub(crate) fn need_factor(config: &RealmConfig, groups: &[&AdministratorGroup]) -> bool {
+pub(crate) fn roles_need_factor(config: &RealmConfig, groups: &[&AdministratorGroup]) -> bool {
     groups
         .iter()
         .map(|group| StaffRole::from(&group.role))
@@ -81,12 +85,12 @@ pub(crate) fn operators_need_factor(config: &RealmConfig) -> bool {
 }
 
 /// The groups whose members may use a site. Operators of any single policy may use the Helpdesk site.
-pub(super) fn groups_of(config: &RealmConfig, site: Site) -> Vec<RoleScope> {
+pub(super) fn site_groups(config: &RealmConfig, site: Site) -> Vec<RoleScope> {
     match site {
         Site::Admin => config.administrators.iter().map(AdministratorGroup::members).collect(),
         Site::Helpdesk => {
-            let of_policies = config.policies.iter().flat_map(|policy| &policy.helpdesk.groups);
-            config.helpdesk.iter().chain(of_policies).cloned().collect()
+            let policy_groups = config.policies.iter().flat_map(|policy| &policy.helpdesk.groups);
+            config.helpdesk.iter().chain(policy_groups).cloned().collect()
         }
         Site::SelfService => Vec::new(),
     }
@@ -101,13 +105,13 @@ pub(super) fn is_claimable(config: &RealmConfig, role: &RoleScope) -> bool {
 }
 
 /// The connection through which a user is in one of these groups. A group that no longer exists gives no role, and is no error.
-async fn match_in<'w>(
+async fn find_match_in<'w>(
     scopes: &[RoleScope],
     matches: &'w DirectoryMatches,
 ) -> Result<Option<&'w DirectoryMatch>, DirectoryError> {
     for matched in matches.iter() {
-        let ScopeMemberships { to, unproven, .. } = membership(scopes, matched).await?;
-        if to.iter().any(|group| !unproven.contains(group)) {
+        let ScopeMemberships { member_of, unproven, .. } = read_memberships(scopes, matched).await?;
+        if member_of.iter().any(|group| !unproven.contains(group)) {
             return Ok(Some(matched));
         }
     }
@@ -115,10 +119,10 @@ async fn match_in<'w>(
 }
 
 /// Whether a user is in one of the denied groups. A denied group that no longer exists keeps everybody out, since its members are unknown.
-async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
+async fn is_denied(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
     for matched in matches.iter() {
-        let ScopeMemberships { to, gone, .. } = membership(denied, matched).await?;
-        if !to.is_empty() || !gone.is_empty() {
+        let ScopeMemberships { member_of, not_found, .. } = read_memberships(denied, matched).await?;
+        if !member_of.is_empty() || !not_found.is_empty() {
             return Ok(true);
         }
     }
@@ -126,20 +130,21 @@ async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result
 }
 
 /// The groups that a user is in, among those of this connection's domain.
-async fn membership(
+async fn read_memberships(
     scopes: &[RoleScope],
     matched: &DirectoryMatch,
 ) -> Result<ScopeMemberships, DirectoryError> {
-    let own = |scope: &&RoleScope| scope.connection == matched.record.user.connection;
-    let mut groups: Vec<_> = scopes.iter().filter(own).map(|scope| scope.group.clone()).collect();
+    let is_same_connection = |scope: &&RoleScope| scope.connection == matched.record.user.connection;
+    let mut groups: Vec<_> =
+        scopes.iter().filter(is_same_connection).map(|scope| scope.group.clone()).collect();
     groups.sort();
     groups.dedup();
     if groups.is_empty() {
         return Ok(ScopeMemberships::default());
     }
-    let belonging = matched.directory.belonging(&matched.record, &groups, &[]).await?;
-    for group in &belonging.gone {
+    let memberships = matched.directory.read_memberships(&matched.record, &groups, &[]).await?;
+    for group in &memberships.not_found {
         tracing::warn!(%group, "a group that a role names does not exist");
     }
-    Ok(belonging)
+    Ok(memberships)
 }

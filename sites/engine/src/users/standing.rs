@@ -5,8 +5,8 @@
 
 pub mod claims;
 
-use super::roles::{groups_of, is_claimable, need_factor, operators_need_factor};
-use super::{DirectoryMatch, DirectoryMatches, matches_of, once_each};
+use super::roles::{is_claimable, operators_need_factor, roles_need_factor, site_groups};
+use super::{DirectoryMatch, DirectoryMatches, find_by_ref, unique_names};
 use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
@@ -74,7 +74,7 @@ pub struct PolicyDecision<'c, 'm> {
     pub matched: &'m DirectoryMatch,
     pub scope: ScopeDecision,
     /// Why the policy is passed over, although its scope may admit the user.
-    pub skipped: Option<SkipReason>,
+    pub skip_reason: Option<SkipReason>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -101,23 +101,24 @@ pub struct UserAssessment<'c, 'm> {
 }
 
 impl<'c, 'm> UserAssessment<'c, 'm> {
-    pub fn serving(&self) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
-        first_allowing(self.decisions.iter().filter(|decision| decision.skipped.is_none()))
+    pub fn serving_policy(&self) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
+        first_allowing_policy(self.decisions.iter().filter(|decision| decision.skip_reason.is_none()))
     }
 
     /// The serving policy, or else one that only the user's standing rules out. It may warn the user, and changes nothing for them.
-    pub(crate) fn covering(&self) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
-        self.serving()?.map_or_else(|| first_allowing(self.decisions.iter()), |serving| Ok(Some(serving)))
+    pub(crate) fn covering_policy(&self) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
+        self.serving_policy()?
+            .map_or_else(|| first_allowing_policy(self.decisions.iter()), |serving| Ok(Some(serving)))
     }
 
     /// Why no policy serves a user whom a scope admits.
     #[must_use]
     pub fn skip_reason(&self) -> Option<SkipReason> {
-        self.decisions.iter().find_map(|decision| decision.skipped)
+        self.decisions.iter().find_map(|decision| decision.skip_reason)
     }
 }
 
-fn first_allowing<'a, 'c: 'a, 'm: 'a>(
+fn first_allowing_policy<'a, 'c: 'a, 'm: 'a>(
     decisions: impl Iterator<Item = &'a PolicyDecision<'c, 'm>>,
 ) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
     for &PolicyDecision { policy, matched, ref scope, .. } in decisions {
@@ -153,31 +154,31 @@ pub async fn assess<'c, 'm>(
 ) -> Result<UserAssessment<'c, 'm>, DirectoryError> {
     let memberships = MembershipsByConnection::read(config, matches, &[]).await?;
     let standing = memberships.standing(config);
-    Ok(UserAssessment { standing, decisions: memberships.decide(config, standing) })
+    Ok(UserAssessment { standing, decisions: memberships.decide_policies(config, standing) })
 }
 
 /// The stricter requirement of these methods. It applies unless the directory shows that the user is not privileged.
-pub async fn privileged_needs(
+pub async fn privileged_requirement(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
     methods: &AuthenticationMethods,
 ) -> Result<Option<ProofRequirement>, DirectoryError> {
     let Some(privileged) = &methods.privileged else { return Ok(None) };
-    let needs = methods.needs.and(privileged.needs);
-    let Some(matches) = matches_of(ports, config, user).await? else { return Ok(Some(needs)) };
+    let requirement = methods.needs.combine(privileged.needs);
+    let Some(matches) = find_by_ref(ports, config, user).await? else { return Ok(Some(requirement)) };
     let memberships = MembershipsByConnection::read(config, &matches, &privileged.groups).await?;
     let standing = memberships.standing(config);
     // A later policy may have been chosen only because this requirement demands a factor.
     let applies = standing.is_privileged()
         || (standing.is_unknown() && memberships.skips_first_policy(config, standing))
-        || privileged.groups.iter().any(|group| memberships.contains(group) || memberships.is_gone(group));
-    Ok(applies.then_some(needs))
+        || privileged.groups.iter().any(|group| memberships.contains(group) || memberships.is_missing(group));
+    Ok(applies.then_some(requirement))
 }
 
 /// The groups with a role on either site.
 pub(crate) fn staff_groups(config: &RealmConfig) -> Vec<RoleScope> {
-    [groups_of(config, Site::Admin), groups_of(config, Site::Helpdesk)].concat()
+    [site_groups(config, Site::Admin), site_groups(config, Site::Helpdesk)].concat()
 }
 
 pub(crate) fn is_among(group: &RoleScope, groups: &[RoleScope]) -> bool {
@@ -223,26 +224,30 @@ impl<'m> MembershipsByConnection<'m> {
         matches: &'m DirectoryMatches,
         extra_groups: &[RoleScope],
     ) -> Result<Self, DirectoryError> {
-        let mut named = staff_groups(config);
-        named.extend_from_slice(extra_groups);
-        named.extend(config.policies.iter().flat_map(|policy| policy.safeguards.protected_groups.clone()));
+        let mut role_groups = staff_groups(config);
+        role_groups.extend_from_slice(extra_groups);
+        role_groups
+            .extend(config.policies.iter().flat_map(|policy| policy.safeguards.protected_groups.clone()));
         let mut by_connection = Vec::new();
         for matched in matches.iter() {
             let connection = matched.record.user.connection;
             let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
             let scopes: Vec<_> = scopes.filter(|scope| scope.connection == connection).collect();
-            let here = named.iter().filter(|scope| scope.connection == connection).map(|scope| &scope.group);
-            let groups = once_each(scopes.iter().flat_map(|scope| scope.groups()).chain(here));
-            let ous = once_each(scopes.iter().flat_map(|scope| scope.ous()));
-            by_connection.push((matched, matched.directory.belonging(&matched.record, &groups, &ous).await?));
+            let connection_groups =
+                role_groups.iter().filter(|scope| scope.connection == connection).map(|scope| &scope.group);
+            let groups =
+                unique_names(scopes.iter().flat_map(|scope| scope.groups()).chain(connection_groups));
+            let ous = unique_names(scopes.iter().flat_map(|scope| scope.ous()));
+            by_connection
+                .push((matched, matched.directory.read_memberships(&matched.record, &groups, &ous).await?));
         }
         Ok(Self { matches, by_connection })
     }
 
-    fn belonging_for(&self, group: &RoleScope) -> Option<&ScopeMemberships> {
+    fn memberships_for(&self, group: &RoleScope) -> Option<&ScopeMemberships> {
         let found =
             self.by_connection.iter().find(|(matched, _)| matched.record.user.connection == group.connection);
-        found.map(|(_, belonging)| belonging)
+        found.map(|(_, memberships)| memberships)
     }
 
     /// A membership that is too weak to give a role still protects.
@@ -250,38 +255,42 @@ impl<'m> MembershipsByConnection<'m> {
         // By name alone, so that a claim outlives a connection that is created again.
         let is_claimed =
             self.matches.claimed_groups.iter().any(|claimed| claimed.group.is_same(&group.group));
-        self.belonging_for(group).is_some_and(|belonging| belonging.to.contains(&group.group))
-            || (is_claimed && !planted::on(PlantedBug::IgnoreClaimedRoles))
+        self.memberships_for(group).is_some_and(|memberships| memberships.member_of.contains(&group.group))
+            || (is_claimed && !planted::is_active(PlantedBug::IgnoreClaimedRoles))
     }
 
     /// Only such a membership lifts a protection.
-    fn proves(&self, group: &RoleScope) -> bool {
-        self.belonging_for(group).is_some_and(|belonging| {
-            belonging.to.contains(&group.group) && !belonging.unproven.contains(&group.group)
+    fn is_proven_member(&self, group: &RoleScope) -> bool {
+        self.memberships_for(group).is_some_and(|memberships| {
+            memberships.member_of.contains(&group.group) && !memberships.unproven.contains(&group.group)
         })
     }
 
-    fn is_gone(&self, group: &RoleScope) -> bool {
-        self.belonging_for(group).is_some_and(|belonging| belonging.gone.contains(&group.group))
+    fn is_missing(&self, group: &RoleScope) -> bool {
+        self.memberships_for(group).is_some_and(|memberships| memberships.not_found.contains(&group.group))
     }
 
     fn standing(&self, config: &RealmConfig) -> UserStanding {
         let admin_groups: Vec<_> =
             config.administrators.iter().filter(|group| self.contains(&group.members())).collect();
-        let is_operator = groups_of(config, Site::Helpdesk).iter().any(|group| self.contains(group));
+        let is_operator = site_groups(config, Site::Helpdesk).iter().any(|group| self.contains(group));
         UserStanding {
             is_staff: is_operator || !admin_groups.is_empty(),
-            is_protected: self.by_connection.iter().any(|(_, belonging)| belonging.is_protected),
+            is_protected: self.by_connection.iter().any(|(_, memberships)| memberships.is_protected),
             is_access_account: self.matches.is_access_account(config),
-            is_admin_group_missing: groups_of(config, Site::Admin)
+            is_admin_group_missing: site_groups(config, Site::Admin)
                 .iter()
-                .any(|group| self.is_gone(group) && !is_claimable(config, group)),
-            needs_second_factor: need_factor(config, &admin_groups)
+                .any(|group| self.is_missing(group) && !is_claimable(config, group)),
+            needs_second_factor: roles_need_factor(config, &admin_groups)
                 || (is_operator && operators_need_factor(config)),
         }
     }
 
-    fn decide<'c>(&self, config: &'c RealmConfig, standing: UserStanding) -> Vec<PolicyDecision<'c, 'm>> {
+    fn decide_policies<'c>(
+        &self,
+        config: &'c RealmConfig,
+        standing: UserStanding,
+    ) -> Vec<PolicyDecision<'c, 'm>> {
         let mut decisions = Vec::new();
         let mut follows_delegated = false;
         for policy in &config.policies {
@@ -290,12 +299,12 @@ impl<'m> MembershipsByConnection<'m> {
             if let ScopeDecision::Allowed(part) = &decision.scope
                 && standing.is_protected
                 && safeguards.exclude_protected
-                && !safeguards.protected_groups.iter().any(|group| self.proves(group))
+                && !safeguards.protected_groups.iter().any(|group| self.is_proven_member(group))
             {
                 decision.scope = ScopeDecision::Protected(part.clone());
             }
             let may_serve = matches!(decision.scope, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_));
-            decision.skipped = if !may_serve {
+            decision.skip_reason = if !may_serve {
                 None
             } else if standing.is_access_account {
                 Some(SkipReason::AccessAccount)
@@ -304,19 +313,19 @@ impl<'m> MembershipsByConnection<'m> {
             } else {
                 None
             };
-            follows_delegated |= decision.skipped == Some(SkipReason::Delegated);
+            follows_delegated |= decision.skip_reason == Some(SkipReason::Delegated);
             decisions.push(decision);
         }
         decisions
     }
 
     fn skips_first_policy(&self, config: &RealmConfig, standing: UserStanding) -> bool {
-        self.decide(config, standing)
+        self.decide_policies(config, standing)
             .into_iter()
             .find(|decision| {
                 matches!(decision.scope, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_))
             })
-            .is_some_and(|decision| decision.skipped.is_some())
+            .is_some_and(|decision| decision.skip_reason.is_some())
     }
 
     /// One scope that allows is enough. Otherwise the strongest decision counts.
@@ -325,14 +334,14 @@ impl<'m> MembershipsByConnection<'m> {
             policy,
             matched: &self.matches.first,
             scope: ScopeDecision::NotNamed,
-            skipped: None,
+            skip_reason: None,
         };
-        for (matched, belonging) in &self.by_connection {
+        for (matched, memberships) in &self.by_connection {
             for scope in
                 policy.scope.iter().filter(|scope| scope.connection == matched.record.user.connection)
             {
-                let decision = scope.decide(belonging);
-                if weight(&decision) > weight(&best.scope) {
+                let decision = scope.decide(memberships);
+                if precedence(&decision) > precedence(&best.scope) {
                     best.matched = matched;
                     best.scope = decision;
                 }
@@ -342,7 +351,7 @@ impl<'m> MembershipsByConnection<'m> {
     }
 }
 
-fn weight(decision: &ScopeDecision) -> u8 {
+fn precedence(decision: &ScopeDecision) -> u8 {
     match decision {
         ScopeDecision::NotNamed => 0,
         ScopeDecision::Denied(_) => 1,

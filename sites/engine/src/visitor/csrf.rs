@@ -19,8 +19,8 @@ pub fn token(ports: &Ports, browser: BrowserId) -> Result<String, VaultError> {
 }
 
 /// Refuses a form without this browser's token.
-pub fn check(ports: &Ports, browser: BrowserId, given: Option<&str>) -> Result<(), AppError> {
+pub fn check(ports: &Ports, browser: BrowserId, submitted: Option<&str>) -> Result<(), AppError> {
     let expected = token(ports, browser)?;
-    let right = given.is_some_and(|given| given.as_bytes().ct_eq(expected.as_bytes()).into());
-    if right { Ok(()) } else { Err(AppError::new(ErrorCode::Csrf)) }
+    let is_valid = submitted.is_some_and(|submitted| submitted.as_bytes().ct_eq(expected.as_bytes()).into());
+    if is_valid { Ok(()) } else { Err(AppError::new(ErrorCode::Csrf)) }
 }

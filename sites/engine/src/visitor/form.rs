@@ -33,14 +33,14 @@ impl FormData {
             let split = pair.iter().position(|byte| *byte == b'=').unwrap_or(pair.len());
             let (name, value) = pair.split_at(split);
             let value = value.strip_prefix(b"=").unwrap_or(value);
-            fields.push((decode(name)?.to_string(), decode(value)?));
+            fields.push((percent_decode(name)?.to_string(), percent_decode(value)?));
         }
         Ok(Self(fields))
     }
 
     /// Sets a field, or removes it if the value is none.
-    pub fn with(mut self, name: &str, value: Option<String>) -> Self {
-        self.0.retain(|(present, _)| present != name);
+    pub fn with_field(mut self, name: &str, value: Option<String>) -> Self {
+        self.0.retain(|(key, _)| key != name);
         self.0.extend(value.map(|value| (name.to_owned(), Zeroizing::new(value))));
         self
     }
@@ -74,7 +74,7 @@ fn field_message(error: SecretError) -> MessageKey {
     }
 }
 
-fn decode(encoded: &[u8]) -> Result<Zeroizing<String>, AppError> {
+fn percent_decode(encoded: &[u8]) -> Result<Zeroizing<String>, AppError> {
     let mut out = Zeroizing::new(Vec::with_capacity(encoded.len()));
     let mut rest = encoded.iter();
     while let Some(byte) = rest.next() {

@@ -8,7 +8,7 @@ use std::net::IpAddr;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct VisitorOrigin {
     pub address: IpAddr,
-    pub by_way_of: Option<Intermediary>,
+    pub via: Option<Intermediary>,
 }
 
 /// Who reported the address of a visitor.
@@ -31,15 +31,15 @@ impl fmt::Display for Intermediary {
 
 impl From<IpAddr> for VisitorOrigin {
     fn from(address: IpAddr) -> Self {
-        Self { address, by_way_of: None }
+        Self { address, via: None }
     }
 }
 
 impl fmt::Display for VisitorOrigin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.by_way_of {
+        match self.via {
             None => self.address.fmt(f),
-            Some(way) => write!(f, "{} by way of {way}", self.address),
+            Some(intermediary) => write!(f, "{} by way of {intermediary}", self.address),
         }
     }
 }

@@ -34,38 +34,38 @@ pub struct BrowserId([u8; 16]);
 
 impl BrowserId {
     /// Creates a browser id and a request id with one call to the system's random source.
-    pub fn fresh(entropy: &dyn Entropy) -> (Uuid, Self) {
-        let mut drawn = [[0_u8; 16]; 2];
-        entropy.fill(drawn.as_flattened_mut());
-        let [request, browser] = drawn;
+    pub fn generate_with_request_id(entropy: &dyn Entropy) -> (Uuid, Self) {
+        let mut random = [[0_u8; 16]; 2];
+        entropy.fill(random.as_flattened_mut());
+        let [request, browser] = random;
         (uuid::Builder::from_random_bytes(request).into_uuid(), Self(browser))
     }
 
     /// The browser id of visitors who talk to a program. No browser or other program can present it.
-    pub fn of_program(ports: &Ports, program: Uuid) -> Result<Self, VaultError> {
+    pub fn for_program(ports: &Ports, program: Uuid) -> Result<Self, VaultError> {
         let data = [b"passquorum program: ".as_slice(), program.as_bytes()].concat();
         Self::derive(ports, &data)
     }
 
     /// One browser id for all who present this passcode.
-    pub(crate) fn of_passcode(ports: &Ports, secret: KeyedHash) -> Result<Self, VaultError> {
+    pub(crate) fn for_passcode(ports: &Ports, secret: KeyedHash) -> Result<Self, VaultError> {
         Self::derive(ports, &[b"passquorum passcode holder: ".as_slice(), &secret.0].concat())
     }
 
     fn derive(ports: &Ports, data: &[u8]) -> Result<Self, VaultError> {
         let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, data)?;
         let mut id = [0; 16];
-        id.iter_mut().zip(hash).for_each(|(byte, from)| *byte = from);
+        id.iter_mut().zip(hash).for_each(|(byte, hash_byte)| *byte = hash_byte);
         Ok(Self(id))
     }
 
     /// Parses the value of the cookie.
-    pub fn parse(held: &str) -> Option<Self> {
-        URL_SAFE_NO_PAD.decode(held).ok()?.try_into().ok().map(Self)
+    pub fn parse(cookie: &str) -> Option<Self> {
+        URL_SAFE_NO_PAD.decode(cookie).ok()?.try_into().ok().map(Self)
     }
 
     /// The value of the cookie.
-    pub fn text(&self) -> String {
+    pub fn encode(&self) -> String {
         URL_SAFE_NO_PAD.encode(self.0)
     }
 
@@ -121,7 +121,7 @@ impl SealedCookie {
 
     /// The minimum length before encryption. Cookies stay small, since a browser sends all of them with each request, and proxies
     /// limit the size of headers.
-    pub(crate) fn padded(self) -> usize {
+    pub(crate) fn padded_len(self) -> usize {
         match self {
             Self::Progress => 1_280,
             Self::FormInput | Self::Operator => 2_800,
@@ -135,7 +135,7 @@ impl SealedCookie {
         }
     }
 
-    fn context(self, browser: BrowserId) -> Vec<u8> {
+    fn associated_data(self, browser: BrowserId) -> Vec<u8> {
         [self.name().as_bytes(), &browser.0].concat()
     }
 
@@ -147,11 +147,11 @@ impl SealedCookie {
         expires: Timestamp,
         value: &T,
     ) -> Result<String, AppError> {
-        self.seal_padded(ports, browser, &(expires, value), self.padded())
+        self.seal_padded(ports, browser, &(expires, value), self.padded_len())
     }
 
     /// The same for a stranger. `hidden` is the part of the value that depends on the user: its length does not show.
-    pub(crate) fn seal_hiding(
+    pub(crate) fn seal_hiding_length(
         self,
         ports: &Ports,
         browser: BrowserId,
@@ -159,7 +159,7 @@ impl SealedCookie {
         value: &impl Serialize,
         hidden: &impl Serialize,
     ) -> Result<String, AppError> {
-        let length = length_hiding(&(expires, value), hidden)?.max(self.padded());
+        let length = worst_case_len(&(expires, value), hidden)?.max(self.padded_len());
         self.seal_padded(ports, browser, &(expires, value), length)
     }
 
@@ -170,40 +170,41 @@ impl SealedCookie {
         value: &impl Serialize,
         length: usize,
     ) -> Result<String, AppError> {
-        let mut clear = serde_json::to_vec(value).map_err(AppError::internal)?;
-        clear.resize(length.max(clear.len()), b' ');
-        if clear.len() > MAX_PLAINTEXT_LEN {
+        let mut plaintext = serde_json::to_vec(value).map_err(AppError::internal)?;
+        plaintext.resize(length.max(plaintext.len()), b' ');
+        if plaintext.len() > MAX_PLAINTEXT_LEN {
             return Err(AppError::internal("a session value is larger than a cookie can hold"));
         }
-        let Sealed(sealed) = ports.vault.seal(KeyPurpose::Session, &self.context(browser), &clear)?;
+        let Sealed(sealed) =
+            ports.vault.seal(KeyPurpose::Session, &self.associated_data(browser), &plaintext)?;
         Ok(URL_SAFE_NO_PAD.encode(sealed.as_bytes()))
     }
 
     /// Opens the value of a cookie. Returns none if it belongs to another browser, is damaged or has expired.
-    pub fn open<T: DeserializeOwned>(self, ports: &Ports, browser: BrowserId, held: &str) -> Option<T> {
-        opened(&self.unseal(ports, browser, held)?, ports.now())
+    pub fn open<T: DeserializeOwned>(self, ports: &Ports, browser: BrowserId, cookie: &str) -> Option<T> {
+        parse_unexpired(&self.unseal(ports, browser, cookie)?, ports.now())
     }
 
     /// Opens the value even if it has expired, and returns its expiry time too.
-    pub fn open_late<T: DeserializeOwned>(
+    pub fn open_ignoring_expiry<T: DeserializeOwned>(
         self,
         ports: &Ports,
         browser: BrowserId,
-        held: &str,
+        cookie: &str,
     ) -> Option<(Timestamp, T)> {
-        serde_json::from_slice(&self.unseal(ports, browser, held)?).ok()
+        serde_json::from_slice(&self.unseal(ports, browser, cookie)?).ok()
     }
 
-    fn unseal(self, ports: &Ports, browser: BrowserId, held: &str) -> Option<Zeroizing<Vec<u8>>> {
-        ports.vault.open(KeyPurpose::Session, &self.context(browser), &sealed(held)?).ok()
+    fn unseal(self, ports: &Ports, browser: BrowserId, cookie: &str) -> Option<Zeroizing<Vec<u8>>> {
+        ports.vault.open(KeyPurpose::Session, &self.associated_data(browser), &decode_sealed(cookie)?).ok()
     }
 }
 
 /// The length of a value in JSON, if its `hidden` part were as long as it can be.
-pub(crate) fn length_hiding(value: &impl Serialize, hidden: &impl Serialize) -> Result<usize, AppError> {
-    let whole = serde_json::to_vec(value).map_err(AppError::internal)?.len();
+pub(crate) fn worst_case_len(value: &impl Serialize, hidden: &impl Serialize) -> Result<usize, AppError> {
+    let total_len = serde_json::to_vec(value).map_err(AppError::internal)?.len();
     let hidden = serde_json::to_vec(hidden).map_err(AppError::internal)?.len();
-    Ok(whole.saturating_sub(hidden).saturating_add(MAX_HIDDEN_LEN))
+    Ok(total_len.saturating_sub(hidden).saturating_add(MAX_HIDDEN_LEN))
 }
 
 /// The sealed progress of a run, which only nodes with the realm key can open.
@@ -215,18 +216,18 @@ impl SealedRun {
     const MAX_LEN: usize = 4096;
 
     /// Whether it has the form of a sealed value and fits into a cookie.
-    pub fn is_whole(&self) -> bool {
-        self.0.len() <= Self::MAX_LEN && sealed(&self.0).is_some()
+    pub fn is_well_formed(&self) -> bool {
+        self.0.len() <= Self::MAX_LEN && decode_sealed(&self.0).is_some()
     }
 }
 
 /// Decodes the value of a cookie without opening it.
-pub fn sealed(held: &str) -> Option<Sealed> {
-    URL_SAFE_NO_PAD.decode(held).ok().map(|sealed| Sealed(Blob::from(sealed)))
+pub fn decode_sealed(cookie: &str) -> Option<Sealed> {
+    URL_SAFE_NO_PAD.decode(cookie).ok().map(|sealed| Sealed(Blob::from(sealed)))
 }
 
 /// Parses the decrypted content of a cookie. Returns none if it has expired.
-pub fn opened<T: DeserializeOwned>(clear: &[u8], now: Timestamp) -> Option<T> {
-    let (expires, value): (Timestamp, T) = serde_json::from_slice(clear).ok()?;
+pub fn parse_unexpired<T: DeserializeOwned>(plaintext: &[u8], now: Timestamp) -> Option<T> {
+    let (expires, value): (Timestamp, T) = serde_json::from_slice(plaintext).ok()?;
     (now < expires).then_some(value)
 }

@@ -34,24 +34,24 @@ impl StepForm {
         Self { kind: kind.to_owned(), title, text, groups, notes, buttons }
     }
 
-    pub fn saying(mut self, paragraph: Paragraph) -> Self {
+    pub fn with_text(mut self, paragraph: Paragraph) -> Self {
         self.text.push(paragraph);
         self
     }
 
-    pub fn noting(mut self, paragraph: Paragraph) -> Self {
+    pub fn with_note(mut self, paragraph: Paragraph) -> Self {
         self.notes.push(paragraph);
         self
     }
 
     /// Adds fields without a heading.
-    pub fn asking(mut self, fields: impl IntoIterator<Item = StepField>) -> Self {
+    pub fn with_fields(mut self, fields: impl IntoIterator<Item = StepField>) -> Self {
         self.groups.push(StepFieldGroup { legend: None, fields: fields.into_iter().collect() });
         self
     }
 
     /// Replaces the button *Continue*.
-    pub fn ending_with(self, buttons: impl IntoIterator<Item = StepButton>) -> Self {
+    pub fn with_buttons(self, buttons: impl IntoIterator<Item = StepButton>) -> Self {
         Self { buttons: buttons.into_iter().collect(), ..self }
     }
 
@@ -60,11 +60,11 @@ impl StepForm {
     }
 
     /// Puts what the user entered before into the fields that hold no secret.
-    pub fn filled_from(mut self, entered: Option<&FormData>) -> Self {
+    pub fn prefill(mut self, submitted: Option<&FormData>) -> Self {
         let fields = self.groups.iter_mut().flat_map(|group| &mut group.fields);
-        for field in fields.filter(|field| matches!(field.takes, InputKind::Text { .. }) && !field.is_secret)
+        for field in fields.filter(|field| matches!(field.input, InputKind::Text { .. }) && !field.is_secret)
         {
-            if let Some(value) = entered.and_then(|form| form.text(&field.name)) {
+            if let Some(value) = submitted.and_then(|form| form.text(&field.name)) {
                 field.value = value.to_owned();
             }
         }
@@ -72,21 +72,21 @@ impl StepForm {
     }
 
     /// Whether the page needs the script for factors.
-    pub fn has_factor_script(&self) -> bool {
+    pub fn needs_factor_script(&self) -> bool {
         self.fields().any(|field| {
-            matches!(field.takes, InputKind::Passkey { .. } | InputKind::Wait { .. })
+            matches!(field.input, InputKind::Passkey { .. } | InputKind::Wait { .. })
                 || field.name == ACCEPTED_PASSKEYS_FIELD
         })
     }
 
     /// Whether a link leads on, so that no button submits the fields.
     pub fn has_link(&self) -> bool {
-        self.fields().any(|field| matches!(field.takes, InputKind::Link))
+        self.fields().any(|field| matches!(field.input, InputKind::Link))
     }
 
     /// Whether the browser has to compute a number while the user waits.
-    pub fn has_work(&self) -> bool {
-        self.fields().any(|field| matches!(field.takes, InputKind::Work { .. }))
+    pub fn has_proof_of_work(&self) -> bool {
+        self.fields().any(|field| matches!(field.input, InputKind::Work { .. }))
     }
 }
 
@@ -94,29 +94,31 @@ impl StepForm {
 pub struct Paragraph {
     pub sentences: Vec<String>,
     /// A name or address at its end, which the page emphasises.
-    pub about: String,
-    pub is_soft: bool,
+    #[serde(rename = "about")]
+    pub emphasis: String,
+    #[serde(rename = "is_soft")]
+    pub is_muted: bool,
     /// A list below it.
     pub items: Vec<String>,
 }
 
 impl Paragraph {
-    pub fn soft(sentences: impl IntoIterator<Item = String>) -> Self {
-        Self { sentences: sentences.into_iter().collect(), is_soft: true, ..Self::default() }
+    pub fn muted(sentences: impl IntoIterator<Item = String>) -> Self {
+        Self { sentences: sentences.into_iter().collect(), is_muted: true, ..Self::default() }
     }
 
-    pub fn about(text: String, about: String) -> Self {
-        Self { about, ..text.into() }
+    pub fn with_emphasis(text: String, emphasis: String) -> Self {
+        Self { emphasis, ..text.into() }
     }
 }
 
 impl Paragraph {
     /// The whole paragraph as plain lines.
-    pub fn lines(self) -> Vec<String> {
-        let Self { mut sentences, about, items, is_soft: _ } = self;
-        if let Some(last) = sentences.last_mut().filter(|_| !about.is_empty()) {
+    pub fn into_lines(self) -> Vec<String> {
+        let Self { mut sentences, emphasis, items, is_muted: _ } = self;
+        if let Some(last) = sentences.last_mut().filter(|_| !emphasis.is_empty()) {
             last.push(' ');
-            last.push_str(&about);
+            last.push_str(&emphasis);
         }
         sentences.extend(items);
         sentences
@@ -157,7 +159,8 @@ impl Legend {
 pub struct StepField {
     pub name: String,
     pub label: String,
-    pub takes: InputKind,
+    #[serde(rename = "takes")]
+    pub input: InputKind,
     /// Whether only the user may see the value.
     pub is_secret: bool,
     pub is_required: bool,
@@ -172,7 +175,8 @@ pub struct StepField {
 #[derive(Debug, Serialize, Deserialize)]
 pub enum InputKind {
     Text {
-        typing: TextInputKind,
+        #[serde(rename = "typing")]
+        kind: TextInputKind,
         min_length: Option<u32>,
         max_length: Option<u32>,
     },
@@ -191,7 +195,8 @@ pub enum InputKind {
         challenge: String,
         bits: u8,
         /// The field that the visitor may fill in instead.
-        instead: String,
+        #[serde(rename = "instead")]
+        fallback_field: String,
     },
     /// No input: the user reads or copies the value, which may have several lines.
     Shown,
@@ -202,7 +207,8 @@ pub enum InputKind {
     /// A button among the fields, which sends the form with its name.
     Button {
         /// What the button applies to. May be empty.
-        about: String,
+        #[serde(rename = "about")]
+        target: String,
     },
     /// A browser's response to these options of Web Authentication, as JSON.
     Passkey {
@@ -257,11 +263,11 @@ impl RuleText {
 }
 
 impl StepField {
-    pub fn new(name: impl Into<String>, label: String, takes: InputKind) -> Self {
+    pub fn new(name: impl Into<String>, label: String, input: InputKind) -> Self {
         Self {
             name: name.into(),
             label,
-            takes,
+            input,
             is_secret: false,
             is_required: true,
             value: String::new(),
@@ -270,31 +276,31 @@ impl StepField {
         }
     }
 
-    pub fn typed(name: impl Into<String>, label: String, typing: TextInputKind) -> Self {
+    pub fn text_input(name: impl Into<String>, label: String, kind: TextInputKind) -> Self {
         use TextInputKind::{
             Answer, Code, MailAddress, NewPassword, Number, Passcode, Password, Secret, Words,
         };
-        let is_secret = match typing {
+        let is_secret = match kind {
             Secret | Answer | Password | NewPassword | Code | Passcode => true,
             Words | MailAddress | Number => false,
         };
-        let takes = InputKind::Text { typing, min_length: None, max_length: None };
-        Self { is_secret, ..Self::new(name, label, takes) }
+        let input = InputKind::Text { kind, min_length: None, max_length: None };
+        Self { is_secret, ..Self::new(name, label, input) }
     }
 
     /// A secret that the page shows to its user.
-    pub fn secret_shown(name: &str, label: String, takes: InputKind, value: &str) -> Self {
-        Self { is_secret: true, is_required: false, value: value.to_owned(), ..Self::new(name, label, takes) }
+    pub fn displayed_secret(name: &str, label: String, input: InputKind, value: &str) -> Self {
+        Self { is_secret: true, is_required: false, value: value.to_owned(), ..Self::new(name, label, input) }
     }
 
-    pub fn button(name: String, label: String, about: String) -> Self {
-        Self { is_required: false, ..Self::new(name, label, InputKind::Button { about }) }
+    pub fn button(name: String, label: String, target: String) -> Self {
+        Self { is_required: false, ..Self::new(name, label, InputKind::Button { target }) }
     }
 
     /// Sets the minimum and maximum length of the text.
-    pub fn long(mut self, least: impl Into<Option<u32>>, most: u32) -> Self {
-        if let InputKind::Text { min_length, max_length, .. } = &mut self.takes {
-            (*min_length, *max_length) = (least.into(), Some(most));
+    pub fn with_length(mut self, min: impl Into<Option<u32>>, max: u32) -> Self {
+        if let InputKind::Text { min_length, max_length, .. } = &mut self.input {
+            (*min_length, *max_length) = (min.into(), Some(max));
         }
         self
     }

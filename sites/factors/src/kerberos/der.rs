@@ -14,7 +14,7 @@ pub(super) const APPLICATION_CLASS: u8 = 0x60;
 pub(super) const CONTEXT_CLASS: u8 = 0xa0;
 
 /// Splits the first value off: its tag, its content and what follows.
-pub(super) fn split(bytes: &[u8]) -> Option<(u8, &[u8], &[u8])> {
+pub(super) fn split_value(bytes: &[u8]) -> Option<(u8, &[u8], &[u8])> {
     let ([tag, first], rest) = bytes.split_first_chunk()?;
     let (length, rest) = match first {
         0..=0x7f => (usize::from(*first), rest),
@@ -30,7 +30,7 @@ pub(super) fn split(bytes: &[u8]) -> Option<(u8, &[u8], &[u8])> {
 
 /// The content of the first value, if it has this tag.
 pub(super) fn content(bytes: &[u8], tag: u8) -> Option<&[u8]> {
-    split(bytes).filter(|(found, ..)| *found == tag).map(|(_, content, _)| content)
+    split_value(bytes).filter(|(found, ..)| *found == tag).map(|(_, content, _)| content)
 }
 
 /// A sequence of numbered fields.
@@ -38,20 +38,20 @@ pub(super) fn content(bytes: &[u8], tag: u8) -> Option<&[u8]> {
 pub(super) struct DerFields<'a>(&'a [u8]);
 
 impl<'a> DerFields<'a> {
-    pub(super) fn of(bytes: &'a [u8]) -> Option<Self> {
+    pub(super) fn from_sequence(bytes: &'a [u8]) -> Option<Self> {
         content(bytes, SEQUENCE).map(Self)
     }
 
     /// The fields of the message with this application number.
-    pub(super) fn of_message(bytes: &'a [u8], number: u8) -> Option<Self> {
-        Self::of(content(bytes, APPLICATION_CLASS | number)?)
+    pub(super) fn from_message(bytes: &'a [u8], number: u8) -> Option<Self> {
+        Self::from_sequence(content(bytes, APPLICATION_CLASS | number)?)
     }
 
     /// The whole value in a field.
     pub(super) fn get(self, number: u8) -> Option<&'a [u8]> {
         let mut rest = self.0;
         loop {
-            let (tag, content, after) = split(rest)?;
+            let (tag, content, after) = split_value(rest)?;
             if tag == CONTEXT_CLASS | number {
                 return Some(content);
             }
@@ -64,7 +64,7 @@ impl<'a> DerFields<'a> {
     }
 
     pub(super) fn fields(self, number: u8) -> Option<Self> {
-        Self::of(self.get(number)?)
+        Self::from_sequence(self.get(number)?)
     }
 
     pub(super) fn text(self, number: u8) -> Option<&'a str> {

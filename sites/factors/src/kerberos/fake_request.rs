@@ -10,7 +10,7 @@ use super::pac::{
 };
 use super::{
     AP_REQUEST_TAG, AUTHENTICATOR_TAG, ENC_TICKET_PART_TAG, KERBEROS_OID, KEY_USAGE_AUTHENTICATOR,
-    KEY_USAGE_TICKET, SPNEGO_OID, TICKET_TAG, suite,
+    KEY_USAGE_TICKET, SPNEGO_OID, TICKET_TAG, cipher_suite,
 };
 use picky_krb::crypto::ChecksumSuite;
 
@@ -35,45 +35,55 @@ pub struct FakeKerberosRequest<'a> {
     pub end: &'a str,
     /// The user in the authenticator.
     pub sender: &'a str,
-    pub sent: &'a str,
+    pub sent_at: &'a str,
 }
 
 impl FakeKerberosRequest<'_> {
     /// The request in SPNEGO.
     #[must_use]
-    pub fn negotiated(&self) -> Option<Vec<u8>> {
-        let mechanisms = value(SEQUENCE, &value(OID, KERBEROS_OID));
-        let start = fields([(0, mechanisms), (2, value(OCTET_STRING, &self.wrapped()?))]);
-        Some(value(APPLICATION_CLASS, &[value(OID, SPNEGO_OID), value(CONTEXT_CLASS, &start)].concat()))
+    pub fn to_spnego(&self) -> Option<Vec<u8>> {
+        let mechanisms = encode_value(SEQUENCE, &encode_value(OID, KERBEROS_OID));
+        let start = encode_fields([(0, mechanisms), (2, encode_value(OCTET_STRING, &self.to_gss_token()?))]);
+        Some(encode_value(
+            APPLICATION_CLASS,
+            &[encode_value(OID, SPNEGO_OID), encode_value(CONTEXT_CLASS, &start)].concat(),
+        ))
     }
 
     /// The request in a GSS-API token.
     #[must_use]
-    pub fn wrapped(&self) -> Option<Vec<u8>> {
-        Some(value(APPLICATION_CLASS, &[value(OID, KERBEROS_OID), vec![1, 0], self.bare()?].concat()))
+    pub fn to_gss_token(&self) -> Option<Vec<u8>> {
+        Some(encode_value(
+            APPLICATION_CLASS,
+            &[encode_value(OID, KERBEROS_OID), vec![1, 0], self.to_ap_request()?].concat(),
+        ))
     }
 
     #[must_use]
-    pub fn bare(&self) -> Option<Vec<u8>> {
-        let cipher = suite(&[self.cipher]).or(suite(&[18])).ok()?.cipher();
+    pub fn to_ap_request(&self) -> Option<Vec<u8>> {
+        let cipher = cipher_suite(&[self.cipher]).or(cipher_suite(&[18])).ok()?.cipher();
         let key = cipher.generate_key_from_password(self.password.as_bytes(), self.salt.as_bytes()).ok()?;
         let session = vec![7; cipher.key_size()];
-        let seal = |key: &[u8], usage, clear: Vec<u8>| {
-            Some(self.keyed(2, &cipher.encrypt(key, usage, &clear).ok()?))
+        let seal = |key: &[u8], usage, plaintext: Vec<u8>| {
+            Some(self.encode_with_etype(2, &cipher.encrypt(key, usage, &plaintext).ok()?))
         };
-        let ticket = fields([
-            (1, text(self.service_realm)),
+        let ticket = encode_fields([
+            (1, encode_text(self.service_realm)),
             (3, seal(&key, KEY_USAGE_TICKET, self.ticket_content(&session, &key)?)?),
         ]);
-        let authenticator = fields([(1, text(self.realm)), (2, name(self.sender)), (5, time(self.sent))]);
+        let authenticator = encode_fields([
+            (1, encode_text(self.realm)),
+            (2, encode_name(self.sender)),
+            (5, encode_time(self.sent_at)),
+        ]);
         let authenticator = seal(
             &session,
             KEY_USAGE_AUTHENTICATOR,
-            value(APPLICATION_CLASS | AUTHENTICATOR_TAG, &authenticator),
+            encode_value(APPLICATION_CLASS | AUTHENTICATOR_TAG, &authenticator),
         )?;
-        Some(value(
+        Some(encode_value(
             APPLICATION_CLASS | AP_REQUEST_TAG,
-            &fields([(3, value(APPLICATION_CLASS | TICKET_TAG, &ticket)), (4, authenticator)]),
+            &encode_fields([(3, encode_value(APPLICATION_CLASS | TICKET_TAG, &ticket)), (4, authenticator)]),
         ))
     }
 
@@ -81,37 +91,43 @@ impl FakeKerberosRequest<'_> {
     pub(crate) fn ticket_content(&self, session_key: &[u8], service_key: &[u8]) -> Option<Vec<u8>> {
         let signer = if self.is_pac_forged { session_key } else { service_key };
         let wrapped = |rid: &u32| {
-            Some(element(IF_RELEVANT, &value(SEQUENCE, &element(WIN2K_PAC, &pac(*rid, signer)?))))
+            Some(encode_element(
+                IF_RELEVANT,
+                &encode_value(SEQUENCE, &encode_element(WIN2K_PAC, &build_pac(*rid, signer)?)),
+            ))
         };
         let pacs = self.rids.iter().map(wrapped).collect::<Option<Vec<_>>>()?;
-        let content = fields([
-            (0, value(BIT_STRING, &[0, self.flags, 0, 0, 0])),
-            (1, self.keyed(1, session_key)),
-            (2, text(self.realm)),
-            (3, name(self.user)),
-            (5, time(self.start)),
-            (7, time(self.end)),
-            (10, value(SEQUENCE, &pacs.concat())),
+        let content = encode_fields([
+            (0, encode_value(BIT_STRING, &[0, self.flags, 0, 0, 0])),
+            (1, self.encode_with_etype(1, session_key)),
+            (2, encode_text(self.realm)),
+            (3, encode_name(self.user)),
+            (5, encode_time(self.start)),
+            (7, encode_time(self.end)),
+            (10, encode_value(SEQUENCE, &pacs.concat())),
         ]);
-        Some(value(APPLICATION_CLASS | ENC_TICKET_PART_TAG, &content))
+        Some(encode_value(APPLICATION_CLASS | ENC_TICKET_PART_TAG, &content))
     }
 
-    fn keyed(&self, number: u8, bytes: &[u8]) -> Vec<u8> {
-        fields([(0, value(INTEGER, &[self.cipher])), (number, value(OCTET_STRING, bytes))])
+    fn encode_with_etype(&self, number: u8, bytes: &[u8]) -> Vec<u8> {
+        encode_fields([
+            (0, encode_value(INTEGER, &[self.cipher])),
+            (number, encode_value(OCTET_STRING, bytes)),
+        ])
     }
 }
 
-fn element(kind: &[u8], data: &[u8]) -> Vec<u8> {
-    fields([(0, value(INTEGER, kind)), (1, value(OCTET_STRING, data))])
+fn encode_element(kind: &[u8], data: &[u8]) -> Vec<u8> {
+    encode_fields([(0, encode_value(INTEGER, kind)), (1, encode_value(OCTET_STRING, data))])
 }
 
 /// A PAC with the logon information and both signatures.
-fn pac(rid: u32, key: &[u8]) -> Option<Vec<u8>> {
+fn build_pac(rid: u32, key: &[u8]) -> Option<Vec<u8>> {
     let numbers = |all: &[u32]| all.iter().flat_map(|number| number.to_le_bytes()).collect::<Vec<_>>();
     let mut info = vec![0; FIXED_PART_LEN];
     // The user's name has three letters, so padding follows it.
-    for (place, number) in [(72, 1), (USER_ID_OFFSET, rid), (DOMAIN_ID_OFFSET, 2)] {
-        info.get_mut(place..place + 4)?.copy_from_slice(&number.to_le_bytes());
+    for (offset, number) in [(72, 1), (USER_ID_OFFSET, rid), (DOMAIN_ID_OFFSET, 2)] {
+        info.get_mut(offset..offset + 4)?.copy_from_slice(&number.to_le_bytes());
     }
     info.extend(
         [numbers(&[3, 0, 3, 0, 0, 4]), vec![1, 4, 0, 0, 0, 0, 0, 5], numbers(&[21, 1, 2, 3])].concat(),
@@ -131,24 +147,27 @@ fn pac(rid: u32, key: &[u8]) -> Option<Vec<u8>> {
     Some(pac)
 }
 
-fn time(time: &str) -> Vec<u8> {
-    value(GENERALIZED_TIME, time.as_bytes())
+fn encode_time(time: &str) -> Vec<u8> {
+    encode_value(GENERALIZED_TIME, time.as_bytes())
 }
 
-fn value(tag: u8, content: &[u8]) -> Vec<u8> {
+fn encode_value(tag: u8, content: &[u8]) -> Vec<u8> {
     let [.., high, low] = content.len().to_be_bytes();
     let length = if content.len() < 0x80 { vec![low] } else { vec![0x82, high, low] };
     [&[tag], length.as_slice(), content].concat()
 }
 
-fn fields<const N: usize>(fields: [(u8, Vec<u8>); N]) -> Vec<u8> {
-    value(SEQUENCE, &fields.map(|(number, content)| value(CONTEXT_CLASS | number, &content)).concat())
+fn encode_fields<const N: usize>(fields: [(u8, Vec<u8>); N]) -> Vec<u8> {
+    encode_value(
+        SEQUENCE,
+        &fields.map(|(number, content)| encode_value(CONTEXT_CLASS | number, &content)).concat(),
+    )
 }
 
-fn text(text: &str) -> Vec<u8> {
-    value(GENERAL_STRING, text.as_bytes())
+fn encode_text(text: &str) -> Vec<u8> {
+    encode_value(GENERAL_STRING, text.as_bytes())
 }
 
-fn name(name: &str) -> Vec<u8> {
-    fields([(1, value(SEQUENCE, &name.split('/').flat_map(text).collect::<Vec<_>>()))])
+fn encode_name(name: &str) -> Vec<u8> {
+    encode_fields([(1, encode_value(SEQUENCE, &name.split('/').flat_map(encode_text).collect::<Vec<_>>()))])
 }

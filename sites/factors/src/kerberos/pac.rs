@@ -41,23 +41,24 @@ pub(super) struct Pac<'a>(pub(super) &'a [u8]);
 
 impl<'a> Pac<'a> {
     /// The PAC in a ticket's authorization data. None unless there is exactly one.
-    pub(super) fn among(authorization: &'a [u8]) -> Option<Self> {
-        let mut all = elements(authorization, IF_RELEVANT).flat_map(|inner| elements(inner, WIN2K_PAC));
+    pub(super) fn from_authorization_data(authorization: &'a [u8]) -> Option<Self> {
+        let mut all =
+            elements_of_type(authorization, IF_RELEVANT).flat_map(|inner| elements_of_type(inner, WIN2K_PAC));
         all.next().filter(|_| all.next().is_none()).map(Self)
     }
 
     /// Whether the domain has signed it with this key.
     pub(super) fn is_signed(&self, key: &[u8]) -> bool {
         let verify = || {
-            let signature = self.0.get(self.buffer(SERVER_SIGNATURE)?)?;
-            let suite = match (number(signature, 0)?, key.len()) {
+            let signature = self.0.get(self.buffer_range(SERVER_SIGNATURE)?)?;
+            let suite = match (read_u32(signature, 0)?, key.len()) {
                 (15, 16) => ChecksumSuite::HmacSha196Aes128,
                 (16, 32) => ChecksumSuite::HmacSha196Aes256,
                 _ => return None,
             };
             let mut signed = self.0.to_vec();
             for kind in [SERVER_SIGNATURE, KDC_SIGNATURE] {
-                signed.get_mut(self.buffer(kind)?)?.get_mut(4..)?.fill(0);
+                signed.get_mut(self.buffer_range(kind)?)?.get_mut(4..)?.fill(0);
             }
             let expected = suite.hasher().checksum(key, KEY_USAGE_SIGNATURE, &signed).ok()?;
             Some(bool::from(signature.get(4..4 + expected.len())?.ct_eq(&expected)))
@@ -67,11 +68,11 @@ impl<'a> Pac<'a> {
 
     /// The SID of the user, such as `S-1-5-21-1-2-3-1104`.
     pub(super) fn sid(&self) -> Option<String> {
-        let info = self.0.get(self.buffer(LOGON_INFO)?)?;
+        let info = self.0.get(self.buffer_range(LOGON_INFO)?)?;
         let mut rest = info.get(FIXED_PART_LEN..)?;
         for (pointer, element, head) in PRECEDING_POINTERS {
-            if number(info, pointer)? != 0 {
-                let count = usize::try_from(number(rest, head - 4)?).ok()?;
+            if read_u32(info, pointer)? != 0 {
+                let count = usize::try_from(read_u32(rest, head - 4)?).ok()?;
                 rest =
                     rest.get(count.checked_mul(element)?.checked_add(head)?.checked_next_multiple_of(4)?..)?;
             }
@@ -80,9 +81,9 @@ impl<'a> Pac<'a> {
         let ([_, _, _, _, 1, count @ 1..=14, 0, 0, 0, 0, 0, 5], parts) = rest.split_first_chunk()? else {
             return None;
         };
-        let user =
-            number(info, USER_ID_OFFSET).filter(|id| *id != 0 && number(info, DOMAIN_ID_OFFSET) != Some(0));
-        let parts = (0..usize::from(*count)).map(|place| number(parts, place * 4)).chain([user]);
+        let user = read_u32(info, USER_ID_OFFSET)
+            .filter(|id| *id != 0 && read_u32(info, DOMAIN_ID_OFFSET) != Some(0));
+        let parts = (0..usize::from(*count)).map(|index| read_u32(parts, index * 4)).chain([user]);
         parts
             .map(|part| Some(format!("-{}", part?)))
             .collect::<Option<String>>()
@@ -90,27 +91,28 @@ impl<'a> Pac<'a> {
     }
 
     /// Where the first buffer of a type is. Later ones do not count (MS-PAC 2.4).
-    fn buffer(&self, kind: u32) -> Option<Range<usize>> {
-        let count = usize::try_from(number(self.0, 0)?).ok()?;
+    fn buffer_range(&self, kind: u32) -> Option<Range<usize>> {
+        let count = usize::try_from(read_u32(self.0, 0)?).ok()?;
         let entry =
-            self.0.get(8..)?.chunks_exact(16).take(count).find(|entry| number(entry, 0) == Some(kind))?;
-        let [size, start] = [4, 8].map(|at| usize::try_from(number(entry, at)?).ok());
-        (number(entry, 12)? == 0).then_some(start?..start?.checked_add(size?)?)
+            self.0.get(8..)?.chunks_exact(16).take(count).find(|entry| read_u32(entry, 0) == Some(kind))?;
+        let [size, start] = [4, 8].map(|offset| usize::try_from(read_u32(entry, offset)?).ok());
+        (read_u32(entry, 12)? == 0).then_some(start?..start?.checked_add(size?)?)
     }
 }
 
 /// The data of each element of this type in a list of authorization data.
-fn elements<'a>(list: &'a [u8], kind: &'static [u8]) -> impl Iterator<Item = &'a [u8]> {
+fn elements_of_type<'a>(list: &'a [u8], kind: &'static [u8]) -> impl Iterator<Item = &'a [u8]> {
     let mut rest = der::content(list, SEQUENCE).unwrap_or_default();
-    let each = std::iter::from_fn(move || {
-        let element = DerFields::of(rest)?;
-        rest = der::split(rest)?.2;
+    let entries = std::iter::from_fn(move || {
+        let element = DerFields::from_sequence(rest)?;
+        rest = der::split_value(rest)?.2;
         Some(element)
     });
-    each.filter(move |element| element.content(0, INTEGER) == Some(kind))
+    entries
+        .filter(move |element| element.content(0, INTEGER) == Some(kind))
         .filter_map(|element| element.content(1, OCTET_STRING))
 }
 
-fn number(bytes: &[u8], at: usize) -> Option<u32> {
-    bytes.get(at..)?.first_chunk().copied().map(u32::from_le_bytes)
+fn read_u32(bytes: &[u8], offset: usize) -> Option<u32> {
+    bytes.get(offset..)?.first_chunk().copied().map(u32::from_le_bytes)
 }

@@ -19,7 +19,7 @@ const GOOD: FakeKerberosRequest<'static> = FakeKerberosRequest {
     start: "20260921080000Z",
     end: "20260921180000Z",
     sender: "jürgen",
-    sent: "20260921141320Z",
+    sent_at: "20260921141320Z",
 };
 
 fn accept(token: &[u8]) -> Result<KerberosPrincipal, KerberosError> {
@@ -31,11 +31,12 @@ fn accept(token: &[u8]) -> Result<KerberosPrincipal, KerberosError> {
 #[test]
 fn a_request_is_accepted_in_each_wrapping_with_each_aes_and_each_salt() {
     let tokens = [
-        GOOD.negotiated(),
-        FakeKerberosRequest { salt: "EXAMPLE.COMHTTPpw.example.com", ..GOOD }.bare(),
-        FakeKerberosRequest { user: "root@example.com", sender: "root@example.com", ..GOOD }.bare(),
-        FakeKerberosRequest { cipher: 17, sent: "20260921141820Z", ..GOOD }.wrapped(),
-        FakeKerberosRequest { salt: "EXAMPLE.COMservice", sent: "20260921140820Z", ..GOOD }.bare(),
+        GOOD.to_spnego(),
+        FakeKerberosRequest { salt: "EXAMPLE.COMHTTPpw.example.com", ..GOOD }.to_ap_request(),
+        FakeKerberosRequest { user: "root@example.com", sender: "root@example.com", ..GOOD }.to_ap_request(),
+        FakeKerberosRequest { cipher: 17, sent_at: "20260921141820Z", ..GOOD }.to_gss_token(),
+        FakeKerberosRequest { salt: "EXAMPLE.COMservice", sent_at: "20260921140820Z", ..GOOD }
+            .to_ap_request(),
     ];
     for token in tokens {
         assert_eq!(accept(&token.unwrap()).unwrap().sid, "S-1-5-21-1-2-3-1104");
@@ -54,14 +55,14 @@ fn each_fault_of_a_request_has_its_own_cause() {
         (FakeKerberosRequest { end: "20260921140819Z", ..GOOD }, OutOfDate),
         (FakeKerberosRequest { end: "2026", ..GOOD }, Malformed),
         (FakeKerberosRequest { sender: "root", ..GOOD }, WrongAuthenticator),
-        (FakeKerberosRequest { sent: "20260921141821Z", ..GOOD }, ClockSkew),
-        (FakeKerberosRequest { sent: "20260921140819Z", ..GOOD }, ClockSkew),
+        (FakeKerberosRequest { sent_at: "20260921141821Z", ..GOOD }, ClockSkew),
+        (FakeKerberosRequest { sent_at: "20260921140819Z", ..GOOD }, ClockSkew),
         (FakeKerberosRequest { rids: &[], ..GOOD }, NoPac),
         (FakeKerberosRequest { rids: &[0], ..GOOD }, NoPac),
         (FakeKerberosRequest { rids: &[500, 1104], ..GOOD }, NoPac),
         (FakeKerberosRequest { is_pac_forged: true, ..GOOD }, UnsignedPac),
     ] {
-        assert_eq!(accept(&forged.negotiated().unwrap()), Err(cause), "{forged:?}");
+        assert_eq!(accept(&forged.to_spnego().unwrap()), Err(cause), "{forged:?}");
     }
     assert_eq!(accept(b"NTLMSSP\0\x01\0\0\0"), Err(Ntlm));
     assert_eq!(accept(b""), Err(Malformed));
@@ -77,7 +78,7 @@ fn times_are_read_across_leap_days() {
     ] {
         let bytes = [&[SEQUENCE, 19, CONTEXT_CLASS, 17, der::GENERALIZED_TIME, 15], text.as_bytes()].concat();
         assert_eq!(
-            DerFields::of(&bytes).unwrap().time(0),
+            DerFields::from_sequence(&bytes).unwrap().time(0),
             seconds.map(|seconds: u64| Timestamp(seconds * 1_000))
         );
     }
@@ -86,7 +87,7 @@ fn times_are_read_across_leap_days() {
 #[test]
 fn the_cipher_refuses_text_of_every_short_length() {
     for length in 0..100 {
-        let encrypted = EncryptedData { kind: &[18], bytes: &vec![1; length] };
+        let encrypted = EncryptedData { etype: &[18], bytes: &vec![1; length] };
         assert_eq!(encrypted.open(&CipherSuite::Aes256CtsHmacSha196, &[2; 32], KEY_USAGE_TICKET), None);
     }
 }
@@ -94,7 +95,7 @@ fn the_cipher_refuses_text_of_every_short_length() {
 proptest! {
     #[test]
     fn no_input_makes_a_parser_panic(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
-        prop_assert!(KerberosRequest::parse(&bytes).is_err() && DecryptedTicket::read(&bytes).is_none());
+        prop_assert!(KerberosRequest::parse(&bytes).is_err() && DecryptedTicket::parse(&bytes).is_none());
     }
 }
 
@@ -103,7 +104,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
     #[test]
     fn a_changed_request_is_refused_or_is_the_same_request(place: prop::sample::Index, change in 1_u8..) {
-        static TOKEN: LazyLock<Vec<u8>> = LazyLock::new(|| GOOD.negotiated().unwrap());
+        static TOKEN: LazyLock<Vec<u8>> = LazyLock::new(|| GOOD.to_spnego().unwrap());
         static CLIENT: LazyLock<KerberosPrincipal> = LazyLock::new(|| accept(&TOKEN).unwrap());
         let mut token = TOKEN.clone();
         *place.get_mut(&mut token) ^= change;

@@ -62,13 +62,13 @@ pub enum OpenIdError {
     #[error("the ID token expired {0} seconds ago; compare the clocks of the issuer and this node")]
     Expired(u64),
     #[error(
-        "the clocks of the issuer and this node differ by {0} seconds, and {most} are allowed; set both clocks",
-        most = MAX_CLOCK_SKEW.0 / 1000
+        "the clocks of the issuer and this node differ by {0} seconds, and {max} are allowed; set both clocks",
+        max = MAX_CLOCK_SKEW.0 / 1000
     )]
     ClockSkew(u64),
     #[error(
-        "the user's sign-in at the issuer is {0} seconds old, and {most} are allowed; the issuer must obey `prompt=login`",
-        most = MAX_AUTH_AGE.0 / 1000
+        "the user's sign-in at the issuer is {0} seconds old, and {max} are allowed; the issuer must obey `prompt=login`",
+        max = MAX_AUTH_AGE.0 / 1000
     )]
     NotFresh(u64),
     #[error(
@@ -90,12 +90,12 @@ pub enum OpenIdError {
 }
 
 impl OpenIdError {
-    pub(super) fn unreadable(at: IssuerEndpoint, cause: impl fmt::Display) -> Self {
-        Self::Unreadable(at, quoted(&cause.to_string()))
+    pub(super) fn unreadable(endpoint: IssuerEndpoint, cause: impl fmt::Display) -> Self {
+        Self::Unreadable(endpoint, quote_for_log(&cause.to_string()))
     }
 }
 
 /// A text from outside, cut short and escaped, so that it cannot forge a line of the log.
-pub(super) fn quoted(text: &str) -> String {
+pub(super) fn quote_for_log(text: &str) -> String {
     format!("{:?}", text.chars().take(200).collect::<String>())
 }

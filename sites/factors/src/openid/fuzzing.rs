@@ -2,7 +2,7 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use super::{AuthorizationFlow, AuthorizationResponse, IdToken, IdTokenClaims, returning_to};
+use super::{AuthorizationFlow, AuthorizationResponse, IdToken, IdTokenClaims, with_redirect_uri};
 use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::types::time::Timestamp;
 use serde_json::json;
@@ -18,24 +18,24 @@ static ISSUER: LazyLock<OidcIssuer> = LazyLock::new(|| {
 
 /// Reads the text as the claims of a token with a right signature, and as the URL of a browser's return.
 pub(crate) fn claims_and_return(text: &str) {
-    let flow = AuthorizationFlow::fresh([0; 32]);
-    if let (Ok(mut claims), Ok(more)) =
+    let flow = AuthorizationFlow::forced_sign_in([0; 32]);
+    if let (Ok(mut claims), Ok(user_info)) =
         (IdTokenClaims::parse(text.as_bytes()), IdTokenClaims::parse(text.as_bytes()))
     {
         let age = claims.check(&ISSUER, &flow, Timestamp(1_000_000)).ok().flatten();
-        drop((claims.add(more), claims.identity(&ISSUER, age, IdToken(String::new()))));
+        drop((claims.merge_user_info(user_info), claims.identity(&ISSUER, age, IdToken(String::new()))));
     }
-    let returned = AuthorizationResponse::parse(text);
-    drop((returned.note(), flow.accept(returned)));
+    let response = AuthorizationResponse::parse(text);
+    drop((response.note(), flow.accept(response)));
     let link = format!("https://i.example/?a=b&redirect_uri=x&state={}", "s".repeat(43));
-    let back = returning_to(&link, "https://a.example/", text).expect("it is the link of a flow");
-    assert_eq!(AuthorizationResponse::parse(&back).note().as_deref(), Some(text));
+    let url = with_redirect_uri(&link, "https://a.example/", text).expect("it is the link of a flow");
+    assert_eq!(AuthorizationResponse::parse(&url).note().as_deref(), Some(text));
 }
 
 /// Claims that pass every check.
 #[cfg(test)]
-pub(crate) fn right_claims() -> Vec<u8> {
-    let flow = AuthorizationFlow::fresh([0; 32]);
+pub(crate) fn valid_claims() -> Vec<u8> {
+    let flow = AuthorizationFlow::forced_sign_in([0; 32]);
     let claims = json!({
         "iss": ISSUER.url.as_str(), "sub": "a", "aud": ["c"], "nonce": flow.nonce(), "iat": 1000, "exp": 1060,
         "auth_time": 990, "email": "a@b.example", "email_verified": true, "groups": ["g"],

@@ -1,7 +1,7 @@
 //! An issuer's public keys (RFC 7517), and the signature of a token (RFC 7515). Keys in the token's own header are ignored.
 
 use super::OpenIdError;
-use super::error::quoted;
+use super::error::quote_for_log;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::signature::{
@@ -37,10 +37,10 @@ enum JwsAlgorithm {
 
 impl JwkSet {
     /// The payload of a token that one of these keys has signed.
-    pub(crate) fn open(&self, token: &str) -> Result<Vec<u8>, OpenIdError> {
+    pub(crate) fn verify_token(&self, token: &str) -> Result<Vec<u8>, OpenIdError> {
         let (signed, signature) = token.rsplit_once('.').ok_or(OpenIdError::Malformed)?;
         let (header, payload) = signed.split_once('.').ok_or(OpenIdError::Malformed)?;
-        let part = |text| decoded(text).ok_or(OpenIdError::Malformed);
+        let part = |text| decode_base64url(text).ok_or(OpenIdError::Malformed);
         let header = part(header)?;
         let payload = part(payload)?;
         let signature = part(signature)?;
@@ -53,17 +53,20 @@ impl JwkSet {
             "ES256" => JwsAlgorithm::Es256,
             // RFC 9864 gives it the second name.
             "EdDSA" | "Ed25519" => JwsAlgorithm::EdDsa,
-            other => return Err(OpenIdError::Algorithm(quoted(other))),
+            other => return Err(OpenIdError::Algorithm(quote_for_log(other))),
         };
-        let is_meant = |key: &&Value| {
-            let allows = |name, wanted: &str| text(key, name).is_none_or(|own| own == wanted);
-            let is_renamed =
-                matches!((algorithm, text(key, "alg")), (JwsAlgorithm::EdDsa, Some("EdDSA" | "Ed25519")));
+        let is_candidate = |key: &&Value| {
+            let allows =
+                |name, expected: &str| string_field(key, name).is_none_or(|actual| actual == expected);
+            let is_renamed = matches!(
+                (algorithm, string_field(key, "alg")),
+                (JwsAlgorithm::EdDsa, Some("EdDSA" | "Ed25519"))
+            );
             allows("use", "sig")
                 && (allows("alg", &alg) || is_renamed)
                 && kid.as_ref().is_none_or(|kid| allows("kid", kid))
         };
-        let mut keys = self.keys.iter().filter(is_meant).take(MAX_KEYS);
+        let mut keys = self.keys.iter().filter(is_candidate).take(MAX_KEYS);
         let is_signed = keys.any(|key| algorithm.verify(key, signed.as_bytes(), &signature).is_some());
         if is_signed { Ok(payload) } else { Err(OpenIdError::Signature) }
     }
@@ -71,7 +74,7 @@ impl JwkSet {
 
 impl JwsAlgorithm {
     fn verify(self, key: &Value, message: &[u8], signature: &[u8]) -> Option<()> {
-        let bytes = |name| decoded(text(key, name)?);
+        let bytes = |name| decode_base64url(string_field(key, name)?);
         // Some issuers write a sign byte, which `ring` refuses.
         let number = |name| Some(bytes(name)?.into_iter().skip_while(|byte| *byte == 0).collect::<Vec<_>>());
         let rsa = |padding| {
@@ -79,7 +82,7 @@ impl JwsAlgorithm {
                 .verify(padding, message, signature)
                 .ok()
         };
-        match (self, text(key, "kty")?, text(key, "crv")) {
+        match (self, string_field(key, "kty")?, string_field(key, "crv")) {
             (Self::Rs256, "RSA", _) => rsa(&RSA_PKCS1_2048_8192_SHA256),
             (Self::Ps256, "RSA", _) => rsa(&RSA_PSS_2048_8192_SHA256),
             (Self::Es256, "EC", Some("P-256")) => {
@@ -94,10 +97,10 @@ impl JwsAlgorithm {
     }
 }
 
-fn text<'k>(key: &'k Value, name: &str) -> Option<&'k str> {
+fn string_field<'k>(key: &'k Value, name: &str) -> Option<&'k str> {
     key.get(name)?.as_str()
 }
 
-fn decoded(text: &str) -> Option<Vec<u8>> {
+fn decode_base64url(text: &str) -> Option<Vec<u8>> {
     URL_SAFE_NO_PAD.decode(text.trim_end_matches('=')).ok()
 }

@@ -1,6 +1,6 @@
 //! The browser's part of the flow: the request that it takes to the issuer, and what it brings back.
 
-use super::error::quoted;
+use super::error::quote_for_log;
 use super::{IssuerMetadata, MAX_AUTH_AGE, OpenIdError, with_query};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -18,29 +18,34 @@ const STATE_LEN: usize = 43;
 pub struct AuthorizationFlow {
     secret: Zeroizing<[u8; 32]>,
     /// Whether the user must sign in again, even if the issuer has a session for them.
-    pub(super) is_fresh: bool,
+    pub(super) forces_sign_in: bool,
 }
 
 impl AuthorizationFlow {
     /// A flow in which the user must sign in at the issuer now.
     #[must_use]
-    pub fn fresh(secret: [u8; 32]) -> Self {
-        Self { secret: secret.into(), is_fresh: true }
+    pub fn forced_sign_in(secret: [u8; 32]) -> Self {
+        Self { secret: secret.into(), forces_sign_in: true }
     }
 
     /// A flow for which a session at the issuer is enough.
     #[must_use]
     pub fn single_sign_on(secret: [u8; 32]) -> Self {
-        Self { secret: secret.into(), is_fresh: false }
+        Self { secret: secret.into(), forces_sign_in: false }
     }
 
     /// The address at which the user signs in. The issuer then sends the browser to `back`.
     #[must_use]
-    pub fn link(&self, metadata: &IssuerMetadata, issuer: &OidcIssuer, back: &str) -> String {
+    pub fn authorization_url(
+        &self,
+        metadata: &IssuerMetadata,
+        issuer: &OidcIssuer,
+        redirect_uri: &str,
+    ) -> String {
         let others = issuer.scopes.iter().map(String::as_str).filter(|scope| *scope != "openid");
         let scope = std::iter::once("openid").chain(others).collect::<Vec<_>>().join(" ");
         let challenge = URL_SAFE_NO_PAD.encode(digest::digest(&digest::SHA256, self.verifier().as_bytes()));
-        let state = self.derived("state");
+        let state = self.derive("state");
         let nonce = self.nonce();
         let max_age = (MAX_AUTH_AGE.0 / 1000).to_string();
         let mut fields = vec![
@@ -51,70 +56,70 @@ impl AuthorizationFlow {
             ("code_challenge", &challenge),
             ("code_challenge_method", "S256"),
         ];
-        if self.is_fresh {
+        if self.forces_sign_in {
             // `max_age` makes the issuer send `auth_time`. Some issuers refuse or ignore a zero.
             fields.extend([("prompt", "login"), ("max_age", &max_age)]);
         }
-        let assurance = assurance(issuer);
+        let assurance = assurance_parameter(issuer);
         fields.extend(assurance.as_ref().map(|(name, value)| (*name, value.as_str())));
         // `returning_to` relies on this end.
-        fields.extend([("redirect_uri", back), ("state", &state)]);
+        fields.extend([("redirect_uri", redirect_uri), ("state", &state)]);
         with_query(metadata.authorization_endpoint.as_str(), &fields)
     }
 
     /// Accepts the return of this flow's own request.
-    pub fn accept(&self, returned: AuthorizationResponse) -> Result<AuthorizationGrant, OpenIdError> {
-        let state = returned.state.get(..STATE_LEN).unwrap_or_default();
-        if !bool::from(state.as_bytes().ct_eq(self.derived("state").as_bytes())) {
+    pub fn accept(&self, response: AuthorizationResponse) -> Result<AuthorizationGrant, OpenIdError> {
+        let state = response.state.get(..STATE_LEN).unwrap_or_default();
+        if !bool::from(state.as_bytes().ct_eq(self.derive("state").as_bytes())) {
             return Err(OpenIdError::State);
         }
-        let AuthorizationResponse { address, code, error, issuer, state: _ } = returned;
+        let AuthorizationResponse { redirect_uri, code, error, issuer, state: _ } = response;
         match error {
-            Some(error) => Err(OpenIdError::Declined(quoted(&error))),
+            Some(error) => Err(OpenIdError::Declined(quote_for_log(&error))),
             None if code.is_empty() => Err(OpenIdError::State),
-            None => Ok(AuthorizationGrant { flow: self.clone(), address, code, issuer }),
+            None => Ok(AuthorizationGrant { flow: self.clone(), redirect_uri, code, issuer }),
         }
     }
 
     pub(super) fn nonce(&self) -> String {
-        self.derived("nonce")
+        self.derive("nonce")
     }
 
     pub(super) fn verifier(&self) -> Zeroizing<String> {
-        self.derived("verifier").into()
+        self.derive("verifier").into()
     }
 
-    fn derived(&self, purpose: &str) -> String {
+    fn derive(&self, purpose: &str) -> String {
         let key = hmac::Key::new(hmac::HMAC_SHA256, &*self.secret);
         URL_SAFE_NO_PAD.encode(hmac::sign(&key, purpose.as_bytes()))
     }
 }
 
 /// The parameter that asks for a sign-in as strong as the settings require (OpenID Connect Core, 3.1.2.1 and 5.5.1).
-fn assurance(issuer: &OidcIssuer) -> Option<(&'static str, String)> {
-    let wanted = match (issuer.assurance_claim, issuer.assurance_values.as_slice()) {
+fn assurance_parameter(issuer: &OidcIssuer) -> Option<(&'static str, String)> {
+    let claim_request = match (issuer.assurance_claim, issuer.assurance_values.as_slice()) {
         (_, []) => return None,
         (AssuranceClaim::Acr, values) => return Some(("acr_values", values.join(" "))),
         (_, [value]) => json!({ "essential": true, "value": value }),
         (_, values) => json!({ "essential": true, "values": values }),
     };
-    Some(("claims", json!({ "id_token": { issuer.assurance_claim.name(): wanted } }).to_string()))
+    Some(("claims", json!({ "id_token": { issuer.assurance_claim.name(): claim_request } }).to_string()))
 }
 
-/// Changes a link of [`AuthorizationFlow::link`], so that the browser returns to `back` and brings `note` along. This needs no secret.
+/// Changes a link of [`AuthorizationFlow::authorization_url`], so that the browser returns to `back` and brings `note` along. This needs no secret.
 /// Returns none for any other link.
 #[must_use]
-pub fn returning_to(link: &str, back: &str, note: &str) -> Option<String> {
+pub fn with_redirect_uri(link: &str, redirect_uri: &str, note: &str) -> Option<String> {
     let (start, end) = link.rsplit_once("&redirect_uri=")?;
     let state = end.split_once("&state=").map(|(_, state)| state).filter(|state| state.len() == STATE_LEN)?;
     let state = format!("{state}{}", URL_SAFE_NO_PAD.encode(note));
-    Some(with_query(start, &[("redirect_uri", back), ("state", &state)]))
+    Some(with_query(start, &[("redirect_uri", redirect_uri), ("state", &state)]))
 }
 
 /// What a browser brings back from the issuer. Nothing of it is checked yet.
 #[derive(Default)]
 pub struct AuthorizationResponse {
-    address: String,
+    redirect_uri: String,
     state: String,
     code: Zeroizing<String>,
     error: Option<String>,
@@ -126,16 +131,18 @@ impl AuthorizationResponse {
     #[must_use]
     pub fn parse(url: &str) -> Self {
         let url = url.split('#').next().unwrap_or_default();
-        let (address, query) = url.split_once('?').unwrap_or((url, ""));
+        let (redirect_uri, query) = url.split_once('?').unwrap_or((url, ""));
         let fields: Vec<_> = form_urlencoded::parse(query.as_bytes()).collect();
-        Self::of(address, |name| fields.iter().find(|(key, _)| key == name).map(|(_, value)| &**value))
+        Self::from_fields(redirect_uri, |name| {
+            fields.iter().find(|(key, _)| key == name).map(|(_, value)| &**value)
+        })
     }
 
     /// Reads the parameters of a return to this address.
-    pub fn of<'f>(address: &str, field: impl Fn(&str) -> Option<&'f str>) -> Self {
+    pub fn from_fields<'f>(redirect_uri: &str, field: impl Fn(&str) -> Option<&'f str>) -> Self {
         let field = |name| field(name).filter(|value| !value.is_empty()).map(str::to_owned);
         Self {
-            address: address.to_owned(),
+            redirect_uri: redirect_uri.to_owned(),
             state: field("state").unwrap_or_default(),
             code: field("code").unwrap_or_default().into(),
             error: field("error").map(|error| match field("error_description") {
@@ -148,11 +155,11 @@ impl AuthorizationResponse {
 
     /// The URL without its query.
     #[must_use]
-    pub fn address(&self) -> &str {
-        &self.address
+    pub fn redirect_uri(&self) -> &str {
+        &self.redirect_uri
     }
 
-    /// The note of [`returning_to`]. Anyone can forge it.
+    /// The note of [`with_redirect_uri`]. Anyone can forge it.
     #[must_use]
     pub fn note(&self) -> Option<String> {
         String::from_utf8(URL_SAFE_NO_PAD.decode(self.state.get(STATE_LEN..)?).ok()?).ok()
@@ -162,7 +169,7 @@ impl AuthorizationResponse {
 /// An authorization code that came back with the state of its flow.
 pub struct AuthorizationGrant {
     pub(super) flow: AuthorizationFlow,
-    address: String,
+    redirect_uri: String,
     code: Zeroizing<String>,
     pub(super) issuer: Option<String>,
 }
@@ -171,14 +178,14 @@ impl AuthorizationGrant {
     /// Everything from the browser that decides the result of redeeming it.
     #[must_use]
     pub fn values(&self) -> [&str; 3] {
-        [&self.code, &self.address, self.issuer.as_deref().unwrap_or_default()]
+        [&self.code, &self.redirect_uri, self.issuer.as_deref().unwrap_or_default()]
     }
 
     pub(super) fn code(&self) -> &str {
         &self.code
     }
 
-    pub(super) fn address(&self) -> &str {
-        &self.address
+    pub(super) fn redirect_uri(&self) -> &str {
+        &self.redirect_uri
     }
 }

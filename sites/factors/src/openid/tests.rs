@@ -35,7 +35,7 @@ fn signed(header: &Value, claims: &Value) -> String {
 }
 
 fn open(keys: Value, token: &str) -> Result<Vec<u8>, OpenIdError> {
-    serde_json::from_value::<JwkSet>(keys).unwrap().open(token)
+    serde_json::from_value::<JwkSet>(keys).unwrap().verify_token(token)
 }
 
 /// Replaces members of an object, and removes those that are null.
@@ -53,12 +53,12 @@ struct Played {
     claims: Value,
     userinfo: Value,
     /// The token request's `Authorization` header and body.
-    asked: Mutex<(Option<String>, String)>,
+    last_request: Mutex<(Option<String>, String)>,
 }
 
 impl Played {
     fn at(url: &str) -> Self {
-        let flow = AuthorizationFlow::fresh([3; 32]);
+        let flow = AuthorizationFlow::forced_sign_in([3; 32]);
         let issuer = json!({ "name": "corp", "label": "Corp", "url": url, "client": "pq", "claim": "email", "attribute": "mail" });
         Self {
             issuer: serde_json::from_value(issuer).unwrap(),
@@ -72,7 +72,7 @@ impl Played {
             }),
             userinfo: json!({ "sub": "1" }),
             flow,
-            asked: Mutex::default(),
+            last_request: Mutex::default(),
         }
     }
 
@@ -89,7 +89,7 @@ impl Played {
     async fn sign_in(&self, secret: Option<&str>, more: &str) -> Result<OpenIdIdentity, OpenIdError> {
         let client = OpenIdClient { services: self, issuer: &self.issuer };
         let metadata = client.discover().await?;
-        let link = self.flow.link(&metadata, &self.issuer, BACK);
+        let link = self.flow.authorization_url(&metadata, &self.issuer, BACK);
         let state = link.rsplit_once("&state=").unwrap().1;
         let grant = self
             .flow
@@ -100,7 +100,7 @@ impl Played {
 
 #[async_trait]
 impl ExternalServices for Played {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let body = match request.url.as_str().rsplit('/').next().unwrap() {
             "openid-configuration" if !self.issuer.url.host().contains("microsoft") => self.metadata.clone(),
             "openid-configuration?appid=pq" => self.metadata.clone(),
@@ -112,14 +112,14 @@ impl ExternalServices for Played {
             _ => {
                 let header = request.headers.iter().find(|(name, _)| name == "Authorization");
                 let body = String::from_utf8(request.body.to_vec()).unwrap();
-                *self.asked.lock().unwrap() = (header.map(|(_, value)| value.to_string()), body);
+                *self.last_request.lock().unwrap() = (header.map(|(_, value)| value.to_string()), body);
                 json!({ "access_token": "t", "id_token": signed(&json!({ "alg": "EdDSA" }), &self.claims) })
             }
         };
         Ok(HttpResponse { status: 200, body: body.to_string().into_bytes().into() })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+    async fn connect_udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         Err(ServiceError::Timeout)
     }
 }
@@ -195,7 +195,7 @@ async fn each_wrong_claim_is_refused_with_its_cause() {
 }
 
 #[tokio::test]
-async fn entra_is_asked_for_the_applications_own_keys_and_too_many_groups_are_named() {
+async fn entra_application_keys_and_group_overage_are_handled() {
     let mut played = Played::at("https://login.microsoftonline.com/tenant/v2.0");
     played.claims["_claim_names"] = json!({ "groups": "src1" });
     assert!(played.sign_in(None, "").await.is_ok());
@@ -234,23 +234,23 @@ async fn the_issuer_must_be_the_same_everywhere_and_keep_to_tls() {
     let naming = Played::publishing(&json!({ "authorization_response_iss_parameter_supported": true }));
     assert_eq!(naming.sign_in(None, "").await, Err(OpenIdError::MissingIssuer));
     assert!(matches!(naming.sign_in(None, "&iss=other").await, Err(OpenIdError::IssuerMismatch(_))));
-    assert_eq!(naming.asked.lock().unwrap().1, "", "the code was not sent");
+    assert_eq!(naming.last_request.lock().unwrap().1, "", "the code was not sent");
     assert!(naming.sign_in(None, &format!("&iss={URL}")).await.is_ok());
 }
 
 #[tokio::test]
 async fn the_secret_goes_where_the_issuer_takes_it() {
-    let asked = async |methods: Value, secret| {
+    let token_request = async |methods: Value, secret| {
         let played = Played::publishing(&json!({ "token_endpoint_auth_methods_supported": methods }));
         played.sign_in(secret, "").await.unwrap();
-        played.asked.into_inner().unwrap()
+        played.last_request.into_inner().unwrap()
     };
-    let (header, body) = asked(Value::Null, Some("a:b")).await;
+    let (header, body) = token_request(Value::Null, Some("a:b")).await;
     assert_eq!(header, Some(format!("Basic {}", STANDARD.encode("pq:a%3Ab"))));
     assert!(body.contains("&code=c%261&") && !body.contains("client_"), "{body}");
-    let (header, body) = asked(json!(["client_secret_post"]), Some("a:b")).await;
+    let (header, body) = token_request(json!(["client_secret_post"]), Some("a:b")).await;
     assert!(header.is_none() && body.ends_with("&client_id=pq&client_secret=a%3Ab"), "{body}");
-    let (header, body) = asked(Value::Null, None).await;
+    let (header, body) = token_request(Value::Null, None).await;
     assert!(header.is_none() && body.ends_with("&client_id=pq"), "{body}");
 }
 
@@ -270,19 +270,19 @@ proptest! {
 
     #[test]
     fn no_other_return_is_accepted(state in "\\PC{0,60}") {
-        let returned = AuthorizationResponse::parse(&format!("{BACK}?code=1&state={state}"));
-        let _ = returned.note();
-        prop_assert!(AuthorizationFlow::fresh([3; 32]).accept(returned).is_err());
+        let response = AuthorizationResponse::parse(&format!("{BACK}?code=1&state={state}"));
+        let _ = response.note();
+        prop_assert!(AuthorizationFlow::forced_sign_in([3; 32]).accept(response).is_err());
     }
 
     #[test]
     fn a_note_comes_back_with_the_state(note in "\\PC{0,40}") {
         let Played { flow, issuer, metadata, .. } = Played::at(URL);
-        let link = flow.link(&serde_json::from_value(metadata).unwrap(), &issuer, BACK);
-        let link = returning_to(&link, "https://other.example.com/back", &note).unwrap();
+        let link = flow.authorization_url(&serde_json::from_value(metadata).unwrap(), &issuer, BACK);
+        let link = with_redirect_uri(&link, "https://other.example.com/back", &note).unwrap();
         prop_assert!(link.contains("/auth?p=1&response_type=code&") && !link.contains("pw.example.com"));
-        let returned = AuthorizationResponse::parse(&format!("{link}&code=1"));
-        prop_assert_eq!(returned.note(), Some(note));
-        prop_assert!(flow.accept(returned).is_ok());
+        let response = AuthorizationResponse::parse(&format!("{link}&code=1"));
+        prop_assert_eq!(response.note(), Some(note));
+        prop_assert!(flow.accept(response).is_ok());
     }
 }

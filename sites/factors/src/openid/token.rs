@@ -1,6 +1,6 @@
 //! The claims of an ID token: their checks (OpenID Connect Core, 3.1.3.7), and the identity that they state.
 
-use super::error::quoted;
+use super::error::quote_for_log;
 use super::{AuthorizationFlow, MAX_AUTH_AGE, MAX_CLOCK_SKEW, OpenIdError};
 use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::directory::LoginName;
@@ -32,8 +32,8 @@ pub struct IdToken(pub(super) String);
 
 impl IdToken {
     #[must_use]
-    pub fn fits(&self, bytes: usize) -> bool {
-        self.0.len() <= bytes
+    pub fn fits(&self, max_len: usize) -> bool {
+        self.0.len() <= max_len
     }
 }
 
@@ -59,7 +59,7 @@ impl IdTokenClaims {
         now: Timestamp,
     ) -> Result<Option<Span>, OpenIdError> {
         if self.text("iss")? != issuer.url.as_str() {
-            return Err(OpenIdError::IssuerMismatch(quoted(self.text("iss")?)));
+            return Err(OpenIdError::IssuerMismatch(quote_for_log(self.text("iss")?)));
         }
         self.text("sub")?;
         let audience = self.texts("aud");
@@ -72,50 +72,54 @@ impl IdTokenClaims {
             return Err(OpenIdError::Nonce);
         }
         let issued = self.time("iat")?;
-        let over = now.since(self.time("exp")?);
-        if over > MAX_CLOCK_SKEW {
-            return Err(OpenIdError::Expired(over.0 / 1000));
+        let expired_for = now.since(self.time("exp")?);
+        if expired_for > MAX_CLOCK_SKEW {
+            return Err(OpenIdError::Expired(expired_for.0 / 1000));
         }
         let latest = issued.plus(MAX_BACKDATING);
-        let begins = self.time("nbf").unwrap_or(issued).max(issued);
-        let apart = now.since(latest).max(begins.since(now));
-        if apart > MAX_CLOCK_SKEW {
-            return Err(OpenIdError::ClockSkew(apart.0 / 1000));
+        let not_before = self.time("nbf").unwrap_or(issued).max(issued);
+        let skew = now.since(latest).max(not_before.since(now));
+        if skew > MAX_CLOCK_SKEW {
+            return Err(OpenIdError::ClockSkew(skew.0 / 1000));
         }
         let claim = issuer.assurance_claim.name();
         let required = &issuer.assurance_values;
-        let stated = self.texts(claim);
-        if !required.is_empty() && !required.iter().any(|value| stated.contains(value.as_str())) {
-            return Err(OpenIdError::InsufficientAssurance(claim, quoted(&Vec::from_iter(stated).join(" "))));
+        let actual = self.texts(claim);
+        if !required.is_empty() && !required.iter().any(|value| actual.contains(value.as_str())) {
+            return Err(OpenIdError::InsufficientAssurance(
+                claim,
+                quote_for_log(&Vec::from_iter(actual).join(" ")),
+            ));
         }
         // Both times are by the issuer's clock.
         match self.time("auth_time").map(|signed_in| issued.since(signed_in)) {
-            Ok(age) if flow.is_fresh && age > MAX_AUTH_AGE => Err(OpenIdError::NotFresh(age.0 / 1000)),
-            Err(missing) if flow.is_fresh => Err(missing),
+            Ok(age) if flow.forces_sign_in && age > MAX_AUTH_AGE => Err(OpenIdError::NotFresh(age.0 / 1000)),
+            Err(missing) if flow.forces_sign_in => Err(missing),
             age => Ok(age.ok()),
         }
     }
 
     /// Entra ID leaves the groups claim out above 200 groups, and names it in `_claim_names`.
     pub(super) fn check_groups(&self, issuer: &OidcIssuer) -> Result<(), OpenIdError> {
-        let elsewhere = issuer.groups_claim.as_ref().and_then(|name| self.0.get("_claim_names")?.get(name));
-        elsewhere.map_or(Ok(()), |_| Err(OpenIdError::TooManyGroups))
+        let overflow_claim =
+            issuer.groups_claim.as_ref().and_then(|name| self.0.get("_claim_names")?.get(name));
+        overflow_claim.map_or(Ok(()), |_| Err(OpenIdError::TooManyGroups))
     }
 
     pub(super) fn has(&self, name: &str) -> bool {
         self.0.contains_key(name)
     }
 
-    pub(super) fn lacks_any_of(&self, issuer: &OidcIssuer) -> bool {
+    pub(super) fn lacks_configured_claim(&self, issuer: &OidcIssuer) -> bool {
         std::iter::once(&issuer.claim).chain(&issuer.groups_claim).any(|name| !self.has(name))
     }
 
     /// Adds the claims of the userinfo endpoint. Those of the signed token stay, but either can say that a value is not verified.
-    pub(super) fn add(&mut self, more: Self) -> Result<(), OpenIdError> {
-        if more.text("sub").ok() != Some(self.text("sub")?) {
+    pub(super) fn merge_user_info(&mut self, user_info: Self) -> Result<(), OpenIdError> {
+        if user_info.text("sub").ok() != Some(self.text("sub")?) {
             return Err(OpenIdError::SubjectMismatch);
         }
-        for (name, value) in more.0 {
+        for (name, value) in user_info.0 {
             if !self.0.contains_key(&name) || (name.ends_with("_verified") && !is_true(&value)) {
                 self.0.insert(name, value);
             }
@@ -139,10 +143,10 @@ impl IdTokenClaims {
             || value.chars().count() > LoginName::MAX_LEN
             || value.contains(char::is_control)
         {
-            return Err(OpenIdError::NoClaim(quoted(name)));
+            return Err(OpenIdError::NoClaim(quote_for_log(name)));
         }
         if self.0.get(&format!("{name}_verified")).is_some_and(|verified| !is_true(verified)) {
-            return Err(OpenIdError::Unverified(quoted(name)));
+            return Err(OpenIdError::Unverified(quote_for_log(name)));
         }
         let groups = issuer.groups_claim.iter().flat_map(|claim| self.texts(claim)).map(str::to_owned);
         Ok(OpenIdIdentity { value, groups: groups.collect(), age, token })
@@ -150,7 +154,7 @@ impl IdTokenClaims {
 
     fn text(&self, name: &str) -> Result<&str, OpenIdError> {
         let text = self.0.get(name).and_then(Value::as_str).filter(|text| !text.is_empty());
-        text.ok_or_else(|| OpenIdError::NoClaim(quoted(name)))
+        text.ok_or_else(|| OpenIdError::NoClaim(quote_for_log(name)))
     }
 
     /// A claim that is one text or a list of them.
@@ -166,7 +170,7 @@ impl IdTokenClaims {
         // The cast saturates.
         seconds
             .map(|seconds| Timestamp((seconds * 1000.0) as u64))
-            .ok_or_else(|| OpenIdError::NoClaim(quoted(name)))
+            .ok_or_else(|| OpenIdError::NoClaim(quote_for_log(name)))
     }
 }
 

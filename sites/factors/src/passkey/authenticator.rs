@@ -25,13 +25,13 @@ impl SoftwareAuthenticator {
         let id = self.id();
         let key: [(i64, Value); 4] =
             [(1, 1.into()), (3, (-8).into()), (-1, 6.into()), (-2, pair.public_key().as_ref().into())];
-        let mut data = self.head(options.pointer("/rp/id")?.as_str()?, HAS_CREDENTIAL);
+        let mut data = self.authenticator_data(options.pointer("/rp/id")?.as_str()?, HAS_CREDENTIAL);
         data.extend([[0; 16].as_slice(), &u16::try_from(id.0.len()).ok()?.to_be_bytes(), &id.0].concat());
         ciborium::into_writer(&Value::Map(key.map(|(label, value)| (label.into(), value)).into()), &mut data)
             .ok()?;
         let mut object = Vec::new();
         ciborium::into_writer(&Value::Map(vec![("authData".into(), data.into())]), &mut object).ok()?;
-        let client = self.client("webauthn.create", &options)?;
+        let client = self.client_data("webauthn.create", &options)?;
         let response = json!({ "clientDataJSON": client, "attestationObject": Base64UrlBytes(object) });
         Some(json!({ "id": id, "response": response }).to_string())
     }
@@ -40,8 +40,8 @@ impl SoftwareAuthenticator {
     #[must_use]
     pub fn get(&self, options: &str) -> Option<String> {
         let options: serde_json::Value = serde_json::from_str(options).ok()?;
-        let data = self.head(options.get("rpId")?.as_str()?, 0);
-        let client = self.client("webauthn.get", &options)?;
+        let data = self.authenticator_data(options.get("rpId")?.as_str()?, 0);
+        let client = self.client_data("webauthn.get", &options)?;
         let signed = [&data, digest(&SHA256, &client.0).as_ref()].concat();
         let signature = Base64UrlBytes(
             Ed25519KeyPair::from_seed_unchecked(&self.seed).ok()?.sign(&signed).as_ref().into(),
@@ -54,12 +54,12 @@ impl SoftwareAuthenticator {
         Base64UrlBytes(digest(&SHA256, &self.seed).as_ref().into())
     }
 
-    fn head(&self, party: &str, flags: u8) -> Vec<u8> {
+    fn authenticator_data(&self, party: &str, flags: u8) -> Vec<u8> {
         let flags = [flags | USER_PRESENT | USER_VERIFIED];
         [digest(&SHA256, party.as_bytes()).as_ref(), &flags, &self.counter.to_be_bytes()].concat()
     }
 
-    fn client(&self, ceremony: &str, options: &serde_json::Value) -> Option<Base64UrlBytes> {
+    fn client_data(&self, ceremony: &str, options: &serde_json::Value) -> Option<Base64UrlBytes> {
         let client =
             json!({ "type": ceremony, "challenge": options.get("challenge")?, "origin": self.origin });
         Some(Base64UrlBytes(client.to_string().into_bytes()))

@@ -1,6 +1,6 @@
 //! The public key of a passkey, read from its COSE form (RFC 9053).
 
-use super::{Base64UrlBytes, entry};
+use super::{Base64UrlBytes, map_entry};
 use ciborium::Value;
 use ring::signature::{
     ECDSA_P256_SHA256_ASN1, ED25519, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey,
@@ -27,9 +27,9 @@ impl PublicKey {
     pub(super) const ALGORITHMS: [i64; 3] = [ES256, EDDSA, RS256];
 
     pub(super) fn from_cose(key: &Value) -> Option<Self> {
-        let number = |label: i64| i64::try_from(entry(key, &label.into())?.as_integer()?).ok();
+        let number = |label: i64| i64::try_from(map_entry(key, &label.into())?.as_integer()?).ok();
         let bytes = |label: i64, lengths: std::ops::RangeInclusive<usize>| {
-            entry(key, &label.into())?.as_bytes().filter(|bytes| lengths.contains(&bytes.len())).cloned()
+            map_entry(key, &label.into())?.as_bytes().filter(|bytes| lengths.contains(&bytes.len())).cloned()
         };
         // Key type, algorithm and curve.
         match (number(1)?, number(3)?, number(-1)) {
@@ -45,7 +45,7 @@ impl PublicKey {
         }
     }
 
-    pub(super) fn verifies(&self, message: &[u8], signature: &[u8]) -> bool {
+    pub(super) fn is_valid_signature(&self, message: &[u8], signature: &[u8]) -> bool {
         let verified = match self {
             Self::Es256(Base64UrlBytes(key)) => {
                 UnparsedPublicKey::new(&ECDSA_P256_SHA256_ASN1, key).verify(message, signature)

@@ -26,7 +26,7 @@ struct Response {
     flags: u8,
 }
 
-fn usual(ceremony: &str) -> Response {
+fn valid_response(ceremony: &str) -> Response {
     let challenge = URL_SAFE_NO_PAD.encode(CHALLENGE);
     let client = json!({ "type": ceremony, "challenge": challenge, "origin": "https://pw.corp.example" });
     Response {
@@ -102,21 +102,24 @@ impl Response {
 }
 
 fn registered(pair: &Pair) -> Passkey {
-    party().register(CHALLENGE, &usual("webauthn.create").attests(&pair.cose())).unwrap().0
+    party().register(CHALLENGE, &valid_response("webauthn.create").attests(&pair.cose())).unwrap().0
 }
 
 #[test]
 fn a_passkey_is_registered_stored_and_signs_for_itself_only() {
     let [one, other] = Pair::both();
-    for (pair, stranger) in [(&one, &other), (&other, &one)] {
+    for (pair, other_pair) in [(&one, &other), (&other, &one)] {
         let passkey: Passkey =
             serde_json::from_str(&serde_json::to_string(&registered(pair)).unwrap()).unwrap();
         let by = |pair: &Pair, response| {
             party().authenticate(CHALLENGE, &pair.asserts(&response), [(3, &passkey)])
         };
-        assert_eq!(by(pair, usual("webauthn.get")), Ok((3, 9)));
-        assert_eq!(by(stranger, usual("webauthn.get")), Err(PasskeyError::WrongSignature));
-        assert_eq!(by(pair, Response { id: b"two", ..usual("webauthn.get") }), Err(PasskeyError::Unknown));
+        assert_eq!(by(pair, valid_response("webauthn.get")), Ok((3, 9)));
+        assert_eq!(by(other_pair, valid_response("webauthn.get")), Err(PasskeyError::WrongSignature));
+        assert_eq!(
+            by(pair, Response { id: b"two", ..valid_response("webauthn.get") }),
+            Err(PasskeyError::Unknown)
+        );
     }
 }
 
@@ -146,8 +149,8 @@ fn both_ceremonies_refuse_another_challenge_origin_or_domain_and_an_unverified_u
     let [pair, _] = Pair::both();
     let passkey = registered(&pair);
     for (change, error) in changes {
-        let mut created = usual("webauthn.create");
-        let mut asserted = usual("webauthn.get");
+        let mut created = valid_response("webauthn.create");
+        let mut asserted = valid_response("webauthn.get");
         change(&mut created);
         change(&mut asserted);
         assert_eq!(party().register(CHALLENGE, &created.attests(&pair.cose())), Err(error));
@@ -159,7 +162,7 @@ fn rsa(modulus: &[u8]) -> Result<Passkey, PasskeyError> {
     let entries: [(i64, Value); 4] =
         [(1, 3.into()), (3, (-257).into()), (-1, modulus.into()), (-2, vec![1_u8, 0, 1].into())];
     let key = encoded(&Value::Map(entries.map(|(label, value)| (label.into(), value)).into()));
-    party().register(CHALLENGE, &usual("webauthn.create").attests(&key)).map(|(passkey, _)| passkey)
+    party().register(CHALLENGE, &valid_response("webauthn.create").attests(&key)).map(|(passkey, _)| passkey)
 }
 
 #[test]
@@ -178,7 +181,7 @@ fn an_rsa_key_needs_2048_bits_and_signs_for_itself_only() {
 proptest! {
     #[test]
     fn arbitrary_bytes_are_no_passkey(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
-        let response = usual("webauthn.create");
+        let response = valid_response("webauthn.create");
         prop_assert!(party().register(CHALLENGE, &response.attests(&bytes)).is_err());
         prop_assert!(party().register(CHALLENGE, &response.with_object(bytes)).is_err());
     }

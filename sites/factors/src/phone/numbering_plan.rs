@@ -17,46 +17,47 @@ struct NumberingPlan {
 }
 
 /// The digits after a plus sign, without a trunk prefix that was left in.
-pub(super) fn international(digits: &str) -> Option<String> {
+pub(super) fn parse_international(digits: &str) -> Option<String> {
     let (plan, rest) = (1..=3).find_map(|length| {
         let (code, rest) = digits.split_at_checked(length).filter(|(code, _)| !code.starts_with('0'))?;
-        Some((NumberingPlan::of(code.parse().ok()?)?, rest))
+        Some((NumberingPlan::for_country(code.parse().ok()?)?, rest))
     })?;
-    let national = if plan.allows(rest) { rest.to_owned() } else { plan.without_trunk_prefix(rest)? };
+    let national = if plan.allows(rest) { rest.to_owned() } else { plan.strip_trunk_prefix(rest)? };
     Some(format!("{}{national}", plan.code))
 }
 
 /// The number that these digits reach from a country.
-pub(super) fn dialled(digits: &str, country: Option<u16>) -> Result<String, PhoneNumberError> {
-    let home = country.and_then(NumberingPlan::of);
-    let abroad = [home.as_ref().and_then(|home| home.after_exit_code(digits)), digits.strip_prefix("00")];
-    match abroad.map(|rest| rest.and_then(international)) {
+pub(super) fn parse_dialled(digits: &str, country: Option<u16>) -> Result<String, PhoneNumberError> {
+    let home = country.and_then(NumberingPlan::for_country);
+    let abroad = [home.as_ref().and_then(|home| home.strip_exit_code(digits)), digits.strip_prefix("00")];
+    match abroad.map(|rest| rest.and_then(parse_international)) {
         [Some(one), Some(other)] if one != other => return Err(PhoneNumberError::Ambiguous),
         [Some(number), _] | [_, Some(number)] => return Ok(number),
         [None, None] if digits.starts_with("00") => return Err(PhoneNumberError::InvalidLength),
         [None, None] => {}
     }
     let Some(home) = home else {
-        let american = international(digits).filter(|number| number.starts_with(&NORTH_AMERICA.to_string()));
+        let american =
+            parse_international(digits).filter(|number| number.starts_with(&NORTH_AMERICA.to_string()));
         return american.ok_or(PhoneNumberError::NoCountry);
     };
-    let at_home = |national: &str| format!("{}{national}", home.code);
-    if let Some(national) = home.without_trunk_prefix(digits) {
-        return Ok(at_home(&national));
+    let with_country_code = |national: &str| format!("{}{national}", home.code);
+    if let Some(national) = home.strip_trunk_prefix(digits) {
+        return Ok(with_country_code(&national));
     }
     // A spreadsheet drops a leading plus sign as well as a leading zero.
-    match (home.allows(digits), international(digits)) {
-        (true, Some(_)) if !home.has(digits, |region| region.descriptors().mobile()) => {
+    match (home.allows(digits), parse_international(digits)) {
+        (true, Some(_)) if !home.matches_kind(digits, |region| region.descriptors().mobile()) => {
             Err(PhoneNumberError::Ambiguous)
         }
-        (true, _) => Ok(at_home(digits)),
+        (true, _) => Ok(with_country_code(digits)),
         (false, Some(number)) if number.starts_with(&home.code.to_string()) => Ok(number),
         (false, _) => Err(PhoneNumberError::InvalidLength),
     }
 }
 
 impl NumberingPlan {
-    fn of(code: u16) -> Option<Self> {
+    fn for_country(code: u16) -> Option<Self> {
         let regions = DATABASE.by_code(&code)?;
         let main = *regions.iter().find(|region| region.is_main_country_for_code()).or(regions.first())?;
         Some(Self { code, main, regions })
@@ -64,28 +65,28 @@ impl NumberingPlan {
 
     /// Only length and first digits count, so that numbers of a newly opened range work.
     fn allows(&self, national: &str) -> bool {
-        self.has(national, |region| Some(region.descriptors().general()))
+        self.matches_kind(national, |region| Some(region.descriptors().general()))
     }
 
-    fn has(&self, national: &str, kind: fn(&Metadata) -> Option<&Descriptor>) -> bool {
+    fn matches_kind(&self, national: &str, kind: fn(&Metadata) -> Option<&Descriptor>) -> bool {
         let patterns = self.regions.iter().filter_map(|region| kind(region));
         patterns
-            .filter_map(|kind| regex(kind.national_number().as_str(), "$"))
-            .any(|whole| whole.is_match(national))
+            .filter_map(|kind| anchored_regex(kind.national_number().as_str(), "$"))
+            .any(|pattern| pattern.is_match(national))
     }
 
-    fn after_exit_code<'d>(&self, digits: &'d str) -> Option<&'d str> {
-        digits.get(regex(self.main.international_prefix()?.as_str(), "")?.find(digits)?.end()..)
+    fn strip_exit_code<'d>(&self, digits: &'d str) -> Option<&'d str> {
+        digits.get(anchored_regex(self.main.international_prefix()?.as_str(), "")?.find(digits)?.end()..)
     }
 
-    fn without_trunk_prefix(&self, digits: &str) -> Option<String> {
+    fn strip_trunk_prefix(&self, digits: &str) -> Option<String> {
         let plain = self.main.national_prefix().and_then(|prefix| digits.strip_prefix(prefix));
-        let readings = [self.without_carrier_prefix(digits), plain.map(str::to_owned)];
-        readings.into_iter().flatten().find(|national| self.allows(national))
+        let candidates = [self.strip_carrier_prefix(digits), plain.map(str::to_owned)];
+        candidates.into_iter().flatten().find(|national| self.allows(national))
     }
 
-    fn without_carrier_prefix(&self, digits: &str) -> Option<String> {
-        let prefix = regex(self.main.national_prefix_for_parsing()?.as_str(), "")?;
+    fn strip_carrier_prefix(&self, digits: &str) -> Option<String> {
+        let prefix = anchored_regex(self.main.national_prefix_for_parsing()?.as_str(), "")?;
         let found = prefix.captures(digits)?;
         // Some prefixes stand for other digits, as Argentina's 15 does for 9.
         let rule =
@@ -94,7 +95,7 @@ impl NumberingPlan {
     }
 }
 
-fn regex(pattern: &str, end: &str) -> Option<Regex> {
+fn anchored_regex(pattern: &str, end: &str) -> Option<Regex> {
     let pattern: String = pattern.split_whitespace().collect();
     Regex::new(&format!("^(?:{pattern}){end}")).ok()
 }
@@ -111,19 +112,24 @@ mod tests {
         for (region, national) in examples {
             let code = region.country_code();
             let trunk = region.national_prefix().unwrap_or_default();
-            let whole = format!("{code}{national}");
-            assert_eq!(international(&whole).as_ref(), Some(&whole), "{}", region.id());
-            assert_eq!(dialled(&format!("00{whole}"), Some(49)).as_ref(), Ok(&whole), "{}", region.id());
+            let pattern = format!("{code}{national}");
+            assert_eq!(parse_international(&pattern).as_ref(), Some(&pattern), "{}", region.id());
             assert_eq!(
-                dialled(&format!("{trunk}{national}"), Some(code)).as_ref(),
-                Ok(&whole),
+                parse_dialled(&format!("00{pattern}"), Some(49)).as_ref(),
+                Ok(&pattern),
                 "{}",
                 region.id()
             );
-            for digits in [national, &whole] {
-                let read = dialled(digits, Some(code));
+            assert_eq!(
+                parse_dialled(&format!("{trunk}{national}"), Some(code)).as_ref(),
+                Ok(&pattern),
+                "{}",
+                region.id()
+            );
+            for digits in [national, &pattern] {
+                let read = parse_dialled(digits, Some(code));
                 assert!(
-                    read.as_ref().is_ok_and(|read| *read == whole) || read.is_err(),
+                    read.as_ref().is_ok_and(|read| *read == pattern) || read.is_err(),
                     "{digits}: {read:?}"
                 );
             }

@@ -13,17 +13,19 @@ pub(super) enum EscapeContext {
 }
 
 impl EscapeContext {
-    pub(super) fn write(self, letter: char, text: &mut String) {
+    pub(super) fn push_escaped(self, character: char, output: &mut String) {
         match self {
-            Self::Url if !letter.is_ascii_alphanumeric() && !"-._~".contains(letter) => {
-                text.extend(letter.encode_utf8(&mut [0; 4]).bytes().map(|byte| format!("%{byte:02X}")));
+            Self::Url if !character.is_ascii_alphanumeric() && !"-._~".contains(character) => {
+                output.extend(character.encode_utf8(&mut [0; 4]).bytes().map(|byte| format!("%{byte:02X}")));
             }
-            Self::Json if letter.is_control() || "\"\\".contains(letter) => {
-                text.push_str(&format!("\\u{:04x}", u32::from(letter)));
+            Self::Json if character.is_control() || "\"\\".contains(character) => {
+                output.push_str(&format!("\\u{:04x}", u32::from(character)));
             }
-            Self::Xml if "<>&\"'".contains(letter) => text.push_str(&format!("&#{};", u32::from(letter))),
-            Self::Header | Self::Xml | Self::Plain if letter.is_control() => text.push(' '),
-            _ => text.push(letter),
+            Self::Xml if "<>&\"'".contains(character) => {
+                output.push_str(&format!("&#{};", u32::from(character)))
+            }
+            Self::Header | Self::Xml | Self::Plain if character.is_control() => output.push(' '),
+            _ => output.push(character),
         }
     }
 }

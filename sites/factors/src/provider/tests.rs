@@ -11,19 +11,19 @@ struct Answers(u16, &'static str);
 
 #[async_trait]
 impl ExternalServices for Answers {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let is_token = request.url.path().ends_with("/token");
         let (status, body) = if is_token { (200, r#"{"access_token":"t"}"#) } else { (self.0, self.1) };
         Ok(HttpResponse { status, body: Zeroizing::new(body.into()) })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+    async fn connect_udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         Err(ServiceError::Timeout)
     }
 }
 
 fn client(template: ProviderTemplate, status: u16, body: &'static str) -> ProviderClient {
-    let provider = MessageProvider { user: "AC1".into(), ..template.provider("one".parse().unwrap()) };
+    let provider = MessageProvider { user: "AC1".into(), ..template.to_provider("one".parse().unwrap()) };
     ProviderClient {
         services: Arc::new(Answers(status, body)),
         provider,
@@ -41,9 +41,9 @@ fn a_call_spells_its_code_and_carries_the_account() {
         language: voice_language(&"de".parse().unwrap()),
         ..ProviderVariables::default()
     };
-    let message = client.message(&values, "123", "%PASS% %CODE%");
+    let message = client.render_message(&values, "123", "%PASS% %CODE%");
     assert_eq!(*message, "%PASS% 1, 2, 3");
-    let request = client.request(&client.provider.start, &values, "123", &message).unwrap();
+    let request = client.build_request(&client.provider.start, &values, "123", &message).unwrap();
     assert_eq!(request.url.path(), "/2010-04-01/Accounts/AC1/Calls.json");
     assert_eq!(*request.headers[1].1, "Basic QUMxOmtleQ==");
     let fields: Vec<_> = form_urlencoded::parse(&request.body).map(|(_, value)| value).collect();
@@ -73,7 +73,7 @@ async fn only_an_expected_answer_is_a_yes() {
     assert_eq!(poll(r#"{"status":"approved"}"#).await, Some(true));
     assert_eq!(poll(r#"{"status":"pending"}"#).await, None);
     assert_eq!(poll(r#"{"status":"denied","last":{"status":"approved"}}"#).await, Some(false));
-    let check = async |status| client(StarlingCode, status, "").check(&values, "123456").await;
+    let check = async |status| client(StarlingCode, status, "").check_code(&values, "123456").await;
     assert_eq!(
         [check(200).await, check(401).await, check(204).await],
         [Ok(true), Ok(false), Err(Status(204))]
@@ -83,14 +83,14 @@ async fn only_an_expected_answer_is_a_yes() {
 #[tokio::test]
 async fn an_account_cannot_lead_to_another_path() {
     let values = ProviderVariables { account: "..".into(), ..ProviderVariables::default() };
-    let checked = client(ProviderTemplate::StarlingCode, 200, "").check(&values, "123456").await;
+    let checked = client(ProviderTemplate::StarlingCode, 200, "").check_code(&values, "123456").await;
     assert_eq!(checked, Err(ProviderError::Address));
 }
 
 proptest! {
     #[test]
     fn any_value_stays_a_value(value in "(%PASS%|[\"\\\\<&=\r\n+]|.){0,20}") {
-        let at = |template, place| filled(template, place, |_| &value);
+        let at = |template, context| fill_template(template, context, |_| &value);
         let json: Vec<String> = serde_json::from_str(&at("[\"%TO%\"]", EscapeContext::Json)).unwrap();
         prop_assert_eq!(json, [value.as_str()]);
         let form = at("a=%TO%", EscapeContext::Url);

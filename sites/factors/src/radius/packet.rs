@@ -31,20 +31,16 @@ pub(crate) struct AccessRequest {
 }
 
 impl AccessRequest {
-    pub(crate) fn new(
-        question: &RadiusRequest,
-        secret: &[u8],
-        random: [u8; 17],
-    ) -> Result<Self, RadiusError> {
+    pub(crate) fn new(request: &RadiusRequest, secret: &[u8], random: [u8; 17]) -> Result<Self, RadiusError> {
         let [identifier, authenticator @ ..] = random;
-        let password = hidden(question.password.as_bytes(), secret, authenticator)?;
+        let password = hide_password(request.password.as_bytes(), secret, authenticator)?;
         let values = [
-            (USER_NAME, question.user.as_bytes()),
+            (USER_NAME, request.user.as_bytes()),
             (USER_PASSWORD, &password),
-            (NAS_IDENTIFIER, question.nas_identifier.as_bytes()),
+            (NAS_IDENTIFIER, request.nas_identifier.as_bytes()),
         ];
         let mut attributes = Vec::new();
-        for (kind, value) in values.into_iter().chain(question.state.as_deref().map(|state| (STATE, state))) {
+        for (kind, value) in values.into_iter().chain(request.state.as_deref().map(|state| (STATE, state))) {
             attributes.extend([kind, u8::try_from(value.len() + 2).map_err(|_| RadiusError::InvalidLength)?]);
             attributes.extend(value);
         }
@@ -55,15 +51,15 @@ impl AccessRequest {
         let head =
             [&[ACCESS_REQUEST, identifier, high, low][..], &authenticator, &[MESSAGE_AUTHENTICATOR, 18]]
                 .concat();
-        let signature = signature(secret, &[&head, &[0; BLOCK_LEN], &attributes])?;
+        let signature = message_authenticator(secret, &[&head, &[0; BLOCK_LEN], &attributes])?;
         Ok(Self { identifier, authenticator, bytes: [&head[..], &signature, &attributes].concat() })
     }
 
-    pub(crate) fn bytes(&self) -> &[u8] {
+    pub(crate) fn as_bytes(&self) -> &[u8] {
         &self.bytes
     }
 
-    pub(crate) fn read(
+    pub(crate) fn parse_response(
         &self,
         datagram: &[u8],
         server: &RadiusEndpoint,
@@ -78,7 +74,7 @@ impl AccessRequest {
         };
         self.verify(&packet, server)?;
         let text = packet.values(REPLY_MESSAGE).map(String::from_utf8_lossy).collect::<Vec<_>>().join(" ");
-        let words = text.split(|letter: char| letter.is_whitespace() || letter.is_control());
+        let words = text.split(|character: char| character.is_whitespace() || character.is_control());
         let line = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
         let state = packet.values(STATE).next().map(<[u8]>::to_vec);
         Ok(RadiusResponse { verdict, message: line.chars().take(MAX_MESSAGE_LEN).collect(), state })
@@ -90,14 +86,18 @@ impl AccessRequest {
         if !bool::from(digest[..].ct_eq(packet.authenticator)) {
             return Err(RadiusError::WrongSecret);
         }
-        let Some(given) = packet.attributes.iter().find(|one| one.kind == MESSAGE_AUTHENTICATOR) else {
+        let Some(received) =
+            packet.attributes.iter().find(|attribute| attribute.kind == MESSAGE_AUTHENTICATOR)
+        else {
             return if server.accept_unsigned { Ok(()) } else { Err(RadiusError::Unsigned) };
         };
-        let (before, rest) = packet.body.split_at_checked(given.at).ok_or(RadiusError::Malformed)?;
-        let after = rest.get(given.value.len()..).ok_or(RadiusError::Malformed)?;
-        let expected =
-            signature(&server.secret, &[packet.head, &self.authenticator, before, &[0; BLOCK_LEN], after])?;
-        if expected[..].ct_eq(given.value).into() { Ok(()) } else { Err(RadiusError::WrongSecret) }
+        let (before, rest) = packet.body.split_at_checked(received.offset).ok_or(RadiusError::Malformed)?;
+        let after = rest.get(received.value.len()..).ok_or(RadiusError::Malformed)?;
+        let expected = message_authenticator(
+            &server.secret,
+            &[packet.head, &self.authenticator, before, &[0; BLOCK_LEN], after],
+        )?;
+        if expected[..].ct_eq(received.value).into() { Ok(()) } else { Err(RadiusError::WrongSecret) }
     }
 }
 
@@ -112,7 +112,7 @@ struct RadiusPacket<'d> {
 struct RadiusAttribute<'d> {
     kind: u8,
     /// Where its value begins in the body.
-    at: usize,
+    offset: usize,
     value: &'d [u8],
 }
 
@@ -123,37 +123,44 @@ impl<'d> RadiusPacket<'d> {
         // Bytes beyond the length are padding.
         let body = rest.get(..usize::from(u16::from_be_bytes([*high, *low])).checked_sub(HEADER_LEN)?)?;
         let mut attributes = Vec::new();
-        let mut left = body;
-        while !left.is_empty() {
-            let ([kind, length], rest) = left.split_first_chunk::<2>()?;
+        let mut remaining = body;
+        while !remaining.is_empty() {
+            let ([kind, length], rest) = remaining.split_first_chunk::<2>()?;
             let (value, after) = rest.split_at_checked(usize::from(length.checked_sub(2)?))?;
-            attributes.push(RadiusAttribute { kind: *kind, at: body.len() - rest.len(), value });
-            left = after;
+            attributes.push(RadiusAttribute { kind: *kind, offset: body.len() - rest.len(), value });
+            remaining = after;
         }
         Some(Self { head, authenticator, body, attributes })
     }
 
     fn values(&self, kind: u8) -> impl Iterator<Item = &'d [u8]> {
-        self.attributes.iter().filter(move |one| one.kind == kind).map(|one| one.value)
+        self.attributes
+            .iter()
+            .filter(move |attribute| attribute.kind == kind)
+            .map(|attribute| attribute.value)
     }
 }
 
-fn signature(secret: &[u8], parts: &[&[u8]]) -> Result<[u8; BLOCK_LEN], RadiusError> {
+fn message_authenticator(secret: &[u8], parts: &[&[u8]]) -> Result<[u8; BLOCK_LEN], RadiusError> {
     let mut mac = Hmac::<Md5>::new_from_slice(secret).map_err(|_| RadiusError::InvalidLength)?;
     parts.iter().for_each(|part| mac.update(part));
     Ok(mac.finalize().into_bytes().into())
 }
 
 /// RFC 2865, section 5.2.
-fn hidden(password: &[u8], secret: &[u8], authenticator: [u8; BLOCK_LEN]) -> Result<Vec<u8>, RadiusError> {
+fn hide_password(
+    password: &[u8],
+    secret: &[u8],
+    authenticator: [u8; BLOCK_LEN],
+) -> Result<Vec<u8>, RadiusError> {
     if !(1..=MAX_PASSWORD_BYTES).contains(&password.len()) {
         return Err(RadiusError::InvalidLength);
     }
     let mut hidden = Vec::new();
     let mut block = authenticator;
-    for piece in password.chunks(BLOCK_LEN) {
+    for chunk in password.chunks(BLOCK_LEN) {
         block = Md5::new().chain_update(secret).chain_update(block).finalize().into();
-        block.iter_mut().zip(piece).for_each(|(byte, clear)| *byte ^= clear);
+        block.iter_mut().zip(chunk).for_each(|(byte, clear)| *byte ^= clear);
         hidden.extend(block);
     }
     Ok(hidden)

@@ -21,39 +21,39 @@ pub(super) struct BulkTaskForm<'c> {
 
 pub(super) fn sections(config: &RealmConfig) -> Vec<FormSection> {
     let domains: Vec<_> = config.user_connections().map(|domain| (domain.id, &domain.alias)).collect();
-    let only = match domains.as_slice() {
-        [(only, _)] => Some(*only),
+    let sole_domain = match domains.as_slice() {
+        [(sole_domain, _)] => Some(*sole_domain),
         _ => None,
     };
     let lines = |name, label, hint| EditInput::lines(name, label, hint, [""; 0]);
-    let mut who = vec![
+    let mut user_inputs = vec![
         lines("users", "Users", "One logon name, user principal name or email address per line."),
         lines("groups", "Members of these groups", "One name per line. Nested members are included.")
-            .looking_up(LookupKind::Objects(ObjectKind::Group, only)),
+            .with_lookup(LookupKind::Objects(ObjectKind::Group, sole_domain)),
         lines("ous", "All users below these OUs", "One name per line.")
-            .looking_up(LookupKind::Objects(ObjectKind::Ou, only)),
+            .with_lookup(LookupKind::Objects(ObjectKind::Ou, sole_domain)),
     ];
-    if only.is_none() {
-        who.insert(
+    if sole_domain.is_none() {
+        user_inputs.insert(
             0,
             EditInput::choice("domain", "Domain", "Each domain needs a separate task.", "", &domains),
         );
     }
     let locks = [("", "No change"), ("lock", "Lock"), ("unlock", "Unlock")];
-    let what = vec![
-        EditInput::check(
+    let measure_inputs = vec![
+        EditInput::checkbox(
             "force_change",
             "Force a password change",
             "Windows asks for a new password at the next logon. Until then the old password is enough to set it.",
             false,
         ),
-        EditInput::check(
+        EditInput::checkbox(
             "end_methods",
             "Remove all methods",
             "Removes apps, passkeys, phones and recovery codes, and invalidates passcodes.",
             false,
         ),
-        EditInput::check(
+        EditInput::checkbox(
             "unregister",
             "Unregister",
             "Removes all methods, the security questions and the private email address.",
@@ -74,38 +74,42 @@ pub(super) fn sections(config: &RealmConfig) -> Vec<FormSection> {
         ),
         EditInput::line("reason", "Reason", "For the audit, such as the number of the incident.", ""),
     ];
-    vec![FormSection::new("Who", "", who), FormSection::new("What", "", what)]
+    vec![FormSection::new("Who", "", user_inputs), FormSection::new("What", "", measure_inputs)]
 }
 
 /// Reads [`sections`] back. Returns `None` if a field has a problem.
 pub(super) fn read<'c>(fields: &mut FormReader, config: &'c RealmConfig) -> Option<BulkTaskForm<'c>> {
-    let is_only = config.user_connections().count() == 1;
-    let connection =
-        config.user_connections().find(|one| is_only || one.id.to_string() == fields.raw("domain"));
+    let has_one_domain = config.user_connections().count() == 1;
+    let connection = config
+        .user_connections()
+        .find(|connection| has_one_domain || connection.id.to_string() == fields.raw("domain"));
     if connection.is_none() {
-        fields.refuse("domain", "choose one of the realm's domains");
+        fields.add_problem("domain", "choose one of the realm's domains");
     }
-    let selection = selection(fields);
-    let measures = measures(fields);
+    let selection = read_selection(fields);
+    let measures = read_measures(fields);
     let reason = fields.raw("reason").split_whitespace().collect::<Vec<_>>().join(" ");
     if !(1..=MAX_REASON_LEN).contains(&reason.chars().count()) {
-        fields.refuse("reason", &format!("say why, in at most {MAX_REASON_LEN} characters"));
+        fields.add_problem("reason", &format!("say why, in at most {MAX_REASON_LEN} characters"));
     }
-    fields.is_readable().then_some(BulkTaskForm { connection: connection?, selection, measures, reason })
+    fields.is_valid().then_some(BulkTaskForm { connection: connection?, selection, measures, reason })
 }
 
-fn selection(fields: &mut FormReader) -> BulkSelection {
+fn read_selection(fields: &mut FormReader) -> BulkSelection {
     if ["users", "groups", "ous"].iter().all(|name| fields.lines(name).is_empty()) {
-        fields.refuse("users", "enter users, a group or an OU");
+        fields.add_problem("users", "enter users, a group or an OU");
     }
-    let most = [
+    let limits = [
         ("users", BulkSelection::MAX_NAMES),
         ("groups", BulkSelection::MAX_OBJECTS),
         ("ous", BulkSelection::MAX_OBJECTS),
     ];
-    for (name, most) in most {
-        if fields.lines(name).len() > most {
-            fields.refuse(name, &format!("enter at most {most} lines, and create another task for the rest"));
+    for (name, max) in limits {
+        if fields.lines(name).len() > max {
+            fields.add_problem(
+                name,
+                &format!("enter at most {max} lines, and create another task for the rest"),
+            );
         }
     }
     BulkSelection {
@@ -115,12 +119,12 @@ fn selection(fields: &mut FormReader) -> BulkSelection {
     }
 }
 
-fn measures(fields: &mut FormReader) -> BulkMeasures {
+fn read_measures(fields: &mut FormReader) -> BulkMeasures {
     let lock = match fields.raw("lock") {
         "lock" => {
-            let span = duration::seconds(fields.raw("lock_for")).map(Span::seconds).unwrap_or_default();
+            let span = duration::parse_seconds(fields.raw("lock_for")).map(Span::seconds).unwrap_or_default();
             if !(Span::minutes(1)..=BulkTask::MAX_LOCK_DURATION).contains(&span) {
-                fields.refuse("lock_for", "use a time from 1 min to 30 days, such as 8 hours");
+                fields.add_problem("lock_for", "use a time from 1 min to 30 days, such as 8 hours");
             }
             Some(LockChange::Lock(span))
         }
@@ -131,7 +135,7 @@ fn measures(fields: &mut FormReader) -> BulkMeasures {
         ["force_change", "end_methods", "unregister"].map(|name| fields.is_checked(name));
     let measures = BulkMeasures { force_change, lock, end_methods, unregister };
     if measures == BulkMeasures::default() {
-        fields.refuse("", "Choose what to do: select an action, or lock or unlock self-service.");
+        fields.add_problem("", "Choose what to do: select an action, or lock or unlock self-service.");
     }
     measures
 }

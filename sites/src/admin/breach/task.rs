@@ -4,7 +4,7 @@ use super::PAGE_PATH;
 use crate::admin::context::AdminContext;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::staff::{not_permitted, reauthentication};
+use crate::staff::{deny_access, reauthentication};
 use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
@@ -23,7 +23,7 @@ use passquorum_sites_engine::visitor::FormData;
 const PAGE_SIZE: usize = 50;
 
 pub(super) struct BulkTaskSummary {
-    pub(super) address: String,
+    pub(super) url: String,
     pub(super) task: BulkTask,
     pub(super) measures: String,
     status: BulkStatus,
@@ -32,27 +32,31 @@ pub(super) struct BulkTaskSummary {
 }
 
 impl BulkTaskSummary {
-    pub(super) fn of(ports: &Ports, id: BulkTaskId, task: &BulkTask) -> Self {
+    pub(super) fn new(ports: &Ports, id: BulkTaskId, task: &BulkTask) -> Self {
         let decisions = [
             ("Requested", Some(&task.requested)),
             ("Approved", task.approved.as_ref()),
             ("Stopped", task.stopped.as_ref()),
         ];
-        let decisions = decisions.into_iter().filter_map(|(what, decision)| {
-            let note = bulk_task::note(ports, decision?);
-            Some((what, text::utc(decision?.at), note.unwrap_or_else(|| "a restore of the realm".to_owned())))
+        let decisions = decisions.into_iter().filter_map(|(label, decision)| {
+            let note = bulk_task::open_note(ports, decision?);
+            Some((
+                label,
+                text::format_utc(decision?.at),
+                note.unwrap_or_else(|| "a restore of the realm".to_owned()),
+            ))
         });
         Self {
-            address: address(id),
+            url: task_url(id),
             task: task.clone(),
-            measures: bulk_task::in_words(task.plan.measures).join(", "),
+            measures: bulk_task::describe_measures(task.plan.measures).join(", "),
             status: task.status(ports.now()),
             decisions: decisions.collect(),
         }
     }
 
-    pub(super) fn requested(&self) -> String {
-        text::utc(self.task.requested.at)
+    pub(super) fn requested_at(&self) -> String {
+        text::format_utc(self.task.requested.at)
     }
 
     /// The class and the words of its badge.
@@ -60,7 +64,7 @@ impl BulkTaskSummary {
         match self.status {
             BulkStatus::AwaitsApproval => ("warn", "Awaiting approval"),
             BulkStatus::Expired => ("bad", "Not approved in time"),
-            BulkStatus::Running if self.task.trouble.is_some() => ("bad", "Waiting"),
+            BulkStatus::Running if self.task.last_error.is_some() => ("bad", "Waiting"),
             BulkStatus::Running => ("", "Running"),
             BulkStatus::Stopped => ("bad", "Stopped"),
             BulkStatus::Done if self.task.failed > 0 => ("warn", "Done, with problems"),
@@ -77,7 +81,7 @@ impl BulkTaskSummary {
 #[template(path = "admin/breach_task.html")]
 struct BulkTaskPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     summary: BulkTaskSummary,
     may_approve: bool,
     may_stop: bool,
@@ -86,8 +90,8 @@ struct BulkTaskPage {
     /// The name of each user, with their problem.
     rows: Vec<(String, String)>,
     /// The addresses of the rows before and after these.
-    earlier: Option<String>,
-    later: Option<String>,
+    previous_url: Option<String>,
+    next_url: Option<String>,
 }
 
 #[derive(Template)]
@@ -96,93 +100,94 @@ struct ProgressFragment {
     summary: BulkTaskSummary,
 }
 
-pub(super) fn address(id: BulkTaskId) -> String {
+pub(super) fn task_url(id: BulkTaskId) -> String {
     format!("{PAGE_PATH}/{id}")
 }
 
-fn find<'s>(state: &'s RealmState, id: &str) -> Result<(BulkTaskId, &'s BulkTask), AppError> {
+fn find_task<'s>(state: &'s RealmState, id: &str) -> Result<(BulkTaskId, &'s BulkTask), AppError> {
     let found = id.parse().ok().and_then(|id| Some((id, state.bulk_task(id)?)));
-    let why = "This task does not exist. Tasks are deleted after a week; the audit and the history keep what it did.";
-    found.ok_or_else(|| AppError::new(ErrorCode::NotFound).saying(why))
+    let message = "This task does not exist. Tasks are deleted after a week; the audit and the history keep what it did.";
+    found.ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(message))
 }
 
 fn may_stop(context: &AdminContext, task: &BulkTask) -> bool {
-    context.rights.are_full() || task.requested.by == context.staff.actor()
+    context.rights.is_full() || task.requested.by == context.staff.actor()
 }
 
-pub(in crate::admin) async fn show(
+pub(in crate::admin) async fn show_task(
     context: AdminContext,
     Path(id): Path<String>,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let state = ports.current().await?;
-    let (id, task) = find(&state, &id)?;
+    let state = ports.current_state().await?;
+    let (id, task) = find_task(&state, &id)?;
     let query = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
     let only_problems = query.text("only") == Some("problems");
-    let first: usize = query.text("from").and_then(|from| from.parse().ok()).unwrap_or(0);
+    let offset: usize = query.text("from").and_then(|from| from.parse().ok()).unwrap_or(0);
     let all: Vec<u32> =
         if only_problems { task.problems.keys().copied().collect() } else { (0..task.plan.users).collect() };
-    let places: Vec<u32> = all.iter().skip(first).take(PAGE_SIZE).copied().collect();
-    let names = bulk_task::names(ports, &state, id, task, &places).await?;
-    let problems = places.iter().map(|place| task.problems.get(place).cloned().unwrap_or_default());
-    let only = if only_problems { "only=problems&" } else { "" };
-    let from = |first: usize| format!("{}?{only}from={first}", address(id));
-    let summary = BulkTaskSummary::of(ports, id, task);
+    let indices: Vec<u32> = all.iter().skip(offset).take(PAGE_SIZE).copied().collect();
+    let names = bulk_task::read_names(ports, &state, id, task, &indices).await?;
+    let problems = indices.iter().map(|index| task.problems.get(index).cloned().unwrap_or_default());
+    let filter_query = if only_problems { "only=problems&" } else { "" };
+    let page_url = |offset: usize| format!("{}?{filter_query}from={offset}", task_url(id));
+    let summary = BulkTaskSummary::new(ports, id, task);
     let may_approve = summary.status == BulkStatus::AwaitsApproval
-        && context.rights.are_full()
+        && context.rights.is_full()
         && task.requested.by != context.staff.actor();
     if may_approve
-        && let Some(sign_in) = reauthentication::before_form(&context.app, &context.visit, &context.staff)
+        && let Some(sign_in) =
+            reauthentication::redirect_if_stale(&context.app, &context.request, &context.staff)
     {
         return Ok(sign_in);
     }
     render(&BulkTaskPage {
-        page: context.page("Bulk task")?,
-        part: PAGE_PATH,
+        page: context.page_layout("Bulk task")?,
+        menu_path: PAGE_PATH,
         may_approve,
         may_stop: may_stop(&context, task),
         summary,
         only_problems,
         rows: names.into_iter().zip(problems).collect(),
-        earlier: (first > 0).then(|| from(first.saturating_sub(PAGE_SIZE))),
-        later: Some(first.saturating_add(PAGE_SIZE)).filter(|next| *next < all.len()).map(from),
+        previous_url: (offset > 0).then(|| page_url(offset.saturating_sub(PAGE_SIZE))),
+        next_url: Some(offset.saturating_add(PAGE_SIZE)).filter(|next| *next < all.len()).map(page_url),
     })
 }
 
 /// The part of the page that changes, for the script that refreshes it.
-pub(in crate::admin) async fn progress(
+pub(in crate::admin) async fn show_progress(
     context: AdminContext,
     Path(id): Path<String>,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let state = ports.current().await?;
-    let (id, task) = find(&state, &id)?;
-    render(&ProgressFragment { summary: BulkTaskSummary::of(ports, id, task) })
+    let state = ports.current_state().await?;
+    let (id, task) = find_task(&state, &id)?;
+    render(&ProgressFragment { summary: BulkTaskSummary::new(ports, id, task) })
 }
 
-pub(in crate::admin) async fn approve(
+pub(in crate::admin) async fn approve_task(
     context: AdminContext,
     Path(id): Path<String>,
     _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let id = find(&*context.app.ports.current().await?, &id)?.0;
+    let id = find_task(&*context.app.ports.current_state().await?, &id)?.0;
     bulk_task::approve(&context.app.ports, &context.staff, id).await?;
-    Ok(Redirect::to(&address(id)).into_response())
+    Ok(Redirect::to(&task_url(id)).into_response())
 }
 
-pub(in crate::admin) async fn stop(
+pub(in crate::admin) async fn stop_task(
     context: AdminContext,
     Path(id): Path<String>,
     _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let state = context.app.ports.current().await?;
-    let (id, task) = find(&state, &id)?;
+    let state = context.app.ports.current_state().await?;
+    let (id, task) = find_task(&state, &id)?;
     if !may_stop(&context, task) {
-        return Err(not_permitted(&context.app, &context.staff, "Stop of another administrator's bulk task")
+        return Err(deny_access(&context.app, &context.staff, "Stop of another administrator's bulk task")
             .await
             .into());
     }
     bulk_task::stop(&context.app.ports, &context.staff, id).await?;
-    Ok(Redirect::to(&address(id)).into_response())
+    Ok(Redirect::to(&task_url(id)).into_response())
 }

@@ -21,7 +21,7 @@ pub struct ClusterDiagram {
     pub width: usize,
     pub height: usize,
     /// The text alternative for screen readers.
-    pub told: String,
+    pub alt_text: String,
     pub boxes: Vec<MemberBox>,
     pub lines: Vec<DiagramEdge>,
 }
@@ -31,21 +31,21 @@ pub struct MemberBox {
     pub y: usize,
     pub name: String,
     pub(crate) role: String,
-    pub(crate) standing: String,
+    pub(crate) health: String,
     /// A symbol that means the same as `look`, for colour-blind readers.
-    pub mark: &'static str,
-    pub look: &'static str,
+    pub symbol: &'static str,
+    pub css_class: &'static str,
 }
 
 /// A line from the leader to a member.
 pub struct DiagramEdge {
     pub(crate) from: (usize, usize),
     pub(crate) to: (usize, usize),
-    pub(crate) look: &'static str,
+    pub(crate) css_class: &'static str,
 }
 
-fn style(standing: MemberHealth) -> (&'static str, &'static str) {
-    match standing {
+fn health_style(health: MemberHealth) -> (&'static str, &'static str) {
+    match health {
         MemberHealth::Leader => ("leads", "★"),
         MemberHealth::LeaderWithoutQuorum => ("bad", "!"),
         MemberHealth::InSync => ("good", "✓"),
@@ -55,14 +55,14 @@ fn style(standing: MemberHealth) -> (&'static str, &'static str) {
     }
 }
 
-fn words(standing: MemberHealth) -> String {
-    match standing {
+fn health_label(health: MemberHealth) -> String {
+    match health {
         MemberHealth::Lagging(lag) => format!("{lag} entries behind"),
         other => other.as_str().to_owned(),
     }
 }
 
-fn shortened(name: &str) -> String {
+fn truncate_name(name: &str) -> String {
     match name.char_indices().nth(MAX_NAME_LEN) {
         Some((end, _)) => format!("{}…", name.get(..end).unwrap_or(name)),
         None => name.to_owned(),
@@ -76,55 +76,55 @@ impl ClusterDiagram {
     }
 
     /// Lays out the diagram. `role_of` returns the label of a member's role.
-    pub fn of(status: &ClusterStatus, role_of: impl Fn(NodeId) -> &'static str) -> Self {
-        let (above, below): (Vec<_>, Vec<_>) = status.members.iter().partition(|member| member.leader);
-        let columns = below.len().clamp(1, BOXES_PER_ROW);
-        let inner = columns * BOX_WIDTH + (columns - 1) * BOX_GAP;
-        let middle = MARGIN + inner / 2;
-        let floor = if above.is_empty() { MARGIN } else { MARGIN + BOX_HEIGHT + LEADER_GAP };
-        let mut picture = Self {
-            width: inner + 2 * MARGIN,
-            height: floor + below.len().div_ceil(BOXES_PER_ROW) * (BOX_HEIGHT + BOX_GAP),
-            told: String::new(),
+    pub fn layout(status: &ClusterStatus, role_of: impl Fn(NodeId) -> &'static str) -> Self {
+        let (leaders, followers): (Vec<_>, Vec<_>) = status.members.iter().partition(|member| member.leader);
+        let columns = followers.len().clamp(1, BOXES_PER_ROW);
+        let inner_width = columns * BOX_WIDTH + (columns - 1) * BOX_GAP;
+        let middle = MARGIN + inner_width / 2;
+        let followers_y = if leaders.is_empty() { MARGIN } else { MARGIN + BOX_HEIGHT + LEADER_GAP };
+        let mut diagram = Self {
+            width: inner_width + 2 * MARGIN,
+            height: followers_y + followers.len().div_ceil(BOXES_PER_ROW) * (BOX_HEIGHT + BOX_GAP),
+            alt_text: String::new(),
             boxes: Vec::new(),
             lines: Vec::new(),
         };
-        let mut told = Vec::new();
-        let mut put = |member: &MemberStatus, x: usize, y: usize| {
-            let standing = MemberHealth::of(member, status);
-            let (look, mark) = style(standing);
-            let standing = words(standing);
-            told.push(format!("{} {standing}", member.name));
-            let here = if member.id == status.node { ", this one" } else { "" };
-            picture.boxes.push(MemberBox {
+        let mut descriptions = Vec::new();
+        let mut add_box = |member: &MemberStatus, x: usize, y: usize| {
+            let health = MemberHealth::for_member(member, status);
+            let (css_class, symbol) = health_style(health);
+            let health = health_label(health);
+            descriptions.push(format!("{} {health}", member.name));
+            let suffix = if member.id == status.node { ", this one" } else { "" };
+            diagram.boxes.push(MemberBox {
                 x,
                 y,
-                name: shortened(&member.name),
-                role: format!("Node {}, {}{here}", member.id, role_of(member.id).to_lowercase()),
-                standing,
-                mark,
-                look,
+                name: truncate_name(&member.name),
+                role: format!("Node {}, {}{suffix}", member.id, role_of(member.id).to_lowercase()),
+                health,
+                symbol,
+                css_class,
             });
-            look
+            css_class
         };
-        for leader in &above {
-            put(leader, middle - BOX_WIDTH / 2, MARGIN);
+        for leader in &leaders {
+            add_box(leader, middle - BOX_WIDTH / 2, MARGIN);
         }
-        for (row, members) in below.chunks(BOXES_PER_ROW).enumerate() {
-            let taken = members.len() * BOX_WIDTH + (members.len() - 1) * BOX_GAP;
-            let left = middle - taken / 2;
-            let y = floor + row * (BOX_HEIGHT + BOX_GAP);
+        for (row, members) in followers.chunks(BOXES_PER_ROW).enumerate() {
+            let row_width = members.len() * BOX_WIDTH + (members.len() - 1) * BOX_GAP;
+            let left = middle - row_width / 2;
+            let y = followers_y + row * (BOX_HEIGHT + BOX_GAP);
             for (column, member) in members.iter().enumerate() {
                 let x = left + column * (BOX_WIDTH + BOX_GAP);
-                let look = put(member, x, y);
-                if !above.is_empty() {
+                let css_class = add_box(member, x, y);
+                if !leaders.is_empty() {
                     let from = (middle, MARGIN + BOX_HEIGHT);
                     let to = (x + BOX_WIDTH / 2, y);
-                    picture.lines.push(DiagramEdge { from, to, look });
+                    diagram.lines.push(DiagramEdge { from, to, css_class });
                 }
             }
         }
-        picture.told = told.join("; ");
-        picture
+        diagram.alt_text = descriptions.join("; ");
+        diagram
     }
 }

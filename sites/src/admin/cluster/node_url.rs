@@ -5,7 +5,7 @@ use crate::admin::context::AdminContext;
 use crate::admin::form::edit::PageNotice;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render, render_as};
+use crate::view::{PageLayout, render, render_with_status};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -20,72 +20,75 @@ use passquorum_sites_engine::error::AppError;
 #[template(path = "admin/node_url.html")]
 struct NodeUrlPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     id: NodeId,
     name: String,
-    present: String,
-    typed: String,
+    current_url: String,
+    input: String,
     problem: Option<String>,
 }
 
 impl NodeUrlPage {
-    async fn of(context: &AdminContext, id: &str) -> Result<Self, AppError> {
-        let state = context.app.ports.current().await?;
+    async fn load(context: &AdminContext, id: &str) -> Result<Self, AppError> {
+        let state = context.app.ports.current_state().await?;
         let node = id.parse().ok().and_then(|id| state.instance(NodeId(id))).filter(|node| node.is_active());
         let node = node.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
         Ok(Self {
-            page: context.page("Change the URL of a node")?,
-            part: PAGE_PATH,
+            page: context.page_layout("Change the URL of a node")?,
+            menu_path: PAGE_PATH,
             notice: PageNotice::None,
             id: node.id,
             name: node.name.clone(),
-            present: node.site_url.clone(),
-            typed: node.site_url.clone(),
+            current_url: node.site_url.clone(),
+            input: node.site_url.clone(),
             problem: None,
         })
     }
 
-    fn stale(self) -> Result<Response, PageError> {
-        let why = "Another administrator changed this URL in the meantime, so nothing was saved. Check the URL and change it again.";
-        render_as(StatusCode::CONFLICT, &Self { notice: PageNotice::Error(why.to_owned()), ..self })
+    fn render_conflict(self) -> Result<Response, PageError> {
+        let message = "Another administrator changed this URL in the meantime, so nothing was saved. Check the URL and change it again.";
+        render_with_status(
+            StatusCode::CONFLICT,
+            &Self { notice: PageNotice::Error(message.to_owned()), ..self },
+        )
     }
 }
 
-pub(crate) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
-    render(&NodeUrlPage::of(&context, &id).await?)
+pub(crate) async fn show_form(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
+    render(&NodeUrlPage::load(&context, &id).await?)
 }
 
-pub(crate) async fn change(
+pub(crate) async fn submit_form(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let typed = form.text("url").unwrap_or("").trim().to_owned();
-    let page = NodeUrlPage { typed: typed.clone(), ..NodeUrlPage::of(&context, &id).await? };
-    let url = match typed.parse::<SiteUrl>() {
+    let input = form.text("url").unwrap_or("").trim().to_owned();
+    let page = NodeUrlPage { input: input.clone(), ..NodeUrlPage::load(&context, &id).await? };
+    let url = match input.parse::<SiteUrl>() {
         Ok(url) => url,
         Err(error) => {
             let page = NodeUrlPage { problem: Some(error.to_string()), ..page };
-            return render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
+            return render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
         }
     };
-    if form.text("seen") != Some(&page.present) {
-        return page.stale();
+    if form.text("seen") != Some(&page.current_url) {
+        return page.render_conflict();
     }
     if form.text("confirmed") != Some("yes") {
         return render(&page);
     }
     let node = page.id;
-    let seen = page.present.clone();
+    let seen = page.current_url.clone();
     let note = format!("{} (node {node}): {seen} -> {url}, by {}", page.name, context.staff.display_name);
     let detail = Some(context.app.ports.seal_detail(&note)?);
     let action = Action::SetSiteUrl { node, seen, url };
-    match context.app.ports.commit_with(context.staff.actor(), action, detail).await {
+    match context.app.ports.commit_with_detail(context.staff.actor(), action, detail).await {
         Ok(_) => Ok(Redirect::to(&format!("{PAGE_PATH}?changed={node}")).into_response()),
-        Err(failure) if failure.code == ErrorCode::ConditionFailed => {
-            NodeUrlPage { typed, ..NodeUrlPage::of(&context, &id).await? }.stale()
+        Err(error) if error.code == ErrorCode::ConditionFailed => {
+            NodeUrlPage { input, ..NodeUrlPage::load(&context, &id).await? }.render_conflict()
         }
-        Err(failure) => Err(failure.into()),
+        Err(error) => Err(error.into()),
     }
 }

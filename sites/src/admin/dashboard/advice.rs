@@ -9,44 +9,44 @@ use passquorum_domain::types::time::{Span, Timestamp};
 const MAX_BACKUP_AGE: Span = Span::days(7);
 
 pub(super) struct DashboardAdvice {
-    pub(super) what: String,
+    pub(super) message: String,
     /// What to do, as the text of the link.
     pub(super) remedy: &'static str,
     pub(super) link: &'static str,
 }
 
 /// The most urgent first. `last_backup` is `None` if the history does not answer.
-pub(super) fn of(
+pub(super) fn collect(
     state: &RealmState,
     config: &RealmConfig,
     now: Timestamp,
     last_backup: Option<Option<Timestamp>>,
 ) -> Vec<DashboardAdvice> {
-    let mut found = Vec::new();
-    let mut add = |what: String, remedy, link| found.push(DashboardAdvice { what, remedy, link });
+    let mut advice = Vec::new();
+    let mut add = |message: String, remedy, link| advice.push(DashboardAdvice { message, remedy, link });
     if state.bulk_tasks().any(|(_, task)| task.status(now) == BulkStatus::AwaitsApproval) {
         add("A bulk task is awaiting approval.".to_owned(), "View the task", "/admin/breach");
     }
     for finding in projections::factors::findings(state) {
         add(finding.what, "View the factors", "/admin/factors");
     }
-    if let Some(trouble) =
-        state.outbox().filter(|mail| mail.content().is_some()).find_map(|mail| mail.tries.trouble)
+    if let Some(error) =
+        state.outbox().filter(|email| email.content().is_some()).find_map(|email| email.tries.last_error)
     {
-        add(format!("Emails are waiting: {trouble}."), "View the queue", "/admin/mail/queue");
+        add(format!("Emails are waiting: {error}."), "View the queue", "/admin/mail/queue");
     }
     for status in state.webhooks() {
-        if let Some(failure) = status.progress.trouble() {
+        if let Some(failure) = status.progress.current_failure() {
             add(
-                format!("{} is not receiving records: {}.", status.webhook.name, failure.fault),
+                format!("{} is not receiving records: {}.", status.webhook.name, failure.error),
                 "View the webhooks",
                 "/admin/webhooks",
             );
         }
     }
     if last_backup.is_some_and(|last| last.is_none_or(|at| now.since(at) > MAX_BACKUP_AGE)) {
-        let what = "No backup was taken in the last 7 days. Run passquorum backup FILE on a voter.";
-        add(what.to_owned(), "View the cluster", "/admin/nodes");
+        let message = "No backup was taken in the last 7 days. Run passquorum backup FILE on a voter.";
+        add(message.to_owned(), "View the cluster", "/admin/nodes");
     }
     for policy in config.idle_policies(state.statistics()) {
         add(format!("The policy {} serves nobody.", policy.name), "View the policies", "/admin/policies");
@@ -54,26 +54,26 @@ pub(super) fn of(
     for policy in &config.policies {
         let Some(list) = &policy.methods else { continue };
         if list.offers_questions() {
-            let what = format!(
+            let message = format!(
                 "The policy {} accepts security questions, which others can guess or look up.",
                 policy.name
             );
-            add(what, "Change its methods", "/admin/policies");
+            add(message, "Change its methods", "/admin/policies");
         } else if let Some(until) = list.questions_until {
-            let mut counted = state.statistics().into_iter().flat_map(|counted| &counted.policies);
-            let progress = counted.find(|counted| counted.policy == policy.id).map(|counted| {
-                format!(" At the last count {} of {} users had registered.", counted.ready(), counted.users)
+            let mut stats = state.statistics().into_iter().flat_map(|stats| &stats.policies);
+            let progress = stats.find(|stats| stats.policy == policy.id).map(|stats| {
+                format!(" At the last count {} of {} users had registered.", stats.ready_users(), stats.users)
             });
             let ends = if until.is_past(now) { "ended" } else { "end" };
-            let what = format!(
+            let message = format!(
                 "Security questions {ends} on {until} in the policy {}.{}",
                 policy.name,
                 progress.unwrap_or_default()
             );
-            add(what, "See who has not registered", "/admin/reports/show?report=must-register");
+            add(message, "See who has not registered", "/admin/reports/show?report=must-register");
         }
     }
-    match config.general.mail.as_ref().map_or(0, |mail| mail.servers.len()) {
+    match config.general.email.as_ref().map_or(0, |email| email.servers.len()) {
         0 => add(
             "Without a mail server, users are not told when their password is reset.".to_owned(),
             "Add a mail server",
@@ -86,16 +86,16 @@ pub(super) fn of(
         ),
         _ => {}
     }
-    let counted = state.statistics().into_iter().flat_map(|counted| &counted.policies);
-    let lagging = counted.filter(|counted| counted.ready().saturating_mul(2) < counted.users);
-    for policy in lagging.filter_map(|counted| config.policy(counted.policy)) {
+    let stats = state.statistics().into_iter().flat_map(|stats| &stats.policies);
+    let lagging = stats.filter(|stats| stats.ready_users().saturating_mul(2) < stats.users);
+    for policy in lagging.filter_map(|stats| config.policy(stats.policy)) {
         if policy.enforcement.registration.is_none() {
-            let what = format!(
+            let message = format!(
                 "Most users of the policy {} have not registered, and it does not invite them.",
                 policy.name
             );
-            add(what, "Turn on invitations in the policy", "/admin/policies");
+            add(message, "Turn on invitations in the policy", "/admin/policies");
         }
     }
-    found
+    advice
 }

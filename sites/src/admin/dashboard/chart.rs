@@ -35,7 +35,7 @@ impl ColumnChart {
         self.values.iter().map(|(_, value)| value).sum()
     }
 
-    pub(super) fn highest(&self) -> u64 {
+    pub(super) fn max_value(&self) -> u64 {
         self.values.iter().map(|(_, value)| *value).max().unwrap_or_default()
     }
 
@@ -46,15 +46,15 @@ impl ColumnChart {
 
     /// Rounds up, so that a single event shows beside thousands.
     fn height(&self, value: u64) -> u64 {
-        let top = self.highest().max(self.limit.unwrap_or_default()).max(1);
+        let top = self.max_value().max(self.limit.unwrap_or_default()).max(1);
         u64::try_from((u128::from(value) * u128::from(CHART_HEIGHT)).div_ceil(u128::from(top)))
             .unwrap_or(CHART_HEIGHT)
     }
 
     pub(super) fn columns(&self) -> Vec<ChartColumn> {
-        let column = |(place, (day, value)): (usize, &(Day, u64))| {
+        let column = |(index, (day, value)): (usize, &(Day, u64))| {
             let height = self.height(*value);
-            ChartColumn { x: place * 10 + 1, y: CHART_HEIGHT - height, height, day: *day, value: *value }
+            ChartColumn { x: index * 10 + 1, y: CHART_HEIGHT - height, height, day: *day, value: *value }
         };
         self.values.iter().enumerate().map(column).filter(|column| column.value > 0).collect()
     }
@@ -73,8 +73,8 @@ pub(super) struct UserShare {
 }
 
 impl UserShare {
-    pub(super) fn new(label: impl ToString, users: u64, of: u64) -> Self {
-        let percent = users.saturating_mul(100).checked_div(of).unwrap_or_default().min(100);
+    pub(super) fn new(label: impl ToString, users: u64, total: u64) -> Self {
+        let percent = users.saturating_mul(100).checked_div(total).unwrap_or_default().min(100);
         Self { label: label.to_string(), users, percent }
     }
 }

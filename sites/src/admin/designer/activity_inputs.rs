@@ -13,7 +13,7 @@ use passquorum_sites_engine::activity;
 use serde_json::{Map, Value};
 
 /// The name and the fields of an activity, as the configuration writes them.
-fn written(activity: &Activity) -> (String, Map<String, Value>) {
+fn to_json_fields(activity: &Activity) -> (String, Map<String, Value>) {
     let Ok(Value::Object(document)) = serde_json::to_value(activity) else { return Default::default() };
     match document.into_iter().next() {
         Some((name, Value::Object(fields))) => (name, fields),
@@ -23,7 +23,7 @@ fn written(activity: &Activity) -> (String, Map<String, Value>) {
 
 /// An activity's own settings as inputs whose names begin with `at`.
 pub fn inputs(
-    at: &str,
+    prefix: &str,
     activity: &Activity,
     qa: &QaPolicy,
     config: &RealmConfig,
@@ -31,44 +31,46 @@ pub fn inputs(
 ) -> Vec<EditInput> {
     match activity {
         Activity::AuthenticateWithQuestions(questions) => {
-            question_settings::question_inputs(at, questions, qa)
+            question_settings::question_inputs(prefix, questions, qa)
         }
-        Activity::AuthenticationMethods(settings) => methods::inputs(at, settings, qa, config),
+        Activity::AuthenticationMethods(settings) => methods::inputs(prefix, settings, qa, config),
         Activity::AuthenticateWithFactor(settings) => {
-            vec![methods::factor_input(at, &settings.factor, config)]
+            vec![methods::factor_input(prefix, &settings.factor, config)]
         }
-        Activity::Custom(activity) => custom_activity::inputs(at, activity, languages),
+        Activity::Custom(activity) => custom_activity::inputs(prefix, activity, languages),
         Activity::AcceptAgreement(agreement) => {
             const TEXT_HINT: &str = "At most 20000 characters. An empty line starts a new paragraph. The service fills in #USER_ACCOUNT_NAME#, #USER_DISPLAY_NAME#, #WORKFLOW_NAME# and #ORGANISATION_NAME#.";
             let label = "Text to accept";
-            let mut inputs = vec![EditInput::text(format!("{at}.text"), label, TEXT_HINT, &agreement.text)];
-            inputs.extend(languages.paragraphs(&format!("{at}.texts"), label, &agreement.texts));
+            let mut inputs =
+                vec![EditInput::text(format!("{prefix}.text"), label, TEXT_HINT, &agreement.text)];
+            inputs.extend(languages.text_inputs(&format!("{prefix}.texts"), label, &agreement.texts));
             inputs
         }
-        plain => setting_inputs::inputs(at, activity::settings(plain), &written(plain).1),
+        plain => setting_inputs::inputs(prefix, activity::settings(plain), &to_json_fields(plain).1),
     }
 }
 
 /// Reads [`inputs`] back into an activity of this kind.
-pub fn read(fields: &mut FormReader, at: &str, blank: Activity) -> Activity {
+pub fn read(fields: &mut FormReader, prefix: &str, blank: Activity) -> Activity {
     match blank {
         Activity::AuthenticateWithQuestions(_) => {
-            Activity::AuthenticateWithQuestions(question_settings::read_questions(fields, at))
+            Activity::AuthenticateWithQuestions(question_settings::read_questions(fields, prefix))
         }
-        Activity::AuthenticationMethods(_) => Activity::AuthenticationMethods(methods::read(fields, at)),
-        Activity::Custom(_) => Activity::Custom(Box::new(custom_activity::read(fields, at))),
+        Activity::AuthenticationMethods(_) => Activity::AuthenticationMethods(methods::read(fields, prefix)),
+        Activity::Custom(_) => Activity::Custom(Box::new(custom_activity::read(fields, prefix))),
         Activity::AcceptAgreement(_) => Activity::AcceptAgreement(AcceptAgreement {
-            text: fields.text(&format!("{at}.text")).replace("\r\n", "\n"),
-            texts: translations::read(fields, &format!("{at}.texts")),
+            text: fields.text(&format!("{prefix}.text")).replace("\r\n", "\n"),
+            texts: translations::read(fields, &format!("{prefix}.texts")),
         }),
         plain => {
-            let (name, values) = written(&plain);
+            let (name, values) = to_json_fields(&plain);
             let build = |values| {
                 serde_json::from_value(Value::Object(
                     [(name.clone(), Value::Object(values))].into_iter().collect(),
                 ))
             };
-            setting_inputs::read_as(fields, at, activity::settings(&plain), values, build).unwrap_or(plain)
+            setting_inputs::read_with(fields, prefix, activity::settings(&plain), values, build)
+                .unwrap_or(plain)
         }
     }
 }

@@ -21,35 +21,35 @@ pub struct WorkflowDraft {
 
 impl WorkflowDraft {
     /// The draft of a stored workflow, before any edit.
-    pub fn of(workflow: Workflow) -> Self {
-        let origins = workflow.activities.iter().map(ActivityOrigin::of).collect();
+    pub fn from_stored(workflow: Workflow) -> Self {
+        let origins = workflow.activities.iter().map(ActivityOrigin::from_stored).collect();
         Self { workflow, origins }
     }
 
     /// The draft of a new workflow: empty, or a copy of another one.
-    pub(super) fn unsaved(workflow: Workflow) -> Self {
-        let origins = workflow.activities.iter().map(ActivityOrigin::unsaved).collect();
+    pub(super) fn from_unsaved(workflow: Workflow) -> Self {
+        let origins = workflow.activities.iter().map(ActivityOrigin::from_unsaved).collect();
         Self { workflow, origins }
     }
 
     /// Adds an activity at this index, or at the end.
-    pub fn add(&mut self, activity: Activity, place: Option<usize>) -> ButtonEffect {
-        let last = self.workflow.activities.len();
-        let at = place.unwrap_or(last).min(last);
+    pub fn add(&mut self, activity: Activity, position: Option<usize>) -> ButtonEffect {
+        let count = self.workflow.activities.len();
+        let index = position.unwrap_or(count).min(count);
         let label = activity::label(&activity);
-        let origin = ActivityOrigin::unsaved(&activity);
-        self.put(at, activity, origin);
-        let told = format!("Added “{label}” at position {} of {}.", at + 1, last + 1);
-        ButtonEffect { at: Some(at), told }
+        let origin = ActivityOrigin::from_unsaved(&activity);
+        self.insert(index, activity, origin);
+        let message = format!("Added “{label}” at position {} of {}.", index + 1, count + 1);
+        ButtonEffect { index: Some(index), message }
     }
 
-    fn put(&mut self, place: usize, activity: Activity, origin: ActivityOrigin) {
-        self.workflow.activities.insert(place, activity);
-        self.origins.insert(place, origin);
+    fn insert(&mut self, index: usize, activity: Activity, origin: ActivityOrigin) {
+        self.workflow.activities.insert(index, activity);
+        self.origins.insert(index, origin);
     }
 
-    fn take(&mut self, place: usize) -> (Activity, ActivityOrigin) {
-        (self.workflow.activities.remove(place), self.origins.remove(place))
+    fn remove(&mut self, index: usize) -> (Activity, ActivityOrigin) {
+        (self.workflow.activities.remove(index), self.origins.remove(index))
     }
 }
 
@@ -75,9 +75,9 @@ pub enum DesignerAction {
 }
 
 impl DesignerAction {
-    fn adding(what: &str, place: Option<usize>) -> Option<Self> {
-        let built_in = activity::blank(what).map(|blank| Self::Add(activity::key(&blank), place));
-        built_in.or_else(|| what.parse().ok().map(|digest| Self::Copy(digest, place)))
+    fn parse_add(key: &str, index: Option<usize>) -> Option<Self> {
+        let built_in = activity::from_key(key).map(|blank| Self::Add(activity::key(&blank), index));
+        built_in.or_else(|| key.parse().ok().map(|digest| Self::Copy(digest, index)))
     }
 
     /// Reads a button's value, such as `add.reset`, `add.reset.0` or `move.2.1`.
@@ -85,15 +85,15 @@ impl DesignerAction {
         let mut parts = value.split('.');
         let verb = parts.next()?;
         let rest: Vec<&str> = parts.collect();
-        let place = |index: usize| rest.get(index).and_then(|part| part.parse().ok());
+        let index_at = |index: usize| rest.get(index).and_then(|part| part.parse().ok());
         Some(match (verb, rest.as_slice()) {
             ("" | "show", []) => Self::Show,
-            ("add", [what]) => Self::adding(what, None)?,
-            ("add", [what, _]) => Self::adding(what, Some(place(1)?))?,
-            ("move", [_, _]) => Self::Move { from: place(0)?, to: place(1)? },
-            ("remove", [_]) => Self::Remove(place(0)?),
+            ("add", [key]) => Self::parse_add(key, None)?,
+            ("add", [key, _]) => Self::parse_add(key, Some(index_at(1)?))?,
+            ("move", [_, _]) => Self::Move { from: index_at(0)?, to: index_at(1)? },
+            ("remove", [_]) => Self::Remove(index_at(0)?),
             ("save", []) => Self::Save,
-            ("preview", [_]) => Self::Preview(place(0)?),
+            ("preview", [_]) => Self::Preview(index_at(0)?),
             ("try", []) => Self::DryRun,
             _ => return None,
         })
@@ -103,90 +103,94 @@ impl DesignerAction {
 /// The effect of a button press on the list of activities.
 pub struct ButtonEffect {
     /// The new index of the affected activity.
-    pub at: Option<usize>,
+    pub index: Option<usize>,
     /// The message for the administrator.
-    pub told: String,
+    pub message: String,
 }
 
 /// Applies a button press to the list of activities. Returns `None` if the list does not change.
-pub fn carry_out(draft: &mut WorkflowDraft, press: DesignerAction) -> Option<ButtonEffect> {
-    let last = draft.workflow.activities.len();
-    match press {
-        DesignerAction::Add(key, place) => Some(draft.add(activity::blank(key)?, place)),
-        DesignerAction::Move { from, to } if from < last && to < last && from != to => {
-            let (moved, origin) = draft.take(from);
-            let told = format!("Moved “{}” to position {} of {last}.", activity::label(&moved), to + 1);
-            draft.put(to, moved, origin);
-            Some(ButtonEffect { at: Some(to), told })
+pub fn apply_action(draft: &mut WorkflowDraft, action: DesignerAction) -> Option<ButtonEffect> {
+    let count = draft.workflow.activities.len();
+    match action {
+        DesignerAction::Add(key, index) => Some(draft.add(activity::from_key(key)?, index)),
+        DesignerAction::Move { from, to } if from < count && to < count && from != to => {
+            let (moved, origin) = draft.remove(from);
+            let message = format!("Moved “{}” to position {} of {count}.", activity::label(&moved), to + 1);
+            draft.insert(to, moved, origin);
+            Some(ButtonEffect { index: Some(to), message })
         }
-        DesignerAction::Remove(place) if place < last => {
-            let (removed, _) = draft.take(place);
-            Some(ButtonEffect { at: None, told: format!("Removed “{}”.", activity::label(&removed)) })
+        DesignerAction::Remove(index) if index < count => {
+            let (removed, _) = draft.remove(index);
+            Some(ButtonEffect {
+                index: None, message: format!("Removed “{}”.", activity::label(&removed))
+            })
         }
         _ => None,
     }
 }
 
 /// The name prefix of an activity's inputs.
-pub(super) fn prefix(place: usize) -> String {
-    format!("a.{place}")
+pub(super) fn input_prefix(index: usize) -> String {
+    format!("a.{index}")
 }
 
 /// The inputs for the workflow as a whole.
-pub(super) fn about(workflow: &Workflow, languages: &TranslationLanguages) -> Vec<EditInput> {
+pub(super) fn general_inputs(workflow: &Workflow, languages: &TranslationLanguages) -> Vec<EditInput> {
     let mut inputs = vec![EditInput::line(
         "name",
         "Name",
         "The name that users see. 1 to 100 characters.",
         &workflow.name,
     )];
-    inputs.extend(languages.lines("names", "Name", &workflow.names));
-    let about = "Tells users what the workflow does.";
-    inputs.push(EditInput::line("description", "Description", about, &workflow.description));
-    inputs.extend(languages.lines("descriptions", "Description", &workflow.descriptions));
-    let offered = "Otherwise no user can start it.";
-    inputs.push(EditInput::check("enabled", "Offered to users", offered, workflow.enabled));
-    inputs.push(EditInput::check(
+    inputs.extend(languages.line_inputs("names", "Name", &workflow.names));
+    let description_hint = "Tells users what the workflow does.";
+    inputs.push(EditInput::line("description", "Description", description_hint, &workflow.description));
+    inputs.extend(languages.line_inputs("descriptions", "Description", &workflow.descriptions));
+    let enabled_hint = "Otherwise no user can start it.";
+    inputs.push(EditInput::checkbox("enabled", "Offered to users", enabled_hint, workflow.enabled));
+    inputs.push(EditInput::checkbox(
         "hidden",
         "Hide it on the start page",
         "Users who have its URL can still start it.",
         workflow.hidden,
     ));
-    let told = RECIPIENT_OPTIONS.iter().find(|(_, notices, _)| *notices == workflow.notices);
+    let selected = RECIPIENT_OPTIONS.iter().find(|(_, notices, _)| *notices == workflow.notices);
     let options = RECIPIENT_OPTIONS.map(|(key, _, label)| (key, label));
     inputs.push(EditInput::choice(
         "notices",
         "Email when it ends",
         "Replaces the setting of the policy.",
-        told.map_or("", |(key, ..)| key),
+        selected.map_or("", |(key, ..)| key),
         &options,
     ));
     inputs
 }
 
-const fn to(user: bool, administrators: bool) -> Option<NoticeRecipients> {
+const fn recipients(user: bool, administrators: bool) -> Option<NoticeRecipients> {
     Some(NoticeRecipients { user, administrators })
 }
 
 /// The options for who gets a mail when a workflow ends.
 const RECIPIENT_OPTIONS: [(&str, Option<NoticeRecipients>, &str); 5] = [
     ("", None, "As set in the policy"),
-    ("user", to(true, false), "The user"),
-    ("administrators", to(false, true), "The administrators"),
-    ("both", to(true, true), "The user and the administrators"),
-    ("nobody", to(false, false), "Nobody"),
+    ("user", recipients(true, false), "The user"),
+    ("administrators", recipients(false, true), "The administrators"),
+    ("both", recipients(true, true), "The user and the administrators"),
+    ("nobody", recipients(false, false), "Nobody"),
 ];
 
 /// Reads the workflow from the form. It keeps the id and kind of `base`.
 pub(super) fn read(fields: &mut FormReader, base: &Workflow) -> WorkflowDraft {
     let mut activities = Vec::new();
     let mut origins = Vec::new();
-    while let Some(blank) = activity::blank(fields.raw(&format!("{}.kind", prefix(activities.len())))) {
-        let at = prefix(activities.len());
-        let mut activity = activity_inputs::read(fields, &at, blank);
-        hooks::read(fields, &at, &mut activity);
+    while let Some(blank) =
+        activity::from_key(fields.raw(&format!("{}.kind", input_prefix(activities.len()))))
+    {
+        let prefix = input_prefix(activities.len());
+        let mut activity = activity_inputs::read(fields, &prefix, blank);
+        hooks::read(fields, &prefix, &mut activity);
         activities.push(activity);
-        origins.push(ActivityOrigin::read(fields, &at));
+        origins.push(ActivityOrigin::read(fields, &prefix));
     }
     let workflow = Workflow {
         id: base.id,
@@ -204,29 +208,30 @@ pub(super) fn read(fields: &mut FormReader, base: &Workflow) -> WorkflowDraft {
 }
 
 fn read_notices(fields: &mut FormReader) -> Option<NoticeRecipients> {
-    let sent = fields.raw("notices").to_owned();
-    RECIPIENT_OPTIONS.iter().find(|(key, ..)| *key == sent).and_then(|(_, notices, _)| *notices)
+    let value = fields.raw("notices").to_owned();
+    RECIPIENT_OPTIONS.iter().find(|(key, ..)| *key == value).and_then(|(_, notices, _)| *notices)
 }
 
 /// The problems of the list of activities, each mapped to its activity or to one of that activity's inputs.
-pub(super) fn problems(workflow: &Workflow) -> Vec<ConfigProblem> {
-    let of = |place: &usize, input: &str| format!("{}{input}", prefix(place.saturating_sub(1)));
+pub(super) fn validate(workflow: &Workflow) -> Vec<ConfigProblem> {
+    let field_name =
+        |number: &usize, input: &str| format!("{}{input}", input_prefix(number.saturating_sub(1)));
     let field = |problem: &WorkflowConfigError| match problem {
         WorkflowConfigError::Empty | WorkflowConfigError::NoAction => String::new(),
-        WorkflowConfigError::ActsUnauthenticated(place)
-        | WorkflowConfigError::NeedsPassword(place)
-        | WorkflowConfigError::RestartsNothing(place) => of(place, ""),
-        WorkflowConfigError::Unattainable(place) => of(place, ".needs.methods"),
-        WorkflowConfigError::NothingToRegister(place) => of(place, ".least"),
-        WorkflowConfigError::AgreementLength(place) => of(place, ".text"),
-        WorkflowConfigError::CaptchaBounds(place) => of(place, ".difficulty"),
-        WorkflowConfigError::NoChoice(place) => of(place, ".place.questions"),
-        WorkflowConfigError::MailCodeBounds(place) => of(place, ".digits"),
-        WorkflowConfigError::NothingToTurnOff(place) => of(place, ".offered.password"),
-        WorkflowConfigError::AsksNothing(place) => of(place, ".ask"),
-        WorkflowConfigError::InvalidHooks(place) => of(place, ".around.script"),
-        WorkflowConfigError::Custom(place, problem) => {
-            of(place, &custom_activity::input_at(&problem.field()))
+        WorkflowConfigError::ActsUnauthenticated(number)
+        | WorkflowConfigError::NeedsPassword(number)
+        | WorkflowConfigError::RestartsNothing(number) => field_name(number, ""),
+        WorkflowConfigError::Unattainable(number) => field_name(number, ".needs.methods"),
+        WorkflowConfigError::NothingToRegister(number) => field_name(number, ".least"),
+        WorkflowConfigError::AgreementLength(number) => field_name(number, ".text"),
+        WorkflowConfigError::CaptchaBounds(number) => field_name(number, ".difficulty"),
+        WorkflowConfigError::NoChoice(number) => field_name(number, ".place.questions"),
+        WorkflowConfigError::MailCodeBounds(number) => field_name(number, ".digits"),
+        WorkflowConfigError::NothingToTurnOff(number) => field_name(number, ".offered.password"),
+        WorkflowConfigError::AsksNothing(number) => field_name(number, ".ask"),
+        WorkflowConfigError::InvalidHooks(number) => field_name(number, ".around.script"),
+        WorkflowConfigError::Custom(number, problem) => {
+            field_name(number, &custom_activity::input_name(&problem.field_path()))
         }
     };
     let problems = workflow.problems();
@@ -236,21 +241,21 @@ pub(super) fn problems(workflow: &Workflow) -> Vec<ConfigProblem> {
         .collect()
 }
 
-/// Maps the configuration's problems with this workflow to the form's inputs. Skips those that [`problems`] reports.
-pub(super) fn located(found: Vec<ConfigProblem>, place: usize) -> Vec<ConfigProblem> {
-    let own = format!(".workflows[{place}].");
+/// Maps the configuration's problems with this workflow to the form's inputs. Skips those that [`validate`] reports.
+pub(super) fn locate_problems(found: Vec<ConfigProblem>, index: usize) -> Vec<ConfigProblem> {
+    let workflow_path = format!(".workflows[{index}].");
     let input = |problem: ConfigProblem| {
-        let Some((_, path)) = problem.field.split_once(&own) else { return Some(problem) };
+        let Some((_, path)) = problem.field.split_once(&workflow_path) else { return Some(problem) };
         if path == "activities" {
             return None;
         }
-        let of_activity = path.strip_prefix("activities[").and_then(|rest| rest.split_once("]."));
-        let field = match of_activity {
+        let activity_path = path.strip_prefix("activities[").and_then(|rest| rest.split_once("]."));
+        let field = match activity_path {
             None if path.starts_with("activities[") => {
                 path.replace("activities[", "a.").trim_end_matches(']').to_owned()
             }
-            Some((place, "from")) => format!("a.{place}.from.mandatory"),
-            Some((place, input)) => format!("a.{place}.{}", custom_activity::input_at(input)),
+            Some((index, "from")) => format!("a.{index}.from.mandatory"),
+            Some((index, input)) => format!("a.{index}.{}", custom_activity::input_name(input)),
             None => path.to_owned(),
         };
         Some(ConfigProblem { field, ..problem })
@@ -264,29 +269,29 @@ pub(super) const ONLY_HERE: &str = "here";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ActivityOrigin {
     /// The digest of a custom activity. `None` for a built-in activity or a custom one that is still empty.
-    pub(super) was: Option<Uuid>,
+    pub(super) digest: Option<Uuid>,
     /// Whether an edit is for this workflow alone.
     pub(super) only_here: bool,
 }
 
 impl ActivityOrigin {
     /// The origin of an activity that has not been edited yet.
-    pub(super) fn of(activity: &Activity) -> Self {
-        let was = match activity {
+    pub(super) fn from_stored(activity: &Activity) -> Self {
+        let digest = match activity {
             Activity::Custom(custom) if **custom != CustomActivity::default() => Some(custom.digest()),
             _ => None,
         };
-        Self { was, only_here: false }
+        Self { digest, only_here: false }
     }
 
     /// The origin of an unsaved activity. It may be a copy, and adapting a copy must not change the original.
-    pub fn unsaved(activity: &Activity) -> Self {
-        Self { only_here: true, ..Self::of(activity) }
+    pub fn from_unsaved(activity: &Activity) -> Self {
+        Self { only_here: true, ..Self::from_stored(activity) }
     }
 
     /// Reads the origin from the form.
-    pub(super) fn read(fields: &FormReader, at: &str) -> Self {
-        let was = fields.raw(&format!("{at}.was")).parse().ok();
-        Self { was, only_here: fields.raw(&format!("{at}.for")) == ONLY_HERE }
+    pub(super) fn read(fields: &FormReader, prefix: &str) -> Self {
+        let digest = fields.raw(&format!("{prefix}.was")).parse().ok();
+        Self { digest, only_here: fields.raw(&format!("{prefix}.for")) == ONLY_HERE }
     }
 }

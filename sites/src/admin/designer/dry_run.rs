@@ -23,7 +23,7 @@ use passquorum_domain::types::ids::KeyedHash;
 use passquorum_sites_engine::app::script_runs::ScriptRun;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{Texts, text};
-use passquorum_sites_engine::self_service::dry_run::{DryRunRequest, DryRunStep, rehearse};
+use passquorum_sites_engine::self_service::dry_run::{DryRunRequest, DryRunStep, simulate_run};
 use passquorum_sites_engine::users::UserMatch;
 use passquorum_sites_engine::visitor::step_form::{InputKind, StepField, StepForm};
 use passquorum_sites_engine::{activity, users};
@@ -40,15 +40,15 @@ const LANGUAGE_FIELD: &str = "tester-language";
 /// The inputs for the test user and the language.
 pub(super) fn inputs(languages: &TranslationLanguages) -> Vec<EditInput> {
     let name = EditInput::line(TEST_USER_FIELD, "Test user", "Such as jdoe or CORP\\jdoe.", "")
-        .looking_up(LookupKind::User);
+        .with_lookup(LookupKind::User);
     let none = (String::new(), "Original texts".to_owned());
-    let all: Vec<_> = std::iter::once(none).chain(languages.to_choose()).collect();
+    let all: Vec<_> = std::iter::once(none).chain(languages.options()).collect();
     let language = EditInput::choice(LANGUAGE_FIELD, "Language of the pages", "", "", &all);
     std::iter::once(name).chain(Some(language).filter(|_| all.len() > 1)).collect()
 }
 
 /// The texts in the language that was chosen.
-pub(super) fn spoken(context: &AdminContext, fields: &FormReader) -> Option<Texts> {
+pub(super) fn selected_texts(context: &AdminContext, fields: &FormReader) -> Option<Texts> {
     context.app.locales().nearest(&fields.text(LANGUAGE_FIELD).parse().ok()?)
 }
 
@@ -56,11 +56,11 @@ pub(super) fn spoken(context: &AdminContext, fields: &FormReader) -> Option<Text
 #[template(path = "admin/rehearsal.html")]
 struct WorkflowDryRunPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     path: String,
-    carried: Vec<(String, String)>,
-    typed: String,
-    found: DryRunLookup,
+    hidden_fields: Vec<(String, String)>,
+    login_name: String,
+    lookup: DryRunLookup,
 }
 
 /// The result of looking up the name.
@@ -76,67 +76,69 @@ struct DryRunUserView {
     dn: String,
     domain: String,
     /// The findings before the first step, each with whether it blocks the user.
-    facts: Vec<(String, bool)>,
+    findings: Vec<(String, bool)>,
     steps: Vec<DryRunStepRow>,
-    mails: Vec<String>,
+    emails: Vec<String>,
 }
 
 /// The description of one step.
 struct DryRunStepRow {
     label: &'static str,
     reached: bool,
-    left_out: bool,
-    shows: Vec<String>,
+    skipped: bool,
+    page_summary: Vec<String>,
     /// What its script prints, and where.
-    prints: Vec<String>,
-    would: Option<String>,
-    obstacle: Option<String>,
+    script_output: Vec<String>,
+    effect: Option<String>,
+    blocker: Option<String>,
 }
 
 /// Shows the dry run of a draft. `config` already contains the draft.
-pub(super) async fn page(
+pub(super) async fn render_page(
     context: &AdminContext,
-    subject: &DesignerContext,
+    designer: &DesignerContext,
     draft: &Workflow,
     fields: &FormReader,
     config: RealmConfig,
     name: LoginName,
 ) -> Result<Response, PageError> {
-    let typed = fields.text(TEST_USER_FIELD);
-    let found = found(context, subject, draft, Arc::new(config), spoken(context, fields), &name).await?;
+    let login_name = fields.text(TEST_USER_FIELD);
+    let lookup =
+        run_for_user(context, designer, draft, Arc::new(config), selected_texts(context, fields), &name)
+            .await?;
     let page = WorkflowDryRunPage {
-        page: context.page(format!("Dry run of {}", draft.name))?,
-        part: PAGE_PATH,
-        path: subject.path(),
-        carried: super::carried(fields),
-        typed,
-        found,
+        page: context.page_layout(format!("Dry run of {}", draft.name))?,
+        menu_path: PAGE_PATH,
+        path: designer.path(),
+        hidden_fields: super::hidden_fields(fields),
+        login_name,
+        lookup,
     };
     render(&page)
 }
 
-async fn found(
+async fn run_for_user(
     context: &AdminContext,
-    subject: &DesignerContext,
+    designer: &DesignerContext,
     draft: &Workflow,
     config: Arc<RealmConfig>,
     texts: Option<Texts>,
     name: &LoginName,
 ) -> Result<DryRunLookup, AppError> {
     let ports = &context.app.ports;
-    let person = users::find(ports, &config, name).await?;
-    let hash = match &person {
-        UserMatch::One(ways) => Some(users::subject(ports, ways.user())?),
+    let lookup = users::find(ports, &config, name).await?;
+    let hash = match &lookup {
+        UserMatch::One(matches) => Some(users::subject(ports, matches.user())?),
         UserMatch::NotFound | UserMatch::Ambiguous => None,
     };
     // Write the audit record before reading anything that only the user and their administrator may know.
     let note =
-        format!("{} of {} on {name}, by {}", draft.name, subject.policy.name, context.staff.display_name);
-    let event = AuditEvent::WorkflowRehearsed(subject.policy.id);
-    ports.record(context.staff.actor(), event, hash, &note).await?;
-    let (ways, hash) = match (person, hash) {
-        (UserMatch::One(ways), Some(hash)) => (ways, hash),
-        _ if !context.rights.are_full() => return Ok(DryRunLookup::Unresolved(OUT_OF_SCOPE_MESSAGE)),
+        format!("{} of {} on {name}, by {}", draft.name, designer.policy.name, context.staff.display_name);
+    let event = AuditEvent::WorkflowRehearsed(designer.policy.id);
+    ports.record_audit(context.staff.actor(), event, hash, &note).await?;
+    let (matches, hash) = match (lookup, hash) {
+        (UserMatch::One(matches), Some(hash)) => (matches, hash),
+        _ if !context.rights.is_full() => return Ok(DryRunLookup::Unresolved(OUT_OF_SCOPE_MESSAGE)),
         (UserMatch::Ambiguous, _) => {
             return Ok(DryRunLookup::Unresolved(
                 "More than one user has this name. A visitor would see the next steps, but could never pass them.",
@@ -148,107 +150,109 @@ async fn found(
             ));
         }
     };
-    let served = users::serving(&config, &ways).await?;
+    let served = users::find_serving_policy(&config, &matches).await?;
     // An administrator without the full role sees only the users whom this policy serves.
-    if !context.rights.are_full() && served.is_none_or(|(policy, _)| policy.id != subject.policy.id) {
+    if !context.rights.is_full() && served.is_none_or(|(policy, _)| policy.id != designer.policy.id) {
         return Ok(DryRunLookup::Unresolved(OUT_OF_SCOPE_MESSAGE));
     }
-    let (serving, way) = served.map_or((None, &ways.first), |(policy, way)| (Some(policy), way));
-    let record = &way.record;
+    let (serving, matched) =
+        served.map_or((None, &matches.first), |(policy, matched)| (Some(policy), matched));
+    let record = &matched.record;
     let connection = config.connection(record.user.connection).ok_or(Rejection::NotFound)?;
-    let facts = facts(context, subject, draft, serving, record, hash).await?;
-    let begins = facts.iter().all(|(_, stops)| !stops);
+    let findings = check_preconditions(context, designer, draft, serving, record, hash).await?;
+    let can_start = findings.iter().all(|(_, blocks)| !blocks);
     let language = texts.as_ref().map(|texts| texts.language().clone());
     let texts = texts.unwrap_or_else(Texts::english);
-    let steps = match serving.filter(|serving| serving.id == subject.policy.id) {
+    let steps = match serving.filter(|serving| serving.id == designer.policy.id) {
         None => Vec::new(),
         Some(serving) => {
-            let trial = DryRunRequest {
+            let request = DryRunRequest {
                 config: Arc::clone(&config),
                 policy: serving.id,
                 workflow: draft,
                 user: &record.user,
                 subject: hash,
-                typed: name.to_string(),
+                login_name: name.to_string(),
                 language,
-                visitor: context.visit.visitor(),
-                begins,
+                visitor: context.request.visitor(),
+                can_start,
             };
-            rehearse(&context.app, trial, &texts).await?
+            simulate_run(&context.app, request, &texts).await?
         }
     };
     Ok(DryRunLookup::Resolved(Box::new(DryRunUserView {
         dn: record.dn.to_string(),
         domain: connection.alias.clone(),
-        facts,
-        mails: mails(&config, &subject.policy, draft.notices, record, &steps),
-        steps: steps.into_iter().map(|tried| step(tried, record)).collect(),
+        findings,
+        emails: describe_emails(&config, &designer.policy, draft.notices, record, &steps),
+        steps: steps.into_iter().map(|step| step_row(step, record)).collect(),
     })))
 }
 
 /// What is known before the first step.
-async fn facts(
+async fn check_preconditions(
     context: &AdminContext,
-    subject: &DesignerContext,
+    designer: &DesignerContext,
     draft: &Workflow,
     serving: Option<&ManagementPolicy>,
     record: &UserRecord,
     hash: KeyedHash,
 ) -> Result<Vec<(String, bool)>, AppError> {
     let ports = &context.app.ports;
-    let mut facts = vec![match serving {
+    let mut findings = vec![match serving {
         None => (
             "No policy serves this user. The user would see the next steps, but could never pass them."
                 .to_owned(),
             true,
         ),
-        Some(policy) if policy.id != subject.policy.id => {
+        Some(policy) if policy.id != designer.policy.id => {
             (format!("Policy {} serves this user, not the policy of this workflow.", policy.name), true)
         }
         Some(policy) => (format!("Policy {} serves this user.", policy.name), false),
     }];
     if !draft.enabled {
-        facts.push(("The workflow is currently not offered to users.".to_owned(), false));
+        findings.push(("The workflow is currently not offered to users.".to_owned(), false));
     }
     let now = ports.now();
-    if let Some(until) = ports.current().await?.any_lock(hash, now) {
-        facts.push((format!("Self-service is locked for this user until {}.", text::utc(until)), true));
+    if let Some(until) = ports.current_state().await?.latest_lock_end(hash, now) {
+        findings
+            .push((format!("Self-service is locked for this user until {}.", text::format_utc(until)), true));
     }
     let status = &record.status;
-    for (holds, words) in [
+    for (applies, message) in [
         (status.locked, "The domain has locked the account."),
         (status.disabled, "The account is disabled."),
         (status.expired, "The account has expired."),
         (status.must_change_password, "The password must be changed at the next logon, or has expired."),
     ] {
-        if holds {
-            facts.push((words.to_owned(), false));
+        if applies {
+            findings.push((message.to_owned(), false));
         }
     }
-    Ok(facts)
+    Ok(findings)
 }
 
-fn step(tried: DryRunStep, record: &UserRecord) -> DryRunStepRow {
+fn step_row(step: DryRunStep, record: &UserRecord) -> DryRunStepRow {
     DryRunStepRow {
-        label: activity::label(&tried.activity),
-        reached: tried.reached,
-        left_out: tried.left_out,
-        shows: tried.view.and_then(Result::ok).map(shown).unwrap_or_default(),
-        prints: tried.script.iter().flat_map(prints).collect(),
-        would: activity::effect(&tried.activity, record).filter(|_| !tried.left_out),
-        obstacle: tried.obstacle,
+        label: activity::label(&step.activity),
+        reached: step.reached,
+        skipped: step.skipped,
+        page_summary: step.view.and_then(Result::ok).map(summarize_form).unwrap_or_default(),
+        script_output: step.script_runs.iter().flat_map(output_lines).collect(),
+        effect: activity::describe_effect(&step.activity, record).filter(|_| !step.skipped),
+        blocker: step.blocker,
     }
 }
 
-fn prints(run: &ScriptRun) -> impl Iterator<Item = String> {
-    run.printed.lines().map(move |line| format!("{}, {line}", run.place.phase.name()))
+fn output_lines(run: &ScriptRun) -> impl Iterator<Item = String> {
+    run.printed.lines().map(move |line| format!("{}, {line}", run.location.phase.name()))
 }
 
 /// Summarises what a step shows. Never includes an answer.
-fn shown(form: StepForm) -> Vec<String> {
-    let text = form.text.into_iter().flat_map(|paragraph| paragraph.lines());
+fn summarize_form(form: StepForm) -> Vec<String> {
+    let text = form.text.into_iter().flat_map(|paragraph| paragraph.into_lines());
     let fields = form.groups.into_iter().flat_map(|group| group.fields);
-    let field = |field: StepField| match field.takes {
+    let field = |field: StepField| match field.input {
         InputKind::Choice { options, .. } => {
             let options: Vec<_> = options.into_iter().map(|option| option.label).collect();
             Some(format!("Field: {} ({})", field.label, options.join(", ")))
@@ -267,41 +271,41 @@ fn shown(form: StepForm) -> Vec<String> {
 }
 
 /// Describes who would get a mail about the result.
-fn mails(
+fn describe_emails(
     config: &RealmConfig,
     policy: &ManagementPolicy,
-    own: Option<NoticeRecipients>,
+    workflow_notices: Option<NoticeRecipients>,
     record: &UserRecord,
     steps: &[DryRunStep],
 ) -> Vec<String> {
-    let notices = own.unwrap_or(policy.notices);
-    let is_done = |activity: &Activity| activity.acts() || activity.command().is_some();
-    if !steps.iter().any(|tried| tried.reached && !tried.left_out && is_done(&tried.activity)) {
+    let notices = workflow_notices.unwrap_or(policy.notices);
+    let has_effect = |activity: &Activity| activity.makes_change() || activity.command().is_some();
+    if !steps.iter().any(|step| step.reached && !step.skipped && has_effect(&step.activity)) {
         return vec!["None, because the workflow would do nothing.".to_owned()];
     }
-    let Some(settings) = &config.general.mail else {
+    let Some(settings) = &config.general.email else {
         return vec!["None, because there is no mail server.".to_owned()];
     };
-    let mut mails = Vec::new();
+    let mut emails = Vec::new();
     if notices.user {
         if !policy.optional_notifications().is_empty() {
-            mails.push("Except for notifications that the user has turned off.".to_owned());
+            emails.push("Except for notifications that the user has turned off.".to_owned());
         }
-        mails.push(match &record.mail {
+        emails.push(match &record.email {
             Some(address) => format!("To the user at {address}."),
             None => "None to the user, because the directory has no address.".to_owned(),
         });
     }
     if notices.administrators {
-        mails.extend(
+        emails.extend(
             settings
                 .administrators
                 .iter()
                 .map(|address| format!("To the administrators at {}.", address.as_str())),
         );
     }
-    if mails.is_empty() {
-        mails.push("None, because the settings name no recipient.".to_owned());
+    if emails.is_empty() {
+        emails.push("None, because the settings name no recipient.".to_owned());
     }
-    mails
+    emails
 }

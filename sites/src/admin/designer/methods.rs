@@ -19,18 +19,18 @@ const QUESTIONS_OPTION: &str = "questions";
 const PASSWORD_OPTION: &str = "password";
 const EMAIL_CODE_OPTION: &str = "mail-code";
 
-pub(super) fn factor_input(at: &str, factor: &Factor, config: &RealmConfig) -> EditInput {
-    let options = checkboxes::factors(&config.general.factors, [factor]);
+pub(super) fn factor_input(prefix: &str, factor: &Factor, config: &RealmConfig) -> EditInput {
+    let options = checkboxes::factor_options(&config.general.factors, [factor]);
     let hint = "You can set up more on the Factors page.";
-    EditInput::choice(format!("{at}.factor"), "Factor", hint, &factor.to_string(), &options)
+    EditInput::choice(format!("{prefix}.factor"), "Factor", hint, &factor.to_string(), &options)
 }
 
-fn mail_code_settings() -> &'static [Setting] {
+fn email_code_settings() -> &'static [Setting] {
     activity::settings(&Activity::AuthenticateWithMailCode(EmailCodeAuthentication::default()))
 }
 
 /// The end of the name of the input with a method's place.
-fn key(method: &AuthenticationMethod) -> String {
+fn method_key(method: &AuthenticationMethod) -> String {
     match method {
         AuthenticationMethod::Questions(_) => QUESTIONS_OPTION.to_owned(),
         AuthenticationMethod::Password(_) => PASSWORD_OPTION.to_owned(),
@@ -40,74 +40,82 @@ fn key(method: &AuthenticationMethod) -> String {
 }
 
 /// For each possible method a choice of its place.
-fn order_inputs(at: &str, offered: &[AuthenticationMethod], config: &RealmConfig) -> Vec<EditInput> {
+fn order_inputs(prefix: &str, offered: &[AuthenticationMethod], config: &RealmConfig) -> Vec<EditInput> {
     let basic = [
         (QUESTIONS_OPTION, "Security questions"),
         (PASSWORD_OPTION, "The domain password"),
         (EMAIL_CODE_OPTION, "A code by email"),
     ];
     let mut methods = basic.map(|(key, label)| (key.to_owned(), label.to_owned())).to_vec();
-    let factors =
-        checkboxes::factors(&config.general.factors, offered.iter().filter_map(AuthenticationMethod::factor));
+    let factors = checkboxes::factor_options(
+        &config.general.factors,
+        offered.iter().filter_map(AuthenticationMethod::factor),
+    );
     methods.extend(factors.into_iter().map(|(factor, label)| (factor.to_string(), label)));
     let numbers = (1..=methods.len().min(AuthenticationMethods::MAX_METHODS))
         .map(|n| (n.to_string(), format!("Place {n}")));
-    let places: Vec<_> = std::iter::once((String::new(), "Not offered".to_owned())).chain(numbers).collect();
+    let positions: Vec<_> =
+        std::iter::once((String::new(), "Not offered".to_owned())).chain(numbers).collect();
     let input = |(name, label): &(String, String)| {
-        let place = (1_usize..).zip(offered).find(|(_, method)| key(method) == *name);
-        let place = place.map(|(number, _)| number.to_string()).unwrap_or_default();
+        let position = (1_usize..).zip(offered).find(|(_, method)| method_key(method) == *name);
+        let position = position.map(|(number, _)| number.to_string()).unwrap_or_default();
         let hint = if name == QUESTIONS_OPTION {
             "Offer at least two. The first is selected when the page opens."
         } else {
             ""
         };
-        EditInput::choice(format!("{at}.place.{name}"), label, hint, &place, &places)
+        EditInput::choice(format!("{prefix}.place.{name}"), label, hint, &position, &positions)
     };
     methods.iter().map(input).collect()
 }
 
 pub(super) fn inputs(
-    at: &str,
+    prefix: &str,
     settings: &AuthenticationMethods,
     qa: &QaPolicy,
     config: &RealmConfig,
 ) -> Vec<EditInput> {
-    let mut inputs = order_inputs(at, &settings.offered, config);
-    inputs.extend(setting_inputs::inputs(&format!("{at}.needs"), REQUIREMENT_SETTINGS, &settings.needs));
-    inputs.extend(privileged_inputs(at, settings.privileged.as_ref(), config));
-    inputs.extend(setting_inputs::inputs(at, &[QUESTIONS_FADE], settings));
-    let usual = QuestionAuthentication::asking(QuestionSelection::All);
-    inputs.extend(question_inputs(at, settings.asked_questions().unwrap_or(&usual), qa));
+    let mut inputs = order_inputs(prefix, &settings.offered, config);
+    inputs.extend(setting_inputs::inputs(&format!("{prefix}.needs"), REQUIREMENT_SETTINGS, &settings.needs));
+    inputs.extend(privileged_inputs(prefix, settings.privileged.as_ref(), config));
+    inputs.extend(setting_inputs::inputs(prefix, &[QUESTIONS_FADE], settings));
+    let default = QuestionAuthentication::with_selection(QuestionSelection::All);
+    inputs.extend(question_inputs(prefix, settings.question_settings().unwrap_or(&default), qa));
     let code = settings.offered.iter().find_map(|method| match method {
         AuthenticationMethod::MailCode(code) => Some(*code),
         _ => None,
     });
-    inputs.extend(setting_inputs::inputs(at, mail_code_settings(), &code.unwrap_or_default()));
+    inputs.extend(setting_inputs::inputs(prefix, email_code_settings(), &code.unwrap_or_default()));
     inputs
 }
 
-fn read_method(fields: &mut FormReader, at: &str, key: &str) -> Option<AuthenticationMethod> {
+fn read_method(fields: &mut FormReader, prefix: &str, key: &str) -> Option<AuthenticationMethod> {
     Some(match key {
-        QUESTIONS_OPTION => AuthenticationMethod::Questions(read_questions(fields, at)),
+        QUESTIONS_OPTION => AuthenticationMethod::Questions(read_questions(fields, prefix)),
         PASSWORD_OPTION => AuthenticationMethod::Password(PasswordAuthentication {}),
         EMAIL_CODE_OPTION => {
-            let usual = EmailCodeAuthentication::default();
-            AuthenticationMethod::MailCode(setting_inputs::read(fields, at, mail_code_settings(), &usual))
+            let default = EmailCodeAuthentication::default();
+            AuthenticationMethod::MailCode(setting_inputs::read(
+                fields,
+                prefix,
+                email_code_settings(),
+                &default,
+            ))
         }
         factor => AuthenticationMethod::Factor(factor.parse().ok()?),
     })
 }
 
-pub(super) fn read(fields: &mut FormReader, at: &str) -> AuthenticationMethods {
-    let places = fields.beginning(&format!("{at}.place.")).into_iter();
-    let mut places: Vec<(usize, String)> =
-        places.filter_map(|(key, place)| Some((place.trim().parse().ok()?, key))).collect();
-    places.sort_by_key(|(place, _)| *place);
+pub(super) fn read(fields: &mut FormReader, prefix: &str) -> AuthenticationMethods {
+    let positions = fields.fields_with_prefix(&format!("{prefix}.place.")).into_iter();
+    let mut positions: Vec<(usize, String)> =
+        positions.filter_map(|(key, position)| Some((position.trim().parse().ok()?, key))).collect();
+    positions.sort_by_key(|(position, _)| *position);
     AuthenticationMethods {
-        offered: places.iter().filter_map(|(_, key)| read_method(fields, at, key)).collect(),
-        needs: read_requirement(fields, &format!("{at}.needs")),
-        privileged: read_privileged(fields, at),
-        questions_fade: fields.is_checked(&format!("{at}.{}", QUESTIONS_FADE.field)),
+        offered: positions.iter().filter_map(|(_, key)| read_method(fields, prefix, key)).collect(),
+        needs: read_requirement(fields, &format!("{prefix}.needs")),
+        privileged: read_privileged(fields, prefix),
+        questions_fade: fields.is_checked(&format!("{prefix}.{}", QUESTIONS_FADE.field)),
         questions_suffice: false,
     }
 }

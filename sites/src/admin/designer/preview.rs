@@ -10,30 +10,30 @@ use axum::response::Response;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_sites_engine::visitor::csrf;
 
-pub(super) fn page(
+pub(super) fn render_page(
     context: &AdminContext,
-    subject: &DesignerContext,
+    designer: &DesignerContext,
     draft: &Workflow,
     fields: &FormReader,
     number: usize,
 ) -> Result<Response, PageError> {
-    let activities = subject.config.activities(&subject.policy, draft, context.app.ports.now());
+    let activities = designer.config.expand_activities(&designer.policy, draft, context.app.ports.now());
     let draft = &Workflow { activities, ..draft.clone() };
-    let of = preview::pages(draft);
-    let number = number.min(of.saturating_sub(1));
-    let press = |number: usize| format!("preview.{number}");
+    let total = preview::page_count(draft);
+    let number = number.min(total.saturating_sub(1));
+    let action = |number: usize| format!("preview.{number}");
     let bar = PreviewBar {
-        action: subject.path(),
-        csrf: csrf::token(&context.app.ports, context.visit.browser)?,
-        carried: super::carried(fields),
+        action: designer.path(),
+        csrf: csrf::token(&context.app.ports, context.request.browser)?,
+        hidden_fields: super::hidden_fields(fields),
         number: number.saturating_add(1),
-        of,
-        earlier: number.checked_sub(1).map(press),
-        later: number.checked_add(1).filter(|next| *next < of).map(press),
+        total,
+        previous: number.checked_sub(1).map(action),
+        next: number.checked_add(1).filter(|next| *next < total).map(action),
     };
-    let mut visit = context.visit.clone();
-    if let Some(texts) = dry_run::spoken(context, fields) {
-        visit.spoken.texts = texts;
+    let mut request = context.request.clone();
+    if let Some(texts) = dry_run::selected_texts(context, fields) {
+        request.locale.texts = texts;
     }
-    preview::page(&context.app, &visit, &subject.policy, draft, number, bar)
+    preview::render_page(&context.app, &request, &designer.policy, draft, number, bar)
 }

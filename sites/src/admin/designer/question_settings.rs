@@ -20,75 +20,86 @@ const QUESTION_KIND_OPTIONS: [(QuestionCategory, &str, &str); 3] = [
 const SELECTION_OPTIONS: [(&str, &str); 3] =
     [("all", "All registered questions"), ("random", "Random questions"), ("these", "Selected questions")];
 
-pub(super) fn question_inputs(at: &str, settings: &QuestionAuthentication, qa: &QaPolicy) -> Vec<EditInput> {
-    let (ask, count, these) = match &settings.ask {
+pub(super) fn question_inputs(
+    prefix: &str,
+    settings: &QuestionAuthentication,
+    qa: &QaPolicy,
+) -> Vec<EditInput> {
+    let (selection, count, selected_ids) = match &settings.selection {
         QuestionSelection::All => ("all", DEFAULT_QUESTION_COUNT, [].as_slice()),
         QuestionSelection::Random(count) => ("random", *count, [].as_slice()),
         QuestionSelection::These(list) => ("these", DEFAULT_QUESTION_COUNT, list.as_slice()),
     };
     let mut inputs = vec![
         EditInput::choice(
-            format!("{at}.ask"),
+            format!("{prefix}.ask"),
             "Which questions are asked",
             "Every user must answer the selected questions. A user who has not registered one of them cannot continue.",
-            ask,
+            selection,
             &SELECTION_OPTIONS,
         ),
         EditInput::number(
-            format!("{at}.count"),
+            format!("{prefix}.count"),
             "Number of random questions",
             "Used for random questions.",
             count,
         ),
     ];
-    inputs.extend(QUESTION_KIND_OPTIONS.iter().map(|(sort, key, label)| {
+    inputs.extend(QUESTION_KIND_OPTIONS.iter().map(|(category, key, label)| {
         let hint = "Used for random questions. If you select none of the three, all kinds are used.";
-        EditInput::check(format!("{at}.from.{key}"), label, hint, settings.from.contains(sort))
+        EditInput::checkbox(format!("{prefix}.from.{key}"), label, hint, settings.from.contains(category))
     }));
     inputs.extend([
-        EditInput::check(
-            format!("{at}.refuse_few"),
+        EditInput::checkbox(
+            format!("{prefix}.refuse_few"),
             "Refuse users who have registered too few of these questions",
             "Otherwise they are asked all the questions that they have.",
             settings.too_few == TooFewQuestions::Refuse,
         ),
-        EditInput::check(
-            format!("{at}.name_wrong"),
+        EditInput::checkbox(
+            format!("{prefix}.name_wrong"),
             "Show which answers were wrong",
             "An attacker can then guess the answers one by one.",
             settings.name_wrong,
         ),
     ]);
     // The selected questions come first, in the order in which they are asked.
-    let chosen = these.iter().filter_map(|id| qa.listed(*id));
-    let others = qa.questions.iter().filter(|question| !these.contains(&question.id));
-    inputs.extend(chosen.chain(others).map(|question| {
+    let selected = selected_ids.iter().filter_map(|id| qa.question(*id));
+    let others = qa.questions.iter().filter(|question| !selected_ids.contains(&question.id));
+    inputs.extend(selected.chain(others).map(|question| {
         let label = format!("Ask: {}", question.text);
         let hint = "Used for selected questions.";
-        EditInput::check(format!("{at}.question.{}", question.id), &label, hint, these.contains(&question.id))
+        EditInput::checkbox(
+            format!("{prefix}.question.{}", question.id),
+            &label,
+            hint,
+            selected_ids.contains(&question.id),
+        )
     }));
     inputs
 }
 
-pub(super) fn read_questions(fields: &mut FormReader, at: &str) -> QuestionAuthentication {
-    let ask = match fields.raw(&format!("{at}.ask")) {
-        "random" => QuestionSelection::Random(fields.number(&format!("{at}.count"), DEFAULT_QUESTION_COUNT)),
+pub(super) fn read_questions(fields: &mut FormReader, prefix: &str) -> QuestionAuthentication {
+    let selection = match fields.raw(&format!("{prefix}.ask")) {
+        "random" => {
+            QuestionSelection::Random(fields.number(&format!("{prefix}.count"), DEFAULT_QUESTION_COUNT))
+        }
         "these" => {
-            let ticked = fields.ticked(&format!("{at}.question."));
-            QuestionSelection::These(ticked.iter().filter_map(|id| id.parse::<QuestionId>().ok()).collect())
+            let checked = fields.checked_with_prefix(&format!("{prefix}.question."));
+            QuestionSelection::These(checked.iter().filter_map(|id| id.parse::<QuestionId>().ok()).collect())
         }
         _ => QuestionSelection::All,
     };
-    let from =
-        QUESTION_KIND_OPTIONS.iter().filter(|(_, key, _)| fields.is_checked(&format!("{at}.from.{key}")));
+    let categories =
+        QUESTION_KIND_OPTIONS.iter().filter(|(_, key, _)| fields.is_checked(&format!("{prefix}.from.{key}")));
     QuestionAuthentication {
-        ask,
-        from: from.map(|(sort, ..)| *sort).collect(),
-        too_few: if fields.is_checked(&format!("{at}.refuse_few")) {
+        selection,
+        from: categories.map(|(category, ..)| *category).collect(),
+        too_few: if fields.is_checked(&format!("{prefix}.refuse_few")) {
             TooFewQuestions::Refuse
         } else {
             TooFewQuestions::AskAll
         },
-        name_wrong: fields.is_checked(&format!("{at}.name_wrong")),
+        name_wrong: fields.is_checked(&format!("{prefix}.name_wrong")),
     }
 }

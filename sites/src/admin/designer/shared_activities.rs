@@ -24,9 +24,9 @@ const CONFLICT_MESSAGE: &str = "another activity in this workflow was identical 
 
 /// The custom activities of all other workflows that the administrator may see.
 pub(super) struct SharedActivityIndex<'s> {
-    subject: &'s DesignerContext,
+    designer: &'s DesignerContext,
     rights: &'s AdminRights,
-    places: Vec<ActivityUse<'s>>,
+    uses: Vec<ActivityUse<'s>>,
 }
 
 /// One custom activity in another workflow.
@@ -37,7 +37,7 @@ struct ActivityUse<'s> {
     name: &'s str,
     digest: Uuid,
     /// The indices of the policy, the workflow and the activity.
-    at: [usize; 3],
+    indices: [usize; 3],
 }
 
 /// A custom activity that may be added as a copy.
@@ -45,98 +45,98 @@ pub(super) struct SharedActivity {
     pub(super) digest: Uuid,
     pub(super) name: String,
     /// The first workflow that has it.
-    pub(super) from: String,
+    pub(super) first_workflow: String,
     /// The number of further identical copies.
-    pub(super) more: usize,
+    pub(super) other_copies: usize,
 }
 
 /// The effect of an edit on other workflows.
 #[derive(Default)]
 pub(super) struct PropagationReport {
     /// The paths of the changed copies, as validation reports them.
-    changed: Vec<String>,
+    changed_paths: Vec<String>,
     /// Warnings about copies that unexpectedly stay unchanged, in whole sentences.
     pub(super) warnings: Vec<String>,
 }
 
 impl PropagationReport {
     /// Whether a problem concerns a copy of one of the draft's activities, and so is already reported for the draft.
-    pub(super) fn repeats(&self, problem: &ConfigProblem) -> bool {
-        self.changed.iter().any(|place| problem.field.starts_with(place))
+    pub(super) fn is_duplicate(&self, problem: &ConfigProblem) -> bool {
+        self.changed_paths.iter().any(|path| problem.field.starts_with(path))
     }
 }
 
 impl<'s> SharedActivityIndex<'s> {
-    pub(super) fn of(subject: &'s DesignerContext, rights: &'s AdminRights) -> Self {
-        let mut places = Vec::new();
-        for (of_policy, policy) in subject.config.policies.iter().enumerate() {
-            if !rights.permit(Permission::ViewPolicy, Some(policy.id)) {
+    pub(super) fn new(designer: &'s DesignerContext, rights: &'s AdminRights) -> Self {
+        let mut uses = Vec::new();
+        for (policy_index, policy) in designer.config.policies.iter().enumerate() {
+            if !rights.allows(Permission::ViewPolicy, Some(policy.id)) {
                 continue;
             }
-            for (of_workflow, workflow) in policy.workflows.iter().enumerate() {
-                if policy.id == subject.policy.id && workflow.id == subject.workflow.id {
+            for (workflow_index, workflow) in policy.workflows.iter().enumerate() {
+                if policy.id == designer.policy.id && workflow.id == designer.workflow.id {
                     continue;
                 }
-                for (of_activity, activity) in workflow.activities.iter().enumerate() {
+                for (activity_index, activity) in workflow.activities.iter().enumerate() {
                     if let Activity::Custom(custom) = activity {
                         let name = custom.name.as_str();
                         let digest = custom.digest();
-                        let at = [of_policy, of_workflow, of_activity];
-                        places.push(ActivityUse { policy, workflow, activity, name, digest, at });
+                        let indices = [policy_index, workflow_index, activity_index];
+                        uses.push(ActivityUse { policy, workflow, activity, name, digest, indices });
                     }
                 }
             }
         }
-        Self { subject, rights, places }
+        Self { designer, rights, uses }
     }
 
     /// The activities that the administrator may copy into this workflow.
-    fn to_copy(&self) -> impl Iterator<Item = &ActivityUse<'s>> {
-        let DesignerContext { policy, workflow, .. } = self.subject;
-        self.places.iter().filter(move |place| self.rights.permit_activity(place.activity, policy, workflow))
+    fn copyable(&self) -> impl Iterator<Item = &ActivityUse<'s>> {
+        let DesignerContext { policy, workflow, .. } = self.designer;
+        self.uses.iter().filter(move |usage| self.rights.allows_activity(usage.activity, policy, workflow))
     }
 
     /// Lists each activity that may be copied once, however many workflows have it. Skips those already in the draft.
-    pub(super) fn offers(&self, origins: &[ActivityOrigin]) -> Vec<SharedActivity> {
-        let mut offers: Vec<SharedActivity> = Vec::new();
-        let is_new = |digest: Uuid| origins.iter().all(|origin| origin.was != Some(digest));
-        for place in self.to_copy().filter(|place| is_new(place.digest)) {
-            match offers.iter_mut().find(|offer| offer.digest == place.digest) {
-                Some(offer) => offer.more += 1,
-                None => offers.push(SharedActivity {
-                    digest: place.digest,
-                    name: place.name.to_owned(),
-                    from: place.called(),
-                    more: 0,
+    pub(super) fn list_copyable(&self, origins: &[ActivityOrigin]) -> Vec<SharedActivity> {
+        let mut activities: Vec<SharedActivity> = Vec::new();
+        let is_new = |digest: Uuid| origins.iter().all(|origin| origin.digest != Some(digest));
+        for usage in self.copyable().filter(|usage| is_new(usage.digest)) {
+            match activities.iter_mut().find(|shared| shared.digest == usage.digest) {
+                Some(shared) => shared.other_copies += 1,
+                None => activities.push(SharedActivity {
+                    digest: usage.digest,
+                    name: usage.name.to_owned(),
+                    first_workflow: usage.display_name(),
+                    other_copies: 0,
                 }),
             }
         }
-        offers
+        activities
     }
 
     /// Copies the activity with this digest, if it still exists.
     pub(super) fn copy_of(&self, digest: Uuid) -> Option<Activity> {
-        self.to_copy().find(|place| place.digest == digest).map(|place| place.activity.clone())
+        self.copyable().find(|usage| usage.digest == digest).map(|usage| usage.activity.clone())
     }
 
     /// The input that chooses whether an edit applies everywhere or only here, if other workflows have the same
     /// activity.
-    pub(super) fn input(&self, at: &str, origin: &ActivityOrigin) -> Option<EditInput> {
-        if !self.rights.permit(Permission::EditPolicy, Some(self.subject.policy.id)) {
+    pub(super) fn edit_scope_input(&self, prefix: &str, origin: &ActivityOrigin) -> Option<EditInput> {
+        if !self.rights.allows(Permission::EditPolicy, Some(self.designer.policy.id)) {
             return None;
         }
-        let same = self.places.iter().filter(|place| Some(place.digest) == origin.was);
-        let (changed, left): (Vec<_>, Vec<_>) =
-            same.partition(|place| self.may_become(place, place.activity));
-        let everywhere = named(&changed).map(|names| format!("The same activity is in {names}."));
-        let hint: Vec<_> = everywhere.into_iter().chain(told_of(&left)).collect();
+        let same = self.uses.iter().filter(|usage| Some(usage.digest) == origin.digest);
+        let (changed, unchanged): (Vec<_>, Vec<_>) =
+            same.partition(|usage| self.may_replace(usage, usage.activity));
+        let everywhere = join_names(&changed).map(|names| format!("The same activity is in {names}."));
+        let hint: Vec<_> = everywhere.into_iter().chain(unchanged_warning(&unchanged)).collect();
         let options: Vec<_> = EDIT_SCOPE_OPTIONS
             .into_iter()
             .filter(|(value, _)| *value == ONLY_HERE || !changed.is_empty())
             .collect();
         let value = if origin.only_here { ONLY_HERE } else { "" };
         let input = EditInput::choice(
-            format!("{at}.for"),
+            format!("{prefix}.for"),
             "When you edit this activity",
             &hint.join(" "),
             value,
@@ -147,107 +147,120 @@ impl<'s> SharedActivityIndex<'s> {
 
     /// Extends an edit to the identical activities in other workflows. An edit that cannot be saved is left alone, so
     /// that its problems are not repeated for every copy.
-    pub(super) fn spread(&self, draft: &WorkflowDraft, edit: &mut SubmittedEdit) -> PropagationReport {
-        let mut spread = PropagationReport::default();
+    pub(super) fn propagate(&self, draft: &WorkflowDraft, edit: &mut SubmittedEdit) -> PropagationReport {
+        let mut report = PropagationReport::default();
         // The result replaces the whole configuration, so it must be built from the edit's base revision.
-        if !edit.problems.is_empty() || self.subject.config.revision != edit.base {
-            return spread;
+        if !edit.problems.is_empty() || self.designer.config.revision != edit.base {
+            return report;
         }
-        let edited = edited(draft);
-        let (policy, _) = self.subject.with(&draft.workflow);
-        let mut next = RealmConfig::clone(&self.subject.config);
-        if let Some(present) = next.policies.iter_mut().find(|present| present.id == policy.id) {
-            *present = policy;
+        let edited = shared_edits(draft);
+        let (policy, _) = self.designer.policy_with_draft(&draft.workflow);
+        let mut next = RealmConfig::clone(&self.designer.config);
+        if let Some(current) = next.policies.iter_mut().find(|current| current.id == policy.id) {
+            *current = policy;
         }
-        let mut left = Vec::new();
-        for place in &self.places {
-            let mut edits = edited.iter().filter(|(_, was, _)| *was == place.digest);
+        let mut unchanged = Vec::new();
+        for usage in &self.uses {
+            let mut edits = edited.iter().filter(|(_, old_digest, _)| *old_digest == usage.digest);
             let Some((_, _, activity)) = edits.next() else { continue };
-            if !self.may_become(place, activity) {
-                left.push(place);
+            if !self.may_replace(usage, activity) {
+                unchanged.push(usage);
             } else if let Some((other, ..)) = edits.find(|(_, _, other)| other != activity) {
-                let field = format!("{}.for", draft::prefix(*other));
+                let field = format!("{}.for", draft::input_prefix(*other));
                 let problem = ConfigProblem { field, message: CONFLICT_MESSAGE.to_owned() };
                 if !edit.problems.contains(&problem) {
                     edit.problems.push(problem);
                 }
             } else {
-                place.put(&mut next, activity);
-                spread.changed.push(place.path());
+                usage.replace_in(&mut next, activity);
+                report.changed_paths.push(usage.path());
             }
         }
-        if !spread.changed.is_empty() {
+        if !report.changed_paths.is_empty() {
             edit.change = ConfigChange::Replace(Box::new(next));
         }
-        spread.warnings = told_of(&left).into_iter().chain(self.overtaken(draft, &edited)).collect();
-        spread
+        report.warnings = unchanged_warning(&unchanged)
+            .into_iter()
+            .chain(self.concurrent_edit_warning(draft, &edited))
+            .collect();
+        report
     }
 
     /// Warns if another administrator changed an activity everywhere since the form was shown. This edit then finds no
     /// copy of the old version, and would silently overwrite their change in this workflow alone.
-    fn overtaken(&self, draft: &WorkflowDraft, edited: &[(usize, Uuid, &Activity)]) -> Option<String> {
-        let here =
-            self.subject.workflow.activities.iter().filter_map(|activity| ActivityOrigin::of(activity).was);
-        let here: BTreeSet<_> = here.collect();
-        let is_there =
-            |was: &Uuid| here.contains(was) || self.places.iter().any(|place| place.digest == *was);
-        if edited.iter().all(|(_, was, _)| is_there(was)) {
+    fn concurrent_edit_warning(
+        &self,
+        draft: &WorkflowDraft,
+        edited: &[(usize, Uuid, &Activity)],
+    ) -> Option<String> {
+        let local_digests = self
+            .designer
+            .workflow
+            .activities
+            .iter()
+            .filter_map(|activity| ActivityOrigin::from_stored(activity).digest);
+        let local_digests: BTreeSet<_> = local_digests.collect();
+        let exists = |old_digest: &Uuid| {
+            local_digests.contains(old_digest) || self.uses.iter().any(|usage| usage.digest == *old_digest)
+        };
+        if edited.iter().all(|(_, old_digest, _)| exists(old_digest)) {
             return None;
         }
         let is_replaced = |digest: Uuid| {
-            here.contains(&digest) && draft.origins.iter().all(|origin| origin.was != Some(digest))
+            local_digests.contains(&digest)
+                && draft.origins.iter().all(|origin| origin.digest != Some(digest))
         };
-        let theirs: Vec<_> = self.places.iter().filter(|place| is_replaced(place.digest)).collect();
-        let names = named(&theirs)?;
+        let conflicting: Vec<_> = self.uses.iter().filter(|usage| is_replaced(usage.digest)).collect();
+        let names = join_names(&conflicting)?;
         Some(format!(
             "Another administrator changed the same activity in the meantime. That version stays in {names}. Yours applies only to this workflow."
         ))
     }
 
     /// Whether the administrator may replace the activity at `place` with `activity`.
-    fn may_become(&self, place: &ActivityUse<'_>, activity: &Activity) -> bool {
-        self.rights.permit_activity(activity, place.policy, place.workflow)
+    fn may_replace(&self, usage: &ActivityUse<'_>, activity: &Activity) -> bool {
+        self.rights.allows_activity(activity, usage.policy, usage.workflow)
     }
 }
 
 /// Joins the names of the places. Returns `None` if there are none.
-fn named(places: &[&ActivityUse<'_>]) -> Option<String> {
-    let names: BTreeSet<_> = places.iter().map(|place| place.called()).collect();
+fn join_names(uses: &[&ActivityUse<'_>]) -> Option<String> {
+    let names: BTreeSet<_> = uses.iter().map(|usage| usage.display_name()).collect();
     (!names.is_empty()).then(|| names.into_iter().collect::<Vec<_>>().join(", "))
 }
 
 /// The warning about identical copies that the administrator may not edit.
-fn told_of(left: &[&ActivityUse<'_>]) -> Option<String> {
-    let names = named(left)?;
+fn unchanged_warning(unchanged: &[&ActivityUse<'_>]) -> Option<String> {
+    let names = join_names(unchanged)?;
     Some(format!("The same activity does not change in {names}, because you may not edit it there."))
 }
 
 impl ActivityUse<'_> {
-    fn called(&self) -> String {
+    fn display_name(&self) -> String {
         format!("{} of {}", self.workflow.name, self.policy.name)
     }
 
     fn path(&self) -> String {
-        let [policy, workflow, activity] = self.at;
+        let [policy, workflow, activity] = self.indices;
         format!("policies[{policy}].workflows[{workflow}].activities[{activity}]")
     }
 
-    fn put(&self, config: &mut RealmConfig, edited: &Activity) {
-        let [policy, workflow, activity] = self.at;
+    fn replace_in(&self, config: &mut RealmConfig, edited: &Activity) {
+        let [policy, workflow, activity] = self.indices;
         let workflow = config.policies.get_mut(policy).and_then(|policy| policy.workflows.get_mut(workflow));
-        if let Some(present) = workflow.and_then(|workflow| workflow.activities.get_mut(activity)) {
-            present.clone_from(edited);
+        if let Some(current) = workflow.and_then(|workflow| workflow.activities.get_mut(activity)) {
+            current.clone_from(edited);
         }
     }
 }
 
 /// The draft's custom activities whose edit applies everywhere, each with its index, old digest and new value.
-fn edited(draft: &WorkflowDraft) -> Vec<(usize, Uuid, &Activity)> {
+fn shared_edits(draft: &WorkflowDraft) -> Vec<(usize, Uuid, &Activity)> {
     let steps = draft.workflow.activities.iter().zip(&draft.origins).enumerate();
-    let edited = steps.filter_map(|(place, (activity, origin))| {
-        let was = origin.was?;
-        let is = ActivityOrigin::of(activity).was?;
-        (was != is && !origin.only_here).then_some((place, was, activity))
+    let edited = steps.filter_map(|(index, (activity, origin))| {
+        let old_digest = origin.digest?;
+        let new_digest = ActivityOrigin::from_stored(activity).digest?;
+        (old_digest != new_digest && !origin.only_here).then_some((index, old_digest, activity))
     });
     edited.collect()
 }

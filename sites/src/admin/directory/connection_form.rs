@@ -21,45 +21,45 @@ use passquorum_text::CertificateFile;
 pub(crate) const CA_CERTS_FIELD: &str = "authorities";
 pub(crate) const CA_FILE_FIELD: &str = "ca_file";
 
-pub(crate) fn ca_file(hint: &str) -> EditInput {
+pub(crate) fn ca_file_input(hint: &str) -> EditInput {
     EditInput::file(CA_FILE_FIELD, "CA certificate file", hint, ".cer,.crt,.der,.p7b,.pem")
 }
 
 /// Adds the certificates of an uploaded file to the trusted CAs of the form.
-pub(crate) fn take_ca_file(fields: &mut FormReader) {
+pub(crate) fn merge_ca_file(fields: &mut FormReader) {
     let upload = fields.text(CA_FILE_FIELD);
     if upload.is_empty() {
         return;
     }
     fields.set(CA_FILE_FIELD, String::new());
-    match CertificateFile::read(&STANDARD.decode(upload).unwrap_or_default()) {
-        Ok(read) => fields.set(
+    match CertificateFile::parse(&STANDARD.decode(upload).unwrap_or_default()) {
+        Ok(file) => fields.set(
             CA_CERTS_FIELD,
-            format!("{}\n{}", fields.text(CA_CERTS_FIELD), read.to_pem()).trim_start().to_owned(),
+            format!("{}\n{}", fields.text(CA_CERTS_FIELD), file.to_pem()).trim_start().to_owned(),
         ),
-        Err(why) => fields.refuse(CA_FILE_FIELD, &why.to_string()),
+        Err(error) => fields.add_problem(CA_FILE_FIELD, &error.to_string()),
     }
 }
 
 /// A host name without a scheme means that controller.
-fn complete_servers(fields: &mut FormReader) {
-    let is_whole =
+fn add_default_scheme(fields: &mut FormReader) {
+    let is_complete =
         |line: &str| line.contains("://") || [CLIENT_CONTROLLER, DEFAULT_CONTROLLER].contains(&line);
-    let complete = |line: String| if is_whole(&line) { line } else { format!("ldaps://{line}") };
+    let complete = |line: String| if is_complete(&line) { line } else { format!("ldaps://{line}") };
     let servers: Vec<_> = fields.lines("servers").into_iter().map(complete).collect();
     fields.set("servers", servers.join("\n"));
 }
 
 /// The form, empty for a new connection.
-pub(crate) fn sections(present: Option<&DomainConnection>) -> Vec<FormSection> {
-    let mut inputs = setting_inputs::inputs("", settings::DOMAIN_SETTINGS, &present);
-    for input in inputs.iter_mut().filter(|input| present.is_none() && input.name == "profile_attribute") {
+pub(crate) fn sections(current: Option<&DomainConnection>) -> Vec<FormSection> {
+    let mut inputs = setting_inputs::inputs("", settings::DOMAIN_SETTINGS, &current);
+    for input in inputs.iter_mut().filter(|input| current.is_none() && input.name == "profile_attribute") {
         input
             .hint
             .push_str(" Leave empty for comment, or for carLicense on OpenLDAP and 389 Directory Server.");
     }
     let mut sections = vec![FormSection::new("Domain", "", inputs)];
-    match present.map(|connection| &connection.endpoint) {
+    match current.map(|connection| &connection.endpoint) {
         Some(DirectoryEndpoint::Embedded) => {}
         Some(DirectoryEndpoint::Ldaps(ldaps)) => sections.extend(ldaps_sections(Some(ldaps))),
         None => sections.extend(ldaps_sections(None)),
@@ -67,18 +67,18 @@ pub(crate) fn sections(present: Option<&DomainConnection>) -> Vec<FormSection> {
     sections
 }
 
-fn ldaps_sections(present: Option<&LdapsSettings>) -> [FormSection; 3] {
-    let inputs = |settings| setting_inputs::inputs("", settings, &present);
-    let base = present.map_or("", |ldaps| ldaps.base.as_str()).to_owned();
+fn ldaps_sections(current: Option<&LdapsSettings>) -> [FormSection; 3] {
+    let inputs = |settings| setting_inputs::inputs("", settings, &current);
+    let base = current.map_or("", |ldaps| ldaps.base.as_str()).to_owned();
     let mut controllers = inputs(settings::KIND_SETTINGS);
     controllers.extend(inputs(settings::CONTROLLER_SETTINGS));
-    controllers.push(setting_inputs::own("", &settings::SEARCH_BASE, InputControl::Line(base)));
+    controllers.push(setting_inputs::custom_input("", &settings::SEARCH_BASE, InputControl::Line(base)));
     controllers.extend(inputs(settings::PUSH_SITES));
     controllers.extend(inputs(settings::PROTECTED_GROUPS));
     let mut trust = inputs(settings::TRUSTED_CAS);
-    trust.push(ca_file("PEM, DER or PKCS#7. Its certificates are added to the trusted CAs."));
+    trust.push(ca_file_input("PEM, DER or PKCS#7. Its certificates are added to the trusted CAs."));
     let mut account = inputs(settings::ACCESS_ACCOUNT);
-    account.push(setting_inputs::own("", &settings::BIND_PASSWORD, InputControl::Secret(None)));
+    account.push(setting_inputs::custom_input("", &settings::BIND_PASSWORD, InputControl::Secret(None)));
     [
         FormSection::new("Directory", "", controllers),
         FormSection::new("Trust", "", trust),
@@ -91,16 +91,16 @@ pub(crate) fn read(
     ports: &Ports,
     fields: &mut FormReader,
     id: ConnectionId,
-    present: Option<&DomainConnection>,
+    current: Option<&DomainConnection>,
 ) -> Result<DomainConnection, AppError> {
-    let endpoint = match present.map(|connection| &connection.endpoint) {
+    let endpoint = match current.map(|connection| &connection.endpoint) {
         Some(DirectoryEndpoint::Embedded) => DirectoryEndpoint::Embedded,
         Some(DirectoryEndpoint::Ldaps(ldaps)) => {
-            DirectoryEndpoint::Ldaps(ldaps_of(ports, fields, id, Some(ldaps))?)
+            DirectoryEndpoint::Ldaps(read_ldaps(ports, fields, id, Some(ldaps))?)
         }
-        None => DirectoryEndpoint::Ldaps(ldaps_of(ports, fields, id, None)?),
+        None => DirectoryEndpoint::Ldaps(read_ldaps(ports, fields, id, None)?),
     };
-    let before = present.cloned().unwrap_or_else(|| DomainConnection {
+    let before = current.cloned().unwrap_or_else(|| DomainConnection {
         id,
         alias: String::new(),
         endpoint: DirectoryEndpoint::Embedded,
@@ -112,49 +112,49 @@ pub(crate) fn read(
         endpoint,
         ..setting_inputs::read(fields, "", settings::DOMAIN_SETTINGS, &before)
     };
-    if present.is_none() && connection.profile_attribute.is_empty() {
-        connection.profile_attribute = connection.kind().profile_attribute().to_owned();
+    if current.is_none() && connection.profile_attribute.is_empty() {
+        connection.profile_attribute = connection.kind().default_profile_attribute().to_owned();
     }
     Ok(connection)
 }
 
 /// Gives a connection another id, and seals its access account's password again for that id.
-pub(crate) fn under(
+pub(crate) fn with_new_id(
     ports: &Ports,
     mut connection: DomainConnection,
     id: ConnectionId,
 ) -> Result<DomainConnection, AppError> {
     if let DirectoryEndpoint::Ldaps(ldaps) = &mut connection.endpoint {
-        let before = connection.id;
-        let clear =
-            ports.vault.open(KeyPurpose::ServiceAccount, before.0.as_bytes(), &ldaps.bind_password)?;
-        ldaps.bind_password = ports.vault.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), &clear)?;
+        let old_id = connection.id;
+        let plaintext =
+            ports.vault.open(KeyPurpose::ServiceAccount, old_id.0.as_bytes(), &ldaps.bind_password)?;
+        ldaps.bind_password = ports.vault.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), &plaintext)?;
     }
     connection.id = id;
     Ok(connection)
 }
 
-fn ldaps_of(
+fn read_ldaps(
     ports: &Ports,
     fields: &mut FormReader,
     id: ConnectionId,
-    present: Option<&LdapsSettings>,
+    current: Option<&LdapsSettings>,
 ) -> Result<LdapsSettings, AppError> {
-    take_ca_file(fields);
-    complete_servers(fields);
+    merge_ca_file(fields);
+    add_default_scheme(fields);
     let base = DistinguishedName::parse(fields.raw("base"));
-    let base = match (base, present) {
+    let base = match (base, current) {
         (Ok(base), _) => base,
-        (Err(_), present) => {
-            fields.refuse("base", INVALID_BASE_MESSAGE);
-            present.map_or_else(any_name, |ldaps| Ok(ldaps.base.clone()))?
+        (Err(_), current) => {
+            fields.add_problem("base", INVALID_BASE_MESSAGE);
+            current.map_or_else(placeholder_dn, |ldaps| Ok(ldaps.base.clone()))?
         }
     };
     let before = LdapsSettings {
         base,
-        bind_password: password(ports, fields, id, present)?,
+        bind_password: read_password(ports, fields, id, current)?,
         servers: Vec::new(),
-        authorities: present.map(|ldaps| ldaps.authorities.clone()).unwrap_or_default(),
+        authorities: current.map(|ldaps| ldaps.authorities.clone()).unwrap_or_default(),
         bind_name: String::new(),
         push_sites: Vec::new(),
         kind: Default::default(),
@@ -174,22 +174,22 @@ fn ldaps_of(
 }
 
 /// A placeholder for an invalid base DN. The edit that contains it is refused.
-fn any_name() -> Result<DistinguishedName, AppError> {
+fn placeholder_dn() -> Result<DistinguishedName, AppError> {
     DistinguishedName::parse("DC=invalid").map_err(AppError::internal)
 }
 
-fn password(
+fn read_password(
     ports: &Ports,
     fields: &mut FormReader,
     id: ConnectionId,
-    present: Option<&LdapsSettings>,
+    current: Option<&LdapsSettings>,
 ) -> Result<Sealed, AppError> {
     // The placeholder for a missing password is never saved, since a problem is recorded with it.
-    let nothing = Sealed(Blob::from(Vec::new()));
+    let placeholder = Sealed(Blob::from(Vec::new()));
     if fields.raw("bind_password").is_empty() {
-        return Ok(present.map(|ldaps| ldaps.bind_password.clone()).unwrap_or_else(|| {
-            fields.refuse("bind_password", "enter the password of the access account");
-            nothing
+        return Ok(current.map(|ldaps| ldaps.bind_password.clone()).unwrap_or_else(|| {
+            fields.add_problem("bind_password", "enter the password of the access account");
+            placeholder
         }));
     }
     match Password::parse(fields.raw("bind_password").to_owned()) {
@@ -197,18 +197,21 @@ fn password(
             Ok(ports.vault.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), password.expose().as_bytes())?)
         }
         Err(error) => {
-            fields.refuse("bind_password", &error.to_string());
-            Ok(nothing)
+            fields.add_problem("bind_password", &error.to_string());
+            Ok(placeholder)
         }
     }
 }
 
 /// Maps the configuration's problems with this connection to the form's inputs.
-pub(crate) fn located(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
-    problems.into_iter().map(|problem| ConfigProblem { field: input_of(&problem.field), ..problem }).collect()
+pub(crate) fn locate_problems(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
+    problems
+        .into_iter()
+        .map(|problem| ConfigProblem { field: input_name(&problem.field), ..problem })
+        .collect()
 }
 
-pub fn input_of(field: &str) -> String {
+pub fn input_name(field: &str) -> String {
     let path =
         field.strip_prefix("connections[").and_then(|rest| rest.split_once("].")).map_or(field, |(_, p)| p);
     path.split('[').next().unwrap_or(path).to_owned()

@@ -1,9 +1,9 @@
 //! The domain connections: a list, a form for each, and a test of whether its controllers can be reached.
 
-use super::connection_form::{located, read, sections, under};
+use super::connection_form::{locate_problems, read, sections, with_new_id};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
-use crate::admin::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, saved};
+use crate::admin::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::upload::MultipartForm;
@@ -20,7 +20,7 @@ use passquorum_domain::config::{
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::EnforcementRules;
-use passquorum_domain::ports::{CheckOutcome, ControllerCheck, DirectoryError, PushReport, fresh_uuid};
+use passquorum_domain::ports::{CheckOutcome, ControllerCheck, DirectoryError, PushReport, random_uuid};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::sealed_passwords;
@@ -34,7 +34,7 @@ const PAGE_PATH: &str = "/admin/connections";
 #[template(path = "admin/connections.html")]
 struct ConnectionListPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     rows: Vec<ConnectionRow>,
 }
@@ -64,21 +64,21 @@ impl From<&DomainConnection> for ConnectionRow {
     }
 }
 
-pub(crate) async fn list(context: AdminContext) -> Result<Response, PageError> {
+pub(crate) async fn list_connections(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
     let rows = config.connections.iter().map(ConnectionRow::from).collect();
-    let notice = PageNotice::after(context.saved);
-    render(&ConnectionListPage { page: context.page("Domains")?, part: PAGE_PATH, notice, rows })
+    let notice = PageNotice::after_save(context.saved_revision);
+    render(&ConnectionListPage { page: context.page_layout("Domains")?, menu_path: PAGE_PATH, notice, rows })
 }
 
 /// Links to where a connection is used.
-fn uses(config: &RealmConfig, id: ConnectionId) -> Vec<(String, String)> {
-    let link = |used: ConnectionUse<'_>| match used {
+fn usage_links(config: &RealmConfig, id: ConnectionId) -> Vec<(String, String)> {
+    let link = |usage: ConnectionUse<'_>| match usage {
         ConnectionUse::Policy(id, name) => {
             (format!("/admin/policies/{id}"), format!("Policy {name} serves its users"))
         }
-        ConnectionUse::Administrators => roles("One of its groups may use the Admin site"),
-        ConnectionUse::Helpdesk => roles("One of its groups may use the Helpdesk site"),
+        ConnectionUse::Administrators => roles_link("One of its groups may use the Admin site"),
+        ConnectionUse::Helpdesk => roles_link("One of its groups may use the Helpdesk site"),
         ConnectionUse::Mirror => {
             ("/admin/general".to_owned(), "It contains the storage container for legacy clients".to_owned())
         }
@@ -92,35 +92,35 @@ fn uses(config: &RealmConfig, id: ConnectionId) -> Vec<(String, String)> {
         ),
         ConnectionUse::StaffSignIn => ("/admin/factors".to_owned(), "Staff sign-in".to_owned()),
     };
-    config.uses_of(id).into_iter().map(link).collect()
+    config.connection_uses(id).into_iter().map(link).collect()
 }
 
 /// The policies that serve the users of a connection.
-fn served(config: &RealmConfig, id: ConnectionId) -> Vec<(PolicyId, &str)> {
+fn serving_policies(config: &RealmConfig, id: ConnectionId) -> Vec<(PolicyId, &str)> {
     let serves = |policy: &&ManagementPolicy| policy.scope.iter().any(|scope| scope.connection == id);
     config.policies.iter().filter(serves).map(|policy| (policy.id, policy.name.as_str())).collect()
 }
 
 /// For a connection with several uses, the section that limits a change to some policies.
-fn for_one(config: &RealmConfig, id: ConnectionId) -> Option<FormSection> {
-    let policies = served(config, id);
-    if config.uses_of(id).len() < 2 || policies.is_empty() {
+fn apply_to_section(config: &RealmConfig, id: ConnectionId) -> Option<FormSection> {
+    let policies = serving_policies(config, id);
+    if config.connection_uses(id).len() < 2 || policies.is_empty() {
         return None;
     }
-    let inputs = policies
-        .into_iter()
-        .map(|(id, name)| EditInput::check(only(id), &format!("Only for the policy {name}"), "", false));
+    let inputs = policies.into_iter().map(|(id, name)| {
+        EditInput::checkbox(policy_checkbox_name(id), &format!("Only for the policy {name}"), "", false)
+    });
     let note = "If you select nothing, the change applies everywhere. If you select policies, they get a copy of this connection with the values above. The copy needs another alias. The original does not change.";
     Some(FormSection::new("Apply the change to", note, inputs.collect()))
 }
 
-fn only(policy: PolicyId) -> String {
+fn policy_checkbox_name(policy: PolicyId) -> String {
     format!("only.{policy}")
 }
 
 /// Builds the change that a form asks for: of the connection itself, or of a copy for the policies in `copied_for`.
 /// Also returns problems about profiles that the copy would no longer find.
-async fn change(
+async fn build_change(
     context: &AdminContext,
     config: &RealmConfig,
     connection: DomainConnection,
@@ -131,35 +131,35 @@ async fn change(
         return Ok((ConfigChange::PutConnection(Box::new(connection)), Vec::new()));
     };
     let ports = &context.app.ports;
-    let copy = under(ports, connection, ConnectionId(fresh_uuid(&*ports.entropy)))?;
-    let left = former_profiles::left_between(ports, original, config.connections.len(), &copy).await;
+    let copy = with_new_id(ports, connection, ConnectionId(random_uuid(&*ports.entropy)))?;
+    let problems = former_profiles::check_connection(ports, original, config.connections.len(), &copy).await;
     let mut next = config.clone();
     for policy in next.policies.iter_mut().filter(|policy| copied_for.contains(&policy.id)) {
         let EnforcementRules { registration, password_expiry } = &mut policy.enforcement;
-        let left_out = registration.iter_mut().chain(password_expiry).flat_map(|rule| &mut rule.except);
+        let exceptions = registration.iter_mut().chain(password_expiry).flat_map(|rule| &mut rule.except);
         let scopes = policy.scope.iter_mut().map(|scope| &mut scope.connection);
-        let led_there = scopes.chain(left_out.map(|group| &mut group.connection));
-        led_there.filter(|id| **id == original.id).for_each(|id| *id = copy.id);
+        let references = scopes.chain(exceptions.map(|group| &mut group.connection));
+        references.filter(|id| **id == original.id).for_each(|id| *id = copy.id);
     }
     next.connections.push(copy);
-    Ok((ConfigChange::Replace(Box::new(next)), left))
+    Ok((ConfigChange::Replace(Box::new(next)), problems))
 }
 
-fn roles(label: &str) -> (String, String) {
+fn roles_link(label: &str) -> (String, String) {
     ("/admin/roles".to_owned(), label.to_owned())
 }
 
-pub(crate) fn editor(config: &RealmConfig, id: ConnectionId) -> EditForm {
-    let present = config.connection(id);
+pub(crate) fn edit_form(config: &RealmConfig, id: ConnectionId) -> EditForm {
+    let current = config.connection(id);
     let path = format!("{PAGE_PATH}/{id}");
-    let mut sections = sections(present);
-    sections.extend(for_one(config, id));
+    let mut sections = sections(current);
+    sections.extend(apply_to_section(config, id));
     EditForm {
-        title: present.map_or("New domain".to_owned(), |connection| format!("Domain {}", connection.alias)),
-        part: PAGE_PATH,
+        title: current.map_or("New domain".to_owned(), |connection| format!("Domain {}", connection.alias)),
+        menu_path: PAGE_PATH,
         sections,
-        related: uses(config, id),
-        buttons: present
+        related_links: usage_links(config, id),
+        buttons: current
             .map(|_| {
                 vec![
                     (format!("{path}/test"), "Test the saved connection", false),
@@ -172,155 +172,161 @@ pub(crate) fn editor(config: &RealmConfig, id: ConnectionId) -> EditForm {
 }
 
 /// Shows the form for a new connection.
-pub(crate) async fn new(context: AdminContext) -> Result<Response, PageError> {
+pub(crate) async fn show_new_connection(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let id = ConnectionId(fresh_uuid(&*context.app.ports.entropy));
-    editor(&config, id).show(&context, config.revision, PageNotice::None)
+    let id = ConnectionId(random_uuid(&*context.app.ports.entropy));
+    edit_form(&config, id).show(&context, config.revision, PageNotice::None)
 }
 
-pub(crate) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
-    show_with(&context, &id, PageNotice::after(context.saved)).await
+pub(crate) async fn show_connection(
+    context: AdminContext,
+    Path(id): Path<String>,
+) -> Result<Response, PageError> {
+    render_form(&context, &id, PageNotice::after_save(context.saved_revision)).await
 }
 
-async fn show_with(context: &AdminContext, id: &str, notice: PageNotice) -> Result<Response, PageError> {
+async fn render_form(context: &AdminContext, id: &str, notice: PageNotice) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let id = parse(id)?;
+    let id = parse_id(id)?;
     config.connection(id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    editor(&config, id).show(context, config.revision, notice)
+    edit_form(&config, id).show(context, config.revision, notice)
 }
 
-fn parse(id: &str) -> Result<ConnectionId, AppError> {
+fn parse_id(id: &str) -> Result<ConnectionId, AppError> {
     id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
 /// Saves a new or an existing connection.
-pub(crate) async fn save(
+pub(crate) async fn save_connection(
     context: AdminContext,
     Path(id): Path<String>,
     MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
-    let id = parse(&id)?;
-    let config = context.seen(&form).await?;
-    let present = config.connection(id);
-    let mut fields = confirm::opened(&context.app.ports, context.visit.browser, form);
-    let connection = read(&context.app.ports, &mut fields, id, present)?;
-    let ticked = served(&config, id).into_iter().map(|(policy, _)| policy);
-    let ticked: Vec<_> = ticked.filter(|policy| fields.is_checked(&only(*policy))).collect();
-    if present.is_some() && fields.raw("bind_password").is_empty() {
-        refuse_misdirected(&context, &mut fields, &connection).await?;
+    let id = parse_id(&id)?;
+    let config = context.base_config(&form).await?;
+    let current = config.connection(id);
+    let mut fields = confirm::restore_secrets(&context.app.ports, context.request.browser, form);
+    let connection = read(&context.app.ports, &mut fields, id, current)?;
+    let selected = serving_policies(&config, id).into_iter().map(|(policy, _)| policy);
+    let selected: Vec<_> =
+        selected.filter(|policy| fields.is_checked(&policy_checkbox_name(*policy))).collect();
+    if current.is_some() && fields.raw("bind_password").is_empty() {
+        require_password_if_redirected(&context, &mut fields, &connection).await?;
     }
     // A form with invalid values is refused anyway, so it needs no copy.
-    let copied_for = if fields.is_readable() { ticked.as_slice() } else { &[] };
-    let (change, left) = change(&context, &config, connection, copied_for).await?;
-    let mut edit = SubmittedEdit::new(&mut fields, change)?.merging();
-    edit.problems.extend(left);
-    editor(&config, id).save(&context, &fields, edit, located).await
+    let copied_for = if fields.is_valid() { selected.as_slice() } else { &[] };
+    let (change, problems) = build_change(&context, &config, connection, copied_for).await?;
+    let mut edit = SubmittedEdit::new(&mut fields, change)?.allow_merge();
+    edit.problems.extend(problems);
+    edit_form(&config, id).save(&context, &fields, edit, locate_problems).await
 }
 
 /// Asks for the password again at each input whose change would send the stored password elsewhere. This also applies
 /// to a copy of the connection, for which the password is sealed again.
-async fn refuse_misdirected(
+async fn require_password_if_redirected(
     context: &AdminContext,
     fields: &mut FormReader,
     connection: &DomainConnection,
 ) -> Result<(), AppError> {
-    let state = context.app.ports.current().await?;
+    let state = context.app.ports.current_state().await?;
     let change = ConfigChange::PutConnection(Box::new(connection.clone()));
-    for ConfigProblem { field, message } in sealed_passwords::misdirected(&state, &change, &BTreeSet::new()) {
-        fields.refuse(field.rsplit('.').next().unwrap_or(&field), &message);
+    for ConfigProblem { field, message } in
+        sealed_passwords::find_misdirected(&state, &change, &BTreeSet::new())
+    {
+        fields.add_problem(field.rsplit('.').next().unwrap_or(&field), &message);
     }
     Ok(())
 }
 
 /// Tests whether each controller of the saved connection can be reached and accepts the access account.
-pub(crate) async fn test(
+pub(crate) async fn test_connection(
     context: AdminContext,
     Path(id): Path<String>,
     _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let (checks, pushes) = match context.app.ports.directories.open(parse(&id)?).await {
-        Ok(directory) => (directory.check_each().await, directory.pushes()),
+    let (checks, pushes) = match context.app.ports.directories.open(parse_id(&id)?).await {
+        Ok(directory) => (directory.check_controllers().await, directory.push_report()),
         Err(error) => {
             (vec![ControllerCheck { dc: error.dc.clone(), outcome: CheckOutcome::Failed(error) }], None)
         }
     };
-    show_with(&context, &id, verdict(&checks, pushes.as_ref())).await
+    render_form(&context, &id, test_notice(&checks, pushes.as_ref())).await
 }
 
 /// Describes the results of the changes that this node pushed to other AD sites.
-fn told_of_pushes(pushes: &PushReport) -> String {
+fn describe_pushes(pushes: &PushReport) -> String {
     let failure = |(dc, last): &(String, Result<(), DirectoryError>)| match last {
         Ok(()) => None,
         Err(error) => {
-            Some(format!("The last change could not be sent directly to {dc}: {}.", told_of(error)))
+            Some(format!("The last change could not be sent directly to {dc}: {}.", describe_error(error)))
         }
     };
-    let mut told: Vec<_> = pushes.last.iter().filter_map(failure).collect();
-    let reached = pushes.last.len() - told.len();
-    told.insert(
+    let mut sentences: Vec<_> = pushes.last_results.iter().filter_map(failure).collect();
+    let reached = pushes.last_results.len() - sentences.len();
+    sentences.insert(
         0,
         format!("This node has sent changes directly to {reached} domain controllers in other sites."),
     );
-    if pushes.left_out > 0 {
-        told.push(format!(
+    if pushes.skipped > 0 {
+        sentences.push(format!(
             "{} changes came too fast to send directly. Replication delivers them.",
-            pushes.left_out
+            pushes.skipped
         ));
     }
-    told.join(" ")
+    sentences.join(" ")
 }
 
-fn told_of(error: &DirectoryError) -> String {
+fn describe_error(error: &DirectoryError) -> String {
     let code = error.ad_code.map(|code| format!(" (code {code:#x})")).unwrap_or_default();
     format!("{}{code}", error.reason)
 }
 
-fn verdict(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> PageNotice {
+fn test_notice(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> PageNotice {
     if checks.is_empty() {
         return PageNotice::Error("DNS lists no domain controller for this domain.".to_owned());
     }
-    let told = checks.iter().map(|ControllerCheck { dc, outcome }| match outcome {
+    let message = checks.iter().map(|ControllerCheck { dc, outcome }| match outcome {
         CheckOutcome::Healthy => format!("{dc}: reachable, and it accepts the access account."),
         CheckOutcome::Skipped => format!("{dc}: not checked."),
         CheckOutcome::Failed(error) => {
-            format!("{dc}: {}. {}", told_of(error), error.reason.remedy())
+            format!("{dc}: {}. {}", describe_error(error), error.reason.remedy())
         }
     });
-    let told = told.chain(pushes.map(told_of_pushes)).collect::<Vec<_>>().join(" ");
-    let are_pushed = pushes.is_none_or(|pushes| pushes.last.iter().all(|(_, last)| last.is_ok()));
+    let message = message.chain(pushes.map(describe_pushes)).collect::<Vec<_>>().join(" ");
+    let are_pushed = pushes.is_none_or(|pushes| pushes.last_results.iter().all(|(_, last)| last.is_ok()));
     if are_pushed && checks.iter().all(|check| check.outcome == CheckOutcome::Healthy) {
-        PageNotice::Success(told)
+        PageNotice::Success(message)
     } else {
-        PageNotice::Error(told)
+        PageNotice::Error(message)
     }
 }
 
-pub(crate) async fn remove(
+pub(crate) async fn remove_connection(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let id = parse(&id)?;
+    let id = parse_id(&id)?;
     let config = context.config().await?;
-    let present = config.connection(id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let current = config.connection(id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let mut fields = FormReader::new(form);
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::RemoveConnection(id))?;
-    let note = format!("Removed domain {}", present.alias);
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
-        EditOutcome::Back => editor(&config, id).show(&context, config.revision, PageNotice::None),
-        EditOutcome::Unconfirmed(outlook) => {
+    let note = format!("Removed domain {}", current.alias);
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
+        EditOutcome::Back => edit_form(&config, id).show(&context, config.revision, PageNotice::None),
+        EditOutcome::Unconfirmed(preview) => {
             let action = format!("{PAGE_PATH}/{id}/remove");
-            confirm::page(&context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+            confirm::render_page(&context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
         }
         EditOutcome::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
-            let why = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
-            editor(&config, id).refuse(&context, config.revision, why)
+            let message = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
+            edit_form(&config, id).render_refusal(&context, config.revision, message)
         }
-        EditOutcome::Stale(now) => {
-            let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor(&now, id).refuse(&context, now.revision, why)
+        EditOutcome::Stale(latest) => {
+            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
+            edit_form(&latest, id).render_refusal(&context, latest.revision, message)
         }
     }
 }

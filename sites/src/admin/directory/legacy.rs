@@ -5,7 +5,7 @@ use crate::admin::context::AdminContext;
 use crate::admin::form::edit::PageNotice;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::Query;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -27,11 +27,11 @@ const PAGE_PATH: &str = "/admin/directory";
 #[template(path = "admin/directory.html")]
 struct DirectoryPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     mirror: MirrorReport,
     rows: Vec<ConnectionPointRow>,
-    unread: Vec<DomainReadFailure>,
+    read_failures: Vec<DomainReadFailure>,
 }
 
 struct ConnectionPointRow {
@@ -39,7 +39,7 @@ struct ConnectionPointRow {
     dn: DistinguishedName,
     urls: String,
     age: String,
-    verdict: &'static str,
+    status: &'static str,
     removable: bool,
 }
 
@@ -48,10 +48,10 @@ impl From<ListedPoint> for ConnectionPointRow {
         Self {
             age: point.age.map_or_else(
                 || "not known".to_owned(),
-                |seconds| text::in_words(Span::seconds(seconds)).to_string(),
+                |seconds| text::describe_span(Span::seconds(seconds)).to_string(),
             ),
             urls: point.urls.join(" "),
-            verdict: point.verdict.words(),
+            status: point.verdict.description(),
             removable: !matches!(point.verdict, PointStatus::Kept | PointStatus::Stale),
             domain: point.domain,
             dn: point.dn,
@@ -65,7 +65,7 @@ pub(crate) struct CompletedQuery {
     done: Option<String>,
 }
 
-pub(crate) async fn page(
+pub(crate) async fn show_directory(
     context: AdminContext,
     Query(query): Query<CompletedQuery>,
 ) -> Result<Response, PageError> {
@@ -76,65 +76,75 @@ pub(crate) async fn page(
         ),
         _ => PageNotice::None,
     };
-    show(&context, StatusCode::OK, notice).await
+    render_page(&context, StatusCode::OK, notice).await
 }
 
-async fn show(context: &AdminContext, status: StatusCode, notice: PageNotice) -> Result<Response, PageError> {
+async fn render_page(
+    context: &AdminContext,
+    status: StatusCode,
+    notice: PageNotice,
+) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let state = ports.current().await?;
-    let mirror = legacy::mirror(ports, &state).await;
-    let listing = legacy::points(ports, &state).await;
+    let state = ports.current_state().await?;
+    let mirror = legacy::check_mirror(ports, &state).await;
+    let listing = legacy::list_points(ports, &state).await;
     let rows = listing.points.into_iter().map(ConnectionPointRow::from).collect();
-    let page = context.page("Legacy clients")?;
-    render_as(status, &DirectoryPage { page, part: PAGE_PATH, notice, mirror, rows, unread: listing.unread })
+    let page = context.page_layout("Legacy clients")?;
+    render_with_status(
+        status,
+        &DirectoryPage { page, menu_path: PAGE_PATH, notice, mirror, rows, read_failures: listing.unread },
+    )
 }
 
-fn done(what: &str) -> Response {
-    Redirect::to(&format!("{PAGE_PATH}?done={what}")).into_response()
+fn redirect_done(action: &str) -> Response {
+    Redirect::to(&format!("{PAGE_PATH}?done={action}")).into_response()
 }
 
-async fn refuse(context: &AdminContext, error: &LegacyError) -> Result<Response, PageError> {
-    let why = format!("Nothing was removed: {error}. {}", error.code().remedy());
-    show(context, StatusCode::CONFLICT, PageNotice::Error(why)).await
+async fn render_error(context: &AdminContext, error: &LegacyError) -> Result<Response, PageError> {
+    let message = format!("Nothing was removed: {error}. {}", error.code().remedy());
+    render_page(context, StatusCode::CONFLICT, PageNotice::Error(message)).await
 }
 
 /// Removes one service connection point.
-pub(crate) async fn remove(
+pub(crate) async fn remove_point(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     if form.text("sure") != Some("yes") {
-        let why = "Nothing was removed: select the checkbox first.".to_owned();
-        return show(&context, StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(why)).await;
+        let message = "Nothing was removed: select the checkbox first.".to_owned();
+        return render_page(&context, StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(message)).await;
     }
     let dn = DistinguishedName::parse(form.text("dn").unwrap_or_default());
     let dn = dn.map_err(|_| AppError::bad_input("The form does not name a service connection point."))?;
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let removal = match PointRemoval::find(ports, &state, &dn).await {
         Ok(removal) => removal,
-        Err(error) => return refuse(&context, &error).await,
+        Err(error) => return render_error(&context, &error).await,
     };
-    let note = format!("{}, by {}", removal.note(), context.staff.display_name);
-    ports.record(context.staff.actor(), AuditEvent::PointRemoved, None, &note).await?;
-    match removal.carry_out().await {
-        Ok(()) => Ok(done("removed")),
-        Err(error) => refuse(&context, &error).await,
+    let note = format!("{}, by {}", removal.audit_note(), context.staff.display_name);
+    ports.record_audit(context.staff.actor(), AuditEvent::PointRemoved, None, &note).await?;
+    match removal.execute().await {
+        Ok(()) => Ok(redirect_done("removed")),
+        Err(error) => render_error(&context, &error).await,
     }
 }
 
 /// Removes the container, so that the leader creates it again.
-pub(crate) async fn rebuild(context: AdminContext, _: CsrfCheckedForm) -> Result<Response, PageError> {
+pub(crate) async fn rebuild_container(
+    context: AdminContext,
+    _: CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let rebuild = match MirrorRebuild::find(ports, &state).await {
         Ok(rebuild) => rebuild,
-        Err(error) => return refuse(&context, &error).await,
+        Err(error) => return render_error(&context, &error).await,
     };
     let note = format!("by {}", context.staff.display_name);
-    ports.record(context.staff.actor(), AuditEvent::MirrorRebuilt, None, &note).await?;
-    match rebuild.carry_out().await {
-        Ok(()) => Ok(done("rebuilt")),
-        Err(error) => refuse(&context, &error).await,
+    ports.record_audit(context.staff.actor(), AuditEvent::MirrorRebuilt, None, &note).await?;
+    match rebuild.execute().await {
+        Ok(()) => Ok(redirect_done("rebuilt")),
+        Err(error) => render_error(&context, &error).await,
     }
 }

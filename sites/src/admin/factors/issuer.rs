@@ -1,6 +1,9 @@
 //! The form for one identity provider, which the realm reaches by OpenID Connect.
 
-use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, editor, put, with_secret, without_secret};
+use super::{
+    FactorFormReader, FactorSettingsForm, PAGE_PATH, edit_form, inputs_with_secret, remove_secret_checkbox,
+    replace_or_push,
+};
 use crate::admin::form::edit::EditForm;
 use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::setting_inputs;
@@ -12,7 +15,7 @@ use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
     ASSURANCE_SETTINGS, CLAIMED_GROUPS, CLIENT_SECRET, GROUPS_CLAIM, ISSUER_SETTINGS,
 };
-use passquorum_sites_engine::configuration::settings::fields_of;
+use passquorum_sites_engine::configuration::settings::to_json_fields;
 use serde_json::json;
 
 const FIELD_PREFIX: &str = "issuer";
@@ -28,38 +31,38 @@ const MAPPING_SEPARATOR: &str = "->";
 pub(super) struct IssuerForm {
     issuer: OidcIssuer,
     /// Its index among the stored issuers.
-    place: Option<usize>,
+    index: Option<usize>,
 }
 
 impl IssuerForm {
     pub(super) fn new() -> Option<Self> {
-        let usual = json!({
+        let defaults = json!({
             "name": "company", "label": "", "url": "https://localhost", "client": "", "scopes": ["profile"],
             "claim": "", "attribute": "userPrincipalName",
         });
-        Some(Self { issuer: serde_json::from_value(usual).ok()?, place: None })
+        Some(Self { issuer: serde_json::from_value(defaults).ok()?, index: None })
     }
 
-    pub(super) fn of(settings: &FactorSettings, name: &str) -> Option<Self> {
-        let (place, issuer) =
-            settings.issuers.iter().enumerate().find(|(_, one)| one.name.as_str() == name)?;
-        Some(Self { issuer: issuer.clone(), place: Some(place) })
+    pub(super) fn find(settings: &FactorSettings, name: &str) -> Option<Self> {
+        let (index, issuer) =
+            settings.issuers.iter().enumerate().find(|(_, issuer)| issuer.name.as_str() == name)?;
+        Some(Self { issuer: issuer.clone(), index: Some(index) })
     }
 
-    fn groups(&self, connection: &DomainConnection) -> EditInput {
+    fn groups_input(&self, connection: &DomainConnection) -> EditInput {
         let groups = self.issuer.groups.iter().filter(|group| group.connection == connection.id);
         let lines = groups.map(|group| format!("{} {MAPPING_SEPARATOR} {}", group.value, group.group));
         let label = format!("{}, in {}", CLAIMED_GROUPS.label, connection.alias);
-        EditInput::lines(groups_of(connection.id), &label, CLAIMED_GROUPS.hint, lines)
-            .saying("One per line, such as admins -> CN=Admins,DC=corp,DC=example.")
+        EditInput::lines(groups_input_name(connection.id), &label, CLAIMED_GROUPS.hint, lines)
+            .append_hint("One per line, such as admins -> CN=Admins,DC=corp,DC=example.")
     }
 }
 
-fn groups_of(connection: ConnectionId) -> String {
+fn groups_input_name(connection: ConnectionId) -> String {
     format!("{FIELD_PREFIX}.{}.{connection}", CLAIMED_GROUPS.field)
 }
 
-fn claimed_group(line: &str, connection: ConnectionId) -> Result<ClaimedGroup, String> {
+fn parse_claimed_group(line: &str, connection: ConnectionId) -> Result<ClaimedGroup, String> {
     let (value, group) = line
         .split_once(MAPPING_SEPARATOR)
         .ok_or_else(|| format!("lacks {MAPPING_SEPARATOR} between value and group"))?;
@@ -70,14 +73,14 @@ fn claimed_group(line: &str, connection: ConnectionId) -> Result<ClaimedGroup, S
 impl FactorSettingsForm for IssuerForm {
     fn editor(&self, config: &RealmConfig) -> EditForm {
         let issuer = &self.issuer;
-        let mut values = fields_of(issuer);
-        if self.place.is_none() {
+        let mut values = to_json_fields(issuer);
+        if self.index.is_none() {
             values.remove("url");
         }
-        let mut client = with_secret(FIELD_PREFIX, ISSUER_SETTINGS, &CLIENT_SECRET, &values);
-        client.extend(issuer.secret.as_ref().map(|_| without_secret(FIELD_PREFIX)));
+        let mut client = inputs_with_secret(FIELD_PREFIX, ISSUER_SETTINGS, &CLIENT_SECRET, &values);
+        client.extend(issuer.secret.as_ref().map(|_| remove_secret_checkbox(FIELD_PREFIX)));
         let mut groups = setting_inputs::inputs(FIELD_PREFIX, &[GROUPS_CLAIM], issuer);
-        groups.extend(config.user_connections().map(|connection| self.groups(connection)));
+        groups.extend(config.user_connections().map(|connection| self.groups_input(connection)));
         let sections = vec![
             FormSection::new("OpenID Connect", REDIRECT_URI_HINT, client),
             FormSection::new(
@@ -87,30 +90,33 @@ impl FactorSettingsForm for IssuerForm {
             ),
             FormSection::new("Staff roles", "This applies only if staff sign in at this provider.", groups),
         ];
-        if self.place.is_none() {
-            return editor("New identity provider", format!("{PAGE_PATH}/new-issuer"), sections);
+        if self.index.is_none() {
+            return edit_form("New identity provider", format!("{PAGE_PATH}/new-issuer"), sections);
         }
         let action = format!("{PAGE_PATH}/issuer-{}", issuer.name);
         let buttons = vec![(format!("{action}/remove"), "Remove this identity provider", true)];
-        EditForm { buttons, ..editor(format!("Identity provider {}", issuer.name), action, sections) }
+        EditForm { buttons, ..edit_form(format!("Identity provider {}", issuer.name), action, sections) }
     }
 
-    fn read(&self, reading: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings) {
-        let fields = &mut reading.fields;
-        let read = setting_inputs::read(
+    fn read(&self, reader: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings) {
+        let fields = &mut reader.fields;
+        let issuer = setting_inputs::read(
             fields,
             FIELD_PREFIX,
             &[ISSUER_SETTINGS, ASSURANCE_SETTINGS, &[GROUPS_CLAIM]].concat(),
             &self.issuer,
         );
         // Below feature level 8 the realm cannot store any of the three.
-        if self.place.is_none() && read.lacks_assurance() && reading.level >= FeatureLevel::EIGHTH {
-            fields.refuse(&format!("{FIELD_PREFIX}.assurance_values"), NO_ASSURANCE_MESSAGE);
+        if self.index.is_none() && issuer.lacks_assurance() && reader.level >= FeatureLevel::EIGHTH {
+            fields.add_problem(&format!("{FIELD_PREFIX}.assurance_values"), NO_ASSURANCE_MESSAGE);
         }
         let groups = config.user_connections().flat_map(|connection| {
-            fields.read_lines(&groups_of(connection.id), |line| claimed_group(line, connection.id))
+            fields.parse_lines_with(&groups_input_name(connection.id), |line| {
+                parse_claimed_group(line, connection.id)
+            })
         });
-        let index = put(&mut next.issuers, self.place, OidcIssuer { groups: groups.collect(), ..read });
-        reading.secret(format!("issuers[{index}]"), FIELD_PREFIX, &CLIENT_SECRET);
+        let index =
+            replace_or_push(&mut next.issuers, self.index, OidcIssuer { groups: groups.collect(), ..issuer });
+        reader.read_secret(format!("issuers[{index}]"), FIELD_PREFIX, &CLIENT_SECRET);
     }
 }

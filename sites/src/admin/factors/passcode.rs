@@ -3,7 +3,7 @@
 use crate::admin::context::AdminContext;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
@@ -21,33 +21,33 @@ const PASSCODE_TTL: Span = Span::hours(24);
 #[template(path = "admin/staff_passcode.html")]
 struct PasscodePage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     name: String,
     result: Option<Result<UserPasscode, String>>,
 }
 
-fn page(
+fn render_page(
     context: &AdminContext,
     name: &str,
     result: Option<Result<UserPasscode, String>>,
 ) -> Result<Response, PageError> {
     let status =
         if matches!(result, Some(Err(_))) { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    let page = context.page("Passcode for staff")?;
+    let page = context.page_layout("Passcode for staff")?;
     let name = name.chars().take(LoginName::MAX_LEN).collect();
-    render_as(status, &PasscodePage { page, part: "/admin/factors", name, result })
+    render_with_status(status, &PasscodePage { page, menu_path: "/admin/factors", name, result })
 }
 
-pub(crate) async fn show(context: AdminContext) -> Result<Response, PageError> {
-    page(&context, "", None)
+pub(crate) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
+    render_page(&context, "", None)
 }
 
-pub(crate) async fn assign(
+pub(crate) async fn assign_passcode(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let typed = form.text("name").unwrap_or("").trim();
-    let assigned = match LoginName::parse(typed) {
+    let input = form.text("name").unwrap_or("").trim();
+    let assigned = match LoginName::parse(input) {
         Ok(name) => {
             user_methods::assign_passcode(&context.app.ports, &context.staff.actor(), &name, PASSCODE_TTL)
                 .await
@@ -55,10 +55,10 @@ pub(crate) async fn assign(
         Err(_) => Err(AppError::bad_input(text::NAME_INVALID)),
     };
     match assigned {
-        Ok(passcode) => page(&context, "", Some(Ok(passcode))),
-        Err(failure) if [ErrorCode::BadInput, ErrorCode::NotFound].contains(&failure.code) => {
-            page(&context, typed, Some(Err(failure.what().to_string())))
+        Ok(passcode) => render_page(&context, "", Some(Ok(passcode))),
+        Err(error) if [ErrorCode::BadInput, ErrorCode::NotFound].contains(&error.code) => {
+            render_page(&context, input, Some(Err(error.user_message().to_string())))
         }
-        Err(failure) => Err(failure.into()),
+        Err(error) => Err(error.into()),
     }
 }

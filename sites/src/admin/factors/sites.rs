@@ -1,6 +1,6 @@
 //! The form for the addresses of the sites and the domain of passkeys.
 
-use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, editor};
+use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, edit_form};
 use crate::admin::form::edit::EditForm;
 use crate::admin::form::inputs::FormSection;
 use crate::admin::form::setting_inputs;
@@ -18,10 +18,10 @@ impl FactorSettingsForm for SitesForm {
             note,
             setting_inputs::inputs("", SITE_SETTINGS, &config.general.factors),
         );
-        editor("Sites and passkeys", format!("{PAGE_PATH}/sites"), vec![section])
+        edit_form("Sites and passkeys", format!("{PAGE_PATH}/sites"), vec![section])
     }
 
-    fn read(&self, reading: &mut FactorFormReader, _: &RealmConfig, next: &mut FactorSettings) {
-        *next = setting_inputs::read(&mut reading.fields, "", SITE_SETTINGS, &*next);
+    fn read(&self, reader: &mut FactorFormReader, _: &RealmConfig, next: &mut FactorSettings) {
+        *next = setting_inputs::read(&mut reader.fields, "", SITE_SETTINGS, &*next);
     }
 }

@@ -1,6 +1,6 @@
 //! The form for the sign-in of staff, and the warnings to an administrator who may lock themselves out.
 
-use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, editor};
+use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, edit_form};
 use crate::admin::form::edit::EditForm;
 use crate::admin::form::groups::{group_inputs, read_groups};
 use crate::admin::form::inputs::FormSection;
@@ -18,7 +18,7 @@ const EMERGENCY_PREFIX: &str = "staff.emergency";
 
 pub(super) struct StaffSignInForm;
 
-fn kerberos(staff: &StaffSignIn) -> Vec<ConnectionId> {
+fn kerberos_connections(staff: &StaffSignIn) -> Vec<ConnectionId> {
     staff.kerberos.iter().map(|domain| domain.connection).collect()
 }
 
@@ -28,12 +28,21 @@ impl FactorSettingsForm for StaffSignInForm {
         let staff = &settings.staff;
         let issuers = settings.issuers.iter().map(|issuer| (issuer.name.clone(), issuer.label.clone()));
         let domains = config.windows_domains().map(|connection| (connection.id, connection.alias.clone()));
-        let mut ways = checkboxes::inputs(FIELD_PREFIX, &STAFF_ISSUERS, issuers, &staff.issuers);
-        ways.extend(checkboxes::inputs(FIELD_PREFIX, &KERBEROS_SIGN_IN, domains, &kerberos(staff)));
-        ways.extend(setting_inputs::inputs(FIELD_PREFIX, SIGN_IN_METHODS, staff));
-        let factors = checkboxes::factors(settings, &staff.second_factors);
+        let mut methods = checkboxes::inputs(FIELD_PREFIX, &STAFF_ISSUERS, issuers, &staff.issuers);
+        methods.extend(checkboxes::inputs(
+            FIELD_PREFIX,
+            &KERBEROS_SIGN_IN,
+            domains,
+            &kerberos_connections(staff),
+        ));
+        methods.extend(setting_inputs::inputs(FIELD_PREFIX, SIGN_IN_METHODS, staff));
+        let factors = checkboxes::factor_options(settings, &staff.second_factors);
         let sections = vec![
-            FormSection::new("Ways to sign in", "They apply to the Admin site and the Helpdesk site.", ways),
+            FormSection::new(
+                "Ways to sign in",
+                "They apply to the Admin site and the Helpdesk site.",
+                methods,
+            ),
             FormSection::new(
                 EMERGENCY_GROUPS.label,
                 EMERGENCY_GROUPS.hint,
@@ -56,44 +65,45 @@ impl FactorSettingsForm for StaffSignInForm {
             ),
             FormSection::new("Approval", "", setting_inputs::inputs(FIELD_PREFIX, &[BULK_APPROVAL], staff)),
         ];
-        editor("Staff sign-in", format!("{PAGE_PATH}/staff"), sections)
+        edit_form("Staff sign-in", format!("{PAGE_PATH}/staff"), sections)
     }
 
-    fn read(&self, reading: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings) {
-        let fields = &mut reading.fields;
-        let present = &next.staff;
-        let domains = checkboxes::read(fields, FIELD_PREFIX, &KERBEROS_SIGN_IN, &kerberos(present));
+    fn read(&self, reader: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings) {
+        let fields = &mut reader.fields;
+        let current = &next.staff;
+        let domains =
+            checkboxes::read(fields, FIELD_PREFIX, &KERBEROS_SIGN_IN, &kerberos_connections(current));
         next.staff = StaffSignIn {
-            issuers: checkboxes::read(fields, FIELD_PREFIX, &STAFF_ISSUERS, &present.issuers),
+            issuers: checkboxes::read(fields, FIELD_PREFIX, &STAFF_ISSUERS, &current.issuers),
             kerberos: domains.into_iter().map(|connection| KerberosDomain { connection }).collect(),
             emergency: read_groups(fields, EMERGENCY_PREFIX, config),
-            second_factors: checkboxes::read(fields, FIELD_PREFIX, &SECOND_FACTORS, &present.second_factors),
+            second_factors: checkboxes::read(fields, FIELD_PREFIX, &SECOND_FACTORS, &current.second_factors),
             ..setting_inputs::read(
                 fields,
                 FIELD_PREFIX,
                 &[SIGN_IN_METHODS, &[SECOND_FACTOR_ROLES, FIRST_FACTOR, REAUTH_INTERVAL, BULK_APPROVAL]]
                     .concat(),
-                present,
+                current,
             )
         };
     }
 }
 
 /// How staff sign in, in sentences for the overview.
-pub(super) fn in_words(config: &RealmConfig) -> Vec<String> {
+pub(super) fn describe_sign_in(config: &RealmConfig) -> Vec<String> {
     let settings = &config.general.factors;
     let staff = &settings.staff;
     let password =
         if staff.single_sign_on_only { "A password, only in the emergency groups" } else { "A password" };
-    let mut ways = vec![password.to_owned()];
-    ways.extend(staff.passkeys.then(|| "a passkey".to_owned()));
-    ways.extend(staff.issuers.iter().filter_map(|name| Some(settings.issuer(name)?.label.clone())));
-    let domains = kerberos(staff).into_iter().filter_map(|id| config.connection(id));
-    ways.extend(domains.map(|connection| format!("Kerberos in {}", connection.alias)));
+    let mut methods = vec![password.to_owned()];
+    methods.extend(staff.passkeys.then(|| "a passkey".to_owned()));
+    methods.extend(staff.issuers.iter().filter_map(|name| Some(settings.issuer(name)?.label.clone())));
+    let domains = kerberos_connections(staff).into_iter().filter_map(|id| config.connection(id));
+    methods.extend(domains.map(|connection| format!("Kerberos in {}", connection.alias)));
     let second = match staff.second_factor_roles.len() {
         0 => "No role needs a second factor.".to_owned(),
         1 => "One role needs a second factor.".to_owned(),
         count => format!("{count} roles need a second factor."),
     };
-    vec![format!("{}.", ways.join("; ")), second]
+    vec![format!("{}.", methods.join("; ")), second]
 }

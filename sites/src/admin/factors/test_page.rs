@@ -3,7 +3,7 @@
 use crate::admin::context::AdminContext;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as, status_with};
+use crate::view::{PageLayout, form_status, render_with_status};
 use askama::Template;
 use axum::extract::Query;
 use axum::response::Response;
@@ -30,11 +30,11 @@ const TEST_STATE_FIELD: &str = "trial";
 #[template(path = "admin/factor_trial.html")]
 struct FactorTestPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     /// The message after a test that passed.
-    passed: Option<String>,
+    success_message: Option<String>,
     /// The sealed test, once it has begun.
-    trial: Option<String>,
+    sealed_test: Option<String>,
     form: StepForm,
     problems: FieldErrors,
 }
@@ -44,15 +44,15 @@ pub(crate) struct FactorQuery {
     factor: Option<String>,
 }
 
-pub(crate) async fn show(
+pub(crate) async fn show_test(
     context: AdminContext,
-    Query(chosen): Query<FactorQuery>,
+    Query(query): Query<FactorQuery>,
 ) -> Result<Response, PageError> {
-    let entered = FormData::default().with(FACTOR_FIELD, chosen.factor);
-    first_page(&context, &*context.config().await?, &entered, FieldErrors::default(), None)
+    let submitted = FormData::default().with_field(FACTOR_FIELD, query.factor);
+    render_start(&context, &*context.config().await?, &submitted, FieldErrors::default(), None)
 }
 
-pub(crate) async fn submit(
+pub(crate) async fn submit_test(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
@@ -62,94 +62,107 @@ pub(crate) async fn submit(
         app: &context.app,
         config: &config,
         staff: &context.staff,
-        visitor: context.visit.visitor(),
+        visitor: context.request.visitor(),
     };
-    let Some(sealed) = form.text(TEST_STATE_FIELD) else { return begin(&context, &tester, &form).await };
-    let Some(mut trial) = SealedCookie::FormInput.open::<FactorTest>(ports, tester.visitor.browser(), sealed)
+    let Some(sealed) = form.text(TEST_STATE_FIELD) else { return start_test(&context, &tester, &form).await };
+    let Some(mut test) = SealedCookie::FormInput.open::<FactorTest>(ports, tester.visitor.browser(), sealed)
     else {
         let mut problems = FieldErrors::default();
         problems.add("", "This test has expired. Start another one.");
-        return first_page(&context, &config, &form, problems, None);
+        return render_start(&context, &config, &form, problems, None);
     };
-    match trial.take(&tester, &form).await? {
-        FactorTestOutcome::Pending(problems) => dialogue(&context, &tester, &trial, problems).await,
+    match test.handle_form(&tester, &form).await? {
+        FactorTestOutcome::Pending(problems) => render_dialogue(&context, &tester, &test, problems).await,
         FactorTestOutcome::Passed => {
-            let passed = format!("The test passed: {} accepted {}.", trial.factor, trial.account);
-            first_page(&context, &config, &FormData::default(), FieldErrors::default(), Some(passed))
+            let success_message = format!("The test passed: {} accepted {}.", test.factor, test.account);
+            render_start(
+                &context,
+                &config,
+                &FormData::default(),
+                FieldErrors::default(),
+                Some(success_message),
+            )
         }
     }
 }
 
-async fn begin(
+async fn start_test(
     context: &AdminContext,
     tester: &FactorTester<'_>,
     form: &FormData,
 ) -> Result<Response, PageError> {
     let mut offered =
-        FactorTest::offered(&tester.config.general.factors).into_iter().map(|(factor, _)| factor);
+        FactorTest::testable_factors(&tester.config.general.factors).into_iter().map(|(factor, _)| factor);
     let factor = offered.find(|factor| form.text(FACTOR_FIELD) == Some(&factor.to_string()));
     let mut problems = FieldErrors::default();
     match (factor, LoginName::parse(form.text(NAME_FIELD).unwrap_or("").trim())) {
         (None, _) => problems.add(FACTOR_FIELD, "Choose one of the factors."),
         (_, Err(_)) => problems.add(NAME_FIELD, text::NAME_INVALID),
         (Some(factor), Ok(name)) => match FactorTest::begin(tester, factor, &name).await? {
-            Some(trial) => return dialogue(context, tester, &trial, problems).await,
+            Some(test) => return render_dialogue(context, tester, &test, problems).await,
             None => problems
                 .add(NAME_FIELD, "No user has this name, or more than one. Try the form DOMAIN\\name."),
         },
     }
-    first_page(context, tester.config, form, problems, None)
+    render_start(context, tester.config, form, problems, None)
 }
 
-async fn dialogue(
+async fn render_dialogue(
     context: &AdminContext,
     tester: &FactorTester<'_>,
-    trial: &FactorTest,
+    test: &FactorTest,
     problems: FieldErrors,
 ) -> Result<Response, PageError> {
     let sealed =
-        SealedCookie::FormInput.seal(&context.app.ports, tester.visitor.browser(), trial.expires, trial)?;
-    let mut form = trial.form(tester).await?;
-    form.text.insert(0, Paragraph::about("In this test the caller is".to_owned(), trial.account.clone()));
-    page(context, form, problems, Some(sealed), None)
+        SealedCookie::FormInput.seal(&context.app.ports, tester.visitor.browser(), test.expires, test)?;
+    let mut form = test.build_form(tester).await?;
+    form.text
+        .insert(0, Paragraph::with_emphasis("In this test the caller is".to_owned(), test.account.clone()));
+    render_page(context, form, problems, Some(sealed), None)
 }
 
-fn first_page(
+fn render_start(
     context: &AdminContext,
     config: &RealmConfig,
-    entered: &FormData,
+    submitted: &FormData,
     problems: FieldErrors,
-    passed: Option<String>,
+    success_message: Option<String>,
 ) -> Result<Response, PageError> {
     let choice = |(factor, label): (Factor, &str)| StepChoice {
         value: factor.to_string(),
         label: format!("{label} ({factor})"),
     };
-    let options: Vec<_> = FactorTest::offered(&config.general.factors).into_iter().map(choice).collect();
+    let options: Vec<_> =
+        FactorTest::testable_factors(&config.general.factors).into_iter().map(choice).collect();
     let form = StepForm::new("", "Choose a factor and a user".to_owned(), &Texts::english());
     let Some(first) = options.first() else {
-        let form =
-            form.saying("The realm has no RADIUS server and no provider. Add one first.".to_owned().into());
-        return page(context, form.ending_with([]), problems, None, passed);
+        let form = form
+            .with_text("The realm has no RADIUS server and no provider. Add one first.".to_owned().into());
+        return render_page(context, form.with_buttons([]), problems, None, success_message);
     };
-    let value = entered.text(FACTOR_FIELD).unwrap_or(&first.value).to_owned();
+    let value = submitted.text(FACTOR_FIELD).unwrap_or(&first.value).to_owned();
     let factor = StepField {
         value,
         ..StepField::new(FACTOR_FIELD, "Factor".to_owned(), InputKind::Choice { options, is_open: true })
     };
-    let name = StepField::typed(NAME_FIELD, "User name".to_owned(), TextInputKind::Words).long(None, 256);
-    let form = form.asking([factor, name]).ending_with([StepButton::new("", "Start the test".to_owned())]);
-    page(context, form.filled_from(Some(entered)), problems, None, passed)
+    let name = StepField::text_input(NAME_FIELD, "User name".to_owned(), TextInputKind::Words)
+        .with_length(None, 256);
+    let form =
+        form.with_fields([factor, name]).with_buttons([StepButton::new("", "Start the test".to_owned())]);
+    render_page(context, form.prefill(Some(submitted)), problems, None, success_message)
 }
 
-fn page(
+fn render_page(
     context: &AdminContext,
     form: StepForm,
     problems: FieldErrors,
-    trial: Option<String>,
-    passed: Option<String>,
+    sealed_test: Option<String>,
+    success_message: Option<String>,
 ) -> Result<Response, PageError> {
-    let status = status_with(&problems);
-    let page = context.page("Try a factor")?;
-    render_as(status, &FactorTestPage { page, part: "/admin/factors", passed, trial, form, problems })
+    let status = form_status(&problems);
+    let page = context.page_layout("Try a factor")?;
+    render_with_status(
+        status,
+        &FactorTestPage { page, menu_path: "/admin/factors", success_message, sealed_test, form, problems },
+    )
 }

@@ -10,15 +10,15 @@ use std::str::FromStr;
 
 /// A box for each option, which is a value and its label.
 pub(crate) fn inputs<T: Display + PartialEq>(
-    at: &str,
+    prefix: &str,
     setting: &Setting,
     options: impl IntoIterator<Item = (T, String)>,
-    chosen: &[T],
+    selected: &[T],
 ) -> Vec<EditInput> {
-    let input = |(place, (value, label)): (usize, (T, String))| {
-        let name = format!("{at}.{}.{value}", setting.field);
-        let hint = if place == 0 { setting.hint } else { "" };
-        EditInput::check(name, &format!("{}: {label}", setting.label), hint, chosen.contains(&value))
+    let input = |(index, (value, label)): (usize, (T, String))| {
+        let name = format!("{prefix}.{}.{value}", setting.field);
+        let hint = if index == 0 { setting.hint } else { "" };
+        EditInput::checkbox(name, &format!("{}: {label}", setting.label), hint, selected.contains(&value))
     };
     options.into_iter().enumerate().map(input).collect()
 }
@@ -26,25 +26,25 @@ pub(crate) fn inputs<T: Display + PartialEq>(
 /// Reads [`inputs`] back. The present entries keep their order, and new ones follow.
 pub(crate) fn read<T: FromStr + PartialEq>(
     fields: &FormReader,
-    at: &str,
+    prefix: &str,
     setting: &Setting,
-    present: &[T],
+    current: &[T],
 ) -> Vec<T> {
-    let ticked = fields.ticked(&format!("{at}.{}.", setting.field));
-    let mut chosen: Vec<T> = ticked.iter().filter_map(|value| value.parse().ok()).collect();
-    chosen.sort_by_key(|value| present.iter().position(|one| one == value).unwrap_or(usize::MAX));
-    chosen
+    let checked = fields.checked_with_prefix(&format!("{prefix}.{}.", setting.field));
+    let mut selected: Vec<T> = checked.iter().filter_map(|value| value.parse().ok()).collect();
+    selected.sort_by_key(|value| current.iter().position(|item| item == value).unwrap_or(usize::MAX));
+    selected
 }
 
 /// The factors that are set up, and those that are chosen anyway, each with its label.
-pub(crate) fn factors<'f>(
+pub(crate) fn factor_options<'f>(
     settings: &FactorSettings,
-    chosen: impl IntoIterator<Item = &'f Factor>,
+    selected: impl IntoIterator<Item = &'f Factor>,
 ) -> Vec<(Factor, String)> {
     let mut all: Vec<_> =
-        settings.available().into_iter().map(|one| (one.clone(), settings.label(&one))).collect();
-    for factor in chosen {
-        if all.iter().all(|(known, _)| known != factor) {
+        settings.available_factors().into_iter().map(|item| (item.clone(), settings.label(&item))).collect();
+    for factor in selected {
+        if all.iter().all(|(existing, _)| existing != factor) {
             all.push((factor.clone(), format!("{factor}, which is not set up")));
         }
     }

@@ -28,89 +28,89 @@ const MAX_SECRET_BYTES: usize = 1_100;
 #[template(path = "admin/confirm.html")]
 struct ConfirmPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     action: String,
     note: String,
     revision: Revision,
-    outlook: EditPreview,
-    carried: Vec<(String, String)>,
+    preview: EditPreview,
+    hidden_fields: Vec<(String, String)>,
 }
 
 /// Shows what an edit would change.
-pub(crate) fn page(
+pub(crate) fn render_page(
     context: &AdminContext,
-    part: &'static str,
+    menu_path: &'static str,
     action: &str,
     note: &str,
     revision: Revision,
-    outlook: EditPreview,
-    carried: Vec<(String, String)>,
+    preview: EditPreview,
+    hidden_fields: Vec<(String, String)>,
 ) -> Result<Response, PageError> {
-    let page = context.page("Check your changes")?;
+    let page = context.page_layout("Check your changes")?;
     let action = action.to_owned();
     let note = note.to_owned();
-    render(&ConfirmPage { page, part, action, note, revision, outlook, carried })
+    render(&ConfirmPage { page, menu_path, action, note, revision, preview, hidden_fields })
 }
 
 /// The name of the field that carries the sealed copy of a secret.
-fn kept(name: &str) -> String {
+fn sealed_field_name(name: &str) -> String {
     format!("{name}.kept")
 }
 
 /// Restores the secrets that were typed on an earlier page, unless the form has new values for them. If a secret can no
 /// longer be unsealed, the administrator must type it again.
-pub(crate) fn opened(ports: &Ports, browser: BrowserId, form: FormData) -> FormReader {
+pub(crate) fn restore_secrets(ports: &Ports, browser: BrowserId, form: FormData) -> FormReader {
     let sealed: Vec<_> = form
         .iter()
         .filter_map(|(name, sealed)| Some((name.strip_suffix(".kept")?.to_owned(), sealed.to_owned())))
         .filter(|(name, sealed)| !sealed.is_empty() && form.text(name).unwrap_or("").is_empty())
         .collect();
-    let mut lost = Vec::new();
+    let mut expired = Vec::new();
     let mut form = form;
     for (name, sealed) in sealed {
         match SealedCookie::FormInput.open::<(String, String)>(ports, browser, &sealed) {
-            Some((of, secret)) if of == name => form = form.with(&name, Some(secret)),
-            _ => lost.push(name),
+            Some((sealed_for, secret)) if sealed_for == name => form = form.with_field(&name, Some(secret)),
+            _ => expired.push(name),
         }
     }
     let mut fields = FormReader::new(form);
-    for name in lost {
-        fields.refuse(&name, "enter it again: the service keeps it for only 15 minutes");
+    for name in expired {
+        fields.add_problem(&name, "enter it again: the service keeps it for only 15 minutes");
     }
     fields
 }
 
 /// Seals the secrets of a form, so that the next page can carry them.
-pub(crate) fn seal(
+pub(crate) fn seal_secrets(
     ports: &Ports,
     browser: BrowserId,
     sections: &mut [FormSection],
     fields: &FormReader,
 ) -> Result<(), AppError> {
     for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
-        let typed = fields.raw(&input.name);
-        if let (InputControl::Secret(sealed), false) = (&mut input.control, typed.is_empty()) {
-            if typed.len() > MAX_SECRET_BYTES {
+        let secret = fields.raw(&input.name);
+        if let (InputControl::Secret(sealed), false) = (&mut input.control, secret.is_empty()) {
+            if secret.len() > MAX_SECRET_BYTES {
                 return Err(AppError::bad_input("A password is longer than allowed."));
             }
             let expires = ports.now().plus(SEALED_SECRET_TTL);
-            *sealed = Some(SealedCookie::FormInput.seal(ports, browser, expires, &(&input.name, typed))?);
+            *sealed = Some(SealedCookie::FormInput.seal(ports, browser, expires, &(&input.name, secret))?);
         }
     }
     Ok(())
 }
 
 /// The fields that the confirmation page sends again: all posted fields, but secrets only in sealed form.
-pub(crate) fn carried(sections: &[FormSection], fields: &FormReader) -> Vec<(String, String)> {
-    let mut carried = fields.sent();
+pub(crate) fn hidden_fields(sections: &[FormSection], fields: &FormReader) -> Vec<(String, String)> {
+    let mut hidden_fields = fields.to_pairs();
     for input in sections.iter().flat_map(|section| &section.inputs) {
         if let InputControl::Secret(sealed) = &input.control {
-            let place = kept(&input.name);
-            carried.retain(|(name, _)| *name != input.name && *name != place);
-            carried.extend(sealed.clone().map(|sealed| (place, sealed)));
+            let sealed_name = sealed_field_name(&input.name);
+            hidden_fields.retain(|(name, _)| *name != input.name && *name != sealed_name);
+            hidden_fields.extend(sealed.clone().map(|sealed| (sealed_name, sealed)));
         }
     }
-    carried
+    hidden_fields
 }
 
 /// The effects that an edit would have.

@@ -3,19 +3,19 @@
 //! form again with its problems or with what changed meanwhile.
 
 use super::confirm::EditPreview;
-use super::fields::{EditStage, FormReader, refill, without_effect};
-use super::inputs::{FormSection, InputControl, element_id, mark};
+use super::fields::{EditStage, FormReader, find_ineffective_inputs, refill};
+use super::inputs::{FormSection, InputControl, attach_problems, element_id};
 use super::review::ChangeReview;
 use super::{confirm, lockout_warnings};
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
 use crate::staff;
-use crate::staff::not_permitted;
-use crate::view::{PageLayout, render_as};
+use crate::staff::deny_access;
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, differences, summary};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, diff_configs, summarize};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
@@ -30,19 +30,19 @@ use std::sync::Arc;
 
 pub(crate) const MERGED_MESSAGE: &str = "The configuration has changed since you opened the form. Those changes stay, because they do not conflict with yours.";
 
-pub(crate) fn refused(refusal: EditError) -> Result<EditOutcome, AppError> {
-    match refusal {
-        EditError::Stale(present) => Ok(EditOutcome::Stale(present)),
+pub(crate) fn outcome_from_error(error: EditError) -> Result<EditOutcome, AppError> {
+    match error {
+        EditError::Stale(current) => Ok(EditOutcome::Stale(current)),
         EditError::Invalid(problems) => Ok(EditOutcome::Invalid(problems)),
-        EditError::LevelTooLow { needs, level } => {
+        EditError::LevelTooLow { required, level } => {
             let message = format!(
-                "this needs feature level {needs}, and the realm is at level {level}; finish the upgrade first ({})",
+                "this needs feature level {required}, and the realm is at level {level}; finish the upgrade first ({})",
                 ErrorCode::UpgradeUnfinished
             );
             Ok(EditOutcome::Invalid(vec![ConfigProblem { field: String::new(), message }]))
         }
         EditError::NoRealm => Err(Rejection::NoRealm.into()),
-        EditError::Failed(failure) => Err(failure),
+        EditError::Failed(error) => Err(error),
     }
 }
 
@@ -53,19 +53,19 @@ pub(crate) struct SubmittedEdit {
     pub(crate) change: ConfigChange,
     /// The problems found while parsing the form.
     pub(crate) problems: Vec<ConfigProblem>,
-    pub(crate) step: EditStage,
+    pub(crate) stage: EditStage,
     /// Whether the edit restores earlier settings unchanged.
-    pub(crate) is_kept: bool,
+    pub(crate) is_restore: bool,
     /// What the administrator has asked to know before confirming.
     pub(crate) notes: Vec<String>,
     /// Whether it may be saved on top of later revisions that changed other fields.
-    pub(crate) merges: bool,
+    pub(crate) may_merge: bool,
 }
 
 impl SubmittedEdit {
-    /// Lets the edit merge with later revisions. A form with numbered sections must be read with [`AdminContext::seen`].
-    pub(crate) fn merging(self) -> Self {
-        Self { merges: true, ..self }
+    /// Lets the edit merge with later revisions. A form with numbered sections must be read with [`AdminContext::base_config`].
+    pub(crate) fn allow_merge(self) -> Self {
+        Self { may_merge: true, ..self }
     }
 
     /// Creates an edit from a form. Call it after all fields are read, since it takes their problems.
@@ -74,8 +74,8 @@ impl SubmittedEdit {
         let base =
             base.map_err(|_| AppError::bad_input("The form does not say which revision it is based on."))?;
         let problems = fields.take_problems();
-        let step = EditStage::of(fields);
-        Ok(Self { base, change, problems, step, is_kept: false, notes: Vec::new(), merges: false })
+        let stage = EditStage::from_form(fields);
+        Ok(Self { base, change, problems, stage, is_restore: false, notes: Vec::new(), may_merge: false })
     }
 }
 
@@ -94,7 +94,7 @@ pub(crate) enum EditOutcome {
 }
 
 /// Redirects after a save.
-pub(crate) fn saved(path: &str, revision: Revision) -> Response {
+pub(crate) fn redirect_saved(path: &str, revision: Revision) -> Response {
     Redirect::to(&format!("{path}?saved={revision}")).into_response()
 }
 
@@ -115,7 +115,7 @@ pub(crate) enum PageNotice {
 
 impl PageNotice {
     /// The notice after a save.
-    pub(crate) fn after(saved: Option<Revision>) -> Self {
+    pub(crate) fn after_save(saved: Option<Revision>) -> Self {
         saved.map_or(Self::None, Self::Saved)
     }
 }
@@ -124,12 +124,12 @@ impl PageNotice {
 pub(crate) struct EditForm {
     pub(crate) title: String,
     /// The part of the site it belongs to; one of the navigation's paths.
-    pub(crate) part: &'static str,
+    pub(crate) menu_path: &'static str,
     /// Where the form is sent.
     pub(crate) action: String,
     pub(crate) sections: Vec<FormSection>,
     /// Links to related pages.
-    pub(crate) related: Vec<(String, String)>,
+    pub(crate) related_links: Vec<(String, String)>,
     /// Buttons beside the form: the URL, the label, and whether the action is destructive.
     pub(crate) buttons: Vec<(String, &'static str, bool)>,
 }
@@ -138,7 +138,7 @@ pub(crate) struct EditForm {
 #[template(path = "admin/edit.html")]
 struct EditPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     editor: EditForm,
     /// Whether the administrator may submit the form.
     may_save: bool,
@@ -148,12 +148,12 @@ struct EditPage {
     notice: PageNotice,
     /// Problems with the ids of their inputs, where there is one.
     problems: Vec<(String, String)>,
-    stale: Option<ChangeReview>,
+    conflict: Option<ChangeReview>,
 }
 
 impl EditForm {
     /// Whether files are sent with the form.
-    fn takes_files(&self) -> bool {
+    fn has_file_input(&self) -> bool {
         let mut inputs = self.sections.iter().flat_map(|section| &section.inputs);
         inputs.any(|input| matches!(input.control, InputControl::File { .. }))
     }
@@ -166,7 +166,9 @@ impl EditForm {
         mut notice: PageNotice,
     ) -> Result<Response, PageError> {
         for input in self.sections.iter_mut().flat_map(|section| &mut section.inputs) {
-            if matches!(input.control, InputControl::Checkbox(false)) && context.ticked == Some(&input.id()) {
+            if matches!(input.control, InputControl::Checkbox(false))
+                && context.preselected_checkbox == Some(&input.id())
+            {
                 input.control = InputControl::Checkbox(true);
                 notice = PageNotice::Success(format!(
                     "“{}” has been selected for you. Nothing is saved yet.",
@@ -178,13 +180,13 @@ impl EditForm {
     }
 
     /// Shows the form after the action of a button beside it was refused.
-    pub(crate) fn refuse(
+    pub(crate) fn render_refusal(
         self,
         context: &AdminContext,
         revision: Revision,
-        why: String,
+        message: String,
     ) -> Result<Response, PageError> {
-        self.render(context, StatusCode::CONFLICT, revision, PageNotice::Error(why), &[], None)
+        self.render(context, StatusCode::CONFLICT, revision, PageNotice::Error(message), &[], None)
     }
 
     /// Proposes the edit and responds with the result. `locate` maps the configuration's problems to the form's inputs.
@@ -195,12 +197,12 @@ impl EditForm {
         edit: SubmittedEdit,
         locate: impl Fn(Vec<ConfigProblem>) -> Vec<ConfigProblem>,
     ) -> Result<Response, PageError> {
-        let here = self.action.clone();
-        self.save_and_go(&here, context, fields, edit, locate).await
+        let path = self.action.clone();
+        self.save_and_redirect(&path, context, fields, edit, locate).await
     }
 
     /// Like [`Self::save`], but leads to another page after a save.
-    pub(crate) async fn save_and_go(
+    pub(crate) async fn save_and_redirect(
         mut self,
         path: &str,
         context: &AdminContext,
@@ -208,59 +210,59 @@ impl EditForm {
         edit: SubmittedEdit,
         locate: impl Fn(Vec<ConfigProblem>) -> Vec<ConfigProblem>,
     ) -> Result<Response, PageError> {
-        let unused = without_effect(&self.sections, fields);
-        if edit.step == EditStage::Submitted && edit.problems.is_empty() && !unused.is_empty() {
+        let ineffective = find_ineffective_inputs(&self.sections, fields);
+        if edit.stage == EditStage::Submitted && edit.problems.is_empty() && !ineffective.is_empty() {
             refill(&mut self.sections, fields);
-            confirm::seal(&context.app.ports, context.visit.browser, &mut self.sections, fields)?;
-            mark(&mut self.sections, &unused);
+            confirm::seal_secrets(&context.app.ports, context.request.browser, &mut self.sections, fields)?;
+            attach_problems(&mut self.sections, &ineffective);
             return self.render(
                 context,
                 StatusCode::UNPROCESSABLE_ENTITY,
                 edit.base,
                 PageNotice::None,
-                &unused,
+                &ineffective,
                 None,
             );
         }
-        let verdict = context.propose(&edit, &self.title).await?;
-        if !matches!(verdict, EditOutcome::Saved(_)) {
+        let outcome = context.propose_edit(&edit, &self.title).await?;
+        if !matches!(outcome, EditOutcome::Saved(_)) {
             refill(&mut self.sections, fields);
-            confirm::seal(&context.app.ports, context.visit.browser, &mut self.sections, fields)?;
+            confirm::seal_secrets(&context.app.ports, context.request.browser, &mut self.sections, fields)?;
         }
-        match verdict {
-            EditOutcome::Saved(revision) => Ok(saved(path, revision)),
-            EditOutcome::Unconfirmed(outlook) => {
-                let carried = confirm::carried(&self.sections, fields);
-                confirm::page(
+        match outcome {
+            EditOutcome::Saved(revision) => Ok(redirect_saved(path, revision)),
+            EditOutcome::Unconfirmed(preview) => {
+                let hidden_fields = confirm::hidden_fields(&self.sections, fields);
+                confirm::render_page(
                     context,
-                    self.part,
+                    self.menu_path,
                     self.action.as_str(),
                     &self.title,
                     edit.base,
-                    outlook,
-                    carried,
+                    preview,
+                    hidden_fields,
                 )
             }
             EditOutcome::Back => self.show(context, edit.base, PageNotice::Unsaved),
             EditOutcome::Invalid(problems) => {
                 let problems = locate(problems);
-                mark(&mut self.sections, &problems);
+                attach_problems(&mut self.sections, &problems);
                 let status = StatusCode::UNPROCESSABLE_ENTITY;
                 self.render(context, status, edit.base, PageNotice::None, &problems, None)
             }
-            EditOutcome::Stale(present) => {
-                let (differences, mut problems) = compare(&present, edit.change);
+            EditOutcome::Stale(current) => {
+                let (differences, mut problems) = review_change(&current, edit.change);
                 problems.extend(edit.problems);
                 let problems = locate(problems);
-                mark(&mut self.sections, &problems);
-                let stale = Some(differences);
+                attach_problems(&mut self.sections, &problems);
+                let conflict = Some(differences);
                 self.render(
                     context,
                     StatusCode::CONFLICT,
-                    present.revision,
+                    current.revision,
                     PageNotice::None,
                     &problems,
-                    stale,
+                    conflict,
                 )
             }
         }
@@ -268,13 +270,13 @@ impl EditForm {
 
     /// Makes the sections that the administrator may not change read-only, and removes the buttons and links that they
     /// may not use. Returns whether they may save.
-    fn lock(&mut self, page: &PageLayout) -> bool {
-        let may_save = page.sends(&self.action);
+    fn restrict_to_rights(&mut self, page: &PageLayout) -> bool {
+        let may_save = page.can_post(&self.action);
         for section in &mut self.sections {
-            section.is_locked = !may_save || (section.is_reserved && !page.rights.are_full());
+            section.is_read_only = !may_save || (section.needs_full_role && !page.rights.is_full());
         }
-        self.buttons.retain(|(path, ..)| page.sends(path));
-        self.related.retain(|(path, _)| page.opens(path));
+        self.buttons.retain(|(path, ..)| page.can_post(path));
+        self.related_links.retain(|(path, _)| page.can_open(path));
         may_save
     }
 
@@ -285,20 +287,30 @@ impl EditForm {
         revision: Revision,
         notice: PageNotice,
         problems: &[ConfigProblem],
-        stale: Option<ChangeReview>,
+        conflict: Option<ChangeReview>,
     ) -> Result<Response, PageError> {
-        let page = context.page(self.title.clone())?;
-        let is_unsaved = matches!(notice, PageNotice::Unsaved) || !problems.is_empty() || stale.is_some();
-        let problems = self.summary(problems);
-        let may_save = self.lock(&page);
-        let part = self.part;
-        render_as(
+        let page = context.page_layout(self.title.clone())?;
+        let is_unsaved = matches!(notice, PageNotice::Unsaved) || !problems.is_empty() || conflict.is_some();
+        let problems = self.summarize_problems(problems);
+        let may_save = self.restrict_to_rights(&page);
+        let menu_path = self.menu_path;
+        render_with_status(
             status,
-            &EditPage { page, part, editor: self, may_save, is_unsaved, revision, notice, problems, stale },
+            &EditPage {
+                page,
+                menu_path,
+                editor: self,
+                may_save,
+                is_unsaved,
+                revision,
+                notice,
+                problems,
+                conflict,
+            },
         )
     }
 
-    fn summary(&self, problems: &[ConfigProblem]) -> Vec<(String, String)> {
+    fn summarize_problems(&self, problems: &[ConfigProblem]) -> Vec<(String, String)> {
         let input = |name: &str| {
             self.sections.iter().flat_map(|section| &section.inputs).find(|input| input.name == name)
         };
@@ -312,57 +324,65 @@ impl EditForm {
 }
 
 /// Applies a change to the present configuration, and returns the differences or the problems.
-pub(crate) fn compare(present: &RealmConfig, change: ConfigChange) -> (ChangeReview, Vec<ConfigProblem>) {
-    match present.with(change) {
-        Ok(yours) => (ChangeReview::of(present, &yours), Vec::new()),
+pub(crate) fn review_change(
+    current: &RealmConfig,
+    change: ConfigChange,
+) -> (ChangeReview, Vec<ConfigProblem>) {
+    match current.with_change(change) {
+        Ok(next) => (ChangeReview::between(current, &next), Vec::new()),
         Err(problems) => (ChangeReview::default(), problems),
     }
 }
 
 impl AdminContext {
     /// Refuses an edit that exceeds the administrator's rights, and names the parts that they may not change.
-    pub(crate) async fn permit(&self, present: &RealmConfig, next: &RealmConfig) -> Result<(), AppError> {
-        let beyond = self.rights.exceeded_by(present, next);
-        if beyond.is_empty() {
+    pub(crate) async fn authorize_edit(
+        &self,
+        current: &RealmConfig,
+        next: &RealmConfig,
+    ) -> Result<(), AppError> {
+        let forbidden = self.rights.forbidden_changes(current, next);
+        if forbidden.is_empty() {
             return Ok(());
         }
-        let named = summary(&beyond);
-        let failure = not_permitted(&self.app, &self.staff, &format!("Change of {named}")).await;
-        Err(match failure.code {
-            ErrorCode::Forbidden => failure.saying(format!(
-                "Nothing was changed: your role on this site does not let you change {named}."
+        let names = summarize(&forbidden);
+        let error = deny_access(&self.app, &self.staff, &format!("Change of {names}")).await;
+        Err(match error.code {
+            ErrorCode::Forbidden => error.with_message(format!(
+                "Nothing was changed: your role on this site does not let you change {names}."
             )),
-            _ => failure,
+            _ => error,
         })
     }
 
     /// The differences and warnings that replacing `present` with `next` would cause.
-    pub(crate) async fn outlook(
+    pub(crate) async fn preview_edit(
         &self,
-        present: &RealmConfig,
+        current: &RealmConfig,
         next: &RealmConfig,
     ) -> Result<EditPreview, AppError> {
-        let mut warnings: Vec<_> = self.loss(present, next).await?.map(str::to_owned).into_iter().collect();
+        let mut warnings: Vec<_> =
+            self.access_loss_warning(current, next).await?.map(str::to_owned).into_iter().collect();
         warnings
-            .extend(lockout_warnings::lockout(self, &present.general.factors, &next.general.factors).await?);
-        warnings.extend(consequences::of(&self.app.ports, present, next).await);
-        warnings.extend(former_profiles::attribute_conflicts(&self.app.ports, present, next).await);
-        warnings.extend(scripts::not_allowed(&self.app.ports, present, next));
-        warnings.extend(save_warnings::warnings(&self.app.ports, present, next).await);
-        Ok(EditPreview { review: ChangeReview::of(present, next), warnings, notes: Vec::new() })
+            .extend(lockout_warnings::collect(self, &current.general.factors, &next.general.factors).await?);
+        warnings.extend(consequences::describe(&self.app.ports, current, next).await);
+        warnings.extend(former_profiles::attribute_conflicts(&self.app.ports, current, next).await);
+        warnings.extend(scripts::disallowed_commands_warning(&self.app.ports, current, next));
+        warnings.extend(save_warnings::warnings(&self.app.ports, current, next).await);
+        Ok(EditPreview { review: ChangeReview::between(current, next), warnings, notes: Vec::new() })
     }
 
     /// Warns if the administrator would lose their own full role or access by this edit.
-    async fn loss(
+    async fn access_loss_warning(
         &self,
-        present: &RealmConfig,
+        current: &RealmConfig,
         next: &RealmConfig,
     ) -> Result<Option<&'static str>, AppError> {
-        if present.administrators == next.administrators || !self.rights.are_full() {
+        if current.administrators == next.administrators || !self.rights.is_full() {
             return Ok(None);
         }
-        let then = sign_in::rights(&self.app.ports, next, &self.staff).await?;
-        Ok(match (then.is_none(), then.are_full()) {
+        let new_rights = sign_in::resolve_rights(&self.app.ports, next, &self.staff).await?;
+        Ok(match (new_rights.is_empty(), new_rights.is_full()) {
             (true, _) => Some("After this change you will lose access to this site."),
             (false, false) => {
                 Some("After this change you will lose the full role, and will not be able to undo it.")
@@ -372,53 +392,58 @@ impl AdminContext {
     }
 
     /// Proposes an edit if it is confirmed. `note` describes it in the audit.
-    pub(crate) async fn propose(&self, edit: &SubmittedEdit, note: &str) -> Result<EditOutcome, AppError> {
-        if edit.step == EditStage::Back {
+    pub(crate) async fn propose_edit(
+        &self,
+        edit: &SubmittedEdit,
+        note: &str,
+    ) -> Result<EditOutcome, AppError> {
+        if edit.stage == EditStage::Back {
             // If a sealed secret has expired, ask for it as soon as the administrator returns to the form.
-            let is_whole = edit.problems.is_empty();
-            return Ok(if is_whole {
+            let is_valid = edit.problems.is_empty();
+            return Ok(if is_valid {
                 EditOutcome::Back
             } else {
                 EditOutcome::Invalid(edit.problems.clone())
             });
         }
         let ports = &self.app.ports;
-        let wanted = editing::ConfigEdit {
+        let config_edit = editing::ConfigEdit {
             problems: edit.problems.clone(),
-            source: if edit.is_kept { EditSource::Earlier } else { EditSource::New },
+            source: if edit.is_restore { EditSource::Earlier } else { EditSource::New },
             ..editing::ConfigEdit::new(edit.base, edit.change.clone(), PasswordOrigin::SealedHere)
         };
-        let drafted = async {
-            let wanted = if edit.merges { editing::merged(ports, wanted).await? } else { wanted };
-            DraftEdit::of(ports, wanted).await
+        let build_draft = async {
+            let config_edit =
+                if edit.may_merge { editing::rebase(ports, config_edit).await? } else { config_edit };
+            DraftEdit::prepare(ports, config_edit).await
         };
-        let draft = match drafted.await {
+        let draft = match build_draft.await {
             Ok(draft) => draft,
-            Err(refusal) => return refused(refusal),
+            Err(error) => return outcome_from_error(error),
         };
         if let Some(next) = &draft.next {
-            self.permit(&draft.present, next).await?;
-            staff::reauthentication::permit_edit(&self.app, &self.staff, &draft.present, next).await?;
+            self.authorize_edit(&draft.current, next).await?;
+            staff::reauthentication::authorize_edit(&self.app, &self.staff, &draft.current, next).await?;
         }
-        let judged = match draft.judge(ports).await {
-            Ok(judged) => judged,
-            Err(refusal) => return refused(refusal),
+        let validated = match draft.validate(ports).await {
+            Ok(validated) => validated,
+            Err(error) => return outcome_from_error(error),
         };
-        let is_merged = judged.present.revision != edit.base;
+        let is_merged = validated.current.revision != edit.base;
         // A confirmation that is sent twice must not make an empty revision.
-        if edit.step != EditStage::Confirmed
-            || (is_merged && differences(&judged.present, &judged.next).is_empty())
+        if edit.stage != EditStage::Confirmed
+            || (is_merged && diff_configs(&validated.current, &validated.next).is_empty())
         {
-            let mut outlook = self.outlook(&judged.present, &judged.next).await?;
-            outlook.warnings.extend(judged.key_left_out());
+            let mut preview = self.preview_edit(&validated.current, &validated.next).await?;
+            preview.warnings.extend(validated.private_key_warning());
             let notes =
                 edit.notes.iter().cloned().chain(is_merged.then(|| MERGED_MESSAGE.to_owned())).collect();
-            return Ok(EditOutcome::Unconfirmed(EditPreview { notes, ..outlook }));
+            return Ok(EditOutcome::Unconfirmed(EditPreview { notes, ..preview }));
         }
         let note = format!("{note}, by {}", self.staff.display_name);
-        judged
+        validated
             .commit(ports, self.staff.actor(), &note)
             .await
-            .map_or_else(refused, |revision| Ok(EditOutcome::Saved(revision)))
+            .map_or_else(outcome_from_error, |revision| Ok(EditOutcome::Saved(revision)))
     }
 }

@@ -34,33 +34,34 @@ impl FormReader {
     /// A text of several lines, or an empty string if it is only whitespace. The final newline stays: texts from files
     /// have one, and an untouched text must not count as an edit.
     pub(crate) fn paragraphs(&self, name: &str) -> String {
-        let typed = self.raw(name).replace("\r\n", "\n");
-        if typed.trim().is_empty() { String::new() } else { typed }
+        let value = self.raw(name).replace("\r\n", "\n");
+        if value.trim().is_empty() { String::new() } else { value }
     }
 
     /// Adds the present values of reserved sections, which the browser does not send when they are read-only. A value
     /// that was sent anyway stays, so that its change is refused.
-    pub(crate) fn add_reserved(&mut self, sections: &[FormSection]) {
-        for input in sections.iter().filter(|section| section.is_reserved).flat_map(|section| &section.inputs)
+    pub(crate) fn add_read_only_values(&mut self, sections: &[FormSection]) {
+        for input in
+            sections.iter().filter(|section| section.needs_full_role).flat_map(|section| &section.inputs)
         {
             if self.form.text(&input.name).is_none() {
-                self.add(input);
+                self.add_initial_value(input);
             }
         }
     }
 
     /// Adds the present values of sections that are missing from the post. Another administrator has added these
     /// sections since the form was shown.
-    pub(crate) fn add_unseen(&mut self, sections: &[FormSection]) {
+    pub(crate) fn add_missing_sections(&mut self, sections: &[FormSection]) {
         for section in sections {
             if section.inputs.iter().all(|input| self.form.text(&input.name).is_none()) {
-                section.inputs.iter().for_each(|input| self.add(input));
+                section.inputs.iter().for_each(|input| self.add_initial_value(input));
             }
         }
     }
 
-    fn add(&mut self, input: &EditInput) {
-        self.form = std::mem::take(&mut self.form).with(&input.name, input.untouched());
+    fn add_initial_value(&mut self, input: &EditInput) {
+        self.form = std::mem::take(&mut self.form).with_field(&input.name, input.initial_value());
     }
 
     /// Whether a box is ticked.
@@ -69,50 +70,54 @@ impl FormReader {
     }
 
     /// All posted fields except the CSRF token and the step, for a form that sends them again.
-    pub(crate) fn sent(&self) -> Vec<(String, String)> {
-        let sent = self.form.iter().filter(|(name, _)| ![csrf::TOKEN_FIELD, EditStage::FIELD].contains(name));
-        sent.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+    pub(crate) fn to_pairs(&self) -> Vec<(String, String)> {
+        let submitted =
+            self.form.iter().filter(|(name, _)| ![csrf::TOKEN_FIELD, EditStage::FIELD].contains(name));
+        submitted.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
     /// The names of the ticked boxes with this prefix, in the form's order. The prefix is stripped.
-    pub(crate) fn ticked(&self, beginning: &str) -> Vec<String> {
-        let ticked = self.form.iter().filter(|(_, value)| *value == "on");
-        ticked.filter_map(|(name, _)| name.strip_prefix(beginning)).map(str::to_owned).collect()
+    pub(crate) fn checked_with_prefix(&self, prefix: &str) -> Vec<String> {
+        let checked = self.form.iter().filter(|(_, value)| *value == "on");
+        checked.filter_map(|(name, _)| name.strip_prefix(prefix)).map(str::to_owned).collect()
     }
 
     /// The names and values of the fields with this prefix. The prefix is stripped.
-    pub(crate) fn beginning(&self, beginning: &str) -> Vec<(String, String)> {
+    pub(crate) fn fields_with_prefix(&self, prefix: &str) -> Vec<(String, String)> {
         let fields = self.form.iter();
-        let named = fields.filter_map(|(name, value)| Some((name.strip_prefix(beginning)?, value)));
-        named.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+        let matching = fields.filter_map(|(name, value)| Some((name.strip_prefix(prefix)?, value)));
+        matching.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
     /// Parses a whole number. If it is invalid, records a problem and returns `fallback`.
     pub fn number<T: FromStr>(&mut self, name: &str, fallback: T) -> T {
         self.raw(name).trim().parse().unwrap_or_else(|_| {
-            self.refuse(name, "use a whole number");
+            self.add_problem(name, "use a whole number");
             fallback
         })
     }
 
     /// Parses a whole number. An empty field gives `None`.
     pub(crate) fn optional_number<T: FromStr>(&mut self, name: &str) -> Option<T> {
-        let typed = self.raw(name).trim();
-        let number = typed.parse().ok();
-        if number.is_none() && !typed.is_empty() {
-            self.refuse(name, "use a whole number, or leave it empty");
+        let value = self.raw(name).trim();
+        let number = value.parse().ok();
+        if number.is_none() && !value.is_empty() {
+            self.add_problem(name, "use a whole number, or leave it empty");
         }
         number
     }
 
     /// Parses a length of time. An unchanged one keeps its milliseconds.
-    pub fn seconds(&mut self, name: &str, present: Span) -> Span {
-        match duration::seconds(self.raw(name)) {
-            Some(typed) if typed == present.0 / 1000 => present,
-            Some(typed) => Span::seconds(typed),
+    pub fn duration(&mut self, name: &str, current: Span) -> Span {
+        match duration::parse_seconds(self.raw(name)) {
+            Some(value) if value == current.0 / 1000 => current,
+            Some(value) => Span::seconds(value),
             None => {
-                self.refuse(name, "use a whole number and a unit, such as 30 s, 15 min, 8 hours or 90 days");
-                present
+                self.add_problem(
+                    name,
+                    "use a whole number and a unit, such as 30 s, 15 min, 8 hours or 90 days",
+                );
+                current
             }
         }
     }
@@ -128,40 +133,46 @@ impl FormReader {
         if self.problems.iter().any(|problem| problem.field == name) {
             return self.lines(name).iter().filter_map(|line| DistinguishedName::parse(line).ok()).collect();
         }
-        self.read_lines(name, |line| {
+        self.parse_lines_with(name, |line| {
             DistinguishedName::parse(line).map_err(|error| format!("is not a distinguished name: {error}"))
         })
     }
 
     /// Replaces what was typed.
     pub(crate) fn set(&mut self, name: &str, value: String) {
-        self.form = std::mem::take(&mut self.form).with(name, Some(value));
+        self.form = std::mem::take(&mut self.form).with_field(name, Some(value));
     }
 
     /// Parses one value per line.
-    pub(crate) fn parsed_lines<T: FromStr<Err: Display>>(&mut self, name: &str) -> Vec<T> {
-        self.read_lines(name, |line| line.parse().map_err(|error: T::Err| format!("cannot be read: {error}")))
+    pub(crate) fn parse_lines<T: FromStr<Err: Display>>(&mut self, name: &str) -> Vec<T> {
+        self.parse_lines_with(name, |line| {
+            line.parse().map_err(|error: T::Err| format!("cannot be read: {error}"))
+        })
     }
 
     /// Parses one value per line with `read`.
-    pub(crate) fn read_lines<T>(&mut self, name: &str, read: impl Fn(&str) -> Result<T, String>) -> Vec<T> {
-        let mut things = Vec::new();
+    pub(crate) fn parse_lines_with<T>(
+        &mut self,
+        name: &str,
+        parse: impl Fn(&str) -> Result<T, String>,
+    ) -> Vec<T> {
+        let mut values = Vec::new();
         for (number, line) in (1..).zip(self.lines(name)) {
-            match read(&line) {
-                Ok(thing) => things.push(thing),
-                Err(problem) => self.refuse(name, &format!("entry {number} {problem}")),
+            match parse(&line) {
+                Ok(value) => values.push(value),
+                Err(problem) => self.add_problem(name, &format!("entry {number} {problem}")),
             }
         }
-        things
+        values
     }
 
     /// Records a problem with a field.
-    pub(crate) fn refuse(&mut self, name: &str, message: &str) {
+    pub(crate) fn add_problem(&mut self, name: &str, message: &str) {
         self.problems.push(ConfigProblem { field: name.to_owned(), message: message.to_owned() });
     }
 
     /// Whether everything could be read so far.
-    pub(crate) fn is_readable(&self) -> bool {
+    pub(crate) fn is_valid(&self) -> bool {
         self.problems.is_empty()
     }
 
@@ -186,7 +197,7 @@ impl EditStage {
     pub(crate) const FIELD: &str = "stage";
 
     /// Reads the step from the button that was pressed.
-    pub(crate) fn of(fields: &FormReader) -> Self {
+    pub(crate) fn from_form(fields: &FormReader) -> Self {
         match fields.raw(Self::FIELD) {
             "confirmed" => Self::Confirmed,
             "back" => Self::Back,
@@ -212,12 +223,12 @@ impl EditInput {
 
 /// Names what saving would drop: an entry below a checkbox that stays clear, or in a section whose key stays empty. `sections`
 /// hold the values that were shown.
-pub(crate) fn without_effect(sections: &[FormSection], fields: &FormReader) -> Vec<ConfigProblem> {
+pub(crate) fn find_ineffective_inputs(sections: &[FormSection], fields: &FormReader) -> Vec<ConfigProblem> {
     let inputs = || sections.iter().flat_map(|section| &section.inputs);
     let is_entered = |input: &&EditInput| {
-        let sent = fields.raw(&input.name);
-        let shown = input.untouched().unwrap_or_default();
-        !sent.trim().is_empty() && !sent.split_whitespace().eq(shown.split_whitespace())
+        let submitted = fields.raw(&input.name);
+        let initial = input.initial_value().unwrap_or_default();
+        !submitted.trim().is_empty() && !submitted.split_whitespace().eq(initial.split_whitespace())
     };
     let problem = |needed: &EditInput, remedy: &str, entered: &EditInput| ConfigProblem {
         field: needed.name.clone(),
@@ -236,10 +247,10 @@ pub(crate) fn without_effect(sections: &[FormSection], fields: &FormReader) -> V
         Some(problem(switch, "select this checkbox", inputs().filter(is_below).find(is_entered)?))
     };
     let stays_empty = |input: &&EditInput| {
-        input.untouched().unwrap_or_default().is_empty() && fields.raw(&input.name).trim().is_empty()
+        input.initial_value().unwrap_or_default().is_empty() && fields.raw(&input.name).trim().is_empty()
     };
     let without_key = |section: &FormSection| {
-        let key = section.inputs.iter().find(|input| Some(&input.name) == section.key.as_ref());
+        let key = section.inputs.iter().find(|input| Some(&input.name) == section.key_input.as_ref());
         Some(problem(key.filter(stays_empty)?, "fill in this field", section.inputs.iter().find(is_entered)?))
     };
     let switches = inputs().filter(stays_off).filter_map(below_switch);

@@ -13,13 +13,13 @@ pub struct FormSection {
     pub(crate) note: String,
     pub inputs: Vec<EditInput>,
     /// Whether only administrators with the full role may change it, on any page.
-    pub(crate) is_reserved: bool,
+    pub(crate) needs_full_role: bool,
     /// Whether it is read-only for this administrator.
-    pub(crate) is_locked: bool,
+    pub(crate) is_read_only: bool,
     /// Whether it shows only its title until the administrator opens it.
-    is_folded: bool,
+    is_collapsible: bool,
     /// The input without which the whole section is left out.
-    pub(crate) key: Option<String>,
+    pub(crate) key_input: Option<String>,
     /// Whether it only has a note. Any other section without inputs lacks a domain.
     pub(crate) is_note: bool,
     /// The tab that shows it. Empty if it is always shown.
@@ -38,7 +38,7 @@ pub struct EditInput {
     /// What the directory offers for it while the administrator types.
     pub(crate) lookup: Option<LookupKind>,
     /// Whether it is folded away at the end of its section.
-    pub(crate) is_rare: bool,
+    pub(crate) is_advanced: bool,
 }
 
 /// The kind of an input, with its value.
@@ -65,7 +65,7 @@ pub enum InputControl {
         /// The content of the chosen file, in base64.
         value: String,
         /// The file types that the browser offers.
-        kinds: &'static str,
+        accept: &'static str,
     },
     /// A secret, which is never shown. If one was just typed, this holds it sealed for this browser.
     Secret(Option<String>),
@@ -79,10 +79,10 @@ impl FormSection {
             title,
             note,
             inputs,
-            is_reserved: false,
-            is_locked: false,
-            is_folded: false,
-            key: None,
+            needs_full_role: false,
+            is_read_only: false,
+            is_collapsible: false,
+            key_input: None,
             is_note: false,
             tab: "",
             logos: Vec::new(),
@@ -94,8 +94,8 @@ impl FormSection {
         Self { is_note: true, ..Self::new(title, paragraphs.join("\n"), Vec::new()) }
     }
 
-    pub(crate) fn only_with(self, key: String) -> Self {
-        Self { key: Some(key), ..self }
+    pub(crate) fn with_key_input(self, key: String) -> Self {
+        Self { key_input: Some(key), ..self }
     }
 
     pub(crate) fn in_tab(self, tab: &'static str) -> Self {
@@ -103,36 +103,37 @@ impl FormSection {
     }
 
     /// Folds away the inputs that few realms need.
-    pub(crate) fn with_rare(mut self, is_rare: impl Fn(&EditInput) -> bool) -> Self {
+    pub(crate) fn with_advanced(mut self, is_advanced: impl Fn(&EditInput) -> bool) -> Self {
         for input in &mut self.inputs {
-            input.is_rare |= is_rare(input);
+            input.is_advanced |= is_advanced(input);
         }
         self
     }
 
-    pub(crate) fn rare(&self) -> Vec<&EditInput> {
-        self.inputs.iter().filter(|input| input.is_rare).collect()
+    pub(crate) fn advanced_inputs(&self) -> Vec<&EditInput> {
+        self.inputs.iter().filter(|input| input.is_advanced).collect()
     }
 
     /// The rare inputs are shown if one of them has a problem.
-    pub(crate) fn shows_rare(&self) -> bool {
-        self.rare().iter().any(|input| input.problem.is_some())
+    pub(crate) fn shows_advanced(&self) -> bool {
+        self.advanced_inputs().iter().any(|input| input.problem.is_some())
     }
 
     /// Folds a section that has no effect while its first input is empty.
-    pub(crate) fn folded(self) -> Self {
-        Self { is_folded: true, ..self }
+    pub(crate) fn collapsible(self) -> Self {
+        Self { is_collapsible: true, ..self }
     }
 
     /// A folded section opens once it is turned on or has a problem.
-    pub(crate) fn is_closed(&self) -> bool {
-        let is_on = self.inputs.first().and_then(EditInput::untouched).is_some_and(|value| !value.is_empty());
-        self.is_folded && !is_on && self.inputs.iter().all(|input| input.problem.is_none())
+    pub(crate) fn is_collapsed(&self) -> bool {
+        let is_on =
+            self.inputs.first().and_then(EditInput::initial_value).is_some_and(|value| !value.is_empty());
+        self.is_collapsible && !is_on && self.inputs.iter().all(|input| input.problem.is_none())
     }
 
     /// Reserves the section for administrators with the full role.
-    pub(crate) fn reserved(self) -> Self {
-        Self { is_reserved: true, ..self }
+    pub(crate) fn full_role_only(self) -> Self {
+        Self { needs_full_role: true, ..self }
     }
 }
 
@@ -152,20 +153,20 @@ impl EditInput {
     pub fn new(name: impl Into<String>, label: &str, hint: &str, control: InputControl) -> Self {
         let label = label.to_owned();
         let hint = hint.to_owned();
-        Self { name: name.into(), label, hint, control, problem: None, lookup: None, is_rare: false }
+        Self { name: name.into(), label, hint, control, problem: None, lookup: None, is_advanced: false }
     }
 
-    pub(crate) fn looking_up(self, lookup: LookupKind) -> Self {
+    pub(crate) fn with_lookup(self, lookup: LookupKind) -> Self {
         Self { lookup: Some(lookup), ..self }
     }
 
     /// Whether it holds the text of another input in another language.
     pub(crate) fn is_translation(&self) -> bool {
-        self.name.rsplit('.').nth(1).is_some_and(|of| ["names", "descriptions"].contains(&of))
+        self.name.rsplit('.').nth(1).is_some_and(|parent| ["names", "descriptions"].contains(&parent))
     }
 
     /// Adds a sentence to the hint.
-    pub(crate) fn saying(mut self, sentence: &str) -> Self {
+    pub(crate) fn append_hint(mut self, sentence: &str) -> Self {
         if !self.hint.is_empty() && !sentence.is_empty() {
             self.hint.push(' ');
         }
@@ -213,13 +214,13 @@ impl EditInput {
     }
 
     /// A checkbox.
-    pub fn check(name: impl Into<String>, label: &str, hint: &str, checked: bool) -> Self {
+    pub fn checkbox(name: impl Into<String>, label: &str, hint: &str, checked: bool) -> Self {
         Self::new(name, label, hint, InputControl::Checkbox(checked))
     }
 
     /// A file of one of these kinds.
-    pub(crate) fn file(name: impl Into<String>, label: &str, hint: &str, kinds: &'static str) -> Self {
-        Self::new(name, label, hint, InputControl::File { value: String::new(), kinds })
+    pub(crate) fn file(name: impl Into<String>, label: &str, hint: &str, accept: &'static str) -> Self {
+        Self::new(name, label, hint, InputControl::File { value: String::new(), accept })
     }
 
     /// An id for the markup, without the dots and brackets of a name.
@@ -228,7 +229,7 @@ impl EditInput {
     }
 
     /// The value that a browser sends if the input is left unchanged.
-    pub fn untouched(&self) -> Option<String> {
+    pub fn initial_value(&self) -> Option<String> {
         match &self.control {
             InputControl::Line(value)
             | InputControl::Number(value)
@@ -249,7 +250,7 @@ pub(crate) fn element_id(name: &str) -> String {
 }
 
 /// Puts each problem beside its input.
-pub fn mark(sections: &mut [FormSection], problems: &[ConfigProblem]) {
+pub fn attach_problems(sections: &mut [FormSection], problems: &[ConfigProblem]) {
     for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
         input.problem = problems
             .iter()
@@ -293,10 +294,9 @@ impl LookupKind {
     }
 
     pub(super) fn domains(self, config: &RealmConfig) -> impl Iterator<Item = &DomainConnection> {
-        let wanted = self.domain();
-        config
-            .connections
-            .iter()
-            .filter(move |one| if wanted.is_empty() { one.has_users() } else { one.id.to_string() == wanted })
+        let domain_id = self.domain();
+        config.connections.iter().filter(move |connection| {
+            if domain_id.is_empty() { connection.has_users() } else { connection.id.to_string() == domain_id }
+        })
     }
 }

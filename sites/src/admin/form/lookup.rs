@@ -34,21 +34,22 @@ pub(crate) struct LookupSuggestion {
 }
 
 /// Suggests users, groups or OUs. Administrators of a policy get groups only, since they enter nothing else.
-pub(crate) async fn suggest(
+pub(crate) async fn suggest_names(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Json<Vec<LookupSuggestion>>, PageError> {
     let kinds = [
         ("group", true),
-        ("OU", context.rights.permit(Permission::LookUp, None)),
-        ("user", context.rights.are_full()),
+        ("OU", context.rights.allows(Permission::LookUp, None)),
+        ("user", context.rights.is_full()),
     ];
-    let allowed: Vec<_> = kinds.into_iter().filter_map(|(kind, may)| may.then_some(kind)).collect();
-    suggest_among(&context.app.ports, &allowed, &form).await
+    let allowed: Vec<_> =
+        kinds.into_iter().filter_map(|(kind, is_allowed)| is_allowed.then_some(kind)).collect();
+    suggest_for_kinds(&context.app.ports, &allowed, &form).await
 }
 
 /// Suggests what the form asks for, if that is one of these kinds.
-pub(crate) async fn suggest_among(
+pub(crate) async fn suggest_for_kinds(
     ports: &Ports,
     kinds: &[&str],
     form: &FormData,
@@ -62,51 +63,54 @@ pub(crate) async fn suggest_among(
     };
     let text = form.text("text").unwrap_or("").trim();
     // The limits of a search for users suit groups and OUs too.
-    let Ok(people) = PersonQuery::parse(text) else { return Ok(Json(Vec::new())) };
+    let Ok(person_query) = PersonQuery::parse(text) else { return Ok(Json(Vec::new())) };
     let config = ports.current_config().await?;
-    let searches = lookup.domains(&config).map(|domain| suggestions(ports, domain, lookup, text, &people));
-    let mut found = answered(join_all(searches).await).map_err(AppError::from)?;
-    found.sort_by_key(|one| (one.name.to_lowercase(), one.value.to_lowercase()));
+    let searches =
+        lookup.domains(&config).map(|domain| search_domain(ports, domain, lookup, text, &person_query));
+    let mut found = merge_results(join_all(searches).await).map_err(AppError::from)?;
+    found.sort_by_key(|entry| (entry.name.to_lowercase(), entry.value.to_lowercase()));
     Ok(Json(found))
 }
 
 /// The results of all domains. A domain that fails counts only if no other has a result.
-fn answered<T>(results: Vec<Result<Vec<T>, DirectoryError>>) -> Result<Vec<T>, DirectoryError> {
+fn merge_results<T>(results: Vec<Result<Vec<T>, DirectoryError>>) -> Result<Vec<T>, DirectoryError> {
     let failed = results.iter().find_map(|result| result.as_ref().err().cloned());
     let found: Vec<T> = results.into_iter().flatten().flatten().collect();
     failed.filter(|_| found.is_empty()).map_or(Ok(found), Err)
 }
 
-async fn suggestions(
+async fn search_domain(
     ports: &Ports,
     domain: &DomainConnection,
     lookup: LookupKind,
     text: &str,
-    people: &PersonQuery,
+    person_query: &PersonQuery,
 ) -> Result<Vec<LookupSuggestion>, DirectoryError> {
     let directory = ports.directories.open(domain.id).await?;
     let LookupKind::Objects(kind, _) = lookup else {
         let users =
-            directory.search(people, &[], MAX_SUGGESTIONS).await?.into_iter().map(|found| LookupSuggestion {
-                value: format!("{}\\{}", domain.alias, found.record.account),
-                name: found.record.display_name,
+            directory.search_users(person_query, &[], MAX_SUGGESTIONS).await?.into_iter().map(|found| {
+                LookupSuggestion {
+                    value: format!("{}\\{}", domain.alias, found.record.account),
+                    name: found.record.display_name,
+                }
             });
         return Ok(users.collect());
     };
-    let query = |is_whole| ObjectQuery { kind, name: text.to_owned(), is_whole };
-    let mut found = directory.objects(&query(false), MAX_SUGGESTIONS).await?;
+    let query = |is_exact| ObjectQuery { kind, name: text.to_owned(), is_exact };
+    let mut found = directory.search_objects(&query(false), MAX_SUGGESTIONS).await?;
     if found.len() >= MAX_SUGGESTIONS as usize {
         // Longer names must not crowd out the one that was typed in full.
-        let whole = directory.objects(&query(true), MAX_SUGGESTIONS).await?;
-        found.retain(|dn| !whole.contains(dn));
-        found.extend(whole);
+        let exact = directory.search_objects(&query(true), MAX_SUGGESTIONS).await?;
+        found.retain(|dn| !exact.contains(dn));
+        found.extend(exact);
     }
     Ok(found.iter().map(|dn| LookupSuggestion { value: dn.to_string(), name: String::new() }).collect())
 }
 
 /// Replaces each short name of a group or OU in a form by its distinguished name. A name that does not mean exactly one
 /// object is a problem of its field. Call it before the fields are read.
-pub(crate) async fn resolve(
+pub(crate) async fn resolve_short_names(
     ports: &Ports,
     config: &RealmConfig,
     sections: &[FormSection],
@@ -122,15 +126,15 @@ pub(crate) async fn resolve(
         for line in lines.iter_mut().filter(|line| !line.contains('=')) {
             searches += 1;
             if searches > MAX_SHORT_NAMES {
-                let why = format!(
+                let message = format!(
                     "save at most {MAX_SHORT_NAMES} short names at a time, or use distinguished names"
                 );
-                fields.refuse(&input.name, &why);
+                fields.add_problem(&input.name, &message);
                 break;
             }
-            match only(ports, config, lookup, kind, line).await {
+            match find_unique(ports, config, lookup, kind, line).await {
                 Ok(dn) => *line = dn.to_string(),
-                Err(why) => fields.refuse(&input.name, &why),
+                Err(message) => fields.add_problem(&input.name, &message),
             }
         }
         fields.set(&input.name, lines.join("\n"));
@@ -138,35 +142,42 @@ pub(crate) async fn resolve(
 }
 
 /// The only object with exactly this name. A part of a name is never taken: a wrong group could get a role.
-pub(crate) async fn only(
+pub(crate) async fn find_unique(
     ports: &Ports,
     config: &RealmConfig,
     lookup: LookupKind,
     kind: ObjectKind,
     name: &str,
 ) -> Result<DistinguishedName, String> {
-    let what = lookup.kind();
-    let find = |is_whole| async move {
-        let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX_LEN).collect(), is_whole };
+    let kind_name = lookup.kind();
+    let find = |is_exact| async move {
+        let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX_LEN).collect(), is_exact };
         let mut found = Vec::new();
         for domain in lookup.domains(config) {
-            found.extend(ports.directories.open(domain.id).await?.objects(&query, MAX_SUGGESTIONS).await?);
+            found.extend(
+                ports.directories.open(domain.id).await?.search_objects(&query, MAX_SUGGESTIONS).await?,
+            );
         }
         Ok::<_, DirectoryError>(found)
     };
     let failed =
         |error| format!("the service could not look for {name} ({error}); enter its distinguished name");
-    let listed = |found: &[DistinguishedName]| {
+    let join_names = |found: &[DistinguishedName]| {
         found.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join("; ")
     };
     match find(true).await.map_err(failed)?.as_slice() {
-        [one] => Ok(one.clone()),
+        [entry] => Ok(entry.clone()),
         [] => Err(match find(false).await.map_err(failed)?.as_slice() {
-            [] => format!("no {what} has the name {name}; check its spelling, or enter a distinguished name"),
-            like => format!("no {what} has the name {name}; these are similar: {}", listed(like)),
+            [] => format!(
+                "no {kind_name} has the name {name}; check its spelling, or enter a distinguished name"
+            ),
+            similar => {
+                format!("no {kind_name} has the name {name}; these are similar: {}", join_names(similar))
+            }
         }),
-        several => {
-            Err(format!("more than one {what} has the name {name}; enter one of these: {}", listed(several)))
-        }
+        candidates => Err(format!(
+            "more than one {kind_name} has the name {name}; enter one of these: {}",
+            join_names(candidates)
+        )),
     }
 }

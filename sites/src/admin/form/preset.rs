@@ -6,10 +6,10 @@ use passquorum_domain::policy::preset::PolicyPreset;
 
 const PRESET_FIELD: &str = "preset";
 
-pub(crate) fn input(chosen: PolicyPreset) -> EditInput {
+pub(crate) fn input(selected: PolicyPreset) -> EditInput {
     let hint = "Standard and Strict refuse common passwords, and need a passkey or two methods from staff. Strict needs a mail server. You can change every part later.";
     let options = PolicyPreset::ALL.map(|preset| (preset, preset.label()));
-    EditInput::choice(PRESET_FIELD, "How users prove who they are", hint, &chosen.to_string(), &options)
+    EditInput::choice(PRESET_FIELD, "How users prove who they are", hint, &selected.to_string(), &options)
 }
 
 /// A form of an earlier release names none.

@@ -16,18 +16,20 @@ const DEFAULT_PRIVILEGED_REQUIREMENT: ProofRequirement =
     ProofRequirement { strong: 1, ..ProofRequirement::any(2) };
 
 pub(crate) fn privileged_inputs(
-    at: &str,
+    prefix: &str,
     privileged: Option<&PrivilegedRequirement>,
     config: &RealmConfig,
 ) -> Vec<EditInput> {
-    let (groups, needs) = privileged
-        .map_or((&[][..], DEFAULT_PRIVILEGED_REQUIREMENT), |one| (one.groups.as_slice(), one.needs));
-    let mut details = setting_inputs::inputs(&format!("{at}.privileged.needs"), REQUIREMENT_SETTINGS, &needs);
-    details.extend(group_inputs(&format!("{at}.privileged.groups"), config, groups));
+    let (groups, requirement) = privileged.map_or((&[][..], DEFAULT_PRIVILEGED_REQUIREMENT), |privileged| {
+        (privileged.groups.as_slice(), privileged.needs)
+    });
+    let mut details =
+        setting_inputs::inputs(&format!("{prefix}.privileged.needs"), REQUIREMENT_SETTINGS, &requirement);
+    details.extend(group_inputs(&format!("{prefix}.privileged.groups"), config, groups));
     let details =
         details.into_iter().map(|input| EditInput { label: format!("Privileged: {}", input.label), ..input });
-    std::iter::once(setting_inputs::own(
-        at,
+    std::iter::once(setting_inputs::custom_input(
+        prefix,
         &PRIVILEGED_REQUIREMENT,
         InputControl::Checkbox(privileged.is_some()),
     ))
@@ -36,23 +38,23 @@ pub(crate) fn privileged_inputs(
 }
 
 /// A form of the previous release has no such inputs.
-pub(crate) fn read_requirement(fields: &mut FormReader, at: &str) -> ProofRequirement {
-    let usual = ProofRequirement::default();
-    let is_missing = fields.beginning(&format!("{at}.")).is_empty();
-    if is_missing { usual } else { setting_inputs::read(fields, at, REQUIREMENT_SETTINGS, &usual) }
+pub(crate) fn read_requirement(fields: &mut FormReader, prefix: &str) -> ProofRequirement {
+    let default = ProofRequirement::default();
+    let is_missing = fields.fields_with_prefix(&format!("{prefix}.")).is_empty();
+    if is_missing { default } else { setting_inputs::read(fields, prefix, REQUIREMENT_SETTINGS, &default) }
 }
 
 /// Reads [`privileged_inputs`] back.
-pub(crate) fn read_privileged(fields: &mut FormReader, at: &str) -> Option<PrivilegedRequirement> {
-    let at = format!("{at}.{}", PRIVILEGED_REQUIREMENT.field);
-    if !fields.is_checked(&at) {
+pub(crate) fn read_privileged(fields: &mut FormReader, prefix: &str) -> Option<PrivilegedRequirement> {
+    let prefix = format!("{prefix}.{}", PRIVILEGED_REQUIREMENT.field);
+    if !fields.is_checked(&prefix) {
         return None;
     }
     let mut groups = Vec::new();
-    for (id, _) in fields.beginning(&format!("{at}.groups.")) {
+    for (id, _) in fields.fields_with_prefix(&format!("{prefix}.groups.")) {
         let Ok(connection) = id.parse() else { continue };
-        let names = fields.distinguished_names(&format!("{at}.groups.{id}"));
+        let names = fields.distinguished_names(&format!("{prefix}.groups.{id}"));
         groups.extend(names.into_iter().map(|group| RoleScope { connection, group }));
     }
-    Some(PrivilegedRequirement { groups, needs: read_requirement(fields, &format!("{at}.needs")) })
+    Some(PrivilegedRequirement { groups, needs: read_requirement(fields, &format!("{prefix}.needs")) })
 }

@@ -9,7 +9,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use labels::{FieldLabel, heading};
 use passquorum_domain::config::{
-    FieldDifference, ObjectChange, ObjectDifference, PathPart, RealmConfig, differences,
+    FieldDifference, ObjectChange, ObjectDifference, PathPart, RealmConfig, diff_configs,
 };
 use passquorum_sites_engine::activity;
 
@@ -30,7 +30,7 @@ pub(crate) struct ReviewedObject {
     change: ObjectChange,
     pub(crate) rows: Vec<ReviewRow>,
     /// The less telling settings of an object that is added or removed whole.
-    pub(crate) further_rows: Vec<ReviewRow>,
+    pub(crate) detail_rows: Vec<ReviewRow>,
 }
 
 pub(crate) struct ReviewRow {
@@ -55,18 +55,23 @@ impl ChangeReview {
         ReviewHtml { review: self, before, after }
     }
 
-    pub(crate) fn of(present: &RealmConfig, next: &RealmConfig) -> Self {
-        let differences = differences(present, next);
-        let is_in_whole = |object: &ObjectDifference| {
-            let mut wholes = differences.iter().filter(|whole| whole.change != ObjectChange::Changed);
-            wholes.any(|whole| object.path.len() > whole.path.len() && object.path.starts_with(&whole.path))
+    pub(crate) fn between(current: &RealmConfig, next: &RealmConfig) -> Self {
+        let differences = diff_configs(current, next);
+        let is_covered_by_parent = |object: &ObjectDifference| {
+            let mut parents = differences.iter().filter(|parent| parent.change != ObjectChange::Changed);
+            parents
+                .any(|parent| object.path.len() > parent.path.len() && object.path.starts_with(&parent.path))
         };
-        let objects = differences.iter().filter(|object| !is_in_whole(object));
-        let objects = objects.map(|object| reviewed(object, [present, next])).collect();
-        let before = &present.general.looks;
-        let after = &next.general.looks;
+        let objects = differences.iter().filter(|object| !is_covered_by_parent(object));
+        let objects = objects.map(|object| review_object(object, [current, next])).collect();
+        let before = &current.general.branding;
+        let after = &next.general.branding;
         let is_same = (&before.logo, &before.dark_logo) == (&after.logo, &after.dark_logo);
-        Self { objects, differences, logos: if is_same { Vec::new() } else { LogoPreview::of(after) } }
+        Self {
+            objects,
+            differences,
+            logos: if is_same { Vec::new() } else { LogoPreview::for_branding(after) },
+        }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -85,28 +90,28 @@ impl ReviewedObject {
     }
 }
 
-fn reviewed(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> ReviewedObject {
-    let is_telling = |field: &&FieldDifference| {
-        let telling = ["scope", "methods", "endpoint", "group", "role", "enabled"];
+fn review_object(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> ReviewedObject {
+    let is_primary = |field: &&FieldDifference| {
+        let primary = ["scope", "methods", "endpoint", "group", "role", "enabled"];
         object.change == ObjectChange::Changed
             || field
                 .path
                 .iter()
                 .take(1)
-                .any(|part| matches!(part, PathPart::Member(name) if telling.contains(&name.as_str())))
+                .any(|part| matches!(part, PathPart::Member(name) if primary.contains(&name.as_str())))
     };
-    let (telling, further): (Vec<_>, Vec<_>) = object.fields.iter().partition(is_telling);
-    let contents = contents(object, versions).filter(|row| row.before != row.after);
+    let (primary, details): (Vec<_>, Vec<_>) = object.fields.iter().partition(is_primary);
+    let contents = contents_row(object, versions).filter(|row| row.before != row.after);
     ReviewedObject {
         heading: heading(&object.path),
         change: object.change,
-        rows: contents.into_iter().chain(rows(object, &telling, versions)).collect(),
-        further_rows: rows(object, &further, versions),
+        rows: contents.into_iter().chain(field_rows(object, &primary, versions)).collect(),
+        detail_rows: field_rows(object, &details, versions),
     }
 }
 
 /// The steps of a workflow, or the workflows of a policy that is added or removed. The differences have only their places.
-fn contents(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> Option<ReviewRow> {
+fn contents_row(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> Option<ReviewRow> {
     let mut ids = object.path.iter().filter_map(|part| match part {
         PathPart::Item { key, .. } => Some(key),
         PathPart::Member(_) => None,
@@ -114,17 +119,17 @@ fn contents(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> Option<Re
     let policy = ids.next()?;
     let workflow = ids.next();
     let [before, after] = versions.map(|config| {
-        let workflows = &config.policies.iter().find(|one| one.id.to_string() == *policy)?.workflows;
+        let workflows = &config.policies.iter().find(|item| item.id.to_string() == *policy)?.workflows;
         let names: Vec<&str> = match workflow {
             Some(id) => workflows
                 .iter()
-                .find(|one| one.id.to_string() == *id)?
+                .find(|item| item.id.to_string() == *id)?
                 .activities
                 .iter()
                 .map(activity::label)
                 .collect(),
             None if object.change == ObjectChange::Changed => return None,
-            None => workflows.iter().filter(|one| one.enabled).map(|one| one.name.as_str()).collect(),
+            None => workflows.iter().filter(|item| item.enabled).map(|item| item.name.as_str()).collect(),
         };
         Some(names.join(", "))
     });
@@ -136,24 +141,24 @@ fn contents(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> Option<Re
 }
 
 /// Fields with the same label become one row, so that an item that only moved in its list is no change.
-fn rows(
+fn field_rows(
     object: &ObjectDifference,
     fields: &[&FieldDifference],
     versions: [&RealmConfig; 2],
 ) -> Vec<ReviewRow> {
     let mut merged: Vec<(String, [Vec<String>; 2])> = Vec::new();
     for field in fields {
-        let Some(label) = FieldLabel::of(&object.path, &field.path) else { continue };
+        let Some(label) = FieldLabel::for_field(&object.path, &field.path) else { continue };
         for (side, (value, config)) in [&field.before, &field.after].into_iter().zip(versions).enumerate() {
-            let Some((text, value)) = value.as_deref().map(|value| label.with_value(value, config)) else {
+            let Some((text, value)) = value.as_deref().map(|value| label.format_row(value, config)) else {
                 continue;
             };
-            if !merged.iter().any(|(known, _)| *known == text) {
+            if !merged.iter().any(|(existing, _)| *existing == text) {
                 merged.push((text.clone(), Default::default()));
             }
             let values = merged
                 .iter_mut()
-                .rfind(|(known, _)| *known == text)
+                .rfind(|(existing, _)| *existing == text)
                 .and_then(|(_, sides)| sides.get_mut(side));
             values.into_iter().for_each(|values| values.push(value.clone()));
         }

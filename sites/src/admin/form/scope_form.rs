@@ -8,7 +8,7 @@ use passquorum_domain::types::ids::ConnectionId;
 
 /// The inputs below the path `at`. The labels are for allowed groups, allowed OUs, denied groups and denied OUs.
 pub(crate) fn inputs(
-    at: &str,
+    prefix: &str,
     connection: ConnectionId,
     scope: Option<&UserScope>,
     labels: [&str; 4],
@@ -16,8 +16,8 @@ pub(crate) fn inputs(
     let [groups, ous, denied_groups, denied_ous] = labels;
     let part = |part: &str, label, names: Option<&Vec<DistinguishedName>>| {
         let lookup = if part.ends_with("groups") { LookupKind::groups } else { LookupKind::ous };
-        EditInput::lines(format!("{at}.{part}"), label, "", names.into_iter().flatten())
-            .looking_up(lookup(connection))
+        EditInput::lines(format!("{prefix}.{part}"), label, "", names.into_iter().flatten())
+            .with_lookup(lookup(connection))
     };
     vec![
         part("allowed_groups", groups, scope.map(|scope| &scope.allowed_groups)),
@@ -28,8 +28,8 @@ pub(crate) fn inputs(
 }
 
 /// Reads [`inputs`] back. Returns `None` if all are empty.
-pub(crate) fn read(fields: &mut FormReader, at: &str, connection: ConnectionId) -> Option<UserScope> {
-    let mut part = |part| fields.distinguished_names(&format!("{at}.{part}"));
+pub(crate) fn read(fields: &mut FormReader, prefix: &str, connection: ConnectionId) -> Option<UserScope> {
+    let mut part = |part| fields.distinguished_names(&format!("{prefix}.{part}"));
     let scope = UserScope {
         connection,
         allowed_groups: part("allowed_groups"),

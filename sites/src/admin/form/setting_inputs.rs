@@ -4,25 +4,30 @@ use super::duration;
 use super::fields::FormReader;
 use super::inputs::{EditInput, InputControl};
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::configuration::settings::{Setting, SettingInput, SettingOption, fields_of};
+use passquorum_sites_engine::configuration::settings::{
+    Setting, SettingInput, SettingOption, to_json_fields,
+};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 /// The name of an input: the path of its setting, as the configuration's validation reports it.
-fn name(at: &str, field: &str) -> String {
-    if at.is_empty() { field.to_owned() } else { format!("{at}.{field}") }
+fn input_name(prefix: &str, field: &str) -> String {
+    if prefix.is_empty() { field.to_owned() } else { format!("{prefix}.{field}") }
 }
 
 /// The inputs for the settings of the object at the path `at`. Skips settings for which the form has its own control.
-pub fn inputs(at: &str, settings: &[Setting], object: &impl Serialize) -> Vec<EditInput> {
-    let values = fields_of(object);
-    settings.iter().flat_map(|setting| inputs_of(at, setting, values.get(setting.field))).collect()
+pub fn inputs(prefix: &str, settings: &[Setting], object: &impl Serialize) -> Vec<EditInput> {
+    let values = to_json_fields(object);
+    settings
+        .iter()
+        .flat_map(|setting| inputs_for_setting(prefix, setting, values.get(setting.field)))
+        .collect()
 }
 
 /// The input of one setting, with a control that the caller supplies.
-pub(crate) fn own(at: &str, setting: &Setting, control: InputControl) -> EditInput {
-    let how = match (&control, setting.entry) {
+pub(crate) fn custom_input(prefix: &str, setting: &Setting, control: InputControl) -> EditInput {
+    let usage_hint = match (&control, setting.input) {
         (InputControl::Secret(_), _) => "If one is stored, leave empty to keep it.",
         (InputControl::File { .. }, _) => "Leave empty to keep the current one.",
         (_, SettingInput::Lines) => "One per line.",
@@ -30,43 +35,45 @@ pub(crate) fn own(at: &str, setting: &Setting, control: InputControl) -> EditInp
         (_, SettingInput::Seconds) => "In s, min, hours or days.",
         _ => "",
     };
-    EditInput::new(name(at, setting.field), setting.label, setting.hint, control).saying(how)
+    EditInput::new(input_name(prefix, setting.field), setting.label, setting.hint, control)
+        .append_hint(usage_hint)
 }
 
-fn inputs_of(at: &str, setting: &Setting, value: Option<&Value>) -> Vec<EditInput> {
-    let text = || value.map(shown).unwrap_or_default();
-    let control = match setting.entry {
+fn inputs_for_setting(prefix: &str, setting: &Setting, value: Option<&Value>) -> Vec<EditInput> {
+    let text = || value.map(format_value).unwrap_or_default();
+    let control = match setting.input {
         SettingInput::Custom => return Vec::new(),
         SettingInput::Line | SettingInput::OptionalLine => InputControl::Line(text()),
         SettingInput::Lines | SettingInput::Block => InputControl::Lines(text()),
         SettingInput::Paragraphs => InputControl::Text(text()),
         SettingInput::Number | SettingInput::OptionalNumber => InputControl::Number(text()),
-        SettingInput::Seconds => InputControl::Line(duration::shown(whole_seconds(value))),
+        SettingInput::Seconds => InputControl::Line(duration::format_seconds(whole_seconds(value))),
         SettingInput::Checkbox => InputControl::Checkbox(value.and_then(Value::as_bool).unwrap_or_default()),
         SettingInput::Choice(options) => {
             let first = options.first().map(|first| first.value);
             let value = value.and_then(Value::as_str).or(first).unwrap_or_default().to_owned();
-            let options = options.iter().map(|one| (one.value.to_owned(), one.label.to_owned())).collect();
+            let options =
+                options.iter().map(|option| (option.value.to_owned(), option.label.to_owned())).collect();
             InputControl::Choice { value, options }
         }
         SettingInput::MultiChoice(members) => {
-            let chosen = value.and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
-            let at = name(at, setting.field);
+            let selected = value.and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
+            let prefix = input_name(prefix, setting.field);
             let input = |member: &SettingOption| {
-                let is_chosen = chosen.iter().any(|one| one == member.value);
-                EditInput::check(name(&at, member.value), member.label, member.hint, is_chosen)
+                let is_selected = selected.iter().any(|option| option == member.value);
+                EditInput::checkbox(input_name(&prefix, member.value), member.label, member.hint, is_selected)
             };
             return members.iter().map(input).collect();
         }
     };
-    vec![own(at, setting, control)]
+    vec![custom_input(prefix, setting, control)]
 }
 
-fn shown(value: &Value) -> String {
+fn format_value(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(shown).collect::<Vec<_>>().join("\n"),
+        Value::Array(items) => items.iter().map(format_value).collect::<Vec<_>>().join("\n"),
         other => other.to_string(),
     }
 }
@@ -77,58 +84,58 @@ fn whole_seconds(value: Option<&Value>) -> u64 {
 
 /// Returns the object with the entered values. An invalid value leaves its setting unchanged and is recorded as a
 /// problem in `fields`.
-pub fn read<T>(fields: &mut FormReader, at: &str, settings: &[Setting], present: &T) -> T
+pub fn read<T>(fields: &mut FormReader, prefix: &str, settings: &[Setting], current: &T) -> T
 where
     T: Clone + Serialize + DeserializeOwned,
 {
     let build = |values| serde_json::from_value(Value::Object(values));
-    read_as(fields, at, settings, fields_of(present), build).unwrap_or_else(|| present.clone())
+    read_with(fields, prefix, settings, to_json_fields(current), build).unwrap_or_else(|| current.clone())
 }
 
 /// Like [`read`], for an object that `build` creates from its fields. Returns `None` if `build` fails even with the
 /// present values.
-pub(crate) fn read_as<T>(
+pub(crate) fn read_with<T>(
     fields: &mut FormReader,
-    at: &str,
+    prefix: &str,
     settings: &[Setting],
     mut values: Map<String, Value>,
     build: impl Fn(Map<String, Value>) -> serde_json::Result<T>,
 ) -> Option<T> {
-    let mut entered = values.clone();
+    let mut submitted = values.clone();
     for setting in settings {
-        enter(fields, at, setting, &mut entered);
+        read_setting(fields, prefix, setting, &mut submitted);
     }
-    if let Ok(read) = build(entered.clone()) {
-        return Some(read);
+    if let Ok(object) = build(submitted.clone()) {
+        return Some(object);
     }
     // Some value does not fit its type. Try each one alone, to report the problem at the right input.
     for setting in settings {
-        let mut tried = values.clone();
-        put(&mut tried, setting.field, entered.get(setting.field).cloned());
-        match build(tried.clone()) {
-            Ok(_) => values = tried,
+        let mut candidate = values.clone();
+        set_or_remove(&mut candidate, setting.field, submitted.get(setting.field).cloned());
+        match build(candidate.clone()) {
+            Ok(_) => values = candidate,
             Err(error) => {
-                let list = entered.get(setting.field).and_then(Value::as_array);
-                let of_entry = list.into_iter().flatten().enumerate().find_map(|(index, item)| {
-                    let mut alone = values.clone();
-                    put(&mut alone, setting.field, Some(Value::Array(vec![item.clone()])));
-                    let error = build(alone).err()?;
+                let list = submitted.get(setting.field).and_then(Value::as_array);
+                let entry_error = list.into_iter().flatten().enumerate().find_map(|(index, item)| {
+                    let mut single = values.clone();
+                    set_or_remove(&mut single, setting.field, Some(Value::Array(vec![item.clone()])));
+                    let error = build(single).err()?;
                     Some(format!("entry {} cannot be read: {error}", index + 1))
                 });
-                let message = match setting.entry {
+                let message = match setting.input {
                     SettingInput::Number | SettingInput::OptionalNumber | SettingInput::Seconds => {
                         "use a smaller number".to_owned()
                     }
-                    _ => of_entry.unwrap_or_else(|| error.to_string()),
+                    _ => entry_error.unwrap_or_else(|| error.to_string()),
                 };
-                fields.refuse(&name(at, setting.field), &message);
+                fields.add_problem(&input_name(prefix, setting.field), &message);
             }
         }
     }
     build(values).ok()
 }
 
-fn put(values: &mut Map<String, Value>, field: &str, value: Option<Value>) {
+fn set_or_remove(values: &mut Map<String, Value>, field: &str, value: Option<Value>) {
     match value {
         Some(value) => drop(values.insert(field.to_owned(), value)),
         None => drop(values.remove(field)),
@@ -136,10 +143,10 @@ fn put(values: &mut Map<String, Value>, field: &str, value: Option<Value>) {
 }
 
 /// Stores the entered value of one setting in `values`.
-fn enter(fields: &mut FormReader, at: &str, setting: &Setting, values: &mut Map<String, Value>) {
-    let input = name(at, setting.field);
-    let present = values.get(setting.field);
-    let value = match setting.entry {
+fn read_setting(fields: &mut FormReader, prefix: &str, setting: &Setting, values: &mut Map<String, Value>) {
+    let input = input_name(prefix, setting.field);
+    let current = values.get(setting.field);
+    let value = match setting.input {
         SettingInput::Custom => return,
         SettingInput::Line => Some(fields.text(&input).into()),
         SettingInput::OptionalLine => {
@@ -147,29 +154,31 @@ fn enter(fields: &mut FormReader, at: &str, setting: &Setting, values: &mut Map<
         }
         SettingInput::Lines => Some(fields.lines(&input).into()),
         SettingInput::Block => {
-            let typed = fields.raw(&input).replace("\r\n", "\n").trim().to_owned();
-            let stored = present.and_then(Value::as_str).filter(|stored| stored.trim() == typed);
-            Some(stored.map_or(typed.as_str(), |stored| stored).into())
+            let text = fields.raw(&input).replace("\r\n", "\n").trim().to_owned();
+            let stored = current.and_then(Value::as_str).filter(|stored| stored.trim() == text);
+            Some(stored.map_or(text.as_str(), |stored| stored).into())
         }
         SettingInput::Paragraphs => Some(fields.text(&input).replace("\r\n", "\n").into()),
         SettingInput::Number => {
-            let present = present.and_then(Value::as_u64).unwrap_or_default();
-            Some(fields.number(&input, present).into())
+            let current = current.and_then(Value::as_u64).unwrap_or_default();
+            Some(fields.number(&input, current).into())
         }
         SettingInput::OptionalNumber => fields.optional_number::<u64>(&input).map(Value::from),
         SettingInput::Seconds => {
-            let present = Span(present.and_then(Value::as_u64).unwrap_or_default());
-            Some(fields.seconds(&input, present).0.into())
+            let current = Span(current.and_then(Value::as_u64).unwrap_or_default());
+            Some(fields.duration(&input, current).0.into())
         }
         SettingInput::Checkbox => Some(fields.is_checked(&input).into()),
         SettingInput::Choice(options) => {
-            let chosen = options.iter().find(|option| option.value == fields.raw(&input)).or(options.first());
-            chosen.map(|option| option.value.into())
+            let selected =
+                options.iter().find(|option| option.value == fields.raw(&input)).or(options.first());
+            selected.map(|option| option.value.into())
         }
         SettingInput::MultiChoice(members) => {
-            let chosen = members.iter().filter(|member| fields.is_checked(&name(&input, member.value)));
-            Some(chosen.map(|member| member.value).collect())
+            let selected =
+                members.iter().filter(|member| fields.is_checked(&input_name(&input, member.value)));
+            Some(selected.map(|member| member.value).collect())
         }
     };
-    put(values, setting.field, value);
+    set_or_remove(values, setting.field, value);
 }

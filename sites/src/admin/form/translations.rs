@@ -28,20 +28,20 @@ pub(crate) struct Translation<T = String> {
 
 impl TranslationLanguages {
     /// The languages of this node's pages.
-    pub(crate) fn of(app: &App) -> Self {
-        let named = |texts: &passquorum_sites_engine::locale::Texts| {
+    pub(crate) fn from_app(app: &App) -> Self {
+        let entry = |texts: &passquorum_sites_engine::locale::Texts| {
             (texts.language().clone(), texts.name().to_owned())
         };
-        Self(app.locales().all().map(named).collect())
+        Self(app.locales().offered().map(entry).collect())
     }
 
     /// The tag and name of each language.
-    pub(crate) fn to_choose(&self) -> impl Iterator<Item = (String, String)> {
+    pub(crate) fn options(&self) -> impl Iterator<Item = (String, String)> {
         self.0.iter().map(|(tag, name)| (tag.to_string(), name.clone()))
     }
 
     /// One entry for each of these languages and for each other language in `texts`. Missing translations are empty.
-    pub(crate) fn each<T: Clone + Default>(&self, texts: &Translations<T>) -> Vec<Translation<T>> {
+    pub(crate) fn entries<T: Clone + Default>(&self, texts: &Translations<T>) -> Vec<Translation<T>> {
         let mut all = self.0.clone();
         for tag in texts.0.keys() {
             all.entry(tag.clone()).or_insert_with(|| tag.to_string());
@@ -54,56 +54,61 @@ impl TranslationLanguages {
     }
 
     /// A single-line input for each language.
-    pub(crate) fn lines(&self, at: &str, label: &str, texts: &Translations) -> Vec<EditInput> {
-        self.inputs(at, label, texts, |name, label, text| EditInput::line(name, label, TEXT_HINT, text))
+    pub(crate) fn line_inputs(&self, prefix: &str, label: &str, texts: &Translations) -> Vec<EditInput> {
+        self.inputs(prefix, label, texts, |name, label, text| EditInput::line(name, label, TEXT_HINT, text))
     }
 
     /// A text area for each language.
-    pub(crate) fn paragraphs(&self, at: &str, label: &str, texts: &Translations) -> Vec<EditInput> {
-        self.inputs(at, label, texts, |name, label, text| EditInput::text(name, label, TEXT_HINT, text))
+    pub(crate) fn text_inputs(&self, prefix: &str, label: &str, texts: &Translations) -> Vec<EditInput> {
+        self.inputs(prefix, label, texts, |name, label, text| EditInput::text(name, label, TEXT_HINT, text))
     }
 
     /// A list input for each language.
-    pub(crate) fn lists(&self, at: &str, label: &str, texts: &Translations<Vec<String>>) -> Vec<EditInput> {
-        self.inputs(at, label, texts, |name, label, list| EditInput::lines(name, label, LIST_HINT, list))
+    pub(crate) fn list_inputs(
+        &self,
+        prefix: &str,
+        label: &str,
+        texts: &Translations<Vec<String>>,
+    ) -> Vec<EditInput> {
+        self.inputs(prefix, label, texts, |name, label, list| EditInput::lines(name, label, LIST_HINT, list))
     }
 
     fn inputs<T: Clone + Default>(
         &self,
-        at: &str,
+        prefix: &str,
         label: &str,
         texts: &Translations<T>,
         input: fn(String, &str, &T) -> EditInput,
     ) -> Vec<EditInput> {
-        let one = |Translation { tag, language, text }| {
-            let is_rare = self.0.len() > MAX_EXPANDED_LANGUAGES && !texts.0.contains_key(&tag);
+        let build_input = |Translation { tag, language, text }| {
+            let is_advanced = self.0.len() > MAX_EXPANDED_LANGUAGES && !texts.0.contains_key(&tag);
             EditInput {
-                is_rare,
-                ..input(format!("{at}.{tag}"), &format!("{label} in {language} ({tag})"), &text)
+                is_advanced,
+                ..input(format!("{prefix}.{tag}"), &format!("{label} in {language} ({tag})"), &text)
             }
         };
-        self.each(texts).into_iter().map(one).collect()
+        self.entries(texts).into_iter().map(build_input).collect()
     }
 }
 
 /// Reads lines or paragraphs back.
-pub(crate) fn read(fields: &mut FormReader, at: &str) -> Translations {
-    read_each(fields, at, |fields, name| fields.paragraphs(name).trim_matches(' ').to_owned())
+pub(crate) fn read(fields: &mut FormReader, prefix: &str) -> Translations {
+    read_with(fields, prefix, |fields, name| fields.paragraphs(name).trim_matches(' ').to_owned())
 }
 
 /// Reads lists back.
-pub(crate) fn read_lists(fields: &mut FormReader, at: &str) -> Translations<Vec<String>> {
-    read_each(fields, at, |fields, name| fields.lines(name))
+pub(crate) fn read_lists(fields: &mut FormReader, prefix: &str) -> Translations<Vec<String>> {
+    read_with(fields, prefix, |fields, name| fields.lines(name))
 }
 
-fn read_each<T>(fields: &mut FormReader, at: &str, read: fn(&FormReader, &str) -> T) -> Translations<T> {
+fn read_with<T>(fields: &mut FormReader, prefix: &str, read: fn(&FormReader, &str) -> T) -> Translations<T> {
     let mut texts = BTreeMap::new();
-    for (tag, text) in fields.beginning(&format!("{at}.")) {
-        let name = format!("{at}.{tag}");
+    for (tag, text) in fields.fields_with_prefix(&format!("{prefix}.")) {
+        let name = format!("{prefix}.{tag}");
         match tag.parse::<Language>() {
             _ if text.trim().is_empty() => {}
             Ok(language) => drop(texts.insert(language, read(fields, &name))),
-            Err(error) => fields.refuse(&name, &error.to_string()),
+            Err(error) => fields.add_problem(&name, &error.to_string()),
         }
     }
     Translations(texts)

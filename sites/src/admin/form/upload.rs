@@ -3,7 +3,7 @@
 
 use crate::admin;
 use crate::extract::source::form_limit;
-use crate::extract::{CsrfCheckedForm, RequestContext, bounded};
+use crate::extract::{CsrfCheckedForm, RequestContext, read_limited};
 use crate::page_error::PageError;
 use axum::body::Body;
 use axum::extract::{FromRequest, FromRequestParts as _, Multipart, Request};
@@ -23,55 +23,59 @@ impl FromRequest<App> for MultipartForm {
     type Rejection = PageError;
 
     async fn from_request(request: Request, app: &App) -> Result<Self, PageError> {
-        let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
-        if !kind.is_some_and(|kind| kind.starts_with("multipart/form-data")) {
+        let content_type =
+            request.headers().get(header::CONTENT_TYPE).and_then(|content_type| content_type.to_str().ok());
+        if !content_type.is_some_and(|content_type| content_type.starts_with("multipart/form-data")) {
             let CsrfCheckedForm(form) = CsrfCheckedForm::from_request(request, app).await?;
             return Ok(Self(form));
         }
         let (mut parts, body) = request.into_parts();
-        let visit = RequestContext::from_request_parts(&mut parts, app).await?;
-        let whole = bounded(body, form_limit(&parts.uri)).await;
-        let whole = whole.map_err(|failure| failure.saying(too_large(&parts)))?;
-        let form = read(Request::from_parts(parts, Body::from(whole.to_vec())), app).await?;
-        csrf::check(&app.ports, visit.browser, form.text(csrf::TOKEN_FIELD))?;
+        let context = RequestContext::from_request_parts(&mut parts, app).await?;
+        let bytes = read_limited(body, form_limit(&parts.uri)).await;
+        let bytes = bytes.map_err(|error| error.with_message(too_large_message(&parts)))?;
+        let form = read_multipart(Request::from_parts(parts, Body::from(bytes.to_vec())), app).await?;
+        csrf::check(&app.ports, context.browser, form.text(csrf::TOKEN_FIELD))?;
         Ok(Self(form))
     }
 }
 
 /// The message for a file that exceeds the size limit of the whole form.
-fn too_large(parts: &Parts) -> String {
-    let sent = parts
+fn too_large_message(parts: &Parts) -> String {
+    let content_length = parts
         .headers
         .get(header::CONTENT_LENGTH)
         .and_then(|length| length.to_str().ok()?.parse::<u64>().ok());
-    let has = sent.map_or_else(
+    let size_text = content_length.map_or_else(
         || "This file is too large".to_owned(),
         |bytes| format!("This file has {}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10),
     );
     if parts.uri.path() == admin::BRANDING_PATH {
-        format!("{has}. A logo may have at most {} KiB.", Logo::MAX_BYTES / 1024)
+        format!("{size_text}. A logo may have at most {} KiB.", Logo::MAX_BYTES / 1024)
     } else {
-        format!("{has}. This page accepts at most {} KiB.", form_limit(&parts.uri) / 1024)
+        format!("{size_text}. This page accepts at most {} KiB.", form_limit(&parts.uri) / 1024)
     }
 }
 
-async fn read(request: Request, app: &App) -> Result<FormData, AppError> {
-    let broken = |error: String| AppError::bad_input("The form arrived incomplete.").because(error);
-    let mut parts = Multipart::from_request(request, app).await.map_err(|error| broken(error.to_string()))?;
+async fn read_multipart(request: Request, app: &App) -> Result<FormData, AppError> {
+    let bad_form = |error: String| AppError::bad_input("The form arrived incomplete.").with_cause(error);
+    let mut parts =
+        Multipart::from_request(request, app).await.map_err(|error| bad_form(error.to_string()))?;
     let mut fields = Vec::new();
     let mut files = Vec::new();
-    while let Some(field) = parts.next_field().await.map_err(|error| broken(error.to_string()))? {
+    while let Some(field) = parts.next_field().await.map_err(|error| bad_form(error.to_string()))? {
         let name = field.name().unwrap_or_default().to_owned();
         let is_file = field.file_name().is_some();
-        let content = field.bytes().await.map_err(|error| broken(error.to_string()))?;
+        let content = field.bytes().await.map_err(|error| bad_form(error.to_string()))?;
         if is_file {
             files.push((name, STANDARD.encode(content)));
         } else {
-            fields
-                .push((name, String::from_utf8(content.into()).map_err(|error| broken(error.to_string()))?));
+            fields.push((
+                name,
+                String::from_utf8(content.into()).map_err(|error| bad_form(error.to_string()))?,
+            ));
         }
     }
     // A newly chosen file replaces the one that the form carries. If none is chosen, the carried file stays.
-    let chosen = files.into_iter().filter(|(_, content)| !content.is_empty());
-    Ok(chosen.fold(FormData::from(fields), |form, (name, content)| form.with(&name, Some(content))))
+    let uploads = files.into_iter().filter(|(_, content)| !content.is_empty());
+    Ok(uploads.fold(FormData::from(fields), |form, (name, content)| form.with_field(&name, Some(content))))
 }

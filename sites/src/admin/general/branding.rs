@@ -20,100 +20,102 @@ const FIELD_PREFIX: &str = "general.looks";
 const ACCENT_FIELD: &str = "general.looks.accent";
 const IMAGE_MEDIA_TYPES: &str = "image/png,image/jpeg,image/svg+xml";
 
-fn logo_section(looks: &Branding) -> FormSection {
+fn logo_section(branding: &Branding) -> FormSection {
     let mut inputs = Vec::new();
     let mut removals = Vec::new();
-    for (setting, present, removal) in [
-        (&settings::LOGO, &looks.logo, "Remove the logo"),
-        (&settings::DARK_LOGO, &looks.dark_logo, "Remove the logo for dark pages"),
+    for (setting, current, remove_label) in [
+        (&settings::LOGO, &branding.logo, "Remove the logo"),
+        (&settings::DARK_LOGO, &branding.dark_logo, "Remove the logo for dark pages"),
     ] {
-        let input = setting_inputs::own(
+        let input = setting_inputs::custom_input(
             FIELD_PREFIX,
             setting,
-            InputControl::File { value: String::new(), kinds: IMAGE_MEDIA_TYPES },
+            InputControl::File { value: String::new(), accept: IMAGE_MEDIA_TYPES },
         );
         removals.extend(
-            present.as_ref().map(|_| EditInput::check(format!("{}.remove", input.name), removal, "", false)),
+            current
+                .as_ref()
+                .map(|_| EditInput::checkbox(format!("{}.remove", input.name), remove_label, "", false)),
         );
         inputs.push(input);
     }
     inputs.extend(removals);
     let mut section = FormSection::new("Logo", "Shown on every page of every site.", inputs);
-    section.logos = LogoPreview::of(looks);
+    section.logos = LogoPreview::for_branding(branding);
     section
 }
 
-fn sections(looks: &Branding) -> Vec<FormSection> {
+fn sections(branding: &Branding) -> Vec<FormSection> {
     vec![
-        logo_section(looks),
+        logo_section(branding),
         FormSection::new(
             "Colours",
             "Colour of links, buttons and marks, such as #0f5c63. Leave empty for the colour of the product. Matching shades are chosen automatically. Colours with too little contrast are refused.",
-            setting_inputs::inputs(ACCENT_FIELD, settings::ACCENT_COLOURS, &looks.accent),
+            setting_inputs::inputs(ACCENT_FIELD, settings::ACCENT_COLOURS, &branding.accent),
         ),
         FormSection::new(
             "At the bottom of each page",
             "",
-            setting_inputs::inputs(FIELD_PREFIX, settings::FOOTER_SETTINGS, looks),
+            setting_inputs::inputs(FIELD_PREFIX, settings::FOOTER_SETTINGS, branding),
         ),
     ]
 }
 
-fn read_logo(fields: &mut FormReader, key: &str, present: Option<&Logo>) -> Option<Logo> {
+fn read_logo(fields: &mut FormReader, key: &str, current: Option<&Logo>) -> Option<Logo> {
     let name = format!("{FIELD_PREFIX}.{key}");
-    let chosen = fields.text(&name);
+    let upload = fields.text(&name);
     if fields.is_checked(&format!("{name}.remove")) {
-        if !chosen.is_empty() {
-            fields.refuse(
+        if !upload.is_empty() {
+            fields.add_problem(
                 &name,
                 "you chose a file and also selected the option to remove the logo; clear that checkbox",
             );
         }
         return None;
     }
-    if chosen.is_empty() {
-        return present.cloned();
+    if upload.is_empty() {
+        return current.cloned();
     }
-    let picture = STANDARD.decode(chosen);
-    if picture.is_err() {
-        fields.refuse(&name, "choose the file again: the upload was incomplete");
+    let image = STANDARD.decode(upload);
+    if image.is_err() {
+        fields.add_problem(&name, "choose the file again: the upload was incomplete");
     }
-    picture.ok().map(|picture| Logo::from(svg::plain(picture)))
+    image.ok().map(|image| Logo::from(svg::normalize(image)))
 }
 
-fn read(fields: &mut FormReader, present: &Branding) -> Branding {
+fn read_branding(fields: &mut FormReader, current: &Branding) -> Branding {
     Branding {
-        logo: read_logo(fields, "logo", present.logo.as_ref()),
-        dark_logo: read_logo(fields, "dark_logo", present.dark_logo.as_ref()),
-        accent: setting_inputs::read(fields, ACCENT_FIELD, settings::ACCENT_COLOURS, &present.accent),
-        ..setting_inputs::read(fields, FIELD_PREFIX, settings::FOOTER_SETTINGS, present)
+        logo: read_logo(fields, "logo", current.logo.as_ref()),
+        dark_logo: read_logo(fields, "dark_logo", current.dark_logo.as_ref()),
+        accent: setting_inputs::read(fields, ACCENT_FIELD, settings::ACCENT_COLOURS, &current.accent),
+        ..setting_inputs::read(fields, FIELD_PREFIX, settings::FOOTER_SETTINGS, current)
     }
 }
 
-pub(crate) fn editor(config: &RealmConfig) -> EditForm {
+pub(crate) fn edit_form(config: &RealmConfig) -> EditForm {
     EditForm {
         title: "Appearance".to_owned(),
-        part: BRANDING_PATH,
+        menu_path: BRANDING_PATH,
         action: BRANDING_PATH.to_owned(),
-        sections: sections(&config.general.looks),
-        related: Vec::new(),
+        sections: sections(&config.general.branding),
+        related_links: Vec::new(),
         buttons: Vec::new(),
     }
 }
 
-pub(crate) async fn show(context: AdminContext) -> Result<Response, PageError> {
+pub(crate) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, PageNotice::after(context.saved))
+    edit_form(&config).show(&context, config.revision, PageNotice::after_save(context.saved_revision))
 }
 
-pub(crate) async fn save(
+pub(crate) async fn submit_form(
     context: AdminContext,
     MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
-    let config = context.seen(&form).await?;
+    let config = context.base_config(&form).await?;
     let mut fields = FormReader::new(form);
-    let looks = read(&mut fields, &config.general.looks);
-    let change = ConfigChange::SetGeneral(GeneralSettings { looks, ..config.general.clone() });
-    let edit = SubmittedEdit::new(&mut fields, change)?.merging();
-    editor(&config).save(&context, &fields, edit, |problems| problems).await
+    let branding = read_branding(&mut fields, &config.general.branding);
+    let change = ConfigChange::SetGeneral(GeneralSettings { branding, ..config.general.clone() });
+    let edit = SubmittedEdit::new(&mut fields, change)?.allow_merge();
+    edit_form(&config).save(&context, &fields, edit, |problems| problems).await
 }

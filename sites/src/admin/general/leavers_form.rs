@@ -8,7 +8,7 @@ use passquorum_domain::config::{ConfigProblem, RealmConfig};
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::ConnectionId;
 
-fn field(connection: ConnectionId) -> String {
+fn field_name(connection: ConnectionId) -> String {
     format!("general.leavers.{connection}")
 }
 
@@ -19,23 +19,24 @@ pub fn sections(config: &RealmConfig) -> impl Iterator<Item = FormSection> + '_ 
         let title = format!("Users who have left {}", connection.alias);
         let note = "Each run of the daily task removes the security questions and answers of these users from the directory. Users whom a policy serves keep theirs, unless the account is disabled or has expired. Enter one name per line. Nested group members are included.";
         let labels = ["Members of these groups", "All users below these OUs", "Groups to keep", "OUs to keep"];
-        FormSection::new(title, note, scope_form::inputs(&field(connection.id), connection.id, scope, labels))
+        FormSection::new(title, note, scope_form::inputs(&field_name(connection.id), connection.id, scope, labels))
     })
 }
 
 /// Reads [`sections`] back.
-pub fn read(fields: &mut FormReader, config: &RealmConfig) -> Vec<UserScope> {
+pub fn read_scopes(fields: &mut FormReader, config: &RealmConfig) -> Vec<UserScope> {
     let connections = config.user_connections().map(|connection| connection.id);
-    connections.filter_map(|id| scope_form::read(fields, &field(id), id)).collect()
+    connections.filter_map(|id| scope_form::read(fields, &field_name(id), id)).collect()
 }
 
 /// Maps a problem with one of the scopes in `leavers` to its input.
-pub fn located(problem: ConfigProblem, leavers: &[UserScope]) -> ConfigProblem {
-    let place = problem.field.strip_prefix("general.leavers[").and_then(|rest| rest.split_once("]."));
-    let input = place.and_then(|(index, part)| {
+pub fn locate_problem(problem: ConfigProblem, leavers: &[UserScope]) -> ConfigProblem {
+    let index_and_part =
+        problem.field.strip_prefix("general.leavers[").and_then(|rest| rest.split_once("]."));
+    let input = index_and_part.and_then(|(index, part)| {
         let scope = leavers.get(index.parse::<usize>().ok()?)?;
         let part = part.split('[').next().unwrap_or(part);
-        Some(format!("{}.{part}", field(scope.connection)))
+        Some(format!("{}.{part}", field_name(scope.connection)))
     });
     ConfigProblem { field: input.unwrap_or(problem.field), ..problem }
 }

@@ -11,21 +11,21 @@ const LOGON_PREFIX: &str = "general.logon";
 const IDENTIFIER_PREFIX: &str = "general.logon.identifier";
 const SEARCH_PREFIX: &str = "general.logon.search";
 /// The form's defaults.
-static DEFAULT_SEARCH: PersonSearch = PersonSearch { most: 5, shown: BTreeSet::new() };
+static DEFAULT_SEARCH: PersonSearch = PersonSearch { max_results: 5, attributes: BTreeSet::new() };
 
 /// The sections with the realm's values.
 pub(crate) fn sections(general: &GeneralSettings) -> [FormSection; 3] {
     let logon = &general.logon;
-    let identifier = logon.identifier.clone().unwrap_or_else(no_identifier);
+    let identifier = logon.identifier.clone().unwrap_or_else(empty_identifier);
     let mut identity = setting_inputs::inputs(IDENTIFIER_PREFIX, settings::IDENTIFIER_SETTINGS, &identifier);
     identity.extend(setting_inputs::inputs(LOGON_PREFIX, settings::LOGON_SETTINGS, logon));
-    let mut search = vec![setting_inputs::own(
+    let mut search = vec![setting_inputs::custom_input(
         LOGON_PREFIX,
         &settings::SEARCH_ENABLED,
         InputControl::Checkbox(logon.search.is_some()),
     )];
-    let searched = logon.search.as_ref().unwrap_or(&DEFAULT_SEARCH);
-    search.extend(setting_inputs::inputs(SEARCH_PREFIX, settings::PERSON_SEARCH, searched));
+    let search_settings = logon.search.as_ref().unwrap_or(&DEFAULT_SEARCH);
+    search.extend(setting_inputs::inputs(SEARCH_PREFIX, settings::PERSON_SEARCH, search_settings));
     [
         FormSection::new(
             "Personal data",
@@ -42,18 +42,18 @@ pub(crate) fn sections(general: &GeneralSettings) -> [FormSection; 3] {
 }
 
 /// The empty identifier, which means that users enter their logon name.
-fn no_identifier() -> LogonIdentifier {
+fn empty_identifier() -> LogonIdentifier {
     LogonIdentifier { attribute: String::new(), label: String::new() }
 }
 
 /// Reads how users identify themselves.
-pub(crate) fn read_logon(fields: &mut FormReader, present: &LogonSettings) -> LogonSettings {
+pub(crate) fn read_logon(fields: &mut FormReader, current: &LogonSettings) -> LogonSettings {
     let identifier =
-        setting_inputs::read(fields, IDENTIFIER_PREFIX, settings::IDENTIFIER_SETTINGS, &no_identifier());
+        setting_inputs::read(fields, IDENTIFIER_PREFIX, settings::IDENTIFIER_SETTINGS, &empty_identifier());
     let search = setting_inputs::read(fields, SEARCH_PREFIX, settings::PERSON_SEARCH, &DEFAULT_SEARCH);
     LogonSettings {
-        identifier: (identifier != no_identifier()).then_some(identifier),
+        identifier: (identifier != empty_identifier()).then_some(identifier),
         search: fields.is_checked(SEARCH_PREFIX).then_some(search),
-        ..setting_inputs::read(fields, LOGON_PREFIX, settings::LOGON_SETTINGS, present)
+        ..setting_inputs::read(fields, LOGON_PREFIX, settings::LOGON_SETTINGS, current)
     }
 }

@@ -1,6 +1,6 @@
 //! Downloads and uploads all texts of one language as a Fluent file.
 
-use super::{PAGE_PATH, named, texts_of, with_texts};
+use super::{PAGE_PATH, language_label, texts_change, texts_for_tag};
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
@@ -19,18 +19,21 @@ use passquorum_sites_engine::locale::{Locales, Texts, realm_texts};
 const FILE_FIELD: &str = "catalogue";
 const CLEAR_FIELD: &str = "clear";
 
-pub(crate) async fn download(context: AdminContext, Path(tag): Path<String>) -> Result<Response, PageError> {
-    let texts = texts_of(&context.app, &*context.config().await?, &tag)?;
+pub(crate) async fn download_catalogue(
+    context: AdminContext,
+    Path(tag): Path<String>,
+) -> Result<Response, PageError> {
+    let texts = texts_for_tag(&context.app, &*context.config().await?, &tag)?;
     let name = format!("attachment; filename=\"{}.ftl\"", texts.language());
     let headers = [
         (CONTENT_TYPE, "text/plain; charset=utf-8"),
         (CONTENT_DISPOSITION, &name),
         (CACHE_CONTROL, "no-store"),
     ];
-    Ok((headers, realm_texts::catalogue(&texts.patterns())).into_response())
+    Ok((headers, realm_texts::to_catalogue(&texts.all_patterns())).into_response())
 }
 
-fn editor(texts: &Texts) -> EditForm {
+fn edit_form(texts: &Texts) -> EditForm {
     let note = "The file replaces all your own texts in this language. Only those that differ from the built-in ones are stored.";
     let inputs = vec![
         EditInput::file(
@@ -39,24 +42,28 @@ fn editor(texts: &Texts) -> EditForm {
             "A Fluent file in UTF-8, as you downloaded it.",
             ".ftl,text/plain",
         ),
-        EditInput::check(CLEAR_FIELD, "Remove all your own texts instead", "", false),
+        EditInput::checkbox(CLEAR_FIELD, "Remove all your own texts instead", "", false),
     ];
-    let list = format!("{PAGE_PATH}/{}", texts.language());
+    let list_path = format!("{PAGE_PATH}/{}", texts.language());
     EditForm {
-        title: format!("Upload a catalogue: {}", named(texts)),
-        part: PAGE_PATH,
-        action: format!("{list}/upload"),
+        title: format!("Upload a catalogue: {}", language_label(texts)),
+        menu_path: PAGE_PATH,
+        action: format!("{list_path}/upload"),
         sections: vec![FormSection::new("File", note, inputs)],
-        related: vec![(list, "All texts of this language".to_owned())],
+        related_links: vec![(list_path, "All texts of this language".to_owned())],
         buttons: Vec::new(),
     }
 }
 
-fn read(fields: &FormReader, node: &Locales, language: &Language) -> Result<CustomTexts, String> {
-    let saved = STANDARD
+fn read_catalogue(
+    fields: &FormReader,
+    node_locales: &Locales,
+    language: &Language,
+) -> Result<CustomTexts, String> {
+    let bytes = STANDARD
         .decode(fields.text(FILE_FIELD))
         .map_err(|_| "choose the file again: the upload was incomplete")?;
-    match (saved.is_empty(), fields.is_checked(CLEAR_FIELD)) {
+    match (bytes.is_empty(), fields.is_checked(CLEAR_FIELD)) {
         (true, true) => return Ok(CustomTexts::new()),
         (false, false) => {}
         _ => {
@@ -64,33 +71,35 @@ fn read(fields: &FormReader, node: &Locales, language: &Language) -> Result<Cust
                 .to_owned());
         }
     }
-    let decoded = passquorum_text::decode(&saved).map_err(|why| why.to_string())?;
-    if decoded.assumption().is_some() {
+    let decoded = passquorum_text::decode(&bytes).map_err(|error| error.to_string())?;
+    if decoded.encoding_warning().is_some() {
         return Err("this file is not in Unicode; save it as UTF-8".to_owned());
     }
-    let texts =
-        realm_texts::differing(&decoded.text, node, language).map_err(|mistake| mistake.to_string())?;
+    let texts = realm_texts::parse_overrides(&decoded.text, node_locales, language)
+        .map_err(|error| error.to_string())?;
     Some(texts)
         .filter(|texts| !texts.is_empty())
         .ok_or_else(|| "no text in this file differs from the built-in ones".to_owned())
 }
 
-pub(crate) async fn show(context: AdminContext, Path(tag): Path<String>) -> Result<Response, PageError> {
+pub(crate) async fn show_form(context: AdminContext, Path(tag): Path<String>) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&texts_of(&context.app, &config, &tag)?).show(&context, config.revision, PageNotice::None)
+    edit_form(&texts_for_tag(&context.app, &config, &tag)?).show(&context, config.revision, PageNotice::None)
 }
 
-pub(crate) async fn save(
+pub(crate) async fn submit_form(
     context: AdminContext,
     Path(tag): Path<String>,
     MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
-    let config = context.seen(&form).await?;
-    let texts = texts_of(&context.app, &config, &tag)?;
+    let config = context.base_config(&form).await?;
+    let texts = texts_for_tag(&context.app, &config, &tag)?;
     let mut fields = FormReader::new(form);
-    let own = read(&fields, &context.app.settings.locales, texts.language());
-    let own = own.inspect_err(|why| fields.refuse(FILE_FIELD, why)).unwrap_or_default();
-    let edit = SubmittedEdit::new(&mut fields, with_texts(&config, texts.language(), own))?.merging();
-    let list = format!("{PAGE_PATH}/{}", texts.language());
-    editor(&texts).save_and_go(&list, &context, &fields, edit, |problems| problems).await
+    let custom_texts = read_catalogue(&fields, &context.app.settings.locales, texts.language());
+    let custom_texts =
+        custom_texts.inspect_err(|error| fields.add_problem(FILE_FIELD, error)).unwrap_or_default();
+    let edit =
+        SubmittedEdit::new(&mut fields, texts_change(&config, texts.language(), custom_texts))?.allow_merge();
+    let list_path = format!("{PAGE_PATH}/{}", texts.language());
+    edit_form(&texts).save_and_redirect(&list_path, &context, &fields, edit, |problems| problems).await
 }

@@ -4,13 +4,15 @@
 use super::PAGE_PATH;
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
-use crate::admin::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, compare, saved};
+use crate::admin::form::edit::{
+    EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved, review_change,
+};
 use crate::admin::form::fields::{FormReader, refill};
-use crate::admin::form::inputs::{EditInput, FormSection, element_id, mark};
+use crate::admin::form::inputs::{EditInput, FormSection, attach_problems, element_id};
 use crate::admin::form::review::ChangeReview;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render, render_as};
+use crate::view::{PageLayout, render, render_with_status};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
@@ -21,14 +23,14 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::locale::email::{own_or_built_in, words};
+use passquorum_sites_engine::locale::email::{render_email, template_text};
 use passquorum_sites_engine::visitor::FormData;
 use std::collections::BTreeSet;
 
 const LIST_PATH: &str = "/admin/mail/texts";
 
 /// What a mail is for.
-fn about(template: EmailTemplate) -> &'static str {
+fn template_label(template: EmailTemplate) -> &'static str {
     match template {
         EmailTemplate::PasswordReset => "Password reset (to the user)",
         EmailTemplate::PasswordChanged => "Password changed (to the user)",
@@ -62,16 +64,21 @@ fn about(template: EmailTemplate) -> &'static str {
 }
 
 /// The mails as settings, for the search.
-pub(crate) fn editor() -> EditForm {
+pub(crate) fn edit_form() -> EditForm {
     let input = |template: &EmailTemplate| {
-        EditInput::line(template.name(), about(*template), "The subject and the text of this email.", "")
+        EditInput::line(
+            template.name(),
+            template_label(*template),
+            "The subject and the text of this email.",
+            "",
+        )
     };
     EditForm {
         title: "Email texts".to_owned(),
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         action: LIST_PATH.to_owned(),
         sections: vec![FormSection::new("Email texts", "", EmailTemplate::ALL.iter().map(input).collect())],
-        related: Vec::new(),
+        related_links: Vec::new(),
         buttons: Vec::new(),
     }
 }
@@ -80,50 +87,51 @@ pub(crate) fn editor() -> EditForm {
 #[template(path = "admin/mail_texts.html")]
 struct EmailTextListPage {
     page: PageLayout,
-    part: &'static str,
-    list: &'static str,
+    menu_path: &'static str,
+    list_path: &'static str,
     notice: PageNotice,
-    sends_mail: bool,
+    sends_email: bool,
     rows: Vec<EmailTextRow>,
 }
 
 struct EmailTextRow {
     id: String,
     name: &'static str,
-    about: &'static str,
+    label: &'static str,
     /// Each language, and whether the text in it is an administrator's.
     languages: Vec<(Language, bool)>,
 }
 
 /// Lists every mail in the languages of the pages and of custom texts, and the one in `?language=`.
-pub(crate) async fn list(
+pub(crate) async fn list_texts(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let asked = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
-    let mail = config.general.mail.as_ref();
-    let own = || mail.iter().flat_map(|mail| &mail.texts);
+    let query = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
+    let settings = config.general.email.as_ref();
+    let custom_texts = || settings.iter().flat_map(|settings| &settings.texts);
     let mut languages: BTreeSet<Language> =
-        context.app.locales().all().map(|texts| texts.language().clone()).collect();
-    languages.extend(own().map(|text| text.language.clone()));
-    languages.extend(asked.text("language").and_then(|tag| tag.parse().ok()));
+        context.app.locales().offered().map(|texts| texts.language().clone()).collect();
+    languages.extend(custom_texts().map(|text| text.language.clone()));
+    languages.extend(query.text("language").and_then(|tag| tag.parse().ok()));
     let row = |template: &EmailTemplate| {
-        let is_own =
-            |language: &Language| own().any(|text| text.template == *template && text.language == *language);
+        let is_custom = |language: &Language| {
+            custom_texts().any(|text| text.template == *template && text.language == *language)
+        };
         EmailTextRow {
             id: element_id(template.name()),
             name: template.name(),
-            about: about(*template),
-            languages: languages.iter().map(|language| (language.clone(), is_own(language))).collect(),
+            label: template_label(*template),
+            languages: languages.iter().map(|language| (language.clone(), is_custom(language))).collect(),
         }
     };
     render(&EmailTextListPage {
-        page: context.page("Email texts")?,
-        part: PAGE_PATH,
-        list: LIST_PATH,
-        notice: PageNotice::after(context.saved),
-        sends_mail: mail.is_some(),
+        page: context.page_layout("Email texts")?,
+        menu_path: PAGE_PATH,
+        list_path: LIST_PATH,
+        notice: PageNotice::after_save(context.saved_revision),
+        sends_email: settings.is_some(),
         rows: EmailTemplate::ALL.iter().map(row).collect(),
     })
 }
@@ -132,74 +140,75 @@ pub(crate) async fn list(
 #[template(path = "admin/mail_text.html")]
 struct EmailTextPage {
     page: PageLayout,
-    part: &'static str,
-    list: &'static str,
+    menu_path: &'static str,
+    list_path: &'static str,
     path: String,
     notice: PageNotice,
     problems: Vec<(String, String)>,
-    stale: Option<ChangeReview>,
+    conflict: Option<ChangeReview>,
     revision: Revision,
     inputs: Vec<EditInput>,
     /// The preview with example values. `None` while the text is invalid.
     example: Option<RenderedEmail>,
-    is_own: bool,
+    is_custom: bool,
 }
 
 /// The template and language that a page is about, with the configuration.
 struct EmailTextContext {
     template: EmailTemplate,
     language: Language,
-    mail: EmailSettings,
+    settings: EmailSettings,
     config: std::sync::Arc<RealmConfig>,
 }
 
 impl EmailTextContext {
-    async fn of(context: &AdminContext, template: &str, language: &str) -> Result<Self, AppError> {
+    async fn load(context: &AdminContext, template: &str, language: &str) -> Result<Self, AppError> {
         let not_found = || AppError::new(ErrorCode::NotFound);
-        let template = EmailTemplate::ALL.iter().find(|known| known.name() == template).copied();
+        let template = EmailTemplate::ALL.iter().find(|candidate| candidate.name() == template).copied();
         let config = context.config().await?;
-        let mail = config.general.mail.as_deref().cloned().ok_or_else(not_found)?;
+        let settings = config.general.email.as_deref().cloned().ok_or_else(not_found)?;
         let language = language.parse().map_err(|_| not_found())?;
-        Ok(Self { template: template.ok_or_else(not_found)?, language, mail, config })
+        Ok(Self { template: template.ok_or_else(not_found)?, language, settings, config })
     }
 
     fn path(&self) -> String {
         format!("{LIST_PATH}/{}/{}", self.template.name(), self.language)
     }
 
-    fn is_it(&self, text: &EmailText) -> bool {
+    fn matches(&self, text: &EmailText) -> bool {
         text.template == self.template && text.language == self.language
     }
 
-    fn is_own(&self) -> bool {
-        self.mail.texts.iter().any(|text| self.is_it(text))
+    fn is_custom(&self) -> bool {
+        self.settings.texts.iter().any(|text| self.matches(text))
     }
 
     /// The settings with this text, or with the built-in text for `None`.
-    fn with(&self, text: Option<EmailText>) -> EmailSettings {
-        let mut mail = self.mail.clone();
-        let place = mail.texts.iter().position(|text| self.is_it(text));
-        match (text, place.and_then(|place| mail.texts.get_mut(place))) {
-            (Some(text), Some(present)) => *present = text,
-            (Some(text), None) => mail.texts.push(text),
-            (None, _) => mail.texts.retain(|text| !self.is_it(text)),
+    fn settings_with_text(&self, text: Option<EmailText>) -> EmailSettings {
+        let mut settings = self.settings.clone();
+        let index = settings.texts.iter().position(|text| self.matches(text));
+        match (text, index.and_then(|index| settings.texts.get_mut(index))) {
+            (Some(text), Some(current)) => *current = text,
+            (Some(text), None) => settings.texts.push(text),
+            (None, _) => settings.texts.retain(|text| !self.matches(text)),
         }
-        mail
+        settings
     }
 
-    fn change(&self, mail: EmailSettings) -> ConfigChange {
+    fn config_change(&self, settings: EmailSettings) -> ConfigChange {
         let mut general = self.config.general.clone();
-        general.mail = Some(Box::new(mail));
+        general.email = Some(Box::new(settings));
         ConfigChange::SetGeneral(general)
     }
 
     fn inputs(&self) -> Vec<EditInput> {
-        let (subject, body) = own_or_built_in(&self.mail, self.template, &self.language).unwrap_or_default();
-        let known: Vec<_> =
-            self.template.parameters().iter().map(|known| format!("{{{}}}", known.name())).collect();
+        let (subject, body) =
+            template_text(&self.settings, self.template, &self.language).unwrap_or_default();
+        let placeholders: Vec<_> =
+            self.template.parameters().iter().map(|parameter| format!("{{{}}}", parameter.name())).collect();
         let hint = format!(
             "At most 4000 characters. The service fills in these placeholders: {}.",
-            known.join(", ")
+            placeholders.join(", ")
         );
         vec![
             EditInput::line("subject", "Subject", "One line. You can use the same placeholders.", &subject),
@@ -214,133 +223,153 @@ struct EmailTextPageState<'f> {
     status: StatusCode,
     notice: PageNotice,
     problems: Vec<ConfigProblem>,
-    stale: Option<ChangeReview>,
-    typed: Option<(&'f FormReader, EmailSettings)>,
+    conflict: Option<ChangeReview>,
+    draft: Option<(&'f FormReader, EmailSettings)>,
 }
 
-fn page(
+fn render_page(
     context: &AdminContext,
-    subject: &EmailTextContext,
+    text_context: &EmailTextContext,
     revision: Revision,
-    left: EmailTextPageState<'_>,
+    page_state: EmailTextPageState<'_>,
 ) -> Result<Response, PageError> {
-    let mut sections = vec![FormSection::new("", "", subject.inputs())];
-    if let Some((fields, _)) = &left.typed {
+    let mut sections = vec![FormSection::new("", "", text_context.inputs())];
+    if let Some((fields, _)) = &page_state.draft {
         refill(&mut sections, fields);
     }
-    mark(&mut sections, &left.problems);
+    attach_problems(&mut sections, &page_state.problems);
     let ports = &context.app.ports;
-    let state = ports.consensus.local();
-    let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.as_str());
+    let state = ports.consensus.local_state();
+    let site = state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.as_str());
     let values = EmailParameters::examples(&ports.organisation(), site);
-    let mail = left.typed.as_ref().map_or(&subject.mail, |(_, mail)| mail);
+    let settings = page_state.draft.as_ref().map_or(&text_context.settings, |(_, settings)| settings);
     // The preview is in the page's language, also if that is not offered yet.
-    let mut general = subject.config.general.clone();
-    general.languages.offered.insert(subject.language.clone());
-    let example = left
-        .problems
-        .is_empty()
-        .then(|| words(&general, mail, subject.template, Some(&subject.language), &values));
+    let mut general = text_context.config.general.clone();
+    general.languages.offered.insert(text_context.language.clone());
+    let example = page_state.problems.is_empty().then(|| {
+        render_email(&general, settings, text_context.template, Some(&text_context.language), &values)
+    });
     let problem = |problem: &ConfigProblem| (element_id(&problem.field), problem.message.clone());
     let template = EmailTextPage {
-        page: context.page(format!("{} ({})", about(subject.template), subject.language))?,
-        part: PAGE_PATH,
-        list: LIST_PATH,
-        path: subject.path(),
-        notice: left.notice,
-        problems: left.problems.iter().map(problem).collect(),
-        stale: left.stale,
+        page: context.page_layout(format!(
+            "{} ({})",
+            template_label(text_context.template),
+            text_context.language
+        ))?,
+        menu_path: PAGE_PATH,
+        list_path: LIST_PATH,
+        path: text_context.path(),
+        notice: page_state.notice,
+        problems: page_state.problems.iter().map(problem).collect(),
+        conflict: page_state.conflict,
         revision,
         inputs: sections.into_iter().flat_map(|section| section.inputs).collect(),
         example,
-        is_own: subject.is_own(),
+        is_custom: text_context.is_custom(),
     };
-    render_as(left.status, &template)
+    render_with_status(page_state.status, &template)
 }
 
 /// The form of one text.
-pub(crate) async fn show(
+pub(crate) async fn show_form(
     context: AdminContext,
     Path((template, language)): Path<(String, String)>,
 ) -> Result<Response, PageError> {
-    let subject = EmailTextContext::of(&context, &template, &language).await?;
-    let left =
-        EmailTextPageState { notice: PageNotice::after(context.saved), ..EmailTextPageState::default() };
-    page(&context, &subject, subject.config.revision, left)
+    let text_context = EmailTextContext::load(&context, &template, &language).await?;
+    let page_state = EmailTextPageState {
+        notice: PageNotice::after_save(context.saved_revision),
+        ..EmailTextPageState::default()
+    };
+    render_page(&context, &text_context, text_context.config.revision, page_state)
 }
 
 /// Saves or previews a text.
-pub(crate) async fn save(
+pub(crate) async fn submit_form(
     context: AdminContext,
     Path((template, language)): Path<(String, String)>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let subject = EmailTextContext::of(&context, &template, &language).await?;
+    let text_context = EmailTextContext::load(&context, &template, &language).await?;
     let mut fields = FormReader::new(form);
     let text = EmailText {
-        template: subject.template,
-        language: subject.language.clone(),
+        template: text_context.template,
+        language: text_context.language.clone(),
         subject: fields.text("subject"),
         body: fields.raw("body").replace("\r\n", "\n"),
     };
-    let mail = subject.with(Some(text));
-    let edit = SubmittedEdit::new(&mut fields, subject.change(mail.clone()))?;
+    let settings = text_context.settings_with_text(Some(text));
+    let edit = SubmittedEdit::new(&mut fields, text_context.config_change(settings.clone()))?;
     if fields.raw("do") == "preview" {
-        let problems = located(subject.config.with(edit.change).err().unwrap_or_default());
-        let left =
-            EmailTextPageState { problems, typed: Some((&fields, mail)), ..EmailTextPageState::default() };
-        return page(&context, &subject, edit.base, left);
+        let problems =
+            locate_problems(text_context.config.with_change(edit.change).err().unwrap_or_default());
+        let page_state = EmailTextPageState {
+            problems,
+            draft: Some((&fields, settings)),
+            ..EmailTextPageState::default()
+        };
+        return render_page(&context, &text_context, edit.base, page_state);
     }
-    propose(&context, &subject, edit, &fields, &subject.path(), Some(mail)).await
+    propose_edit(&context, &text_context, edit, &fields, &text_context.path(), Some(settings)).await
 }
 
 /// Removes an administrator's text, so that the built-in text applies again.
-pub(crate) async fn remove(
+pub(crate) async fn delete_text(
     context: AdminContext,
     Path((template, language)): Path<(String, String)>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let subject = EmailTextContext::of(&context, &template, &language).await?;
+    let text_context = EmailTextContext::load(&context, &template, &language).await?;
     let mut fields = FormReader::new(form);
-    let edit = SubmittedEdit::new(&mut fields, subject.change(subject.with(None)))?;
-    let action = format!("{}/remove", subject.path());
-    propose(&context, &subject, edit, &fields, &action, None).await
+    let edit =
+        SubmittedEdit::new(&mut fields, text_context.config_change(text_context.settings_with_text(None)))?;
+    let action = format!("{}/remove", text_context.path());
+    propose_edit(&context, &text_context, edit, &fields, &action, None).await
 }
 
-async fn propose(
+async fn propose_edit(
     context: &AdminContext,
-    subject: &EmailTextContext,
+    text_context: &EmailTextContext,
     edit: SubmittedEdit,
     fields: &FormReader,
     action: &str,
-    typed: Option<EmailSettings>,
+    draft: Option<EmailSettings>,
 ) -> Result<Response, PageError> {
-    let note = format!("Text of the email {} ({})", subject.template.name(), subject.language);
-    let typed = typed.map(|mail| (fields, mail));
-    let left = EmailTextPageState { typed, ..EmailTextPageState::default() };
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(&subject.path(), revision)),
+    let note = format!("Text of the email {} ({})", text_context.template.name(), text_context.language);
+    let draft = draft.map(|settings| (fields, settings));
+    let page_state = EmailTextPageState { draft, ..EmailTextPageState::default() };
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(&text_context.path(), revision)),
         EditOutcome::Unconfirmed(differences) => {
-            confirm::page(context, PAGE_PATH, action, &note, edit.base, differences, fields.sent())
+            confirm::render_page(context, PAGE_PATH, action, &note, edit.base, differences, fields.to_pairs())
         }
-        EditOutcome::Back => page(context, subject, edit.base, left),
+        EditOutcome::Back => render_page(context, text_context, edit.base, page_state),
         EditOutcome::Invalid(problems) => {
             let status = StatusCode::UNPROCESSABLE_ENTITY;
-            let problems = located(problems);
-            page(context, subject, edit.base, EmailTextPageState { status, problems, ..left })
+            let problems = locate_problems(problems);
+            render_page(
+                context,
+                text_context,
+                edit.base,
+                EmailTextPageState { status, problems, ..page_state },
+            )
         }
-        EditOutcome::Stale(present) => {
-            let (differences, problems) = compare(&present, edit.change);
+        EditOutcome::Stale(current) => {
+            let (differences, problems) = review_change(&current, edit.change);
             let status = StatusCode::CONFLICT;
-            let stale = Some(differences);
-            let problems = located(problems);
-            page(context, subject, present.revision, EmailTextPageState { status, stale, problems, ..left })
+            let conflict = Some(differences);
+            let problems = locate_problems(problems);
+            render_page(
+                context,
+                text_context,
+                current.revision,
+                EmailTextPageState { status, conflict, problems, ..page_state },
+            )
         }
     }
 }
 
 /// Maps the configuration's problems with the text to its inputs.
-fn located(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
+fn locate_problems(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
     let input = |problem: ConfigProblem| match problem.field.rsplit('.').next() {
         Some(name @ ("subject" | "body")) => {
             ConfigProblem { field: name.to_owned(), message: problem.message }

@@ -28,9 +28,9 @@ const MAX_ROWS: usize = 100;
 #[template(path = "admin/mail_queue.html")]
 struct EmailQueuePage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
-    waiting: usize,
+    waiting_count: usize,
     rows: Vec<QueuedEmailRow>,
 }
 
@@ -38,28 +38,28 @@ struct QueuedEmailRow {
     id: EmailId,
     queued_at: Timestamp,
     attempts: u32,
-    is_set_aside: bool,
-    trouble: Option<String>,
+    is_quarantined: bool,
+    last_error: Option<String>,
     next_attempt: Option<Timestamp>,
 }
 
 impl QueuedEmailRow {
-    fn of(mail: &QueuedEmail, now: Timestamp) -> Option<Self> {
-        let EmailState::Waiting { claim, .. } = &mail.state else { return None };
+    fn from_email(email: &QueuedEmail, now: Timestamp) -> Option<Self> {
+        let EmailState::Waiting { claim, .. } = &email.state else { return None };
         Some(Self {
-            id: mail.id,
-            queued_at: mail.queued_at,
-            attempts: mail.attempts,
-            is_set_aside: mail.is_set_aside(now),
-            trouble: mail.tries.trouble.map(|trouble| trouble.to_string()),
+            id: email.id,
+            queued_at: email.queued_at,
+            attempts: email.attempts,
+            is_quarantined: email.is_quarantined(now),
+            last_error: email.tries.last_error.map(|error| error.to_string()),
             next_attempt: claim.map(|claim| claim.until).filter(|until| *until > now),
         })
     }
 }
 
 impl EmailQueuePage {
-    fn at(&self, at: &Timestamp) -> String {
-        text::utc(*at)
+    fn format_time(&self, at: &Timestamp) -> String {
+        text::format_utc(*at)
     }
 }
 
@@ -70,11 +70,11 @@ pub(in crate::admin) struct RetryQuery {
 }
 
 /// Lists the mails that are set aside, then the others, each oldest first.
-pub(in crate::admin) async fn show(
+pub(in crate::admin) async fn show_queue(
     context: AdminContext,
     Query(query): Query<RetryQuery>,
 ) -> Result<Response, PageError> {
-    let state = context.app.ports.current().await?;
+    let state = context.app.ports.current_state().await?;
     let now = context.app.ports.now();
     let notice = match query.retried {
         Some(_) => {
@@ -83,24 +83,32 @@ pub(in crate::admin) async fn show(
         None => PageNotice::None,
     };
     let mut rows: Vec<QueuedEmailRow> =
-        state.outbox().filter_map(|mail| QueuedEmailRow::of(mail, now)).collect();
-    let waiting = rows.len();
-    rows.sort_by_key(|row| (!row.is_set_aside, row.queued_at, row.id));
+        state.outbox().filter_map(|email| QueuedEmailRow::from_email(email, now)).collect();
+    let waiting_count = rows.len();
+    rows.sort_by_key(|row| (!row.is_quarantined, row.queued_at, row.id));
     rows.truncate(MAX_ROWS);
-    render(&EmailQueuePage { page: context.page("Waiting emails")?, part: PAGE_PATH, notice, waiting, rows })
+    render(&EmailQueuePage {
+        page: context.page_layout("Waiting emails")?,
+        menu_path: PAGE_PATH,
+        notice,
+        waiting_count,
+        rows,
+    })
 }
 
 /// Releases a waiting mail, so that the leader tries it at once.
-pub(in crate::admin) async fn retry(
+pub(in crate::admin) async fn submit_retry(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let id = form.text("mail").and_then(|id| id.parse().ok());
     let id = id.ok_or_else(|| AppError::bad_input("Choose an email from the list."))?;
-    let refused = |failure: AppError| match failure.code {
-        ErrorCode::ConditionFailed => failure.saying("This email is being sent, or is no longer waiting."),
-        _ => failure,
+    let explain_error = |error: AppError| match error.code {
+        ErrorCode::ConditionFailed => {
+            error.with_message("This email is being sent, or is no longer waiting.")
+        }
+        _ => error,
     };
-    context.app.ports.commit(context.staff.actor(), Action::ReleaseMail(id)).await.map_err(refused)?;
+    context.app.ports.commit(context.staff.actor(), Action::ReleaseMail(id)).await.map_err(explain_error)?;
     Ok(Redirect::to(&format!("{QUEUE_PATH}?retried=yes")).into_response())
 }

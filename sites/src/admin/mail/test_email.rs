@@ -15,8 +15,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const PENDING_MESSAGE: &str = "No result yet. The list of waiting emails shows why it has not been sent.";
 
 /// A sentence about the mail: `Ok` if a server accepted it. `None` before the first attempt has ended.
-fn outcome(mail: &QueuedEmail) -> Option<Result<String, String>> {
-    match &mail.state {
+fn delivery_result(email: &QueuedEmail) -> Option<Result<String, String>> {
+    match &email.state {
         EmailState::Closed { result: EmailResult::Sent, .. } => {
             Some(Ok("The server accepted the email.".to_owned()))
         }
@@ -25,42 +25,42 @@ fn outcome(mail: &QueuedEmail) -> Option<Result<String, String>> {
         ))),
         EmailState::Closed { .. } => Some(Err("The email was not sent. The audit says why.".to_owned())),
         EmailState::Waiting { .. } => {
-            let trouble = mail.tries.trouble?;
+            let error = email.tries.last_error?;
             Some(Err(format!(
-                "Not sent: {trouble}. Check the server's settings. The service tries again later."
+                "Not sent: {error}. Check the server's settings. The service tries again later."
             )))
         }
     }
 }
 
-pub(super) async fn send(
+pub(super) async fn send_and_wait(
     context: &AdminContext,
     settings: &EmailSettings,
-    first: &str,
+    notice_prefix: &str,
 ) -> Result<PageNotice, AppError> {
     let ports = &context.app.ports;
-    let mut mails = Vec::new();
-    for to in &settings.administrators {
-        let (id, action) = notify::test(ports, settings, to.clone())?;
+    let mut emails = Vec::new();
+    for recipient in &settings.administrators {
+        let (id, action) = notify::compose_test_email(ports, settings, recipient.clone())?;
         ports.commit(context.staff.actor(), action).await?;
-        mails.push((to, id));
+        emails.push((recipient, id));
     }
-    let end = Instant::now() + RESULT_TIMEOUT;
+    let deadline = Instant::now() + RESULT_TIMEOUT;
     let mut sentences = Vec::new();
-    let mut is_good = true;
-    for (to, id) in mails {
+    let mut all_sent = true;
+    for (recipient, id) in emails {
         let result = loop {
-            let result = ports.consensus.local().mail(id).and_then(outcome);
+            let result = ports.consensus.local_state().email(id).and_then(delivery_result);
             match result {
                 Some(result) => break result,
-                None if Instant::now() >= end => break Err(PENDING_MESSAGE.to_owned()),
+                None if Instant::now() >= deadline => break Err(PENDING_MESSAGE.to_owned()),
                 None => sleep(POLL_INTERVAL).await,
             }
         };
-        is_good &= result.is_ok();
+        all_sent &= result.is_ok();
         let (Ok(sentence) | Err(sentence)) = result;
-        sentences.push(format!("To {to}: {sentence}"));
+        sentences.push(format!("To {recipient}: {sentence}"));
     }
-    let text = format!("{first}{}", sentences.join(" "));
-    Ok(if is_good { PageNotice::Success(text) } else { PageNotice::Error(text) })
+    let text = format!("{notice_prefix}{}", sentences.join(" "));
+    Ok(if all_sent { PageNotice::Success(text) } else { PageNotice::Error(text) })
 }

@@ -3,7 +3,7 @@
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
 /// The page after its title. `address` turns the target of a link or a picture into a URL; one without a URL becomes text.
-pub fn to_html(page: &str, address: &dyn Fn(&str) -> Option<String>) -> String {
+pub fn to_html(page: &str, resolve_link: &dyn Fn(&str) -> Option<String>) -> String {
     let text = page.split_once('\n').map_or("", |(_, text)| text);
     let mut events = Vec::new();
     let mut heading = 0;
@@ -12,7 +12,7 @@ pub fn to_html(page: &str, address: &dyn Fn(&str) -> Option<String>) -> String {
         match &mut event {
             Event::Html(markup) | Event::InlineHtml(markup) => event = Event::Text(markup.clone()),
             Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
-                let url = address(dest_url);
+                let url = resolve_link(dest_url);
                 has_url.push(url.is_some());
                 let Some(url) = url else { continue };
                 *dest_url = url.into();
@@ -41,9 +41,9 @@ pub fn to_html(page: &str, address: &dyn Fn(&str) -> Option<String>) -> String {
         }
         events.push(event);
     }
-    let mut written = String::new();
-    html::push_html(&mut written, events.into_iter());
-    written
+    let mut output = String::new();
+    html::push_html(&mut output, events.into_iter());
+    output
 }
 
 /// The id that links use for a heading.

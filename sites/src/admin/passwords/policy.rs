@@ -1,6 +1,6 @@
 //! The form of one password policy. Before it is saved, it can show what the change means for the members of a group.
 
-use super::{PAGE_PATH, change, indexed, rule_form};
+use super::{PAGE_PATH, config_change, rule_form, split_index};
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::{EditStage, FormReader};
@@ -14,18 +14,18 @@ use axum::response::Response;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMessage, PolicyMode};
-use passquorum_domain::ports::{ObjectKind, fresh_uuid};
+use passquorum_domain::ports::{ObjectKind, random_uuid};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::settings::password as settings;
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::passwords::what_if::what_if;
+use passquorum_sites_engine::passwords::what_if::preview_change;
 
 pub(in crate::admin) const NEW_POLICY_PATH: &str = "/admin/passwords/policies/new";
 const POSITION_FIELD: &str = "place";
 const WHAT_IF_FIELD: &str = "what_if";
 
-pub(super) fn path(id: PolicyId) -> String {
+pub(super) fn policy_path(id: PolicyId) -> String {
     format!("{PAGE_PATH}/policies/{id}")
 }
 
@@ -33,7 +33,7 @@ fn scope_field(connection: ConnectionId) -> String {
     format!("scope.{connection}")
 }
 
-fn place_of(config: &RealmConfig, id: PolicyId) -> Option<usize> {
+fn policy_index(config: &RealmConfig, id: PolicyId) -> Option<usize> {
     config.general.passwords.policies.iter().position(|policy| policy.id == id)
 }
 
@@ -42,46 +42,47 @@ fn place_of(config: &RealmConfig, id: PolicyId) -> Option<usize> {
 fn stored_or_new(config: &RealmConfig, id: PolicyId) -> PasswordPolicy {
     let stored = config.general.passwords.policies.iter().find(|policy| policy.id == id);
     stored.cloned().unwrap_or_else(|| {
-        let whole = |connection| PasswordScope { connection, ous: Vec::new(), groups: Vec::new() };
-        let scope = config.user_connections().map(|connection| whole(connection.id)).collect();
-        let in_force = config.user_connections().find_map(|one| config.general_password_policy(one.id));
-        let rules = in_force.map(|policy| policy.rules).unwrap_or_default();
-        PasswordPolicy { id, mode: PolicyMode::Off, scope, rules, ..PasswordPolicy::none() }
+        let whole_domain = |connection| PasswordScope { connection, ous: Vec::new(), groups: Vec::new() };
+        let scope = config.user_connections().map(|connection| whole_domain(connection.id)).collect();
+        let effective_policy =
+            config.user_connections().find_map(|connection| config.general_password_policy(connection.id));
+        let rules = effective_policy.map(|policy| policy.rules).unwrap_or_default();
+        PasswordPolicy { id, mode: PolicyMode::Off, scope, rules, ..PasswordPolicy::empty() }
     })
 }
 
-pub(super) fn editor(
+pub(super) fn edit_form(
     policy: &PasswordPolicy,
     config: &RealmConfig,
     languages: &TranslationLanguages,
 ) -> EditForm {
-    let place = place_of(config, policy.id);
-    let mut first = setting_inputs::inputs("", settings::POLICY_SETTINGS, policy);
+    let position = policy_index(config, policy.id);
+    let mut basic_inputs = setting_inputs::inputs("", settings::POLICY_SETTINGS, policy);
     let hint = "1 is the first. Only the first enabled policy that matches a user applies.";
-    first.push(EditInput::number(
+    basic_inputs.push(EditInput::number(
         POSITION_FIELD,
         "Priority",
         hint,
-        place.unwrap_or(config.general.passwords.policies.len()) + 1,
+        position.unwrap_or(config.general.passwords.policies.len()) + 1,
     ));
     let mut sections = vec![FormSection::new(
         "Password policy",
         "Its rules apply in addition to those of the domain.",
-        first,
+        basic_inputs,
     )];
     sections.extend(config.user_connections().map(|connection| {
-        let at = scope_field(connection.id);
+        let prefix = scope_field(connection.id);
         let scope = policy.scope.iter().find(|scope| scope.connection == connection.id);
         let names = |setting, names: Option<&Vec<DistinguishedName>>| {
             let lines: Vec<_> = names.into_iter().flatten().map(DistinguishedName::as_str).collect();
-            setting_inputs::own(&at, setting, InputControl::Lines(lines.join("\n")))
+            setting_inputs::custom_input(&prefix, setting, InputControl::Lines(lines.join("\n")))
         };
         let inputs = vec![
-            EditInput::check(&at, &format!("For users of {}", connection.alias), "", scope.is_some()),
+            EditInput::checkbox(&prefix, &format!("For users of {}", connection.alias), "", scope.is_some()),
             names(&settings::SCOPE_OUS, scope.map(|scope| &scope.ous))
-                .looking_up(LookupKind::ous(connection.id)),
+                .with_lookup(LookupKind::ous(connection.id)),
             names(&settings::SCOPE_GROUPS, scope.map(|scope| &scope.groups))
-                .looking_up(LookupKind::groups(connection.id)),
+                .with_lookup(LookupKind::groups(connection.id)),
         ];
         let note = "Enter one name per line. With both OUs and groups, a user needs both.";
         FormSection::new(format!("Users in {}", connection.alias), note, inputs)
@@ -91,47 +92,48 @@ pub(super) fn editor(
         rule_form::sections(&policy.rules, languages).into_iter().map(|section| section.in_tab("Rules")),
     );
     let message = policy.message.clone().unwrap_or_default();
-    let mut inputs = vec![setting_inputs::own(
+    let mut inputs = vec![setting_inputs::custom_input(
         "message",
         &settings::CUSTOM_MESSAGE,
         InputControl::Line(message.text.clone()),
     )];
-    inputs.extend(languages.lines("message.texts", settings::CUSTOM_MESSAGE.label, &message.texts));
+    inputs.extend(languages.line_inputs("message.texts", settings::CUSTOM_MESSAGE.label, &message.texts));
     inputs.extend(setting_inputs::inputs("message", &[settings::HIDES_RULES], &message));
     let section = FormSection::new("Custom message", "", inputs).in_tab("Rules");
-    sections.push(if policy.message.is_some() { section } else { section.folded() });
+    sections.push(if policy.message.is_some() { section } else { section.collapsible() });
     let hint = "Before anything is saved, you see how many of its members would get which rules.";
     sections.push(FormSection::new(
         "What would change",
         "",
         vec![
             EditInput::line(WHAT_IF_FIELD, "Show the effect on this group", hint, "")
-                .looking_up(LookupKind::Objects(ObjectKind::Group, None)),
+                .with_lookup(LookupKind::Objects(ObjectKind::Group, None)),
         ],
     ));
     let title =
-        place.map_or("New password policy".to_owned(), |_| format!("Password policy {}", policy.name));
-    let buttons =
-        Vec::from_iter(place.map(|_| (format!("{}/remove", path(policy.id)), "Remove this policy", true)));
-    EditForm { buttons, ..super::editor(title, path(policy.id), sections) }
+        position.map_or("New password policy".to_owned(), |_| format!("Password policy {}", policy.name));
+    let buttons = Vec::from_iter(
+        position.map(|_| (format!("{}/remove", policy_path(policy.id)), "Remove this policy", true)),
+    );
+    EditForm { buttons, ..super::edit_form(title, policy_path(policy.id), sections) }
 }
 
 /// Reads the form back. Also returns the prefix of each rule's inputs.
-fn read(
+fn read_policy(
     fields: &mut FormReader,
-    present: &PasswordPolicy,
+    current: &PasswordPolicy,
     config: &RealmConfig,
 ) -> (PasswordPolicy, Vec<String>) {
     let mut scope = Vec::new();
     for connection in config.user_connections().map(|connection| connection.id) {
-        let at = scope_field(connection);
-        if fields.is_checked(&at) {
+        let prefix = scope_field(connection);
+        if fields.is_checked(&prefix) {
             let [ous, groups] =
-                ["ous", "groups"].map(|part| fields.distinguished_names(&format!("{at}.{part}")));
+                ["ous", "groups"].map(|part| fields.distinguished_names(&format!("{prefix}.{part}")));
             scope.push(PasswordScope { connection, ous, groups });
         }
     }
-    let (prefixes, rules) = rule_form::read(fields, &present.rules).into_iter().unzip();
+    let (prefixes, rules) = rule_form::read_rules(fields, &current.rules).into_iter().unzip();
     let message = PolicyMessage {
         text: fields.text("message.text"),
         texts: translations::read(fields, "message.texts"),
@@ -143,118 +145,119 @@ fn read(
             scope,
             rules,
             message,
-            ..setting_inputs::read(fields, "", settings::POLICY_SETTINGS, present)
+            ..setting_inputs::read(fields, "", settings::POLICY_SETTINGS, current)
         },
         prefixes,
     )
 }
 
 /// Maps a problem with the policy at this place to its input.
-fn input_of(field: &str, place: usize, policy: &PasswordPolicy, prefixes: &[String]) -> Option<String> {
-    let (_, path) = indexed(field.strip_prefix("general.passwords.policies")?)
-        .filter(|(at, path)| *at == place || *path == "name")?;
+fn input_name(field: &str, position: usize, policy: &PasswordPolicy, prefixes: &[String]) -> Option<String> {
+    let (_, path) = split_index(field.strip_prefix("general.passwords.policies")?)
+        .filter(|(index, path)| *index == position || *path == "name")?;
     if let Some(rule) = path.strip_prefix("rules") {
-        return rule_form::input_of(rule, prefixes);
+        return rule_form::input_name(rule, prefixes);
     }
-    let Some((index, part)) = path.strip_prefix("scope").and_then(indexed) else {
+    let Some((index, part)) = path.strip_prefix("scope").and_then(split_index) else {
         return Some(path.to_owned());
     };
     Some(format!("{}.{}", scope_field(policy.scope.get(index)?.connection), part.split('[').next()?))
 }
 
-fn parse(id: &str) -> Result<PolicyId, AppError> {
+fn parse_id(id: &str) -> Result<PolicyId, AppError> {
     id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
-async fn form(context: &AdminContext, id: PolicyId) -> Result<Response, PageError> {
+async fn render_form(context: &AdminContext, id: PolicyId) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&stored_or_new(&config, id), &config, &TranslationLanguages::of(&context.app)).show(
+    edit_form(&stored_or_new(&config, id), &config, &TranslationLanguages::from_app(&context.app)).show(
         context,
         config.revision,
         PageNotice::None,
     )
 }
 
-pub(in crate::admin) async fn new(context: AdminContext) -> Result<Response, PageError> {
-    form(&context, PolicyId(fresh_uuid(&*context.app.ports.entropy))).await
+pub(in crate::admin) async fn show_new_form(context: AdminContext) -> Result<Response, PageError> {
+    render_form(&context, PolicyId(random_uuid(&*context.app.ports.entropy))).await
 }
 
-pub(in crate::admin) async fn show(
+pub(in crate::admin) async fn show_form(
     context: AdminContext,
     Path(id): Path<String>,
 ) -> Result<Response, PageError> {
-    let id = parse(&id)?;
-    place_of(&*context.config().await?, id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    form(&context, id).await
+    let id = parse_id(&id)?;
+    policy_index(&*context.config().await?, id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    render_form(&context, id).await
 }
 
-pub(in crate::admin) async fn save(
+pub(in crate::admin) async fn submit_form(
     context: AdminContext,
     Path(id): Path<String>,
-    CsrfCheckedForm(posted): CsrfCheckedForm,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let config = context.seen(&posted).await?;
-    let present = stored_or_new(&config, parse(&id)?);
-    let mut fields = FormReader::new(posted);
-    let editor = editor(&present, &config, &TranslationLanguages::of(&context.app));
-    lookup::resolve(&context.app.ports, &config, &editor.sections, &mut fields).await;
-    let (policy, prefixes) = read(&mut fields, &present, &config);
+    let config = context.base_config(&form).await?;
+    let current = stored_or_new(&config, parse_id(&id)?);
+    let mut fields = FormReader::new(form);
+    let editor = edit_form(&current, &config, &TranslationLanguages::from_app(&context.app));
+    lookup::resolve_short_names(&context.app.ports, &config, &editor.sections, &mut fields).await;
+    let (policy, prefixes) = read_policy(&mut fields, &current, &config);
     let mut next = (*config.general.passwords).clone();
     next.policies.retain(|other| other.id != policy.id);
-    let place = fields.number(POSITION_FIELD, 1_usize).saturating_sub(1).min(next.policies.len());
-    next.policies.insert(place, policy.clone());
-    let change = change(&config, next);
-    let notes = effects(&context, &mut fields, &config, &change).await?;
-    let edit = SubmittedEdit { notes, ..SubmittedEdit::new(&mut fields, change)?.merging() };
-    let located = |problem: ConfigProblem| ConfigProblem {
-        field: input_of(&problem.field, place, &policy, &prefixes).unwrap_or(problem.field),
+    let position = fields.number(POSITION_FIELD, 1_usize).saturating_sub(1).min(next.policies.len());
+    next.policies.insert(position, policy.clone());
+    let change = config_change(&config, next);
+    let notes = preview_effects(&context, &mut fields, &config, &change).await?;
+    let edit = SubmittedEdit { notes, ..SubmittedEdit::new(&mut fields, change)?.allow_merge() };
+    let locate_problem = |problem: ConfigProblem| ConfigProblem {
+        field: input_name(&problem.field, position, &policy, &prefixes).unwrap_or(problem.field),
         ..problem
     };
     editor
-        .save_and_go(PAGE_PATH, &context, &fields, edit, |problems| {
-            problems.into_iter().map(&located).collect()
+        .save_and_redirect(PAGE_PATH, &context, &fields, edit, |problems| {
+            problems.into_iter().map(&locate_problem).collect()
         })
         .await
 }
 
 /// What the change means for the group that the administrator has named, if any.
-async fn effects(
+async fn preview_effects(
     context: &AdminContext,
     fields: &mut FormReader,
     config: &RealmConfig,
     change: &ConfigChange,
 ) -> Result<Vec<String>, AppError> {
-    let typed = fields.text(WHAT_IF_FIELD);
-    let is_asked = !typed.is_empty() && fields.is_readable() && EditStage::of(fields) == EditStage::Submitted;
-    let Some(next) = is_asked.then(|| config.with(change.clone()).ok()).flatten() else {
+    let group_name = fields.text(WHAT_IF_FIELD);
+    let is_requested =
+        !group_name.is_empty() && fields.is_valid() && EditStage::from_form(fields) == EditStage::Submitted;
+    let Some(next) = is_requested.then(|| config.with_change(change.clone()).ok()).flatten() else {
         return Ok(Vec::new());
     };
-    let found = match DistinguishedName::parse(&typed) {
-        Ok(group) => {
-            what_if(&context.app, config, &next, &group).await?.ok_or("no domain has this group".to_owned())
-        }
+    let result = match DistinguishedName::parse(&group_name) {
+        Ok(group) => preview_change(&context.app, config, &next, &group)
+            .await?
+            .ok_or("no domain has this group".to_owned()),
         Err(error) => Err(error.to_string()),
     };
-    Ok(match found {
-        Ok(effects) if effects.is_empty() => vec![format!("{typed} has no members.")],
+    Ok(match result {
+        Ok(effects) if effects.is_empty() => vec![format!("{group_name} has no members.")],
         Ok(effects) => effects.iter().map(ToString::to_string).collect(),
-        Err(why) => {
-            fields.refuse(WHAT_IF_FIELD, &why);
+        Err(message) => {
+            fields.add_problem(WHAT_IF_FIELD, &message);
             Vec::new()
         }
     })
 }
 
-pub(in crate::admin) async fn remove(
+pub(in crate::admin) async fn delete_policy(
     context: AdminContext,
     Path(id): Path<String>,
-    CsrfCheckedForm(posted): CsrfCheckedForm,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let mut next = (*config.general.passwords).clone();
     let removed = next
         .policies
-        .remove(place_of(&config, parse(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?);
-    let editor = editor(&removed, &config, &TranslationLanguages::of(&context.app));
-    super::propose_removal(&context, editor, posted, change(&config, next)).await
+        .remove(policy_index(&config, parse_id(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?);
+    let editor = edit_form(&removed, &config, &TranslationLanguages::from_app(&context.app));
+    super::propose_removal(&context, editor, form, config_change(&config, next)).await
 }

@@ -1,6 +1,6 @@
 //! The form of one connected system. Inputs are named by their paths below the system.
 
-use super::{PAGE_PATH, indexed};
+use super::{PAGE_PATH, split_index};
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
@@ -14,7 +14,7 @@ use passquorum_domain::config::connected_systems::{ConnectedSystem, LdapTarget, 
 use passquorum_domain::config::{ConfigProblem, RealmConfig, ValidationError};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::connected_systems;
-use passquorum_sites_engine::configuration::service_secrets::{PlaintextSecret, fill_token, pending};
+use passquorum_sites_engine::configuration::service_secrets::{PlaintextSecret, fill_token, placeholder};
 use passquorum_sites_engine::configuration::settings::password as settings;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
@@ -27,7 +27,7 @@ const NEW_SCIM: &str = "new-scim";
 const LDAP_PREFIX: &str = "target.ldap";
 const SCIM_PREFIX: &str = "target.scim";
 
-pub(super) fn stored<'c>(config: &'c RealmConfig, name: &str) -> Result<&'c ConnectedSystem, AppError> {
+pub(super) fn find_system<'c>(config: &'c RealmConfig, name: &str) -> Result<&'c ConnectedSystem, AppError> {
     let system = name.parse().ok().and_then(|name| config.connected_system(&name));
     system.ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
@@ -40,18 +40,19 @@ struct SystemForm {
 
 impl SystemForm {
     /// The form that the last part of a path stands for.
-    fn at(config: &RealmConfig, part: &str) -> Result<Self, AppError> {
-        let action = format!("{PAGE_PATH}/systems/{part}");
-        let target = match part {
+    fn from_segment(config: &RealmConfig, segment: &str) -> Result<Self, AppError> {
+        let action = format!("{PAGE_PATH}/systems/{segment}");
+        let target = match segment {
             NEW_LDAP => {
-                let likely = config.connections.iter().max_by_key(|connection| !connection.has_users());
-                let connection = likely.map(|connection| connection.id.0).unwrap_or_default();
+                let default_connection =
+                    config.connections.iter().max_by_key(|connection| !connection.has_users());
+                let connection = default_connection.map(|connection| connection.id.0).unwrap_or_default();
                 json!({ "ldap": { "connection": connection, "excluded_groups": [] } })
             }
             NEW_SCIM => {
-                json!({ "scim": { "url": "https://localhost", "token": pending(), "excluded_groups": [] } })
+                json!({ "scim": { "url": "https://localhost", "token": placeholder(), "excluded_groups": [] } })
             }
-            name => return Ok(Self { system: stored(config, name)?.clone(), is_new: false, action }),
+            name => return Ok(Self { system: find_system(config, name)?.clone(), is_new: false, action }),
         };
         let blank = serde_json::from_value(json!({ "name": "new", "label": "", "target": target }));
         Ok(Self {
@@ -61,10 +62,11 @@ impl SystemForm {
         })
     }
 
-    fn editor(&self, config: &RealmConfig) -> EditForm {
+    fn edit_form(&self, config: &RealmConfig) -> EditForm {
         let Self { system, is_new, action } = self;
-        let name = is_new
-            .then(|| setting_inputs::own("", &settings::SYSTEM_NAME, InputControl::Line(String::new())));
+        let name = is_new.then(|| {
+            setting_inputs::custom_input("", &settings::SYSTEM_NAME, InputControl::Line(String::new()))
+        });
         let inputs =
             name.into_iter().chain(setting_inputs::inputs("", settings::SYSTEM_SETTINGS, system)).collect();
         let note = "It gets the new passwords of the policies that select it on their tab Password rules.";
@@ -78,13 +80,16 @@ impl SystemForm {
         };
         let sections = vec![FormSection::new("Connected system", note, inputs), target];
         if *is_new {
-            return super::editor("New connected system", action, sections);
+            return super::edit_form("New connected system", action, sections);
         }
         let buttons = vec![(format!("{action}/remove"), "Remove this connected system", true)];
-        EditForm { buttons, ..super::editor(format!("Connected system {}", system.name), action, sections) }
+        EditForm {
+            buttons,
+            ..super::edit_form(format!("Connected system {}", system.name), action, sections)
+        }
     }
 
-    fn read(
+    fn read_system(
         &self,
         ports: &Ports,
         config: &RealmConfig,
@@ -94,7 +99,7 @@ impl SystemForm {
         if self.is_new {
             system = setting_inputs::read(fields, "", &[settings::SYSTEM_NAME], &system);
             if config.connected_system(&system.name).is_some() {
-                fields.refuse(settings::SYSTEM_NAME.field, "another connected system has this name");
+                fields.add_problem(settings::SYSTEM_NAME.field, "another connected system has this name");
             }
         }
         match &mut system.target {
@@ -106,9 +111,13 @@ impl SystemForm {
 }
 
 fn ldap_inputs(ldap: &LdapTarget, config: &RealmConfig) -> Vec<EditInput> {
-    let options = config.connections.iter().map(|one| (one.id.to_string(), one.alias.clone())).collect();
+    let options = config
+        .connections
+        .iter()
+        .map(|connection| (connection.id.to_string(), connection.alias.clone()))
+        .collect();
     let choice = InputControl::Choice { value: ldap.connection.to_string(), options };
-    let mut inputs = vec![setting_inputs::own(LDAP_PREFIX, &settings::SYSTEM_CONNECTION, choice)];
+    let mut inputs = vec![setting_inputs::custom_input(LDAP_PREFIX, &settings::SYSTEM_CONNECTION, choice)];
     inputs.extend(setting_inputs::inputs(LDAP_PREFIX, settings::LDAP_TARGET, ldap));
     inputs
 }
@@ -118,15 +127,15 @@ fn read_ldap(fields: &mut FormReader, ldap: &mut LdapTarget) {
     let input = format!("{LDAP_PREFIX}.{}", settings::SYSTEM_CONNECTION.field);
     match fields.raw(&input).parse() {
         Ok(connection) => ldap.connection = connection,
-        Err(_) => fields.refuse(&input, &ValidationError::UnknownConnection.to_string()),
+        Err(_) => fields.add_problem(&input, &ValidationError::UnknownConnection.to_string()),
     }
 }
 
 fn scim_inputs(scim: &ScimTarget, is_new: bool) -> Vec<EditInput> {
     let url = if is_new { String::new() } else { scim.url.to_string() };
     let mut inputs = vec![
-        setting_inputs::own(SCIM_PREFIX, &settings::SCIM_URL, InputControl::Line(url)),
-        setting_inputs::own(SCIM_PREFIX, &settings::SCIM_TOKEN, InputControl::Secret(None)),
+        setting_inputs::custom_input(SCIM_PREFIX, &settings::SCIM_URL, InputControl::Line(url)),
+        setting_inputs::custom_input(SCIM_PREFIX, &settings::SCIM_TOKEN, InputControl::Secret(None)),
     ];
     inputs.extend(setting_inputs::inputs(SCIM_PREFIX, settings::SCIM_TARGET, scim));
     inputs
@@ -145,64 +154,77 @@ fn read_scim(
         scim,
     );
     let input = format!("{SCIM_PREFIX}.{}", settings::SCIM_TOKEN.field);
-    let typed = Some(fields.text(&input)).filter(|typed| !typed.is_empty());
+    let text = Some(fields.text(&input)).filter(|text| !text.is_empty());
     let stored = &config.general.passwords.connected_systems;
-    let problem = match typed.map(PlaintextSecret::parse).transpose() {
-        Ok(entered) => fill_token(ports, scim, stored, entered.as_ref())?.map(str::to_owned),
+    let problem = match text.map(PlaintextSecret::parse).transpose() {
+        Ok(token) => fill_token(ports, scim, stored, token.as_ref())?.map(str::to_owned),
         Err(error) => Some(error.to_string()),
     };
     if let Some(problem) = problem {
-        fields.refuse(&input, &problem);
+        fields.add_problem(&input, &problem);
     }
     Ok(())
 }
 
-fn located(problem: ConfigProblem) -> ConfigProblem {
-    let path = problem.field.strip_prefix("general.passwords.connected_systems").and_then(indexed);
+fn locate_problem(problem: ConfigProblem) -> ConfigProblem {
+    let path = problem.field.strip_prefix("general.passwords.connected_systems").and_then(split_index);
     let input = path.and_then(|(_, path)| path.split('[').next()).map(str::to_owned);
     ConfigProblem { field: input.unwrap_or(problem.field), ..problem }
 }
 
 /// Every form, for the search. The forms for a new system stand in while there is none.
-pub(super) fn editors(config: &RealmConfig) -> Vec<EditForm> {
-    let mut parts: Vec<_> =
-        config.general.passwords.connected_systems.iter().map(|one| one.name.as_str()).collect();
-    if parts.is_empty() {
-        parts = vec![NEW_LDAP, NEW_SCIM];
+pub(super) fn edit_forms(config: &RealmConfig) -> Vec<EditForm> {
+    let mut segments: Vec<_> =
+        config.general.passwords.connected_systems.iter().map(|system| system.name.as_str()).collect();
+    if segments.is_empty() {
+        segments = vec![NEW_LDAP, NEW_SCIM];
     }
-    parts.into_iter().filter_map(|part| Some(SystemForm::at(config, part).ok()?.editor(config))).collect()
+    segments
+        .into_iter()
+        .filter_map(|segment| Some(SystemForm::from_segment(config, segment).ok()?.edit_form(config)))
+        .collect()
 }
 
-pub(in crate::admin) async fn show(
+pub(in crate::admin) async fn show_form(
     context: AdminContext,
-    Path(part): Path<String>,
+    Path(segment): Path<String>,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    SystemForm::at(&config, &part)?.editor(&config).show(&context, config.revision, PageNotice::None)
+    SystemForm::from_segment(&config, &segment)?.edit_form(&config).show(
+        &context,
+        config.revision,
+        PageNotice::None,
+    )
 }
 
-pub(in crate::admin) async fn save(
+pub(in crate::admin) async fn submit_form(
     context: AdminContext,
-    Path(part): Path<String>,
-    CsrfCheckedForm(posted): CsrfCheckedForm,
+    Path(segment): Path<String>,
+    CsrfCheckedForm(form_data): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let config = context.config().await?;
-    let form = SystemForm::at(&config, &part)?;
-    let mut fields = confirm::opened(ports, context.visit.browser, posted);
-    let system = form.read(ports, &config, &mut fields)?;
+    let form = SystemForm::from_segment(&config, &segment)?;
+    let mut fields = confirm::restore_secrets(ports, context.request.browser, form_data);
+    let system = form.read_system(ports, &config, &mut fields)?;
     // It is not merged with later revisions: a mix of two versions could pair the URL of one with the token of the other.
     let edit = SubmittedEdit::new(&mut fields, connected_systems::put(&config, system, None))?;
-    let locate = |problems: Vec<ConfigProblem>| problems.into_iter().map(located).collect();
-    form.editor(&config).save_and_go(PAGE_PATH, &context, &fields, edit, locate).await
+    let locate = |problems: Vec<ConfigProblem>| problems.into_iter().map(locate_problem).collect();
+    form.edit_form(&config).save_and_redirect(PAGE_PATH, &context, &fields, edit, locate).await
 }
 
-pub(in crate::admin) async fn remove(
+pub(in crate::admin) async fn delete_system(
     context: AdminContext,
     Path(name): Path<String>,
-    CsrfCheckedForm(posted): CsrfCheckedForm,
+    CsrfCheckedForm(form_data): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let change = connected_systems::remove(&config, &stored(&config, &name)?.name);
-    super::propose_removal(&context, SystemForm::at(&config, &name)?.editor(&config), posted, change).await
+    let change = connected_systems::remove(&config, &find_system(&config, &name)?.name);
+    super::propose_removal(
+        &context,
+        SystemForm::from_segment(&config, &name)?.edit_form(&config),
+        form_data,
+        change,
+    )
+    .await
 }

@@ -1,6 +1,6 @@
 //! The form for word lists. It has a section for each list, and an empty one for a further list.
 
-use super::{PAGE_PATH, change};
+use super::{PAGE_PATH, config_change};
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
@@ -18,14 +18,14 @@ const NEW_NAME_FIELD: &str = "new.name";
 const NEW_WORDS_FIELD: &str = "new.words";
 
 /// The name of a list's input, which is also the path of its problems.
-fn field(name: &str) -> String {
+fn field_name(name: &str) -> String {
     format!("general.passwords.word_lists.{name}")
 }
 
-pub(super) fn editor(config: &RealmConfig) -> EditForm {
+pub(super) fn edit_form(config: &RealmConfig) -> EditForm {
     let hint = "One per line, of 3 to 50 characters. Uppercase and lowercase letters are treated alike.";
     let section = |(name, words): (&String, &WordList)| {
-        let input = EditInput::text(field(name), &format!("Words of {name}"), hint, words.as_lines());
+        let input = EditInput::text(field_name(name), &format!("Words of {name}"), hint, words.as_lines());
         FormSection::new(name, "Delete all words to remove the list.", vec![input])
     };
     let mut sections: Vec<_> = config.general.passwords.word_lists.iter().map(section).collect();
@@ -41,58 +41,58 @@ pub(super) fn editor(config: &RealmConfig) -> EditForm {
         note,
         vec![name, EditInput::text(NEW_WORDS_FIELD, "Words of the new list", hint, "")],
     ));
-    super::editor("Word lists", WORD_LISTS_PATH, sections)
+    super::edit_form("Word lists", WORD_LISTS_PATH, sections)
 }
 
-fn read(fields: &mut FormReader, present: &WordLists) -> WordLists {
-    let typed = |input: &str, stored: &WordList| -> WordList {
-        word_list::words(fields.raw(input), stored.iter()).iter().map(String::as_str).collect()
+fn read_word_lists(fields: &mut FormReader, current: &WordLists) -> WordLists {
+    let read_words = |input: &str, stored: &WordList| -> WordList {
+        word_list::parse_words(fields.raw(input), stored.iter()).iter().map(String::as_str).collect()
     };
-    let stored = present.iter().map(|(name, words)| (name.clone(), typed(&field(name), words)));
+    let stored = current.iter().map(|(name, words)| (name.clone(), read_words(&field_name(name), words)));
     let mut lists: WordLists = stored.filter(|(_, words)| !words.is_empty()).collect();
     let name = fields.text(NEW_NAME_FIELD);
-    let words = typed(NEW_WORDS_FIELD, &WordList::default());
+    let words = read_words(NEW_WORDS_FIELD, &WordList::default());
     match (name.is_empty(), words.is_empty()) {
         (true, true) => {}
-        (true, false) => fields.refuse(NEW_NAME_FIELD, "give the list a name"),
-        (false, true) => fields.refuse(NEW_WORDS_FIELD, "enter at least one word"),
+        (true, false) => fields.add_problem(NEW_NAME_FIELD, "give the list a name"),
+        (false, true) => fields.add_problem(NEW_WORDS_FIELD, "enter at least one word"),
         (false, false) if lists.contains_key(&name) => {
-            fields.refuse(NEW_NAME_FIELD, "another list has this name")
+            fields.add_problem(NEW_NAME_FIELD, "another list has this name")
         }
         (false, false) => drop(lists.insert(name, words)),
     }
     lists
 }
 
-pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
+pub(in crate::admin) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, PageNotice::None)
+    edit_form(&config).show(&context, config.revision, PageNotice::None)
 }
 
-pub(in crate::admin) async fn save(
+pub(in crate::admin) async fn submit_form(
     context: AdminContext,
-    CsrfCheckedForm(posted): CsrfCheckedForm,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let editor = editor(&config);
-    let mut fields = FormReader::new(posted);
-    fields.add_unseen(&editor.sections);
-    let word_lists = read(&mut fields, &config.general.passwords.word_lists);
+    let editor = edit_form(&config);
+    let mut fields = FormReader::new(form);
+    fields.add_missing_sections(&editor.sections);
+    let word_lists = read_word_lists(&mut fields, &config.general.passwords.word_lists);
     let edit = SubmittedEdit::new(
         &mut fields,
-        change(&config, PasswordSettings { word_lists, ..(*config.general.passwords).clone() }),
+        config_change(&config, PasswordSettings { word_lists, ..(*config.general.passwords).clone() }),
     )?;
-    let new = field(&fields.text(NEW_NAME_FIELD));
-    let located = |problem: ConfigProblem| {
-        if problem.field == new {
+    let new_field = field_name(&fields.text(NEW_NAME_FIELD));
+    let locate_problem = |problem: ConfigProblem| {
+        if problem.field == new_field {
             ConfigProblem { field: NEW_WORDS_FIELD.to_owned(), ..problem }
         } else {
             problem
         }
     };
     editor
-        .save_and_go(PAGE_PATH, &context, &fields, edit, |problems| {
-            problems.into_iter().map(&located).collect()
+        .save_and_redirect(PAGE_PATH, &context, &fields, edit, |problems| {
+            problems.into_iter().map(&locate_problem).collect()
         })
         .await
 }

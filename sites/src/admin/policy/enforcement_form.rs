@@ -19,12 +19,12 @@ const DEFAULT_DAYS_BEFORE_EXPIRY: [u16; 3] = [1, 3, 14];
 /// The section with a policy's values.
 pub(crate) fn section(rules: &EnforcementRules, config: &RealmConfig) -> FormSection {
     let mut inputs = vec![
-        setting_inputs::own(
+        setting_inputs::custom_input(
             FIELD_PREFIX,
             &settings::REGISTRATION_REMINDER,
             InputControl::Checkbox(rules.registration.is_some()),
         ),
-        days(
+        days_input(
             REGISTRATION_PREFIX,
             "Remind them after (days)",
             "Days after the invitation, such as 7, 30. Leave empty to send no reminders.",
@@ -32,31 +32,47 @@ pub(crate) fn section(rules: &EnforcementRules, config: &RealmConfig) -> FormSec
             &DEFAULT_DAYS_AFTER_INVITATION,
         ),
     ];
-    inputs.extend(left_out(REGISTRATION_PREFIX, "Not invited", rules.registration.as_ref(), config));
-    let reminds = InputControl::Checkbox(rules.password_expiry.is_some());
-    inputs.push(setting_inputs::own(FIELD_PREFIX, &settings::EXPIRY_REMINDER, reminds));
-    inputs.push(days(
+    inputs.extend(exclusion_inputs(REGISTRATION_PREFIX, "Not invited", rules.registration.as_ref(), config));
+    let checkbox = InputControl::Checkbox(rules.password_expiry.is_some());
+    inputs.push(setting_inputs::custom_input(FIELD_PREFIX, &settings::EXPIRY_REMINDER, checkbox));
+    inputs.push(days_input(
         PASSWORD_EXPIRY_PREFIX,
         "Remind them before it expires (days)",
         "Days before the password expires, such as 14, 3, 1. A reminder never comes later than that.",
         rules.password_expiry.as_ref(),
         &DEFAULT_DAYS_BEFORE_EXPIRY,
     ));
-    inputs.extend(left_out(PASSWORD_EXPIRY_PREFIX, "Not reminded", rules.password_expiry.as_ref(), config));
+    inputs.extend(exclusion_inputs(
+        PASSWORD_EXPIRY_PREFIX,
+        "Not reminded",
+        rules.password_expiry.as_ref(),
+        config,
+    ));
     let note = "The service sends these emails once a day, or on the days in the general settings, to the addresses in the directory. Without a mail server it sends none.";
     FormSection::new("Invitations and reminders", note, inputs)
 }
 
-fn days(at: &str, label: &str, hint: &str, rule: Option<&ReminderRule>, proposed: &[u16]) -> EditInput {
+fn days_input(
+    prefix: &str,
+    label: &str,
+    hint: &str,
+    rule: Option<&ReminderRule>,
+    defaults: &[u16],
+) -> EditInput {
     let numbers: Vec<u16> =
-        rule.map_or_else(|| proposed.to_vec(), |rule| rule.days.iter().copied().collect());
+        rule.map_or_else(|| defaults.to_vec(), |rule| rule.days.iter().copied().collect());
     let numbers: Vec<String> = numbers.iter().map(ToString::to_string).collect();
-    EditInput::line(format!("{at}.days"), label, hint, &numbers.join(", "))
+    EditInput::line(format!("{prefix}.days"), label, hint, &numbers.join(", "))
 }
 
-fn left_out(at: &str, label: &str, rule: Option<&ReminderRule>, config: &RealmConfig) -> Vec<EditInput> {
+fn exclusion_inputs(
+    prefix: &str,
+    label: &str,
+    rule: Option<&ReminderRule>,
+    config: &RealmConfig,
+) -> Vec<EditInput> {
     let groups = rule.map(|rule| rule.except.as_slice()).unwrap_or_default();
-    let mut inputs = group_inputs(&format!("{at}.except"), config, groups);
+    let mut inputs = group_inputs(&format!("{prefix}.except"), config, groups);
     for input in &mut inputs {
         input.label = format!("{label}: {}", input.label);
     }
@@ -64,26 +80,26 @@ fn left_out(at: &str, label: &str, rule: Option<&ReminderRule>, config: &RealmCo
 }
 
 /// Reads [`section`] back.
-pub(crate) fn read(fields: &mut FormReader, config: &RealmConfig) -> EnforcementRules {
+pub(crate) fn read_rules(fields: &mut FormReader, config: &RealmConfig) -> EnforcementRules {
     EnforcementRules {
-        registration: rule(fields, REGISTRATION_PREFIX, config),
-        password_expiry: rule(fields, PASSWORD_EXPIRY_PREFIX, config),
+        registration: read_rule(fields, REGISTRATION_PREFIX, config),
+        password_expiry: read_rule(fields, PASSWORD_EXPIRY_PREFIX, config),
     }
 }
 
-fn rule(fields: &mut FormReader, at: &str, config: &RealmConfig) -> Option<ReminderRule> {
-    if !fields.is_checked(at) {
+fn read_rule(fields: &mut FormReader, prefix: &str, config: &RealmConfig) -> Option<ReminderRule> {
+    if !fields.is_checked(prefix) {
         return None;
     }
-    let field = format!("{at}.days");
-    let typed = fields.text(&field);
-    let numbers = typed.split(|c: char| c == ',' || c.is_whitespace()).filter(|number| !number.is_empty());
+    let field = format!("{prefix}.days");
+    let input = fields.text(&field);
+    let numbers = input.split(|c: char| c == ',' || c.is_whitespace()).filter(|number| !number.is_empty());
     let days: Result<BTreeSet<u16>, _> = numbers.map(str::parse).collect();
     if days.is_err() {
-        fields.refuse(&field, "use whole numbers of days with commas between them, such as 7, 30");
+        fields.add_problem(&field, "use whole numbers of days with commas between them, such as 7, 30");
     }
     Some(ReminderRule {
         days: days.unwrap_or_default(),
-        except: read_groups(fields, &format!("{at}.except"), config),
+        except: read_groups(fields, &format!("{prefix}.except"), config),
     })
 }

@@ -25,8 +25,8 @@ const VERIFICATION_MODE_OPTIONS: [(&str, &str); 3] = [
 ];
 
 /// How answers are compared, and how many characters of each.
-fn how(how: CallerCheck) -> [EditInput; 2] {
-    let (value, characters) = match how {
+fn caller_check_inputs(check: CallerCheck) -> [EditInput; 2] {
+    let (value, characters) = match check {
         CallerCheck::OperatorTypes => ("types", DEFAULT_CHARACTER_COUNT),
         CallerCheck::Characters(count) => ("characters", count),
         CallerCheck::OperatorSees => ("sees", DEFAULT_CHARACTER_COUNT),
@@ -34,7 +34,7 @@ fn how(how: CallerCheck) -> [EditInput; 2] {
     let options = VERIFICATION_MODE_OPTIONS.map(|(key, label)| (key.to_owned(), label.to_owned())).into();
     let choice = InputControl::Choice { value: value.to_owned(), options };
     [
-        setting_inputs::own(VERIFICATION_PREFIX, &settings::ANSWER_COMPARISON, choice),
+        setting_inputs::custom_input(VERIFICATION_PREFIX, &settings::ANSWER_COMPARISON, choice),
         EditInput::number(
             CHARACTERS_FIELD,
             "Characters of each answer",
@@ -52,15 +52,16 @@ pub(crate) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [Form
         "",
         setting_inputs::inputs(FIELD_PREFIX, settings::TASK_SETTINGS, helpdesk),
     );
-    let verifies = InputControl::Checkbox(helpdesk.verification.is_some());
-    let mut inputs = vec![setting_inputs::own(FIELD_PREFIX, &settings::VERIFICATION_REQUIRED, verifies)];
+    let checkbox = InputControl::Checkbox(helpdesk.verification.is_some());
+    let mut inputs =
+        vec![setting_inputs::custom_input(FIELD_PREFIX, &settings::VERIFICATION_REQUIRED, checkbox)];
     inputs.extend(setting_inputs::inputs(
         VERIFICATION_PREFIX,
         settings::VERIFICATION_SETTINGS,
         &verification,
     ));
-    inputs.extend(how(verification.how));
-    let mut factors = checkboxes::factors(&config.general.factors, &helpdesk.caller_factors);
+    inputs.extend(caller_check_inputs(verification.check));
+    let mut factors = checkboxes::factor_options(&config.general.factors, &helpdesk.caller_factors);
     factors.retain(|(factor, _)| !factor.traits().needs_browser);
     inputs.extend(checkboxes::inputs(
         FIELD_PREFIX,
@@ -78,24 +79,24 @@ pub(crate) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [Form
         group_inputs(DENIED_GROUPS_FIELD, config, &helpdesk.denied),
     );
     [
-        groups.reserved(),
-        denied.reserved(),
+        groups.full_role_only(),
+        denied.full_role_only(),
         tasks,
-        FormSection::new("Caller verification", "", inputs).folded(),
+        FormSection::new("Caller verification", "", inputs).collapsible(),
     ]
 }
 
 /// Reads [`sections`] back, and the workflows.
-pub(crate) fn read(
+pub(crate) fn read_helpdesk(
     fields: &mut FormReader,
-    present: &HelpdeskPolicy,
+    current: &HelpdeskPolicy,
     config: &RealmConfig,
-    fresh: impl FnMut() -> Uuid,
+    new_uuid: impl FnMut() -> Uuid,
 ) -> HelpdeskPolicy {
-    let before = present.verification.unwrap_or(CallerVerification::FORM_DEFAULT);
+    let before = current.verification.unwrap_or(CallerVerification::FORM_DEFAULT);
     let characters = fields.number(CHARACTERS_FIELD, DEFAULT_CHARACTER_COUNT);
     let verification = CallerVerification {
-        how: match fields.raw(VERIFICATION_MODE_FIELD) {
+        check: match fields.raw(VERIFICATION_MODE_FIELD) {
             "characters" => CallerCheck::Characters(characters),
             "sees" => CallerCheck::OperatorSees,
             _ => CallerCheck::OperatorTypes,
@@ -105,19 +106,19 @@ pub(crate) fn read(
     HelpdeskPolicy {
         groups: read_groups(fields, GROUPS_FIELD, config),
         denied: read_groups(fields, DENIED_GROUPS_FIELD, config),
-        workflows: helpdesk_workflows::read(fields, &present.workflows, fresh),
+        workflows: helpdesk_workflows::read_workflows(fields, &current.workflows, new_uuid),
         verification: fields.is_checked(VERIFICATION_PREFIX).then_some(verification),
         caller_factors: checkboxes::read(
             fields,
             FIELD_PREFIX,
             &settings::CALLER_FACTORS,
-            &present.caller_factors,
+            &current.caller_factors,
         ),
         ..setting_inputs::read(
             fields,
             FIELD_PREFIX,
             &[settings::TASK_SETTINGS, &[settings::MANUAL_VERIFICATION]].concat(),
-            present,
+            current,
         )
     }
 }

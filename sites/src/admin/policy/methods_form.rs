@@ -41,9 +41,9 @@ pub struct MethodsContext {
 }
 
 impl MethodsContext {
-    pub(crate) fn of(ports: &Ports, config: &RealmConfig) -> Self {
-        let level = ports.consensus.local().level();
-        Self { factors: default_policy::factors(ports, config), level, now: ports.now() }
+    pub(crate) fn new(ports: &Ports, config: &RealmConfig) -> Self {
+        let level = ports.consensus.local_state().level();
+        Self { factors: default_policy::factors_for_first_node(ports, config), level, now: ports.now() }
     }
 }
 
@@ -53,7 +53,7 @@ pub(super) fn sections(
     context: &MethodsContext,
 ) -> Vec<FormSection> {
     let mut list = policy.closest_methods();
-    let factors = checkboxes::factors(&context.factors, list.factors()).into_iter();
+    let factors = checkboxes::factor_options(&context.factors, list.factors()).into_iter();
     let basic = [
         (
             ListedMethod::EmailCode,
@@ -66,7 +66,7 @@ pub(super) fn sections(
         .map(|(factor, label)| (ListedMethod::Factor(factor), label, ""))
         .chain(basic.map(|(method, label, hint)| (method, label.to_owned(), hint)));
     let checkbox = |(method, label, hint): (ListedMethod, String, &str)| {
-        EditInput::check(
+        EditInput::checkbox(
             format!("{FIELD_PREFIX}.offered.{method}"),
             &label,
             hint,
@@ -76,11 +76,11 @@ pub(super) fn sections(
     let mut offered: Vec<_> = options.map(checkbox).collect();
     if policy.uses_questions() {
         if list.offers_questions() {
-            list.questions_until = Some(Date::of(context.now.plus(DEFAULT_MIGRATION_PERIOD)));
+            list.questions_until = Some(Date::from_timestamp(context.now.plus(DEFAULT_MIGRATION_PERIOD)));
         }
         offered.extend(setting_inputs::inputs(FIELD_PREFIX, &[QUESTIONS_UNTIL], &list));
     }
-    let needs = FormSection::new(
+    let requirement = FormSection::new(
         "What a reset needs",
         "",
         setting_inputs::inputs(REQUIREMENT_PREFIX, REQUIREMENT_SETTINGS, &list.needs),
@@ -90,43 +90,43 @@ pub(super) fn sections(
         group_inputs(PROTECTED_GROUPS_FIELD, config, &policy.safeguards.protected_groups).into_iter();
     safeguards.extend(groups.map(|input| {
         EditInput { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
-            .saying(PROTECTED_GROUPS.hint)
+            .append_hint(PROTECTED_GROUPS.hint)
     }));
-    let ways_in = AttackPathAnalysis::new(config, context.level, context.now).audit(policy).sentences();
+    let attack_paths = AttackPathAnalysis::new(config, context.level, context.now).audit(policy).describe();
     vec![
-        FormSection::new(OFFERED_METHODS.label, note(policy, context), offered),
-        needs.with_rare(|input| input.name != METHOD_COUNT_FIELD && list.needs.is_usual()),
-        FormSection::note("The weakest way in, as last saved", &ways_in),
+        FormSection::new(OFFERED_METHODS.label, methods_note(policy, context), offered),
+        requirement.with_advanced(|input| input.name != METHOD_COUNT_FIELD && list.needs.is_default()),
+        FormSection::note("The weakest way in, as last saved", &attack_paths),
         FormSection::new(
             "Privileged users",
             "",
             privileged_inputs(FIELD_PREFIX, list.privileged.as_ref(), config),
         )
-        .folded(),
-        FormSection::new("Safeguards", "", safeguards).reserved(),
+        .collapsible(),
+        FormSection::new("Safeguards", "", safeguards).full_role_only(),
         FormSection::new(
             "Guesses",
             "",
             setting_inputs::inputs("safeguards", GUESS_LIMIT_SETTINGS, &policy.safeguards),
         )
-        .reserved(),
+        .full_role_only(),
         FormSection::new(
             "First password of new employees",
             "",
             setting_inputs::inputs("first_password", FIRST_PASSWORD, &policy.first_password),
         )
-        .reserved(),
+        .full_role_only(),
     ]
 }
 
-fn note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
+fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     let mut note = OFFERED_METHODS.hint.to_owned();
     if policy.methods.is_none() {
         note.push_str(" Each workflow still has its own methods; these are the ones of Forgot My Password. Once you change them here, the built-in workflows and the helpdesk follow this list.");
     }
-    let own: Vec<_> = policy.overriding_workflows().map(|workflow| workflow.name.as_str()).collect();
-    if !own.is_empty() {
-        note = format!("{note} These workflows override the list: {}.", own.join(", "));
+    let overriding: Vec<_> = policy.overriding_workflows().map(|workflow| workflow.name.as_str()).collect();
+    if !overriding.is_empty() {
+        note = format!("{note} These workflows override the list: {}.", overriding.join(", "));
     }
     if !default_policy::has_passkeys(&context.factors) {
         note.push_str(" Passkeys need a host name for the sites; enter their address on the Factors page.");
@@ -135,14 +135,14 @@ fn note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
 }
 
 /// Reads [`sections`] into `next`. A policy without a list gets one only if the administrator has changed what the tab shows.
-pub(super) fn read(
+pub(super) fn read_into(
     fields: &mut FormReader,
-    present: &ManagementPolicy,
+    current: &ManagementPolicy,
     config: &RealmConfig,
     next: &mut ManagementPolicy,
 ) {
     // A form of an earlier release has no such tab.
-    if fields.beginning(METHOD_COUNT_FIELD).is_empty() {
+    if fields.fields_with_prefix(METHOD_COUNT_FIELD).is_empty() {
         return;
     }
     next.safeguards = Safeguards {
@@ -151,14 +151,14 @@ pub(super) fn read(
             fields,
             "safeguards",
             &[SAFEGUARD_SETTINGS, GUESS_LIMIT_SETTINGS].concat(),
-            &present.safeguards,
+            &current.safeguards,
         )
     };
     next.first_password =
-        setting_inputs::read(fields, "first_password", FIRST_PASSWORD, &present.first_password);
-    let shown = present.closest_methods();
+        setting_inputs::read(fields, "first_password", FIRST_PASSWORD, &current.first_password);
+    let current_list = current.closest_methods();
     let mut list = MethodList {
-        offered: checkboxes::read(fields, FIELD_PREFIX, &OFFERED_METHODS, &shown.offered),
+        offered: checkboxes::read(fields, FIELD_PREFIX, &OFFERED_METHODS, &current_list.offered),
         needs: read_requirement(fields, REQUIREMENT_PREFIX),
         privileged: read_privileged(fields, FIELD_PREFIX),
         questions_until: None,
@@ -166,11 +166,11 @@ pub(super) fn read(
     if !list.offers_questions() {
         list = setting_inputs::read(fields, FIELD_PREFIX, &[QUESTIONS_UNTIL], &list);
     }
-    if list == shown {
+    if list == current_list {
         return;
     }
-    if list.questions_until.is_some() && shown.questions_until.is_none() {
-        next.enforcement.registration.get_or_insert_with(|| ReminderRule::on(DEFAULT_REMINDER_DAYS));
+    if list.questions_until.is_some() && current_list.questions_until.is_none() {
+        next.enforcement.registration.get_or_insert_with(|| ReminderRule::for_days(DEFAULT_REMINDER_DAYS));
     }
     next.set_methods(list);
 }

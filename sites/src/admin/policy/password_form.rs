@@ -1,7 +1,7 @@
 //! Builds and reads the inputs of a policy's password rules. A rule without its own checkbox is active once a value is
 //! entered for it.
 
-use super::beyond_the_first;
+use super::duplicates_by_key;
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, InputControl};
 use crate::admin::form::setting_inputs;
@@ -18,7 +18,7 @@ pub(crate) const DEFAULT_LENGTH: LengthRule = LengthRule { min: 12, max: 128 };
 pub(crate) const DEFAULT_COMPLEXITY: ComplexityRule = ComplexityRule { min_kinds: 3, forbid_names: true };
 
 /// The name prefix of a rule's inputs.
-fn name(rule: &PasswordRule) -> &'static str {
+fn rule_prefix(rule: &PasswordRule) -> &'static str {
     match rule {
         PasswordRule::Length(_) => "length",
         PasswordRule::Complexity(_) => "complexity",
@@ -47,22 +47,22 @@ struct PasswordRulesForm<'r> {
 }
 
 impl<'r> PasswordRulesForm<'r> {
-    fn of(rules: &'r [PasswordRule]) -> Self {
-        let mut first = Self::default();
+    fn from_rules(rules: &'r [PasswordRule]) -> Self {
+        let mut form = Self::default();
         for rule in rules.iter().rev() {
             match rule {
-                PasswordRule::Length(rule) => first.length = Some(*rule),
-                PasswordRule::Complexity(rule) => first.complexity = Some(*rule),
-                PasswordRule::Repetition(rule) => first.repetition = Some(*rule),
-                PasswordRule::Sequence(rule) => first.sequence = Some(*rule),
-                PasswordRule::Symmetry(rule) => first.symmetry = Some(*rule),
-                PasswordRule::Dictionary(rule) => first.dictionary = Some(rule),
-                PasswordRule::Properties(rule) => first.properties = Some(rule),
-                PasswordRule::Breached(BreachedRule {}) => first.breached = true,
-                PasswordRule::Common(CommonRule {}) => first.common = true,
+                PasswordRule::Length(rule) => form.length = Some(*rule),
+                PasswordRule::Complexity(rule) => form.complexity = Some(*rule),
+                PasswordRule::Repetition(rule) => form.repetition = Some(*rule),
+                PasswordRule::Sequence(rule) => form.sequence = Some(*rule),
+                PasswordRule::Symmetry(rule) => form.symmetry = Some(*rule),
+                PasswordRule::Dictionary(rule) => form.dictionary = Some(rule),
+                PasswordRule::Properties(rule) => form.properties = Some(rule),
+                PasswordRule::Breached(BreachedRule {}) => form.breached = true,
+                PasswordRule::Common(CommonRule {}) => form.common = true,
             }
         }
-        first
+        form
     }
 }
 
@@ -77,23 +77,24 @@ static DEFAULT_PROPERTIES: LegacyPropertiesRule =
 /// The form's values for the rule about sequences. The rule is active only with a limit.
 #[derive(Clone, Serialize, Deserialize)]
 struct SequenceRuleForm {
-    longest: Option<u32>,
+    #[serde(rename = "longest")]
+    max_len: Option<u32>,
     case_sensitive: bool,
 }
 
 impl SequenceRuleForm {
-    fn of(rule: Option<SequenceRule>) -> Self {
+    fn from_rule(rule: Option<SequenceRule>) -> Self {
         Self {
-            longest: rule.map(|rule| rule.longest),
+            max_len: rule.map(|rule| rule.max_len),
             case_sensitive: rule.is_some_and(|rule| rule.case_sensitive),
         }
     }
 }
 
 pub fn inputs(rules: &[PasswordRule]) -> Vec<EditInput> {
-    let rules = PasswordRulesForm::of(rules);
+    let rules = PasswordRulesForm::from_rules(rules);
     let switch =
-        |name: &str, label: &str, hint: &str, is_on| vec![EditInput::check(name, label, hint, is_on)];
+        |name: &str, label: &str, hint: &str, is_on| vec![EditInput::checkbox(name, label, hint, is_on)];
     let anywhere = rules.dictionary.is_none_or(|rule| rule.anywhere);
     let words = rules.dictionary.map(|rule| rule.words.iter()).into_iter().flatten();
     let words = words.map(String::as_str).collect::<Vec<_>>().join("\n");
@@ -116,9 +117,9 @@ pub fn inputs(rules: &[PasswordRule]) -> Vec<EditInput> {
             rules.breached,
         ),
         setting_inputs::inputs("repetition", settings::REPETITION_RULE, &rules.repetition.unwrap_or(DEFAULT_REPETITION)),
-        setting_inputs::inputs("sequence", settings::SEQUENCE_RULE, &SequenceRuleForm::of(rules.sequence)),
+        setting_inputs::inputs("sequence", settings::SEQUENCE_RULE, &SequenceRuleForm::from_rule(rules.sequence)),
         setting_inputs::inputs("symmetry", settings::SYMMETRY_RULE, &rules.symmetry.unwrap_or(DEFAULT_SYMMETRY)),
-        vec![setting_inputs::own("dictionary", &settings::REFUSED_WORDS, InputControl::Lines(words)).saying("One per line, or separated by commas.")],
+        vec![setting_inputs::custom_input("dictionary", &settings::REFUSED_WORDS, InputControl::Lines(words)).append_hint("One per line, or separated by commas.")],
         setting_inputs::inputs("dictionary", settings::DICTIONARY_RULE, &dictionary),
         setting_inputs::inputs("properties", settings::USER_PROPERTY_RULE, rules.properties.unwrap_or(&DEFAULT_PROPERTIES)),
     ]
@@ -129,27 +130,28 @@ pub fn inputs(rules: &[PasswordRule]) -> Vec<EditInput> {
 
 /// Whether an input belongs to a rule that few realms need and that this policy does not have.
 pub(crate) fn is_rare(input: &EditInput, rules: &[PasswordRule]) -> bool {
-    let of = input.name.split('.').next().unwrap_or_default();
-    !["length", "complexity", "common", "breached"].contains(&of) && rules.iter().all(|rule| name(rule) != of)
+    let prefix = input.name.split('.').next().unwrap_or_default();
+    !["length", "complexity", "common", "breached"].contains(&prefix)
+        && rules.iter().all(|rule| rule_prefix(rule) != prefix)
 }
 
 /// Reads [`inputs`] back. An import may add several rules of one kind. The form shows only the first, and the others
 /// stay.
-pub fn read(fields: &mut FormReader, present: &[PasswordRule]) -> Vec<PasswordRule> {
-    let before = PasswordRulesForm::of(present);
+pub fn read_rules(fields: &mut FormReader, current: &[PasswordRule]) -> Vec<PasswordRule> {
+    let before = PasswordRulesForm::from_rules(current);
     let mut rules = Vec::new();
     if fields.is_checked("length") {
-        let present = before.length.unwrap_or(DEFAULT_LENGTH);
+        let current = before.length.unwrap_or(DEFAULT_LENGTH);
         rules.push(PasswordRule::Length(setting_inputs::read(
             fields,
             "length",
             settings::LENGTH_RULE,
-            &present,
+            &current,
         )));
     }
     if fields.is_checked("complexity") {
-        let present = before.complexity.unwrap_or(DEFAULT_COMPLEXITY);
-        let complexity = setting_inputs::read(fields, "complexity", settings::COMPLEXITY_RULE, &present);
+        let current = before.complexity.unwrap_or(DEFAULT_COMPLEXITY);
+        let complexity = setting_inputs::read(fields, "complexity", settings::COMPLEXITY_RULE, &current);
         rules.push(PasswordRule::Complexity(complexity));
     }
     let repetition =
@@ -158,9 +160,9 @@ pub fn read(fields: &mut FormReader, present: &[PasswordRule]) -> Vec<PasswordRu
         rules.push(PasswordRule::Repetition(repetition));
     }
     let sequences =
-        setting_inputs::read(fields, "sequence", settings::SEQUENCE_RULE, &SequenceRuleForm::of(None));
-    if let SequenceRuleForm { longest: Some(longest), case_sensitive } = sequences {
-        rules.push(PasswordRule::Sequence(SequenceRule { longest, case_sensitive }));
+        setting_inputs::read(fields, "sequence", settings::SEQUENCE_RULE, &SequenceRuleForm::from_rule(None));
+    if let SequenceRuleForm { max_len: Some(max_len), case_sensitive } = sequences {
+        rules.push(PasswordRule::Sequence(SequenceRule { max_len, case_sensitive }));
     }
     let symmetry = setting_inputs::read(fields, "symmetry", settings::SYMMETRY_RULE, &DEFAULT_SYMMETRY);
     if symmetry.refuse_whole || symmetry.ends.or(symmetry.part).is_some() {
@@ -168,7 +170,7 @@ pub fn read(fields: &mut FormReader, present: &[PasswordRule]) -> Vec<PasswordRu
     }
     let stored = before.dictionary.iter().flat_map(|rule| &rule.words).map(String::as_str);
     let dictionary = LegacyDictionaryRule {
-        words: word_list::words(fields.raw("dictionary.words"), stored).into_iter().collect(),
+        words: word_list::parse_words(fields.raw("dictionary.words"), stored).into_iter().collect(),
         anywhere: fields.is_checked("dictionary.anywhere"),
     };
     if !dictionary.words.is_empty() {
@@ -185,18 +187,18 @@ pub fn read(fields: &mut FormReader, present: &[PasswordRule]) -> Vec<PasswordRu
     if fields.is_checked("common") {
         rules.push(PasswordRule::Common(CommonRule {}));
     }
-    rules.extend(beyond_the_first(present, name));
+    rules.extend(duplicates_by_key(current, rule_prefix));
     rules
 }
 
 /// Maps a problem with a rule to its input. `path` is the part after `password_rules`.
-pub(crate) fn input_of(path: &str, rules: &[PasswordRule]) -> Option<String> {
+pub(crate) fn input_name(path: &str, rules: &[PasswordRule]) -> Option<String> {
     // The rule about breaches is the only one that has no settings and can still be refused.
     let Some((index, rest)) = path.strip_prefix('[').and_then(|path| path.split_once(']')) else {
         return Some("breached".to_owned());
     };
     let rule = rules.get(index.parse::<usize>().ok()?)?;
-    let usual = match rule {
+    let default_field = match rule {
         PasswordRule::Length(_) => "min",
         PasswordRule::Complexity(_) => "min_kinds",
         PasswordRule::Repetition(_) => "in_a_row",
@@ -205,10 +207,10 @@ pub(crate) fn input_of(path: &str, rules: &[PasswordRule]) -> Option<String> {
         PasswordRule::Dictionary(_) => "words",
         PasswordRule::Properties(_) => "shortest",
         unadjustable @ (PasswordRule::Breached(_) | PasswordRule::Common(_)) => {
-            return Some(name(unadjustable).to_owned());
+            return Some(rule_prefix(unadjustable).to_owned());
         }
     };
     let input = rest.trim_start_matches('.').split('[').next().filter(|input| !input.is_empty());
-    let input = input.filter(|input| *input != "properties").unwrap_or(usual);
-    Some(format!("{}.{input}", name(rule)))
+    let input = input.filter(|input| *input != "properties").unwrap_or(default_field);
+    Some(format!("{}.{input}", rule_prefix(rule)))
 }

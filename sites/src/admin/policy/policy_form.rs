@@ -3,7 +3,7 @@
 
 use super::methods_form::{self, MethodsContext};
 use super::password_form::{self, DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
-use super::{beyond_the_first, enforcement_form, helpdesk_form, helpdesk_workflows};
+use super::{duplicates_by_key, enforcement_form, helpdesk_form, helpdesk_workflows};
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::translations::TranslationLanguages;
@@ -24,12 +24,12 @@ use passquorum_sites_engine::configuration::settings::policy as settings;
 use uuid::Uuid;
 
 /// A new policy with default settings.
-pub fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> ManagementPolicy {
+pub fn new_policy(id: PolicyId, mut new_uuid: impl FnMut() -> Uuid) -> ManagementPolicy {
     ManagementPolicy {
         id,
         name: String::new(),
         scope: Vec::new(),
-        qa: QaPolicy::proposed(|| QuestionId(fresh())),
+        qa: QaPolicy::with_default_questions(|| QuestionId(new_uuid())),
         lockout: LockoutSettings::DEFAULT,
         notices: NoticeRecipients::default(),
         helpdesk: HelpdeskPolicy::default(),
@@ -42,22 +42,22 @@ pub fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> ManagementPolicy 
             PasswordRule::Length(DEFAULT_LENGTH),
             PasswordRule::Complexity(DEFAULT_COMPLEXITY),
         ],
-        workflows: Workflow::defaults(|| WorkflowId(fresh())),
+        workflows: Workflow::defaults(|| WorkflowId(new_uuid())),
     }
 }
 
 /// The sections with a policy's name and its users.
-pub(crate) fn people(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<FormSection> {
+pub(crate) fn scope_sections(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<FormSection> {
     let name = setting_inputs::inputs("", settings::POLICY_SETTINGS, policy);
-    let mut sections = vec![FormSection::new("Policy", "", name).reserved()];
+    let mut sections = vec![FormSection::new("Policy", "", name).full_role_only()];
     sections.extend(config.user_connections().map(|connection| {
         let title = format!("Users in {}", connection.alias);
         let note = "Enter one name per line. A user who is both allowed and denied is denied. Nested group members are included.";
         let scope = policy.scope.iter().find(|scope| scope.connection == connection.id);
         let labels = ["Allowed groups", "Allowed OUs", "Denied groups", "Denied OUs"];
         let inputs = scope_form::inputs(&scope_field(connection.id), connection.id, scope, labels);
-        let denies = scope.is_some_and(|scope| scope.denied_groups.len() + scope.denied_ous.len() > 0);
-        FormSection::new(title, note, inputs).with_rare(|input| !denies && input.name.contains(".denied_")).reserved()
+        let has_denials = scope.is_some_and(|scope| scope.denied_groups.len() + scope.denied_ous.len() > 0);
+        FormSection::new(title, note, inputs).with_advanced(|input| !has_denials && input.name.contains(".denied_")).full_role_only()
     }));
     sections
 }
@@ -74,8 +74,8 @@ pub fn sections(
         "They apply in addition to the password rules of the domain, unless a policy on the Passwords page applies to the user.",
         password_form::inputs(&policy.password_rules),
     );
-    let rules = rules.with_rare(|input| password_form::is_rare(input, &policy.password_rules));
-    let mail = FormSection::new(
+    let rules = rules.with_advanced(|input| password_form::is_rare(input, &policy.password_rules));
+    let email = FormSection::new(
         "Email",
         "Who gets an email when a task has ended. Without a mail server the service sends none.",
         setting_inputs::inputs("notices", settings::NOTIFICATION_SETTINGS, &policy.notices),
@@ -87,13 +87,13 @@ pub fn sections(
         setting_inputs::inputs("lockout", LOCKOUT_SETTINGS, &policy.lockout),
     );
     let workflows = policy.workflows.iter().map(|workflow| {
-        EditInput::check(workflow_field(workflow), &workflow.name, &workflow.description, workflow.enabled)
+        EditInput::checkbox(workflow_field(workflow), &workflow.name, &workflow.description, workflow.enabled)
     });
     let [operators, denied, tasks, callers] = helpdesk_form::sections(&policy.helpdesk, config);
     let mut helpdesk = vec![tasks, callers];
     helpdesk.extend(helpdesk_workflows::sections(&policy.helpdesk.workflows, languages));
     let tabs = [
-        ("Users", people(policy, config)),
+        ("Users", scope_sections(policy, config)),
         ("Methods", methods_form::sections(policy, config, methods)),
         ("Password rules", std::iter::once(rules).chain(systems_section(policy, config)).collect()),
         ("Questions", vec![FormSection::new("Security questions", "", questions)]),
@@ -101,7 +101,7 @@ pub fn sections(
         ("Workflows", vec![FormSection::new("Workflows", "What users can start.", workflows.collect())]),
         ("Helpdesk", helpdesk),
         ("Operators", vec![operators, denied]),
-        ("Emails", vec![mail.reserved(), enforcement_form::section(&policy.enforcement, config)]),
+        ("Emails", vec![email.full_role_only(), enforcement_form::section(&policy.enforcement, config)]),
     ];
     let tabs = tabs.into_iter();
     tabs.flat_map(|(tab, sections)| sections.into_iter().map(move |section| section.in_tab(tab))).collect()
@@ -114,33 +114,36 @@ fn system_field(name: &Identifier) -> String {
 fn systems_section(policy: &ManagementPolicy, config: &RealmConfig) -> Option<FormSection> {
     let inputs = config.general.passwords.connected_systems.iter().map(|system| {
         let is_used = policy.connected_systems.contains(&system.name);
-        EditInput::check(system_field(&system.name), &system.label, system.name.as_str(), is_used)
+        EditInput::checkbox(system_field(&system.name), &system.label, system.name.as_str(), is_used)
     });
     let setting = settings::CONNECTED_SYSTEMS;
-    Some(FormSection::new(setting.label, setting.hint, inputs.collect()).reserved())
+    Some(FormSection::new(setting.label, setting.hint, inputs.collect()).full_role_only())
         .filter(|section| !section.inputs.is_empty())
 }
 
 /// Keeps the stored order, so that an untouched section is no change.
-fn read_systems(fields: &FormReader, present: &ManagementPolicy, config: &RealmConfig) -> Vec<Identifier> {
+fn read_systems(fields: &FormReader, current: &ManagementPolicy, config: &RealmConfig) -> Vec<Identifier> {
     let all = config.general.passwords.connected_systems.iter().map(|system| &system.name);
     let names =
-        present.connected_systems.iter().chain(all.filter(|name| !present.connected_systems.contains(name)));
+        current.connected_systems.iter().chain(all.filter(|name| !current.connected_systems.contains(name)));
     names.filter(|name| fields.is_checked(&system_field(name))).cloned().collect()
 }
 
-/// Reads [`people`] back.
-pub(crate) fn read_people(
+/// Reads [`scope_sections`] back.
+pub(crate) fn read_name_and_scope(
     fields: &mut FormReader,
-    present: &ManagementPolicy,
+    current: &ManagementPolicy,
     config: &RealmConfig,
 ) -> ManagementPolicy {
     let scopes = config
         .user_connections()
         .map(|connection| scope_form::read(fields, &scope_field(connection.id), connection.id));
-    let first = scopes.flatten().collect::<Vec<_>>();
-    let scope = first.into_iter().chain(beyond_the_first(&present.scope, |scope| scope.connection)).collect();
-    ManagementPolicy { scope, ..setting_inputs::read(fields, "", settings::POLICY_SETTINGS, present) }
+    let edited_scopes = scopes.flatten().collect::<Vec<_>>();
+    let scope = edited_scopes
+        .into_iter()
+        .chain(duplicates_by_key(&current.scope, |scope| scope.connection))
+        .collect();
+    ManagementPolicy { scope, ..setting_inputs::read(fields, "", settings::POLICY_SETTINGS, current) }
 }
 
 fn scope_field(connection: ConnectionId) -> String {
@@ -157,53 +160,53 @@ fn workflow_field(workflow: &Workflow) -> String {
 
 /// Reads the policy from the form. An invalid value leaves its setting unchanged and is recorded as a problem in
 /// `fields`. The questions and the workflows' activities are not in this form and stay unchanged.
-pub fn read(
+pub fn read_policy(
     fields: &mut FormReader,
-    present: &ManagementPolicy,
+    current: &ManagementPolicy,
     config: &RealmConfig,
-    fresh: impl FnMut() -> Uuid,
+    new_uuid: impl FnMut() -> Uuid,
 ) -> ManagementPolicy {
-    let offered = |workflow: &Workflow| Workflow {
+    let read_enabled = |workflow: &Workflow| Workflow {
         enabled: fields.is_checked(&workflow_field(workflow)),
         ..workflow.clone()
     };
-    let workflows = present.workflows.iter().map(offered).collect();
+    let workflows = current.workflows.iter().map(read_enabled).collect();
     let mut policy = ManagementPolicy {
-        qa: setting_inputs::read(fields, "qa", settings::QUESTION_SETTINGS, &present.qa),
+        qa: setting_inputs::read(fields, "qa", settings::QUESTION_SETTINGS, &current.qa),
         workflows,
-        password_rules: password_form::read(fields, &present.password_rules),
-        lockout: setting_inputs::read(fields, "lockout", LOCKOUT_SETTINGS, &present.lockout),
-        notices: setting_inputs::read(fields, "notices", settings::NOTIFICATION_SETTINGS, &present.notices),
-        helpdesk: helpdesk_form::read(fields, &present.helpdesk, config, fresh),
-        enforcement: enforcement_form::read(fields, config),
-        connected_systems: read_systems(fields, present, config),
-        ..read_people(fields, present, config)
+        password_rules: password_form::read_rules(fields, &current.password_rules),
+        lockout: setting_inputs::read(fields, "lockout", LOCKOUT_SETTINGS, &current.lockout),
+        notices: setting_inputs::read(fields, "notices", settings::NOTIFICATION_SETTINGS, &current.notices),
+        helpdesk: helpdesk_form::read_helpdesk(fields, &current.helpdesk, config, new_uuid),
+        enforcement: enforcement_form::read_rules(fields, config),
+        connected_systems: read_systems(fields, current, config),
+        ..read_name_and_scope(fields, current, config)
     };
-    methods_form::read(fields, present, config, &mut policy);
+    methods_form::read_into(fields, current, config, &mut policy);
     policy
 }
 
 /// Maps the configuration's problems with this policy to the form's inputs.
-pub fn located(problems: Vec<ConfigProblem>, policy: &ManagementPolicy) -> Vec<ConfigProblem> {
+pub fn locate_problems(problems: Vec<ConfigProblem>, policy: &ManagementPolicy) -> Vec<ConfigProblem> {
     problems
         .into_iter()
-        .map(|problem| ConfigProblem { field: input_of(&problem.field, policy), ..problem })
+        .map(|problem| ConfigProblem { field: input_name(&problem.field, policy), ..problem })
         .collect()
 }
 
-fn input_of(field: &str, policy: &ManagementPolicy) -> String {
+fn input_name(field: &str, policy: &ManagementPolicy) -> String {
     let path =
         field.strip_prefix("policies[").and_then(|rest| rest.split_once("].")).map_or(field, |(_, p)| p);
     let rule = path.strip_prefix("password_rules");
-    let rule = rule.and_then(|rule| password_form::input_of(rule, &policy.password_rules));
-    rule.or_else(|| helpdesk_workflows::input_of(path))
-        .or_else(|| scope_input(path, policy))
+    let rule = rule.and_then(|rule| password_form::input_name(rule, &policy.password_rules));
+    rule.or_else(|| helpdesk_workflows::input_name(path))
+        .or_else(|| scope_input_name(path, policy))
         .unwrap_or_else(|| path.replace("methods.offered", "methods.needs.methods"))
 }
 
 /// Maps the path of a group or an OU to its input. Each domain has its own inputs.
-fn scope_input(path: &str, policy: &ManagementPolicy) -> Option<String> {
-    let entry = |at: &str| path.strip_prefix(at)?.strip_prefix('[')?.split_once("].");
+fn scope_input_name(path: &str, policy: &ManagementPolicy) -> Option<String> {
+    let entry = |prefix: &str| path.strip_prefix(prefix)?.strip_prefix('[')?.split_once("].");
     if let Some((index, part)) = entry("scope") {
         let scope = policy.scope.get(index.parse::<usize>().ok()?)?;
         return Some(format!("{}.{}", scope_field(scope.connection), part.split('[').next()?));
@@ -211,8 +214,11 @@ fn scope_input(path: &str, policy: &ManagementPolicy) -> Option<String> {
     let rules = &policy.enforcement;
     let except =
         |rule: &Option<ReminderRule>| rule.as_ref().map(|rule| rule.except.clone()).unwrap_or_default();
-    let privileged =
-        policy.methods.iter().flat_map(|list| &list.privileged).flat_map(|one| one.groups.clone());
+    let privileged = policy
+        .methods
+        .iter()
+        .flat_map(|list| &list.privileged)
+        .flat_map(|privileged| privileged.groups.clone());
     let groups = [
         ("methods.privileged.groups", privileged.collect()),
         ("safeguards.protected_groups", policy.safeguards.protected_groups.clone()),
@@ -221,8 +227,8 @@ fn scope_input(path: &str, policy: &ManagementPolicy) -> Option<String> {
         ("enforcement.registration.except", except(&rules.registration)),
         ("enforcement.password_expiry.except", except(&rules.password_expiry)),
     ];
-    groups.iter().find_map(|(at, groups)| {
-        let (index, _) = entry(at)?;
-        Some(format!("{at}.{}", groups.get(index.parse::<usize>().ok()?)?.connection))
+    groups.iter().find_map(|(prefix, groups)| {
+        let (index, _) = entry(prefix)?;
+        Some(format!("{prefix}.{}", groups.get(index.parse::<usize>().ok()?)?.connection))
     })
 }

@@ -1,13 +1,13 @@
 //! The ordered list of management policies. Administrators can move or copy a policy, and count its users.
 
-use super::{PAGE_PATH, parse};
+use super::{PAGE_PATH, parse_policy_id};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
-use crate::admin::form::edit::{EditOutcome, PageNotice, SubmittedEdit, saved};
+use crate::admin::form::edit::{EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
 use crate::admin::form::fields::FormReader;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -15,7 +15,7 @@ use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
@@ -32,13 +32,13 @@ const COUNT_TIMEOUT: Duration = Duration::from_secs(20);
 #[template(path = "admin/policies.html")]
 struct PolicyListPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     revision: Revision,
     /// Whether there is a domain whose users a policy could serve.
     has_domain: bool,
     rows: Vec<PolicyRow>,
-    counted: Option<UserCountView>,
+    user_count: Option<UserCountView>,
 }
 
 /// The count of one policy's users.
@@ -46,13 +46,13 @@ struct UserCountView {
     name: String,
     at: String,
     /// How long it took, in seconds.
-    took: String,
+    elapsed_secs: String,
     count: UserCount,
     users: u64,
     registered: u64,
     profile_only: u64,
     /// The objects that the policy names but that do not exist in its domains.
-    gone: Vec<String>,
+    missing: Vec<String>,
 }
 
 struct PolicyRow {
@@ -66,7 +66,7 @@ struct PolicyRow {
 }
 
 impl PolicyRow {
-    fn of(policy: &ManagementPolicy, config: &RealmConfig, idle: &[PolicyId]) -> Self {
+    fn new(policy: &ManagementPolicy, config: &RealmConfig, idle: &[PolicyId]) -> Self {
         let enabled: Vec<_> =
             policy.workflows.iter().filter(|workflow| workflow.enabled).map(|w| w.name.as_str()).collect();
         let label = |method: &ListedMethod| match method {
@@ -85,54 +85,55 @@ impl PolicyRow {
     }
 }
 
-fn page(
+fn render_page(
     context: &AdminContext,
     config: &RealmConfig,
     status: StatusCode,
     notice: PageNotice,
-    counted: Option<UserCountView>,
+    user_count: Option<UserCountView>,
 ) -> Result<Response, PageError> {
-    let shown = context.page("Policies")?;
-    let seen = config.policies.iter().filter(|policy| shown.opens(format!("{PAGE_PATH}/{}", policy.id)));
-    let idle = config.idle_policies(context.app.ports.consensus.local().statistics());
+    let layout = context.page_layout("Policies")?;
+    let visible =
+        config.policies.iter().filter(|policy| layout.can_open(format!("{PAGE_PATH}/{}", policy.id)));
+    let idle = config.idle_policies(context.app.ports.consensus.local_state().statistics());
     let idle: Vec<_> = idle.into_iter().map(|policy| policy.id).collect();
     let page = PolicyListPage {
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         notice,
         revision: config.revision,
         has_domain: config.user_connections().next().is_some(),
-        rows: seen.map(|policy| PolicyRow::of(policy, config, &idle)).collect(),
-        page: shown,
-        counted,
+        rows: visible.map(|policy| PolicyRow::new(policy, config, &idle)).collect(),
+        page: layout,
+        user_count,
     };
-    render_as(status, &page)
+    render_with_status(status, &page)
 }
 
-pub(crate) async fn list(context: AdminContext) -> Result<Response, PageError> {
+pub(crate) async fn list_policies(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    page(&context, &config, StatusCode::OK, PageNotice::after(context.saved), None)
+    render_page(&context, &config, StatusCode::OK, PageNotice::after_save(context.saved_revision), None)
 }
 
 /// Counts the users of one policy, as far as it gets within [`COUNT_TIMEOUT`].
-pub(crate) async fn count(
+pub(crate) async fn count_users(
     context: AdminContext,
     Path(id): Path<String>,
     _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let _place = context.app.sources.count_users()?;
+    let policy = config.policy(parse_policy_id(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let _permit = context.app.sources.reserve_user_count()?;
     let ports = &context.app.ports;
-    let begun = ports.now();
-    let count = match user_count::within(COUNT_TIMEOUT, ports, &config, policy.id).await {
+    let started_at = ports.now();
+    let count = match user_count::count_with_timeout(COUNT_TIMEOUT, ports, &config, policy.id).await {
         Ok(count) => count,
-        Err(why) => {
+        Err(error) => {
             let notice = PageNotice::Error(format!(
                 "The users were not counted. {} {}",
-                why.what(),
-                why.remedy(Site::Admin)
+                error.user_message(),
+                error.remedy(Site::Admin)
             ));
-            return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, None);
+            return render_page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, None);
         }
     };
     let Some(count) = count else {
@@ -140,43 +141,44 @@ pub(crate) async fn count(
             "The users could not be counted within {} seconds.",
             COUNT_TIMEOUT.as_secs()
         ));
-        return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, None);
+        return render_page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, None);
     };
-    let ended = ports.now();
-    let of_it = count.policies.iter().find(|one| one.id == policy.id);
-    let (users, registered) = of_it.map_or((0, 0), |one| (one.users, one.can_reset));
-    let profile_only = of_it.map_or(0, |one| one.profile_only);
-    let gone = of_it.into_iter().flat_map(|one| &one.gone).map(ToString::to_string).collect();
-    let took = Duration::from_millis(ended.0.saturating_sub(begun.0)).as_secs_f64();
+    let finished_at = ports.now();
+    let policy_count = count.policies.iter().find(|entry| entry.id == policy.id);
+    let (users, registered) = policy_count.map_or((0, 0), |entry| (entry.users, entry.can_reset));
+    let profile_only = policy_count.map_or(0, |entry| entry.profile_only);
+    let missing = policy_count.into_iter().flat_map(|entry| &entry.gone).map(ToString::to_string).collect();
+    let elapsed_secs = Duration::from_millis(finished_at.0.saturating_sub(started_at.0)).as_secs_f64();
     let name = policy.name.clone();
-    let at = text::utc(ended);
-    let took = format!("{took:.1}");
-    let counted = UserCountView { name, at, took, count, users, registered, profile_only, gone };
-    page(&context, &config, StatusCode::OK, PageNotice::None, Some(counted))
+    let at = text::format_utc(finished_at);
+    let elapsed_secs = format!("{elapsed_secs:.1}");
+    let user_count =
+        UserCountView { name, at, elapsed_secs, count, users, registered, profile_only, missing };
+    render_page(&context, &config, StatusCode::OK, PageNotice::None, Some(user_count))
 }
 
 /// Puts a policy one place earlier.
-pub(crate) async fn earlier(
+pub(crate) async fn move_up(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    change(&context, &id, "earlier", form, |config, place| {
-        config.policies.swap(place, place.checked_sub(1)?);
+    edit_policy_list(&context, &id, "earlier", form, |config, index| {
+        config.policies.swap(index, index.checked_sub(1)?);
         Some("Moved up")
     })
     .await
 }
 
 /// Puts a policy one place later.
-pub(crate) async fn later(
+pub(crate) async fn move_down(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    change(&context, &id, "later", form, |config, place| {
-        let next = place.checked_add(1).filter(|next| *next < config.policies.len())?;
-        config.policies.swap(place, next);
+    edit_policy_list(&context, &id, "later", form, |config, index| {
+        let next = index.checked_add(1).filter(|next| *next < config.policies.len())?;
+        config.policies.swap(index, next);
         Some("Moved down")
     })
     .await
@@ -184,28 +186,28 @@ pub(crate) async fn later(
 
 /// Inserts a copy after a policy. The copy serves no user until it gets a scope. It has the same questions, so that
 /// users who move to it keep their profiles.
-pub(crate) async fn clone(
+pub(crate) async fn copy_policy(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let entropy = context.app.ports.entropy.clone();
-    change(&context, &id, "clone", form, move |config, place| {
-        let mut copy = config.policies.get(place)?.clone();
-        copy.id = PolicyId(fresh_uuid(&*entropy));
+    edit_policy_list(&context, &id, "clone", form, move |config, index| {
+        let mut copy = config.policies.get(index)?.clone();
+        copy.id = PolicyId(random_uuid(&*entropy));
         copy.name = format!("Copy of {}", copy.name).chars().take(100).collect();
         copy.scope.clear();
         for workflow in &mut copy.workflows {
-            workflow.id = WorkflowId(fresh_uuid(&*entropy));
+            workflow.id = WorkflowId(random_uuid(&*entropy));
         }
-        config.policies.insert(place.saturating_add(1), copy);
+        config.policies.insert(index.saturating_add(1), copy);
         Some("Copied")
     })
     .await
 }
 
 /// Applies `edit` to the list of policies. If `edit` returns `None`, it only shows the list again.
-async fn change(
+async fn edit_policy_list(
     context: &AdminContext,
     id: &str,
     verb: &str,
@@ -213,31 +215,31 @@ async fn change(
     edit: impl FnOnce(&mut RealmConfig, usize) -> Option<&'static str>,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let id = parse(id)?;
+    let id = parse_policy_id(id)?;
     let found = config.policies.iter().enumerate().find(|(_, policy)| policy.id == id);
-    let (place, policy) = found.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let (index, policy) = found.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let mut changed = RealmConfig::clone(&config);
-    let Some(done) = edit(&mut changed, place) else {
-        return page(context, &config, StatusCode::OK, PageNotice::None, None);
+    let Some(description) = edit(&mut changed, index) else {
+        return render_page(context, &config, StatusCode::OK, PageNotice::None, None);
     };
     let mut fields = FormReader::new(form);
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::Replace(Box::new(changed)))?;
-    let note = format!("{done}: policy {}", policy.name);
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
-        EditOutcome::Back => page(context, &config, StatusCode::OK, PageNotice::None, None),
-        EditOutcome::Unconfirmed(outlook) => {
+    let note = format!("{description}: policy {}", policy.name);
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
+        EditOutcome::Back => render_page(context, &config, StatusCode::OK, PageNotice::None, None),
+        EditOutcome::Unconfirmed(preview) => {
             let action = format!("{PAGE_PATH}/{id}/{verb}");
-            confirm::page(context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+            confirm::render_page(context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
         }
         EditOutcome::Invalid(problems) => {
-            let why = problems.first().map(ToString::to_string).unwrap_or_default();
-            page(context, &config, StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(why), None)
+            let message = problems.first().map(ToString::to_string).unwrap_or_default();
+            render_page(context, &config, StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(message), None)
         }
-        EditOutcome::Stale(present) => {
-            let why =
+        EditOutcome::Stale(current) => {
+            let message =
                 "The configuration changed in the meantime, so nothing was done. This page shows the current state.".to_owned();
-            page(context, &present, StatusCode::CONFLICT, PageNotice::Error(why), None)
+            render_page(context, &current, StatusCode::CONFLICT, PageNotice::Error(message), None)
         }
     }
 }

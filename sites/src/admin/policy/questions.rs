@@ -1,8 +1,10 @@
 //! The question list of a policy: each question with its text and kind, to change, add or remove one at a time.
 
-use super::{PAGE_PATH, parse};
+use super::{PAGE_PATH, parse_policy_id};
 use crate::admin::context::AdminContext;
-use crate::admin::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, compare, saved};
+use crate::admin::form::edit::{
+    EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved, review_change,
+};
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::review::ChangeReview;
@@ -10,7 +12,7 @@ use crate::admin::form::translations::{Translation, TranslationLanguages};
 use crate::admin::form::{confirm, translations};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -18,7 +20,7 @@ use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::qa::{QuestionKind, SecurityQuestion};
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{QuestionId, Revision};
 use passquorum_domain::types::translations::Translations;
@@ -30,15 +32,15 @@ use uuid::Uuid;
 #[template(path = "admin/questions.html")]
 struct QuestionsPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     problems: Vec<(String, String)>,
-    stale: Option<ChangeReview>,
+    conflict: Option<ChangeReview>,
     revision: Revision,
     policy: String,
     path: String,
     /// Whether the reader may edit the list.
-    may_edit: bool,
+    can_edit: bool,
     rows: Vec<QuestionRow>,
     /// The text of a new question that was refused.
     draft: String,
@@ -66,8 +68,8 @@ impl QuestionRow {
 struct QuestionsPageState {
     notice: PageNotice,
     problems: Vec<(String, String)>,
-    stale: Option<ChangeReview>,
-    typed: Option<QuestionDraft>,
+    conflict: Option<ChangeReview>,
+    draft: Option<QuestionDraft>,
 }
 
 /// A question as it was typed and not saved.
@@ -78,74 +80,85 @@ struct QuestionDraft {
 }
 
 /// The inputs that add a question, for the search of settings.
-pub(crate) fn editor(policy: &ManagementPolicy, languages: &TranslationLanguages) -> EditForm {
+pub(crate) fn edit_form(policy: &ManagementPolicy, languages: &TranslationLanguages) -> EditForm {
     let mut inputs = vec![EditInput::line(
         "text",
         "Question",
         "A question for the list that users choose from or must answer.",
         "",
     )];
-    inputs.extend(languages.lines("texts", "Question", &Translations::default()));
+    inputs.extend(languages.line_inputs("texts", "Question", &Translations::default()));
     EditForm {
         title: format!("Questions of {}", policy.name),
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         action: format!("{PAGE_PATH}/{}/questions", policy.id),
         sections: vec![FormSection::new("Add a question", "", inputs)],
-        related: Vec::new(),
+        related_links: Vec::new(),
         buttons: Vec::new(),
     }
 }
 
-fn find<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
-    config.policy(parse(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
+fn find_policy<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
+    config.policy(parse_policy_id(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
-fn page(
+fn render_page(
     context: &AdminContext,
     status: StatusCode,
     config: &RealmConfig,
     id: &str,
-    left: QuestionsPageState,
+    page_state: QuestionsPageState,
 ) -> Result<Response, PageError> {
-    let policy = find(config, id)?;
-    let typed = left.typed.as_ref();
-    let languages = TranslationLanguages::of(&context.app);
+    let policy = find_policy(config, id)?;
+    let draft = page_state.draft.as_ref();
+    let languages = TranslationLanguages::from_app(&context.app);
     let rows = (1..).zip(&policy.qa.questions).map(|(number, question)| {
-        let typed = typed.filter(|typed| typed.question.as_deref() == Some(&*question.id.to_string()));
-        let SecurityQuestion { text, texts, kind, .. } = typed.map_or(question, |typed| &typed.content);
-        QuestionRow { number, id: question.id, text: text.clone(), kind: *kind, texts: languages.each(texts) }
+        let draft = draft.filter(|draft| draft.question.as_deref() == Some(&*question.id.to_string()));
+        let SecurityQuestion { text, texts, kind, .. } = draft.map_or(question, |draft| &draft.content);
+        QuestionRow {
+            number,
+            id: question.id,
+            text: text.clone(),
+            kind: *kind,
+            texts: languages.entries(texts),
+        }
     });
     let blank = SecurityQuestion::new(QuestionId(Uuid::nil()), QuestionKind::Optional, "");
-    let draft = typed.filter(|typed| typed.question.is_none()).map_or(&blank, |typed| &typed.content);
+    let new_question = draft.filter(|draft| draft.question.is_none()).map_or(&blank, |draft| &draft.content);
     let path = format!("{PAGE_PATH}/{}", policy.id);
-    let page = context.page(format!("Questions of {}", policy.name))?;
+    let page = context.page_layout(format!("Questions of {}", policy.name))?;
     let template = QuestionsPage {
-        may_edit: page.sends(format!("{path}/questions")),
+        can_edit: page.can_post(format!("{path}/questions")),
         page,
-        part: PAGE_PATH,
-        notice: left.notice,
-        problems: left.problems,
-        stale: left.stale,
+        menu_path: PAGE_PATH,
+        notice: page_state.notice,
+        problems: page_state.problems,
+        conflict: page_state.conflict,
         revision: config.revision,
         policy: policy.name.clone(),
         path,
         rows: rows.collect(),
-        draft: draft.text.clone(),
-        draft_kind: draft.kind,
-        draft_texts: languages.each(&draft.texts),
+        draft: new_question.text.clone(),
+        draft_kind: new_question.kind,
+        draft_texts: languages.entries(&new_question.texts),
     };
-    render_as(status, &template)
+    render_with_status(status, &template)
 }
 
-pub(crate) async fn list(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
+pub(crate) async fn list_questions(
+    context: AdminContext,
+    Path(id): Path<String>,
+) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let left =
-        QuestionsPageState { notice: PageNotice::after(context.saved), ..QuestionsPageState::default() };
-    page(&context, StatusCode::OK, &config, &id, left)
+    let page_state = QuestionsPageState {
+        notice: PageNotice::after_save(context.saved_revision),
+        ..QuestionsPageState::default()
+    };
+    render_page(&context, StatusCode::OK, &config, &id, page_state)
 }
 
 /// Reads a question from the form. Its id is a placeholder.
-fn read(fields: &mut FormReader) -> SecurityQuestion {
+fn read_question(fields: &mut FormReader) -> SecurityQuestion {
     let kind = match fields.raw("kind") {
         "mandatory" => QuestionKind::Mandatory,
         "helpdesk" => QuestionKind::Helpdesk,
@@ -157,99 +170,103 @@ fn read(fields: &mut FormReader) -> SecurityQuestion {
     }
 }
 
-pub(crate) async fn add(
+pub(crate) async fn add_question(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let question = QuestionId(fresh_uuid(&*context.app.ports.entropy));
-    edit(&context, &id, None, "", form, |policy, typed| {
-        policy.qa.questions.push(SecurityQuestion { id: question, ..typed.clone() });
+    let question = QuestionId(random_uuid(&*context.app.ports.entropy));
+    edit_questions(&context, &id, None, "", form, |policy, draft| {
+        policy.qa.questions.push(SecurityQuestion { id: question, ..draft.clone() });
         Ok(())
     })
     .await
 }
 
-pub(crate) async fn change(
+pub(crate) async fn update_question(
     context: AdminContext,
     Path((id, question)): Path<(String, String)>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let behind = format!("/{question}");
-    edit(&context, &id, Some(&question), &behind, form, |policy, typed| {
+    let path_suffix = format!("/{question}");
+    edit_questions(&context, &id, Some(&question), &path_suffix, form, |policy, draft| {
         let mut questions = policy.qa.questions.iter_mut();
-        let present = questions.find(|present| present.id.to_string() == question);
-        let present = present.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-        *present = SecurityQuestion { id: present.id, ..typed.clone() };
+        let current = questions.find(|current| current.id.to_string() == question);
+        let current = current.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+        *current = SecurityQuestion { id: current.id, ..draft.clone() };
         Ok(())
     })
     .await
 }
 
-pub(crate) async fn remove(
+pub(crate) async fn delete_question(
     context: AdminContext,
     Path((id, question)): Path<(String, String)>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let behind = format!("/{question}/remove");
-    edit(&context, &id, None, &behind, form, |policy, _| {
+    let path_suffix = format!("/{question}/remove");
+    edit_questions(&context, &id, None, &path_suffix, form, |policy, _| {
         let before = policy.qa.questions.len();
-        policy.qa.questions.retain(|present| present.id.to_string() != question);
+        policy.qa.questions.retain(|current| current.id.to_string() != question);
         if policy.qa.questions.len() == before { Err(AppError::new(ErrorCode::NotFound)) } else { Ok(()) }
     })
     .await
 }
 
-async fn edit(
+async fn edit_questions(
     context: &AdminContext,
     id: &str,
     question: Option<&str>,
-    behind: &str,
+    path_suffix: &str,
     form: FormData,
     change: impl FnOnce(&mut ManagementPolicy, &SecurityQuestion) -> Result<(), AppError>,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let mut policy = find(&config, id)?.clone();
+    let mut policy = find_policy(&config, id)?.clone();
     let mut fields = FormReader::new(form);
-    let content = read(&mut fields);
+    let content = read_question(&mut fields);
     change(&mut policy, &content)?;
     let path = format!("{PAGE_PATH}/{}/questions", policy.id);
-    let action = format!("{path}{behind}");
+    let action = format!("{path}{path_suffix}");
     let note = format!("Questions of {}", policy.name);
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(policy)))?;
-    let typed = QuestionDraft { question: question.map(str::to_owned), content };
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(&path, revision)),
+    let draft = QuestionDraft { question: question.map(str::to_owned), content };
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(&path, revision)),
         EditOutcome::Back => {
-            let left = QuestionsPageState { typed: Some(typed), ..QuestionsPageState::default() };
-            page(context, StatusCode::OK, &config, id, left)
+            let page_state = QuestionsPageState { draft: Some(draft), ..QuestionsPageState::default() };
+            render_page(context, StatusCode::OK, &config, id, page_state)
         }
-        EditOutcome::Unconfirmed(outlook) => {
-            confirm::page(context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+        EditOutcome::Unconfirmed(preview) => {
+            confirm::render_page(context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
         }
         EditOutcome::Invalid(problems) => {
-            let left = QuestionsPageState {
-                problems: summary(&problems),
-                typed: Some(typed),
+            let page_state = QuestionsPageState {
+                problems: summarize_problems(&problems),
+                draft: Some(draft),
                 ..QuestionsPageState::default()
             };
-            page(context, StatusCode::UNPROCESSABLE_ENTITY, &config, id, left)
+            render_page(context, StatusCode::UNPROCESSABLE_ENTITY, &config, id, page_state)
         }
-        EditOutcome::Stale(present) => {
-            let (differences, problems) = compare(&present, edit.change);
-            let problems = summary(&problems);
-            let stale = Some(differences);
-            let left =
-                QuestionsPageState { problems, stale, typed: Some(typed), ..QuestionsPageState::default() };
-            page(context, StatusCode::CONFLICT, &present, id, left)
+        EditOutcome::Stale(current) => {
+            let (differences, problems) = review_change(&current, edit.change);
+            let problems = summarize_problems(&problems);
+            let conflict = Some(differences);
+            let page_state = QuestionsPageState {
+                problems,
+                conflict,
+                draft: Some(draft),
+                ..QuestionsPageState::default()
+            };
+            render_page(context, StatusCode::CONFLICT, &current, id, page_state)
         }
     }
 }
 
-fn summary(problems: &[ConfigProblem]) -> Vec<(String, String)> {
-    let place = |field: &str| field.split_once("].").map_or(field, |(_, rest)| rest).to_owned();
+fn summarize_problems(problems: &[ConfigProblem]) -> Vec<(String, String)> {
+    let relative_path = |field: &str| field.split_once("].").map_or(field, |(_, rest)| rest).to_owned();
     problems
         .iter()
-        .map(|problem| (String::new(), format!("{}: {}", place(&problem.field), problem.message)))
+        .map(|problem| (String::new(), format!("{}: {}", relative_path(&problem.field), problem.message)))
         .collect()
 }

@@ -1,13 +1,13 @@
 //! Lists the workflows of a policy, each with a link to its designer. Administrators can remove custom workflows.
 
-use super::{PAGE_PATH, parse};
+use super::{PAGE_PATH, parse_policy_id};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
-use crate::admin::form::edit::{EditOutcome, PageNotice, SubmittedEdit, saved};
+use crate::admin::form::edit::{EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
 use crate::admin::form::fields::FormReader;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render_as};
+use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -24,13 +24,13 @@ use passquorum_sites_engine::error::AppError;
 #[template(path = "admin/workflows.html")]
 struct WorkflowListPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     notice: PageNotice,
     revision: Revision,
     policy: String,
     path: String,
     /// Whether the reader may edit them.
-    may_edit: bool,
+    can_edit: bool,
     rows: Vec<WorkflowRow>,
 }
 
@@ -59,9 +59,9 @@ pub(crate) fn kind_label(kind: WorkflowKind) -> &'static str {
 }
 
 impl WorkflowRow {
-    fn of(policy: &ManagementPolicy, workflow: &Workflow) -> Self {
+    fn new(policy: &ManagementPolicy, workflow: &Workflow) -> Self {
         Self {
-            overrides_methods: policy.overriding_workflows().any(|one| one.id == workflow.id),
+            overrides_methods: policy.overriding_workflows().any(|candidate| candidate.id == workflow.id),
             id: workflow.id,
             name: workflow.name.clone(),
             description: workflow.description.clone(),
@@ -73,11 +73,11 @@ impl WorkflowRow {
     }
 }
 
-fn find<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
-    config.policy(parse(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
+fn find_policy<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
+    config.policy(parse_policy_id(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
-fn page(
+fn render_page(
     context: &AdminContext,
     policy: &ManagementPolicy,
     status: StatusCode,
@@ -85,58 +85,88 @@ fn page(
     notice: PageNotice,
 ) -> Result<Response, PageError> {
     let path = format!("{PAGE_PATH}/{}", policy.id);
-    let page = context.page(format!("Workflows of {}", policy.name))?;
+    let page = context.page_layout(format!("Workflows of {}", policy.name))?;
     let template = WorkflowListPage {
-        may_edit: page.opens(format!("{path}/workflows/new")),
+        can_edit: page.can_open(format!("{path}/workflows/new")),
         page,
-        part: PAGE_PATH,
+        menu_path: PAGE_PATH,
         notice,
         revision,
         policy: policy.name.clone(),
         path,
-        rows: policy.workflows.iter().map(|workflow| WorkflowRow::of(policy, workflow)).collect(),
+        rows: policy.workflows.iter().map(|workflow| WorkflowRow::new(policy, workflow)).collect(),
     };
-    render_as(status, &template)
+    render_with_status(status, &template)
 }
 
-pub(crate) async fn list(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
+pub(crate) async fn list_workflows(
+    context: AdminContext,
+    Path(id): Path<String>,
+) -> Result<Response, PageError> {
     let config = context.config().await?;
-    page(&context, find(&config, &id)?, StatusCode::OK, config.revision, PageNotice::after(context.saved))
+    render_page(
+        &context,
+        find_policy(&config, &id)?,
+        StatusCode::OK,
+        config.revision,
+        PageNotice::after_save(context.saved_revision),
+    )
 }
 
 /// Removes a custom workflow.
-pub(crate) async fn remove(
+pub(crate) async fn delete_workflow(
     context: AdminContext,
     Path((id, workflow)): Path<(String, String)>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let mut policy = find(&config, &id)?.clone();
-    let is_it = |one: &Workflow| one.id.to_string() == workflow && one.kind == WorkflowKind::Custom;
-    let removed = policy.workflows.iter().find(|one| is_it(one)).map(|one| one.name.clone());
+    let mut policy = find_policy(&config, &id)?.clone();
+    let is_target =
+        |candidate: &Workflow| candidate.id.to_string() == workflow && candidate.kind == WorkflowKind::Custom;
+    let removed = policy
+        .workflows
+        .iter()
+        .find(|candidate| is_target(candidate))
+        .map(|candidate| candidate.name.clone());
     let removed = removed.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    policy.workflows.retain(|one| !is_it(one));
-    let list = format!("{PAGE_PATH}/{}/workflows", policy.id);
+    policy.workflows.retain(|candidate| !is_target(candidate));
+    let list_path = format!("{PAGE_PATH}/{}/workflows", policy.id);
     let note = format!("Removed workflow {removed} of {}", policy.name);
-    let action = format!("{list}/{workflow}/remove");
+    let action = format!("{list_path}/{workflow}/remove");
     let mut fields = FormReader::new(form);
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(policy)))?;
-    match context.propose(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(saved(&list, revision)),
-        EditOutcome::Back => {
-            page(&context, find(&config, &id)?, StatusCode::OK, config.revision, PageNotice::None)
-        }
-        EditOutcome::Unconfirmed(outlook) => {
-            confirm::page(&context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(&list_path, revision)),
+        EditOutcome::Back => render_page(
+            &context,
+            find_policy(&config, &id)?,
+            StatusCode::OK,
+            config.revision,
+            PageNotice::None,
+        ),
+        EditOutcome::Unconfirmed(preview) => {
+            confirm::render_page(&context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
         }
         EditOutcome::Invalid(problems) => {
-            let why = problems.first().map(ToString::to_string).unwrap_or_default();
+            let message = problems.first().map(ToString::to_string).unwrap_or_default();
             let status = StatusCode::UNPROCESSABLE_ENTITY;
-            page(&context, find(&config, &id)?, status, config.revision, PageNotice::Error(why))
+            render_page(
+                &context,
+                find_policy(&config, &id)?,
+                status,
+                config.revision,
+                PageNotice::Error(message),
+            )
         }
-        EditOutcome::Stale(now) => {
-            let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            page(&context, find(&now, &id)?, StatusCode::CONFLICT, now.revision, PageNotice::Error(why))
+        EditOutcome::Stale(current) => {
+            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
+            render_page(
+                &context,
+                find_policy(&current, &id)?,
+                StatusCode::CONFLICT,
+                current.revision,
+                PageNotice::Error(message),
+            )
         }
     }
 }

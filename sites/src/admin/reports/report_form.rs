@@ -25,7 +25,7 @@ pub(super) struct ReportForm {
 }
 
 impl ReportForm {
-    pub(super) fn read(form: &FormData) -> Result<Self, AppError> {
+    pub(super) fn parse(form: &FormData) -> Result<Self, AppError> {
         let text = |field| form.text(field).unwrap_or("").trim().to_owned();
         let kind = ReportKind::ALL.into_iter().find(|kind| kind.name() == text("report"));
         Ok(Self {
@@ -37,7 +37,7 @@ impl ReportForm {
                 to: text("to"),
                 policy: text("policy"),
                 domain: text("domain"),
-                unit: text("unit"),
+                ou: text("unit"),
                 action: text("action"),
             },
             name: text("name"),
@@ -47,22 +47,22 @@ impl ReportForm {
     }
 
     /// Replaces the short name of an OU with its distinguished name.
-    pub(super) async fn look_up_unit(
+    pub(super) async fn resolve_ou(
         &mut self,
         context: &AdminContext,
         config: &RealmConfig,
     ) -> Result<(), FilterError> {
-        let ReportFilters { unit, domain, .. } = &mut self.filters;
-        if !unit.is_empty() && !unit.contains('=') {
+        let ReportFilters { ou, domain, .. } = &mut self.filters;
+        if !ou.is_empty() && !ou.contains('=') {
             let ous = LookupKind::Objects(ObjectKind::Ou, domain.parse().ok());
-            let found = lookup::only(&context.app.ports, config, ous, ObjectKind::Ou, unit).await;
-            *unit = found.map_err(|why| FilterError::new("unit", "OU", why))?.to_string();
+            let found = lookup::find_unique(&context.app.ports, config, ous, ObjectKind::Ou, ou).await;
+            *ou = found.map_err(|error| FilterError::new("unit", "OU", error))?.to_string();
         }
         Ok(())
     }
 
     /// Replaces a typed name with its user's keyed hash.
-    pub(super) async fn look_up_name(
+    pub(super) async fn resolve_user(
         &mut self,
         context: &AdminContext,
         config: &RealmConfig,
@@ -70,47 +70,47 @@ impl ReportForm {
         if self.name.is_empty() {
             return Ok(Ok(()));
         }
-        let found = filters::user_named(&context.app.ports, config, &self.name).await?;
+        let found = filters::find_user(&context.app.ports, config, &self.name).await?;
         Ok(found.map(|subject| self.person = subject.to_hex()))
     }
 
-    pub(super) fn query(
+    pub(super) fn to_query(
         &self,
         context: &AdminContext,
         config: &RealmConfig,
     ) -> Result<ReportQuery, FilterError> {
-        let query = self.filters.query(self.kind, config, context.app.ports.now())?;
+        let query = self.filters.to_query(self.kind, config, context.app.ports.now())?;
         let person = (!self.person.is_empty()).then(|| self.person.parse()).transpose();
-        let person = person.map_err(|why| FilterError::new("name", "User", why))?;
+        let person = person.map_err(|error| FilterError::new("name", "User", error))?;
         Ok(ReportQuery { person: person.map(|HexHash(hash)| hash), ..query })
     }
 
     /// The form with the dates that the query has.
-    pub(super) fn showing(mut self, query: &ReportQuery) -> Self {
+    pub(super) fn with_period(mut self, query: &ReportQuery) -> Self {
         (self.filters.from, self.filters.to) =
             (query.period.first.to_string(), query.period.last.to_string());
         self
     }
 
     /// The address of a page of this report.
-    pub(super) fn address(&self, page: usize) -> String {
+    pub(super) fn page_url(&self, page: usize) -> String {
         let page = if page == 0 { String::new() } else { page.to_string() };
-        let ReportFilters { from, to, policy, domain, unit, action } = &self.filters;
+        let ReportFilters { from, to, policy, domain, ou, action } = &self.filters;
         let fields = [
             ("report", self.kind.name()),
             ("from", from),
             ("to", to),
             ("policy", policy),
             ("domain", domain),
-            ("unit", unit),
+            ("unit", ou),
             ("action", action),
             ("person", &self.person),
             ("page", &page),
         ];
-        let given = fields.into_iter().filter(|(_, value)| !value.is_empty());
+        let pairs = fields.into_iter().filter(|(_, value)| !value.is_empty());
         format!(
             "{REPORT_PATH}?{}",
-            form_urlencoded::Serializer::new(String::new()).extend_pairs(given).finish()
+            form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
         )
     }
 }
@@ -121,7 +121,7 @@ impl FromStr for HexHash {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let byte = |at: usize| u8::from_str_radix(text.get(at..at + 2)?, 16).ok();
+        let byte = |offset: usize| u8::from_str_radix(text.get(offset..offset + 2)?, 16).ok();
         let bytes: Option<Vec<u8>> = (0..text.len()).step_by(2).map(byte).collect();
         let hash = bytes.and_then(|bytes| bytes.try_into().ok());
         hash.map(|hash| Self(KeyedHash(hash))).ok_or("the URL does not refer to a user; enter the name again")

@@ -14,18 +14,18 @@ use passquorum_sites_engine::configuration::settings::reports::{ALLOWANCE_SETTIN
 pub(in crate::admin) const PAGE_PATH: &str = "/admin/reports/settings";
 const FIELD_PREFIX: &str = "general.reports";
 
-pub(in crate::admin) fn editor(config: &RealmConfig) -> EditForm {
+pub(in crate::admin) fn edit_form(config: &RealmConfig) -> EditForm {
     let reports = &config.general.reports;
-    let when =
+    let note =
         "The daily task Reports by email sends them, every day unless you give it other days under General.";
     EditForm {
         title: "Reports by email, and user allowance".to_owned(),
-        part: super::PAGE_PATH,
+        menu_path: super::PAGE_PATH,
         action: PAGE_PATH.to_owned(),
         sections: vec![
             FormSection::new(
                 "Reports by email",
-                when,
+                note,
                 setting_inputs::inputs(FIELD_PREFIX, EMAILED_REPORTS, reports),
             ),
             FormSection::new(
@@ -34,7 +34,7 @@ pub(in crate::admin) fn editor(config: &RealmConfig) -> EditForm {
                 setting_inputs::inputs(FIELD_PREFIX, ALLOWANCE_SETTINGS, reports),
             ),
         ],
-        related: vec![(
+        related_links: vec![(
             "/admin/general#f-general-schedules-reports".to_owned(),
             "Choose the days and the time".to_owned(),
         )],
@@ -42,16 +42,16 @@ pub(in crate::admin) fn editor(config: &RealmConfig) -> EditForm {
     }
 }
 
-pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
+pub(in crate::admin) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, PageNotice::after(context.saved))
+    edit_form(&config).show(&context, config.revision, PageNotice::after_save(context.saved_revision))
 }
 
-pub(in crate::admin) async fn save(
+pub(in crate::admin) async fn submit_form(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let config = context.seen(&form).await?;
+    let config = context.base_config(&form).await?;
     let mut fields = FormReader::new(form);
     let reports = setting_inputs::read(
         &mut fields,
@@ -63,6 +63,6 @@ pub(in crate::admin) async fn save(
         &mut fields,
         ConfigChange::SetGeneral(GeneralSettings { reports, ..config.general.clone() }),
     )?
-    .merging();
-    editor(&config).save(&context, &fields, edit, |problems| problems).await
+    .allow_merge();
+    edit_form(&config).save(&context, &fields, edit, |problems| problems).await
 }

@@ -18,7 +18,7 @@ use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::ports::{Directory, UserLookup, fresh_uuid};
+use passquorum_domain::ports::{Directory, UserLookup, random_uuid};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_sites_engine::configuration::default_policy;
@@ -29,7 +29,7 @@ use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::users::{self, UserMatch};
 
 /// Records what is wrong in `fields`.
-pub(super) async fn of(
+pub(super) async fn read_step(
     step: SetupStep,
     ports: &Ports,
     config: &RealmConfig,
@@ -40,69 +40,71 @@ pub(super) async fn of(
             let organisation = fields.text(ORGANISATION_FIELD);
             Some(ConfigChange::SetGeneral(GeneralSettings { organisation, ..config.general.clone() }))
         }
-        (SetupStep::Domain, _) => Some(domain(ports, config, fields).await?),
-        (SetupStep::Users, Some(connection)) => Some(users(ports, config, connection.id, fields).await?),
+        (SetupStep::Domain, _) => Some(read_domain(ports, config, fields).await?),
+        (SetupStep::Users, Some(connection)) => Some(read_users(ports, config, connection.id, fields).await?),
         (SetupStep::Administrators, Some(connection)) => {
-            administrators(ports, config, connection.id, fields).await?
+            read_administrators(ports, config, connection.id, fields).await?
         }
         _ => None,
     })
 }
 
-async fn domain(
+async fn read_domain(
     ports: &Ports,
     config: &RealmConfig,
     fields: &mut FormReader,
 ) -> Result<ConfigChange, AppError> {
-    let present = config.user_connections().next();
-    let id = present.map_or_else(|| ConnectionId(fresh_uuid(&*ports.entropy)), |connection| connection.id);
-    if present.is_some() && fields.raw("bind_password").is_empty() {
+    let current = config.user_connections().next();
+    let id = current.map_or_else(|| ConnectionId(random_uuid(&*ports.entropy)), |connection| connection.id);
+    if current.is_some() && fields.raw("bind_password").is_empty() {
         // A stored password must not go to a server that this form names.
-        fields.refuse("bind_password", "enter the password of the access account again");
+        fields.add_problem("bind_password", "enter the password of the access account again");
     }
     super::discovery::require_confirmation(fields);
-    let connection = connection_form::read(ports, fields, id, present)?;
+    let connection = connection_form::read(ports, fields, id, current)?;
     if !connection.kind().is_windows_domain() && DistinguishedName::parse(fields.raw("bind_name")).is_err() {
-        fields.refuse("bind_name", &format!("{} needs the DN of the access account", connection.kind()));
+        fields.add_problem("bind_name", &format!("{} needs the DN of the access account", connection.kind()));
     }
     let change = ConfigChange::PutConnection(Box::new(connection.clone()));
-    if let Err(problems) = config.with(change.clone()) {
-        forms::located(problems).iter().for_each(|problem| fields.refuse(&problem.field, &problem.message));
+    if let Err(problems) = config.with_change(change.clone()) {
+        forms::locate_problems(problems)
+            .iter()
+            .for_each(|problem| fields.add_problem(&problem.field, &problem.message));
     }
-    if fields.is_readable()
-        && let Err(error) = ports.directories.try_out(&connection).await
+    if fields.is_valid()
+        && let Err(error) = ports.directories.test_connection(&connection).await
     {
-        fields.refuse("", &format!("The server {} cannot be used: {}.", error.dc, error.reason));
+        fields.add_problem("", &format!("The server {} cannot be used: {}.", error.dc, error.reason));
     }
     Ok(change)
 }
 
 /// The names in a field. Refuses those that the directory does not have.
-async fn existing(
+async fn read_existing_names(
     directory: &dyn Directory,
     fields: &mut FormReader,
     field: &str,
 ) -> Result<Vec<DistinguishedName>, AppError> {
     let names = fields.distinguished_names(field);
     if names.len() > 100 {
-        fields.refuse(field, "enter at most 100");
-    } else if let Some(gone) = directory.missing(&names).await?.first() {
-        fields.refuse(field, &format!("the domain has no {gone}"));
+        fields.add_problem(field, "enter at most 100");
+    } else if let Some(missing) = directory.find_missing(&names).await?.first() {
+        fields.add_problem(field, &format!("the domain has no {missing}"));
     }
     Ok(names)
 }
 
-async fn users(
+async fn read_users(
     ports: &Ports,
     config: &RealmConfig,
     connection: ConnectionId,
     fields: &mut FormReader,
 ) -> Result<ConfigChange, AppError> {
     let directory = ports.directories.open(connection).await?;
-    let allowed_ous = existing(&*directory, fields, OUS_FIELD).await?;
-    let allowed_groups = existing(&*directory, fields, GROUPS_FIELD).await?;
-    if allowed_ous.is_empty() && allowed_groups.is_empty() && fields.is_readable() {
-        fields.refuse(OUS_FIELD, "enter an OU or a group");
+    let allowed_ous = read_existing_names(&*directory, fields, OUS_FIELD).await?;
+    let allowed_groups = read_existing_names(&*directory, fields, GROUPS_FIELD).await?;
+    if allowed_ous.is_empty() && allowed_groups.is_empty() && fields.is_valid() {
+        fields.add_problem(OUS_FIELD, "enter an OU or a group");
     }
     let scope = UserScope {
         connection,
@@ -112,65 +114,70 @@ async fn users(
         denied_ous: Vec::new(),
     };
     let preset = preset::read(fields);
-    let factors = default_policy::factors(ports, config);
+    let factors = default_policy::factors_for_first_node(ports, config);
     let policy = match config.policies.first() {
-        Some(present) if preset.is_none_or(|preset| preset == forms::closest_preset(present)) => {
-            ManagementPolicy { scope: vec![scope], ..present.clone() }
+        Some(current) if preset.is_none_or(|preset| preset == forms::closest_preset(current)) => {
+            ManagementPolicy { scope: vec![scope], ..current.clone() }
         }
-        present => {
-            let mut policy = default_policy::policy("Everyone", scope, &*ports.entropy);
-            if let Some(present) = present {
-                (policy.id, policy.name) = (present.id, present.name.clone());
+        current => {
+            let mut policy = default_policy::build("Everyone", scope, &*ports.entropy);
+            if let Some(current) = current {
+                (policy.id, policy.name) = (current.id, current.name.clone());
             }
-            if let Some(preset) = preset.filter(|_| ports.is_at(FeatureLevel::EIGHTH)) {
+            if let Some(preset) = preset.filter(|_| ports.has_level(FeatureLevel::EIGHTH)) {
                 preset.apply(&mut policy, default_policy::has_passkeys(&factors));
             }
             policy
         }
     };
-    Ok(default_policy::change(config, policy, factors, false))
+    Ok(default_policy::change_to_save(config, policy, factors, false))
 }
 
-async fn administrators(
+async fn read_administrators(
     ports: &Ports,
     config: &RealmConfig,
     connection: ConnectionId,
     fields: &mut FormReader,
 ) -> Result<Option<ConfigChange>, AppError> {
     let directory = ports.directories.open(connection).await?;
-    let groups = existing(&*directory, fields, ADMINISTRATORS_FIELD).await?;
-    let helpers = existing(&*directory, fields, HELPDESK_FIELD).await?;
-    if groups.is_empty() && fields.is_readable() {
-        fields.refuse(ADMINISTRATORS_FIELD, "enter a group");
+    let groups = read_existing_names(&*directory, fields, ADMINISTRATORS_FIELD).await?;
+    let helpdesk_groups = read_existing_names(&*directory, fields, HELPDESK_FIELD).await?;
+    if groups.is_empty() && fields.is_valid() {
+        fields.add_problem(ADMINISTRATORS_FIELD, "enter a group");
     }
-    if !fields.is_readable() {
+    if !fields.is_valid() {
         return Ok(None);
     }
-    let you = match LoginName::parse(fields.raw(ADMIN_USER_FIELD)) {
-        Ok(name) => directory.find(&name).await?,
+    let admin = match LoginName::parse(fields.raw(ADMIN_USER_FIELD)) {
+        Ok(name) => directory.find_user(&name).await?,
         Err(_) => UserLookup::NotFound,
     };
-    match you {
-        UserLookup::One(you) if !directory.belonging(&you, &groups, &[]).await?.to.is_empty() => {}
-        UserLookup::One(_) => fields
-            .refuse(ADMIN_USER_FIELD, "this user is not in the administrators' group, and could not sign in"),
-        UserLookup::NotFound | UserLookup::Ambiguous => fields
-            .refuse(ADMIN_USER_FIELD, "no single user below the search base of the domain has this name"),
+    match admin {
+        UserLookup::One(admin)
+            if !directory.read_memberships(&admin, &groups, &[]).await?.member_of.is_empty() => {}
+        UserLookup::One(_) => fields.add_problem(
+            ADMIN_USER_FIELD,
+            "this user is not in the administrators' group, and could not sign in",
+        ),
+        UserLookup::NotFound | UserLookup::Ambiguous => fields.add_problem(
+            ADMIN_USER_FIELD,
+            "no single user below the search base of the domain has this name",
+        ),
     }
     let role = |group: &DistinguishedName| RoleScope { connection, group: group.clone() };
     let mut next = config.clone();
     next.administrators = groups.iter().map(|group| role(group).into()).collect();
-    next.helpdesk.extend(helpers.iter().map(role).filter(|scope| !config.helpdesk.contains(scope)));
-    let by_questions = next.policies.iter_mut().take(1).filter(|policy| policy.uses_questions());
-    let scopes = by_questions.flat_map(|policy| &mut policy.scope);
+    next.helpdesk.extend(helpdesk_groups.iter().map(role).filter(|scope| !config.helpdesk.contains(scope)));
+    let question_policies = next.policies.iter_mut().take(1).filter(|policy| policy.uses_questions());
+    let scopes = question_policies.flat_map(|policy| &mut policy.scope);
     for scope in scopes.filter(|scope| scope.connection == connection) {
-        for group in groups.iter().chain(&helpers) {
+        for group in groups.iter().chain(&helpdesk_groups) {
             if !scope.denied_groups.contains(group) {
                 scope.denied_groups.push(group.clone());
             }
         }
     }
-    if ports.is_at(FeatureLevel::EIGHTH) {
+    if ports.has_level(FeatureLevel::EIGHTH) {
         let factors = &mut next.general.factors;
         let passkey = default_policy::has_passkeys(factors).then_some(Factor::Passkey);
         factors.staff.second_factors =
@@ -178,13 +185,13 @@ async fn administrators(
         factors.staff.second_factor_roles = StaffRole::ALL.into();
         factors.staff.first_factor_needs_passcode = true;
         next.general.attempts = AttemptSettings::RECOMMENDED;
-        next.general.languages.offered = Locales::built_in().known();
+        next.general.languages.offered = Locales::built_in().known_languages();
     }
     Ok(Some(ConfigChange::Replace(Box::new(next))))
 }
 
 /// The key of the user whom the last step names as the first administrator.
-pub(super) async fn first_administrator(
+pub(super) async fn find_first_administrator(
     ports: &Ports,
     config: &RealmConfig,
     fields: &FormReader,
@@ -195,7 +202,10 @@ pub(super) async fn first_administrator(
 }
 
 /// Where the access account needs its rights: in the OUs of the policy, or in the whole search base if groups choose users too.
-pub(super) fn places(config: &RealmConfig, connection: &DomainConnection) -> Vec<DistinguishedName> {
+pub(super) fn delegation_bases(
+    config: &RealmConfig,
+    connection: &DomainConnection,
+) -> Vec<DistinguishedName> {
     let scopes = || {
         config
             .policies
@@ -212,13 +222,16 @@ pub(super) fn places(config: &RealmConfig, connection: &DomainConnection) -> Vec
 }
 
 /// The file name and the text of the script that the form asks for.
-pub(super) fn script(config: &RealmConfig, fields: &mut FormReader) -> Option<(&'static str, String)> {
+pub(super) fn delegation_script(
+    config: &RealmConfig,
+    fields: &mut FormReader,
+) -> Option<(&'static str, String)> {
     let connection = config.user_connections().next()?;
     let account = fields.text(ACCOUNT_FIELD);
-    let ous = places(config, connection);
+    let ous = delegation_bases(config, connection);
     let attribute = &connection.profile_attribute;
-    let on_server = || ServerDelegation::new(&account, &ous, attribute);
-    let in_domain = || {
+    let server_delegation = || ServerDelegation::new(&account, &ous, attribute);
+    let domain_delegation = || {
         let ous = ous.clone();
         let attribute = attribute.clone();
         account.parse().map(|account| DomainDelegation {
@@ -231,14 +244,16 @@ pub(super) fn script(config: &RealmConfig, fields: &mut FormReader) -> Option<(&
     };
     let shell = |script| ("delegate.sh", script);
     let batch = |script| ("delegate.cmd", script);
-    let written = match connection.kind() {
+    let result = match connection.kind() {
         DirectoryKind::ActiveDirectory if fields.raw("for") == "samba" => {
-            in_domain().map(|rights| shell(rights.samba_tool()))
+            domain_delegation().map(|rights| shell(rights.samba_script()))
         }
-        DirectoryKind::ActiveDirectory => in_domain().and_then(|rights| rights.dsacls()).map(batch),
-        DirectoryKind::Openldap => on_server().map(|rights| shell(rights.openldap())),
-        DirectoryKind::Ds389 => on_server().map(|rights| shell(rights.ds389())),
-        DirectoryKind::AdLds => on_server().and_then(|rights| rights.ad_lds()).map(batch),
+        DirectoryKind::ActiveDirectory => {
+            domain_delegation().and_then(|rights| rights.dsacls_script()).map(batch)
+        }
+        DirectoryKind::Openldap => server_delegation().map(|rights| shell(rights.openldap_script())),
+        DirectoryKind::Ds389 => server_delegation().map(|rights| shell(rights.ds389_script())),
+        DirectoryKind::AdLds => server_delegation().and_then(|rights| rights.ad_lds_script()).map(batch),
     };
-    written.map_err(|why| fields.refuse(ACCOUNT_FIELD, &why)).ok()
+    result.map_err(|error| fields.add_problem(ACCOUNT_FIELD, &error)).ok()
 }

@@ -22,7 +22,7 @@ pub(super) fn sections() -> Vec<FormSection> {
             "Such as corp.example or dc1.corp.example. For another port write ldaps://host:port, and for StartTLS ldap://host:port.",
             "",
         ),
-        connection_form::ca_file(
+        connection_form::ca_file_input(
             "Recommended. On a member of a Windows domain, certutil -ca.cert ca.cer saves it. Without it, the next page asks you to compare a fingerprint.",
         ),
     ];
@@ -34,54 +34,56 @@ pub(super) fn sections() -> Vec<FormSection> {
 }
 
 /// Fills in the form of the domain, or records why it cannot.
-pub(super) async fn fill(ports: &Ports, fields: &mut FormReader) {
-    let typed = fields.text(DOMAIN_FIELD).to_lowercase();
-    let host = typed.rsplit("://").next().unwrap_or_default().trim_end_matches(['/', '.']);
-    let scheme = if typed.starts_with(START_TLS_SCHEME) { START_TLS_SCHEME } else { "ldaps://" };
+pub(super) async fn discover_domain(ports: &Ports, fields: &mut FormReader) {
+    let input = fields.text(DOMAIN_FIELD).to_lowercase();
+    let host = input.rsplit("://").next().unwrap_or_default().trim_end_matches(['/', '.']);
+    let scheme = if input.starts_with(START_TLS_SCHEME) { START_TLS_SCHEME } else { "ldaps://" };
     let Ok(name) = ControllerAddress::parse(&format!("{scheme}{host}")) else {
-        return fields
-            .refuse(DOMAIN_FIELD, "enter a DNS name such as corp.example, or the IPv4 address of a server");
+        return fields.add_problem(
+            DOMAIN_FIELD,
+            "enter a DNS name such as corp.example, or the IPv4 address of a server",
+        );
     };
-    let found = match ports.directories.discover(&name).await {
-        Ok(found) => found,
+    let discovery = match ports.directories.discover(&name).await {
+        Ok(discovery) => discovery,
         Err(error) => {
-            let why = format!(
+            let message = format!(
                 "{}: {}. Check the name, this node's DNS servers, and that port {} is open",
                 error.dc,
                 error.reason,
                 name.port()
             );
-            return fields.refuse(DOMAIN_FIELD, &why);
+            return fields.add_problem(DOMAIN_FIELD, &message);
         }
     };
-    connection_form::take_ca_file(fields);
+    connection_form::merge_ca_file(fields);
     let has_ca = !fields.raw(CA_CERTS_FIELD).is_empty();
-    let all_present_a_ca = found.controllers.iter().all(|controller| controller.chain.len() > 1);
+    let all_present_a_ca = discovery.controllers.iter().all(|controller| controller.chain.len() > 1);
     if !has_ca {
         let mut der: Vec<_> =
-            found.controllers.iter().filter_map(|controller| controller.chain.last()).cloned().collect();
+            discovery.controllers.iter().filter_map(|controller| controller.chain.last()).cloned().collect();
         der.sort();
         der.dedup();
         fields.set(CA_CERTS_FIELD, CertificateFile { der, had_key: false }.to_pem());
         fields.set(CA_SOURCE_FIELD, if all_present_a_ca { "ca" } else { "own" }.to_owned());
     }
-    let domain = found.base.dns_domain().unwrap_or_default();
-    fields.set("servers", servers(&found, &domain, has_ca || all_present_a_ca));
+    let domain = discovery.base.dns_domain().unwrap_or_default();
+    fields.set("servers", server_urls(&discovery, &domain, has_ca || all_present_a_ca));
     fields.set("alias", domain.split('.').next().unwrap_or_default().to_uppercase());
-    fields.set("base", found.base.to_string());
-    fields.set(super::forms::KIND_FIELD, found.kind.name().to_owned());
+    fields.set("base", discovery.base.to_string());
+    fields.set(super::forms::KIND_FIELD, discovery.kind.name().to_owned());
 }
 
 /// A `dns://` entry also finds later controllers. It needs a CA, and certificates with the domain's name.
-fn servers(found: &DiscoveredDomain, domain: &str, trusts_a_ca: bool) -> String {
+fn server_urls(discovery: &DiscoveredDomain, domain: &str, trusts_a_ca: bool) -> String {
     if trusts_a_ca
-        && found.kind.is_windows_domain()
-        && found.is_in_dns
-        && found.controllers.iter().all(|controller| controller.is_certified_for_domain)
+        && discovery.kind.is_windows_domain()
+        && discovery.is_in_dns
+        && discovery.controllers.iter().all(|controller| controller.is_certified_for_domain)
     {
         return format!("dns://{domain}");
     }
-    found.controllers.iter().map(|controller| controller.address.url()).collect::<Vec<_>>().join("\n")
+    discovery.controllers.iter().map(|controller| controller.address.url()).collect::<Vec<_>>().join("\n")
 }
 
 /// Refuses certificates from the network unless they are confirmed. A CA file takes their place.
@@ -90,16 +92,16 @@ pub(super) fn require_confirmation(fields: &mut FormReader) {
         return;
     }
     if !fields.raw(CA_FILE_FIELD).is_empty() {
-        let presented = fields.text(CA_CERTS_FIELD);
+        let server_certs = fields.text(CA_CERTS_FIELD);
         fields.set(CA_CERTS_FIELD, String::new());
-        connection_form::take_ca_file(fields);
+        connection_form::merge_ca_file(fields);
         if fields.raw(CA_CERTS_FIELD).is_empty() {
-            fields.set(CA_CERTS_FIELD, presented);
+            fields.set(CA_CERTS_FIELD, server_certs);
         } else {
             fields.set(CA_SOURCE_FIELD, String::new());
         }
     } else if !fields.is_checked(FINGERPRINTS_MATCH_FIELD) {
-        fields.refuse(
+        fields.add_problem(
             FINGERPRINTS_MATCH_FIELD,
             "compare the fingerprints and select this checkbox, or upload the CA certificate. No password was sent",
         );
@@ -107,14 +109,14 @@ pub(super) fn require_confirmation(fields: &mut FormReader) {
 }
 
 /// Asks for that confirmation in the section about trust.
-pub(super) fn ask_for_confirmation(sections: &mut [FormSection], fields: &FormReader) {
+pub(super) fn add_confirmation_inputs(sections: &mut [FormSection], fields: &FormReader) {
     let is_trust =
         |section: &&mut FormSection| section.inputs.iter().any(|input| input.name == CA_CERTS_FIELD);
     let Some(trust) = sections.iter_mut().find(is_trust).filter(|_| !fields.raw(CA_SOURCE_FIELD).is_empty())
     else {
         return;
     };
-    let certificates = CertificateFile::read(fields.raw(CA_CERTS_FIELD).as_bytes()).unwrap_or_default();
+    let certificates = CertificateFile::parse(fields.raw(CA_CERTS_FIELD).as_bytes()).unwrap_or_default();
     trust.fingerprints = certificates.der.iter().map(|der| certificate_fingerprint(der)).collect();
     trust.note = if fields.raw(CA_SOURCE_FIELD) == "own" {
         "The servers present these certificates. Once a server renews its certificate, the service stops trusting it. To avoid that, upload the CA certificate, now or later under Domains."
@@ -126,8 +128,8 @@ pub(super) fn ask_for_confirmation(sections: &mut [FormSection], fields: &FormRe
     trust.inputs.splice(
         0..0,
         [
-            EditInput::check(FINGERPRINTS_MATCH_FIELD, "These SHA-256 fingerprints match", "", false),
-            connection_form::ca_file("Or upload the CA certificate instead."),
+            EditInput::checkbox(FINGERPRINTS_MATCH_FIELD, "These SHA-256 fingerprints match", "", false),
+            connection_form::ca_file_input("Or upload the CA certificate instead."),
         ],
     );
 }

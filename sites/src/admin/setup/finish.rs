@@ -24,64 +24,74 @@ pub(in crate::admin) const PAGE_PATH: &str = "/admin/setup/finish";
 #[template(path = "admin/setup_finish.html")]
 struct SetupFinishPage {
     page: PageLayout,
-    part: &'static str,
+    menu_path: &'static str,
     step: SetupStep,
-    mail_servers: usize,
+    smtp_server_count: usize,
     name: String,
-    found: Vec<SetupFinding>,
+    findings: Vec<SetupFinding>,
 }
 
-fn page(
+fn render_page(
     context: &AdminContext,
     config: &RealmConfig,
     name: &str,
-    found: Vec<SetupFinding>,
+    findings: Vec<SetupFinding>,
 ) -> Result<Response, PageError> {
-    let mail_servers = config.general.mail.as_ref().map_or(0, |mail| mail.servers.len());
-    let page = context.page("Set up")?;
+    let smtp_server_count = config.general.email.as_ref().map_or(0, |email| email.servers.len());
+    let page = context.page_layout("Set up")?;
     let name = name.chars().take(LoginName::MAX_LEN).collect();
-    render(&SetupFinishPage { page, part: "/admin/", step: SetupStep::Finish, mail_servers, name, found })
+    render(&SetupFinishPage {
+        page,
+        menu_path: "/admin/",
+        step: SetupStep::Finish,
+        smtp_server_count,
+        name,
+        findings,
+    })
 }
 
-pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
-    page(&context, &*context.config().await?, "", Vec::new())
+pub(in crate::admin) async fn show_page(context: AdminContext) -> Result<Response, PageError> {
+    render_page(&context, &*context.config().await?, "", Vec::new())
 }
 
-pub(in crate::admin) async fn check(
+pub(in crate::admin) async fn submit_check(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let name = form.text("name").unwrap_or("").trim();
-    let found = of_user(&context.app.ports, &config, name).await.unwrap_or_else(SetupFinding::failure);
-    page(&context, &config, name, found)
+    let findings =
+        check_user(&context.app.ports, &config, name).await.unwrap_or_else(SetupFinding::from_error);
+    render_page(&context, &config, name, findings)
 }
 
-async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec<SetupFinding>, AppError> {
-    let unknown = || Ok(vec![SetupFinding::bad("No single user has this name.")]);
-    let Ok(name) = LoginName::parse(typed) else { return unknown() };
+async fn check_user(ports: &Ports, config: &RealmConfig, input: &str) -> Result<Vec<SetupFinding>, AppError> {
+    let unknown = || Ok(vec![SetupFinding::failed("No single user has this name.")]);
+    let Ok(name) = LoginName::parse(input) else { return unknown() };
     let UserMatch::One(matches) = users::find(ports, config, &name).await? else { return unknown() };
-    let Some((policy, user)) = users::serving(config, &matches).await? else {
-        return Ok(vec![SetupFinding::bad(
+    let Some((policy, user)) = users::find_serving_policy(config, &matches).await? else {
+        return Ok(vec![SetupFinding::failed(
             "No policy serves this user. Choose one in its scope who is not an administrator or operator.",
         )]);
     };
-    let mut found = vec![SetupFinding::good(format!("The policy {} serves this user.", policy.name))];
-    let asked = RightsQuery { users: vec![name], ..RightsQuery::default() };
-    found.extend(user.directory.rights(&asked).await?.iter().flat_map(findings::rights));
-    let state = ports.current().await?;
+    let mut findings = vec![SetupFinding::passed(format!("The policy {} serves this user.", policy.name))];
+    let query = RightsQuery { users: vec![name], ..RightsQuery::default() };
+    findings.extend(user.directory.check_rights(&query).await?.iter().flat_map(findings::from_rights_report));
+    let state = ports.current_state().await?;
     let subject = users::subject(ports, matches.user())?;
-    let has_done = |event: &str| {
-        let mut records = state.audit_of(subject).map(|record| state.flat(record));
+    let has_event = |event: &str| {
+        let mut records = state.audit_of(subject).map(|record| state.flatten_record(record));
         records.any(|flat| flat.event == event && flat.outcome == EventOutcome::Success)
     };
-    found.push(match has_done("profile.write") || user_methods::are_enough(policy, &state, subject, false) {
-        true => SetupFinding::good("The user has registered."),
-        false => SetupFinding::bad("The user has not registered yet."),
+    findings.push(
+        match has_event("profile.write") || user_methods::has_enough_methods(policy, &state, subject, false) {
+            true => SetupFinding::passed("The user has registered."),
+            false => SetupFinding::failed("The user has not registered yet."),
+        },
+    );
+    findings.push(match has_event("password.reset") {
+        true => SetupFinding::passed("The user has reset their password: the service works."),
+        false => SetupFinding::failed("The user has not reset their password yet."),
     });
-    found.push(match has_done("password.reset") {
-        true => SetupFinding::good("The user has reset their password: the service works."),
-        false => SetupFinding::bad("The user has not reset their password yet."),
-    });
-    Ok(found)
+    Ok(findings)
 }

@@ -23,9 +23,9 @@ pub(super) const HELPDESK_FIELD: &str = "helpdesk";
 const BIND_DN_HINT: &str = "Its DN, such as uid=svc-sspr,ou=Services,dc=example,dc=org.";
 
 /// The kind that a sent form names, or else that of the saved connection.
-pub(super) fn kind(config: &RealmConfig, sent: Option<&FormReader>) -> DirectoryKind {
+pub(super) fn directory_kind(config: &RealmConfig, submission: Option<&FormReader>) -> DirectoryKind {
     let saved = config.user_connections().next().map(DomainConnection::kind);
-    sent.and_then(|fields| fields.raw(KIND_FIELD).parse().ok()).or(saved).unwrap_or_default()
+    submission.and_then(|fields| fields.raw(KIND_FIELD).parse().ok()).or(saved).unwrap_or_default()
 }
 
 pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKind) -> Vec<FormSection> {
@@ -34,11 +34,11 @@ pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKin
         Some(DirectoryEndpoint::Ldaps(ldaps)) => ldaps.base.as_str(),
         Some(DirectoryEndpoint::Embedded) | None => "DC=corp,DC=example",
     };
-    let one = |title: &str, note: &str, inputs| vec![FormSection::new(title, note, inputs)];
+    let single_section = |title: &str, note: &str, inputs| vec![FormSection::new(title, note, inputs)];
     let container = if kind.is_windows_domain() { "CN=Users" } else { "OU=Groups" };
     let [groups, ous] = [ObjectKind::Group, ObjectKind::Ou].map(|kind| LookupKind::Objects(kind, None));
     match step {
-        SetupStep::Organisation => one(
+        SetupStep::Organisation => single_section(
             "Welcome",
             "You need an ordinary user of the directory as the access account, and a group for the administrators. After this page the link is used up, and only this browser can continue.",
             vec![EditInput::line(
@@ -48,7 +48,7 @@ pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKin
                 &config.general.organisation,
             )],
         ),
-        SetupStep::Domain => domain(connection, kind),
+        SetupStep::Domain => domain_sections(connection, kind),
         SetupStep::Users => {
             let scopes = || config.policies.first().into_iter().flat_map(|policy| &policy.scope);
             let hint = |kind: &str, name: &str| {
@@ -61,19 +61,23 @@ pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKin
                     &hint("OU", "People"),
                     scopes().flat_map(|scope| &scope.allowed_ous),
                 )
-                .looking_up(ous),
+                .with_lookup(ous),
                 EditInput::lines(
                     GROUPS_FIELD,
                     "Members of these groups",
                     &hint("CN", "Staff"),
                     scopes().flat_map(|scope| &scope.allowed_groups),
                 )
-                .looking_up(groups),
+                .with_lookup(groups),
                 preset::input(config.policies.first().map_or(PolicyPreset::Standard, closest_preset)),
             ];
-            one("Who may use self-service?", "They get one policy. You can change all of it later.", inputs)
+            single_section(
+                "Who may use self-service?",
+                "They get one policy. You can change all of it later.",
+                inputs,
+            )
         }
-        SetupStep::Rights => one(
+        SetupStep::Rights => single_section(
             "Give the access account its rights",
             if kind.is_windows_domain() {
                 "The script grants what the service needs, and no more. A domain administrator runs it once."
@@ -88,10 +92,10 @@ pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKin
                 } else {
                     BIND_DN_HINT
                 },
-                &connection.map(account).unwrap_or_default(),
+                &connection.map(guess_account_name).unwrap_or_default(),
             )],
         ),
-        SetupStep::Administrators | SetupStep::Finish => one(
+        SetupStep::Administrators | SetupStep::Finish => single_section(
             "Who administers the service?",
             if config.policies.first().is_some_and(ManagementPolicy::uses_questions) {
                 "This ends the set-up by link. Then you sign in and register a second factor, which all staff will need. The policy will not serve the members of these groups, so that security questions cannot open their accounts."
@@ -105,14 +109,14 @@ pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKin
                     &format!("Such as SSPR-Admins or CN=SSPR-Admins,{container},{base}."),
                     "",
                 )
-                .looking_up(groups),
+                .with_lookup(groups),
                 EditInput::line(
                     ADMIN_USER_FIELD,
                     "Your own logon name",
                     "The service checks that you are in that group.",
                     "",
                 ),
-                EditInput::line(HELPDESK_FIELD, "Helpdesk group", "Optional.", "").looking_up(groups),
+                EditInput::line(HELPDESK_FIELD, "Helpdesk group", "Optional.", "").with_lookup(groups),
             ],
         ),
     }
@@ -128,11 +132,11 @@ pub(super) fn closest_preset(policy: &ManagementPolicy) -> PolicyPreset {
 }
 
 /// The form of a domain, without the settings that no first day needs.
-fn domain(connection: Option<&DomainConnection>, kind: DirectoryKind) -> Vec<FormSection> {
+fn domain_sections(connection: Option<&DomainConnection>, kind: DirectoryKind) -> Vec<FormSection> {
     let is_needless = |input: &EditInput| {
         ["former_profile_attribute", "push_sites", "passwords_only", "protected_groups"]
             .contains(&input.name.as_str())
-            && input.untouched().is_none_or(|value| value.is_empty())
+            && input.initial_value().is_none_or(|value| value.is_empty())
     };
     let mut sections = connection_form::sections(connection);
     sections.iter_mut().for_each(|section| section.inputs.retain(|input| !is_needless(input)));
@@ -151,11 +155,11 @@ fn domain(connection: Option<&DomainConnection>, kind: DirectoryKind) -> Vec<For
     let is_rare = |input: &EditInput| {
         ["profile_attribute", connection_form::CA_CERTS_FIELD].contains(&input.name.as_str())
     };
-    sections.into_iter().map(|section| section.with_rare(is_rare)).collect()
+    sections.into_iter().map(|section| section.with_advanced(is_rare)).collect()
 }
 
 /// A guess at the access account's name in the form that the scripts need.
-fn account(connection: &DomainConnection) -> String {
+fn guess_account_name(connection: &DomainConnection) -> String {
     let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { return String::new() };
     match ldaps.bind_name.split_once('@').filter(|_| ldaps.kind.is_windows_domain()) {
         Some((name, _)) => format!("{}\\{name}", connection.alias),
@@ -164,7 +168,7 @@ fn account(connection: &DomainConnection) -> String {
 }
 
 /// Maps the configuration's problems to the inputs of these forms.
-pub(super) fn located(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
+pub(super) fn locate_problems(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
     let input = |problem: ConfigProblem| {
         let parts = [
             ("allowed_ous", OUS_FIELD),
@@ -178,5 +182,5 @@ pub(super) fn located(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
             message: problem.message,
         }
     };
-    connection_form::located(problems).into_iter().map(input).collect()
+    connection_form::locate_problems(problems).into_iter().map(input).collect()
 }

@@ -57,7 +57,9 @@ pub(crate) fn api_tokens(ports: &Ports, state: &RealmState) -> Vec<ApiTokenView>
             id: token.id,
             name: token.name.clone(),
             scopes: token.scopes.clone(),
-            origin: origin(ports, state, record, |event| *event == AuditEvent::ApiTokenCreated(token.id)),
+            origin: find_origin(ports, state, record, |event| {
+                *event == AuditEvent::ApiTokenCreated(token.id)
+            }),
             expires_at: token.expires_at,
             last_used_at: record.and_then(|record| record.last_used),
         }
@@ -70,7 +72,7 @@ pub(crate) fn api_tokens(ports: &Ports, state: &RealmState) -> Vec<ApiTokenView>
 /// The join tokens, latest expiry first.
 pub(crate) fn join_tokens(ports: &Ports, state: &RealmState) -> Vec<JoinTokenView> {
     let entry = |token: &JoinToken| {
-        let is_this = |event: &AuditEvent| match event {
+        let is_creation = |event: &AuditEvent| match event {
             AuditEvent::JoinTokenCreated(id, _) | AuditEvent::ReplacementTokenCreated(id, _) => {
                 *id == token.id
             }
@@ -79,8 +81,11 @@ pub(crate) fn join_tokens(ports: &Ports, state: &RealmState) -> Vec<JoinTokenVie
         JoinTokenView {
             id: token.id,
             role: token.role,
-            replaces: state.replacements().find(|(_, by, _)| *by == token.id).map(|(node, ..)| node),
-            origin: origin(ports, state, state.join_token_record(token.id), is_this),
+            replaces: state
+                .replacements()
+                .find(|(_, token_id, _)| *token_id == token.id)
+                .map(|(node, ..)| node),
+            origin: find_origin(ports, state, state.join_token_record(token.id), is_creation),
             expires_at: token.expires_at,
             used_by: token.used_by,
         }
@@ -91,43 +96,43 @@ pub(crate) fn join_tokens(ports: &Ports, state: &RealmState) -> Vec<JoinTokenVie
 }
 
 /// A sealed description of an API token, for the audit record of its revocation.
-pub(crate) fn note_of(ports: &Ports, id: ApiTokenId) -> Result<Option<Sealed>, VaultError> {
-    let state = ports.consensus.local();
-    state.api_token(id).map(|token| ports.seal_detail(&token.described())).transpose()
+pub(crate) fn seal_revocation_note(ports: &Ports, id: ApiTokenId) -> Result<Option<Sealed>, VaultError> {
+    let state = ports.consensus.local_state();
+    state.api_token(id).map(|token| ports.seal_detail(&token.audit_description())).transpose()
 }
 
 /// For a token that is older than the register, falls back to its audit record while that is kept.
-fn origin(
+fn find_origin(
     ports: &Ports,
     state: &RealmState,
     record: Option<&TokenRecord>,
-    made_it: impl Fn(&AuditEvent) -> bool,
+    is_creation: impl Fn(&AuditEvent) -> bool,
 ) -> TokenOrigin {
-    let known = record.and_then(|record| Some((record.made_by.as_ref()?, record.made_at?)));
-    let of_audit = || {
-        let record = state.audit().rev().find(|record| made_it(&record.event))?;
+    let from_record = record.and_then(|record| Some((record.made_by.as_ref()?, record.made_at?)));
+    let from_audit = || {
+        let record = state.audit().rev().find(|record| is_creation(&record.event))?;
         Some((&record.actor, record.at))
     };
-    known.or_else(of_audit).map_or_else(TokenOrigin::default, |(actor, at)| TokenOrigin {
-        made_by: Some(maker(ports, state, actor)),
+    from_record.or_else(from_audit).map_or_else(TokenOrigin::default, |(actor, at)| TokenOrigin {
+        made_by: Some(creator_name(ports, state, actor)),
         made_at: Some(at),
     })
 }
 
 /// Names the creator of a token. A person gets the name of their last sign-in, while the audit keeps it.
-fn maker(ports: &Ports, state: &RealmState, actor: &Actor) -> String {
+fn creator_name(ports: &Ports, state: &RealmState, actor: &Actor) -> String {
     let name = match actor {
         Actor::Administrator(person) | Actor::Helpdesk(person) | Actor::User(person) => {
-            signed_in_as(ports, state, *person)
+            last_sign_in_name(ports, state, *person)
         }
         Actor::ApiToken(id) => state.api_token(*id).map(|token| format!("API token {}", token.name)),
         Actor::Realm | Actor::LocalOperator(_) | Actor::JoinToken(_) | Actor::Anonymous => None,
     };
-    name.unwrap_or_else(|| audit_text::actor(actor))
+    name.unwrap_or_else(|| audit_text::describe_actor(actor))
 }
 
 /// Reads the name from the audit note of a sign-in, which has the form "NAME from SOURCE".
-fn signed_in_as(ports: &Ports, state: &RealmState, person: KeyedHash) -> Option<String> {
+fn last_sign_in_name(ports: &Ports, state: &RealmState, person: KeyedHash) -> Option<String> {
     let mut records = state.audit_of(person);
     let signed_in = records.find(|record| matches!(record.event, AuditEvent::SignedIn(_)))?;
     let note = ports.vault.open(KeyPurpose::AuditDetail, &[], signed_in.detail.as_ref()?).ok()?;

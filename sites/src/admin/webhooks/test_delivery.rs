@@ -25,7 +25,7 @@ pub(super) const BUTTON_LABELS: [&str; Webhook::MAX_PER_REALM] = [
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(8);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-pub(super) async fn run(context: &AdminContext, id: WebhookId) -> Result<PageNotice, AppError> {
+pub(super) async fn send_and_wait(context: &AdminContext, id: WebhookId) -> Result<PageNotice, AppError> {
     let ports = &context.app.ports;
     let config = context.config().await?;
     let Some(Webhook { name, .. }) = config.general.webhooks.iter().find(|webhook| webhook.id == id) else {
@@ -35,18 +35,18 @@ pub(super) async fn run(context: &AdminContext, id: WebhookId) -> Result<PageNot
     };
     let test = AuditEvent::WebhookTested(id);
     let note = format!("Test of {name}, by {}", context.staff.display_name);
-    ports.record(context.staff.actor(), test.clone(), None, &note).await?;
-    let state = ports.current().await?;
+    ports.record_audit(context.staff.actor(), test.clone(), None, &note).await?;
+    let state = ports.current_state().await?;
     let seq = state.audit().rev().find(|record| record.event == test).map_or(u64::MAX, |record| record.seq);
-    let waiting = async {
+    let poll = async {
         loop {
-            if let Some(notice) = result(&ports.consensus.local(), id, name, seq) {
+            if let Some(notice) = delivery_result(&ports.consensus.local_state(), id, name, seq) {
                 return notice;
             }
             sleep(POLL_INTERVAL).await;
         }
     };
-    Ok(timeout(DELIVERY_TIMEOUT, waiting).await.unwrap_or_else(|_| {
+    Ok(timeout(DELIVERY_TIMEOUT, poll).await.unwrap_or_else(|_| {
         PageNotice::Error(format!(
             "The test of {name} has no result yet: the receiver is slow, or older records wait before it. Open this page \
              again in a minute, and read the state of the webhook."
@@ -54,13 +54,13 @@ pub(super) async fn run(context: &AdminContext, id: WebhookId) -> Result<PageNot
     }))
 }
 
-fn result(state: &RealmState, id: WebhookId, name: &str, seq: u64) -> Option<PageNotice> {
-    let progress = state.webhook(id)?;
-    if progress.place >= seq {
+fn delivery_result(state: &RealmState, id: WebhookId, name: &str, seq: u64) -> Option<PageNotice> {
+    let progress = state.webhook_progress(id)?;
+    if progress.position >= seq {
         return Some(PageNotice::Success(format!(
             "{name} accepted the test: record {seq}, the event webhook.test."
         )));
     }
-    let fault = progress.trouble().filter(|_| progress.failed_after >= Some(seq))?.fault;
-    Some(PageNotice::Error(format!("{name} did not accept the test: {fault}. The service keeps trying.")))
+    let error = progress.current_failure().filter(|_| progress.failed_after >= Some(seq))?.error;
+    Some(PageNotice::Error(format!("{name} did not accept the test: {error}. The service keeps trying.")))
 }

@@ -19,7 +19,7 @@ fn to(recipient: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_backup_comes_as_one_stream_and_what_hinders_one_is_said() {
+async fn backup_is_streamed_or_fails_with_a_reason() {
     let api = Api::new();
     let made = api.call("POST", BACKUPS, &[], to("good")).await;
     assert_eq!((made.status.as_u16(), made.body.as_slice()), (200, b"begun".as_slice()));
@@ -87,10 +87,10 @@ async fn another_access_account_is_kept_only_when_a_domain_controller_takes_it()
     absent.problem(404, "PQ-NOT-FOUND");
 
     assert_eq!(put("\"1\"", account("svc-new")).await.status.as_u16(), 200);
-    let kept = api.ldaps();
-    assert_eq!(kept.bind_name, "svc-new");
-    assert_eq!(api.opened(&kept.bind_password), b"planted-Secret-1");
-    assert_eq!(kept.servers, ["ldaps://dc1.example.com"]);
+    let stored = api.ldaps();
+    assert_eq!(stored.bind_name, "svc-new");
+    assert_eq!(api.opened(&stored.bind_password), b"planted-Secret-1");
+    assert_eq!(stored.servers, ["ldaps://dc1.example.com"]);
 }
 
 #[tokio::test]

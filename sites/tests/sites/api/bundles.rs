@@ -8,7 +8,7 @@ use uuid::Uuid;
 const PLAN: &str = "/api/v1/workflows/plan";
 
 #[tokio::test]
-async fn what_is_exported_is_planned_elsewhere_and_changes_it_by_the_usual_way() {
+async fn exported_bundle_is_planned_and_applied_elsewhere() {
     let test = Api::new();
     let production = Api::new();
     test.world.raise();
@@ -37,8 +37,8 @@ async fn what_is_exported_is_planned_elsewhere_and_changes_it_by_the_usual_way()
         let body = json!({ "policy": POLICY, "bundle": bundle, "trust": trust }).to_string();
         production.call("POST", PLAN, &[], body).await
     };
-    let stranger = plan(&signed, None).await.problem(400, "PQ-BAD-INPUT");
-    assert_eq!(stranger["problems"][0]["field"], "trust");
+    let untrusted = plan(&signed, None).await.problem(400, "PQ-BAD-INPUT");
+    assert_eq!(untrusted["problems"][0]["field"], "trust");
     let damaged = plan("the test realm\n[", Some("0e".repeat(32))).await.problem(400, "PQ-BAD-INPUT");
     assert_eq!(damaged["problems"][0]["field"], "bundle");
 

@@ -29,8 +29,8 @@ async fn with_wiki() -> Api {
 #[tokio::test]
 async fn a_token_is_in_no_answer_and_does_not_follow_a_system_to_another_url() {
     let api = with_wiki().await;
-    for place in ["/api/v1/config", "/api/v1/config/revisions", "/api/v1/audit"] {
-        assert!(!api.call("GET", place, &[], "").await.json().to_string().contains("T0KEN"), "{place}");
+    for url in ["/api/v1/config", "/api/v1/config/revisions", "/api/v1/audit"] {
+        assert!(!api.call("GET", url, &[], "").await.json().to_string().contains("T0KEN"), "{url}");
     }
     assert_eq!(api.on_top("PUT", PATH, &body(URL, None)).await.status, 200);
     assert_eq!(token(&api), b"T0KEN");
@@ -38,8 +38,8 @@ async fn a_token_is_in_no_answer_and_does_not_follow_a_system_to_another_url() {
     let mut config = api.call("GET", "/api/v1/config", &[], "").await.json();
     config["general"]["passwords"]["connected_systems"][0]["target"]["scim"]["url"] =
         "https://other.example".into();
-    for (place, body) in [(PATH, body("https://other.example", None)), ("/api/v1/config", config)] {
-        let refused = api.on_top("PUT", place, &body).await.problem(422, "PQ-INVALID-CONFIG");
+    for (url, body) in [(PATH, body("https://other.example", None)), ("/api/v1/config", config)] {
+        let refused = api.on_top("PUT", url, &body).await.problem(422, "PQ-INVALID-CONFIG");
         assert!(
             refused["problems"][0]["field"].as_str().unwrap().ends_with("target.scim.token"),
             "{refused}"
@@ -84,7 +84,7 @@ async fn policies_keep_a_system_until_it_is_removed() {
 async fn the_check_refuses_an_attribute_that_the_user_may_write() {
     let world = crate::delivery::world().await;
     *world.directory.is_self_written.lock().unwrap() = true;
-    let api = Api { router: world.sites("n1", 100).api(), consensus: world.consensus.clone(), world };
+    let api = Api { router: world.sites("n1", 100).api_router(), consensus: world.consensus.clone(), world };
     api.token(1, "all", &super::ApiScope::ALL, None);
     let path = "/api/v1/connected-systems/other/check";
     let response = api.call("POST", path, &[], r#"{"user": "alice"}"#).await.json();

@@ -26,7 +26,7 @@ fn records(api: &Api, event: &AuditEvent) -> usize {
 }
 
 #[tokio::test]
-async fn points_are_told_apart_and_only_strangers_can_be_removed() {
+async fn only_foreign_connection_points_can_be_removed() {
     let api = Api::new();
     api.consensus.mirror(true);
     let legacy = &api.world.directory.legacy;

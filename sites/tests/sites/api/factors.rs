@@ -39,7 +39,7 @@ impl Api {
         let opened = factors.secrets().map(|secret| {
             self.world.vault.open(KeyPurpose::ServiceSecret, &secret.context, secret.sealed).unwrap()
         });
-        opened.map(|clear| String::from_utf8(clear.to_vec()).unwrap()).collect()
+        opened.map(|plaintext| String::from_utf8(plaintext.to_vec()).unwrap()).collect()
     }
 
     async fn put_now(&self, path: &str, body: &Value) -> Answer {
@@ -133,9 +133,9 @@ async fn a_wrong_body_is_refused_without_being_quoted() {
 }
 
 #[tokio::test]
-async fn nothing_is_saved_before_the_upgrade_is_finished() {
+async fn factor_settings_require_a_finished_upgrade() {
     let api = Api::new();
     let refused = api.put_now(PATH, &body()).await;
     assert_eq!(refused.json()["code"], "PQ-UPGRADE-UNFINISHED");
-    assert!(api.factors().is_usual());
+    assert!(api.factors().is_default());
 }

@@ -24,6 +24,6 @@ async fn a_repeated_request_sends_one_link_and_refusals_name_their_cause() {
     api.world.clock.forward(passquorum_domain::types::time::Span::minutes(1));
     assert_eq!(send("EXAMPLE\\alice", "alice@home.example").await.json(), first);
     send("alice", "other@home.example").await.problem(409, "PQ-TICKET-USED");
-    let [mail] = letters(&api.world).try_into().unwrap();
-    assert!(mail.text.contains("Ihr Benutzername ist alice"), "{}", mail.text);
+    let [email] = letters(&api.world).try_into().unwrap();
+    assert!(email.text.contains("Ihr Benutzername ist alice"), "{}", email.text);
 }

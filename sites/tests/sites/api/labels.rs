@@ -77,7 +77,7 @@ async fn a_repetition_under_the_same_idempotency_key_answers_the_same_and_writes
 }
 
 #[tokio::test]
-async fn nothing_done_and_outcome_unknown_are_told_apart() {
+async fn unapplied_and_unknown_outcomes_are_distinguished() {
     let api = Api::new();
     api.fail(Quorum::Lost);
     api.call("PUT", "/api/v1/labels/k", &[], "x").await.problem(503, "PQ-NO-QUORUM");
@@ -92,9 +92,9 @@ async fn nothing_done_and_outcome_unknown_are_told_apart() {
 #[tokio::test]
 async fn a_label_takes_64_kib_and_not_a_byte_more() {
     let api = Api::new();
-    let most = vec![7; 64 * 1024];
-    assert_eq!(api.call("PUT", "/api/v1/labels/k", &[], most.clone()).await.status, StatusCode::OK);
-    let mut more = most;
+    let max_value = vec![7; 64 * 1024];
+    assert_eq!(api.call("PUT", "/api/v1/labels/k", &[], max_value.clone()).await.status, StatusCode::OK);
+    let mut more = max_value;
     more.push(7);
     api.call("PUT", "/api/v1/labels/k", &[], more).await.problem(413, "PQ-TOO-LARGE");
     let key = format!("/api/v1/labels/{}", "k".repeat(257));

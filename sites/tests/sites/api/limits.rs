@@ -46,7 +46,7 @@ async fn a_flooded_realm_says_that_it_is_busy_and_when_to_come_back() {
 }
 
 #[tokio::test]
-async fn who_sends_wrong_tokens_over_and_over_is_heard_only_with_a_right_one() {
+async fn rate_limited_source_needs_a_valid_token() {
     let api = Api::new();
     for _ in 0..30 {
         let wrong = api.send(from("203.0.113.9", with_token("wrong"), "")).await;
@@ -81,7 +81,7 @@ fn endless() -> Body {
 }
 
 #[tokio::test]
-async fn a_source_that_holds_all_its_places_is_refused_and_the_others_behind_its_proxy_are_not() {
+async fn concurrency_limit_applies_per_source_behind_a_proxy() {
     for path in ["/api/v1/labels/k", "/self-service/start/register"] {
         let mut api = Api::new();
         if path.starts_with("/self-service") {

@@ -5,7 +5,7 @@ use crate::browser::{Browser, STEP, register, start};
 use crate::factors::reset;
 use crate::fakes::Controller;
 use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
-use crate::notify::{mails, with_mail};
+use crate::notify::{enable_email, queued_emails};
 use crate::services::{NUMBER, play, proof};
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::methods::ListedMethod;
@@ -53,7 +53,7 @@ fn credentials(api: &Api, account: &str) -> usize {
 async fn an_administrators_passcode_lets_staff_register_without_their_factor_until_it_is_withdrawn() {
     let api = realm().await;
     let passcode = Activity::AuthenticateWithPasscode(PasscodeAuthentication {});
-    api.world.set_steps(vec![passcode, Activity::RegisterMethods(RegisterMethods::usual())]);
+    api.world.set_steps(vec![passcode, Activity::RegisterMethods(RegisterMethods::with_defaults())]);
     for is_withdrawn in [true, false] {
         let given = post(&api, "methods/passcode", json!({ "name": "root" })).await.json();
         if is_withdrawn {
@@ -67,10 +67,10 @@ async fn an_administrators_passcode_lets_staff_register_without_their_factor_unt
 }
 
 #[tokio::test]
-async fn an_administrator_lists_and_removes_the_methods_of_staff_who_get_a_mail() {
+async fn removing_a_staff_method_sends_an_email() {
     let api = realm().await;
-    with_mail(&api.world, NoticeRecipients::default());
-    api.world.directory.edit("root", |user| user.record.mail = Some("root@corp.example".into()));
+    enable_email(&api.world, NoticeRecipients::default());
+    api.world.directory.edit("root", |user| user.record.email = Some("root@corp.example".into()));
     let listed = post(&api, "methods/list", json!({ "name": " Root@example.com " })).await.turn();
     assert_eq!(
         (&listed["user"], &listed["credentials"][0]["kind"]),
@@ -90,7 +90,7 @@ async fn an_administrator_lists_and_removes_the_methods_of_staff_who_get_a_mail(
         (&json!([]), 0, 1)
     );
     let sent: Vec<_> =
-        mails(&api.world).into_iter().map(|(to, _, subject)| format!("{to}: {subject}")).collect();
+        queued_emails(&api.world).into_iter().map(|(to, _, subject)| format!("{to}: {subject}")).collect();
     assert_eq!(sent, ["root@corp.example: A method was removed from your account"]);
     let state = api.consensus.state();
     let record = state.audit().find(|one| matches!(one.event, AuditEvent::CredentialRemoved(_))).unwrap();
@@ -116,10 +116,10 @@ async fn the_report_names_the_users_who_have_questions_and_nothing_else() {
 #[tokio::test]
 async fn a_user_with_enough_credentials_counts_as_registered() {
     let api = realm().await;
-    for (least, registered) in [(1, 3), (2, 2)] {
-        take_methods(&api.world, least);
+    for (min_methods, registered) in [(1, 3), (2, 2)] {
+        take_methods(&api.world, min_methods);
         let last = lines(&api.call("GET", "/api/v1/users/count", &[], "").await).pop().unwrap();
-        assert_eq!(last["policies"][0]["registered"], registered, "with at least {least}");
+        assert_eq!(last["policies"][0]["registered"], registered, "with at least {min_methods}");
     }
 }
 
@@ -149,7 +149,7 @@ async fn the_report_leaves_out_users_with_an_outside_factor() {
     play(&api.world);
     api.world.set_steps(vec![proof("provider:sms"), reset()]);
     assert_eq!(report(&api).await.0, ["EXAMPLE\\bob"]);
-    api.world.directory.edit("bob", |user| user.record.mail = Some(NUMBER.into()));
+    api.world.directory.edit("bob", |user| user.record.email = Some(NUMBER.into()));
     assert_eq!(report(&api).await.1, json!({ "seen": 2, "found": 0, "failed": 0, "done": true }));
 }
 
@@ -164,7 +164,8 @@ async fn the_count_presumes_an_accepted_outside_factor() {
 #[tokio::test]
 async fn the_count_fades_answers_only_for_users_who_had_a_factor() {
     let api = realm().await;
-    let offered = vec![ListedMethod::Questions.with_settings(), AuthenticationMethod::Factor(Factor::App)];
+    let offered =
+        vec![ListedMethod::Questions.to_authentication_method(), AuthenticationMethod::Factor(Factor::App)];
     let choice = AuthenticationMethods { questions_fade: true, ..AuthenticationMethods::any_of(offered) };
     api.world.set_steps(vec![Activity::AuthenticationMethods(choice), reset()]);
     assert_eq!(count(&api, "can_reset").await, 3);

@@ -22,7 +22,7 @@ fn watched() -> Api {
     let mut settings = SiteSettings::new("n1");
     settings.trusted_proxies = vec!["192.0.2.1/32".parse().unwrap()];
     let monitoring = Router::new().route("/metrics", get(|| async { "told" }));
-    api.router = Sites::new(api.world.ports(), settings).router_with(&ServedSite::ALL, monitoring);
+    api.router = Sites::new(api.world.ports(), settings).router_with_monitoring(&ServedSite::ALL, monitoring);
     api
 }
 

@@ -72,23 +72,27 @@ fn counts(line: &Value) -> [u64; 4] {
 async fn answers_that_are_brought_in_are_held_against_the_persons_policy_and_replace_nothing_unasked() {
     let api = Api::new();
     let people = [person("alice", "Waltz"), person("nobody", "Waltz"), person("alice@example.com", "x")];
-    let told = api.bring(&people, json!({ "dry_run": true })).await;
-    assert_eq!((counts(&told), &told["done"]), ([3, 1, 0, 2], &json!(true)), "{told}");
-    assert_eq!(told["problems"][0]["user"], "nobody");
-    assert_eq!(told["problems"][0]["code"], "PQ-NOT-FOUND");
-    assert_eq!(told["problems"][1]["code"], "PQ-BAD-INPUT", "an answer of one letter is too short");
+    let response = api.bring(&people, json!({ "dry_run": true })).await;
+    assert_eq!((counts(&response), &response["done"]), ([3, 1, 0, 2], &json!(true)), "{response}");
+    assert_eq!(response["problems"][0]["user"], "nobody");
+    assert_eq!(response["problems"][0]["code"], "PQ-NOT-FOUND");
+    assert_eq!(response["problems"][1]["code"], "PQ-BAD-INPUT", "an answer of one letter is too short");
     assert_eq!((api.profile("alice"), api.events(ProfileTask::Import).len()), (None, 0));
 
-    let told = api.bring(&people[..1], json!({})).await;
-    assert_eq!(counts(&told), [1, 1, 0, 0], "{told}");
+    let response = api.bring(&people[..1], json!({})).await;
+    assert_eq!(counts(&response), [1, 1, 0, 0], "{response}");
     let first = api.profile("alice").unwrap();
     let task = ProfileTask::Import;
     let taken = vec![api.subject("alice")];
     assert_eq!(api.events(task), [AuditEvent::ProfilesTaken { task, people: taken }]);
-    let told = api.bring(&people[..1], json!({})).await;
-    assert_eq!((counts(&told), api.profile("alice").unwrap()), ([1, 0, 1, 0], first.clone()), "{told}");
-    let told = api.bring(&people[..1], json!({ "replace": true })).await;
-    assert_eq!(counts(&told), [1, 1, 0, 0], "{told}");
+    let response = api.bring(&people[..1], json!({})).await;
+    assert_eq!(
+        (counts(&response), api.profile("alice").unwrap()),
+        ([1, 0, 1, 0], first.clone()),
+        "{response}"
+    );
+    let response = api.bring(&people[..1], json!({ "replace": true })).await;
+    assert_eq!(counts(&response), [1, 1, 0, 0], "{response}");
     assert_ne!(api.profile("alice").unwrap(), first);
 
     let wrong = r#"{"people":[{"user":"alice","answers":[{"question":"q","answer":7}]}]}"#;
@@ -100,9 +104,9 @@ async fn answers_that_are_brought_in_are_held_against_the_persons_policy_and_rep
 async fn a_question_that_the_policy_does_not_list_is_named_by_its_number_only() {
     let mut misspelt = person("alice", "Waltz");
     misspelt["answers"][1]["question"] = json!("What was your first skool called?");
-    let told = Api::new().bring(&[misspelt, person("bob", "x")], json!({ "dry_run": true })).await;
-    let unlisted = told["problems"][0].to_string();
-    let other = told["problems"][1].to_string();
+    let response = Api::new().bring(&[misspelt, person("bob", "x")], json!({ "dry_run": true })).await;
+    let unlisted = response["problems"][0].to_string();
+    let other = response["problems"][1].to_string();
     assert!(unlisted.contains("does not list question 2 or 4") && !unlisted.contains("skool"), "{unlisted}");
     assert!(other.contains("PQ-BAD-INPUT") && !other.contains("does not list"), "{other}");
 }
@@ -151,14 +155,15 @@ async fn a_migration_seals_kept_answers_anew_too() {
         let held = api.profile("alice").unwrap();
         let (format, sealed) = held.as_bytes().split_first().unwrap();
         let context = [guid.as_slice(), &[*format]].concat();
-        let clear = api.world.vault.open(KeyPurpose::Profile, &context, &Sealed(Blob::from(sealed))).unwrap();
-        let inside: Value = serde_json::from_slice(&clear).unwrap();
+        let plaintext =
+            api.world.vault.open(KeyPurpose::Profile, &context, &Sealed(Blob::from(sealed))).unwrap();
+        let inside: Value = serde_json::from_slice(&plaintext).unwrap();
         serde_json::from_value::<Sealed>(inside["profile"]["entries"][0]["kept"].clone()).unwrap()
     };
     let before = kept();
     api.world.directory.edit("alice", |user| user.has_former = true);
-    let told = api.task("/api/v1/profiles/migrate", json!({ "domain": "EXAMPLE" })).await.pop().unwrap();
-    assert_eq!(told["failed"], 0, "{told}");
+    let response = api.task("/api/v1/profiles/migrate", json!({ "domain": "EXAMPLE" })).await.pop().unwrap();
+    assert_eq!(response["failed"], 0, "{response}");
     let after = kept();
     assert_ne!(after, before, "it would stay under the older key");
     let context = [guid.as_slice(), Uuid::from_u128(1).as_bytes()].concat();
@@ -170,32 +175,35 @@ async fn a_migration_seals_kept_answers_anew_too() {
 async fn answers_that_are_brought_in_leave_a_private_address_as_it_is() {
     let api = Api::new();
     let guid = api.world.directory.user("alice").record.user.guid;
-    let held =
-        DirectoryProfile::in_one(None, AttributeVersion { attribute: "comment".into(), version: Some(0) });
+    let held = DirectoryProfile::in_single_attribute(
+        None,
+        AttributeVersion { attribute: "comment".into(), version: Some(0) },
+    );
     let private_address = Some("ann@home.example".parse().unwrap());
     let profile = QaProfile { private_address, ..QaProfile::default() };
-    let registered = RegisteredProfile { profile, made_under: RequirementsDigest::NONE };
+    let registered = RegisteredProfile { profile, requirements: RequirementsDigest::NONE };
     let value = seal_profile(&*api.world.vault, guid, registered, &held).unwrap();
     api.world.directory.edit("alice", |user| user.profile = Some(value));
     let inside = || {
         let held = api.profile("alice").unwrap();
         let (format, sealed) = held.as_bytes().split_first().unwrap();
         let context = [guid.0.as_slice(), &[*format]].concat();
-        let clear = api.world.vault.open(KeyPurpose::Profile, &context, &Sealed(Blob::from(sealed))).unwrap();
-        let inside: Value = serde_json::from_slice(&clear).unwrap();
+        let plaintext =
+            api.world.vault.open(KeyPurpose::Profile, &context, &Sealed(Blob::from(sealed))).unwrap();
+        let inside: Value = serde_json::from_slice(&plaintext).unwrap();
         let profile = &inside["profile"];
         (profile["entries"].as_array().unwrap().len(), profile["private_address"].clone())
     };
     assert_eq!(inside(), (0, json!("ann@home.example")));
-    for (replace, told) in [(false, [1, 1, 0, 0]), (false, [1, 0, 1, 0]), (true, [1, 1, 0, 0])] {
+    for (replace, response) in [(false, [1, 1, 0, 0]), (false, [1, 0, 1, 0]), (true, [1, 1, 0, 0])] {
         let line = api.bring(&[person("alice", "Waltz")], json!({ "replace": replace })).await;
-        assert_eq!(counts(&line), told, "{line}");
+        assert_eq!(counts(&line), response, "{line}");
         assert_eq!(inside(), (4, json!("ann@home.example")));
     }
 }
 
 #[tokio::test]
-async fn what_another_hand_put_back_is_taken_only_when_an_administrator_says_so() {
+async fn externally_restored_profile_needs_administrator_approval() {
     let api = Api::new();
     api.bring(&[person("alice", "Waltz")], json!({})).await;
     let first = api.world.directory.user("alice").profile;
@@ -219,8 +227,8 @@ async fn what_another_hand_put_back_is_taken_only_when_an_administrator_says_so(
     let task = ProfileTask::AcceptRewritten;
     let ended = AuditEvent::ProfilesEnded { task, changed: 1, failed: 0 };
     let people = vec![api.subject("alice")];
-    let wanted = [AuditEvent::ProfilesBegun(task), AuditEvent::ProfilesTaken { task, people }, ended];
-    assert_eq!(api.events(task), wanted);
+    let expected = [AuditEvent::ProfilesBegun(task), AuditEvent::ProfilesTaken { task, people }, ended];
+    assert_eq!(api.events(task), expected);
     assert_eq!(
         counts(&migrate(false, false).await.pop().unwrap()),
         [1, 0, 1, 0],
@@ -279,7 +287,7 @@ async fn another_profile_attribute_without_a_former_one_leaves_profiles_behind()
 }
 
 #[tokio::test]
-async fn profiles_are_taken_away_from_those_who_are_named_and_from_nobody_else() {
+async fn only_the_listed_users_profiles_are_removed() {
     let api = Api::new();
     api.bring(&[person("alice", "Waltz"), person("bob", "Waltz")], json!({})).await;
     assert!(api.profile("alice").is_some() && api.profile("bob").is_some());
@@ -287,28 +295,28 @@ async fn profiles_are_taken_away_from_those_who_are_named_and_from_nobody_else()
         let body = json!({ "domain": "EXAMPLE", "who": who, "dry_run": dry_run });
         api.task("/api/v1/profiles/unregister", body).await.pop().unwrap()
     };
-    let told = take(json!({ "users": ["alice", "nobody"] }), true).await;
-    assert_eq!((counts(&told), api.profile("alice").is_some()), ([2, 1, 0, 1], true), "{told}");
-    let told = take(json!({ "users": ["alice", "nobody"] }), false).await;
-    assert_eq!((counts(&told), api.profile("alice").is_some()), ([2, 1, 0, 1], false), "{told}");
+    let response = take(json!({ "users": ["alice", "nobody"] }), true).await;
+    assert_eq!((counts(&response), api.profile("alice").is_some()), ([2, 1, 0, 1], true), "{response}");
+    let response = take(json!({ "users": ["alice", "nobody"] }), false).await;
+    assert_eq!((counts(&response), api.profile("alice").is_some()), ([2, 1, 0, 1], false), "{response}");
     assert!(api.profile("bob").is_some());
-    let told = take(json!({ "users": ["ELSEWHERE\\bob"] }), false).await;
+    let response = take(json!({ "users": ["ELSEWHERE\\bob"] }), false).await;
     assert_eq!(
-        (counts(&told), api.profile("bob").is_some()),
+        (counts(&response), api.profile("bob").is_some()),
         ([1, 0, 0, 1], true),
-        "of another domain: {told}"
+        "of another domain: {response}"
     );
     let foreign = Blob::from(vec![2, 1, 0, 0, 0, 1, 7, 7]);
     api.world.directory.edit("alice", |user| user.profile = Some(foreign.clone().into()));
-    let told = take(json!({ "users": ["alice"] }), false).await;
-    assert_eq!((counts(&told), api.profile("alice")), ([1, 0, 0, 1], Some(foreign)), "{told}");
+    let response = take(json!({ "users": ["alice"] }), false).await;
+    assert_eq!((counts(&response), api.profile("alice")), ([1, 0, 0, 1], Some(foreign)), "{response}");
     let body = json!({ "domain": "EXAMPLE", "who": { "users": ["alice"] }, "unreadable": true });
-    let told = api.task("/api/v1/profiles/unregister", body).await.pop().unwrap();
-    assert_eq!((counts(&told), api.profile("alice")), ([1, 1, 0, 0], None), "{told}");
-    let told = take(json!({ "below": "OU=Elsewhere,DC=example,DC=com" }), false).await;
-    assert_eq!((counts(&told), api.profile("bob").is_some()), ([0, 0, 0, 0], true), "{told}");
-    let told = take(json!({ "group": "CN=Staff,DC=example,DC=com" }), false).await;
-    assert_eq!((counts(&told), api.profile("bob").is_some()), ([1, 1, 0, 0], false), "{told}");
+    let response = api.task("/api/v1/profiles/unregister", body).await.pop().unwrap();
+    assert_eq!((counts(&response), api.profile("alice")), ([1, 1, 0, 0], None), "{response}");
+    let response = take(json!({ "below": "OU=Elsewhere,DC=example,DC=com" }), false).await;
+    assert_eq!((counts(&response), api.profile("bob").is_some()), ([0, 0, 0, 0], true), "{response}");
+    let response = take(json!({ "group": "CN=Staff,DC=example,DC=com" }), false).await;
+    assert_eq!((counts(&response), api.profile("bob").is_some()), ([1, 1, 0, 0], false), "{response}");
     let is_taken = |event: &&AuditEvent| matches!(event, AuditEvent::ProfilesTaken { .. });
     assert_eq!(api.events(ProfileTask::Unregister).iter().filter(is_taken).count(), 3);
 }
@@ -319,24 +327,24 @@ async fn one_record_tells_of_everyone_whose_profile_a_step_changes() {
     let people = ["alice", "bob"].map(|account| api.subject(account));
     let taken = |task| AuditEvent::ProfilesTaken { task, people: people.to_vec() };
 
-    let told = ["alice", "nobody", "bob"].map(|user| person(user, "Waltz"));
-    assert_eq!(counts(&api.bring(&told, json!({})).await), [3, 2, 0, 1]);
+    let response = ["alice", "nobody", "bob"].map(|user| person(user, "Waltz"));
+    assert_eq!(counts(&api.bring(&response, json!({})).await), [3, 2, 0, 1]);
     assert_eq!(api.events(ProfileTask::Import), [taken(ProfileTask::Import)]);
-    assert_eq!(counts(&api.bring(&told, json!({})).await), [3, 0, 2, 1]);
+    assert_eq!(counts(&api.bring(&response, json!({})).await), [3, 0, 2, 1]);
     assert_eq!(api.events(ProfileTask::Import).len(), 1, "nobody's profile changed");
     let body = json!({ "domain": "EXAMPLE", "who": { "users": ["alice", "bob"] } });
-    let told = api.task("/api/v1/profiles/unregister", body).await.pop().unwrap();
-    assert_eq!((counts(&told), api.profile("alice"), api.profile("bob")), ([2, 2, 0, 0], None, None));
+    let response = api.task("/api/v1/profiles/unregister", body).await.pop().unwrap();
+    assert_eq!((counts(&response), api.profile("alice"), api.profile("bob")), ([2, 2, 0, 0], None, None));
     assert_eq!(api.events(ProfileTask::Unregister)[1], taken(ProfileTask::Unregister));
     let state = api.consensus.state();
     for person in people {
-        let told: Vec<_> = state.audit_of(person).map(|record| record.event.clone()).collect();
-        assert_eq!(told, [ProfileTask::Unregister, ProfileTask::Import].map(taken));
+        let response: Vec<_> = state.audit_of(person).map(|record| record.event.clone()).collect();
+        assert_eq!(response, [ProfileTask::Unregister, ProfileTask::Import].map(taken));
     }
 }
 
 #[tokio::test]
-async fn a_domain_that_cannot_be_asked_is_left_out_of_a_count_and_named() {
+async fn count_skips_and_reports_an_unreachable_domain() {
     let api = Api::new();
     let mut away = config().connections.remove(0);
     let mut policy = policy();
@@ -377,7 +385,7 @@ async fn users_are_counted_for_the_policy_that_serves_them() {
 }
 
 #[tokio::test]
-async fn who_still_has_to_register_or_to_update_is_named_to_whoever_asks_for_that() {
+async fn count_lists_unregistered_and_outdated_users_on_request() {
     let api = Api::new();
     api.bring(&[person("alice", "Waltz"), person("bob", "Waltz")], json!({})).await;
     api.world.directory.edit("bob", |user| {

@@ -79,7 +79,7 @@ async fn each_revision_is_listed_with_who_made_it_when_why_and_what_it_changed()
 }
 
 #[tokio::test]
-async fn who_may_only_read_sees_contents_and_no_notes() {
+async fn read_scope_sees_contents_but_no_notes() {
     let api = Api::new();
     let reader = api.token(7, "r", &[ApiScope::Read], None);
     for (path, status) in [(REVISIONS.to_owned(), 403), (format!("{REVISIONS}/0"), 200)] {

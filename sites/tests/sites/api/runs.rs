@@ -42,7 +42,7 @@ impl Program {
         &self.api.world
     }
 
-    async fn ask(&mut self, what: &str, body: Value) -> Answer {
+    async fn post(&mut self, what: &str, body: Value) -> Answer {
         let mut request = Request::post(format!("/api/v1/workflows/{what}"))
             .header("authorization", &self.token)
             .extension(self.peer);
@@ -57,17 +57,17 @@ impl Program {
     }
 
     pub(super) async fn begin(&mut self, workflow: &str, name: &str) -> Answer {
-        self.ask("run", json!({ "workflow": workflow, "name": name })).await
+        self.post("run", json!({ "workflow": workflow, "name": name })).await
     }
 
     pub(super) async fn take(&mut self, fields: &[(&str, &str)]) -> Answer {
         let fields: Map<_, _> =
             fields.iter().map(|(name, value)| ((*name).into(), (*value).into())).collect();
-        self.ask("step", json!({ "run": self.run, "fields": fields })).await
+        self.post("step", json!({ "run": self.run, "fields": fields })).await
     }
 
     async fn look(&mut self) -> Answer {
-        self.ask("step", json!({ "run": self.run })).await
+        self.post("step", json!({ "run": self.run })).await
     }
 }
 
@@ -164,20 +164,21 @@ async fn heard(name: &str) -> Vec<String> {
     }
     answers.push(portal.look().await);
     answers.push(portal.begin("forgot-password", name).await);
-    let told = |answer: &Answer| {
-        let mut told = answer.json();
-        if let Some(run) = told.get_mut("run") {
+    let normalized = |answer: &Answer| {
+        let mut normalized = answer.json();
+        if let Some(run) = normalized.get_mut("run") {
             *run = run.as_str().unwrap().len().into();
         }
-        let told = told.to_string().replace("Which film did you see first in a cinema?", "OPTIONAL");
-        let told = told.replace("What was your first pet called?", "OPTIONAL");
-        format!("{} {:?} {told}", answer.status, answer.retry_after)
+        let normalized =
+            normalized.to_string().replace("Which film did you see first in a cinema?", "OPTIONAL");
+        let normalized = normalized.replace("What was your first pet called?", "OPTIONAL");
+        format!("{} {:?} {normalized}", answer.status, answer.retry_after)
     };
-    answers.iter().map(told).collect()
+    answers.iter().map(normalized).collect()
 }
 
 #[tokio::test]
-async fn a_name_that_is_nobodys_is_told_from_a_users_by_nothing() {
+async fn an_unknown_name_is_indistinguishable() {
     let user = heard("alice").await;
     assert!(user[0].contains("OPTIONAL") && user[6].contains("PQ-LOCKED"), "{user:?}");
     for name in ["zelda", "bob", "olga"] {
@@ -291,10 +292,10 @@ async fn a_check_is_passed_on_with_its_challenge() {
 }
 
 #[tokio::test]
-async fn a_failure_is_told_in_the_persons_language_without_its_cause_and_the_run_goes_on() {
+async fn failure_is_localised_and_hides_its_cause() {
     let mut portal = Program::of(registered().await);
     let body = json!({ "workflow": "forgot-password", "name": "alice", "language": "de-AT" });
-    let turn = portal.ask("run", body).await.turn();
+    let turn = portal.post("run", body).await.turn();
     assert_eq!(turn["step"]["title"], "Beantworten Sie Ihre Sicherheitsfragen");
     portal.take(&ANSWERS).await.turn();
     portal.world().directory.set_controller(Controller::Forbids);
@@ -307,15 +308,15 @@ async fn a_failure_is_told_in_the_persons_language_without_its_cause_and_the_run
 }
 
 #[tokio::test]
-async fn what_cannot_be_begun_is_refused_by_the_field() {
+async fn invalid_start_request_names_the_field() {
     let mut portal = Program::of(World::new());
     portal.begin("make-coffee", "alice").await.problem(404, "PQ-NOT-FOUND");
-    let nobody = portal.begin("forgot-password", " ").await.problem(400, "PQ-BAD-INPUT");
-    assert_eq!(nobody["problems"][0]["field"], "name");
+    let blank_name = portal.begin("forgot-password", " ").await.problem(400, "PQ-BAD-INPUT");
+    assert_eq!(blank_name["problems"][0]["field"], "name");
     let beginning = json!({ "workflow": "forgot-password", "name": " ", "language": "de" });
-    let in_german = portal.ask("run", beginning).await.problem(400, "PQ-BAD-INPUT");
+    let in_german = portal.post("run", beginning).await.problem(400, "PQ-BAD-INPUT");
     assert!(in_german["detail"].as_str().unwrap().contains("Benutzernamen"), "{in_german}");
-    let refused = portal.ask("step", json!({ "run": "x", "planted": 1 })).await;
+    let refused = portal.post("step", json!({ "run": "x", "planted": 1 })).await;
     assert!(!refused.problem(400, "PQ-BAD-INPUT").to_string().contains("planted"));
 }
 
@@ -323,11 +324,11 @@ async fn what_cannot_be_begun_is_refused_by_the_field() {
 async fn a_program_gets_the_response_of_an_offline_reset_at_the_end_of_its_run() {
     let world = offline::world().await;
     let laptop = offline::enrol(&world, 1, |_| {});
-    let challenge = laptop.challenge(1);
+    let challenge = laptop.derive_challenge(1);
     let mut program = Program::of(world);
     let begin =
         json!({ "workflow": "forgot-password", "name": "alice", "computer": "LAP1", "challenge": challenge });
-    program.ask("run", begin).await;
+    program.post("run", begin).await;
     program.take(&ANSWERS).await;
     let end = program.take(&NEW).await;
     assert_eq!(

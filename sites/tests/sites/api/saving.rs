@@ -33,12 +33,12 @@ async fn a_name_that_no_object_can_have_is_refused_and_one_that_is_stored_stays(
     api.consensus.configure(denying(&[bad]));
     let changed = api.change(&denying(&[bad, "OU=Guests,DC=example,DC=com"])).await;
     assert_eq!(changed.status, 200, "{}", String::from_utf8_lossy(&changed.body));
-    let told = changed.json()["warnings"].as_array().unwrap().clone();
-    assert!(told[0].as_str().unwrap().contains(bad), "{told:?}");
+    let warnings = changed.json()["warnings"].as_array().unwrap().clone();
+    assert!(warnings[0].as_str().unwrap().contains(bad), "{warnings:?}");
 }
 
 #[tokio::test]
-async fn what_the_directory_does_not_have_is_saved_and_told() {
+async fn missing_ou_is_saved_with_a_warning() {
     let api = Api::new();
     let gone = "OU=Later,DC=example,DC=com";
     api.world.directory.lose(gone);

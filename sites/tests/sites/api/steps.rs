@@ -4,7 +4,7 @@ use super::Answer;
 use super::runs::Program;
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::fakes::{FakeExtensions, World};
-use crate::notify::with_mail;
+use crate::notify::enable_email;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::password_rules::{
@@ -87,8 +87,8 @@ impl Pair {
         let at = turn.get("step").or(turn.get("end")).unwrap();
         assert_eq!(words(&format!(">{}<", page.heading())), without_numbers(at["title"].as_str().unwrap()));
         let Some(step) = turn.get("step") else { return };
-        let told: BTreeSet<String> = texts(&step["fields"], &["name"]).into_iter().collect();
-        assert_eq!(told, names(&page.html), "{step}");
+        let field_names: BTreeSet<String> = texts(&step["fields"], &["name"]).into_iter().collect();
+        assert_eq!(field_names, names(&page.html), "{step}");
         let (_, rules) = page.html.split_once("<ul class=\"rules\"").unwrap_or_default();
         let rules = rules.split("</ul>").next().unwrap_or_default().matches("<li").count();
         if rules > 0 {
@@ -118,7 +118,7 @@ fn own_form() -> CustomActivity {
         instruction: "Turn it round.\n\nLook at its back.".into(),
         controls: vec![
             control("note", ControlKind::Label),
-            control("badge", ControlKind::Text(TextBounds { least: 6, most: 6 })),
+            control("badge", ControlKind::Text(TextBounds { min_len: 6, max_len: 6 })),
             control("pin", ControlKind::Secret(TextBounds::default())),
             colour,
             control("consent", ControlKind::Checkbox),
@@ -132,7 +132,7 @@ fn own_form() -> CustomActivity {
 async fn world(steps: Vec<Activity>) -> World {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    enable_email(&world, NoticeRecipients { user: false, administrators: false });
     let bound = Some(2);
     let case_sensitive = false;
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
@@ -140,7 +140,7 @@ async fn world(steps: Vec<Activity>) -> World {
         PasswordRule::Length(LengthRule { min: 8, max: 64 }),
         PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: true }),
         PasswordRule::Repetition(RepetitionRule { in_a_row: bound, anywhere: Some(4), case_sensitive }),
-        PasswordRule::Sequence(SequenceRule { longest: 3, case_sensitive }),
+        PasswordRule::Sequence(SequenceRule { max_len: 3, case_sensitive }),
         PasswordRule::Symmetry(SymmetryRule {
             refuse_whole: true,
             ends: bound,
@@ -162,9 +162,9 @@ async fn world(steps: Vec<Activity>) -> World {
 }
 
 #[tokio::test]
-async fn each_kind_of_step_is_told_as_its_page_shows_it() {
+async fn each_step_response_matches_its_page() {
     let code = EmailCodeAuthentication::default();
-    let questions = QuestionAuthentication::asking(QuestionSelection::All);
+    let questions = QuestionAuthentication::with_selection(QuestionSelection::All);
     let methods = vec![
         AuthenticationMethod::MailCode(code),
         AuthenticationMethod::Questions(questions.clone()),
@@ -177,7 +177,7 @@ async fn each_kind_of_step_is_told_as_its_page_shows_it() {
         Activity::AuthenticateWithQuestions(questions),
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
         Activity::Custom(Box::new(own_form())),
-        Activity::SubscribeToNotifications(SubscribeToNotifications { offered, around: None }),
+        Activity::SubscribeToNotifications(SubscribeToNotifications { offered, hooks: None }),
         Activity::EditProfile(EditProfile::default()),
         Activity::UnlockAccount(UnlockAccount::default()),
         Activity::EnableAccount(EnableAccount::default()),
@@ -185,7 +185,7 @@ async fn each_kind_of_step_is_told_as_its_page_shows_it() {
             unlock: true,
             must_change: false,
             offline: false,
-            around: None,
+            hooks: None,
         }),
     ];
     let worlds = [world(steps.clone()).await, world(steps).await];
@@ -243,7 +243,7 @@ async fn each_kind_of_step_is_told_as_its_page_shows_it() {
     }
     pair.seen.append(&mut own.seen);
     let proof = Activity::AuthenticateWithFactor(FactorAuthentication { factor: Factor::RecoveryCode });
-    let methods = Activity::RegisterMethods(RegisterMethods::usual());
+    let methods = Activity::RegisterMethods(RegisterMethods::with_defaults());
     for (proof, typed) in
         [(proof, [("code", "1")]), (Activity::AuthenticateWithPassword(PasswordAuthentication {}), password)]
     {

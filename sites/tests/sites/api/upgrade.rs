@@ -6,7 +6,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use serde_json::json;
 
 #[tokio::test]
-async fn the_status_names_who_is_missing_and_the_end_is_refused_until_nobody_is() {
+async fn missing_nodes_block_finishing_the_upgrade() {
     let api = Api::new();
     let status = api.call("GET", "/api/v1/upgrade", &[], "").await;
     assert_eq!(status.status.as_u16(), 200);
@@ -25,9 +25,9 @@ async fn the_status_names_who_is_missing_and_the_end_is_refused_until_nobody_is(
 #[tokio::test]
 async fn a_drill_is_recorded() {
     let api = Api::new();
-    let begun = json!({ "event": "begun", "drill": "kill-leader" }).to_string();
+    let start_event = json!({ "event": "begun", "drill": "kill-leader" }).to_string();
     let ended = json!({ "event": "ended", "drill": "kill-leader", "ok": false }).to_string();
-    for body in [&begun, &ended] {
+    for body in [&start_event, &ended] {
         assert_eq!(api.call("POST", "/api/v1/drills", &[], body.clone()).await.status.as_u16(), 204);
     }
     let state = api.consensus.state();

@@ -47,13 +47,13 @@ async fn a_secret_is_sealed_for_its_webhook_and_host_and_is_in_no_answer() {
     let refused = api.on_top("PUT", &path(1), &body(siem, Some("whsec_short"))).await;
     assert!(!refused.problem(422, "PQ-INVALID-CONFIG").to_string().contains("whsec_short"));
     assert_eq!(api.on_top("PUT", &path(1), &body(siem, Some(SECRET))).await.status, 200);
-    let kept = api.webhooks().remove(0);
-    let open = |context: &[u8]| api.world.vault.open(KeyPurpose::Webhook, context, &kept.secret);
-    assert_eq!(open(&Webhook::context(kept.id, &kept.url)).unwrap().len(), 24);
+    let stored = api.webhooks().remove(0);
+    let open = |context: &[u8]| api.world.vault.open(KeyPurpose::Webhook, context, &stored.secret);
+    assert_eq!(open(&Webhook::context(stored.id, &stored.url)).unwrap().len(), 24);
 
     // The stored secret stays for the same host, but not for another.
     assert_eq!(api.on_top("PUT", &path(1), &body("https://SIEM.corp.example:8443/", None)).await.status, 200);
-    assert_eq!(api.webhooks()[0].secret, kept.secret);
+    assert_eq!(api.webhooks()[0].secret, stored.secret);
     api.on_top("PUT", &path(1), &body("https://other.example", None)).await.problem(422, "PQ-INVALID-CONFIG");
     api.on_top("PUT", &path(2), &body(siem, None)).await.problem(422, "PQ-INVALID-CONFIG");
     // Replacing the whole configuration cannot move the secret to another host either.
@@ -71,15 +71,15 @@ async fn the_path_of_an_address_is_for_those_who_may_change_it_and_stays_where_o
     assert_eq!(api.on_top("PUT", &path(1), &body(address, Some(SECRET))).await.status, 200);
     let revision = api.consensus.state().config().unwrap().revision;
     let reader = api.token(2, "reader", &[ApiScope::Read], None);
-    for place in ["/api/v1/config".to_owned(), format!("/api/v1/config/revisions/{revision}")] {
-        let clear = api.call("GET", &place, &[], "").await.json();
-        assert_eq!(clear["general"]["webhooks"][0]["url"], address, "{place}");
-        let request = Request::get(&place).header("authorization", &reader).body(Body::empty()).unwrap();
+    for url in ["/api/v1/config".to_owned(), format!("/api/v1/config/revisions/{revision}")] {
+        let clear = api.call("GET", &url, &[], "").await.json();
+        assert_eq!(clear["general"]["webhooks"][0]["url"], address, "{url}");
+        let request = Request::get(&url).header("authorization", &reader).body(Body::empty()).unwrap();
         let mut hidden = api.send(request).await.json();
-        assert_eq!(hidden["general"]["webhooks"][0]["url"], "https://siem.corp.example/(kept)", "{place}");
-        assert!(!hidden.to_string().contains("T0KEN"), "{place}");
+        assert_eq!(hidden["general"]["webhooks"][0]["url"], "https://siem.corp.example/(kept)", "{url}");
+        assert!(!hidden.to_string().contains("T0KEN"), "{url}");
 
-        hidden["general"]["organisation"] = place.as_str().into();
+        hidden["general"]["organisation"] = url.as_str().into();
         assert_eq!(api.on_top("PUT", "/api/v1/config", &hidden).await.status, 200);
         assert_eq!(api.webhooks()[0].url.as_str(), address);
         hidden["general"]["webhooks"][0]["url"] = "https://siem.corp.example:8443/(kept)".into();
@@ -94,25 +94,25 @@ async fn the_path_of_an_address_is_for_those_who_may_change_it_and_stays_where_o
 }
 
 #[tokio::test]
-async fn it_is_told_what_waits_and_what_went_wrong_and_a_webhook_is_removed() {
+async fn webhook_status_shows_backlog_and_errors_until_removal() {
     let api = Api::new();
     api.world.raise();
     api.on_top("PUT", &path(1), &body("https://siem.corp.example", Some(SECRET))).await;
     let id = api.webhooks()[0].id;
-    let from = api.consensus.state().webhook(id).unwrap().place;
+    let from = api.consensus.state().webhook_progress(id).unwrap().position;
     let step = WebhookStep::Failed(WebhookError::HttpStatus(503));
     api.consensus.apply(Action::MoveWebhook { webhook: id, from, step }).unwrap();
-    let told = api.call("GET", "/api/v1/webhooks", &[], "").await.json();
-    assert_eq!((&told[0]["name"], &told[0]["delivered_at"]), (&json!("SIEM"), &Value::Null));
-    assert_eq!(told[0]["failure"]["fault"], json!({ "answered": 503 }));
-    assert!(!told.to_string().contains("secret"), "{told}");
+    let response = api.call("GET", "/api/v1/webhooks", &[], "").await.json();
+    assert_eq!((&response[0]["name"], &response[0]["delivered_at"]), (&json!("SIEM"), &Value::Null));
+    assert_eq!(response[0]["failure"]["fault"], json!({ "answered": 503 }));
+    assert!(!response.to_string().contains("secret"), "{response}");
     assert_eq!(api.on_top("DELETE", &path(1), &json!({})).await.status, 200);
     assert!(api.webhooks().is_empty());
     api.on_top("DELETE", &path(1), &json!({})).await.problem(404, "PQ-NOT-FOUND");
 }
 
 #[tokio::test]
-async fn formats_and_syslog_wait_for_the_end_of_an_upgrade_and_survive_a_round_trip() {
+async fn formats_and_syslog_require_a_finished_upgrade() {
     let api = Api::new();
     let mut flat = body("https://siem.corp.example", Some(SECRET));
     flat["format"] = "flat".into();
@@ -122,11 +122,11 @@ async fn formats_and_syslog_wait_for_the_end_of_an_upgrade_and_survive_a_round_t
     }
     api.world.raise();
     assert_eq!(api.on_top("PUT", &path(1), &syslog).await.status, 200);
-    let kept = api.webhooks();
+    let stored = api.webhooks();
     let mut config = api.call("GET", "/api/v1/config", &[], "").await.json();
     config["general"]["organisation"] = "Other".into();
     assert_eq!(api.on_top("PUT", "/api/v1/config", &config).await.status, 200);
-    assert_eq!(api.webhooks(), kept);
+    assert_eq!(api.webhooks(), stored);
     // The empty secret of syslog signs for no HTTP receiver.
     config["general"]["webhooks"][0]["url"] = "https://log".into();
     api.on_top("PUT", "/api/v1/config", &config).await.problem(422, "PQ-INVALID-CONFIG");
@@ -145,7 +145,10 @@ async fn the_flat_audit_says_what_a_ticket_was_for_and_gives_no_token_the_note()
         node: NodeId(1),
         life: Span::seconds(30),
     };
-    ports.commit_with(Actor::User(subject), open, Some(ports.seal_detail("alice").unwrap())).await.unwrap();
+    ports
+        .commit_with_detail(Actor::User(subject), open, Some(ports.seal_detail("alice").unwrap()))
+        .await
+        .unwrap();
     ports
         .commit(Actor::User(subject), Action::CloseTicket { ticket, result: TicketResult::Done })
         .await
@@ -165,16 +168,16 @@ async fn a_credential_is_in_no_answer_and_does_not_follow_a_webhook_to_another_s
     let mut siem = body("https://siem.corp.example/in", Some(SECRET));
     siem["credential"] = "Splunk T0KEN".into();
     assert_eq!(api.on_top("PUT", &path(1), &siem).await.status, 200);
-    for place in ["/api/v1/webhooks", "/api/v1/config", "/api/v1/config/revisions"] {
-        assert!(!api.call("GET", place, &[], "").await.json().to_string().contains("T0KEN"), "{place}");
+    for url in ["/api/v1/webhooks", "/api/v1/config", "/api/v1/config/revisions"] {
+        assert!(!api.call("GET", url, &[], "").await.json().to_string().contains("T0KEN"), "{url}");
     }
     siem["credential"] = Value::Null;
     assert_eq!(api.on_top("PUT", &path(1), &siem).await.status, 200);
-    let kept = api.webhooks().remove(0);
+    let stored = api.webhooks().remove(0);
     let opened = api.world.vault.open(
         KeyPurpose::Webhook,
-        &kept.credential_context(),
-        kept.credential.as_ref().unwrap(),
+        &stored.credential_context(),
+        stored.credential.as_ref().unwrap(),
     );
     assert_eq!(*opened.unwrap(), b"Splunk T0KEN");
 
@@ -188,8 +191,8 @@ async fn a_credential_is_in_no_answer_and_does_not_follow_a_webhook_to_another_s
         for webhook in [&mut moved, &mut config["general"]["webhooks"][0]] {
             webhook.as_object_mut().unwrap().extend(change.as_object().unwrap().clone());
         }
-        for (place, body) in [(path(1), moved), ("/api/v1/config".to_owned(), config)] {
-            let refused = api.on_top("PUT", &place, &body).await.problem(422, "PQ-INVALID-CONFIG");
+        for (url, body) in [(path(1), moved), ("/api/v1/config".to_owned(), config)] {
+            let refused = api.on_top("PUT", &url, &body).await.problem(422, "PQ-INVALID-CONFIG");
             assert!(refused["problems"][0]["field"].as_str().unwrap().ends_with("credential"), "{refused}");
         }
     }

@@ -4,7 +4,7 @@ use super::*;
 use crate::browser::STEP;
 use crate::daily_tasks::send_all;
 use crate::helpdesk_tasks::by_method::at_methods;
-use crate::notify::{configure_mail, mails};
+use crate::notify::{configure_email, queued_emails};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::state::daily_task::TaskAdvance;
@@ -28,13 +28,13 @@ async fn enrol(world: &World, count: usize) -> Vec<String> {
         world.consensus.apply(action).unwrap();
         addresses.push(format!("{name}@corp.example"));
     }
-    configure_mail(world, NoticeRecipients::default());
-    world.directory.edit("bob", |user| user.record.mail = Some("bob@corp.example".into()));
+    configure_email(world, NoticeRecipients::default());
+    world.directory.edit("bob", |user| user.record.email = Some("bob@corp.example".into()));
     addresses
 }
 
 fn recipients(world: &World) -> Vec<String> {
-    mails(world).into_iter().map(|(to, ..)| to).collect()
+    queued_emails(world).into_iter().map(|(to, ..)| to).collect()
 }
 
 /// The mail server is down under one leader, and works under the next.
@@ -53,7 +53,10 @@ async fn assert_paced_delivery(world: &World, expected: &[String]) {
 fn raise_to(world: &World, level: FeatureLevel) {
     while world.consensus.state().level() < level {
         let from = world.consensus.state().level();
-        world.consensus.apply(Action::RaiseLevel { from, to: from.next(), asked: vec![NodeId(1)] }).unwrap();
+        world
+            .consensus
+            .apply(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] })
+            .unwrap();
     }
 }
 

@@ -5,9 +5,9 @@ use crate::helpdesk_tasks::by_method::{add_app, reset_by_app, subject, take_meth
 
 #[tokio::test]
 async fn a_user_with_only_an_app_is_invited_only_if_the_policy_asks_for_more() {
-    for (least, app_resets, invitations) in [(1, true, 0), (2, true, 1), (1, false, 1)] {
+    for (min_methods, app_resets, invitations) in [(1, true, 0), (2, true, 1), (1, false, 1)] {
         let world = world(inviting(&[]));
-        take_methods(&world, least);
+        take_methods(&world, min_methods);
         if app_resets {
             reset_by_app(&world);
         }
@@ -16,7 +16,11 @@ async fn a_user_with_only_an_app_is_invited_only_if_the_policy_asks_for_more() {
         let (tasks, _leads) = leader(&world, 1);
         world.clock.forward(DAY);
         finish(&world, &tasks).await;
-        assert_eq!(mails(&world).len(), invitations, "with at least {least}, app resets: {app_resets}");
+        assert_eq!(
+            queued_emails(&world).len(),
+            invitations,
+            "with at least {min_methods}, app resets: {app_resets}"
+        );
     }
 }
 

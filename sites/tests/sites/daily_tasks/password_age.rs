@@ -1,8 +1,8 @@
 //! The greatest age of a password policy: the daily task that enforces it, and the reminder before it.
 
-use super::{DAY, enforce, finish, leader, told};
+use super::{DAY, email_counts, enforce, finish, leader};
 use crate::fakes::{Controller, World};
-use crate::notify::with_mail;
+use crate::notify::enable_email;
 use crate::password_policies::{change, configure, policy};
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
@@ -23,7 +23,7 @@ fn must_change(world: &World) -> Vec<&'static str> {
 }
 
 #[tokio::test]
-async fn a_password_ends_after_the_days_for_its_length_and_one_set_elsewhere_after_the_fewest() {
+async fn password_lifetime_depends_on_its_known_length() {
     let world = World::raised();
     with_age(&world, "shadow");
     let now = world.clock.now();
@@ -72,16 +72,19 @@ async fn a_user_who_cannot_change_their_password_is_not_made_to() {
 #[tokio::test]
 async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_would_never_end() {
     let world = World::raised();
-    with_mail(&world, NoticeRecipients::default());
-    enforce(&world, EnforcementRules { registration: None, password_expiry: Some(ReminderRule::on([3])) });
+    enable_email(&world, NoticeRecipients::default());
+    enforce(
+        &world,
+        EnforcementRules { registration: None, password_expiry: Some(ReminderRule::for_days([3])) },
+    );
     with_age(&world, "on");
     let now = world.clock.now();
     world.directory.edit("bob", |user| {
-        (user.record.password_set, user.record.mail) = (Some(now), Some("bob@corp.example".into()))
+        (user.record.password_set, user.record.email) = (Some(now), Some("bob@corp.example".into()))
     });
     let by_the_domain = Some(now.plus(Span::days(10)));
     world.directory.edit("alice", |user| {
-        (user.password_expires, user.record.mail) = (by_the_domain, Some("alice@corp.example".into()))
+        (user.password_expires, user.record.email) = (by_the_domain, Some("alice@corp.example".into()))
     });
     world
         .directory
@@ -94,12 +97,12 @@ async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_wo
     for _ in 1..=12 {
         world.clock.forward(DAY);
         finish(&world, &tasks).await;
-        mails.push(told(&world).values().sum::<usize>());
+        mails.push(email_counts(&world).values().sum::<usize>());
     }
     mails.dedup();
     assert_eq!(mails, [0, 2], "both are reminded once, on the same day");
     let languages: Vec<_> =
-        crate::notify::mails(&world).into_iter().map(|(_, language, _)| language).collect();
+        crate::notify::queued_emails(&world).into_iter().map(|(_, language, _)| language).collect();
     assert_eq!(languages, ["en", "de"]);
 }
 

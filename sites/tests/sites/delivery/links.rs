@@ -28,7 +28,7 @@ async fn a_link_sets_only_new_and_unused_accounts() {
             user.created = age.map(|days| world.clock.now().minus(Span::days(days)));
             user.has_logged_on = has_logged_on;
         });
-        says(&choose(&mut open_link(&world).await, NEW).await, expected);
+        assert_contains(&choose(&mut open_link(&world).await, NEW).await, expected);
         assert_eq!(resets_there(&world), usize::from(expected == SET));
     }
 }
@@ -38,8 +38,8 @@ async fn a_retry_after_a_link_sets_no_used_account() {
     let world = world().await;
     let mut browser = open_link(&world).await;
     world.second.set_controller(Controller::Fails(DirectoryErrorKind::Unreachable));
-    says(&choose(&mut browser, NEW).await, RETRY);
+    assert_contains(&choose(&mut browser, NEW).await, RETRY);
     world.second.set_controller(Controller::Up);
-    says(&browser.post(STEP, &[("password", NEW)]).await, NOT_ALLOWED);
+    assert_contains(&browser.post(STEP, &[("password", NEW)]).await, NOT_ALLOWED);
     assert_eq!(resets_there(&world), 0);
 }

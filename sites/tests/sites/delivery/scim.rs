@@ -17,7 +17,7 @@ struct ScimService {
 
 #[async_trait]
 impl ExternalServices for ScimService {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         assert!(
             request.headers.iter().any(|(name, value)| name == "Authorization" && **value == "Bearer token")
         );
@@ -31,7 +31,7 @@ impl ExternalServices for ScimService {
         self.patch.clone().map(|status| HttpResponse { status, body: Vec::new().into() })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+    async fn connect_udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         Err(ServiceError::Timeout)
     }
 }
@@ -78,7 +78,7 @@ async fn only_a_clear_answer_counts_as_set_or_refused() {
         (Err(ServiceError::Timeout), "did not answer"),
     ] {
         let (page, patched) = reset_with(list(&[json!({ "id": "a/b?", "userName": "ALICE" })]), answer).await;
-        says(&page, words);
+        assert_contains(&page, words);
         let [(url, body)] = &patched[..] else { unreachable!("{patched:?}") };
         assert_eq!(url, "https://scim.example.com/v2/Users/a%2Fb%3F");
         assert_eq!(body["Operations"], json!([{ "op": "replace", "path": "password", "value": NEW }]));
@@ -96,7 +96,7 @@ async fn a_service_that_ignores_the_filter_or_hides_a_match_gets_no_password() {
         (json!("<html>"), "It refused"),
     ] {
         let (page, patched) = reset_with(users, Ok(204)).await;
-        says(&page, words);
+        assert_contains(&page, words);
         assert_eq!(patched, []);
     }
 }
@@ -104,6 +104,6 @@ async fn a_service_that_ignores_the_filter_or_hides_a_match_gets_no_password() {
 #[tokio::test]
 async fn a_link_sets_no_scim_account() {
     let (world, service) = connect(list(&[json!({ "id": "1", "userName": "alice" })]), Ok(204)).await;
-    says(&choose(&mut links::open_link(&world).await, NEW).await, NOT_ALLOWED);
+    assert_contains(&choose(&mut links::open_link(&world).await, NEW).await, NOT_ALLOWED);
     assert!(service.patched.lock().unwrap().is_empty());
 }

@@ -70,8 +70,9 @@ fn a_bare_unknown_name_shares_counters_as_some_user_would() {
         ("DC=example,DC=com", vec![[true, true]]),
     ] {
         let config = two_connections(&world, base);
-        let key =
-            |name: &str| users::nobody(&world.ports(), &config, &LoginName::parse(name).unwrap()).unwrap();
+        let key = |name: &str| {
+            users::decoy_subject(&world.ports(), &config, &LoginName::parse(name).unwrap()).unwrap()
+        };
         let pattern = |account: String| {
             ["EXAMPLE", "OTHER"].map(|alias| key(&format!("{alias}\\{account}")) == key(&account))
         };
@@ -86,12 +87,12 @@ fn lookalike_aliases_are_refused_unless_stored_and_then_stay_apart() {
     for alias in ["EXAMPLE ", " EXAMPLE", "EXAMPLE\u{200b}"] {
         let renamed = DomainConnection { alias: alias.into(), ..config.connections[1].clone() };
         let change = ConfigChange::PutConnection(Box::new(renamed));
-        assert_eq!(config.unusable_by(&change)[0].field, "connections[1].alias");
-        let stored = config.with(change.clone()).unwrap();
-        assert!(stored.unusable_by(&change).is_empty());
+        assert_eq!(config.new_unusable_problems(&change)[0].field, "connections[1].alias");
+        let stored = config.with_change(change.clone()).unwrap();
+        assert!(stored.new_unusable_problems(&change).is_empty());
         for connection in &stored.connections {
             let name = LoginName::parse(&stored.logon_name(connection.id, "alice")).unwrap();
-            assert_eq!(stored.connections_called(name.domain().unwrap()), [connection], "{alias:?}");
+            assert_eq!(stored.resolve_domain(name.domain().unwrap()), [connection], "{alias:?}");
         }
     }
 }
@@ -130,7 +131,7 @@ fn extra_blanks_do_not_change_a_decoy_address() {
     let config = config();
     let sender = "reset@example.com".parse().unwrap();
     for account in ["zelda", "yuri", "xavier"] {
-        let subject = users::nobody(&ports, &config, &LoginName::parse(account).unwrap()).unwrap();
+        let subject = users::decoy_subject(&ports, &config, &LoginName::parse(account).unwrap()).unwrap();
         let mask = |typed: &str| {
             users::decoy::masked_address(&ports, &config, subject, None, typed, &sender).unwrap()
         };

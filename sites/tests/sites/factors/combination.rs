@@ -24,7 +24,7 @@ const PASSWORD: &str = "4";
 
 fn all() -> AuthenticationMethods {
     AuthenticationMethods::any_of(vec![
-        AuthenticationMethod::Questions(QuestionAuthentication::asking(QuestionSelection::All)),
+        AuthenticationMethod::Questions(QuestionAuthentication::with_selection(QuestionSelection::All)),
         AuthenticationMethod::Factor(Factor::App),
         AuthenticationMethod::Factor(Factor::Passkey),
         AuthenticationMethod::Factor(Factor::RecoveryCode),
@@ -101,7 +101,7 @@ async fn a_right_answer_of_one_method_forgives_no_guess_at_another() {
 }
 
 #[tokio::test]
-async fn only_methods_of_the_needed_strength_are_offered_and_who_has_none_is_told() {
+async fn only_sufficiently_strong_methods_are_offered() {
     let world = world(AuthenticationMethods { needs: ProofRequirement { strong: 1, ..TWO }, ..all() }).await;
     add_codes(&mut alice(&world).await).await;
     assert_eq!(offered(&by_questions(&world, "alice").await.1), [RECOVERY]);
@@ -161,7 +161,7 @@ fn a_policy_cannot_need_more_than_it_offers_nor_offer_what_is_not_set_up() {
             vec![Activity::AuthenticationMethods(methods), reset()];
         ConfigChange::PutPolicy(Box::new(policy))
     };
-    let problem = |methods| config.with(change(methods)).unwrap_err().remove(0).message;
+    let problem = |methods| config.with_change(change(methods)).unwrap_err().remove(0).message;
     let needs = ProofRequirement { strong: 4, ..TWO };
     assert!(problem(AuthenticationMethods { needs, ..all() }).contains("must offer enough"));
     let mut methods = all();
@@ -170,7 +170,7 @@ fn a_policy_cannot_need_more_than_it_offers_nor_offer_what_is_not_set_up() {
 
     let mut plain = all();
     plain.offered.retain(|method| method.factor().is_none());
-    let level = |methods| Action::change_config(Revision(1), change(methods)).needs();
+    let level = |methods| Action::change_config(Revision(1), change(methods)).required_level();
     assert_eq!(level(plain.clone()), FeatureLevel::START);
     assert_eq!(level(AuthenticationMethods { needs: TWO, ..plain }), FeatureLevel::SEVENTH);
     assert_eq!(level(all()), FeatureLevel::SEVENTH);

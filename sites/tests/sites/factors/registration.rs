@@ -6,7 +6,7 @@ use super::{
 };
 use crate::browser::{ANSWERS, Browser, STEP, start};
 use crate::fakes::World;
-use crate::notify::{letters, with_mail};
+use crate::notify::{enable_email, letters};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::*;
@@ -40,7 +40,7 @@ async fn a_user_adds_and_removes_one_method_at_a_time_and_needs_one_to_finish() 
     press(&mut alice, "back").await;
 
     let key = add_app(&world, &mut alice, 0).await;
-    assert_ne!(*key.text(), shown(&page), "a key that was seen and left is not used");
+    assert_ne!(*key.to_base32(), shown(&page), "a key that was seen and left is not used");
     press(&mut alice, "add-questions").await;
     let chosen =
         [("question-2", "00000000-0000-0000-0000-000000000003"), ("question-3", "Where was the secret den?")];
@@ -84,7 +84,7 @@ async fn a_recovery_code_or_a_passcode_opens_the_overview_after_a_device_is_lost
     add_app(&world, &mut alice, 0).await;
     let codes = add_codes(&mut alice).await;
     let subject = world.consensus.state().all_credentials().next().unwrap().0;
-    let secret = passcodes::secret(
+    let secret = passcodes::hash_passcode(
         &world.ports(),
         PasscodeSource::Helpdesk,
         subject,
@@ -99,7 +99,7 @@ async fn a_recovery_code_or_a_passcode_opens_the_overview_after_a_device_is_lost
         ),
         (Activity::AuthenticateWithPasscode(PasscodeAuthentication {}), ("passcode", "12345678")),
     ] {
-        world.set_steps(vec![proof, Activity::RegisterMethods(RegisterMethods::usual())]);
+        world.set_steps(vec![proof, Activity::RegisterMethods(RegisterMethods::with_defaults())]);
         start(&mut alice, "forgot-password", "alice").await;
         let page = alice.post(STEP, &[field]).await;
         assert!(page.html.contains("name=\"remove-") && !page.html.contains(CONFIRM), "{}", page.html);
@@ -152,11 +152,11 @@ async fn a_user_has_three_apps_at_most_and_each_passkey_once() {
 #[tokio::test]
 async fn a_private_address_is_confirmed_and_shown_without_leaving_the_overview() {
     let world = World::raised();
-    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    enable_email(&world, NoticeRecipients { user: false, administrators: false });
     let methods = RegisterMethods {
         offered: [RegistrableMethod::PrivateAddress].into(),
-        least: 1,
-        ..RegisterMethods::usual()
+        min_count: 1,
+        ..RegisterMethods::with_defaults()
     };
     world.set_steps(vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),

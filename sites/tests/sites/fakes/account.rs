@@ -33,7 +33,8 @@ pub(crate) struct FakeUser {
 
 impl FakeUser {
     pub(super) fn held_profile(&self) -> DirectoryProfile {
-        let place = AttributeVersion { attribute: "comment".into(), version: Some(self.profile_version) };
-        DirectoryProfile::in_one(self.profile.clone(), place)
+        let attribute_version =
+            AttributeVersion { attribute: "comment".into(), version: Some(self.profile_version) };
+        DirectoryProfile::in_single_attribute(self.profile.clone(), attribute_version)
     }
 }

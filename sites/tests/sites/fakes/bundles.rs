@@ -17,11 +17,11 @@ pub(crate) fn signed(name: &str, contents: &BundledWorkflows) -> String {
 }
 
 impl BundleService for FakeBundles {
-    fn write(&self, contents: &BundledWorkflows) -> Result<String, BundleError> {
+    fn sign(&self, contents: &BundledWorkflows) -> Result<String, BundleError> {
         Ok(signed(OWN, contents))
     }
 
-    fn read(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError> {
+    fn verify(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError> {
         let (name, contents) = text.split_once('\n').ok_or(BundleError::Unsigned)?;
         let fingerprint = CaFingerprint([u8::try_from(name.len()).unwrap(); 32]);
         let signer = BundleSigner { name: name.to_owned(), fingerprint };

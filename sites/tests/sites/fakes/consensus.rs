@@ -55,10 +55,10 @@ impl FakeConsensus {
     }
 
     /// Turns the mirror in the realm's domain on or off.
-    pub(crate) fn mirror(&self, wanted: bool) {
+    pub(crate) fn mirror(&self, enabled: bool) {
         let mut general = self.state().config().unwrap().general.clone();
         let container = DistinguishedName::parse("CN=_QPMStorageContainer,DC=example,DC=com").unwrap();
-        general.mirror = wanted.then_some(MirrorSettings { connection: CONNECTION, container });
+        general.mirror = enabled.then_some(MirrorSettings { connection: CONNECTION, container });
         self.configure(ConfigChange::SetGeneral(general));
     }
 
@@ -96,7 +96,7 @@ impl Consensus for FakeConsensus {
         let quorum = *lock(&self.quorum);
         match quorum {
             Quorum::Whole => {
-                let needs = command.action.needs();
+                let needs = command.action.required_level();
                 let level = self.state().level();
                 if needs > level {
                     return Err(ProposeError::LevelTooLow { needs, level });
@@ -121,18 +121,18 @@ impl Consensus for FakeConsensus {
     async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
         let quorum = *lock(&self.quorum);
         match consistency {
-            Consistency::Local => Ok(self.local()),
+            Consistency::Local => Ok(self.local_state()),
             Consistency::Linearizable if quorum == Quorum::Lost => Err(ReadError::NoQuorum),
             Consistency::Linearizable if quorum == Quorum::Flooded => Err(ReadError::Busy),
             Consistency::Linearizable => Ok(Arc::new(self.state())),
         }
     }
 
-    fn local(&self) -> Arc<RealmState> {
+    fn local_state(&self) -> Arc<RealmState> {
         Arc::new(lock(&self.behind).clone().unwrap_or_else(|| self.state()))
     }
 
-    fn node(&self) -> NodeId {
+    fn node_id(&self) -> NodeId {
         NodeId(1)
     }
 
@@ -147,7 +147,7 @@ impl Consensus for FakeConsensus {
             site_url: format!("https://node-{id}.example.com"),
             applied: Some(40 + id),
             lag: Some(0),
-            answers: Some(true),
+            is_responsive: Some(true),
             engine: None,
         };
         ClusterStatus {

@@ -23,12 +23,12 @@ impl DirectoryProvider for OneDomain {
     }
 
     /// Accepts every access account except `wrong`.
-    async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
+    async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(ldaps) if ldaps.bind_name == "wrong" => {
                 Err(FakeDirectory::error("bind", DirectoryErrorKind::BindRefused, RetrySafety::Pointless))
             }
-            _ => self.0.check().await,
+            _ => self.0.check_connection().await,
         }
     }
 
@@ -39,7 +39,7 @@ impl DirectoryProvider for OneDomain {
         let is_openldap = name.host() == "ldap.corp.example";
         let found = || {
             let chain =
-                passquorum_text::CertificateFile::read(include_bytes!("../authorities/other.pem")).ok()?.der;
+                passquorum_text::CertificateFile::parse(include_bytes!("../authorities/other.pem")).ok()?.der;
             let (kind, address) = if is_openldap {
                 (DirectoryKind::Openldap, name.clone())
             } else {
@@ -56,15 +56,15 @@ impl DirectoryProvider for OneDomain {
         found().filter(|_| is_openldap || name.host() == "corp.example").ok_or_else(unreachable)
     }
 
-    async fn points(
+    async fn connection_points(
         &self,
         connection: ConnectionId,
     ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
-        self.open(connection).await?.check().await?;
+        self.open(connection).await?.check_connection().await?;
         Ok(Some(Arc::clone(&self.0.legacy) as _))
     }
 
-    async fn mirrored(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
+    async fn mirror_container(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(lock(&self.0.legacy.is_mirrored).then(|| Arc::clone(&self.0.legacy) as _))
     }
 }

@@ -194,7 +194,7 @@ impl Directory for FakeDirectory {
         Ok(self.get("read attributes", user)?.password_expires)
     }
 
-    async fn computer(
+    async fn find_computer(
         &self,
         name: &ComputerName,
         _: &[DistinguishedName],
@@ -209,19 +209,19 @@ impl Directory for FakeDirectory {
         Ok(lock(&self.computers).values().cloned().collect())
     }
 
-    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
+    async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         self.reach("find")?;
         let same = |left: &str, right: &str| left.to_lowercase() == right.to_lowercase();
         let matches = |user: &&FakeUser| match name {
             LoginName::Account { account, .. } => same(account, &user.record.account),
             LoginName::Address(address) => {
                 let implicit = implicit_upn(&user.record.account, &user.record.dn);
-                let own = [&user.record.upn, &user.record.mail, &implicit];
+                let own = [&user.record.upn, &user.record.email, &implicit];
                 own.into_iter().flatten().any(|own| same(own, address))
             }
             LoginName::Value { attribute, value, .. } => match attribute.as_str() {
                 "sAMAccountName" => same(&user.record.account, value),
-                "mail" => user.record.mail.as_ref().is_some_and(|own| same(own, value)),
+                "mail" => user.record.email.as_ref().is_some_and(|own| same(own, value)),
                 "employeeID" => user.employee.as_ref().is_some_and(|own| same(own, value)),
                 "objectSid" => *value == format!("S-1-5-21-1-2-3-{}", user.record.user.guid.0[0]),
                 _ => false,
@@ -230,42 +230,42 @@ impl Directory for FakeDirectory {
         let users = lock(&self.users);
         let found: Vec<_> = users.values().filter(matches).collect();
         let implicit = |user: &&FakeUser| implicit_upn(&user.record.account, &user.record.dn);
-        Ok(match name.owners(found, |user| user.record.upn.as_deref(), implicit).as_slice() {
+        Ok(match name.best_matches(found, |user| user.record.upn.as_deref(), implicit).as_slice() {
             [] => UserLookup::NotFound,
             [user] => UserLookup::One(Box::new(user.record.clone())),
             _ => UserLookup::Ambiguous,
         })
     }
 
-    async fn find_near(
+    async fn find_user_near(
         &self,
         name: &LoginName,
         near: &ClientController,
     ) -> Result<UserLookup, DirectoryError> {
         lock(&self.near).push(near.as_str().to_owned());
-        self.find(name).await
+        self.find_user(name).await
     }
 
-    async fn attributes(
+    async fn read_attributes(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<UserAttribute>,
+        requested: &BTreeSet<UserAttribute>,
     ) -> Result<BTreeMap<UserAttribute, String>, DirectoryError> {
-        let record = self.read(user).await?;
+        let record = self.read_user(user).await?;
         let detail = |name: &str| lock(&self.details).get(&(record.account.clone(), name.into())).cloned();
         let value = |name| record.attribute(name).map(str::to_owned).or_else(|| detail(name));
-        Ok(wanted.iter().filter_map(|one| Some((*one, value(one.name())?))).collect())
+        Ok(requested.iter().filter_map(|attribute| Some((*attribute, value(attribute.name())?))).collect())
     }
 
     async fn password_ages(&self, _: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
-        Ok(DomainPasswordAges { least: *lock(&self.minimum_age), ..DomainPasswordAges::default() })
+        Ok(DomainPasswordAges { min_age: *lock(&self.minimum_age), ..DomainPasswordAges::default() })
     }
 
-    async fn search(
+    async fn search_users(
         &self,
         query: &PersonQuery,
-        shown: &[&'static str],
-        most: u32,
+        attributes: &[&'static str],
+        limit: u32,
     ) -> Result<Vec<UserCandidate>, DirectoryError> {
         self.reach("search")?;
         if matches!(query, PersonQuery::Substrings { .. }) {
@@ -283,22 +283,22 @@ impl Directory for FakeDirectory {
         let candidate = |record: &UserRecord| {
             let value =
                 |name: &&str| detail(&record.account, name).map_or_else(|| format!("{name}!"), str::to_owned);
-            UserCandidate { record: record.clone(), shown: shown.iter().map(value).collect() }
+            UserCandidate { record: record.clone(), attribute_values: attributes.iter().map(value).collect() }
         };
         Ok(users
             .values()
             .map(|user| &user.record)
             .filter(is_meant)
-            .take(most as usize)
+            .take(limit as usize)
             .map(candidate)
             .collect())
     }
 
-    async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
+    async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
         self.get("read", user).map(|user| user.record)
     }
 
-    async fn belonging(
+    async fn read_memberships(
         &self,
         user: &UserRecord,
         groups: &[DistinguishedName],
@@ -312,7 +312,7 @@ impl Directory for FakeDirectory {
         for group in groups {
             belonging.add(group, is_there(group).then(|| own.contains(group)));
         }
-        belonging.unproven.clone_from(&belonging.to);
+        belonging.unproven.clone_from(&belonging.member_of);
         belonging.unproven.retain(|group| lock(&self.unproven_groups).contains(group));
         for container in containers {
             belonging.add(container, is_there(container).then(|| user.dn.is_within(container)));
@@ -320,32 +320,35 @@ impl Directory for FakeDirectory {
         Ok(belonging)
     }
 
-    async fn objects(
+    async fn search_objects(
         &self,
         query: &ObjectQuery,
-        most: u32,
+        limit: u32,
     ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         self.reach("search groups and OUs")?;
         let users = lock(&self.users);
         let groups = users.values().flat_map(|user| &user.groups);
-        Ok(query.among(groups, users.values().map(|user| &user.record.dn), most))
+        Ok(query.find_matches(groups, users.values().map(|user| &user.record.dn), limit))
     }
 
-    async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError> {
+    async fn find_missing(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         self.reach("look for objects")?;
         Ok(names.iter().filter(|name| lock(&self.lost).contains(name)).cloned().collect())
     }
 
-    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
+    async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
         self.reach("list")?;
-        if listing.member_of.as_ref().is_some_and(|group| lock(&self.lost).contains(group)) {
+        if filter.member_of.as_ref().is_some_and(|group| lock(&self.lost).contains(group)) {
             return Err(Self::error("list", DirectoryErrorKind::NotFound, RetrySafety::Pointless));
         }
         let is_meant = |user: &&FakeUser| {
-            (listing.foreign_in.is_none() || listing.foreign_in == user.foreign_in)
-                && listing.below.as_ref().is_none_or(|below| user.record.dn.is_within(below))
-                && listing.member_of.as_ref().is_none_or(|group| user.groups.contains(group))
-                && match listing.profile {
+            (filter.foreign_value_in.is_none() || filter.foreign_value_in == user.foreign_in)
+                && filter.base.as_ref().is_none_or(|below| user.record.dn.is_within(below))
+                && filter.member_of.as_ref().is_none_or(|group| user.groups.contains(group))
+                && match filter.profile {
                     ProfileFilter::Any => true,
                     ProfileFilter::InEitherAttribute | ProfileFilter::InCurrentAttribute => {
                         user.profile.is_some()
@@ -366,9 +369,9 @@ impl Directory for FakeDirectory {
             dn: user.record.dn.clone(),
             account: user.record.account.clone(),
             created: user.created,
-            password_expires: user.password_expires.filter(|_| listing.expiry),
-            password_set: user.record.password_set.filter(|_| listing.expiry),
-            searched: (listing.searched_attributes().into_iter())
+            password_expires: user.password_expires.filter(|_| filter.with_expiry),
+            password_set: user.record.password_set.filter(|_| filter.with_expiry),
+            search_values: (filter.search_attributes().into_iter())
                 .filter_map(|name| {
                     let own = user.record.attribute(name).map(str::to_owned);
                     Some((name, own.or_else(|| value(&user.record, name))?))
@@ -454,7 +457,7 @@ impl Directory for FakeDirectory {
         self.get("read rights", user).map(|user| user.may_change_password)
     }
 
-    async fn may_write_own(
+    async fn may_write_own_attribute(
         &self,
         _: &UserRef,
         _: Option<&Password>,
@@ -491,7 +494,7 @@ impl Directory for FakeDirectory {
     ) -> Result<(), DirectoryError> {
         self.change("write profile", user, |user| {
             let held = user.held_profile();
-            let moved_on = new.is_some() && held.next.version != expected.next.version;
+            let moved_on = new.is_some() && held.write_to.version != expected.write_to.version;
             if held.value != expected.value || moved_on {
                 return Err(DirectoryErrorKind::Changed);
             }
@@ -501,7 +504,7 @@ impl Directory for FakeDirectory {
         })
     }
 
-    async fn check(&self) -> Result<(), DirectoryError> {
+    async fn check_connection(&self) -> Result<(), DirectoryError> {
         self.reach("check")
     }
 }

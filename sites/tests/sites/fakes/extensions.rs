@@ -15,7 +15,7 @@ type Answer = Box<dyn Fn(&ScriptInput) -> Result<ScriptOutput, ExtensionError> +
 pub(crate) struct FakeExtensions {
     answer: Mutex<Option<Answer>>,
     /// The input of each run, as JSON.
-    told: Mutex<Vec<String>>,
+    inputs: Mutex<Vec<String>>,
     printed: Mutex<ScriptLog>,
 }
 
@@ -38,21 +38,21 @@ impl FakeExtensions {
     }
 
     /// The inputs recorded since the last call.
-    pub(crate) fn told(&self) -> Vec<String> {
-        std::mem::take(&mut self.told.lock().unwrap())
+    pub(crate) fn take_inputs(&self) -> Vec<String> {
+        std::mem::take(&mut self.inputs.lock().unwrap())
     }
 
-    fn ask(&self, told: &ScriptInput) -> ExtensionOutcome {
-        self.told.lock().unwrap().push(serde_json::to_string(told).unwrap());
+    fn respond(&self, input: &ScriptInput) -> ExtensionOutcome {
+        self.inputs.lock().unwrap().push(serde_json::to_string(input).unwrap());
         let answer = self.answer.lock().unwrap();
-        let answer = answer.as_ref().map_or_else(|| Ok(ScriptOutput::default()), |answer| answer(told));
-        ExtensionOutcome { answer, printed: self.printed.lock().unwrap().clone() }
+        let result = answer.as_ref().map_or_else(|| Ok(ScriptOutput::default()), |answer| answer(input));
+        ExtensionOutcome { result, log: self.printed.lock().unwrap().clone() }
     }
 }
 
 #[async_trait]
 impl ExtensionRunner for FakeExtensions {
-    async fn check(&self, script: &str) -> Result<(), ExtensionError> {
+    async fn check_script(&self, script: &str) -> Result<(), ExtensionError> {
         let before = script.split(Self::SLIP).next().unwrap();
         if before.len() == script.len() {
             return Ok(());
@@ -62,18 +62,18 @@ impl ExtensionRunner for FakeExtensions {
         Err(ScriptError { line, column, message: "a bracket too many".into() }.into())
     }
 
-    async fn script(&self, _: &str, told: &ScriptInput) -> ExtensionOutcome {
-        self.ask(told)
+    async fn run_script(&self, _: &str, input: &ScriptInput) -> ExtensionOutcome {
+        self.respond(input)
     }
 
-    fn allows(&self, name: &Identifier) -> bool {
+    fn allows_command(&self, name: &Identifier) -> bool {
         name.as_str() == Self::COMMAND
     }
 
-    async fn command(&self, name: &Identifier, told: &ScriptInput) -> ExtensionOutcome {
-        if !self.allows(name) {
+    async fn run_command(&self, name: &Identifier, input: &ScriptInput) -> ExtensionOutcome {
+        if !self.allows_command(name) {
             return ExtensionOutcome::from(Err(ExtensionError::NotAllowed(name.clone())));
         }
-        self.ask(told)
+        self.respond(input)
     }
 }

@@ -37,34 +37,36 @@ impl FakeHistory {
 
 #[async_trait]
 impl History for FakeHistory {
-    async fn read(
+    async fn read_entries(
         &self,
-        selection: &HistoryFilter,
+        filter: &HistoryFilter,
         before: Option<HistoryOffset>,
-        most: usize,
+        limit: usize,
     ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError> {
         self.reach()?;
         let state = self.consensus.state();
         let older = self.older.lock().unwrap();
-        let window: Vec<_> =
-            state.audit().map(|record| audit_text::entry(&*self.vault, &state.flat(record))).collect();
+        let window: Vec<_> = state
+            .audit()
+            .map(|record| audit_text::history_entry(&*self.vault, &state.flatten_record(record)))
+            .collect();
         let is_meant = |entry: &HistoryEntry| {
             let is_theirs = |person| {
                 entry.subject == Some(person)
                     || [Actor::User(person), Actor::Helpdesk(person), Actor::Administrator(person)]
                         .contains(&entry.actor)
             };
-            (selection.from..selection.until).contains(&entry.at)
-                && (selection.events.is_empty() || selection.events.contains(&entry.event.as_str()))
-                && selection.person.is_none_or(is_theirs)
+            (filter.from..filter.until).contains(&entry.at)
+                && (filter.events.is_empty() || filter.events.contains(&entry.event.as_str()))
+                && filter.person.is_none_or(is_theirs)
         };
-        let at = |place: usize| older.get(place).unwrap_or_else(|| &window[place - older.len()]);
-        let end = before.map_or(older.len() + window.len(), |HistoryOffset(place)| place as usize);
-        let meant = (0..end).rev().filter(|place| is_meant(at(*place)));
-        Ok(meant.take(most).map(|place| (HistoryOffset(place as u64), at(place).clone())).collect())
+        let at = |index: usize| older.get(index).unwrap_or_else(|| &window[index - older.len()]);
+        let end = before.map_or(older.len() + window.len(), |HistoryOffset(index)| index as usize);
+        let meant = (0..end).rev().filter(|index| is_meant(at(*index)));
+        Ok(meant.take(limit).map(|index| (HistoryOffset(index as u64), at(index).clone())).collect())
     }
 
-    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError> {
+    async fn store_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError> {
         self.reach()
             .map(|()| self.users.lock().unwrap().extend(users.into_iter().map(|user| (user.subject, user))))
     }
@@ -77,7 +79,7 @@ impl History for FakeHistory {
         self.reach().map(|()| self.users.lock().unwrap().get(&subject).cloned())
     }
 
-    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError> {
+    async fn last_census_at(&self) -> Result<Option<Timestamp>, HistoryError> {
         self.reach().map(|()| self.users.lock().unwrap().values().map(|user| user.seen).max())
     }
 }

@@ -27,10 +27,10 @@ impl FakeVault {
 }
 
 impl Vault for FakeVault {
-    fn seal(&self, purpose: KeyPurpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
+    fn seal(&self, purpose: KeyPurpose, context: &[u8], plaintext: &[u8]) -> Result<Sealed, VaultError> {
         let mut nonce = [0; 12];
         nonce[..8].copy_from_slice(&self.0.fetch_add(1, Ordering::Relaxed).to_be_bytes());
-        let payload = Payload { msg: clear, aad: &Self::bound(purpose, context) };
+        let payload = Payload { msg: plaintext, aad: &Self::bound(purpose, context) };
         let cipher = ChaCha20Poly1305::new(&[7; 32].into());
         let text = cipher.encrypt(Nonce::from_slice(&nonce), payload).unwrap();
         Ok(Sealed(Blob::from([&Sealed::header(1), nonce.as_slice(), &text].concat())))
@@ -107,13 +107,13 @@ impl Entropy for RealEntropy {
 pub(crate) struct FakeBreaches(pub(crate) Mutex<Option<Vec<&'static str>>>);
 
 impl BreachList for FakeBreaches {
-    fn holds(&self, password: &Password) -> Result<bool, BreachListError> {
+    fn contains(&self, password: &Password) -> Result<bool, BreachListError> {
         let list = self.0.lock().unwrap();
         let list = list.as_ref().ok_or_else(|| BreachListError("there is none".into()))?;
         Ok(list.contains(&password.expose()))
     }
 
-    fn check(&self) -> Result<u64, BreachListError> {
+    fn count_entries(&self) -> Result<u64, BreachListError> {
         let list = self.0.lock().unwrap();
         list.as_ref().map(|list| list.len() as u64).ok_or_else(|| BreachListError("there is none".into()))
     }

@@ -38,7 +38,7 @@ impl Legacy {
 
 #[async_trait]
 impl ConnectionPoints for Legacy {
-    async fn mark(&self) -> Result<ChangeMarker, PointsError> {
+    async fn change_marker(&self) -> Result<ChangeMarker, PointsError> {
         Ok(ChangeMarker(0))
     }
 
@@ -74,7 +74,7 @@ impl StorageContainer for Legacy {
         Ok(())
     }
 
-    async fn swap(&self, _: Option<Fence>, _: Fence, _: &Blob) -> Result<(), ContainerError> {
+    async fn compare_and_swap(&self, _: Option<Fence>, _: Fence, _: &Blob) -> Result<(), ContainerError> {
         // The sites write no container.
         Err(Self::not_theirs().into())
     }

@@ -37,7 +37,7 @@ pub(super) fn user(
             account: account.into(),
             upn: Some(format!("{account}@example.com")),
             display_name: display_name.into(),
-            mail: None,
+            email: None,
             status: AccountStatus::default(),
             password_set: None,
         },

@@ -18,11 +18,11 @@ impl FakeServices {
 
 #[async_trait]
 impl ExternalServices for FakeServices {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
-        self.played()?.http(request).await
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+        self.played()?.send_http(request).await
     }
 
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
-        self.played()?.udp(server).await
+    async fn connect_udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        self.played()?.connect_udp(server).await
     }
 }

@@ -70,15 +70,22 @@ impl UpgradeAdmin for Verbs {
     }
 
     async fn finalise_upgrade(&self, _: Actor) -> Result<FeatureLevel, MembershipError> {
-        Err(MembershipError::NotReady(self.upgrade_status().await?.obstacles().join("; ")))
+        Err(MembershipError::NotReady(self.upgrade_status().await?.blockers().join("; ")))
     }
 }
 
 #[async_trait]
 impl NodeAdmission for Verbs {
-    async fn admit(&self, request: JoinRequest, supports: FeatureLevel) -> Result<JoinGrant, AdmissionError> {
-        if request.token == "late" && supports < FeatureLevel::CURRENT {
-            return Err(AdmissionError::ProgramTooOld { level: FeatureLevel::CURRENT, supports });
+    async fn admit(
+        &self,
+        request: JoinRequest,
+        supported_level: FeatureLevel,
+    ) -> Result<JoinGrant, AdmissionError> {
+        if request.token == "late" && supported_level < FeatureLevel::CURRENT {
+            return Err(AdmissionError::ProgramTooOld {
+                level: FeatureLevel::CURRENT,
+                supports: supported_level,
+            });
         }
         if request.token != "good" {
             return Err(AdmissionError::TokenInvalid);
@@ -122,7 +129,7 @@ impl NodeAdmission for Verbs {
 /// The recipient `good` gets a backup in two pieces. For `breaks` it fails after the first.
 #[async_trait]
 impl BackupService for Verbs {
-    async fn begin(&self, _: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {
+    async fn start_backup(&self, _: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {
         let pieces = match recipient {
             "good" => vec![Ok(b"be".to_vec()), Ok(b"gun".to_vec())],
             "breaks" => vec![Ok(b"be".to_vec()), Err(BackupError::Interrupted("planted".into()))],
@@ -132,7 +139,7 @@ impl BackupService for Verbs {
         Ok(Box::new(Pieces(pieces.into_iter())))
     }
 
-    async fn configuration(&self, _: Actor, recipient: &str) -> Result<Vec<u8>, BackupError> {
+    async fn export_config(&self, _: Actor, recipient: &str) -> Result<Vec<u8>, BackupError> {
         match recipient {
             "good" => Ok(b"sealed".to_vec()),
             _ => Err(BackupError::BadRecipient("no recipient".into())),
@@ -144,7 +151,7 @@ struct Pieces(std::vec::IntoIter<Result<Vec<u8>, BackupError>>);
 
 #[async_trait]
 impl BackupFile for Pieces {
-    async fn next(&mut self) -> Option<Result<Vec<u8>, BackupError>> {
+    async fn next_chunk(&mut self) -> Option<Result<Vec<u8>, BackupError>> {
         self.0.next()
     }
 }

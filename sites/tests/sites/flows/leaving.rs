@@ -22,12 +22,12 @@ async fn world(world: World) -> World {
 }
 
 /// A browser that has answered alice's questions through this door.
-async fn proved(node: Router, door: &str) -> Browser {
+async fn proved(node: Router, entry_point: &str) -> Browser {
     let mut browser = Browser::new(node);
-    let start = format!("{door}start/forgot-password");
+    let start = format!("{entry_point}start/forgot-password");
     browser.get(&start).await;
     browser.post(&start, &[("name", "alice")]).await;
-    let page = browser.post(&format!("{door}step"), &ANSWERS).await;
+    let page = browser.post(&format!("{entry_point}step"), &ANSWERS).await;
     assert_eq!(page.heading(), PASSED, "{}", page.html);
     browser
 }
@@ -46,8 +46,8 @@ fn ends(world: &World) -> usize {
 }
 
 #[tokio::test]
-async fn a_task_that_was_left_is_over_behind_every_door_and_for_a_copy_on_every_node() {
-    for (entrance, door) in [
+async fn abandoned_task_ends_on_every_site_and_node() {
+    for (entrance, entry_point) in [
         ("/self-service/", "/self-service/"),
         ("/", "/self-service/"),
         ("/logon/", "/logon/"),
@@ -57,11 +57,11 @@ async fn a_task_that_was_left_is_over_behind_every_door_and_for_a_copy_on_every_
         for through_the_perimeter in [false, true] {
             let world = world(World::raised()).await;
             let inside = world.node("n1");
-            let node = if through_the_perimeter { world.perimeter(Wire::to(&world)) } else { inside };
-            let mut browser = proved(node, door).await;
+            let node = if through_the_perimeter { world.dmz_router(Wire::to(&world)) } else { inside };
+            let mut browser = proved(node, entry_point).await;
             let mut copy = browser.clone();
             assert_eq!(browser.get(entrance).await.status, StatusCode::OK);
-            let step = format!("{door}step");
+            let step = format!("{entry_point}step");
             is_over(&mut browser, &step, ENDED).await;
             copy.node = world.node("n2");
             is_over(&mut copy, &step, ENDED).await;
@@ -85,7 +85,7 @@ async fn a_profile_that_was_left_open_is_closed_too() {
 }
 
 #[tokio::test]
-async fn a_task_in_which_nobody_has_proved_anything_is_left_without_a_command() {
+async fn leaving_an_unauthenticated_task_needs_no_command() {
     let world = world(World::raised()).await;
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
@@ -102,7 +102,7 @@ async fn a_task_in_which_nobody_has_proved_anything_is_left_without_a_command() 
 }
 
 #[tokio::test]
-async fn a_page_that_nobody_goes_on_with_is_over_soon() {
+async fn idle_page_expires_soon() {
     let world = world(World::raised()).await;
     let mut browser = proved(world.node("n1"), "/self-service/").await;
     world.clock.forward(Span::minutes(4));
@@ -126,7 +126,7 @@ async fn a_page_that_nobody_goes_on_with_is_over_soon() {
 #[tokio::test]
 async fn before_the_upgrade_is_finished_a_copy_is_good_until_it_was_left_alone() {
     let world = world(World::new()).await;
-    let mut browser = proved(world.perimeter(Wire::to(&world)), "/self-service/").await;
+    let mut browser = proved(world.dmz_router(Wire::to(&world)), "/self-service/").await;
     let mut copy = browser.clone();
     browser.get("/self-service/").await;
     is_over(&mut browser, STEP, ENDED).await;

@@ -1,7 +1,7 @@
 //! Who may change a user's credentials, answers and private address.
 
 use super::*;
-use crate::notify::{letters, with_mail};
+use crate::notify::{enable_email, letters};
 use crate::roles::give;
 use crate::services::{NUMBER, play, proof};
 use passquorum_domain::config::admin_role::AdminRole;
@@ -16,32 +16,32 @@ async fn a_token_that_the_sign_in_of_staff_accepts_is_shown_before_another_facto
     demand(&world, StaffRole::Full);
     configure(&world, |factors| factors.staff.second_factors = vec![Factor::Radius, Factor::RecoveryCode]);
     let (mut root, _) = open(&world, "register", "root").await;
-    says(&press(&mut root, "add-recovery-codes").await, CONFIRM);
+    assert_contains(&press(&mut root, "add-recovery-codes").await, CONFIRM);
     assert_eq!(credentials(&world), []);
     press(&mut root, "confirm-radius").await;
     root.post(STEP, &[("passcode", "at-once")]).await;
     assert_eq!(add_codes(&mut root).await.len(), 10);
-    says(&open(&world, "register", "alice").await.1, "name=\"add-app\"");
+    assert_contains(&open(&world, "register", "alice").await.1, "name=\"add-app\"");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_number_in_the_directory_counts_where_the_policy_accepts_it_and_a_passcode_stands_in() {
     let world = realm();
     play(&world);
-    world.directory.edit("alice", |user| user.record.mail = Some(NUMBER.into()));
-    says(&open(&world, "register", "alice").await.1, "name=\"add-app\"");
+    world.directory.edit("alice", |user| user.record.email = Some(NUMBER.into()));
+    assert_contains(&open(&world, "register", "alice").await.1, "name=\"add-app\"");
     world.set_steps(vec![proof("provider:sms"), reset()]);
-    says(&open(&world, "register", "alice").await.1, "name=\"confirm-provider:sms\"");
-    says(&open(&world, "register", "bob").await.1, "name=\"add-app\"");
+    assert_contains(&open(&world, "register", "alice").await.1, "name=\"confirm-provider:sms\"");
+    assert_contains(&open(&world, "register", "bob").await.1, "name=\"add-app\"");
     set_steps(&world, WorkflowKind::UsePasscode, vec![BY_PASSCODE, methods()]);
     let passcode = passcode_for(&world, "alice").await;
-    says(&use_passcode(&world, "alice", &passcode).await.1, "name=\"add-app\"");
+    assert_contains(&use_passcode(&world, "alice", &passcode).await.1, "name=\"add-app\"");
 }
 
 #[tokio::test]
 async fn a_delegated_policy_changes_nothing_that_proves_a_member_of_staff() {
     let world = realm();
-    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    enable_email(&world, NoticeRecipients { user: false, administrators: false });
     add_answers(&world, "root").await;
     give(&world, "olga", AdminRole::PolicyAdministrator([POLICY].into()));
     let profile = world.directory.user("root").profile;
@@ -56,7 +56,7 @@ async fn a_delegated_policy_changes_nothing_that_proves_a_member_of_staff() {
         world.set_steps(vec![by_questions(), activity]);
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "forgot-password", "root").await;
-        says(&browser.post(STEP, &ANSWERS).await, "We could not verify you");
+        assert_contains(&browser.post(STEP, &ANSWERS).await, "We could not verify you");
         browser.post(STEP, &form).await;
     }
     assert_eq!((credentials(&world), world.directory.user("root").profile), (vec![], profile));
@@ -66,15 +66,15 @@ async fn a_delegated_policy_changes_nothing_that_proves_a_member_of_staff() {
 #[tokio::test]
 async fn answers_and_private_address_change_only_after_the_users_factor() {
     let world = realm();
-    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    enable_email(&world, NoticeRecipients { user: false, administrators: false });
     let key = add_app(&world, &mut open(&world, "register", "alice").await.0, 0).await;
     let address = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
     world.set_steps(vec![by_password(), address]);
     let (mut thief, _) = open(&world, "forgot-password", "alice").await;
-    says(&thief.post(STEP, &[("address", "thief@home.example")]).await, CONFIRM);
-    assert!(letters(&world).iter().all(|mail| mail.to.as_str() != "thief@home.example"));
+    assert_contains(&thief.post(STEP, &[("address", "thief@home.example")]).await, CONFIRM);
+    assert!(letters(&world).iter().all(|email| email.to.as_str() != "thief@home.example"));
     let (mut browser, _) = open(&world, "manage-profile", "alice").await;
-    says(&browser.post(STEP, &answers()).await, CONFIRM);
+    assert_contains(&browser.post(STEP, &answers()).await, CONFIRM);
     assert_eq!(world.directory.user("alice").profile, None);
     press(&mut browser, "confirm-app").await;
     browser.post(STEP, &[("code", &code(&world, &key, 0))]).await;
@@ -87,7 +87,7 @@ async fn where_a_passkey_is_demanded_a_code_confirms_no_change() {
     let (mut alice, _) = open(&world, "register", "alice").await;
     let key = add_app(&world, &mut alice, 0).await;
     let device = add_passkey(&mut alice, 1).await;
-    says(&open(&world, "register", "alice").await.1, "name=\"confirm-app\"");
+    assert_contains(&open(&world, "register", "alice").await.1, "name=\"confirm-app\"");
     let offered = [Factor::App, Factor::Passkey].map(AuthenticationMethod::Factor).into();
     let needs = ProofRequirement { strong: 1, phishing_resistant: true, ..ProofRequirement::any(1) };
     let privileged = Some(PrivilegedRequirement { groups: vec![group("Staff")], needs });
@@ -98,7 +98,7 @@ async fn where_a_passkey_is_demanded_a_code_confirms_no_change() {
     let page = browser.post(STEP, &[("code", &code(&world, &key, 0))]).await;
     assert!(page.html.contains(CONFIRM) && !page.html.contains("confirm-app"), "{}", page.html);
     let page = press(&mut browser, "confirm-passkey").await;
-    says(
+    assert_contains(
         &browser.post(STEP, &[("passkey", &device.get(&options(&page)).unwrap())]).await,
         "name=\"add-app\"",
     );
@@ -111,17 +111,20 @@ async fn voided_recovery_codes_do_not_let_the_password_register_again() {
     world.consensus.begin_epoch(9);
     let before = credentials(&world);
     let (mut thief, _) = open(&world, "register", "alice").await;
-    says(&press(&mut thief, "add-recovery-codes").await, "Ask the helpdesk for a passcode");
+    assert_contains(&press(&mut thief, "add-recovery-codes").await, "Ask the helpdesk for a passcode");
     assert_eq!(credentials(&world), before);
 }
 
 #[tokio::test]
 async fn a_passcode_drops_the_private_address_whatever_the_user_registers_then() {
     let world = realm();
-    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    enable_email(&world, NoticeRecipients { user: false, administrators: false });
     let offered = [RegistrableMethod::App, RegistrableMethod::PrivateAddress].into();
-    let methods =
-        Activity::RegisterMethods(RegisterMethods { offered, least: 0, ..RegisterMethods::usual() });
+    let methods = Activity::RegisterMethods(RegisterMethods {
+        offered,
+        min_count: 0,
+        ..RegisterMethods::with_defaults()
+    });
     set_steps(&world, WorkflowKind::Register, vec![by_password(), methods.clone()]);
     set_steps(&world, WorkflowKind::UsePasscode, vec![BY_PASSCODE, methods]);
     let (mut thief, _) = open(&world, "register", "alice").await;
@@ -129,7 +132,7 @@ async fn a_passcode_drops_the_private_address_whatever_the_user_registers_then()
     thief.post(STEP, &[("address", "thief@home.example")]).await;
     let text = letters(&world).remove(0).text.to_string();
     let digits = text.split(|letter: char| !letter.is_ascii_digit()).find(|word| word.len() == 6).unwrap();
-    says(&thief.post(STEP, &[("code", digits)]).await, "t***@h***.example");
+    assert_contains(&thief.post(STEP, &[("code", digits)]).await, "t***@h***.example");
     let (_, page) = use_passcode(&world, "alice", &passcode_for(&world, "alice").await).await;
     assert!(page.heading() == "Your methods" && !page.html.contains("t***@"), "{}", page.html);
 }

@@ -8,8 +8,8 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_sites_engine::configuration::notices;
-use passquorum_sites_engine::users::matches_of;
-use passquorum_sites_engine::users::standing::{assess, privileged_needs};
+use passquorum_sites_engine::users::find_by_ref;
+use passquorum_sites_engine::users::standing::{assess, privileged_requirement};
 
 const CAUSE: &str = "A group of administrators is missing";
 
@@ -22,9 +22,9 @@ async fn a_missing_admin_group_stops_operators_and_their_passcodes() {
     let world = realm();
     let passcode = passcode_for(&world, "alice").await;
     lose(&world, "PQ Admins");
-    says(&help(&world, "reset", "root", &[("how", "made")]).await, CAUSE);
+    assert_contains(&help(&world, "reset", "root", &[("how", "made")]).await, CAUSE);
     assert_eq!(world.directory.user("root").password, "Rita-0ld-Secret");
-    says(&use_passcode(&world, "alice", &passcode).await.1, CAUSE);
+    assert_contains(&use_passcode(&world, "alice", &passcode).await.1, CAUSE);
     world.directory.find_again();
     assert_eq!(reset_as_operator(&world).await.status, StatusCode::OK);
 }
@@ -34,8 +34,8 @@ async fn a_missing_admin_group_stops_a_delegated_policy() {
     let world = realm();
     delegate(&world);
     lose(&world, "PQ Admins");
-    says(&open(&world, "register", "root").await.1, "attempts left");
-    says(&reset_as_operator(&world).await, CAUSE);
+    assert_contains(&open(&world, "register", "root").await.1, "attempts left");
+    assert_contains(&reset_as_operator(&world).await, CAUSE);
 }
 
 #[tokio::test]
@@ -48,9 +48,9 @@ async fn an_unknown_standing_raises_requirements_only_after_a_delegated_policy()
     lose(&world, "PQ Admins");
     let user = world.directory.user("alice").record.user;
     let ports = world.ports();
-    assert!(privileged_needs(&ports, &config(&world), &user, &methods).await.unwrap().is_none());
+    assert!(privileged_requirement(&ports, &config(&world), &user, &methods).await.unwrap().is_none());
     delegate(&world);
-    assert!(privileged_needs(&ports, &config(&world), &user, &methods).await.unwrap().is_some());
+    assert!(privileged_requirement(&ports, &config(&world), &user, &methods).await.unwrap().is_some());
 }
 
 #[tokio::test]
@@ -124,7 +124,7 @@ async fn a_group_that_an_issuer_claims_need_not_exist() {
     claiming.general.factors.issuers.push(issuer.unwrap());
     lose(&world, "PQ Admins");
     let user = world.directory.user("alice").record.user;
-    let matches = matches_of(&world.ports(), &claiming, &user).await.unwrap().unwrap();
+    let matches = find_by_ref(&world.ports(), &claiming, &user).await.unwrap().unwrap();
     assert!(assess(&config(&world), &matches).await.unwrap().standing.is_unknown());
     assert!(!assess(&claiming, &matches).await.unwrap().standing.is_unknown());
 }

@@ -28,9 +28,9 @@ async fn an_operators_guess_at_a_password_is_judged_last_audited_and_limited() {
     let page = help(&world, "workflow/run", "alice", &[&guess[..], &[("workflow", &id)]].concat()).await;
     assert!(page.status == StatusCode::UNPROCESSABLE_ENTITY && !page.html.contains(USED), "{}", page.html);
     for _ in 0..3 {
-        says(&help(&world, "reset", "alice", &guess).await, USED);
+        assert_contains(&help(&world, "reset", "alice", &guess).await, USED);
     }
-    says(&help(&world, "reset", "alice", &guess).await, "Too many typed passwords");
+    assert_contains(&help(&world, "reset", "alice", &guess).await, "Too many typed passwords");
     let state = world.consensus.state();
     assert_eq!(state.audit().filter(|record| record.event == AuditEvent::EarlierPasswordTyped).count(), 3);
     assert_eq!(help(&world, "reset", "alice", &[("how", "made")]).await.status, StatusCode::OK);
@@ -43,7 +43,7 @@ async fn an_operator_cannot_lift_the_lock_on_their_own_account() {
     lock_by_task(&world, "hilda").await;
     let page = help(&world, "unlock", "hilda", &[]).await;
     assert_eq!(page.status, StatusCode::FORBIDDEN);
-    says(&page, "This is your own account");
+    assert_contains(&page, "This is your own account");
 }
 
 #[tokio::test]
@@ -62,7 +62,7 @@ async fn self_service_never_tries_the_password_of_an_access_account() {
         protected_groups: Vec::new(),
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
-    says(&open(&world, "register", "bob").await.1, "4 attempts left");
+    assert_contains(&open(&world, "register", "bob").await.1, "4 attempts left");
     assert_eq!(world.directory.passwords_tried(), 0);
 }
 
@@ -71,13 +71,13 @@ async fn no_change_is_forced_on_a_user_who_cannot_change_their_password() {
     let world = realm();
     add_answers(&world, "alice").await;
     world.directory.edit("alice", |user| user.may_change_password = false);
-    says(&help(&world, "force-change", "alice", &[]).await, "would shut the user out");
-    says(
+    assert_contains(&help(&world, "force-change", "alice", &[]).await, "would shut the user out");
+    assert_contains(
         &help(&world, "reset", "alice", &[("how", "made"), ("must_change", "on")]).await,
         "The user keeps it",
     );
     assert!(!world.directory.user("alice").record.status.must_change_password);
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
-    says(&browser.post(STEP, &ANSWERS).await, "can only be set by an administrator");
+    assert_contains(&browser.post(STEP, &ANSWERS).await, "can only be set by an administrator");
 }

@@ -2,7 +2,7 @@
 
 use super::{by_password, by_questions, realm};
 use crate::fakes::{CONNECTION, POLICY, SECOND};
-use crate::notify::with_mail;
+use crate::notify::enable_email;
 use crate::sign_in::second_factor::group;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::factors::{ClaimedGroup, StaffRole};
@@ -38,7 +38,7 @@ const MOVED: &str = "move from the policy Everyone to Sales gets weaker. For use
 /// One policy, Everyone, for the OU People.
 fn config_with(preset: PolicyPreset) -> RealmConfig {
     let world = realm();
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
     preset.apply(&mut config.policies[0], true);
     config.policies[0].scope = scope("OU=People");
@@ -47,7 +47,7 @@ fn config_with(preset: PolicyPreset) -> RealmConfig {
 
 fn scope(ou: &str) -> Vec<UserScope> {
     let ou = DistinguishedName::parse(&format!("{ou},DC=example,DC=com")).unwrap();
-    vec![UserScope { allowed_ous: vec![ou], ..UserScope::of(CONNECTION) }]
+    vec![UserScope { allowed_ous: vec![ou], ..UserScope::empty(CONNECTION) }]
 }
 
 fn sales(preset: PolicyPreset) -> ManagementPolicy {
@@ -102,17 +102,17 @@ fn audit(config: &RealmConfig, id: PolicyId) -> PolicyAudit {
 
 /// The way into an account of Everyone that needs only this asset.
 fn way_with(config: &RealmConfig, account: AccountKind, asset: AttackAsset) -> Option<AttackPath> {
-    let ways = AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW)
-        .ways(config.policy(POLICY).unwrap(), account);
-    ways.into_iter().find(|way| way.needs.iter().eq([&asset]))
+    let paths = AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW)
+        .paths(config.policy(POLICY).unwrap(), account);
+    paths.into_iter().find(|path| path.needs.iter().eq([&asset]))
 }
 
 fn serves_staff(config: &RealmConfig, id: PolicyId) -> bool {
     audit(config, id).accounts.iter().any(|ways| ways.account.staff)
 }
 
-fn warnings(present: &RealmConfig, next: &RealmConfig) -> String {
-    review::warnings(present, next, FeatureLevel::CURRENT, NOW).join("\n")
+fn warnings(current: &RealmConfig, next: &RealmConfig) -> String {
+    review::warnings(current, next, FeatureLevel::CURRENT, NOW).join("\n")
 }
 
 #[track_caller]
@@ -147,8 +147,8 @@ fn staff_may_lack_the_attribute_of_an_outside_factor() {
 fn a_namesakes_answers_open_a_connected_account() {
     let strict = config_with(PolicyPreset::Strict);
     let connected = edited(&strict, add_namesakes);
-    let way = way_with(&connected, USER, AttackAsset::Answers).unwrap();
-    assert_eq!((way.through.as_deref(), way.weak), (Some("Sales"), true));
+    let path = way_with(&connected, USER, AttackAsset::Answers).unwrap();
+    assert_eq!((path.through.as_deref(), path.weak), (Some("Sales"), true));
     assert!(way_with(&connected, STAFF, AttackAsset::Answers).is_none());
     assert_contains(&warnings(&strict, &connected), "of a namesake in the policy Sales");
 }
@@ -160,7 +160,7 @@ fn answers_remain_for_users_who_lack_the_listed_outside_factor() {
         json!({ "label": "Token", "user_attribute": "employeeID", "nas_identifier": "pq", "servers": [] });
     config.general.factors.radius = from_value(radius).unwrap();
     list(&mut config).offered = from_value(json!(["app", "radius"])).unwrap();
-    list(&mut config).questions_until = Some(Date::of(NOW.plus(Span::days(9))));
+    list(&mut config).questions_until = Some(Date::from_timestamp(NOW.plus(Span::days(9))));
     assert!(way_with(&config, NEW_USER, AttackAsset::Answers).is_some());
     assert!(way_with(&config, USER, AttackAsset::Answers).is_none());
 }
@@ -170,8 +170,8 @@ fn removed_methods_reopen_registration_only_below_level_9() {
     let mut config = config_with(PolicyPreset::Standard);
     config.policies[0].helpdesk.tasks = [HelpdeskTask::RemoveMethod].into();
     let is_open = |level| {
-        let ways = AttackPathAnalysis::new(&config, level, NOW).ways(&config.policies[0], USER);
-        ways.iter().any(|way| way.needs.iter().eq(&[AttackAsset::Password, AttackAsset::Operator]))
+        let paths = AttackPathAnalysis::new(&config, level, NOW).paths(&config.policies[0], USER);
+        paths.iter().any(|path| path.needs.iter().eq(&[AttackAsset::Password, AttackAsset::Operator]))
     };
     assert!(is_open(FeatureLevel::EIGHTH));
     assert!(!is_open(FeatureLevel::NINTH));
@@ -212,7 +212,7 @@ fn a_denied_group_does_not_keep_out_staff_by_claim() {
         vec![ClaimedGroup { value: "admins".into(), connection: CONNECTION, group: admins }];
     assert!(serves_staff(&config, POLICY));
     assert_contains(
-        &audit(&config, POLICY).sentences().concat(),
+        &audit(&config, POLICY).describe().concat(),
         "It is unknown who is staff by a claim of IdP",
     );
 }
@@ -224,9 +224,9 @@ fn a_script_turns_no_way_into_unknown() {
     staff.second_factor_roles = StaffRole::ALL.into();
     staff.second_factors = vec![Factor::App];
     staff.first_factor_needs_passcode = true;
-    assert_contains(&audit(&config, POLICY).sentences()[2], "no way");
+    assert_contains(&audit(&config, POLICY).describe()[2], "no way");
     forgot(&mut config).activities = vec![by_password(), Activity::Custom(Box::default())];
-    assert_contains(&audit(&config, POLICY).sentences()[2], "it is unknown whether");
+    assert_contains(&audit(&config, POLICY).describe()[2], "it is unknown whether");
 }
 
 #[test]
@@ -276,7 +276,7 @@ fn the_review_warns_when_privileged_users_lose_a_safeguard() {
 async fn the_review_names_the_shorter_passwords_of_moved_users() {
     let strict = config_with(PolicyPreset::Strict);
     let next = edited(&strict, |config| config.policies.insert(0, sales(PolicyPreset::Standard)));
-    let sentences = consequences::of(&realm().ports(), &strict, &next).await;
+    let sentences = consequences::describe(&realm().ports(), &strict, &next).await;
     assert_contains(&sentences.concat(), "from the policy Everyone to Sales falls from 15 to 12");
 }
 

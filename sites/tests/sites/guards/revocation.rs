@@ -23,10 +23,10 @@ async fn an_open_task_ends_with_a_reset_a_new_password_a_disabled_account_or_a_l
         }
         thief.node = world.node("n2");
         let page = press(&mut thief.clone(), "add-recovery-codes").await;
-        says(&page, if cause == "lock" { "PQ-LOCKED" } else { REVOKED });
+        assert_contains(&page, if cause == "lock" { "PQ-LOCKED" } else { REVOKED });
         world.directory.edit("alice", |user| user.record.status.disabled = false);
         help(&world, "unlock", "alice", &[]).await;
-        says(&press(&mut thief, "add-recovery-codes").await, REVOKED);
+        assert_contains(&press(&mut thief, "add-recovery-codes").await, REVOKED);
         assert_eq!(credentials(&world), [], "{cause}");
     }
 }
@@ -41,7 +41,7 @@ async fn a_removed_credential_ends_other_runs_and_sessions_and_not_the_run_that_
     let page = thief.post(STEP, &[("code", &codes[0])]).await;
     let mut session = crate::staff::administrator(&world).await;
     press(&mut root, &format!("remove-{}", between(&page, "name=\"remove-", "\""))).await;
-    says(&press(&mut thief, "add-recovery-codes").await, REVOKED);
+    assert_contains(&press(&mut thief, "add-recovery-codes").await, REVOKED);
     assert!(!is_in(&mut session).await);
     add_app(&world, &mut root, 0).await;
     assert!(is_in(&mut crate::staff::administrator(&world).await).await);
@@ -84,7 +84,7 @@ async fn a_passcode_ends_with_a_reset_a_new_password_or_its_withdrawal() {
             }
             task => assert_eq!(help(&world, task, "alice", &[("how", "made")]).await.status, StatusCode::OK),
         }
-        says(&use_passcode(&world, "alice", &passcode).await.1, WRONG_PASSCODE);
+        assert_contains(&use_passcode(&world, "alice", &passcode).await.1, WRONG_PASSCODE);
     }
 }
 
@@ -94,12 +94,12 @@ async fn a_passcode_does_not_work_for_a_user_who_has_joined_the_staff_since() {
     let passcode = passcode_for(&world, "alice").await;
     world.directory.edit("alice", |user| user.groups.push(group("PQ Admins").group));
     let page = use_passcode(&world, "alice", &passcode).await.1;
-    says(&page, "does not work for you");
+    assert_contains(&page, "does not work for you");
     assert!(!page.html.contains("right role"), "{}", page.html);
 }
 
 #[tokio::test]
-async fn a_disabled_account_is_reset_only_by_a_workflow_that_enables_it_and_a_stranger_cannot_tell() {
+async fn disabled_account_reset_requires_an_enabling_workflow() {
     let world = realm();
     add_answers(&world, "alice").await;
     let guess = async |answers: &[(&str, &str)]| {
@@ -114,10 +114,10 @@ async fn a_disabled_account_is_reset_only_by_a_workflow_that_enables_it_and_a_st
     let (_, disabled, page) = guess(&wrong).await;
     assert!(disabled == enabled && !page.html.contains("is disabled"), "{}", page.html);
     let (mut browser, _, page) = guess(&ANSWERS).await;
-    says(&page, "Your account is disabled");
+    assert_contains(&page, "Your account is disabled");
     browser.post(STEP, &NEW).await;
     assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
-    world.set_steps(vec![by_questions(), reset(), Activity::EnableAccount(EnableAccount { around: None })]);
+    world.set_steps(vec![by_questions(), reset(), Activity::EnableAccount(EnableAccount { hooks: None })]);
     guess(&ANSWERS).await.0.post(STEP, &NEW).await;
     assert_eq!(world.directory.user("alice").password, NEW[0].1);
 }

@@ -15,7 +15,7 @@ use passquorum_domain::projections::findings::Severity;
 use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::configuration::{notices, save_warnings};
 use passquorum_sites_engine::profiles::{explanation, user_count};
-use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, admit};
+use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, authorize};
 use passquorum_sites_engine::users::{self, UserMatch};
 use passquorum_sites_engine::visitor::session::SignInMethod;
 use serde_json::{Value, json};
@@ -45,16 +45,17 @@ async fn claim(world: &World, site: Site, name: &str) -> bool {
     let config = config(world);
     let found = users::find(&ports, &config, &LoginName::parse("alice").unwrap()).await.unwrap();
     let UserMatch::One(matches) = found else { unreachable!() };
-    let way = SignInMethod::Issuer("corp".parse().unwrap());
-    let identified = IdentifiedUser { name: "alice".into(), matches, way, claimed: Some(vec![group(name)]) };
-    admit(&ports, &config, site, identified, IpAddr::from([192, 0, 2, 9]).into()).await.is_ok()
+    let method = SignInMethod::Issuer("corp".parse().unwrap());
+    let identified =
+        IdentifiedUser { name: "alice".into(), matches, method, claimed_groups: Some(vec![group(name)]) };
+    authorize(&ports, &config, site, identified, IpAddr::from([192, 0, 2, 9]).into()).await.is_ok()
 }
 
 #[tokio::test]
 async fn operators_cannot_reset_a_protected_account() {
     let world = realm();
     world.directory.edit("alice", |user| user.is_protected = true);
-    says(&reset_as_operator(&world).await, "This is a protected account");
+    assert_contains(&reset_as_operator(&world).await, "This is a protected account");
     assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
     assert_eq!(explain(&world, "alice").await["standing"]["protected"], true);
 }
@@ -80,7 +81,7 @@ async fn an_unproven_membership_protects_without_giving_a_role() {
     assert!(!is_in(&mut browser).await);
     let page = reset_as_operator(&world).await;
     assert_eq!(page.status, StatusCode::FORBIDDEN);
-    says(&page, "is in a group of administrators or operators");
+    assert_contains(&page, "is in a group of administrators or operators");
 }
 
 #[tokio::test]
@@ -100,7 +101,7 @@ async fn a_remembered_claim_outlives_the_id_of_its_connection() {
     let mut config = config(&world);
     config.administrators[0].connection.0 = Uuid::max();
     let user = world.directory.user("alice").record.user;
-    let matches = users::matches_of(&world.ports(), &config, &user).await.unwrap().unwrap();
+    let matches = users::find_by_ref(&world.ports(), &config, &user).await.unwrap().unwrap();
     assert!(users::standing::assess(&config, &matches).await.unwrap().standing.is_staff());
 }
 
@@ -141,8 +142,8 @@ async fn a_forgotten_claim_makes_an_ordinary_user() {
     claim(&world, Site::Admin, "PQ Admins").await;
     let mut root = administrator(&world).await;
     root.get("/admin/users").await;
-    says(&root.submit("/admin/users", &[("name", "alice")]).await, FORGET);
-    says(&root.submit(FORGET, &[("name", "alice")]).await, "ordinary user");
+    assert_contains(&root.submit("/admin/users", &[("name", "alice")]).await, FORGET);
+    assert_contains(&root.submit(FORGET, &[("name", "alice")]).await, "ordinary user");
     assert_eq!(root.submit(FORGET, &[("name", "alice")]).await.status, StatusCode::NOT_FOUND);
     assert_eq!(reset_as_operator(&world).await.status, StatusCode::OK);
 }
@@ -171,9 +172,9 @@ async fn a_delegated_policy_checks_no_password_of_a_privileged_user() {
     delegate(&world);
     world.directory.edit("bob", |user| user.is_protected = true);
     for account in ["root", "bob"] {
-        says(&open(&world, "register", account).await.1, "attempts left");
+        assert_contains(&open(&world, "register", account).await.1, "attempts left");
     }
-    says(&open(&world, "register", "alice").await.1, "name=\"add-app\"");
+    assert_contains(&open(&world, "register", "alice").await.1, "name=\"add-app\"");
 }
 
 #[tokio::test]
@@ -200,7 +201,7 @@ async fn staff_fall_through_only_to_a_policy_that_requires_a_factor() {
         world.consensus.configure(ConfigChange::PutPolicy(Box::new(later)));
         delegate(&world);
         assert_eq!(explain(&world, "root").await["policies"][1]["serves"], serves);
-        let (count, _) = user_count::with_users(&world.ports(), &config(&world)).await.unwrap();
+        let (count, _) = user_count::take_census(&world.ports(), &config(&world)).await.unwrap();
         let users: Vec<_> = count.policies.iter().map(|policy| policy.users).collect();
         assert_eq!(users, [2, u64::from(serves)]);
         let dashboard = administrator(&world).await.get("/admin/").await;
@@ -230,7 +231,7 @@ async fn a_promotion_ends_a_run() {
         start(&mut browser, "forgot-password", "alice").await;
         browser.post(STEP, &ANSWERS).await;
         world.directory.edit("alice", change);
-        says(&browser.post(STEP, &NEW).await, "have changed since this task began");
+        assert_contains(&browser.post(STEP, &NEW).await, "have changed since this task began");
         assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
     }
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::factors::{SITE, shown};
-use crate::notify::{letters, with_mail};
+use crate::notify::{enable_email, letters};
 use crate::services::{NUMBER, play, proof};
 use crate::sign_in::second_factor::FACTOR;
 use passquorum_domain::email::NoticeRecipients;
@@ -49,11 +49,11 @@ fn workflow() -> impl Strategy<Value = Vec<Activity>> {
         let all = vec![
             Activity::RegisterMethods(RegisterMethods {
                 offered: offered.into_iter().collect(),
-                least: 0,
-                ..RegisterMethods::usual()
+                min_count: 0,
+                ..RegisterMethods::with_defaults()
             }),
             Activity::EditProfile(EditProfile::default()),
-            Activity::RegisterPrivateAddress(RegisterPrivateAddress { required, around: None }),
+            Activity::RegisterPrivateAddress(RegisterPrivateAddress { required, hooks: None }),
             reset(),
         ];
         subsequence(all, 1..=3).prop_shuffle()
@@ -93,8 +93,9 @@ async fn try_page(
     buttons.resize(2 * buttons.len().max(1), Default::default());
     let (name, value) = choice.get(&buttons);
 
-    let mailed = letters(world).into_iter().rfind(|mail| mail.to.as_str() == THIEF).and_then(|mail| {
-        mail.text
+    let mailed = letters(world).into_iter().rfind(|email| email.to.as_str() == THIEF).and_then(|email| {
+        email
+            .text
             .split(|letter: char| !letter.is_ascii_digit())
             .find(|word| word.len() == 6)
             .map(str::to_owned)
@@ -102,9 +103,10 @@ async fn try_page(
     let key = page.html.contains("otpauth:").then(|| totp::TotpKey::parse(shown(page)).unwrap());
     let typed = key.map(|key| code(world, &key, 0)).or(mailed).unwrap_or_else(|| "000000".to_owned());
     let device = SoftwareAuthenticator { seed: [66; 32], origin: SITE.to_owned(), counter: 0 };
-    let asked = page.html.contains("data-passkey=").then(|| options(page));
-    let passkey =
-        asked.and_then(|asked| device.create(&asked).or_else(|| device.get(&asked))).unwrap_or_default();
+    let passkey_options = page.html.contains("data-passkey=").then(|| options(page));
+    let passkey = passkey_options
+        .and_then(|passkey_options| device.create(&passkey_options).or_else(|| device.get(&passkey_options)))
+        .unwrap_or_default();
     let password = world.directory.user(case.account).password;
     let mut known =
         vec![("password", &*password), ("code", &typed), ("passkey", &passkey), ("address", THIEF)];
@@ -122,7 +124,7 @@ async fn try_page(
 async fn prepare(case: &Case) -> (World, Option<(Browser, Page)>) {
     let world = realm();
     play(&world);
-    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    enable_email(&world, NoticeRecipients { user: false, administrators: false });
     let (mut user, _) = open(&world, "register", case.account).await;
     let mut stolen = None;
     if case.had_codes {
@@ -137,7 +139,7 @@ async fn prepare(case: &Case) -> (World, Option<(Browser, Page)>) {
         "app" => drop(add_app(&world, &mut user, 0).await),
         "passkey" => drop(add_passkey(&mut user, 1).await),
         "recovery-code" => drop(add_codes(&mut user).await),
-        _ => world.directory.edit(case.account, |user| user.record.mail = Some(NUMBER.into())),
+        _ => world.directory.edit(case.account, |user| user.record.email = Some(NUMBER.into())),
     }
     (world, stolen)
 }

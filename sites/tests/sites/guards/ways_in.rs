@@ -100,13 +100,13 @@ fn the_attacker_catches_each_planted_bug() {
 fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_first_factor() {
     let world = realm();
     assert!(
-        audit(&world).sentences()[1]
+        audit(&world).describe()[1]
             .contains("needs the answers (reset in Forgot My Password), which is weak")
     );
     apply(&world, PolicyPreset::Standard);
-    let of_staff = &audit(&world).sentences()[2];
+    let of_staff = &audit(&world).describe()[2];
     assert!(of_staff.starts_with("For staff without a factor, an attacker needs the password (register an app in Register, then create"), "{of_staff}");
-    assert!(audit(&world).has_weak_way());
+    assert!(audit(&world).has_weak_path());
     configure(&world, |factors| {
         (factors.staff.second_factor_roles, factors.staff.second_factors) =
             (StaffRole::ALL.into(), vec![Factor::App]);
@@ -117,8 +117,8 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
         "For users with a factor, an attacker needs the recovery codes (reset in Forgot My Password); or the device (reset in Forgot My Password); or one operator (reset at the helpdesk).",
         "For staff without a factor, no way leads to a new password.",
     ];
-    assert_eq!(audit(&world).sentences()[..3], expected);
-    assert!(!audit(&world).has_weak_way());
+    assert_eq!(audit(&world).describe()[..3], expected);
+    assert!(!audit(&world).has_weak_path());
     edit_policy(&world, |policy| {
         policy.helpdesk.tasks.remove(&HelpdeskTask::ResetPassword);
         policy.workflows[1].activities.insert(
@@ -130,7 +130,7 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
             })),
         );
     });
-    let sentences = audit(&world).sentences();
+    let sentences = audit(&world).describe();
     assert!(
         sentences[1]
             .contains("one operator (get a passcode at the helpdesk, then reset in I Have a Passcode)"),

@@ -66,9 +66,9 @@ async fn each_thing_that_happened_is_one_sentence() {
     {
         browser.get(&format!("/helpdesk/?lang={language}")).await;
         let page = alice(&mut browser).await;
-        let said = sentences(&page);
-        assert_eq!((said.len(), said[3]), (expected.len(), locked));
-        assert!(said.iter().all(|one| !one.is_empty() && !one.contains("password")), "{said:?}");
+        let lines = sentences(&page);
+        assert_eq!((lines.len(), lines[3]), (expected.len(), locked));
+        assert!(lines.iter().all(|one| !one.is_empty() && !one.contains("password")), "{lines:?}");
     }
 }
 
@@ -77,17 +77,17 @@ struct Stored(Vec<HistoryEntry>);
 
 #[async_trait]
 impl History for Stored {
-    async fn read(
+    async fn read_entries(
         &self,
-        wanted: &HistoryFilter,
+        selection: &HistoryFilter,
         _: Option<HistoryOffset>,
         _: usize,
     ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError> {
-        let entries = self.0.iter().filter(|entry| entry.at < wanted.until);
+        let entries = self.0.iter().filter(|entry| entry.at < selection.until);
         Ok(entries.map(|entry| (HistoryOffset(entry.seq), entry.clone())).collect())
     }
 
-    async fn keep_users(&self, _: Vec<CensusUser>) -> Result<(), HistoryError> {
+    async fn store_users(&self, _: Vec<CensusUser>) -> Result<(), HistoryError> {
         Ok(())
     }
 
@@ -108,7 +108,7 @@ impl History for Stored {
         }))
     }
 
-    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError> {
+    async fn last_census_at(&self) -> Result<Option<Timestamp>, HistoryError> {
         Ok(None)
     }
 }
@@ -120,8 +120,10 @@ async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_
     let ports = world.ports();
     let state = world.consensus.state();
     let user = users::subject(&ports, &world.directory.user("alice").record.user).unwrap();
-    let mut entries: Vec<_> =
-        state.audit_of(user).map(|one| audit_text::entry(&*ports.vault, &state.flat(one))).collect();
+    let mut entries: Vec<_> = state
+        .audit_of(user)
+        .map(|one| audit_text::history_entry(&*ports.vault, &state.flatten_record(one)))
+        .collect();
     let model = entries[0].clone();
     let other = KeyedHash([9; 32]);
     for (event, outcome, actor, subject) in [

@@ -42,9 +42,9 @@ fn listed(page: &Page) -> Vec<&str> {
 }
 
 #[tokio::test]
-async fn any_part_of_a_name_mail_number_or_department_finds_a_user() {
+async fn search_matches_partial_name_email_number_or_department() {
     let world = World::raised();
-    world.directory.edit("alice", |user| user.record.mail = Some("a.ames@post.example".into()));
+    world.directory.edit("alice", |user| user.record.email = Some("a.ames@post.example".into()));
     for (attribute, value) in [("department", "R&D <Labs>"), ("mobile", "+49 (171) 555-0199")] {
         world.directory.details.lock().unwrap().insert(("alice".into(), attribute.into()), value.into());
     }
@@ -126,7 +126,7 @@ async fn after_a_slow_search_the_node_finds_users_without_a_scan_of_the_director
 }
 
 #[tokio::test]
-async fn an_old_address_book_shows_nobody_wrongly_and_is_read_again() {
+async fn stale_search_cache_is_rechecked_and_reloaded() {
     let world = World::raised();
     add(&world, 10, "Sam Smith", STAFF);
     let mut browser = with_address_book(&world).await;
@@ -168,13 +168,13 @@ async fn the_list_is_bounded_and_says_when_there_are_more() {
 async fn an_operator_of_one_policy_learns_nothing_about_other_users() {
     let world = World::raised();
     let branch = "CN=Branch,DC=example,DC=com";
-    let desk = "CN=Branch Desk,DC=example,DC=com";
+    let branch_helpdesk = "CN=Branch Desk,DC=example,DC=com";
     let mut own = policy();
     (own.id, own.name) = (PolicyId(Uuid::from_u128(0xb1)), "Branch".into());
     own.scope[0].allowed_groups = vec![dn(branch)];
-    own.helpdesk.groups = vec![RoleScope { connection: CONNECTION, group: dn(desk) }];
+    own.helpdesk.groups = vec![RoleScope { connection: CONNECTION, group: dn(branch_helpdesk) }];
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(own)));
-    world.directory.edit("olga", |user| user.groups = vec![dn(desk)]);
+    world.directory.edit("olga", |user| user.groups = vec![dn(branch_helpdesk)]);
     add(&world, 10, "Sam Smith", branch);
     let mut olga = Browser::new(world.node("n1"));
     sign_in(&mut olga, "helpdesk", "olga", "Olga-0ld-Secret").await;
@@ -201,7 +201,7 @@ async fn an_operator_of_one_policy_learns_nothing_about_other_users() {
 }
 
 #[tokio::test]
-async fn an_operator_who_is_denied_or_disabled_finds_nobody() {
+async fn denied_or_disabled_operator_finds_no_users() {
     let world = World::raised();
     let mut browser = operator(&world).await;
     let mut denying = policy();

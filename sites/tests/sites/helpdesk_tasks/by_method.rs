@@ -24,13 +24,14 @@ pub(crate) fn edit_policy(world: &World, edit: impl FnOnce(&mut ManagementPolicy
 }
 
 /// Lets *Register* take methods instead of questions.
-pub(crate) fn take_methods(world: &World, least: u8) {
+pub(crate) fn take_methods(world: &World, min_methods: u8) {
     edit_policy(world, |policy| {
         let register = policy.workflows.iter_mut().find(|one| one.kind == WorkflowKind::Register).unwrap();
         register.activities.truncate(1);
-        register
-            .activities
-            .push(Activity::RegisterMethods(RegisterMethods { least, ..RegisterMethods::usual() }));
+        register.activities.push(Activity::RegisterMethods(RegisterMethods {
+            min_count: min_methods,
+            ..RegisterMethods::with_defaults()
+        }));
     });
 }
 
@@ -40,7 +41,7 @@ pub(crate) fn reset_by_app(world: &World) {
         let forgot =
             policy.workflows.iter_mut().find(|one| one.kind == WorkflowKind::ForgotPassword).unwrap();
         let proof = forgot.activities.iter_mut().find(|step| step.authenticates()).unwrap();
-        *proof = passquorum_domain::policy::workflow::AuthenticationMethod::Factor(Factor::App).activity();
+        *proof = passquorum_domain::policy::workflow::AuthenticationMethod::Factor(Factor::App).to_activity();
     });
 }
 

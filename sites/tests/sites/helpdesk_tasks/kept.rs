@@ -9,9 +9,9 @@ const SCHOOL: &str = "What was your first school called?";
 
 /// A realm that verifies callers in this way, with a registered user. If the helpdesk has its own questions, the one
 /// about the school is for the helpdesk only. Otherwise the answers to mandatory questions are kept.
-async fn verifying(from: CallerQuestions, how: CallerCheck) -> World {
+async fn verifying(from: CallerQuestions, check: CallerCheck) -> World {
     let world = World::raised();
-    let verification = Some(CallerVerification { from, how, ..VERIFIED });
+    let verification = Some(CallerVerification { from, check, ..VERIFIED });
     configure(&world, HelpdeskPolicy { verification: None, ..all() });
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.helpdesk.verification = verification;
@@ -93,7 +93,7 @@ async fn answers_that_were_shown_are_compared_by_the_same_operator_in_the_same_b
 }
 
 #[tokio::test]
-async fn a_helpdesk_question_is_marked_when_it_is_answered_and_never_asked_on_the_self_service_site() {
+async fn helpdesk_question_is_never_used_for_self_service() {
     let world = verifying(CallerQuestions::Helpdesk, CallerCheck::OperatorTypes).await;
     let mut browser = Browser::new(world.node("n1"));
     let page = start(&mut browser, "forgot-password", "alice").await;
@@ -116,16 +116,16 @@ async fn a_helpdesk_question_is_marked_when_it_is_answered_and_never_asked_on_th
 }
 
 #[tokio::test]
-async fn some_characters_of_an_answer_are_asked_for_and_the_answer_is_not_shown() {
+async fn partial_answer_check_hides_the_answer() {
     let world = verifying(CallerQuestions::Mandatory, CallerCheck::Characters(3)).await;
     let mut browser = hilda(&world).await;
     let page = find(&mut browser, "alice").await;
     let (_, label) = page.html.split_once("Characters ").unwrap();
     let (numbers, text) = label.split_once(" of the answer to: ").unwrap();
-    let places: Vec<usize> = numbers.split([',', ' ']).filter_map(|number| number.parse().ok()).collect();
-    assert_eq!(places.len(), 3, "{numbers}");
+    let positions: Vec<usize> = numbers.split([',', ' ']).filter_map(|number| number.parse().ok()).collect();
+    assert_eq!(positions.len(), 3, "{numbers}");
     let answer = if text.starts_with("Which town") { "Stavoren" } else { "Lindenhof" };
-    let typed: String = places.iter().map(|place| answer.chars().nth(place - 1).unwrap()).collect();
+    let typed: String = positions.iter().map(|position| answer.chars().nth(position - 1).unwrap()).collect();
     let fields = named(&world, "alice", "1");
     let again = find(&mut browser, "alice").await;
     assert!(again.html.contains(&format!("Characters {numbers} of")), "asking again draws no others");
@@ -140,7 +140,7 @@ async fn some_characters_of_an_answer_are_asked_for_and_the_answer_is_not_shown(
 }
 
 #[tokio::test]
-async fn nobody_is_shown_the_answers_of_whoever_administers_or_helps() {
+async fn staff_answers_are_never_shown() {
     let world = verifying(CallerQuestions::Mandatory, CallerCheck::OperatorSees).await;
     world.directory.edit("alice", |user| user.groups.push(dn("CN=PQ Admins,DC=example,DC=com")));
     let mut browser = hilda(&world).await;
@@ -160,22 +160,22 @@ async fn answers_are_kept_sealed_for_their_own_purpose_and_only_where_the_policy
     let (format, sealed) = user.profile.as_ref().unwrap().sealed.as_bytes().split_first().unwrap();
     let context = [guid.as_slice(), &[*format]].concat();
     let sealed = Sealed(passquorum_domain::types::blob::Blob::from(sealed));
-    let clear = world.vault.open(KeyPurpose::Profile, &context, &sealed).unwrap();
-    let text = String::from_utf8(clear.to_vec()).unwrap();
+    let plaintext = world.vault.open(KeyPurpose::Profile, &context, &sealed).unwrap();
+    let text = String::from_utf8(plaintext.to_vec()).unwrap();
     assert!(!text.contains("Stavoren") && !text.contains("stavoren"));
     let profile: serde_json::Value = serde_json::from_str(&text).unwrap();
     let entries = profile["profile"]["entries"].as_array().unwrap();
     let kept: Vec<bool> = entries.iter().map(|entry| entry.get("kept").is_some()).collect();
     assert_eq!(kept, [true, true, false, false], "{text}");
-    let kept: Sealed = serde_json::from_value(entries[0]["kept"].clone()).unwrap();
+    let stored: Sealed = serde_json::from_value(entries[0]["kept"].clone()).unwrap();
     let town = Uuid::from_u128(1);
     let answer =
-        world.vault.open(KeyPurpose::KeptAnswer, &[guid.as_slice(), town.as_bytes()].concat(), &kept);
+        world.vault.open(KeyPurpose::KeptAnswer, &[guid.as_slice(), town.as_bytes()].concat(), &stored);
     assert_eq!(answer.unwrap().as_slice(), b"Stavoren");
 }
 
 #[tokio::test]
-async fn answers_that_operators_could_see_are_asked_on_and_prove_nothing_alone() {
+async fn previously_visible_answers_remain_required_but_insufficient() {
     let world = verifying(CallerQuestions::Mandatory, CallerCheck::OperatorSees).await;
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.helpdesk.verification = None;

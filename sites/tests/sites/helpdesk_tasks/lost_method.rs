@@ -21,16 +21,21 @@ fn realm(helpdesk: HelpdeskPolicy, notices: NoticeRecipients) -> World {
     let world = World::raised();
     configure(&world, helpdesk);
     take_methods(&world, 1);
-    with_mail(&world, notices);
+    enable_email(&world, notices);
     world
 }
 
 fn ids(world: &World, account: &str) -> Vec<String> {
-    world.consensus.state().credentials(subject(world, account)).map(|one| one.id.to_string()).collect()
+    world
+        .consensus
+        .state()
+        .credentials(subject(world, account))
+        .map(|credential| credential.id.to_string())
+        .collect()
 }
 
 fn subjects_to(world: &World, address: &str) -> Vec<String> {
-    mails(world).into_iter().filter(|(to, ..)| to == address).map(|(.., subject)| subject).collect()
+    queued_emails(world).into_iter().filter(|(to, ..)| to == address).map(|(.., subject)| subject).collect()
 }
 
 fn replacing() -> HelpdeskWorkflow {
@@ -47,7 +52,7 @@ fn replacing() -> HelpdeskWorkflow {
 }
 
 #[tokio::test]
-async fn an_operator_removes_a_method_once_and_the_user_and_the_administrators_get_one_mail() {
+async fn method_removal_emails_user_and_administrators_once() {
     let world = realm(all(), NoticeRecipients { user: true, administrators: true });
     for account in ["alice", "bob"] {
         add_app(&world, account).await;
@@ -67,9 +72,11 @@ async fn an_operator_removes_a_method_once_and_the_user_and_the_administrators_g
         act(&mut browser, REMOVE, &fields, &[("credential", "x")]).await.status,
         StatusCode::BAD_REQUEST
     );
-    for (id, said) in [(&bobs[0], "any more"), (&own[0], "The method is removed."), (&own[0], "any more")] {
+    for (id, expected_text) in
+        [(&bobs[0], "any more"), (&own[0], "The method is removed."), (&own[0], "any more")]
+    {
         let page = act(&mut browser, REMOVE, &fields, &[("credential", id)]).await;
-        assert!(page.html.contains(said), "{said}: {}", page.html);
+        assert!(page.html.contains(expected_text), "{expected_text}: {}", page.html);
     }
     assert_eq!((ids(&world, "alice"), ids(&world, "bob")), (vec![], bobs));
     let state = world.consensus.state();
@@ -79,8 +86,8 @@ async fn an_operator_removes_a_method_once_and_the_user_and_the_administrators_g
     let expected = ["A method was added to your account", "A method was removed from your account"];
     assert_eq!(subjects_to(&world, "alice@corp.example"), expected);
     assert_eq!(subjects_to(&world, "admin@corp.example").len(), 3, "two were added, one was removed");
-    for mail in letters(&world) {
-        assert!(mail.text.contains("Authenticator app") && !mail.text.contains("phone"), "{}", mail.text);
+    for email in letters(&world) {
+        assert!(email.text.contains("Authenticator app") && !email.text.contains("phone"), "{}", email.text);
     }
 }
 
@@ -135,12 +142,12 @@ async fn a_workflow_removes_the_chosen_method_and_assigns_a_passcode() {
 }
 
 #[tokio::test]
-async fn a_user_gets_one_mail_for_each_own_change_even_with_notifications_turned_off() {
+async fn method_changes_send_email_despite_disabled_notifications() {
     let world = realm(all(), NoticeRecipients::default());
     let events = [NotificationEvent::Questions, NotificationEvent::Other, NotificationEvent::Helpdesk];
     edit_policy(&world, |policy| {
         let manage = policy.workflows.iter_mut().find(|one| one.kind == WorkflowKind::ManageProfile).unwrap();
-        manage.activities.push(Activity::SubscribeToNotifications(SubscribeToNotifications::of(events)));
+        manage.activities.push(Activity::SubscribeToNotifications(SubscribeToNotifications::new(events)));
     });
     let off = Action::TurnOffNotifications { subject: subject(&world, "alice"), events: events.into() };
     world.consensus.apply(off).unwrap();
@@ -151,7 +158,7 @@ async fn a_user_gets_one_mail_for_each_own_change_even_with_notifications_turned
     browser.clone().post(STEP, &[("code", &code)]).await;
     browser.node = world.node("n2");
     assert_eq!(browser.post(STEP, &[("code", &code)]).await.heading(), "Your methods");
-    assert_eq!(mails(&world).len(), 1);
+    assert_eq!(queued_emails(&world).len(), 1);
 
     let mut browser = at_methods(&world, "alice").await;
     browser.post(STEP, &[("confirm-app", "on")]).await;
@@ -161,28 +168,29 @@ async fn a_user_gets_one_mail_for_each_own_change_even_with_notifications_turned
     browser.post(STEP, &[(&remove, "on")]).await;
     let expected = ["A method was added to your account", "A method was removed from your account"];
     assert_eq!(subjects_to(&world, "alice@corp.example"), expected);
-    assert_eq!(mails(&world).len(), 2);
+    assert_eq!(queued_emails(&world).len(), 2);
 }
 
 #[tokio::test]
-async fn the_policy_says_who_gets_these_mails_and_the_method_is_named_in_their_language() {
+async fn method_emails_follow_policy_and_recipient_language() {
     let world = realm(all(), NoticeRecipients { user: false, administrators: false });
     add_app(&world, "alice").await;
-    assert!(mails(&world).is_empty());
-    with_mail(&world, NoticeRecipients::default());
+    assert!(queued_emails(&world).is_empty());
+    enable_email(&world, NoticeRecipients::default());
     let mut general = world.consensus.state().config().unwrap().general.clone();
-    general.mail.as_mut().unwrap().language = "de".parse().unwrap();
+    general.email.as_mut().unwrap().language = "de".parse().unwrap();
     world.consensus.configure(ConfigChange::SetGeneral(general));
     let id = ids(&world, "alice").remove(0);
     act(&mut hilda(&world).await, REMOVE, &named(&world, "alice", "1"), &[("credential", &id)]).await;
-    let mail = letters(&world).remove(0);
-    assert!(mail.text.contains("entfernt") && mail.text.contains("-App"), "{}", mail.text);
+    let email = letters(&world).remove(0);
+    assert!(email.text.contains("entfernt") && email.text.contains("-App"), "{}", email.text);
 }
 
 #[test]
-fn the_task_and_own_texts_of_these_mails_wait_for_the_end_of_an_upgrade() {
-    let needs =
-        |helpdesk| ConfigChange::PutPolicy(Box::new(ManagementPolicy { helpdesk, ..policy() })).needs();
+fn removal_task_and_templates_require_a_finished_upgrade() {
+    let needs = |helpdesk| {
+        ConfigChange::PutPolicy(Box::new(ManagementPolicy { helpdesk, ..policy() })).required_level()
+    };
     assert_eq!(needs(HelpdeskPolicy::default()), FeatureLevel::START);
     assert_eq!(needs(all()), FeatureLevel::SEVENTH);
     assert_eq!(
@@ -196,7 +204,7 @@ fn the_task_and_own_texts_of_these_mails_wait_for_the_end_of_an_upgrade() {
         let mut general: GeneralSettings = world.consensus.state().config().unwrap().general.clone();
         let text =
             EmailText { template, language: "fr".parse().unwrap(), subject: "a".into(), body: "b".into() };
-        general.mail.as_mut().unwrap().texts.push(text);
-        assert_eq!(ConfigChange::SetGeneral(general).needs(), level);
+        general.email.as_mut().unwrap().texts.push(text);
+        assert_eq!(ConfigChange::SetGeneral(general).required_level(), level);
     }
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 /// A world in which an operator sees what a caller has to be asked.
-async fn asked() -> (World, Browser, Page) {
+async fn start_verification() -> (World, Browser, Page) {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, HelpdeskPolicy { verification: Some(VERIFIED), ..all() });
@@ -15,13 +15,12 @@ async fn asked() -> (World, Browser, Page) {
 /// The right answers to what the page asks.
 fn answers(page: &Page) -> Vec<(&'static str, &'static str)> {
     let texts = ["Which town were you born in?", "What was your first school called?"];
-    let asked = (0..2).filter(|place| page.html.contains(texts[*place]));
-    ["answer-0", "answer-1"].into_iter().zip(asked.map(|place| ANSWERS[place].1)).collect()
+    let questions = (0..2).filter(|index| page.html.contains(texts[*index]));
+    ["answer-0", "answer-1"].into_iter().zip(questions.map(|index| ANSWERS[index].1)).collect()
 }
 
 #[tokio::test]
-async fn nothing_is_done_for_a_caller_who_is_not_verified_and_a_verification_holds_on_every_node_for_one_pair()
- {
+async fn tasks_require_verification_per_operator_and_caller() {
     let world = World::raised();
     let node = world.node("n1");
     for (name, password) in [("alice", "Alice-0ld-Secret"), ("bob", "Bob-0ld-Secret")] {
@@ -74,7 +73,7 @@ async fn nothing_is_done_for_a_caller_who_is_not_verified_and_a_verification_hol
 
 #[tokio::test]
 async fn a_wrong_answer_counts_as_the_persons_own_and_the_last_one_locks() {
-    let (world, mut browser, asked) = asked().await;
+    let (world, mut browser, questions) = start_verification().await;
     let fields = named(&world, "alice", "1");
     let wrong = [("answer-0", "somewhere else")];
     let page = act(&mut browser, "/helpdesk/verify", &fields, &[("answer-0", "")]).await;
@@ -100,7 +99,7 @@ async fn a_wrong_answer_counts_as_the_persons_own_and_the_last_one_locks() {
         page.html.contains("You cannot verify a caller as this user")
             && !page.html.contains("/helpdesk/verify")
     );
-    let page = act(&mut browser, "/helpdesk/verify", &fields, &answers(&asked)).await;
+    let page = act(&mut browser, "/helpdesk/verify", &fields, &answers(&questions)).await;
     assert!(page.html.contains("PQ-LOCKED"), "not even with the right answer: {}", page.html);
     let mut alice = Browser::new(world.node("n1"));
     let page = start(&mut alice, "forgot-password", "alice").await;
@@ -109,13 +108,13 @@ async fn a_wrong_answer_counts_as_the_persons_own_and_the_last_one_locks() {
 
 #[tokio::test]
 async fn a_right_answer_to_an_operator_forgives_no_guess_at_the_others() {
-    let (world, mut browser, asked) = asked().await;
+    let (world, mut browser, questions) = start_verification().await;
     let fields = named(&world, "alice", "1");
     for once in ["2", "3"] {
         let fields = named(&world, "alice", once);
         act(&mut browser, "/helpdesk/verify", &fields, &[("answer-0", "somewhere else")]).await;
     }
-    let page = act(&mut browser, "/helpdesk/verify", &fields, &answers(&asked)).await;
+    let page = act(&mut browser, "/helpdesk/verify", &fields, &answers(&questions)).await;
     assert!(page.html.contains("The caller is verified"), "{}", page.html);
     let state = world.consensus.state();
     let right = state.audit().rev().find(|record| record.event == AuditEvent::AttemptSucceeded).unwrap();
@@ -125,9 +124,9 @@ async fn a_right_answer_to_an_operator_forgives_no_guess_at_the_others() {
 
 #[tokio::test]
 async fn a_verification_is_worth_nothing_once_the_policy_asks_for_more() {
-    let (world, mut browser, asked) = asked().await;
+    let (world, mut browser, questions) = start_verification().await;
     let fields = named(&world, "alice", "1");
-    act(&mut browser, "/helpdesk/verify", &fields, &answers(&asked)).await;
+    act(&mut browser, "/helpdesk/verify", &fields, &answers(&questions)).await;
     assert!(find(&mut browser, "alice").await.html.contains("/helpdesk/reset"));
     for stricter in [
         CallerVerification { questions: 2, ..VERIFIED },
@@ -141,7 +140,7 @@ async fn a_verification_is_worth_nothing_once_the_policy_asks_for_more() {
 }
 
 #[tokio::test]
-async fn who_has_no_questions_to_ask_cannot_be_verified_and_nothing_is_done_for_them() {
+async fn caller_without_questions_cannot_be_verified() {
     let world = World::raised();
     configure(&world, HelpdeskPolicy { verification: Some(VERIFIED), ..all() });
     let mut browser = hilda(&world).await;

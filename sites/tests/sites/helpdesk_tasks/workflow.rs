@@ -117,7 +117,7 @@ async fn one_form_does_all_tasks_in_their_order_and_once() {
     browser.node = world.node("n2");
     let page = act(&mut browser, RUN, &form(&world, &once), &FILLED).await;
     assert_eq!(page.status, StatusCode::OK, "{}", page.html);
-    let told = [
+    let expected = [
         "The workflow is done",
         "The account is unlocked.",
         "The new password is set.",
@@ -127,9 +127,11 @@ async fn one_form_does_all_tasks_in_their_order_and_once() {
         "The user must choose new security questions",
         "Assigned, valid until",
     ];
-    let places: Vec<_> =
-        told.iter().map(|told| page.html.find(told).unwrap_or_else(|| panic!("{told}"))).collect();
-    assert!(places.is_sorted(), "{places:?}: {}", page.html);
+    let positions: Vec<_> = expected
+        .iter()
+        .map(|expected| page.html.find(expected).unwrap_or_else(|| panic!("{expected}")))
+        .collect();
+    assert!(positions.is_sorted(), "{positions:?}: {}", page.html);
     let shown: Vec<_> = page.html.split("<code class=\"passcode\">").skip(1).collect();
     let password = world.directory.user("alice").password;
     assert!(shown.len() == 2 && shown[0].starts_with(&password), "{}", page.html);
@@ -150,7 +152,7 @@ async fn one_form_does_all_tasks_in_their_order_and_once() {
 }
 
 #[tokio::test]
-async fn it_ends_with_the_first_task_that_fails_and_tells_what_was_done_and_what_was_not() {
+async fn workflow_stops_at_the_first_failed_task() {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let tasks = [HelpdeskTask::UnlockProfile, HelpdeskTask::ResetPassword, HelpdeskTask::EnableAccount];
@@ -167,8 +169,10 @@ async fn it_ends_with_the_first_task_that_fails_and_tells_what_was_done_and_what
     world.directory.set_controller(Controller::Remembers);
     let page = act(&mut browser, RUN, &form(&world, "1"), &new("Correct-Horse-7")).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
-    for told in ["The workflow stopped.", "Self-service is unlocked.", "used before", "Not started.", "PQ-"] {
-        assert!(page.html.contains(told), "{told}: {}", page.html);
+    for expected in
+        ["The workflow stopped.", "Self-service is unlocked.", "used before", "Not started.", "PQ-"]
+    {
+        assert!(page.html.contains(expected), "{expected}: {}", page.html);
     }
     assert!(world.directory.changes.lock().unwrap().is_empty());
     assert!(world.directory.user("alice").record.status.disabled);
@@ -176,12 +180,12 @@ async fn it_ends_with_the_first_task_that_fails_and_tells_what_was_done_and_what
 }
 
 #[tokio::test]
-async fn what_is_asked_first_goes_to_script_and_command_and_its_note_into_the_audit() {
+async fn initial_form_reaches_script_command_and_audit() {
     let world = World::raised();
     configure(&world, asking_first());
     shut_out(&world);
-    world.extensions.answer(|told| {
-        let show = Some("Ask for it.".to_owned()).filter(|_| told.phase == ScriptPhase::PreLoad);
+    world.extensions.answer(|expected| {
+        let show = Some("Ask for it.".to_owned()).filter(|_| expected.phase == ScriptPhase::PreLoad);
         Ok(ScriptOutput { show: show.into_iter().collect(), ..ScriptOutput::default() })
     });
     let mut browser = hilda(&world).await;
@@ -195,15 +199,18 @@ async fn what_is_asked_first_goes_to_script_and_command_and_its_note_into_the_au
     assert!(page.html.contains("value=\"INC-4711\""), "{}", page.html);
     assert_eq!(ends(&world), []);
 
-    world.extensions.told();
+    world.extensions.take_inputs();
     let page = act(&mut browser, RUN, &form(&world, "1"), &TICKET).await;
     assert!(page.html.contains("The account is unlocked."), "{}", page.html);
-    let told = world.extensions.told();
-    let (command, scripts) = told.split_last().unwrap();
+    let expected = world.extensions.take_inputs();
+    let (command, scripts) = expected.split_last().unwrap();
     assert!(command.contains("Pin-Planted") && command.contains("INC-4711"), "{command}");
     assert_eq!(scripts.len(), 3, "{scripts:?}");
-    for told in scripts {
-        assert!(!told.contains("Pin-Planted") && told.contains(r#""operator":"EXAMPLE\\hilda""#), "{told}");
+    for expected in scripts {
+        assert!(
+            !expected.contains("Pin-Planted") && expected.contains(r#""operator":"EXAMPLE\\hilda""#),
+            "{expected}"
+        );
     }
     assert_eq!(ends(&world), [TicketResult::Done]);
     let state = world.consensus.state();
@@ -215,11 +222,11 @@ async fn what_is_asked_first_goes_to_script_and_command_and_its_note_into_the_au
 }
 
 #[tokio::test]
-async fn no_task_is_begun_where_what_is_asked_first_refuses_or_gives_no_answer() {
+async fn failed_initial_activity_prevents_all_tasks() {
     let refuses = Ok(ScriptOutput { refuse: Some("Not <yours>.".into()), ..ScriptOutput::default() });
     let silent = Err(ExtensionError::Unknown("secret detail".into()));
     let refused = TicketResult::Failed { code: "PQ-FORBIDDEN".into() };
-    for (at, answer, ended) in [
+    for (at, result, ended) in [
         (ScriptPhase::PostLoad, refuses.clone(), None),
         (ScriptPhase::Executing, refuses, Some(refused)),
         (ScriptPhase::Executing, silent, Some(TicketResult::Unknown)),
@@ -227,15 +234,13 @@ async fn no_task_is_begun_where_what_is_asked_first_refuses_or_gives_no_answer()
         let world = World::raised();
         configure(&world, asking_first());
         shut_out(&world);
-        let (status, text) = match answer {
+        let (status, text) = match result {
             Ok(_) => (StatusCode::UNPROCESSABLE_ENTITY, "Not &#60;yours&#62;."),
             Err(_) => (StatusCode::GATEWAY_TIMEOUT, "No task was started."),
         };
-        world.extensions.answer(
-            move |told| {
-                if told.phase == at { answer.clone() } else { Ok(ScriptOutput::default()) }
-            },
-        );
+        world.extensions.answer(move |expected| {
+            if expected.phase == at { result.clone() } else { Ok(ScriptOutput::default()) }
+        });
         let mut browser = hilda(&world).await;
         let page = act(&mut browser, RUN, &form(&world, "1"), &TICKET).await;
         assert_eq!(page.status, status, "{}", page.html);
@@ -246,7 +251,7 @@ async fn no_task_is_begun_where_what_is_asked_first_refuses_or_gives_no_answer()
 }
 
 #[tokio::test]
-async fn what_a_workflow_allows_it_allows_within_itself_alone_and_only_whom_it_may_concern() {
+async fn workflow_permissions_do_not_extend_beyond_it() {
     let world = World::raised();
     let tasks = [HelpdeskTask::UnlockProfile, HelpdeskTask::ResetPassword];
     configure(&world, only(&tasks));
@@ -286,7 +291,7 @@ async fn administrators_write_workflows_in_the_policys_form() {
     set(&mut fields, &at("name"), "Back to work");
     set(&mut fields, &at("names.de"), "Wieder da");
     set(&mut fields, &at("description"), "After a long time away.");
-    for (wrong, told) in [
+    for (wrong, expected) in [
         ("Force change at next logon\r\nReset password", "after Reset password"),
         ("Reset password\r\nreset password", "stands there twice"),
         ("Reset the password", "is not one of these tasks"),
@@ -295,7 +300,7 @@ async fn administrators_write_workflows_in_the_policys_form() {
         set(&mut fields, &at("tasks"), wrong);
         let page = send(&mut browser, &path, &fields).await;
         assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "{wrong}");
-        assert!(page.html.contains(told), "{told}: {}", page.html);
+        assert!(page.html.contains(expected), "{expected}: {}", page.html);
         assert!(page.html.contains("id=\"f-helpdesk-workflows-0--tasks-problem\""), "{}", page.html);
     }
     set(&mut fields, &at("tasks"), "reset password\r\nEnable account\r\n");

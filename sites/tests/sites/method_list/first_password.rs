@@ -23,7 +23,7 @@ pub(crate) fn hiring() -> World {
 }
 
 pub(crate) fn allow_links(world: &World) {
-    with_mail(world, NoticeRecipients::default());
+    enable_email(world, NoticeRecipients::default());
     edit_policy(world, |policy| {
         policy.first_password.enabled = true;
         policy.helpdesk.tasks.insert(HelpdeskTask::SendFirstPasswordLink);
@@ -41,7 +41,11 @@ pub(crate) fn link_in(text: &str) -> String {
 }
 
 fn links(world: &World, to: &str) -> Vec<String> {
-    letters(world).iter().filter(|mail| mail.to.to_string() == to).map(|mail| link_in(&mail.text)).collect()
+    letters(world)
+        .iter()
+        .filter(|email| email.to.to_string() == to)
+        .map(|email| link_in(&email.text))
+        .collect()
 }
 
 pub(crate) async fn sent(world: &World) -> String {
@@ -50,7 +54,7 @@ pub(crate) async fn sent(world: &World) -> String {
 }
 
 pub(crate) async fn open(world: &World, link: &str) -> (Browser, Page) {
-    let mut browser = Browser::new(world.perimeter(Wire::to(world)));
+    let mut browser = Browser::new(world.dmz_router(Wire::to(world)));
     let code = browser.get(link).await.hidden("code").unwrap();
     let page = browser.post(PATH, &[("code", &code)]).await;
     (browser, page)
@@ -59,11 +63,11 @@ pub(crate) async fn open(world: &World, link: &str) -> (Browser, Page) {
 #[tokio::test]
 async fn a_new_employee_chooses_a_password_and_registers_once_though_a_scanner_was_first() {
     let world = hiring();
-    let told = send_link(&world, "1", &[("to", " alice@home.example ")]).await;
+    let response = send_link(&world, "1", &[("to", " alice@home.example ")]).await;
     send_link(&world, "1", &[("to", HOME)]).await;
     let [link] = links(&world, HOME).try_into().unwrap();
-    assert!(told.html.contains("The link is on its way to alice@home.example"), "{}", told.html);
-    assert!(!told.html.contains(link.split_once('=').unwrap().1));
+    assert!(response.html.contains("The link is on its way to alice@home.example"), "{}", response.html);
+    assert!(!response.html.contains(link.split_once('=').unwrap().1));
     let from = world.clock.now();
     let until = world.clock.now().plus(Span::days(3));
     let note = notes(&world, AuditEvent::FirstPasswordLinkSent { from, until });
@@ -137,7 +141,7 @@ async fn a_links_second_try_checks_the_account_again() {
 #[tokio::test]
 async fn a_link_works_from_its_day_for_the_time_of_the_policy() {
     let world = hiring();
-    let day = |days| Date::of(world.clock.now().plus(Span::days(days)));
+    let day = |days| Date::from_timestamp(world.clock.now().plus(Span::days(days)));
     let late = send_link(&world, "1", &[("to", HOME), ("valid_from", &day(31).to_string())]).await;
     assert!(late.html.contains("Choose an earlier day.") && links(&world, HOME).is_empty());
     let wrong = send_link(&world, "2", &[("to", "alice@"), ("valid_from", "1.3.2027")]).await;
@@ -162,11 +166,11 @@ async fn a_new_link_a_withdrawal_or_the_policy_ends_a_link_and_its_open_page() {
         let world = hiring();
         let link = sent(&world).await;
         let (mut browser, _) = open(&world, &link).await;
-        let mut desk = hilda(&world).await;
+        let mut helpdesk = hilda(&world).await;
         let alice = named(&world, "alice", "2");
         match way {
             0 => drop(send_link(&world, "2", &[("to", "right@home.example")]).await),
-            1 => drop(act(&mut desk, "/helpdesk/withdraw-passcode", &alice, &[]).await),
+            1 => drop(act(&mut helpdesk, "/helpdesk/withdraw-passcode", &alice, &[]).await),
             _ => edit_policy(&world, |policy| policy.first_password.enabled = false),
         }
         assert!(choose(&mut browser, FIRST).await.html.contains(VOID), "{way}");

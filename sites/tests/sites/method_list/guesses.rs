@@ -47,7 +47,7 @@ fn fresh(world: &World) -> Browser {
 }
 
 #[track_caller]
-fn says(page: &Page, words: &str) {
+fn assert_contains(page: &Page, words: &str) {
     assert!(page.html.contains(words), "{words} is not in {}", page.html);
 }
 
@@ -58,8 +58,8 @@ async fn guesses_stop_neither_a_passkey_nor_a_recovery_code_nor_the_users_own_br
     let key = add_app(&world, &mut own, 0).await;
     let device = add_passkey(&mut own, 1).await;
     let codes = add_codes(&mut own).await;
-    says(&guess(&world, "alice", 5).await, LOCKED);
-    says(&reset_in(&mut fresh(&world), APP, &code(&world, &key, 0)).await, LOCKED);
+    assert_contains(&guess(&world, "alice", 5).await, LOCKED);
+    assert_contains(&reset_in(&mut fresh(&world), APP, &code(&world, &key, 0)).await, LOCKED);
     assert_eq!(reset_in(&mut own, APP, &code(&world, &key, 0)).await.heading(), NEW_PASSWORD);
     assert_eq!(reset_in(&mut fresh(&world), RECOVERY, codes.first().unwrap()).await.heading(), METHODS);
     let (mut browser, _) = forgot(&world, "alice").await;
@@ -72,17 +72,17 @@ async fn guesses_stop_neither_a_passkey_nor_a_recovery_code_nor_the_users_own_br
         reset_in(&mut own, APP, "000000").await;
     }
     world.clock.forward(Span::seconds(30));
-    says(&reset_in(&mut own, APP, &code(&world, &key, 0)).await, LOCKED);
-    let mut desk = hilda(&world).await;
-    says(&find(&mut desk, "alice").await, "Locked for 15 minutes");
+    assert_contains(&reset_in(&mut own, APP, &code(&world, &key, 0)).await, LOCKED);
+    let mut helpdesk = hilda(&world).await;
+    assert_contains(&find(&mut helpdesk, "alice").await, "Locked for 15 minutes");
     act(
-        &mut desk,
+        &mut helpdesk,
         "/helpdesk/verify",
         &named(&world, "alice", "1"),
         &[("reason", "Showed her badge at the desk")],
     )
     .await;
-    act(&mut desk, "/helpdesk/unlock", &named(&world, "alice", "2"), &[]).await;
+    act(&mut helpdesk, "/helpdesk/unlock", &named(&world, "alice", "2"), &[]).await;
     assert_eq!(reset_in(&mut own, APP, &code(&world, &key, 0)).await.heading(), NEW_PASSWORD);
 }
 
@@ -92,7 +92,7 @@ async fn a_thief_of_the_password_gets_no_counters_of_their_own_for_the_app() {
     add_app(&world, &mut alice(&world).await, 0).await;
     guess(&world, "alice", 4).await;
     let mut thief = alice(&world).await;
-    says(&reset_in(&mut thief, APP, "000000").await, LOCKED);
+    assert_contains(&reset_in(&mut thief, APP, "000000").await, LOCKED);
 }
 
 #[tokio::test]
@@ -102,15 +102,15 @@ async fn a_hundred_failures_turn_a_method_off_until_a_passcode_alike_for_an_unkn
     let key = add_app(&world, &mut own, 0).await;
     for round in 1..=20 {
         let pages = [guess(&world, "alice", 5).await, guess(&world, "nobody", 5).await];
-        pages.iter().for_each(|page| says(page, if round < 20 { LOCKED } else { OFF }));
+        pages.iter().for_each(|page| assert_contains(page, if round < 20 { LOCKED } else { OFF }));
         world.clock.forward(Span::minutes(15));
         assert_eq!(reset_in(&mut own, APP, &code(&world, &key, 0)).await.heading(), NEW_PASSWORD);
     }
     world.clock.forward(Span::days(60));
     world.consensus.apply(passquorum_domain::state::command::Action::Sweep).unwrap();
-    says(&reset_in(&mut fresh(&world), APP, &code(&world, &key, 0)).await, OFF);
-    says(&guess(&world, "nobody", 1).await, OFF);
-    says(&find(&mut hilda(&world).await, "alice").await, "Using a passcode turns it on again");
+    assert_contains(&reset_in(&mut fresh(&world), APP, &code(&world, &key, 0)).await, OFF);
+    assert_contains(&guess(&world, "nobody", 1).await, OFF);
+    assert_contains(&find(&mut hilda(&world).await, "alice").await, "Using a passcode turns it on again");
 
     let mut browser = fresh(&world);
     start(&mut browser, "use-passcode", "alice").await;
@@ -128,12 +128,12 @@ async fn wrong_passwords_at_three_sites_stop_short_of_the_domain_and_leave_one_t
     for name in ["root", "nobody"] {
         let mut statuses = Vec::new();
         for _ in 0..2 {
-            let mut stranger = fresh(&world);
-            start(&mut stranger, "register", name).await;
-            statuses.push(stranger.post(STEP, &[("password", "Guess-1234")]).await.html.contains(LOCKED));
+            let mut outsider = fresh(&world);
+            start(&mut outsider, "register", name).await;
+            statuses.push(outsider.post(STEP, &[("password", "Guess-1234")]).await.html.contains(LOCKED));
             for site in ["admin", "helpdesk"] {
-                sign_in(&mut stranger, site, name, "Guess-1234").await;
-                statuses.push(stranger.get(&format!("/{site}/sign-in")).await.html.contains("PQ-LOCKED"));
+                sign_in(&mut outsider, site, name, "Guess-1234").await;
+                statuses.push(outsider.get(&format!("/{site}/sign-in")).await.html.contains("PQ-LOCKED"));
             }
         }
         pages.push(statuses);
@@ -167,7 +167,7 @@ async fn staff_whose_password_is_off_sign_in_with_an_administrators_passcode() {
     }
     let mut browser = fresh(&world);
     sign_in(&mut browser, "admin", "root", PASSWORD).await;
-    says(&browser.get("/admin/sign-in").await, OFF);
+    assert_contains(&browser.get("/admin/sign-in").await, OFF);
     for (typed, works) in [("01234-56789".to_owned(), false), (passcode(&world, "root").await, true)] {
         browser.get("/admin/sign-in").await;
         browser
@@ -220,11 +220,11 @@ async fn right_attempts_do_not_keep_the_typing_errors_of_an_office_from_expiring
 }
 
 #[tokio::test]
-async fn a_stranger_neither_uses_up_nor_replaces_the_codes_of_a_user_who_has_passed_a_proof() {
+async fn attacker_cannot_exhaust_or_replace_authenticated_users_codes() {
     const EMAIL: &str = "1";
     let world = set_up();
     let key = add_app(&world, &mut alice(&world).await, 0).await;
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     edit_policy(&world, |policy| {
         let list = policy.methods.as_mut().unwrap();
         list.offered = vec![ListedMethod::Factor(Factor::App), ListedMethod::EmailCode];
@@ -241,17 +241,17 @@ async fn a_stranger_neither_uses_up_nor_replaces_the_codes_of_a_user_who_has_pas
     let before = letters(&world);
     reset_in(&mut own, "0", &code(&world, &key, 0)).await;
     by(&mut own, EMAIL, &[("send", "on")]).await;
-    let mail = letters(&world).into_iter().find(|mail| !before.contains(mail)).unwrap();
+    let email = letters(&world).into_iter().find(|email| !before.contains(email)).unwrap();
     ask().await;
-    says(&ask().await, "You can request another one in");
-    let typed: String = mail.text.chars().filter(char::is_ascii_digit).take(6).collect();
+    assert_contains(&ask().await, "You can request another one in");
+    let typed: String = email.text.chars().filter(char::is_ascii_digit).take(6).collect();
     assert_eq!(own.post(STEP, &[("code", &typed)]).await.heading(), NEW_PASSWORD);
 }
 
 #[tokio::test]
 async fn the_email_about_a_new_method_is_queued_though_the_node_learns_nothing_of_the_change() {
     let world = set_up();
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     let mut browser = alice(&world).await;
     let key = passquorum_factors::totp::TotpKey::parse(crate::factors::shown(
         &press(&mut browser, "add-app").await,

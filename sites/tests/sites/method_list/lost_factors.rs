@@ -29,13 +29,13 @@ async fn assert_needs_passcode(world: &World) {
 }
 
 async fn use_passcode(world: &World) -> (Browser, Page) {
-    let mut desk = hilda(world).await;
+    let mut helpdesk = hilda(world).await;
     if policy(world).helpdesk.verification.is_some() {
         let reason = [("reason", "Showed her badge at the desk")];
-        act(&mut desk, "/helpdesk/verify", &named(world, "alice", "1"), &reason).await;
+        act(&mut helpdesk, "/helpdesk/verify", &named(world, "alice", "1"), &reason).await;
     }
     let fields = [("length", "10"), ("hours", "1")];
-    let assigned = act(&mut desk, "/helpdesk/passcode", &named(world, "alice", "2"), &fields).await;
+    let assigned = act(&mut helpdesk, "/helpdesk/passcode", &named(world, "alice", "2"), &fields).await;
     let mut browser = Browser::new(world.node("n2"));
     start(&mut browser, "use-passcode", "alice").await;
     let page = browser.post(STEP, &[("passcode", between(&assigned, "class=\"passcode\">", "<"))]).await;
@@ -48,7 +48,7 @@ async fn only_a_passcode_replaces_the_last_factor_in_each_preset() {
         let world = world(PolicyPreset::Standard);
         add_and_remove_app(&world).await;
         edit_policy(&world, |own| *own = policy(&super::world(preset)));
-        with_mail(&world, NoticeRecipients::default());
+        enable_email(&world, NoticeRecipients::default());
         assert_needs_passcode(&world).await;
         assert_contains(&find(&mut hilda(&world).await, "alice").await, "has lost their methods");
 
@@ -77,11 +77,11 @@ async fn an_operator_is_warned_about_the_last_factor() {
         policy.helpdesk.verification = None;
     });
     add_app(&world, &mut alice(&world).await, 0).await;
-    let mut desk = hilda(&world).await;
-    let page = find(&mut desk, "alice").await;
+    let mut helpdesk = hilda(&world).await;
+    let page = find(&mut helpdesk, "alice").await;
     assert_contains(&page, "This is the last one.");
     let fields = [("credential", between(&page, "name=\"credential\" value=\"", "\""))];
-    let result = act(&mut desk, "/helpdesk/remove-method", &named(&world, "alice", "1"), &fields).await;
+    let result = act(&mut helpdesk, "/helpdesk/remove-method", &named(&world, "alice", "1"), &fields).await;
     assert_contains(&result, "It was the last one");
     assert_needs_passcode(&world).await;
 }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::browser::{ANSWERS, register};
 use crate::daily_tasks::{finish, leader};
-use crate::notify::mails;
+use crate::notify::queued_emails;
 use passquorum_domain::types::time::Span;
 
 /// The place of questions after passkey and app.
@@ -12,7 +12,7 @@ const QUESTIONS: &str = "2";
 /// Alice and Bob have questions. The administrator ticks passkey and app, unticks questions, and saves once.
 async fn moving() -> World {
     let world = with_defaults();
-    with_mail(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     register(&world.node("n1"), "bob", "Bob-0ld-Secret").await;
     let path = format!("/admin/policies/{}", policy(&world).id);
@@ -69,13 +69,14 @@ async fn questions_end_with_the_last_day_and_never_suffice_for_privileged_users(
 #[tokio::test]
 async fn users_with_only_questions_are_invited_and_count_as_not_registered() {
     let world = moving().await;
-    world.directory.edit("bob", |user| user.record.mail = Some("bob@corp.example".into()));
+    world.directory.edit("bob", |user| user.record.email = Some("bob@corp.example".into()));
     add_app(&world, &mut alice(&world).await, 0).await;
     let (tasks, _leads) = leader(&world, 1);
-    tasks.look().await;
+    tasks.tick().await;
     world.clock.forward(Span::days(1));
     finish(&world, &tasks).await;
-    let invited = mails(&world).into_iter().filter(|(_, _, subject)| subject == "Register for self-service");
+    let invited =
+        queued_emails(&world).into_iter().filter(|(_, _, subject)| subject == "Register for self-service");
     assert_eq!(invited.map(|(to, ..)| to).collect::<Vec<_>>(), ["bob@corp.example"]);
     let dashboard = administrator(&world).await.get("/admin/").await.html;
     assert!(
@@ -89,7 +90,7 @@ async fn answers_do_not_count_beside_an_outside_factor() {
     for (factor, bobs_answers_count) in [("radius", false), ("provider:sms", true)] {
         let world = moving().await;
         crate::services::play(&world);
-        world.directory.edit("alice", |user| user.record.mail = Some(crate::services::NUMBER.into()));
+        world.directory.edit("alice", |user| user.record.email = Some(crate::services::NUMBER.into()));
         let offered: Vec<ListedMethod> = vec![factor.parse().unwrap(), "app".parse().unwrap()];
         edit_policy(&world, |policy| policy.methods.as_mut().unwrap().offered = offered);
         assert_eq!(by_questions(&world, "alice").await.1.heading(), "Choose another method", "{factor}");

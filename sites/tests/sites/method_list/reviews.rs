@@ -26,8 +26,8 @@ fn policy_path(world: &World) -> String {
 /// The headings and rows that a reader sees without opening anything.
 fn rows(page: &Page) -> Vec<String> {
     let mut open = String::new();
-    for (place, part) in between(page, "<main", "</main>").split("<details").enumerate() {
-        open.push_str(if place == 0 { part } else { part.split_once("</details>").unwrap().1 });
+    for (index, part) in between(page, "<main", "</main>").split("<details").enumerate() {
+        open.push_str(if index == 0 { part } else { part.split_once("</details>").unwrap().1 });
     }
     let lines = open.lines().filter(|line| line.contains("<th scope=\"row\">") || line.contains("<h3>"));
     let text = |line: &str| {
@@ -107,7 +107,7 @@ async fn a_changed_text_names_the_translations_that_it_leaves_behind() {
     let built_in = config(&world);
     let ports = world.ports();
     let translated = renamed(&built_in, "Enrol", Some("Anmelden"));
-    for (present, next, words) in [
+    for (current, next, words) in [
         (
             &built_in,
             renamed(&built_in, "Enrol", None),
@@ -123,7 +123,7 @@ async fn a_changed_text_names_the_translations_that_it_leaves_behind() {
         ),
         (&translated, renamed(&translated, "Join", Some("Beitreten")), vec![]),
     ] {
-        assert_eq!(consequences::of(&ports, present, &next).await, words);
+        assert_eq!(consequences::describe(&ports, current, &next).await, words);
     }
 }
 

@@ -76,14 +76,14 @@ async fn both_sites_give_the_verdict_that_a_reset_then_bears_out() {
 #[tokio::test]
 async fn the_task_that_fits_stands_beside_the_verdict_or_the_reason_why_it_cannot() {
     let world = world(PolicyPreset::Standard);
-    let mut desk = hilda(&world).await;
-    let page = find(&mut desk, "alice").await;
+    let mut helpdesk = hilda(&world).await;
+    let page = find(&mut helpdesk, "alice").await;
     assert!(verdict(&page).contains("no method is registered yet"), "{}", verdict(&page));
     assert!(verdict(&page).contains("Assign a passcode:</strong> Verify the caller first."));
 
     world.directory.edit("alice", |user| user.record.status.locked = true);
     edit_policy(&world, |policy| policy.helpdesk.verification = None);
-    let page = find(&mut desk, "alice").await;
+    let page = find(&mut helpdesk, "alice").await;
     assert!(
         verdict(&page).contains("Locked by the domain")
             && verdict(&page).contains("/helpdesk/unlock-account")
@@ -92,7 +92,7 @@ async fn the_task_that_fits_stands_beside_the_verdict_or_the_reason_why_it_canno
     assert!(!page.html.contains("badge good"), "{}", page.html);
 
     edit_policy(&world, |policy| policy.helpdesk.tasks = [HelpdeskTask::AssignPasscode].into());
-    let page = find(&mut desk, "alice").await;
+    let page = find(&mut helpdesk, "alice").await;
     assert!(verdict(&page).contains("Unlock the account:</strong> The policy of this user does not allow"));
     assert!(between(&page, "id=\"not-allowed\"", "</section>").contains("<li>Reset the password</li>"));
 }
@@ -109,7 +109,7 @@ async fn every_administrator_sees_the_dates_of_a_password_but_only_readers_of_th
         [(administrator(&world).await, true), (signed_in(&world, "bob").await, false)]
     {
         let page = look_up(&mut browser, "alice").await.html;
-        assert!(page.contains(&format!("Password expires</dt><dd>{}", text::utc(expires))), "{page}");
+        assert!(page.contains(&format!("Password expires</dt><dd>{}", text::format_utc(expires))), "{page}");
         assert_eq!(
             [page.contains("Not used yet"), page.contains("registered a method")],
             [sees_all; 2],

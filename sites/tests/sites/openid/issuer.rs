@@ -34,7 +34,7 @@ pub(crate) struct State {
     /// The numbers of the key that signs and of the key that is published.
     pub(crate) keys: (u8, u8),
     /// The last part of the path of each request.
-    asked: Vec<String>,
+    requests: Vec<String>,
     /// The request and the claims of each code, until it is redeemed.
     codes: Vec<Option<(FormData, Value)>>,
 }
@@ -61,7 +61,7 @@ impl Played {
             factors.issuers = vec![issuer];
         });
         for name in ["alice", "bob", "root", "hilda"] {
-            world.directory.edit(name, |user| user.record.mail = Some(format!("{name}@mail.example")));
+            world.directory.edit(name, |user| user.record.email = Some(format!("{name}@mail.example")));
         }
         let played = Arc::new(Self { clock: world.clock.clone(), state: Mutex::default() });
         *world.services.0.lock().unwrap() = Some(played.clone());
@@ -72,8 +72,8 @@ impl Played {
         self.state.lock().unwrap()
     }
 
-    pub(crate) fn asked(&self, endpoint: &str) -> usize {
-        self.state().asked.iter().filter(|one| *one == endpoint).count()
+    pub(crate) fn request_count(&self, endpoint: &str) -> usize {
+        self.state().requests.iter().filter(|one| *one == endpoint).count()
     }
 
     /// In seconds.
@@ -109,11 +109,11 @@ impl State {
         let basic = format!("Basic {}", STANDARD.encode(format!("pq:{SECRET}")));
         assert!(request.headers.iter().any(|(_, value)| **value == basic));
         let form = FormData::parse(&request.body).unwrap();
-        let place: usize = form.text("code")?.strip_prefix("code-")?.parse().ok()?;
-        let (asked, claims) = self.codes.get_mut(place)?.take()?;
+        let index: usize = form.text("code")?.strip_prefix("code-")?.parse().ok()?;
+        let (auth_request, claims) = self.codes.get_mut(index)?.take()?;
         let challenge = BASE64.encode(Sha256::digest(form.text("code_verifier")?));
-        if asked.text("code_challenge")? != challenge
-            || asked.text("redirect_uri") != form.text("redirect_uri")
+        if auth_request.text("code_challenge")? != challenge
+            || auth_request.text("redirect_uri") != form.text("redirect_uri")
         {
             return None;
         }
@@ -126,12 +126,12 @@ impl State {
 
 #[async_trait]
 impl ExternalServices for Played {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         // Other requests run meanwhile.
         tokio::task::yield_now().await;
         let mut state = self.state();
         let endpoint = request.url.as_str().rsplit('/').next().unwrap();
-        state.asked.push(endpoint.to_owned());
+        state.requests.push(endpoint.to_owned());
         if state.is_away {
             return Err(ServiceError::Unreachable("connection refused".into()));
         }
@@ -157,7 +157,7 @@ impl ExternalServices for Played {
         Ok(HttpResponse { status, body: body.to_string().into_bytes().into() })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+    async fn connect_udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         Err(ServiceError::Timeout)
     }
 }

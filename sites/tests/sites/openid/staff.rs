@@ -104,7 +104,7 @@ async fn a_return_at_three_nodes_gives_one_session_which_no_repetition_revives_a
     for mut copy in [first, second, third, at("n2").await] {
         assert!(!opens(&mut copy, "/admin/").await);
     }
-    assert_eq!(issuer.asked("token"), 1);
+    assert_eq!(issuer.request_count("token"), 1);
 }
 
 #[tokio::test]
@@ -123,7 +123,7 @@ async fn an_old_session_at_the_issuer_is_no_fresh_proof() {
 }
 
 #[tokio::test]
-async fn a_faulty_late_or_foreign_return_signs_nobody_in() {
+async fn invalid_late_or_foreign_callback_is_rejected() {
     let (world, issuer) = federated();
     for (changes, words) in
         [(json!({ "aud": "other" }), UNUSABLE), (json!({ "iat": issuer.now() + 300 }), CLOCKS)]
@@ -140,7 +140,7 @@ async fn a_faulty_late_or_foreign_return_signs_nobody_in() {
     is_refused(&come_back(&mut other, &url).await, STALE);
     world.clock.forward(Span::minutes(10));
     is_refused(&come_back(&mut own, &url).await, STALE);
-    assert_eq!(issuer.asked("token"), 2);
+    assert_eq!(issuer.request_count("token"), 2);
 }
 
 #[tokio::test]

@@ -70,12 +70,12 @@ async fn an_administrator_adds_a_list_and_a_policy_before_the_others_and_reads_e
     assert!(super::change(&world, "alice", "My-w0rd21999-x").await.html.contains("without a common word"));
 
     let page = browser.get("/admin/passwords").await;
-    for said in [
+    for expected in [
         "Must be changed after 90 days; from 16 characters, after 365 days",
         "25000 words",
         "the management policy Everyone serves",
     ] {
-        assert!(page.html.contains(said), "{said}: {}", page.html);
+        assert!(page.html.contains(expected), "{expected}: {}", page.html);
     }
     let mut fields = fields_of(&browser.get(LISTS).await);
     set(&mut fields, "general.passwords.word_lists.common", "");
@@ -98,11 +98,11 @@ async fn before_a_change_is_saved_the_page_says_how_many_of_a_group_would_get_wh
     let posted: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let before = stored(&world);
     let page = browser.submit(&path(1), &posted).await;
-    for said in [
+    for expected in [
         "2 users would keep the rules of Everyone.</p>",
         "1 user would get the rules of Policy 1 instead of the rules of Everyone. New: At least 16 characters. Dropped: At least 8 characters; At most 64",
     ] {
-        assert!(page.html.contains(said), "{said}: {}", page.html);
+        assert!(page.html.contains(expected), "{expected}: {}", page.html);
     }
     assert_eq!(stored(&world), before);
     world.directory.lose("CN=Staff,DC=example,DC=com");
@@ -182,15 +182,16 @@ async fn a_new_policy_begins_with_the_rules_in_force_and_what_it_weakens_or_hide
         assert!(fields.contains(&(name.to_owned(), value.to_owned())), "{name}: {fields:?}");
     }
 
-    let present = world.consensus.state().config().unwrap().clone();
-    let mut next = (*present).clone();
+    let current = world.consensus.state().config().unwrap().clone();
+    let mut next = (*current).clone();
     let only_words = serde_json::from_value(policy(3, "on", &[], &[])).unwrap();
     next.general.passwords.policies.insert(0, only_words);
     let warnings =
-        passquorum_sites_engine::configuration::save_warnings::warnings(&world.ports(), &present, &next)
+        passquorum_sites_engine::configuration::save_warnings::warnings(&world.ports(), &current, &next)
             .await;
-    for said in ["Their minimum length falls from 14 to that of the domain.", "Policy 1 reaches no user"] {
-        assert!(warnings.iter().any(|warning| warning.contains(said)), "{warnings:?}");
+    for expected in ["Their minimum length falls from 14 to that of the domain.", "Policy 1 reaches no user"]
+    {
+        assert!(warnings.iter().any(|warning| warning.contains(expected)), "{warnings:?}");
     }
     assert!(!warnings.iter().any(|warning| warning.contains("Policy 2 reaches")), "it was so before");
 }

@@ -23,8 +23,8 @@ fn held(browser: &Browser) -> Value {
 }
 
 /// Alice's answer to the one question in this text.
-fn answer(asked: &str) -> [(&'static str, &'static str); 1] {
-    [("answer-0", ANSWERS[usize::from(!asked.contains("Which town were you born in?"))].1)]
+fn answer(question: &str) -> [(&'static str, &'static str); 1] {
+    [("answer-0", ANSWERS[usize::from(!question.contains("Which town were you born in?"))].1)]
 }
 
 async fn of_the_api(world: &World) -> Value {
@@ -49,7 +49,7 @@ async fn of_the_api(world: &World) -> Value {
     json!({ "token": token, "run": turn["run"], "session": session, "proof": verified["proof"] })
 }
 
-pub(super) async fn write_if_asked() {
+pub(super) async fn write_if_requested() {
     let Ok(release) = std::env::var("PASSQUORUM_RELEASE") else { return };
     let world = registering();
     let codes = add_codes(&mut overview(&world, "root", PASSWORD).await.0).await;
@@ -99,13 +99,13 @@ async fn record_known_browser() -> Value {
     let world = hiring();
     let (mut own, _) = overview(&world, "alice", "Alice-0ld-Secret").await;
     let key = add_app(&world, &mut own, 0).await;
-    let mut stranger = Browser::new(world.node("n1"));
+    let mut outsider = Browser::new(world.node("n1"));
     for _ in 0..5 {
-        enter_app_code(&mut stranger, "000000").await;
+        enter_app_code(&mut outsider, "000000").await;
     }
     add_realm(
         &world,
-        json!({ "code": code(&world, &key, 0), "own": held(&own), "stranger": held(&stranger) }),
+        json!({ "code": code(&world, &key, 0), "own": held(&own), "stranger": held(&outsider) }),
     )
 }
 

@@ -66,7 +66,7 @@ async fn a_workbook_has_texts_as_they_are_and_times_as_times_and_no_formula() {
 
 #[tokio::test]
 async fn a_report_with_more_rows_than_a_file_may_have_is_refused_and_never_cut() {
-    let mut root = reader(std::iter::repeat_n("", RowRange::FILE.most + 1)).await;
+    let mut root = reader(std::iter::repeat_n("", RowRange::FILE.limit + 1)).await;
     let page = root.submit(SHOW, &[("report", "user-actions"), ("as", "csv")]).await;
     assert!(page.html.contains("A file may have 200000 rows, and this report has more."), "{}", page.status);
     assert!(page.html.contains(" data-file>"), "the form can be sent again after a download");

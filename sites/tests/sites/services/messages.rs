@@ -6,8 +6,8 @@ use passquorum_domain::policy::workflow::{PasswordAuthentication, RegisterMethod
 fn registration() -> Activity {
     Activity::RegisterMethods(RegisterMethods {
         offered: [RegistrableMethod::Phone].into(),
-        least: 0,
-        ..RegisterMethods::usual()
+        min_count: 0,
+        ..RegisterMethods::with_defaults()
     })
 }
 
@@ -20,7 +20,7 @@ async fn three_nodes_send_one_message_whose_code_lets_only_its_run_in() {
     let (world, played) = world("provider:sms");
     let mut browser = begin(&world, "alice").await;
     for page in thrice(&world, &mut browser, &SEND).await {
-        says(&page, "If we can reach your phone");
+        assert_contains(&page, "If we can reach your phone");
         assert!(!page.html.contains("•••"));
     }
     let code = played.code(0).await;
@@ -29,7 +29,7 @@ async fn three_nodes_send_one_message_whose_code_lets_only_its_run_in() {
     world.clock.forward(Span::seconds(30));
     let mut thief = begin(&world, "alice").await;
     thief.post(STEP, &SEND).await;
-    says(&thief.post(STEP, &[("code", &code)]).await, "You have 4 attempts left.");
+    assert_contains(&thief.post(STEP, &[("code", &code)]).await, "You have 4 attempts left.");
     let mut repeated = browser.clone();
     for page in thrice(&world, &mut browser, &[("code", &code)]).await {
         assert_eq!(page.heading(), PASSED);
@@ -43,26 +43,29 @@ async fn messages_are_few_and_their_codes_end_with_their_time() {
     let (world, played) = world("provider:sms");
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &SEND).await;
-    says(&browser.post(STEP, &SEND).await, "You can request another one in 1 minute.");
+    assert_contains(&browser.post(STEP, &SEND).await, "You can request another one in 1 minute.");
     for _ in 0..5 {
         world.clock.forward(Span::seconds(30));
         browser.post(STEP, &SEND).await;
     }
-    says(&browser.post(STEP, &[("code", &played.code(3).await)]).await, "This code is incorrect");
+    assert_contains(&browser.post(STEP, &[("code", &played.code(3).await)]).await, "This code is incorrect");
     world.clock.forward(Span::minutes(5));
-    says(&browser.post(STEP, &[("code", &played.code(4).await)]).await, "The request has expired.");
+    assert_contains(
+        &browser.post(STEP, &[("code", &played.code(4).await)]).await,
+        "The request has expired.",
+    );
     assert_eq!(played.script().requests.len(), 5);
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_stranger_sees_the_same_whatever_became_of_the_message() {
+async fn unauthenticated_page_hides_the_delivery_result() {
     let (world, played) = world("provider:sms");
     let forms: [&[_]; 4] = [&SEND, &SEND, &[("code", "12")], &[("code", "000000")]];
     let real = seen(&world, "alice", &forms).await;
     played.body(0).await;
     played.script().broken = Some(500);
-    world.directory.edit("root", |user| user.record.mail = Some("+49 171 3920013".into()));
-    world.directory.edit("olga", |user| user.record.mail = Some("+49 171 3920014".into()));
+    world.directory.edit("root", |user| user.record.email = Some("+49 171 3920013".into()));
+    world.directory.edit("olga", |user| user.record.email = Some("+49 171 3920014".into()));
     for name in ["nobody", "bob", "olga", "root"] {
         assert_eq!(seen(&world, name, &forms).await, real, "{name}");
     }
@@ -71,12 +74,12 @@ async fn a_stranger_sees_the_same_whatever_became_of_the_message() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_code_of_a_message_that_failed_lets_nobody_in() {
+async fn code_from_a_failed_message_is_rejected() {
     let (world, played) = world("provider:sms");
     played.script().broken = Some(500);
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &SEND).await;
-    says(&browser.post(STEP, &[("code", &played.code(0).await)]).await, FAILED);
+    assert_contains(&browser.post(STEP, &[("code", &played.code(0).await)]).await, FAILED);
     assert_eq!(audited(&world, |event| matches!(event, AuditEvent::ExchangeFailed(_))), 1);
 }
 
@@ -88,14 +91,17 @@ async fn a_number_is_registered_by_its_code_and_then_comes_before_that_of_the_di
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     browser.post(STEP, &[("add-phone", "on")]).await;
-    says(&browser.post(STEP, &[("number", "0171 3920099")]).await, "not a complete phone number");
-    says(&browser.post(STEP, &[("number", "+44 7700 900123")]).await, "We cannot contact this number.");
-    says(&browser.post(STEP, &[("number", "0049 (0)171 3920099")]).await, "+491713920099");
+    assert_contains(&browser.post(STEP, &[("number", "0171 3920099")]).await, "not a complete phone number");
+    assert_contains(
+        &browser.post(STEP, &[("number", "+44 7700 900123")]).await,
+        "We cannot contact this number.",
+    );
+    assert_contains(&browser.post(STEP, &[("number", "0049 (0)171 3920099")]).await, "+491713920099");
     let code = played.code(0).await;
-    says(&browser.post(STEP, &[("code", other_than(&code))]).await, "This code is incorrect");
+    assert_contains(&browser.post(STEP, &[("code", other_than(&code))]).await, "This code is incorrect");
     assert_eq!(world.consensus.state().all_credentials().count(), 0);
     let page = browser.post(STEP, &[("code", &code)]).await;
-    says(&page, "Change the number");
+    assert_contains(&page, "Change the number");
     assert!(page.html.contains("•••099") && !page.html.contains("3920099"));
 
     world.set_steps(vec![proof("provider:sms"), registration(), reset()]);
@@ -103,7 +109,7 @@ async fn a_number_is_registered_by_its_code_and_then_comes_before_that_of_the_di
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &SEND).await;
     assert_eq!(played.body(1).await["messages"][0]["destinations"][0]["to"], "491713920099");
-    says(&browser.post(STEP, &[("code", &played.code(1).await)]).await, "Change the number");
+    assert_contains(&browser.post(STEP, &[("code", &played.code(1).await)]).await, "Change the number");
     assert_eq!(audited(&world, |event| matches!(event, AuditEvent::CredentialUsed(_))), 1);
 }
 
@@ -134,16 +140,19 @@ async fn a_link_for_a_first_password_goes_to_a_phone_once_and_is_withdrawn_if_th
     });
     let link =
         async |index| link_in(played.body(index).await["messages"][0]["content"]["text"].as_str().unwrap());
-    says(&send_link(&world, "1", &[("to", "+1 202 555 0100")]).await, "that the provider may contact");
+    assert_contains(
+        &send_link(&world, "1", &[("to", "+1 202 555 0100")]).await,
+        "that the provider may contact",
+    );
     for _ in 0..2 {
-        says(&send_link(&world, "2", &[("to", NUMBER)]).await, "on its way to +491713920012");
+        assert_contains(&send_link(&world, "2", &[("to", NUMBER)]).await, "on its way to +491713920012");
     }
     assert_eq!(played.script().requests.len(), 1);
     assert_eq!(open(&world, &link(0).await).await.1.heading(), PASSED);
     played.script().broken = Some(500);
     world.clock.forward(Span::seconds(30));
     send_link(&world, "3", &[("to", NUMBER)]).await;
-    says(&open(&world, &link(1).await).await.1, "This link no longer works");
+    assert_contains(&open(&world, &link(1).await).await.1, "This link no longer works");
 }
 
 #[tokio::test(start_paused = true)]
@@ -160,7 +169,7 @@ async fn strangers_do_not_use_up_the_messages_of_a_user_who_has_passed_a_proof()
     ]);
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
-    says(&browser.post(STEP, &SEND).await, "You can request another one in");
+    assert_contains(&browser.post(STEP, &SEND).await, "You can request another one in");
     crate::helpdesk_tasks::by_method::edit_policy(&world, |policy| {
         policy.safeguards.separate_counters = true
     });

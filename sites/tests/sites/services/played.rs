@@ -87,7 +87,7 @@ pub(super) async fn pass(span: Span) {
 
 #[async_trait]
 impl ExternalServices for Played {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let path = request.url.path();
         let carries = |end: &[u8]| request.headers.iter().any(|(_, value)| value.as_bytes().ends_with(end));
         if path.ends_with("/token") {
@@ -116,7 +116,7 @@ impl ExternalServices for Played {
         Ok(HttpResponse { status: broken.unwrap_or(status), body: body.into_bytes().into() })
     }
 
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+    async fn connect_udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         Ok(Box::new(Socket {
             state: self.state.clone(),
             server: server.to_string(),
@@ -174,9 +174,9 @@ impl DatagramSocket for Socket {
         Ok(())
     }
 
-    async fn receive(&mut self, within: Span) -> Result<Vec<u8>, ServiceError> {
-        self.answer.take_if(|_| self.delay > within);
-        pass(if self.answer.is_some() { self.delay } else { within }).await;
+    async fn receive(&mut self, timeout: Span) -> Result<Vec<u8>, ServiceError> {
+        self.answer.take_if(|_| self.delay > timeout);
+        pass(if self.answer.is_some() { self.delay } else { timeout }).await;
         self.answer.take().ok_or(ServiceError::Timeout)
     }
 }

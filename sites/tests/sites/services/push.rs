@@ -15,9 +15,9 @@ async fn one_notification_carries_the_number_of_the_page_and_any_node_sees_the_a
     let [.., page] = thrice(&world, &mut browser, &SEND).await;
     let number = between(&page.html, "id=\"match\" dir=\"ltr\">", "<");
     assert_eq!(played.body(0).await["details"]["Number"], number);
-    says(&browser.post(STEP, &WAIT).await, "Waiting for the approval");
+    assert_contains(&browser.post(STEP, &WAIT).await, "Waiting for the approval");
     played.script().approval = "approved";
-    says(&begin(&world, "alice").await.post(STEP, &WAIT).await, "The request has expired.");
+    assert_contains(&begin(&world, "alice").await.post(STEP, &WAIT).await, "The request has expired.");
     for page in thrice(&world, &mut browser, &WAIT).await {
         assert_eq!(page.heading(), PASSED);
     }
@@ -37,13 +37,13 @@ async fn five_notifications_lock_the_user_and_only_a_timely_approval_of_one_pass
     assert_eq!(browser.clone().post(STEP, &SEND).await.heading(), "Temporarily locked");
     played.script().approval = "approved";
     world.clock.forward(Span::minutes(2));
-    says(&browser.clone().post(STEP, &WAIT).await, "The request has expired.");
+    assert_contains(&browser.clone().post(STEP, &WAIT).await, "The request has expired.");
     world.clock.back(Span::minutes(2));
     assert_eq!(browser.post(STEP, &WAIT).await.heading(), PASSED);
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_stranger_cannot_tell_a_refusal_or_a_failure_from_an_unknown_name() {
+async fn refusal_and_failure_look_like_an_unknown_user() {
     let (world, played) = world("provider:push");
     let forms: [&[_]; 3] = [&SEND, &WAIT, &WAIT];
     let unknown = seen(&world, "nobody", &forms).await;
@@ -59,7 +59,7 @@ async fn a_token_that_the_provider_no_longer_takes_is_renewed_and_costs_no_attem
     let (world, played) = world("provider:push");
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &SEND).await;
-    says(&browser.post(STEP, &WAIT).await, "Waiting for the approval");
+    assert_contains(&browser.post(STEP, &WAIT).await, "Waiting for the approval");
     assert_eq!(played.script().tokens, 1);
     played.script().tokens += 1;
     played.script().approval = "approved";

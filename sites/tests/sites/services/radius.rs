@@ -16,7 +16,7 @@ async fn the_same_form_at_three_nodes_is_one_request_and_a_challenge_costs_no_at
     let (world, played) = world("radius");
     let mut browser = begin(&world, "alice").await;
     for page in thrice(&world, &mut browser, &PIN).await {
-        says(&page, "&#60;b&#62;Code?");
+        assert_contains(&page, "&#60;b&#62;Code?");
     }
     let mut repeated = browser.clone();
     let mut other = browser.clone();
@@ -24,11 +24,11 @@ async fn the_same_form_at_three_nodes_is_one_request_and_a_challenge_costs_no_at
         assert_eq!(page.heading(), PASSED);
     }
     assert_eq!(repeated.post(STEP, &RESPONSE).await.heading(), PASSED);
-    says(&other.post(STEP, &[("response", "111111")]).await, "This request has expired.");
+    assert_contains(&other.post(STEP, &[("response", "111111")]).await, "This request has expired.");
     assert_eq!(servers(&played), [FIRST, FIRST]);
     let mut second_run = begin(&world, "alice").await;
     assert_eq!(second_run.post(STEP, &RESPONSE).await.heading(), "Token");
-    says(&second_run.post(STEP, &WRONG).await, "You have 4 attempts left.");
+    assert_contains(&second_run.post(STEP, &WRONG).await, "You have 4 attempts left.");
 }
 
 #[tokio::test(start_paused = true)]
@@ -48,15 +48,15 @@ async fn a_user_with_one_attempt_left_can_still_answer_the_challenge() {
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &PIN).await;
     let page = browser.post(STEP, &[("response", "111111")]).await;
-    says(&page, "name=\"passcode\"");
+    assert_contains(&page, "name=\"passcode\"");
     browser.post(STEP, &WRONG).await;
-    says(&browser.post(STEP, &WRONG).await, "You have 1 attempt left.");
+    assert_contains(&browser.post(STEP, &WRONG).await, "You have 1 attempt left.");
     browser.post(STEP, &PIN).await;
     assert_eq!(browser.post(STEP, &RESPONSE).await.heading(), PASSED);
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_silent_server_is_asked_last_and_a_challenge_stays_with_its_server() {
+async fn silent_server_is_tried_last_except_for_its_challenges() {
     let (world, played) = world("radius");
     played.script().silent = vec![FIRST];
     let mut browser = begin(&world, "alice").await;
@@ -68,7 +68,7 @@ async fn a_silent_server_is_asked_last_and_a_challenge_stays_with_its_server() {
     assert_eq!(servers(&played), [SECOND]);
     played.script().silent = vec![SECOND];
     browser.node = world.node("n2");
-    says(&browser.post(STEP, &RESPONSE).await, FAILED);
+    assert_contains(&browser.post(STEP, &RESPONSE).await, FAILED);
     assert_eq!(servers(&played), [SECOND, SECOND]);
     assert_eq!(audited(&world, |event| matches!(event, AuditEvent::ExchangeFailed(_))), 1);
     assert_eq!(browser.post(STEP, &[("passcode", "at-once")]).await.heading(), PASSED);
@@ -84,7 +84,7 @@ async fn unknown_names_get_the_same_pages_under_a_decoy_name_and_never_pass() {
         servers(&played);
         assert_eq!(seen(&world, name, &forms).await, real);
         let page = begin(&world, name).await.post(STEP, &[("passcode", "at-once")]).await;
-        says(&page, "This was not accepted.");
+        assert_contains(&page, "This was not accepted.");
         let mut names: Vec<_> = played
             .script()
             .datagrams
@@ -97,13 +97,13 @@ async fn unknown_names_get_the_same_pages_under_a_decoy_name_and_never_pass() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_server_that_accepts_a_decoy_proves_nobody_until_it_rejects_one() {
+async fn server_accepting_a_decoy_is_distrusted_until_rejecting_one() {
     let (world, played) = world("radius");
     let findings = || passquorum_domain::projections::factors::findings(&world.consensus.state());
     begin(&world, "alice").await.post(STEP, &WRONG).await;
     assert_eq!(played.script().decoys, [""; 0], "only an Accept is tested");
     played.script().fails_open = true;
-    says(&begin(&world, "alice").await.post(STEP, &WRONG).await, FAILED);
+    assert_contains(&begin(&world, "alice").await.post(STEP, &WRONG).await, FAILED);
     assert_eq!(servers(&played), [FIRST, FIRST], "the user's name goes to no second server");
     assert!(findings()[0].what.contains(FIRST), "{:?}", findings());
     played.script().fails_open = false;
@@ -145,10 +145,10 @@ async fn a_push_may_take_a_minute_and_is_sent_once_whatever_becomes_of_it() {
     let (page, took) = after_the_push(&world, "alice").await;
     assert_eq!((page.heading(), servers(&played)), (PASSED, vec![FIRST.to_owned()]));
     assert!(took >= Duration::from_secs(60));
-    says(&after_the_push(&world, "nobody").await.0, "This was not accepted.");
+    assert_contains(&after_the_push(&world, "nobody").await.0, "This was not accepted.");
 
     let (world, played) = pushing("push-denied", Span::seconds(70));
-    says(&after_the_push(&world, "alice").await.0, "This was not accepted.");
+    assert_contains(&after_the_push(&world, "alice").await.0, "This was not accepted.");
     played.script().silent = vec![FIRST];
     let (page, _) = after_the_push(&world, "alice").await;
     assert!(page.heading() == "Token" && page.html.contains("name=\"send\""), "{}", page.html);

@@ -19,22 +19,22 @@ async fn go_on(browser: &mut Browser, page: &Page, field: (&str, &str)) -> Page 
 async fn an_administrator_goes_through_a_challenge_and_costs_the_user_no_attempt() {
     let (world, played) = world("radius");
     let mut browser = administrator(&world).await;
-    says(&open(&mut browser, "radius", "nobody").await, "No user has this name");
-    says(&open(&mut browser, "app", "alice").await, "Choose one of the factors.");
+    assert_contains(&open(&mut browser, "radius", "nobody").await, "No user has this name");
+    assert_contains(&open(&mut browser, "app", "alice").await, "Choose one of the factors.");
     played.script().silent = vec![FIRST, SECOND];
     let page = open(&mut browser, "radius", "alice").await;
     let page = go_on(&mut browser, &page, ("passcode", "pin")).await;
-    says(&page, "RADIUS server second.example.test:1812: it did not answer in time");
+    assert_contains(&page, "RADIUS server second.example.test:1812: it did not answer in time");
     played.script().silent.clear();
     let page = go_on(&mut browser, &page, ("passcode", "wrong")).await;
-    says(&page, "No such user");
+    assert_contains(&page, "No such user");
     let page = go_on(&mut browser, &page, ("passcode", "pin")).await;
-    says(&page, "Read this to the caller.");
-    says(&go_on(&mut browser, &page, ("response", "424242")).await, "The test passed");
+    assert_contains(&page, "Read this to the caller.");
+    assert_contains(&go_on(&mut browser, &page, ("response", "424242")).await, "The test passed");
     let state = world.consensus.state();
-    let begun = state.audit().filter(|record| matches!(record.event, AuditEvent::ExchangeBegun(_)));
-    assert_eq!(begun.filter(|record| record.actor != Actor::Anonymous).count(), 4);
-    says(
+    let exchanges = state.audit().filter(|record| matches!(record.event, AuditEvent::ExchangeBegun(_)));
+    assert_eq!(exchanges.filter(|record| record.actor != Actor::Anonymous).count(), 4);
+    assert_contains(
         &begin(&world, "alice").await.post(STEP, &[("passcode", "wrong")]).await,
         "You have 4 attempts left.",
     );
@@ -44,14 +44,14 @@ async fn an_administrator_goes_through_a_challenge_and_costs_the_user_no_attempt
 async fn an_administrator_reads_why_a_message_did_not_leave_and_that_a_request_was_declined() {
     let (world, played) = world("provider:sms");
     let mut browser = administrator(&world).await;
-    world.directory.edit("bob", |user| user.record.mail = Some("+44 7700 900123".into()));
+    world.directory.edit("bob", |user| user.record.email = Some("+44 7700 900123".into()));
     let page = open(&mut browser, "provider:sms", "bob").await;
-    says(&go_on(&mut browser, &page, SEND[0]).await, "allowed_prefixes");
+    assert_contains(&go_on(&mut browser, &page, SEND[0]).await, "allowed_prefixes");
     played.script().approval = "denied";
     let page = open(&mut browser, "provider:push", "alice").await;
     let page = go_on(&mut browser, &page, SEND[0]).await;
-    says(&page, "Read this number to the caller.");
+    assert_contains(&page, "Read this number to the caller.");
     let page = go_on(&mut browser, &page, ("wait", "on")).await;
-    says(&page, "The request was declined.");
+    assert_contains(&page, "The request was declined.");
     assert!(!page.html.contains("data-wait"));
 }

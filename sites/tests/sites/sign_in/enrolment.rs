@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
-use super::second_factor::{FACTOR, PASSWORD, asked, configure, demand, is_in};
+use super::second_factor::{FACTOR, PASSWORD, configure, demand, is_in, open_factor_prompt};
 use crate::browser::{Browser, Page, STEP};
 use crate::factors::{SITE, add_app, between, code, options, overview, registering, shown};
 use crate::fakes::{Quorum, World};
@@ -32,8 +32,8 @@ pub(crate) async fn enrol_app(world: &World, browser: &mut Browser, path: &str) 
 async fn a_passcode_lets_one_sign_in_register_an_app_though_its_answer_was_lost() {
     let world = World::raised();
     demand(&world, StaffRole::Full);
-    let (mut browser, page) = asked(&world).await;
-    let (mut other, _) = asked(&world).await;
+    let (mut browser, page) = open_factor_prompt(&world).await;
+    let (mut other, _) = open_factor_prompt(&world).await;
     assert_eq!(page.heading(), "Enter your passcode");
     let wrong = browser.submit(FACTOR, &[("passcode", "01234-56789")]).await;
     assert!(wrong.html.contains("4 attempts left"), "{}", wrong.html);
@@ -56,7 +56,7 @@ async fn a_passcode_lets_one_sign_in_register_an_app_though_its_answer_was_lost(
     browser.submit(FACTOR, &fields).await;
     assert!(is_in(&mut browser).await);
     assert_eq!(world.consensus.state().all_credentials().count(), 1);
-    assert_eq!(asked(&world).await.1.heading(), "Enter the code from your app");
+    assert_eq!(open_factor_prompt(&world).await.1.heading(), "Enter the code from your app");
 }
 
 #[tokio::test]
@@ -65,7 +65,7 @@ async fn staff_who_lost_their_factor_register_a_passkey_with_a_passcode() {
     add_app(&world, &mut overview(&world, "root", PASSWORD).await.0, 0).await;
     demand(&world, StaffRole::Full);
     configure(&world, |factors| factors.staff.second_factors.push(Factor::Passkey));
-    let (mut browser, page) = asked(&world).await;
+    let (mut browser, page) = open_factor_prompt(&world).await;
     assert!(page.html.contains("Register a new factor"));
     let typed = passcode(&world, "root").await;
     for fields in [("enrol", "on"), ("passcode", &typed), ("other-factor", "passkey")] {
@@ -111,7 +111,7 @@ async fn a_copy_of_a_finished_enrolment_gets_no_factor() {
     let world = registering();
     demand(&world, StaffRole::Full);
     configure(&world, |factors| factors.staff.second_factors.push(Factor::Passkey));
-    let (mut browser, _) = asked(&world).await;
+    let (mut browser, _) = open_factor_prompt(&world).await;
     browser.post(FACTOR, &[("passcode", &passcode(&world, "root").await)]).await;
     let mut at_app = browser.clone();
     let mut at_passkey = browser.clone();

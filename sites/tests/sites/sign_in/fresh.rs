@@ -75,7 +75,7 @@ async fn the_operators_of_a_policy_need_a_fresh_proof_and_its_name_does_not() {
 }
 
 #[tokio::test]
-async fn a_session_of_the_previous_release_opens_and_is_asked_again_after_the_upgrade() {
+async fn session_without_proof_needs_reauthentication_after_upgrade() {
     let world = World::new();
     let mut browser = administrator(&world).await;
     let ports = world.ports();

@@ -34,7 +34,7 @@ const RITA: FakeKerberosRequest<'static> = FakeKerberosRequest {
     start: "20260921080000Z",
     end: "20260921180000Z",
     sender: "root",
-    sent: "20260921141320Z",
+    sent_at: "20260921141320Z",
 };
 
 /// A realm that accepts tickets for its access account, which is Olga's.
@@ -70,7 +70,7 @@ async fn present(world: &World, node: &str, token: &[u8]) -> (Browser, Page) {
 }
 
 #[tokio::test]
-async fn a_browser_is_asked_for_a_ticket_and_reads_the_other_ways_if_it_has_none() {
+async fn negotiate_challenge_offers_other_sign_in_methods() {
     assert_eq!(look(&mut Browser::new(World::raised().node("n1")), PATH).await.status, StatusCode::NOT_FOUND);
     let mut browser = Browser::new(accepting().node("n1"));
     assert!(browser.get("/admin/sign-in").await.html.contains(PATH));
@@ -83,7 +83,7 @@ async fn a_browser_is_asked_for_a_ticket_and_reads_the_other_ways_if_it_has_none
 #[tokio::test]
 async fn one_request_signs_in_once_although_it_goes_to_three_nodes_at_the_same_time() {
     let world = accepting();
-    let token = RITA.negotiated().unwrap();
+    let token = RITA.to_spnego().unwrap();
     world.consensus.set_quorum(Quorum::Slow);
     let sent = futures::future::join_all(["n1", "n2", "n3"].map(|node| present(&world, node, &token))).await;
     world.consensus.set_quorum(Quorum::Whole);
@@ -97,17 +97,20 @@ async fn one_request_signs_in_once_although_it_goes_to_three_nodes_at_the_same_t
 }
 
 #[tokio::test]
-async fn a_refused_ticket_lets_nobody_in_and_the_audit_has_the_cause() {
-    let of = |rid| FakeKerberosRequest { rids: &[rid], ..RITA }.negotiated();
+async fn invalid_ticket_is_rejected_and_audited() {
+    let of = |rid| FakeKerberosRequest { rids: &[rid], ..RITA }.to_spnego();
     for (token, cause) in [
         (Some(b"NTLMSSP\0\x01".to_vec()), "sent NTLM"),
         (Some(b"nonsense".to_vec()), "not a Kerberos request"),
-        (FakeKerberosRequest { service_realm: "OTHER.COM", ..RITA }.bare(), "settings do not accept"),
-        (FakeKerberosRequest { realm: "PARTNER.COM", ..RITA }.bare(), "belongs to another domain"),
-        (FakeKerberosRequest { password: "Old", ..RITA }.bare(), "does not open the ticket"),
-        (FakeKerberosRequest { rids: &[], ..RITA }.bare(), "PAC"),
-        (FakeKerberosRequest { is_pac_forged: true, ..RITA }.bare(), "PAC"),
-        (FakeKerberosRequest { rids: &[1, 4], ..RITA }.bare(), "PAC"),
+        (
+            FakeKerberosRequest { service_realm: "OTHER.COM", ..RITA }.to_ap_request(),
+            "settings do not accept",
+        ),
+        (FakeKerberosRequest { realm: "PARTNER.COM", ..RITA }.to_ap_request(), "belongs to another domain"),
+        (FakeKerberosRequest { password: "Old", ..RITA }.to_ap_request(), "does not open the ticket"),
+        (FakeKerberosRequest { rids: &[], ..RITA }.to_ap_request(), "PAC"),
+        (FakeKerberosRequest { is_pac_forged: true, ..RITA }.to_ap_request(), "PAC"),
+        (FakeKerberosRequest { rids: &[1, 4], ..RITA }.to_ap_request(), "PAC"),
         (of(99), "finds no user"),
         // The name in the ticket is still that of the administrator.
         (of(1), "NoRole"),
@@ -127,7 +130,7 @@ async fn a_ticket_does_not_replace_the_second_factor() {
     let world = accepting();
     let codes = add_codes(&mut overview(&world, "root", PASSWORD).await.0).await;
     demand(&world, StaffRole::Full);
-    let (mut browser, page) = present(&world, "n1", &RITA.negotiated().unwrap()).await;
+    let (mut browser, page) = present(&world, "n1", &RITA.to_spnego().unwrap()).await;
     assert_eq!(location(&page), FACTOR);
     assert!(!is_in(&mut browser).await);
     browser.get(FACTOR).await;

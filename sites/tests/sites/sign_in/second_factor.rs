@@ -55,7 +55,7 @@ pub(crate) async fn is_in(browser: &mut Browser) -> bool {
 }
 
 /// A browser in which Rita has given her password.
-pub(super) async fn asked(world: &World) -> (Browser, Page) {
+pub(super) async fn open_factor_prompt(world: &World) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     assert_eq!(location(&sign_in(&mut browser, "admin", "root", PASSWORD).await), FACTOR);
     let page = browser.get(FACTOR).await;
@@ -75,7 +75,7 @@ async fn a_password_opens_nothing_until_the_code_follows_and_the_code_works_once
     let world = registering();
     let key = add_app(&world, &mut overview(&world, "root", PASSWORD).await.0, 0).await;
     demand(&world, StaffRole::Full);
-    let (mut browser, page) = asked(&world).await;
+    let (mut browser, page) = open_factor_prompt(&world).await;
     assert!(!page.html.contains("other-factor"), "she has no recovery codes");
     assert!(!is_in(&mut browser).await);
     let mut swapped = browser.clone();
@@ -88,14 +88,14 @@ async fn a_password_opens_nothing_until_the_code_follows_and_the_code_works_once
     assert!(is_in(&mut browser).await);
     let signed_in = notes(&world, AuditEvent::SignedIn(Site::Admin));
     assert!(signed_in.ends_with("by password and app\n") && signed_in.lines().count() == 1, "{signed_in}");
-    let (mut other, _) = asked(&world).await;
+    let (mut other, _) = open_factor_prompt(&world).await;
     assert_eq!(other.submit(FACTOR, &[("code", &typed)]).await.status, StatusCode::UNPROCESSABLE_ENTITY);
 }
 
 #[tokio::test]
 async fn a_repeated_request_gets_the_same_session_at_any_node_even_after_the_sign_out() {
     let (world, codes) = with_codes().await;
-    let (before, _) = asked(&world).await;
+    let (before, _) = open_factor_prompt(&world).await;
     let send = async |node, typed: &str| {
         let mut browser = Browser { node: world.node(node), ..before.clone() };
         assert_eq!(location(&browser.submit(FACTOR, &[("code", typed)]).await), "/admin/");
@@ -116,9 +116,9 @@ async fn a_repeated_request_gets_the_same_session_at_any_node_even_after_the_sig
 #[tokio::test]
 async fn wrong_codes_lock_the_sign_in_of_that_site_and_a_right_password_forgives_none() {
     let (world, codes) = with_codes().await;
-    let (mut early, _) = asked(&world).await;
+    let (mut early, _) = open_factor_prompt(&world).await;
     for _ in 0..5 {
-        asked(&world).await.0.submit(FACTOR, &[("code", "00000-00000-00000")]).await;
+        open_factor_prompt(&world).await.0.submit(FACTOR, &[("code", "00000-00000-00000")]).await;
     }
     assert!(early.submit(FACTOR, &[("code", &codes[0])]).await.html.contains("PQ-LOCKED"));
     assert!(!is_in(&mut early).await);
@@ -131,7 +131,7 @@ async fn a_user_chooses_among_their_own_factors_that_the_settings_accept() {
     let (mut alice, _) = overview(&world, "alice", "Alice-0ld-Secret").await;
     let foreign = add_codes(&mut alice).await;
     configure(&world, |factors| factors.staff.second_factors = vec![Factor::Passkey, Factor::RecoveryCode]);
-    let (mut browser, _) = asked(&world).await;
+    let (mut browser, _) = open_factor_prompt(&world).await;
     assert!(browser.submit(FACTOR, &[("other-factor", "app")]).await.html.contains("PQ-SESSION-EXPIRED"));
     assert!(
         browser.post(FACTOR, &[("other-factor", "passkey")]).await.html.contains("value=\"recovery-code\"")
@@ -152,7 +152,7 @@ async fn a_sign_in_that_waits_ends_with_its_time_its_account_and_its_role() {
         |world| world.directory.edit("root", |user| user.groups.clear()),
     ] {
         let (world, codes) = with_codes().await;
-        let (mut browser, _) = asked(&world).await;
+        let (mut browser, _) = open_factor_prompt(&world).await;
         change(&world);
         assert!(browser.submit(FACTOR, &[("code", &codes[0])]).await.status.is_client_error());
         assert!(!browser.cookies.contains_key(SESSION));
@@ -199,7 +199,7 @@ async fn a_role_gained_later_needs_the_factor_and_one_session_does_not_vouch_for
     demand(&world, StaffRole::Auditor);
     let mut without = administrator(&world).await;
     world.directory.edit("root", |user| user.groups.push(group("Auditors").group));
-    let mut with = Browser { node: without.node.clone(), ..asked(&world).await.0 };
+    let mut with = Browser { node: without.node.clone(), ..open_factor_prompt(&world).await.0 };
     with.submit(FACTOR, &[("code", &codes[0])]).await;
     assert!(is_in(&mut with).await);
     assert!(!is_in(&mut without).await);

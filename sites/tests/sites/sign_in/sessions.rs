@@ -30,7 +30,7 @@ fn ended(world: &World, site: Site) -> usize {
 }
 
 #[tokio::test]
-async fn whoever_signs_out_is_signed_out_with_each_copy_of_their_session_on_every_node() {
+async fn sign_out_revokes_session_copies_on_every_node() {
     for (site, name, password, known) in STAFF {
         let world = World::raised();
         let home = format!("/{site}/");
@@ -115,7 +115,7 @@ async fn a_domain_controller_that_is_behind_ends_no_session() {
 }
 
 #[tokio::test]
-async fn a_lock_that_any_stranger_can_bring_about_ends_no_session() {
+async fn lockout_does_not_end_sessions() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     world.directory.edit("root", |user| user.record.status.locked = true);
@@ -124,7 +124,7 @@ async fn a_lock_that_any_stranger_can_bring_about_ends_no_session() {
 }
 
 #[tokio::test]
-async fn pages_are_shown_while_the_directory_cannot_be_asked_and_not_when_it_says_no() {
+async fn session_survives_directory_outage_but_not_denial() {
     for (reason, goes_on) in
         [(DirectoryErrorKind::Unreachable, true), (DirectoryErrorKind::AccessDenied, false)]
     {
@@ -139,7 +139,7 @@ async fn pages_are_shown_while_the_directory_cannot_be_asked_and_not_when_it_say
 }
 
 #[tokio::test]
-async fn whoever_has_to_change_their_password_does_not_sign_in() {
+async fn pending_password_change_prevents_sign_in() {
     let world = World::raised();
     for (_, name, password, site) in STAFF {
         world.directory.edit(name, |user| user.record.status.must_change_password = true);

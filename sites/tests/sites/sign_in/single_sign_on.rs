@@ -13,7 +13,7 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites::AppError;
-use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, SignInDecision, admit};
+use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, SignInDecision, authorize};
 use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
 use passquorum_sites_engine::visitor::session::{BrowserId, SignInMethod, StaffSession};
@@ -55,11 +55,11 @@ async fn claiming(world: &World, site: Site, name: &str, groups: &[&str]) -> Res
     else {
         return Err(AppError::internal("no such user"));
     };
-    let way = SignInMethod::Issuer("corp".parse().unwrap());
-    let claimed = Some(groups.iter().copied().map(group).collect());
-    let identified = IdentifiedUser { name: name.to_owned(), matches, way, claimed };
+    let method = SignInMethod::Issuer("corp".parse().unwrap());
+    let claimed_groups = Some(groups.iter().copied().map(group).collect());
+    let identified = IdentifiedUser { name: name.to_owned(), matches, method, claimed_groups };
     let SignInDecision::Session(staff) =
-        admit(&ports, &config, site, identified, IpAddr::from([192, 0, 2, 9]).into()).await?
+        authorize(&ports, &config, site, identified, IpAddr::from([192, 0, 2, 9]).into()).await?
     else {
         return Err(AppError::internal("a second factor is needed"));
     };

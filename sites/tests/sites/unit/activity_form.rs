@@ -37,9 +37,9 @@ fn qa() -> QaPolicy {
 #[test]
 fn settings_that_are_sent_back_untouched_are_the_same() {
     let id = |id| QuestionId(Uuid::from_u128(id));
-    let asks = |ask, from: &[QuestionCategory], too_few, name_wrong| {
+    let asks = |selection, from: &[QuestionCategory], too_few, name_wrong| {
         let from = from.iter().copied().collect();
-        QuestionAuthentication { ask, from, too_few, name_wrong }
+        QuestionAuthentication { selection, from, too_few, name_wrong }
     };
     let mut activities: Vec<_> = activity::kinds().into();
     activities.extend([
@@ -72,15 +72,15 @@ fn settings_that_are_sent_back_untouched_are_the_same() {
             ],
             ..AuthenticationMethods::any_of(Vec::new())
         }),
-        Activity::EditProfile(EditProfile { only_when_out_of_date: true, around: None }),
-        Activity::RegisterPrivateAddress(RegisterPrivateAddress { required: true, around: None }),
+        Activity::EditProfile(EditProfile { only_when_out_of_date: true, hooks: None }),
+        Activity::RegisterPrivateAddress(RegisterPrivateAddress { required: true, hooks: None }),
         Activity::Captcha(Captcha { difficulty: 20, pause: Span(9_000) }),
-        Activity::SubscribeToNotifications(SubscribeToNotifications::of([NotificationEvent::Helpdesk])),
+        Activity::SubscribeToNotifications(SubscribeToNotifications::new([NotificationEvent::Helpdesk])),
         Activity::ResetPassword(ResetPassword {
             unlock: false,
             must_change: true,
             offline: false,
-            around: None,
+            hooks: None,
         }),
         Activity::AcceptAgreement(AcceptAgreement::new("One.\n\nTwo.")),
         Activity::AcceptAgreement(AcceptAgreement {
@@ -96,7 +96,7 @@ fn settings_that_are_sent_back_untouched_are_the_same() {
             inputs("a.0", &activity, &qa(), &RealmConfig::empty(), &TranslationLanguages::default()),
         )];
         let mut fields = posted(&sections);
-        let blank = activity::blank(activity::key(&activity)).unwrap();
+        let blank = activity::from_key(activity::key(&activity)).unwrap();
         assert_eq!(read(&mut fields, "a.0", blank), activity);
         assert!(fields.take_problems().is_empty());
     }

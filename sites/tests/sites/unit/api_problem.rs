@@ -15,7 +15,7 @@ fn every_code_has_a_status_that_says_it_failed() {
 }
 
 #[test]
-fn what_was_not_done_and_what_is_unknown_have_different_statuses() {
+fn unapplied_and_unknown_outcomes_have_different_statuses() {
     assert_eq!(ApiError::from(ProposeError::NoQuorum).status, StatusCode::SERVICE_UNAVAILABLE);
     assert_eq!(ApiError::from(ProposeError::Unknown).status, StatusCode::GATEWAY_TIMEOUT);
     assert_eq!(ApiError::from(Rejection::TooOld).status, StatusCode::GATEWAY_TIMEOUT);

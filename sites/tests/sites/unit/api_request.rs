@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use http::header::{IF_MATCH, IF_NONE_MATCH};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-use passquorum_sites::api::request::{RawBody, base_revision, if_absent, if_match};
+use passquorum_sites::api::request::{RawBody, base_revision, parse_if_match, parse_if_none_match};
 
 fn with(name: HeaderName, value: &'static str) -> HeaderMap {
     HeaderMap::from_iter([(name, HeaderValue::from_static(value))])
@@ -11,17 +11,17 @@ fn with(name: HeaderName, value: &'static str) -> HeaderMap {
 
 #[test]
 fn a_condition_is_one_quoted_revision_or_a_star() {
-    assert_eq!(if_match(&HeaderMap::new()), Ok(None));
-    assert_eq!(if_match(&with(IF_MATCH, "\"12\"")), Ok(Some(12)));
+    assert_eq!(parse_if_match(&HeaderMap::new()), Ok(None));
+    assert_eq!(parse_if_match(&with(IF_MATCH, "\"12\"")), Ok(Some(12)));
     for broken in ["12", "*", "\"x\"", "W/\"12\"", "\"1\", \"2\"", "\"\""] {
-        assert!(if_match(&with(IF_MATCH, broken)).is_err(), "{broken}");
+        assert!(parse_if_match(&with(IF_MATCH, broken)).is_err(), "{broken}");
     }
-    assert_eq!(if_absent(&with(IF_NONE_MATCH, "*")), Ok(true));
-    assert!(if_absent(&with(IF_NONE_MATCH, "\"1\"")).is_err());
+    assert_eq!(parse_if_none_match(&with(IF_NONE_MATCH, "*")), Ok(true));
+    assert!(parse_if_none_match(&with(IF_NONE_MATCH, "\"1\"")).is_err());
 }
 
 #[test]
-fn an_edit_without_a_base_is_told_to_name_one() {
+fn edit_requires_a_base_revision() {
     let problem = base_revision(&HeaderMap::new()).unwrap_err();
     assert_eq!(problem.status, StatusCode::PRECONDITION_REQUIRED);
 }

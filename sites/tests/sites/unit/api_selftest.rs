@@ -3,7 +3,7 @@
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::SelfTestOutcome::{Failed, Passed, Skipped};
 use passquorum_domain::state::controllers::{ControllerStatus, DomainStatus, EnforcementStatus};
-use passquorum_sites::api::selftest::filters;
+use passquorum_sites::api::selftest::password_filter_results;
 
 #[test]
 fn only_a_filter_that_gave_proof_passes() {
@@ -15,7 +15,8 @@ fn only_a_filter_that_gave_proof_passes() {
     };
     let unknown = DomainStatus::unknown(DistinguishedName::parse("CN=rules").unwrap());
     let all = DomainStatus { controllers: EnforcementStatus::ALL.map(controller).into(), ..unknown.clone() };
-    let outcomes = |status| filters(status).iter().map(|result| result.outcome).collect::<Vec<_>>();
+    let outcomes =
+        |status| password_filter_results(status).iter().map(|result| result.outcome).collect::<Vec<_>>();
     assert_eq!(outcomes(Some(&all)), [Passed, Failed, Failed, Failed, Skipped]);
     assert_eq!([outcomes(None), outcomes(Some(&unknown))], [[Skipped]; 2]);
 }

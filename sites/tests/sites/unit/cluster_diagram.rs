@@ -16,7 +16,7 @@ fn status(members: u64, leader: Option<u64>) -> ClusterStatus {
         site_url: String::new(),
         applied: Some(1),
         lag: Some(0),
-        answers: Some(id != 2),
+        is_responsive: Some(id != 2),
         engine: None,
     };
     ClusterStatus {
@@ -37,31 +37,31 @@ fn status(members: u64, leader: Option<u64>) -> ClusterStatus {
 }
 
 #[test]
-fn every_member_has_a_place_of_its_own_inside_the_drawing() {
+fn members_have_distinct_positions_inside_the_diagram() {
     for members in 0..=11 {
         for leader in [None, Some(1), Some(members)] {
-            let picture = ClusterDiagram::of(&status(members, leader), |_| "Voter");
+            let picture = ClusterDiagram::layout(&status(members, leader), |_| "Voter");
             assert_eq!(picture.boxes.len() as u64, members);
             let leads = leader.is_some_and(|leader| (1..=members).contains(&leader));
             assert_eq!(picture.lines.len() as u64, if leads { members - 1 } else { 0 });
-            let mut places: Vec<_> = picture.boxes.iter().map(|one| (one.x, one.y)).collect();
+            let mut positions: Vec<_> = picture.boxes.iter().map(|one| (one.x, one.y)).collect();
             assert!(
-                places.iter().all(
+                positions.iter().all(
                     |(x, y)| x + BOX_WIDTH <= picture.width && y + BOX_HEIGHT <= picture.height + BOX_GAP
                 )
             );
-            places.sort_unstable();
-            places.dedup();
-            assert_eq!(places.len() as u64, members, "none lies on another");
+            positions.sort_unstable();
+            positions.dedup();
+            assert_eq!(positions.len() as u64, members, "none lies on another");
         }
     }
 }
 
 #[test]
-fn who_does_not_answer_is_drawn_and_told_so() {
-    let picture = ClusterDiagram::of(&status(3, Some(1)), |_| "Voter");
-    assert!(picture.told.contains("node-2 with a long name does not answer"), "{}", picture.told);
-    let looks: Vec<_> = picture.boxes.iter().map(|one| (one.look, one.mark)).collect();
+fn unreachable_member_is_marked_and_described() {
+    let picture = ClusterDiagram::layout(&status(3, Some(1)), |_| "Voter");
+    assert!(picture.alt_text.contains("node-2 with a long name does not answer"), "{}", picture.alt_text);
+    let looks: Vec<_> = picture.boxes.iter().map(|one| (one.css_class, one.symbol)).collect();
     assert_eq!(looks, [("leads", "★"), ("bad", "×"), ("good", "✓")]);
     assert_eq!(picture.boxes[1].name, "node-2 with a lon…");
 }

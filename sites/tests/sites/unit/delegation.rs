@@ -1,13 +1,13 @@
 //! The scripts that delegate rights to the service account.
 
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_sites_engine::configuration::delegation::{DomainDelegation, PushRights, shell};
+use passquorum_sites_engine::configuration::delegation::{DomainDelegation, PushRights, quote_for_shell};
 use proptest::prelude::*;
 use std::process::Command;
 
 const SYNCHRONIZE_RIGHT: &str = "1131f6ab-9c07-11d1-f79f-00c04fc2dcd2";
 
-fn wanted(ou: &str) -> DomainDelegation {
+fn delegation_for(ou: &str) -> DomainDelegation {
     let dn = |text: &str| DistinguishedName::parse(text).unwrap();
     DomainDelegation {
         account: "CORP\\svc".parse().unwrap(),
@@ -22,18 +22,18 @@ fn wanted(ou: &str) -> DomainDelegation {
 #[test]
 fn the_script_is_the_one_that_was_run_on_samba() {
     let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-    let mut wanted = wanted("OU=People,DC=corp,DC=example,DC=test");
-    wanted.account = "svc-fresh".parse().unwrap();
-    wanted.ous.push(dn("OU=O'Brien & $(Sons),DC=corp,DC=example,DC=test"));
-    wanted.containers = vec![dn("OU=Svc,DC=corp,DC=example,DC=test")];
-    assert!(!wanted.samba_tool().contains(SYNCHRONIZE_RIGHT), "only pushing changes needs it");
-    wanted.push = Some(PushRights::Changes);
-    assert_eq!(wanted.samba_tool(), include_str!("../../../../ad-sync/tests/rig/delegation.sh"));
+    let mut delegation = delegation_for("OU=People,DC=corp,DC=example,DC=test");
+    delegation.account = "svc-fresh".parse().unwrap();
+    delegation.ous.push(dn("OU=O'Brien & $(Sons),DC=corp,DC=example,DC=test"));
+    delegation.containers = vec![dn("OU=Svc,DC=corp,DC=example,DC=test")];
+    assert!(!delegation.samba_script().contains(SYNCHRONIZE_RIGHT), "only pushing changes needs it");
+    delegation.push = Some(PushRights::Changes);
+    assert_eq!(delegation.samba_script(), include_str!("../../../../ad-sync/tests/rig/delegation.sh"));
 }
 
 #[test]
 fn the_batch_file_keeps_to_the_grammar_of_dsacls() {
-    let text = wanted("OU=100% us,DC=a,DC=b").dsacls().unwrap();
+    let text = delegation_for("OU=100% us,DC=a,DC=b").dsacls_script().unwrap();
     let lines: Vec<_> = text.split("\r\n").collect();
     let users = "dsacls \"OU=100%% us,DC=a,DC=b\" /I:S /G \"CORP\\svc:CA;Reset Password;user\" \
                  \"CORP\\svc:RPWP;lockoutTime;user\" \"CORP\\svc:RPWP;pwdLastSet;user\" \
@@ -46,9 +46,9 @@ fn the_batch_file_keeps_to_the_grammar_of_dsacls() {
     let settings = "dsacls \"CN=Password Settings Container,CN=System,DC=a,DC=b\" /I:T /G \"CORP\\svc:LCRPLORC\" || exit /b 1";
     assert_eq!(lines[4], settings);
     assert!(lines[5].ends_with("/G \"CORP\\svc:CCDC;serviceConnectionPoint\" || exit /b 1"), "{}", lines[5]);
-    assert!(wanted("OU=a\"b,DC=a").dsacls().is_err());
-    let pushing = DomainDelegation { push: Some(PushRights::Passwords), ..wanted("DC=a,DC=b") };
-    let text = pushing.dsacls().unwrap();
+    assert!(delegation_for("OU=a\"b,DC=a").dsacls_script().is_err());
+    let pushing = DomainDelegation { push: Some(PushRights::Passwords), ..delegation_for("DC=a,DC=b") };
+    let text = pushing.dsacls_script().unwrap();
     for right in ["Replication Synchronization", "Read Only Replication Secret Synchronization"] {
         assert!(
             text.contains(&format!("dsacls \"DC=a,DC=b\" /G \"CORP\\svc:CA;{right}\" || exit /b 1")),
@@ -59,15 +59,15 @@ fn the_batch_file_keeps_to_the_grammar_of_dsacls() {
 
 #[test]
 fn an_ou_is_named_as_it_is_however_it_was_typed() {
-    let text = wanted("OU=Größe, DC=corp , DC=example").dsacls().unwrap();
+    let text = delegation_for("OU=Größe, DC=corp , DC=example").dsacls_script().unwrap();
     assert!(text.contains("dsacls \"OU=Größe,DC=corp,DC=example\" /I:S"), "{text}");
     assert!(text.contains("CN=System,DC=corp,DC=example\" /I:T"), "{text}");
 }
 
 #[test]
 fn a_name_without_its_domain_is_refused() {
-    assert!(wanted("OU=People").dsacls().is_err());
-    let text = wanted("OU=x\\,dc=y,DC=Corp,dc=example").dsacls().unwrap();
+    assert!(delegation_for("OU=People").dsacls_script().is_err());
+    let text = delegation_for("OU=x\\,dc=y,DC=Corp,dc=example").dsacls_script().unwrap();
     assert!(text.contains("CN=System,DC=Corp,dc=example\" /I:T"), "{text}");
 }
 
@@ -75,7 +75,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
     #[test]
     fn any_name_is_one_word_to_a_shell(text in "[ -~é]{1,30}") {
-        let echoed = Command::new("/bin/sh").arg("-c").arg(format!("printf %s {}", shell(&text))).output().unwrap();
+        let echoed = Command::new("/bin/sh").arg("-c").arg(format!("printf %s {}", quote_for_shell(&text))).output().unwrap();
         prop_assert_eq!(String::from_utf8(echoed.stdout).unwrap(), text);
     }
 }

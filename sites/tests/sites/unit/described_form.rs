@@ -9,7 +9,7 @@ use passquorum_sites_engine::configuration::settings::general::{MONITORING_SETTI
 use passquorum_sites_engine::visitor::FormData;
 
 #[test]
-fn what_cannot_be_read_is_named_beside_its_input_and_the_rest_is_taken() {
+fn invalid_input_is_flagged_and_valid_input_kept() {
     let general = RealmConfig::empty().general;
     let settings = [ORGANISATION_SETTINGS, MONITORING_SETTINGS].concat();
     let typed = [

@@ -2,7 +2,7 @@
 
 use passquorum_domain::policy::workflow::{Activity, CustomActivity, Workflow};
 use passquorum_domain::types::ids::WorkflowId;
-use passquorum_sites::admin::designer::draft::{ActivityOrigin, DesignerAction, WorkflowDraft, carry_out};
+use passquorum_sites::admin::designer::draft::{ActivityOrigin, DesignerAction, WorkflowDraft, apply_action};
 use passquorum_sites_engine::activity;
 use uuid::Uuid;
 
@@ -10,7 +10,7 @@ use uuid::Uuid;
 fn empty() -> WorkflowDraft {
     let fresh = || WorkflowId(Uuid::nil());
     let workflow = Workflow::defaults(fresh).remove(0);
-    WorkflowDraft::of(Workflow { activities: Vec::new(), ..workflow })
+    WorkflowDraft::from_stored(Workflow { activities: Vec::new(), ..workflow })
 }
 
 fn names(draft: &WorkflowDraft) -> Vec<&'static str> {
@@ -33,8 +33,8 @@ fn a_press_says_what_it_does_and_nonsense_is_none() {
 fn activities_are_added_moved_and_taken_out() {
     let mut draft = empty();
     let mut press = |value: &str| {
-        let done =
-            carry_out(&mut draft, DesignerAction::parse(value).unwrap()).map(|done| (done.at, done.told));
+        let done = apply_action(&mut draft, DesignerAction::parse(value).unwrap())
+            .map(|done| (done.index, done.message));
         (done, names(&draft).join(" "))
     };
     assert_eq!(press("add.reset").1, "reset");
@@ -54,14 +54,14 @@ fn activities_are_added_moved_and_taken_out() {
 }
 
 #[test]
-fn what_an_activity_was_moves_with_it() {
+fn activity_origin_moves_with_the_activity() {
     let mut draft = empty();
     let badge = CustomActivity { name: "Badge".into(), ..CustomActivity::default() };
     draft.add(Activity::Custom(Box::new(badge)), None);
     for press in ["add.reset", "add.unlock", "move.0.2", "remove.0"] {
-        carry_out(&mut draft, DesignerAction::parse(press).unwrap());
+        apply_action(&mut draft, DesignerAction::parse(press).unwrap());
     }
     assert_eq!(names(&draft), ["unlock", "custom"]);
-    let origins: Vec<_> = draft.workflow.activities.iter().map(ActivityOrigin::unsaved).collect();
+    let origins: Vec<_> = draft.workflow.activities.iter().map(ActivityOrigin::from_unsaved).collect();
     assert_eq!(draft.origins, origins);
 }

@@ -1,10 +1,10 @@
 //! The texts of emails, and the choice of their language.
 
 use passquorum_domain::config::{GeneralSettings, RealmConfig};
-use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, EmailText, check};
+use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, EmailText, check_template};
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::locale::Locales;
-use passquorum_sites_engine::locale::email::{own_or_built_in, words};
+use passquorum_sites_engine::locale::email::{render_email, template_text};
 
 fn settings(texts: Vec<EmailText>) -> EmailSettings {
     let sender = "realm@corp.example".parse().unwrap();
@@ -20,15 +20,20 @@ fn settings(texts: Vec<EmailText>) -> EmailSettings {
 }
 
 #[test]
-fn every_mail_is_whole_in_every_language() {
+fn every_email_is_complete_in_every_language() {
     let mut general = RealmConfig::empty().general;
-    general.languages.offered = Locales::built_in().known();
+    general.languages.offered = Locales::built_in().known_languages();
     let values = EmailParameters::examples("Org", "https://one.example");
     for language in &general.languages.offered {
         for template in EmailTemplate::ALL {
-            let (subject, body) = own_or_built_in(&settings(Vec::new()), *template, language).unwrap();
-            assert_eq!(check(*template, &(subject + &body)), Ok(()), "{} in {language}", template.name());
-            let mail = words(&general, &settings(Vec::new()), *template, Some(language), &values);
+            let (subject, body) = template_text(&settings(Vec::new()), *template, language).unwrap();
+            assert_eq!(
+                check_template(*template, &(subject + &body)),
+                Ok(()),
+                "{} in {language}",
+                template.name()
+            );
+            let mail = render_email(&general, &settings(Vec::new()), *template, Some(language), &values);
             assert!(
                 mail.language == *language && !mail.text.contains('{') && !mail.subject.is_empty(),
                 "{}",
@@ -48,9 +53,9 @@ fn the_nearest_language_is_taken_if_it_is_offered_or_has_an_own_text() {
     };
     let mut general = RealmConfig::empty().general;
     let mut settings = settings(vec![own("fr"), own("de")]);
-    let mail = |general: &GeneralSettings, settings: &EmailSettings, wanted: &str| {
-        let language = wanted.parse().ok();
-        words(
+    let mail = |general: &GeneralSettings, settings: &EmailSettings, preferred: &str| {
+        let language = preferred.parse().ok();
+        render_email(
             general,
             settings,
             EmailTemplate::Test,
@@ -62,7 +67,7 @@ fn the_nearest_language_is_taken_if_it_is_offered_or_has_an_own_text() {
     assert_eq!(mail(&general, &settings, "de-at").text, "25.11.2026, 23:00 UTC");
     assert_eq!(mail(&general, &settings, "zh-hk").subject, "Test email from Org");
     settings.language = "fr".parse().unwrap();
-    assert_eq!(["zh-hk", ""].map(|wanted| mail(&general, &settings, wanted).subject), ["own"; 2]);
-    general.languages.offered = Locales::built_in().known();
+    assert_eq!(["zh-hk", ""].map(|preferred| mail(&general, &settings, preferred).subject), ["own"; 2]);
+    general.languages.offered = Locales::built_in().known_languages();
     assert_eq!(mail(&general, &settings, "zh-hk").language.as_str(), "zh-tw");
 }

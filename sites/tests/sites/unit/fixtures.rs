@@ -18,7 +18,7 @@ fn german(text: &str) -> Translations {
 
 /// A custom activity with every kind of field.
 pub(super) fn custom_activity() -> CustomActivity {
-    let bounds = TextBounds { least: 4, most: 12 };
+    let bounds = TextBounds { min_len: 4, max_len: 12 };
     let options = vec!["Red".to_owned(), "Blue".to_owned()];
     let kinds = [
         ControlKind::Text(bounds),
@@ -54,7 +54,8 @@ pub(super) fn custom_activity() -> CustomActivity {
 /// The fields that a browser sends if the form is left unchanged.
 pub(super) fn posted(sections: &[FormSection]) -> FormReader {
     let inputs = sections.iter().flat_map(|section| &section.inputs);
-    let pairs: Vec<_> = inputs.filter_map(|input| Some((input.name.clone(), input.untouched()?))).collect();
+    let pairs: Vec<_> =
+        inputs.filter_map(|input| Some((input.name.clone(), input.initial_value()?))).collect();
     FormReader::new(FormData::from(pairs))
 }
 

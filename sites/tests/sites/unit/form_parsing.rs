@@ -17,7 +17,7 @@ fn fields_are_decoded_and_found_by_name() {
 #[test]
 fn bad_utf8_and_broken_escapes_are_refused() {
     for bad in [&b"a=%ff"[..], b"a=\xff", b"%c3=1", b"a=%", b"a=%4", b"a=%zz"] {
-        assert_eq!(FormData::parse(bad).err().map(|failure| failure.code), Some(ErrorCode::BadInput));
+        assert_eq!(FormData::parse(bad).err().map(|error| error.code), Some(ErrorCode::BadInput));
     }
 }
 

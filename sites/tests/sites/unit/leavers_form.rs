@@ -5,7 +5,7 @@ use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, DomainConnecti
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_sites::admin::general::leavers_form::{located, read, sections};
+use passquorum_sites::admin::general::leavers_form::{locate_problem, read_scopes, sections};
 use uuid::Uuid;
 
 #[test]
@@ -22,15 +22,15 @@ fn an_untouched_form_changes_nothing_and_each_problem_finds_its_input() {
     }
     let ou = DistinguishedName::parse("OU=Left,DC=x").unwrap();
     let second = config.connections[1].id;
-    config.general.leavers = vec![UserScope { allowed_ous: vec![ou], ..UserScope::of(second) }];
+    config.general.leavers = vec![UserScope { allowed_ous: vec![ou], ..UserScope::empty(second) }];
     let sections: Vec<_> = sections(&config).collect();
-    assert_eq!(read(&mut posted(&sections), &config), config.general.leavers);
+    assert_eq!(read_scopes(&mut posted(&sections), &config), config.general.leavers);
     let inputs: Vec<&str> = sections[1].inputs.iter().map(|input| input.name.as_str()).collect();
     for field in ["general.leavers[0].allowed_ous[0]", "general.leavers[0].denied_groups"] {
         let problem = ConfigProblem { field: field.into(), message: String::new() };
-        let found = located(problem, &config.general.leavers).field;
+        let found = locate_problem(problem, &config.general.leavers).field;
         assert!(inputs.contains(&found.as_str()), "{found}");
     }
     let other = ConfigProblem { field: "general.session".into(), message: String::new() };
-    assert_eq!(located(other, &config.general.leavers).field, "general.session");
+    assert_eq!(locate_problem(other, &config.general.leavers).field, "general.session");
 }

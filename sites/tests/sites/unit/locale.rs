@@ -44,26 +44,29 @@ fn quoted_behind(source: &str, beginnings: &[&str]) -> BTreeSet<String> {
 #[test]
 fn only_a_language_that_is_used_is_parsed() {
     let locales = unparsed_locales();
-    assert_eq!(locales.all().map(Texts::name).collect::<BTreeSet<_>>().len(), 18);
-    assert_eq!(locales.first_of([&"sv-fi".parse().unwrap()]).text("save"), "Spara");
+    assert_eq!(locales.offered().map(Texts::name).collect::<BTreeSet<_>>().len(), 18);
+    assert_eq!(locales.first_available([&"sv-fi".parse().unwrap()]).text("save"), "Spara");
     assert_eq!(parsed_languages(&locales), ["sv"]);
 }
 
 #[test]
 fn a_time_is_written_as_the_language_does_on_the_realms_clock() {
-    let told = |tag: &str, clock: &str| {
+    let text_for = |tag: &str, clock: &str| {
         let general = GeneralSettings {
             daily_tasks: clock.parse().unwrap(),
             ..passquorum_domain::config::RealmConfig::empty().general
         };
-        Locales::built_in().in_realm(&general).texts(&tag.parse().unwrap()).time(Timestamp(1_772_615_100_000))
+        Locales::built_in()
+            .for_realm(&general)
+            .texts(&tag.parse().unwrap())
+            .format_time(Timestamp(1_772_615_100_000))
     };
-    assert_eq!(told("en", "03:00"), "2026-03-04 09:05 UTC");
-    assert_eq!(told("en", "07:00-09:30"), "2026-03-03 23:35 UTC-09:30");
-    assert_eq!(told("de", "03:00 Europe/Berlin"), "04.03.2026, 10:05 Europe/Berlin");
+    assert_eq!(text_for("en", "03:00"), "2026-03-04 09:05 UTC");
+    assert_eq!(text_for("en", "07:00-09:30"), "2026-03-03 23:35 UTC-09:30");
+    assert_eq!(text_for("de", "03:00 Europe/Berlin"), "04.03.2026, 10:05 Europe/Berlin");
     for (tag, _) in CATALOGUE_SOURCES {
         let digits: String =
-            told(tag, "03:00").chars().filter(|c| c.is_ascii_alphanumeric() && *c != '0').collect();
+            text_for(tag, "03:00").chars().filter(|c| c.is_ascii_alphanumeric() && *c != '0').collect();
         assert!(
             ["22634", "43226"].iter().any(|date| digits.starts_with(date)) && digits.ends_with("95UTC"),
             "{tag}: {digits}"
@@ -72,7 +75,7 @@ fn a_time_is_written_as_the_language_does_on_the_realms_clock() {
 }
 
 #[test]
-fn what_the_pages_use_is_what_the_catalogues_have() {
+fn used_keys_match_the_catalogue_keys() {
     let mut used = BTreeSet::from(["language-name".to_owned()]);
     for path in below("templates", "html") {
         used.extend(quoted_behind(&std::fs::read_to_string(path).unwrap(), &["page.t(", "page.with("]));
@@ -120,8 +123,8 @@ fn no_template_of_the_sites_in_many_languages_says_anything_by_itself() {
         assert!(!words.chars().any(char::is_alphabetic), "{}: {:?}", path.display(), words.trim());
         for attribute in ["aria-label=", "placeholder=", "title=", " alt="] {
             let values = quoted_behind(&template, &[attribute]);
-            let said = values.iter().find(|value| value.starts_with(char::is_alphabetic));
-            assert_eq!(said, None, "{}: {attribute}", path.display());
+            let word = values.iter().find(|value| value.starts_with(char::is_alphabetic));
+            assert_eq!(word, None, "{}: {attribute}", path.display());
         }
     }
 }
@@ -140,11 +143,11 @@ fn no_word_leaves_a_single_letter_at_the_end_of_a_line() {
 
 #[test]
 fn numbers_are_counted_as_the_language_does() {
-    let rule = |tag: &str, count: u64| texts(tag).say(&MessageKey("rule-min").with("count", count));
+    let rule = |tag: &str, count: u64| texts(tag).format(&MessageKey("rule-min").with("count", count));
     assert_eq!(rule("en", 8), "At least 8 characters");
     assert_eq!(rule("de", 1), "Mindestens ein Zeichen");
     let minutes = |tag: &str, counts: [u64; 3]| {
-        counts.map(|count| texts(tag).say(&MessageKey("span-minutes").with("count", count)))
+        counts.map(|count| texts(tag).format(&MessageKey("span-minutes").with("count", count)))
     };
     assert_eq!(minutes("ru", [21, 22, 25]), ["21 минуту", "22 минуты", "25 минут"]);
     assert_eq!(minutes("pt-br", [0, 1, 2]), ["0 minuto", "1 minuto", "2 minutos"]);
@@ -159,8 +162,8 @@ fn a_message_is_put_into_another_in_the_same_language() {
     let wrong = Message::from(MessageKey("wrong-answer"));
     let left = MessageKey("attempts-left").with("wrong", wrong).with("count", 2_u64);
     assert_eq!(left.to_string(), "This answer is incorrect. You have 2 attempts left.");
-    assert_eq!(texts("de").say(&left), "Diese Antwort ist nicht richtig. Sie haben noch 2 Versuche.");
-    assert_eq!(left.said_in(&texts("de")).to_string(), texts("de").say(&left));
+    assert_eq!(texts("de").format(&left), "Diese Antwort ist nicht richtig. Sie haben noch 2 Versuche.");
+    assert_eq!(left.localize(&texts("de")).to_string(), texts("de").format(&left));
 }
 
 #[test]
@@ -184,7 +187,7 @@ fn own(files: &[(&str, &str)]) -> Result<Locales, LocaleError> {
 }
 
 #[test]
-fn an_operators_text_goes_first_and_what_it_lacks_is_said_in_the_next_nearest() {
+fn custom_texts_take_precedence_with_language_fallback() {
     let page = include_str!("../../../../docs/languages.md");
     let (_, example) = page.split_once("```ftl\n").unwrap();
     let (finnish, _) = example.split_once("```").unwrap();
@@ -207,39 +210,43 @@ fn an_operators_text_goes_first_and_what_it_lacks_is_said_in_the_next_nearest() 
 }
 
 #[test]
-fn a_mistake_is_told_with_its_file_and_line() {
-    let told = |name: &str, text: &str| own(&[(name, text)]).unwrap_err().to_string();
-    let unknown = told("fr.ftl", "save = Enregistrer\n\nsaev = Enregistrer\n");
+fn catalogue_error_names_file_and_line() {
+    let text_for = |name: &str, text: &str| own(&[(name, text)]).unwrap_err().to_string();
+    let unknown = text_for("fr.ftl", "save = Enregistrer\n\nsaev = Enregistrer\n");
     assert!(unknown.ends_with("fr.ftl, line 3: there is no text named saev"), "{unknown}");
-    let value = told("fr.ftl", "served-by = Servi par { $host }\n");
+    let value = text_for("fr.ftl", "served-by = Servi par { $host }\n");
     assert!(value.ends_with("fr.ftl, line 1: the text served-by has no value named $host"), "{value}");
-    let broken = told("fr.ftl", "save = Enregistrer\ncancel = { \n");
+    let broken = text_for("fr.ftl", "save = Enregistrer\ncancel = { \n");
     assert!(broken.contains("fr.ftl, line "), "{broken}");
-    let twice = told("fr.ftl", "save = A\nsave = B\n");
+    let twice = text_for("fr.ftl", "save = A\nsave = B\n");
     assert!(twice.ends_with("save appears twice"), "{twice}");
-    let deep = told("fr.ftl", &format!("save = A\ncancel = {}", "{".repeat(100_000)));
+    let deep = text_for("fr.ftl", &format!("save = A\ncancel = {}", "{".repeat(100_000)));
     assert!(deep.ends_with("fr.ftl, line 2: a text may open at most 200 brackets"), "{deep}");
-    let name = told("french!.ftl", "save = Enregistrer\n");
+    let name = text_for("french!.ftl", "save = Enregistrer\n");
     assert!(name.contains("name the file after its language"), "{name}");
 }
 
 #[test]
-fn what_no_catalogue_has_stops_no_page() {
+fn missing_translation_key_does_not_break_rendering() {
     assert_eq!(texts("de").text("no-such-text"), "no-such-text");
-    assert_eq!(texts("de").say(&MessageKey("no-such-text").into()), "");
-    assert_eq!(texts("de").say(&MessageKey("served-by").into()), "", "what is to be put in is not given");
+    assert_eq!(texts("de").format(&MessageKey("no-such-text").into()), "");
+    assert_eq!(texts("de").format(&MessageKey("served-by").into()), "", "what is to be put in is not given");
 }
 
 #[test]
 fn a_visitor_gets_what_was_chosen_then_what_the_browser_likes_then_the_realms_language() {
     let locales = Locales::built_in();
-    let choose = |chosen: Option<&str>, accepted: Option<&str>, usual: Option<&str>| {
-        let usual = usual.map(|tag| tag.parse().unwrap());
-        let chosen = chosen.map(|tag| tag.parse().unwrap());
-        let spoken = locales.choose(LanguagePreferences { chosen, accepted, usual: usual.as_ref() });
-        (spoken.texts.language().to_string(), spoken.wanted.map(String::from).unwrap_or_default())
+    let choose = |chosen: Option<&str>, accept_language: Option<&str>, default_language: Option<&str>| {
+        let default_language = default_language.map(|tag| tag.parse().unwrap());
+        let selected = chosen.map(|tag| tag.parse().unwrap());
+        let spoken = locales.negotiate(LanguagePreferences {
+            selected,
+            accept_language,
+            realm_default: default_language.as_ref(),
+        });
+        (spoken.texts.language().to_string(), spoken.preferred.map(String::from).unwrap_or_default())
     };
-    let is = |language: &str, wanted: &str| (language.to_owned(), wanted.to_owned());
+    let is = |language: &str, preferred: &str| (language.to_owned(), preferred.to_owned());
     assert_eq!(choose(None, None, None), is("en", ""));
     assert_eq!(choose(None, None, Some("de")), is("de", ""));
     assert_eq!(choose(None, Some("ar-EG, de;q=0.9"), Some("de")), is("ar", "ar-eg"));

@@ -6,7 +6,7 @@ use passquorum_domain::policy::password_rules::{
     RepetitionRule, SequenceRule, SymmetryRule, UserProperty,
 };
 use passquorum_sites::admin::form::inputs::FormSection;
-use passquorum_sites::admin::policy::password_form::{inputs, read};
+use passquorum_sites::admin::policy::password_form::{inputs, read_rules};
 
 #[test]
 fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
@@ -14,7 +14,7 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
         PasswordRule::Length(LengthRule { min: 3, max: 4 }),
         PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: false }),
         PasswordRule::Repetition(RepetitionRule { in_a_row: None, anywhere: Some(2), case_sensitive: true }),
-        PasswordRule::Sequence(SequenceRule { longest: 3, case_sensitive: true }),
+        PasswordRule::Sequence(SequenceRule { max_len: 3, case_sensitive: true }),
         PasswordRule::Symmetry(SymmetryRule {
             refuse_whole: false,
             ends: None,
@@ -30,11 +30,11 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
             shortest: 5,
         }),
         PasswordRule::Breached(BreachedRule {}),
-        PasswordRule::Sequence(SequenceRule { longest: 9, case_sensitive: false }),
+        PasswordRule::Sequence(SequenceRule { max_len: 9, case_sensitive: false }),
     ];
     for rules in std::iter::once(Vec::new()).chain((1..=every.len()).map(|count| every[..count].to_vec())) {
         let mut fields = posted(&[FormSection::new("", "", inputs(&rules))]);
-        assert_eq!(read(&mut fields, &rules), rules);
+        assert_eq!(read_rules(&mut fields, &rules), rules);
         assert!(fields.take_problems().is_empty());
     }
 }

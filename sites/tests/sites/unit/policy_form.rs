@@ -14,7 +14,7 @@ use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, WorkflowId};
 use passquorum_sites::admin::form::translations::TranslationLanguages;
 use passquorum_sites::admin::policy::methods_form::MethodsContext;
-use passquorum_sites::admin::policy::policy_form::{blank, located, read, sections};
+use passquorum_sites::admin::policy::policy_form::{locate_problems, new_policy, read_policy, sections};
 use uuid::Uuid;
 
 fn realm() -> (RealmConfig, ManagementPolicy) {
@@ -28,7 +28,7 @@ fn realm() -> (RealmConfig, ManagementPolicy) {
         former_profile_attribute: None,
     });
     let mut number = 0;
-    let mut policy = blank(PolicyId(Uuid::from_u128(2)), || {
+    let mut policy = new_policy(PolicyId(Uuid::from_u128(2)), || {
         number += 1;
         Uuid::from_u128(number)
     });
@@ -51,7 +51,7 @@ fn workflow() -> HelpdeskWorkflow {
         description: "On the first day.".into(),
         descriptions: [("de".parse().unwrap(), "Am ersten Tag.")].into(),
         enabled: false,
-        tasks: TaskOrder::try_from(Vec::from_iter(HelpdeskTask::in_workflows())).unwrap(),
+        tasks: TaskOrder::try_from(Vec::from_iter(HelpdeskTask::workflow_tasks())).unwrap(),
         first: Some(Box::new(custom_activity())),
     }
 }
@@ -61,26 +61,27 @@ fn a_form_that_is_sent_back_untouched_changes_nothing() {
     let (config, policy) = realm();
     let mut fields =
         posted(&sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default()));
-    assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
+    assert_eq!(read_policy(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
     assert!(fields.take_problems().is_empty());
 }
 
 #[test]
-fn what_an_import_gave_beyond_the_form_stays() {
+fn imported_settings_outside_the_form_are_preserved() {
     let (config, mut policy) = realm();
     policy.scope.push(UserScope { denied_ous: Vec::new(), ..policy.scope[0].clone() });
     policy.password_rules.push(PasswordRule::Length(LengthRule { min: 9, max: 99 }));
     policy.lockout.duration.0 = 1_500;
-    let verification = CallerVerification::typing(1, passquorum_domain::types::time::Span(90_500));
+    let verification =
+        CallerVerification::with_mandatory_questions(1, passquorum_domain::types::time::Span(90_500));
     policy.helpdesk.verification = Some(verification);
     policy.helpdesk.tasks = HelpdeskTask::ALL.into();
     policy.helpdesk.workflows = vec![workflow()];
     let group = DistinguishedName::parse("CN=Guests,DC=x").unwrap();
     let except = vec![RoleScope { connection: policy.scope[0].connection, group }];
-    policy.enforcement.registration = Some(ReminderRule { except, ..ReminderRule::on([5, 50]) });
+    policy.enforcement.registration = Some(ReminderRule { except, ..ReminderRule::for_days([5, 50]) });
     let mut fields =
         posted(&sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default()));
-    assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
+    assert_eq!(read_policy(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
 }
 
 #[test]
@@ -89,8 +90,9 @@ fn each_problem_of_the_configuration_finds_its_input() {
     policy.name = String::new();
     policy.lockout.threshold = 0;
     policy.qa.min_answer_length = 0;
-    policy.enforcement.password_expiry = Some(ReminderRule::on([]));
-    let verification = CallerVerification::typing(9, passquorum_domain::types::time::Span::hours(2));
+    policy.enforcement.password_expiry = Some(ReminderRule::for_days([]));
+    let verification =
+        CallerVerification::with_mandatory_questions(9, passquorum_domain::types::time::Span::hours(2));
     policy.helpdesk.verification = Some(verification);
     let mut first = custom_activity();
     first.controls[1].label = String::new();
@@ -105,7 +107,7 @@ fn each_problem_of_the_configuration_finds_its_input() {
         PasswordRule::Length(LengthRule { min: 9, max: 3 }),
         PasswordRule::Complexity(ComplexityRule { min_kinds: 9, forbid_names: false }),
         PasswordRule::Repetition(RepetitionRule { in_a_row: None, anywhere: None, case_sensitive: false }),
-        PasswordRule::Sequence(SequenceRule { longest: 1, case_sensitive: false }),
+        PasswordRule::Sequence(SequenceRule { max_len: 1, case_sensitive: false }),
         PasswordRule::Symmetry(SymmetryRule {
             refuse_whole: true,
             ends: Some(0),
@@ -115,14 +117,14 @@ fn each_problem_of_the_configuration_finds_its_input() {
         PasswordRule::Dictionary(LegacyDictionaryRule { words: ["x".to_owned()].into(), anywhere: true }),
         PasswordRule::Properties(LegacyPropertiesRule { properties: [].into(), shortest: 0 }),
     ];
-    let problems = config.with(ConfigChange::PutPolicy(Box::new(policy.clone()))).unwrap_err();
+    let problems = config.with_change(ConfigChange::PutPolicy(Box::new(policy.clone()))).unwrap_err();
     let names: Vec<String> =
         sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default())
             .into_iter()
             .flat_map(|section| section.inputs)
             .map(|input| input.name)
             .collect();
-    let located = located(problems, &policy);
+    let located = locate_problems(problems, &policy);
     assert_eq!(located.len(), 19);
     for problem in located {
         assert!(names.contains(&problem.field), "{} has no input", problem.field);

@@ -5,7 +5,7 @@ use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites::admin::policy::policy_form;
-use passquorum_sites::admin::roles::{read, sections};
+use passquorum_sites::admin::roles::{read_administrators, sections};
 use uuid::Uuid;
 
 #[test]
@@ -20,7 +20,7 @@ fn a_form_that_is_sent_back_untouched_changes_no_role_whatever_an_import_gave() 
         former_profile_attribute: None,
     });
     for number in [1, 2] {
-        let mut blank = policy_form::blank(policy(number), Uuid::nil);
+        let mut blank = policy_form::new_policy(policy(number), Uuid::nil);
         blank.name = format!("P{number}");
         config.policies.push(blank);
     }
@@ -31,12 +31,12 @@ fn a_form_that_is_sent_back_untouched_changes_no_role_whatever_an_import_gave() 
         group("Both", AdminRole::PolicyAdministrator([policy(1)].into())),
     ];
     let mut fields = posted(&sections(&config));
-    assert_eq!(read(&mut fields, &config), config.administrators);
+    assert_eq!(read_administrators(&mut fields, &config), config.administrators);
     let mut changed = config.clone();
     changed.administrators.remove(1);
     let both = AdminRole::PolicyAdministrator([policy(1), policy(2)].into());
     assert_eq!(
-        read(&mut posted(&sections(&changed)), &config),
+        read_administrators(&mut posted(&sections(&changed)), &config),
         [group("All", AdminRole::Full), group("Both", both)]
     );
 }

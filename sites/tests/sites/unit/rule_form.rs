@@ -6,14 +6,14 @@ use passquorum_domain::types::language::Language;
 use passquorum_rules::corpus::Corpus;
 use passquorum_rules::rule::{AgeByLength, AgeRule, Rule};
 use passquorum_sites::admin::form::translations::TranslationLanguages;
-use passquorum_sites::admin::passwords::rule_form::{proposed, read, sections};
+use passquorum_sites::admin::passwords::rule_form::{default_rules, read_rules, sections};
 
 #[test]
 fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
     let by_length = vec![AgeByLength { length: 16, days: 365 }];
-    let age = Rule::Age(AgeRule { least_days: Some(1), most_days: Some(90), by_length });
-    let of_corpus = Corpus::read().unwrap().groups.into_iter().flat_map(|group| group.rules);
-    let mut every: Vec<_> = of_corpus.chain([age]).chain(proposed()).map(PolicyRule::from).collect();
+    let age = Rule::Age(AgeRule { min_days: Some(1), max_days: Some(90), by_length });
+    let of_corpus = Corpus::load().unwrap().groups.into_iter().flat_map(|group| group.rules);
+    let mut every: Vec<_> = of_corpus.chain([age]).chain(default_rules()).map(PolicyRule::from).collect();
     every[0] = PolicyRule {
         sites_only: true,
         text: "Long".into(),
@@ -22,7 +22,7 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
     };
     for rules in [Vec::new(), every] {
         let mut fields = posted(&sections(&rules, &TranslationLanguages::default()));
-        let read: Vec<_> = read(&mut fields, &rules).into_iter().map(|(_, rule)| rule).collect();
+        let read: Vec<_> = read_rules(&mut fields, &rules).into_iter().map(|(_, rule)| rule).collect();
         assert_eq!(read, rules);
         assert!(fields.take_problems().is_empty());
     }

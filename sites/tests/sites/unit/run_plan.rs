@@ -4,12 +4,12 @@ use passquorum_domain::policy::workflow::{
     Activity, ActivityHooks, ChangePassword, EditProfile, PasswordAuthentication, Workflow, WorkflowKind,
 };
 use passquorum_domain::types::ids::WorkflowId;
-use passquorum_sites_engine::run::plan;
+use passquorum_sites_engine::run::plan_steps;
 
 #[test]
-fn the_current_password_is_asked_for_where_it_is_changed() {
+fn change_step_requests_the_current_password() {
     for workflow in Workflow::defaults(|| WorkflowId(uuid::Uuid::nil())) {
-        let plan = plan(&workflow.activities);
+        let plan = plan_steps(&workflow.activities);
         if workflow.kind == WorkflowKind::ManagePasswords {
             assert_eq!(plan, vec![Activity::ChangePassword(ChangePassword::default())]);
         } else {
@@ -19,23 +19,23 @@ fn the_current_password_is_asked_for_where_it_is_changed() {
 }
 
 #[test]
-fn a_password_that_lets_somebody_do_something_else_first_is_asked_for_before_that() {
+fn password_step_precedes_intermediate_activities() {
     for first in [Activity::EditProfile(EditProfile::default()), Activity::Custom(Box::default())] {
         let activities = vec![
             Activity::AuthenticateWithPassword(PasswordAuthentication {}),
             first,
             Activity::ChangePassword(ChangePassword::default()),
         ];
-        assert_eq!(plan(&activities), activities);
+        assert_eq!(plan_steps(&activities), activities);
     }
 }
 
 #[test]
-fn nobody_comes_to_a_script_around_a_change_before_the_password_was_right() {
+fn password_is_verified_before_change_hooks_run() {
     let script = ActivityHooks { script: "fn pre_load(run) {}".to_owned(), ..ActivityHooks::default() };
     let activities = vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-        Activity::ChangePassword(ChangePassword { around: Some(Box::new(script)) }),
+        Activity::ChangePassword(ChangePassword { hooks: Some(Box::new(script)) }),
     ];
-    assert_eq!(plan(&activities), activities);
+    assert_eq!(plan_steps(&activities), activities);
 }

@@ -15,10 +15,10 @@ use passquorum_sites_engine::visitor::session::{MAX_HIDDEN_LEN, MAX_PLAINTEXT_LE
 use uuid::Uuid;
 
 #[test]
-fn the_longest_progress_fits_a_cookie_and_is_read_back() {
+fn maximum_size_progress_fits_a_cookie() {
     let value = "x".repeat(RunValues::MAX_BYTES - r#"{"a":""}"#.len());
-    let values = RunValues::default().with([("a".parse().unwrap(), value)].into()).unwrap();
-    let progress = RunProgress { values, ..longest() };
+    let values = RunValues::default().with_updates([("a".parse().unwrap(), value)].into()).unwrap();
+    let progress = RunProgress { values, ..max_size_progress() };
     let json = serde_json::to_vec(&(progress.expires, &progress)).unwrap();
     let subject = serde_json::to_vec(&progress.subject).unwrap().len();
     assert!(subject <= MAX_HIDDEN_LEN, "{subject} bytes");
@@ -28,23 +28,29 @@ fn the_longest_progress_fits_a_cookie_and_is_read_back() {
 }
 
 #[test]
-fn what_was_wrong_is_carried_where_there_is_room_and_each_form_has_a_name_of_its_own() {
+fn form_errors_are_stored_only_if_they_fit() {
     let name = "Forgot My Password".to_owned();
-    let typed = "alice".to_owned();
-    let progress = RunProgress { within: ActivityState::default(), name, typed, offline: None, ..longest() };
+    let login_name = "alice".to_owned();
+    let progress = RunProgress {
+        activity_state: ActivityState::default(),
+        name,
+        login_name,
+        offline: None,
+        ..max_size_progress()
+    };
     let wrong = |length, may_grow| {
         let entered = vec![("question-0".to_owned(), "x".repeat(length))];
-        progress.with_wrong(RejectedForm { entered, ..RejectedForm::default() }, may_grow)
+        progress.with_rejected_form(RejectedForm { entered, ..RejectedForm::default() }, may_grow)
     };
     assert!(wrong(50, false).is_some() && wrong(1_000, false).is_none());
     assert!(wrong(1_000, true).is_some() && wrong(3_000, true).is_none());
-    let next = progress.clone().tried();
-    assert_ne!(next.marker(), progress.marker());
-    assert!(!next.is_not_in(&progress.marker()) && !next.is_not_in(""));
-    assert!(next.is_not_in("00000000-12"));
+    let next = progress.clone().with_next_try();
+    assert_ne!(next.step_marker(), progress.step_marker());
+    assert!(!next.is_foreign_marker(&progress.step_marker()) && !next.is_foreign_marker(""));
+    assert!(next.is_foreign_marker("00000000-12"));
 }
 
-fn longest_address() -> EmailAddress {
+fn max_len_address() -> EmailAddress {
     let label = "x".repeat(63);
     let address = format!("{}@{label}.{label}.{}", "x".repeat(64), "x".repeat(61));
     assert_eq!(address.len(), 254);
@@ -54,7 +60,7 @@ fn longest_address() -> EmailAddress {
 /// Later than any time that a directory can store, in milliseconds.
 const MAX_TIME: u64 = 999_999_999_999_999;
 
-fn longest() -> RunProgress {
+fn max_size_progress() -> RunProgress {
     RunProgress {
         run: Uuid::max(),
         expires: Timestamp(u64::MAX),
@@ -76,26 +82,26 @@ fn longest() -> RunProgress {
                 is_disabled: false,
             }),
         },
-        typed: "\u{1f511}".repeat(64),
+        login_name: "\u{1f511}".repeat(64),
         position: 12,
-        tickets: u32::MAX,
-        ending: None,
+        tickets_used: u32::MAX,
+        outcome: None,
         language: Some("zho-12345678-1234567".parse().unwrap()),
-        update: true,
-        by_factor: true,
-        by_passkey: true,
+        must_update_questions: true,
+        has_factor: true,
+        has_passkey: true,
         // No activity has more at a time.
-        within: ActivityState {
+        activity_state: ActivityState {
             method: None,
-            passed: 0,
+            passed_methods: 0,
             pending: None,
-            detour: Some(NestedDialogue::Register(RegistrableMethod::PrivateAddress)),
+            nested_dialogue: Some(NestedDialogue::Register(RegistrableMethod::PrivateAddress)),
             code_sent: true,
-            address: Some(longest_address()),
+            address: Some(max_len_address()),
             tries: u32::MAX,
-            wrong: None,
+            rejected_form: None,
         },
-        left_out: (0..12).collect(),
+        skipped: (0..12).collect(),
         values: RunValues::default(),
         // No run has both.
         link: None,

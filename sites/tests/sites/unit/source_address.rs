@@ -1,7 +1,7 @@
 //! The source address of a request behind proxies.
 
 use http::Request;
-use passquorum_sites::extract::source::{PeerAddress, source_of};
+use passquorum_sites::extract::source::{PeerAddress, client_ip};
 use passquorum_sites_engine::ports::SiteSettings;
 
 fn source(peer: &str, forwarded: &[&str], trusted: &[&str]) -> String {
@@ -12,7 +12,7 @@ fn source(peer: &str, forwarded: &[&str], trusted: &[&str]) -> String {
     }
     let mut settings = SiteSettings::new("n");
     settings.trusted_proxies = trusted.iter().map(|address| address.parse().unwrap()).collect();
-    source_of(&request, &settings).to_string()
+    client_ip(&request, &settings).to_string()
 }
 
 #[test]
@@ -22,7 +22,7 @@ fn only_a_trusted_proxy_may_name_another_source() {
 }
 
 #[test]
-fn what_a_client_puts_in_front_is_not_believed() {
+fn client_supplied_forwarded_addresses_are_ignored() {
     assert_eq!(source("192.0.2.1", &["10.0.0.1, 203.0.113.9"], &["192.0.2.1"]), "203.0.113.9");
     assert_eq!(source("192.0.2.1", &["10.0.0.1", "203.0.113.9"], &["192.0.2.1"]), "203.0.113.9");
     assert_eq!(source("192.0.2.1", &["garbage"], &["192.0.2.1"]), "192.0.2.1");

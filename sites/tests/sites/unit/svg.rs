@@ -1,17 +1,17 @@
 //! The normalization of uploaded SVG files.
 
-use passquorum_sites::extract::svg::plain;
+use passquorum_sites::extract::svg::normalize;
 
 #[test]
-fn what_a_drawing_program_adds_is_rewritten_and_makes_no_element() {
+fn editor_markup_is_normalised_without_creating_elements() {
     let saved = b"<?xml encoding='iso-8859-1'?><svg><?xpacket a?><style><![CDATA[a>b{}<script>]]></style>M\xfcller</svg>";
-    let plain = String::from_utf8(plain(saved.to_vec())).unwrap();
+    let plain = String::from_utf8(normalize(saved.to_vec())).unwrap();
     assert_eq!(plain, "<svg><style>a&gt;b{}&lt;script&gt;</style>Müller</svg>");
 }
 
 #[test]
 fn the_document_type_of_a_drawing_program_goes_and_one_with_entities_stays() {
-    let taken = |text: &str| String::from_utf8(plain(text.into())).unwrap();
+    let taken = |text: &str| String::from_utf8(normalize(text.into())).unwrap();
     let drawn = "<?xml version=\"1.0\"?>\n<!DOCTYPE svg PUBLIC \"-//W3C//DTD SVG 1.1//EN\" \"http://www.w3.org/svg11.dtd\">\n<svg/>";
     assert_eq!(taken(drawn), "\n\n<svg/>");
     for kept in [

@@ -1,10 +1,10 @@
 //! The parser of word lists.
 
-use passquorum_sites::admin::form::word_list::words;
+use passquorum_sites::admin::form::word_list::parse_words;
 
 #[test]
 fn words_in_one_line_are_several_and_a_stored_one_stays_whole() {
     let typed = "winter, \"summer\";\u{200b}Mu\u{308}nchen\r\na, b c\r\n ,";
-    assert_eq!(words(typed, []), ["winter", "summer", "München", "a", "b c"]);
-    assert_eq!(words(typed, ["a, b c"]), ["winter", "summer", "München", "a, b c"]);
+    assert_eq!(parse_words(typed, []), ["winter", "summer", "München", "a", "b c"]);
+    assert_eq!(parse_words(typed, ["a, b c"]), ["winter", "summer", "München", "a, b c"]);
 }

@@ -35,11 +35,11 @@ fn parsed(line: &str) -> Value {
 }
 
 /// Splits a text at each separator without a backslash before it, and removes the escapes.
-fn split(text: &str, separator: char, most: usize) -> (Vec<String>, &str) {
+fn split(text: &str, separator: char, max_fields: usize) -> (Vec<String>, &str) {
     let mut parts = Vec::new();
     let mut part = String::new();
     let mut letters = text.chars();
-    while parts.len() < most {
+    while parts.len() < max_fields {
         match letters.next() {
             Some('\\') => part.push(match letters.next().unwrap() {
                 'n' => '\n',
@@ -79,7 +79,7 @@ fn a_reset_by_the_helpdesk_reads_like_this_in_each_format() {
         "text": "Password reset: Done", "node": 2, "actor": "helpdesk", "actor_id": "0b", "subject": "0a",
         "person": r"CORP\alice", "operator": r"CORP\hugo", "previous": "01", "hash": "02",
     });
-    assert_eq!(parsed(&record.line()), flat);
+    assert_eq!(parsed(&record.to_json_line()), flat);
     let line = concat!(
         "CEF:0|passquorum|passquorum|",
         env!("CARGO_PKG_VERSION"),
@@ -87,14 +87,14 @@ fn a_reset_by_the_helpdesk_reads_like_this_in_each_format() {
         r"duid=0a duser=CORP\\alice cn1Label=node cn1=2 cs1Label=actor cs1=helpdesk cs4Label=previous cs4=01 ",
         "cs5Label=hash cs5=02"
     );
-    assert_eq!(cef::line(&record), line);
-    let event = parsed(&ocsf::line(&record));
+    assert_eq!(cef::format_line(&record), line);
+    let event = parsed(&ocsf::format_line(&record));
     assert_eq!((&event["type_uid"], &event["status_id"]), (&json!(300_104), &json!(1)));
     assert_eq!(event["user"], json!({ "uid": "0a", "name": r"CORP\alice" }));
     assert_eq!(event["actor"], json!({ "user": { "uid": "0b", "name": r"CORP\hugo" } }));
     let frame = "70 <110>1 2026-12-23T22:21:38.020Z node1 passquorum - password.reset - ä";
-    assert_eq!(syslog::frame(&record, "node 1\n", "ä", false), frame);
-    assert_eq!(syslog::frame(&record, "node 1\n", "ä", true), format!("{}\n", &frame[3..]));
+    assert_eq!(syslog::format_frame(&record, "node 1\n", "ä", false), frame);
+    assert_eq!(syslog::format_frame(&record, "node 1\n", "ä", true), format!("{}\n", &frame[3..]));
 }
 
 /// The names in the source of the flat form, and the one that only other systems get.
@@ -114,7 +114,8 @@ fn the_manual_lists_every_event_and_no_other() {
 #[test]
 fn every_event_has_what_its_class_requires_and_fits_a_syslog_id() {
     for name in events() {
-        let event = parsed(&ocsf::line(&SiemRecord { event: name, ..SiemRecord::gap(1, 1, Timestamp(0)) }));
+        let event =
+            parsed(&ocsf::format_line(&SiemRecord { event: name, ..SiemRecord::gap(1, 1, Timestamp(0)) }));
         let required = match event["class_uid"].as_u64().unwrap() {
             3001 => vec!["/user/uid"],
             3002 => vec!["/user/uid", "/service/name"],
@@ -130,7 +131,7 @@ proptest! {
     #[test]
     fn any_text_stays_in_its_field(text in HOSTILE, person in HOSTILE, note in HOSTILE) {
         let record = SiemRecord { text: text.clone(), person: Some(person.clone()), note: Some(note.clone()), ..reset() };
-        let lines = [record.line(), ocsf::line(&record), cef::line(&record)];
+        let lines = [record.to_json_line(), ocsf::format_line(&record), cef::format_line(&record)];
         prop_assert!(lines.iter().all(|line| !line.contains(['\n', '\r', '\0'])));
         let (flat, event) = (parsed(&lines[0]), parsed(&lines[1]));
         let wanted = json!([text, person, note]);
@@ -140,7 +141,7 @@ proptest! {
         let shown = |text: &str, kept: &str| {
             text.replace(|c: char| (c.is_control() || "\u{2028}\u{2029}".contains(c)) && !kept.contains(c), " ")
         };
-        let (mut header, mut values) = read_cef(&cef::line(&SiemRecord { note: Some("-".to_owned()), ..reset() }));
+        let (mut header, mut values) = read_cef(&cef::format_line(&SiemRecord { note: Some("-".to_owned()), ..reset() }));
         header[5] = shown(&text, "");
         values.extend([("duser".to_owned(), shown(&person, "\n\r")), ("cs2".to_owned(), shown(&note, "\n\r"))]);
         prop_assert_eq!(read_cef(&lines[2]), (header, values));
@@ -152,7 +153,7 @@ fn long_texts_are_cut_and_the_record_says_so() {
     for filler in ["\u{1}", "\\", "€", "="] {
         let long = || filler.repeat(20_000);
         let record = SiemRecord { text: long(), person: Some(long()), note: Some(long()), ..reset() };
-        let lines = [record.line(), ocsf::line(&record), cef::line(&record)];
+        let lines = [record.to_json_line(), ocsf::format_line(&record), cef::format_line(&record)];
         assert!(lines.iter().all(|line| line.len() <= MAX_RECORD_BYTES), "{filler}");
         assert_eq!(parsed(&lines[0])["truncated"], true);
         assert_eq!(parsed(&lines[1])["metadata"]["is_truncated"], true);

@@ -23,13 +23,13 @@ use tokio::sync::watch;
 /// A history that stores a census only when the test allows it.
 struct Census {
     may_store: watch::Sender<bool>,
-    begun: watch::Sender<u32>,
+    started: watch::Sender<u32>,
     users: watch::Sender<Vec<CensusUser>>,
 }
 
 #[async_trait]
 impl History for Census {
-    async fn read(
+    async fn read_entries(
         &self,
         _: &HistoryFilter,
         _: Option<HistoryOffset>,
@@ -38,8 +38,8 @@ impl History for Census {
         Ok(Vec::new())
     }
 
-    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError> {
-        self.begun.send_modify(|begun| *begun += 1);
+    async fn store_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError> {
+        self.started.send_modify(|started| *started += 1);
         self.may_store.subscribe().wait_for(|may| *may).await.unwrap();
         self.users.send_replace(users);
         Ok(())
@@ -53,22 +53,22 @@ impl History for Census {
         Ok(self.users.borrow().iter().find(|user| user.subject == subject).cloned())
     }
 
-    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError> {
+    async fn last_census_at(&self) -> Result<Option<Timestamp>, HistoryError> {
         Ok(self.users.borrow().first().map(|user| user.seen))
     }
 }
 
 fn with_census(world: &World, may_store: bool) -> (Arc<Census>, CensusNames) {
-    let begun = watch::Sender::new(0);
+    let started = watch::Sender::new(0);
     let users = watch::Sender::new(Vec::new());
-    let census = Arc::new(Census { may_store: watch::Sender::new(may_store), begun, users });
+    let census = Arc::new(Census { may_store: watch::Sender::new(may_store), started, users });
     let names = CensusNames::new(Ports { history: census.clone(), ..world.ports() });
     (census, names)
 }
 
 async fn user(world: &World, name: &str) -> CensusUser {
     let ports = world.ports();
-    let (_, users) = user_count::with_users(&ports, &ports.local_config().unwrap()).await.unwrap();
+    let (_, users) = user_count::take_census(&ports, &ports.local_config().unwrap()).await.unwrap();
     users.into_iter().find(|user| user.name.contains(name)).unwrap()
 }
 
@@ -79,13 +79,13 @@ async fn a_record_holds_the_personal_data_that_was_chosen_and_no_other() {
     let bob = user(&world, "bob").await;
     let ports = world.ports();
     ports
-        .record(Actor::Helpdesk(bob.subject), AuditEvent::LockLifted, Some(alice.subject), "Why")
+        .record_audit(Actor::Helpdesk(bob.subject), AuditEvent::LockLifted, Some(alice.subject), "Why")
         .await
         .unwrap();
     let state = world.consensus.state();
     let (_, census) = with_census(&world, true);
     let record = state.audit().next_back().unwrap();
-    let names = census.of(siem::users_to_name(&[record], &RecordDetail::ALL.into())).await;
+    let names = census.resolve(siem::users_to_name(&[record], &RecordDetail::ALL.into())).await;
     for (details, expected) in [
         (vec![], [None, None, None]),
         (vec![Person], [Some(alice.name), None, None]),
@@ -93,7 +93,7 @@ async fn a_record_holds_the_personal_data_that_was_chosen_and_no_other() {
         (vec![Note], [None, None, Some("Why".to_owned())]),
     ] {
         let disclosure = DisclosedData { details: details.into_iter().collect(), names: names.clone() };
-        let flat = SiemRecord::of(&state, ports.vault.as_ref(), record, &disclosure);
+        let flat = SiemRecord::from_audit(&state, ports.vault.as_ref(), record, &disclosure);
         assert_eq!([flat.person, flat.operator, flat.note], expected);
     }
     assert!(siem::users_to_name(&[record], &[Note].into()).is_empty());
@@ -103,15 +103,15 @@ async fn a_record_holds_the_personal_data_that_was_chosen_and_no_other() {
 async fn a_slow_census_leaves_the_name_out_runs_once_and_serves_later_records() {
     let world = World::raised();
     let alice = user(&world, "alice").await;
-    let wanted = || BTreeSet::from([alice.subject]);
+    let subjects = || BTreeSet::from([alice.subject]);
     world.history.is_down.store(true, std::sync::atomic::Ordering::SeqCst);
-    assert!(CensusNames::new(world.ports()).of(wanted()).await.is_empty(), "this history fails");
+    assert!(CensusNames::new(world.ports()).resolve(subjects()).await.is_empty(), "this history fails");
     let (census, names) = with_census(&world, false);
     for _ in 0..3 {
-        assert!(names.of(wanted()).await.is_empty());
+        assert!(names.resolve(subjects()).await.is_empty());
     }
-    assert_eq!(*census.begun.borrow(), 1);
+    assert_eq!(*census.started.borrow(), 1);
     census.may_store.send_replace(true);
     census.users.subscribe().wait_for(|users| !users.is_empty()).await.unwrap();
-    assert_eq!(names.of(wanted()).await.get(&alice.subject), Some(&alice.name));
+    assert_eq!(names.resolve(subjects()).await.get(&alice.subject), Some(&alice.name));
 }

@@ -18,7 +18,7 @@ struct ValueLocation {
 struct JournalSegment {
     file: Arc<File>,
     /// The bytes of its present keys and values.
-    live: usize,
+    live_bytes: usize,
 }
 
 /// A key, and where to read its value. The file stays readable after its segment is deleted.
@@ -31,13 +31,13 @@ pub(super) struct ValueHandle {
 
 #[derive(Debug, Default)]
 pub(super) struct JournalIndex {
-    places: BTreeMap<Box<[u8]>, ValueLocation>,
+    locations: BTreeMap<Box<[u8]>, ValueLocation>,
     segments: BTreeMap<u32, JournalSegment>,
 }
 
 impl JournalIndex {
     pub(super) fn add_segment(&mut self, number: u32, file: Arc<File>) {
-        self.segments.insert(number, JournalSegment { file, live: 0 });
+        self.segments.insert(number, JournalSegment { file, live_bytes: 0 });
     }
 
     pub(super) fn remove_segment(&mut self, number: u32) {
@@ -45,39 +45,39 @@ impl JournalIndex {
     }
 
     /// Takes note of a record that begins at this offset of a segment.
-    pub(super) fn apply(&mut self, record: &JournalRecord<'_>, segment: u32, begin: u64) {
+    pub(super) fn apply(&mut self, record: &JournalRecord<'_>, segment: u32, record_offset: u64) {
         for (key, value) in &record.changes {
-            let place = value.map(|(offset, value)| ValueLocation {
+            let location = value.map(|(offset, value)| ValueLocation {
                 segment,
-                offset: begin + offset as u64,
+                offset: record_offset + offset as u64,
                 length: value.len(),
             });
-            let before = match place {
-                Some(place) => self.places.insert((*key).into(), place),
-                None => self.places.remove(*key),
+            let previous = match location {
+                Some(location) => self.locations.insert((*key).into(), location),
+                None => self.locations.remove(*key),
             };
-            if let Some((segment, place)) = self.segments.get_mut(&segment).zip(place) {
-                segment.live += key.len() + place.length;
+            if let Some((segment, location)) = self.segments.get_mut(&segment).zip(location) {
+                segment.live_bytes += key.len() + location.length;
             }
-            if let Some(before) = before
-                && let Some(segment) = self.segments.get_mut(&before.segment)
+            if let Some(previous) = previous
+                && let Some(segment) = self.segments.get_mut(&previous.segment)
             {
-                segment.live -= key.len() + before.length;
+                segment.live_bytes -= key.len() + previous.length;
             }
         }
     }
 
     pub(super) fn live_bytes(&self, segment: u32) -> usize {
-        self.segments.get(&segment).map_or(0, |segment| segment.live)
+        self.segments.get(&segment).map_or(0, |segment| segment.live_bytes)
     }
 
-    fn located(&self, key: &[u8], place: ValueLocation) -> Option<ValueHandle> {
-        let file = Arc::clone(&self.segments.get(&place.segment)?.file);
-        Some(ValueHandle { key: key.to_vec(), file, offset: place.offset, length: place.length })
+    fn resolve(&self, key: &[u8], location: ValueLocation) -> Option<ValueHandle> {
+        let file = Arc::clone(&self.segments.get(&location.segment)?.file);
+        Some(ValueHandle { key: key.to_vec(), file, offset: location.offset, length: location.length })
     }
 
     pub(super) fn get(&self, key: &[u8]) -> Option<ValueHandle> {
-        self.located(key, *self.places.get(key)?)
+        self.resolve(key, *self.locations.get(key)?)
     }
 
     /// The keys in `from..to`, in order.
@@ -86,12 +86,13 @@ impl JournalIndex {
         from: &'a [u8],
         to: &'a [u8],
     ) -> impl Iterator<Item = ValueHandle> + 'a {
-        let places = self.places.range::<[u8], _>((Bound::Included(from), Bound::Excluded(to.max(from))));
-        places.filter_map(|(key, place)| self.located(key, *place))
+        let locations =
+            self.locations.range::<[u8], _>((Bound::Included(from), Bound::Excluded(to.max(from))));
+        locations.filter_map(|(key, location)| self.resolve(key, *location))
     }
 
-    pub(super) fn in_segment(&self, segment: u32) -> Vec<ValueHandle> {
-        let own = self.places.iter().filter(|(_, place)| place.segment == segment);
-        own.filter_map(|(key, place)| self.located(key, *place)).collect()
+    pub(super) fn segment_entries(&self, segment: u32) -> Vec<ValueHandle> {
+        let entries = self.locations.iter().filter(|(_, location)| location.segment == segment);
+        entries.filter_map(|(key, location)| self.resolve(key, *location)).collect()
     }
 }

@@ -20,7 +20,7 @@ type RecordValue<'a> = (usize, &'a [u8]);
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct JournalRecord<'a> {
     pub(crate) number: u64,
-    pub(crate) oldest: u32,
+    pub(crate) oldest_segment: u32,
     /// Each key with its value. None deletes the key.
     pub(crate) changes: Vec<(&'a [u8], Option<RecordValue<'a>>)>,
     pub(crate) length: usize,
@@ -28,29 +28,30 @@ pub(crate) struct JournalRecord<'a> {
 
 pub(crate) fn encode(
     number: u64,
-    oldest: u32,
+    oldest_segment: u32,
     changes: &[(Vec<u8>, Option<Vec<u8>>)],
 ) -> Result<Vec<u8>, StoreError> {
     let too_large =
-        |what: &str, bytes: usize| StoreError::Refused(format!("{what} of {bytes} bytes is too large"));
-    let short = |what, bytes: &[u8]| {
+        |label: &str, bytes: usize| StoreError::Refused(format!("{label} of {bytes} bytes is too large"));
+    let checked_len = |label, bytes: &[u8]| {
         let length = u16::try_from(bytes.len()).ok().filter(|_| bytes.len() <= MAX_VALUE_BYTES);
-        length.ok_or_else(|| too_large(what, bytes.len()))
+        length.ok_or_else(|| too_large(label, bytes.len()))
     };
-    let rest = HEADER_LEN - 8
+    let body_len = HEADER_LEN - 8
         + changes
             .iter()
             .map(|(key, value)| 4 + key.len() + value.as_ref().map_or(0, Vec::len))
             .sum::<usize>();
-    let mut bytes = Vec::with_capacity(8 + rest);
+    let mut bytes = Vec::with_capacity(8 + body_len);
     bytes.extend([0; 4]);
-    bytes.extend(u32::try_from(rest).map_err(|_| too_large("a batch", rest))?.to_be_bytes());
+    bytes.extend(u32::try_from(body_len).map_err(|_| too_large("a batch", body_len))?.to_be_bytes());
     bytes.extend(number.to_be_bytes());
-    bytes.extend(oldest.to_be_bytes());
+    bytes.extend(oldest_segment.to_be_bytes());
     for (key, value) in changes {
-        bytes.extend(short("a key", key)?.to_be_bytes());
-        bytes
-            .extend(value.as_ref().map_or(Ok(TOMBSTONE_LEN), |value| short("a value", value))?.to_be_bytes());
+        bytes.extend(checked_len("a key", key)?.to_be_bytes());
+        bytes.extend(
+            value.as_ref().map_or(Ok(TOMBSTONE_LEN), |value| checked_len("a value", value))?.to_be_bytes(),
+        );
         bytes.extend_from_slice(key);
         bytes.extend_from_slice(value.as_deref().unwrap_or_default());
     }
@@ -63,27 +64,27 @@ pub(crate) fn encode(
 /// The record at the beginning of these bytes, if it is whole.
 pub(crate) fn decode(bytes: &[u8]) -> Option<JournalRecord<'_>> {
     let (checksum, checked) = bytes.split_first_chunk::<4>()?;
-    let rest = usize::try_from(u32::from_be_bytes(*checked.first_chunk()?)).ok()?;
-    let checked = checked.get(..rest.checked_add(4)?)?;
+    let body_len = usize::try_from(u32::from_be_bytes(*checked.first_chunk()?)).ok()?;
+    let checked = checked.get(..body_len.checked_add(4)?)?;
     if crc32c::crc32c(checked) != u32::from_be_bytes(*checksum) {
         return None;
     }
     let (number, after) = checked.get(4..)?.split_first_chunk::<8>()?;
-    let (oldest, mut left) = after.split_first_chunk::<4>()?;
-    let length = 8 + rest;
+    let (oldest_segment, mut remaining) = after.split_first_chunk::<4>()?;
+    let length = 8 + body_len;
     let mut changes = Vec::new();
-    while !left.is_empty() {
-        let ([k0, k1, v0, v1], after) = left.split_first_chunk::<4>()?;
+    while !remaining.is_empty() {
+        let ([k0, k1, v0, v1], after) = remaining.split_first_chunk::<4>()?;
         let (key, after) = after.split_at_checked(u16::from_be_bytes([*k0, *k1]).into())?;
         let size = Some(u16::from_be_bytes([*v0, *v1])).filter(|size| *size != TOMBSTONE_LEN);
         let offset = length - after.len();
         let (value, after) = after.split_at_checked(size.unwrap_or(0).into())?;
         changes.push((key, size.map(|_| (offset, value))));
-        left = after;
+        remaining = after;
     }
     Some(JournalRecord {
         number: u64::from_be_bytes(*number),
-        oldest: u32::from_be_bytes(*oldest),
+        oldest_segment: u32::from_be_bytes(*oldest_segment),
         changes,
         length,
     })

@@ -77,10 +77,10 @@ fn answer(message: &[u8], users: usize) -> Option<Vec<u8>> {
         ADD_REQUEST => Some(reply(result(operation + 1, INSUFFICIENT_RIGHTS))),
         SEARCH_REQUEST => {
             let request: Vec<_> = parts(request).map(|(_, content)| content).collect();
-            let [base, scope, .., filter, wanted] = request.as_slice() else { return None };
+            let [base, scope, .., filter, requested] = request.as_slice() else { return None };
             let base = String::from_utf8_lossy(base);
             let filter = String::from_utf8_lossy(filter);
-            let found = |(dn, attributes)| reply(entry(dn, attributes, wanted));
+            let found = |(dn, attributes)| reply(entry(dn, attributes, requested));
             if *scope == [0] {
                 let Some(object) = object(&base) else {
                     return Some(reply(result(SEARCH_DONE, NO_SUCH_OBJECT)));
@@ -88,7 +88,8 @@ fn answer(message: &[u8], users: usize) -> Option<Vec<u8>> {
                 return Some([found(object), reply(result(SEARCH_DONE, 0))].concat());
             }
             let matching = matching(&filter, users);
-            let from = message.next().and_then(|(_, controls)| place(controls)).unwrap_or(matching.start);
+            let from =
+                message.next().and_then(|(_, controls)| page_offset(controls)).unwrap_or(matching.start);
             let page = from..matching.end.min(from + PAGE);
             let next = if page.end < matching.end { page.end.to_string() } else { String::new() };
             let done = reply([result(SEARCH_DONE, 0), paging(&next)].concat());
@@ -140,9 +141,10 @@ fn user(number: usize) -> (String, Attributes) {
     (dn(number), attributes)
 }
 
-fn entry(dn: String, attributes: Attributes, wanted: &[u8]) -> Vec<u8> {
-    let asked = attributes.iter().filter(|(name, _)| parts(wanted).any(|(_, one)| one == name.as_bytes()));
-    let encoded = asked.map(|(name, value)| {
+fn entry(dn: String, attributes: Attributes, requested: &[u8]) -> Vec<u8> {
+    let selected =
+        attributes.iter().filter(|(name, _)| parts(requested).any(|(_, one)| one == name.as_bytes()));
+    let encoded = selected.map(|(name, value)| {
         element(SEQUENCE, &[element(OCTETS, name.as_bytes()), element(SET, &element(OCTETS, value))].concat())
     });
     let attributes = element(SEQUENCE, &encoded.collect::<Vec<_>>().concat());
@@ -154,7 +156,7 @@ fn result(tag: u8, code: u8) -> Vec<u8> {
 }
 
 /// The first user of the next page, from the cookie of paged results (RFC 2696).
-fn place(controls: &[u8]) -> Option<usize> {
+fn page_offset(controls: &[u8]) -> Option<usize> {
     let (_, value) = parts(first(controls)?.1).last()?;
     let (_, cookie) = parts(first(value)?.1).last()?;
     std::str::from_utf8(cookie).ok()?.parse().ok()

@@ -88,8 +88,8 @@ async fn round(site: &Site, attempts: Vec<Attempt>, at_once: usize) -> Result<()
 /// Goes as far through the workflow as a visitor can without knowing the answers.
 async fn walk(visitor: &mut Visitor, attempt: &Attempt) -> Result<(), Failure> {
     visitor.begin("forgot-password", &attempt.name).await?;
-    if let Some((place, _)) = attempt.method {
-        return crate::visitor::factors::guess(visitor, place).await;
+    if let Some((index, _)) = attempt.method {
+        return crate::visitor::factors::guess(visitor, index).await;
     }
     let wrong: Vec<_> =
         visitor.answers().into_iter().map(|(field, _)| (field, "a guess".to_owned())).collect();

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 /// After this time the client abandons a write and tries the next endpoint.
 const ATTEMPT: Duration = Duration::from_millis(100);
-const LONGEST: Duration = Duration::from_secs(30);
+const FAILOVER_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Kills the process and writes to the endpoints in turn until one acknowledges.
 pub(crate) async fn run(target: Target, victim: i32) -> Result<(), Failure> {
@@ -19,7 +19,7 @@ pub(crate) async fn run(target: Target, victim: i32) -> Result<(), Failure> {
     let killed = Instant::now();
     kill_process(victim, Signal::KILL)?;
     let mut number = 0;
-    while killed.elapsed() < LONGEST {
+    while killed.elapsed() < FAILOVER_TIMEOUT {
         for (endpoint, slot) in connections.iter_mut().enumerate() {
             number += 1;
             let mut connection = match slot.take() {
@@ -34,5 +34,5 @@ pub(crate) async fn run(target: Target, victim: i32) -> Result<(), Failure> {
             }
         }
     }
-    Err(format!("no write was acknowledged within {LONGEST:?}").into())
+    Err(format!("no write was acknowledged within {FAILOVER_TIMEOUT:?}").into())
 }

@@ -20,7 +20,7 @@ const REPLACE: u8 = 2;
 #[derive(Clone)]
 pub(crate) struct Controller {
     pub(crate) host: String,
-    pub(crate) authority: String,
+    pub(crate) ca_pem: String,
     pub(crate) user: String,
     pub(crate) password: String,
 }
@@ -42,7 +42,7 @@ impl Controller {
     /// Opens a connection without a bind.
     pub(crate) async fn open(&self) -> Result<Ldaps, Failure> {
         let mut roots = rustls::RootCertStore::empty();
-        roots.add(CertificateDer::from_pem_file(&self.authority)?)?;
+        roots.add(CertificateDer::from_pem_file(&self.ca_pem)?)?;
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let tls = rustls::ClientConfig::builder_with_provider(provider)
             .with_safe_default_protocol_versions()?

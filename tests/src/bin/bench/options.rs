@@ -62,7 +62,7 @@ impl Options {
         let Some(host) = self.get("--controller") else { return Ok(None) };
         Ok(Some(Controller {
             host,
-            authority: self.required("--controller-ca")?,
+            ca_pem: self.required("--controller-ca")?,
             user: self.required("--bind-name")?,
             password: self.required("--bind-password")?,
         }))

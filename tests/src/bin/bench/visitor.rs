@@ -12,13 +12,13 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::time::{Duration, Instant};
 
 const STEP: &str = "/self-service/step";
-const LONGEST: Duration = Duration::from_secs(60);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The site's address and its certificate authority.
 #[derive(Clone)]
 pub(crate) struct Site {
     address: String,
-    authority: Certificate,
+    ca_certificate: Certificate,
 }
 
 impl Site {
@@ -26,7 +26,7 @@ impl Site {
     pub(crate) fn new(address: String, authority: &str) -> Result<Self, Failure> {
         // Fails only if a provider is already installed, and that provider is ring too.
         let _ = rustls::crypto::ring::default_provider().install_default();
-        Ok(Self { address, authority: Certificate::from_pem(&std::fs::read(authority)?)? })
+        Ok(Self { address, ca_certificate: Certificate::from_pem(&std::fs::read(authority)?)? })
     }
 
     /// A new visitor with a random loopback address, so that the per-source limits do not interfere.
@@ -34,11 +34,11 @@ impl Site {
         let [a, b, c] = rand::thread_rng().r#gen::<[u8; 3]>();
         let own = Ipv4Addr::new(127, a.max(1), b, c.clamp(1, 254));
         let client = Client::builder()
-            .add_root_certificate(self.authority.clone())
+            .add_root_certificate(self.ca_certificate.clone())
             .local_address(IpAddr::V4(own))
             .cookie_store(true)
             .redirect(redirect::Policy::none())
-            .timeout(LONGEST)
+            .timeout(REQUEST_TIMEOUT)
             .build()?;
         Ok(Visitor { client, site: self.address.clone(), exchanges: Vec::new() })
     }

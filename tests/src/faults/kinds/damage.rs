@@ -44,7 +44,7 @@ pub(super) async fn strike(
     }
     let log = world.nodes.log(victim, before);
     match log.lines().find(|line| line.contains("corrupt")) {
-        Some(line) => world.note(format!("refused to start: {}", said(line))),
+        Some(line) => world.note(format!("refused to start: {}", corruption_message(line))),
         None => world.problem(format!("it did not name the damage: {}", log.trim())),
     }
     world.nodes.replace(victim, helper).await
@@ -63,21 +63,21 @@ pub(super) fn flip(bytes: &mut [u8], marks: &[usize]) {
 async fn mark(world: &World, victim: u64) -> Result<(), RigError> {
     let put = Op::Put { key: LABEL.to_owned(), value: MARK.to_owned(), condition: Condition::Always };
     wait::until("the mark is written", SOON, || async {
-        let told = world.api.label(victim, &put, LABEL).await;
-        matches!(told, Reply::Answer(OperationResult::Put(_))).then_some(())
+        let reply = world.api.label(victim, &put, LABEL).await;
+        matches!(reply, Reply::Answer(OperationResult::Put(_))).then_some(())
     })
     .await?;
     let get = Op::Get { key: LABEL.to_owned() };
     wait::until("the victim has the mark", SOON, || async {
-        let told = world.api.label(victim, &get, LABEL).await;
-        matches!(told, Reply::Answer(OperationResult::Get { value: Some(_), .. })).then_some(())
+        let reply = world.api.label(victim, &get, LABEL).await;
+        matches!(reply, Reply::Answer(OperationResult::Get { value: Some(_), .. })).then_some(())
     })
     .await?;
     Ok(())
 }
 
 /// The name of the error in a log line, without the local path and the remedy.
-fn said(line: &str) -> &str {
+fn corruption_message(line: &str) -> &str {
     let from = line.find("corrupt").unwrap_or(0);
     let text = line.get(from..).unwrap_or(line);
     text.split_once(" (").map_or(text, |(text, _)| text)
@@ -97,8 +97,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_told_of_an_error_has_no_path_and_no_remedy() {
+    fn error_summary_omits_path_and_remedy() {
         let line = "passquorum: corrupt database (dir/db: it ends at sync 1): move the data directory aside";
-        assert_eq!(said(line), "corrupt database");
+        assert_eq!(corruption_message(line), "corrupt database");
     }
 }

@@ -35,8 +35,8 @@ pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {
 fn fill(file: &Path) -> Result<(), RigError> {
     let mut file = std::fs::File::create(file).map_err(RigError::io("the ballast"))?;
     for size in [1 << 20, 1 << 12, 1] {
-        let piece = vec![0; size];
-        while file.write_all(&piece).is_ok() {}
+        let chunk = vec![0; size];
+        while file.write_all(&chunk).is_ok() {}
     }
     Ok(())
 }

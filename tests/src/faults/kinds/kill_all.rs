@@ -7,11 +7,11 @@ use crate::wait;
 pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {
     let half = world.length / 2;
     wait::last(half).await;
-    for place in world.nodes.places() {
-        world.nodes.cluster.kill9(place).await?;
+    for slot in world.nodes.slots() {
+        world.nodes.cluster.kill9(slot).await?;
     }
-    for place in world.nodes.places() {
-        world.nodes.cluster.launch(place)?;
+    for slot in world.nodes.slots() {
+        world.nodes.cluster.launch(slot)?;
     }
     world.all_ready().await?;
     wait::last(half).await;

@@ -4,14 +4,14 @@ use super::World;
 use crate::rig::RigError;
 
 pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {
-    let places = world.nodes.places();
-    let majority: Vec<u64> = places.iter().copied().take(places.len() / 2 + 1).collect();
-    for place in &majority {
-        world.nodes.cluster.kill9(*place).await?;
+    let slots = world.nodes.slots();
+    let majority: Vec<u64> = slots.iter().copied().take(slots.len() / 2 + 1).collect();
+    for slot in &majority {
+        world.nodes.cluster.kill9(*slot).await?;
     }
     world.last().await;
-    for place in &majority {
-        world.nodes.cluster.launch(*place)?;
+    for slot in &majority {
+        world.nodes.cluster.launch(*slot)?;
     }
     Ok(())
 }

@@ -5,7 +5,7 @@ use crate::rig::RigError;
 
 pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {
     let minority = world.minority().await?;
-    let rest: Vec<u64> = world.nodes.places().into_iter().filter(|place| !minority.contains(place)).collect();
+    let rest: Vec<u64> = world.nodes.slots().into_iter().filter(|slot| !minority.contains(slot)).collect();
     world.nodes.network.part(&minority, &rest).await?;
     world.last().await;
     world.nodes.network.heal().await

@@ -26,7 +26,7 @@ fn a_line_without_a_restart_command_or_with_a_pid_that_is_not_a_nodes_is_refused
 }
 
 #[test]
-fn what_is_shown_of_a_demo_holds_no_password_and_no_token() {
+fn demo_debug_output_hides_password_and_token() {
     let shown = format!("{:?}", parse(LINE).unwrap());
     assert!(!shown.contains("Passw0rd") && !shown.contains("pq_token"), "{shown}");
 }

@@ -92,10 +92,10 @@ pub(super) async fn runs_everywhere(domain: &Domain) {
         for (first, way) in Way::ALL.into_iter().enumerate() {
             // The controllers take turns, so each gets every case and every way. Both for each would take minutes more.
             for (turn, (password, breaks)) in (first..).zip(cases(group)) {
-                let place = turn % 2;
-                let user = format!("{}-{}", account(group), place + 1);
+                let index = turn % 2;
+                let user = format!("{}-{}", account(group), index + 1);
                 assert_eq!(
-                    domain.change(place, way, &user, password).await,
+                    domain.change(index, way, &user, password).await,
                     expected(&breaks),
                     "{way:?} of {user} to {password}"
                 );

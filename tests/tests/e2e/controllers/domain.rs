@@ -39,21 +39,21 @@ fn program(name: &str) -> PathBuf {
     cluster::binary().unwrap().with_file_name(name)
 }
 
-fn check_in(dir: &Path, place: usize) -> PathBuf {
-    dir.join(format!("check{place}"))
+fn check_in(dir: &Path, index: usize) -> PathBuf {
+    dir.join(format!("check{index}"))
 }
 
-fn folder_in(dir: &Path, place: usize) -> PathBuf {
-    dir.join(format!("agent{place}"))
+fn folder_in(dir: &Path, index: usize) -> PathBuf {
+    dir.join(format!("agent{index}"))
 }
 
 impl Domain {
     pub(super) async fn start() -> Self {
         let turn = Turn::take().await;
         let dir = tempfile::Builder::new().prefix("passquorum-dcs-").tempdir().unwrap();
-        let options = [0, 1].map(|place| {
-            let check = check_in(dir.path(), place);
-            let folder = folder_in(dir.path(), place);
+        let options = [0, 1].map(|index| {
+            let check = check_in(dir.path(), index);
+            let folder = folder_in(dir.path(), index);
             std::os::unix::fs::symlink(program("passquorum-check"), &check).unwrap();
             let script = format!(
                 "check password script = {SYSLOG}={} {} --folder {}",
@@ -114,37 +114,37 @@ impl Domain {
         self.realm.passquorum(self.node, &["config", "import", file.to_str().unwrap()]).await.unwrap();
     }
 
-    pub(super) fn check(&self, place: usize) -> PathBuf {
-        check_in(self.dir.path(), place)
+    pub(super) fn check(&self, index: usize) -> PathBuf {
+        check_in(self.dir.path(), index)
     }
 
-    pub(super) fn install_check(&self, place: usize) {
-        std::os::unix::fs::symlink(program("passquorum-check"), self.check(place)).unwrap();
+    pub(super) fn install_check(&self, index: usize) {
+        std::os::unix::fs::symlink(program("passquorum-check"), self.check(index)).unwrap();
     }
 
-    pub(super) fn rules_file(&self, place: usize) -> PathBuf {
-        let file = folder_in(self.dir.path(), place).join("rules");
+    pub(super) fn rules_file(&self, index: usize) -> PathBuf {
+        let file = folder_in(self.dir.path(), index).join("rules");
         assert!(file.is_file(), "{}", file.display());
         file
     }
 
-    pub(super) async fn start_agent(&mut self, place: usize) {
+    pub(super) async fn start_agent(&mut self, index: usize) {
         let settings = self
             .realm
             .passquorum(self.node, &["passwords", "agent-settings", "--alias", "corp"])
             .await
             .unwrap();
-        let folder = folder_in(self.dir.path(), place);
-        let socket = self.controllers[place].privileged_socket();
+        let folder = folder_in(self.dir.path(), index);
+        let socket = self.controllers[index].privileged_socket();
         let file = folder.with_extension("toml");
         std::fs::write(&file, format!("{settings}\nfolder = {folder:?}\nsocket = {socket:?}\n")).unwrap();
         let mut command = Command::new(program("passquorum-agent"));
         command.arg("--config").arg(file).arg("run").env(SYSLOG, self.dir.path().join("syslog"));
-        self.agents[place] = Some(Group::start(command, &folder.with_extension("log"), Output::Log).unwrap());
+        self.agents[index] = Some(Group::start(command, &folder.with_extension("log"), Output::Log).unwrap());
     }
 
-    pub(super) async fn kill_agent(&mut self, place: usize) {
-        let agent = self.agents[place].take().unwrap();
+    pub(super) async fn kill_agent(&mut self, index: usize) {
+        let agent = self.agents[index].take().unwrap();
         process::signal(agent.pid(), Signal::KILL);
         agent.stop().await.unwrap();
     }
@@ -159,9 +159,9 @@ impl Domain {
         }
     }
 
-    pub(super) async fn change(&self, place: usize, way: Way, user: &str, new: &str) -> Changed {
+    pub(super) async fn change(&self, index: usize, way: Way, user: &str, new: &str) -> Changed {
         let changed =
-            self.controllers[place].change_password(way, user, &self.password(user), new).await.unwrap();
+            self.controllers[index].change_password(way, user, &self.password(user), new).await.unwrap();
         self.note(user, new, changed);
         changed
     }
@@ -180,9 +180,9 @@ impl Domain {
 
 /// A page shows a user's own rules only after a proof, and these users have no questions.
 fn reset_by_password(workflows: &mut [Value]) {
-    let place = |kind: &str| workflows.iter().position(|workflow| workflow["kind"] == kind).unwrap();
-    let register = place("register");
-    let forgot = place("forgot-password");
+    let index = |kind: &str| workflows.iter().position(|workflow| workflow["kind"] == kind).unwrap();
+    let register = index("register");
+    let forgot = index("forgot-password");
     workflows[forgot]["activities"][0] = workflows[register]["activities"][0].clone();
 }
 

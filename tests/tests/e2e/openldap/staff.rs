@@ -7,7 +7,7 @@ use crate::journey::look;
 use crate::setup::send;
 use passquorum_tests::rig::browser::Browser;
 use passquorum_tests::rig::ldap::{self, LdapServer};
-use passquorum_tests::rig::mail::{MailServer, header};
+use passquorum_tests::rig::mail::{SmtpServer, header};
 use passquorum_tests::rig::realm::Realm;
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::{ports, wait};
@@ -30,13 +30,13 @@ pub(super) async fn a_bulk_task_forces_a_change(browser: &Browser, site: &str, s
 }
 
 /// Adds a helpdesk, a mail server, and a reminder on the first of a password's 90 days.
-pub(super) async fn configure(realm: &Realm, dir: &Path) -> MailServer {
+pub(super) async fn configure(realm: &Realm, dir: &Path) -> SmtpServer {
     let port = ports::block(1).unwrap();
-    let mail = MailServer::start(&dir.join("mail"), port).await.unwrap();
+    let mail = SmtpServer::start(&dir.join("mail"), port).await.unwrap();
     let file = dir.join("config.json").display().to_string();
     realm.passquorum(1, &["config", "export", &file]).await.unwrap();
     let mut config: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
-    let server = json!({ "host": "127.0.0.1", "port": port, "security": "starttls", "authorities": std::fs::read_to_string(mail.authority()).unwrap() });
+    let server = json!({ "host": "127.0.0.1", "port": port, "security": "starttls", "authorities": std::fs::read_to_string(mail.ca_file()).unwrap() });
     config["general"]["mail"] =
         json!({ "servers": [server], "sender": "realm@corp.example", "sender_name": "Realm" });
     let group = format!("cn=SSPR-Helpdesk,ou=Groups,{}", ldap::BASE);
@@ -49,13 +49,13 @@ pub(super) async fn configure(realm: &Realm, dir: &Path) -> MailServer {
     mail
 }
 
-pub(super) async fn a_user_is_reminded_of_the_expiry(realm: &Realm, mail: &MailServer) {
+pub(super) async fn a_user_is_reminded_of_the_expiry(realm: &Realm, mail: &SmtpServer) {
     realm.passquorum(1, &["tasks", "run", "password-expiry"]).await.unwrap();
     let is_it = |email: &String| {
         header(email, "To").is_some_and(|to| to.contains("alice@"))
             && header(email, "Subject").is_some_and(|subject| subject.contains("expires"))
     };
-    wait::until("alice is reminded", TIMEOUT, || async { mail.mails().ok()?.into_iter().find(is_it) })
+    wait::until("alice is reminded", TIMEOUT, || async { mail.emails().ok()?.into_iter().find(is_it) })
         .await
         .unwrap();
 }

@@ -69,7 +69,7 @@ impl Rsyslog {
         url
     }
 
-    pub(super) fn authority(&self) -> String {
+    pub(super) fn ca_pem(&self) -> String {
         std::fs::read_to_string(self.dir.join("ca.crt")).unwrap()
     }
 

@@ -18,29 +18,29 @@ struct Connection {
     kind: &'static str,
     url: String,
     base: &'static str,
-    authority: PathBuf,
+    ca_file: PathBuf,
     bind_name: String,
     password: &'static str,
 }
 
 /// Connects a directory with the old program, and gives its users a policy.
 async fn serve(site: &Site, connection: Connection) {
-    let Connection { alias, kind, url, base, authority, bind_name, password } = connection;
+    let Connection { alias, kind, url, base, ca_file, bind_name, password } = connection;
     let mut command = Command::new(&site.old);
     command.args(["connection", "set", "--alias", alias, "--kind", kind, "--server", &url, "--base", base]);
-    command.args(["--bind-name", &bind_name, "--authorities"]).arg(authority);
+    command.args(["--bind-name", &bind_name, "--authorities"]).arg(ca_file);
     command.env("PASSQUORUM_DIR", site.dir(1));
     command_line::run(command, "passquorum connection set", Some(password)).await.unwrap();
     let ou = format!("OU=People,{base}");
     let add = ["policy", "add", "--name", alias, "--alias", alias, "--ou", &ou, "--preset", "standard"];
-    site.ask(&site.old, 1, &add).await.unwrap();
+    site.run_cli(&site.old, 1, &add).await.unwrap();
 }
 
 /// Makes a recovery code the only proof in the two new policies.
 async fn require_codes(site: &Site) {
     let file = site.folder.path().join("config.json");
     let path = file.to_str().unwrap();
-    site.ask(&site.old, 1, &["config", "export", path]).await.unwrap();
+    site.run_cli(&site.old, 1, &["config", "export", path]).await.unwrap();
     let mut config = command_line::parse(&std::fs::read_to_string(path).unwrap()).unwrap();
     let policies = config["policies"].as_array_mut().unwrap().iter_mut();
     for policy in policies.filter(|policy| policy["name"] == "SAMBA" || policy["name"] == "LDAP") {
@@ -51,7 +51,7 @@ async fn require_codes(site: &Site) {
         ]);
     }
     std::fs::write(path, config.to_string()).unwrap();
-    site.ask(&site.old, 1, &["config", "import", path]).await.unwrap();
+    site.run_cli(&site.old, 1, &["config", "import", path]).await.unwrap();
 }
 
 struct User {
@@ -90,7 +90,7 @@ async fn use_codes(site: &Site, client: &Client, node: u64, users: &mut [User]) 
 
 #[tokio::test]
 async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
-    let _turn = TURN.lock().await;
+    let _guard = TURN.lock().await;
     let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
     let [.., high, low] = std::process::id().to_be_bytes();
     let (mut site, domain, server) = tokio::join!(
@@ -104,7 +104,7 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
             kind: "active-directory",
             url: domain.url(),
             base: samba::BASE,
-            authority: domain.authority(),
+            ca_file: domain.ca_file(),
             bind_name: format!("{}@{}", samba::SERVICE_ACCOUNT, samba::DOMAIN),
             password: samba::SERVICE_PASSWORD,
         },
@@ -113,7 +113,7 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
             kind: "openldap",
             url: server.url(),
             base: ldap::BASE,
-            authority: server.authority(),
+            ca_file: server.ca_file(),
             bind_name: ldap::SERVICE_ACCOUNT.to_owned(),
             password: ldap::SERVICE_PASSWORD,
         },
@@ -141,7 +141,7 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
         site.change(node, &new).await;
     }
     wait::until("the upgrade is finished", LIMIT, || async {
-        site.ask(&new, 1, &["upgrade", "finalise"]).await.ok()
+        site.run_cli(&new, 1, &["upgrade", "finalise"]).await.ok()
     })
     .await
     .unwrap();

@@ -40,13 +40,13 @@ impl ole::IOleInPlaceSite_Impl for BrowserHost_Impl {
         &self,
         frame: OutRef<'_, ole::IOleInPlaceFrame>,
         document: OutRef<'_, ole::IOleInPlaceUIWindow>,
-        place: *mut RECT,
+        position: *mut RECT,
         clip: *mut RECT,
         info: *mut ole::OLEINPLACEFRAMEINFO,
     ) -> Result<()> {
         // SAFETY: the control passes null or writable pointers.
         unsafe {
-            *place.as_mut().ok_or(E_POINTER)? = self.area;
+            *position.as_mut().ok_or(E_POINTER)? = self.area;
             *clip.as_mut().ok_or(E_POINTER)? = self.area;
             let info = info.as_mut().ok_or(E_POINTER)?;
             *info = ole::OLEINPLACEFRAMEINFO { cb: info.cb, hwndFrame: self.window, ..Default::default() };

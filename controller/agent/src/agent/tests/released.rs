@@ -16,7 +16,7 @@ fn the_rules_of_each_release_give_the_local_file_and_the_report_of_its_agent() {
     for release in RELEASES {
         let golden = golden(release);
         let mut world = World::new();
-        let folder = LocalFolder::at(world.temporary.path().join("released"));
+        let folder = LocalFolder::new(world.temporary.path().join("released"));
         world.agent.config = AgentConfig { folder, ..AgentConfig::read(&golden.join("agent.toml")).unwrap() };
         let container = world.agent.config.container.clone();
         let mut world = world.restarted();

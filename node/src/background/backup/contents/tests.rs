@@ -32,7 +32,7 @@ fn world() -> World {
         name: "one".to_owned(),
         cluster_address: "127.0.0.1:1".to_owned(),
         site_url: "https://127.0.0.1:2".to_owned(),
-        wrap_key: keys.wrap.public().to_bytes(),
+        wrap_key: keys.wrap.public_key().to_bytes(),
     };
     let bootstrap =
         RealmBootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy).unwrap();
@@ -62,13 +62,13 @@ impl World {
             term: 2,
             index: 30,
             at: Timestamp(5),
-            recipient: Recipient::of_key(&self.key),
+            recipient: Recipient::from_key(&self.key),
         };
-        SealedFileWriter::begin(Vec::new(), &header, &SystemEntropy).unwrap()
+        SealedFileWriter::new(Vec::new(), &header, &SystemEntropy).unwrap()
     }
 
     fn realm_key(&self) -> KeyWrap {
-        self.keyring.wrap_for(&self.key.public()).unwrap()
+        self.keyring.wrap_for(&self.key.public_key()).unwrap()
     }
 
     fn read(&self, bytes: &[u8]) -> Result<Backup, SealedFileError> {
@@ -79,13 +79,13 @@ impl World {
 #[test]
 fn a_backup_gives_the_state_and_the_realm_key_back() {
     let world = world();
-    let bytes = write(world.begin(), &world.state, world.realm_key()).unwrap();
+    let bytes = write_backup(world.begin(), &world.state, world.realm_key()).unwrap();
     let backup = world.read(&bytes).unwrap();
     assert_eq!(backup.state, world.state);
     assert_eq!(backup.manifest.sections["labels"].records, 300);
     assert_eq!(backup.manifest.sections["audit records"].records, world.state.audit().count() as u64);
     let restored = Keyring::empty(Arc::new(SystemEntropy));
-    restored.unwrap_from(&world.key, backup.header.realm, &backup.key, 1).unwrap();
+    restored.load_wrap(&world.key, backup.header.realm, &backup.key, 1).unwrap();
     let sealed = world.keyring.seal(KeyPurpose::Profile, b"", b"clear").unwrap();
     assert_eq!(restored.open(KeyPurpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
 }
@@ -99,9 +99,9 @@ fn a_check_counts_the_cells_of_users_and_keeps_none() {
         .state
         .restore_cell(CellKey::PasswordRecord(KeyedHash([1; 32])), StateCell::PasswordRecord(record))
         .unwrap();
-    let bytes = write(world.begin(), &world.state, world.realm_key()).unwrap();
+    let bytes = write_backup(world.begin(), &world.state, world.realm_key()).unwrap();
     assert_eq!(world.read(&bytes).unwrap().state, world.state);
-    let checked = Backup::check(SealedFile::read(bytes.as_slice()).unwrap(), &world.key).unwrap();
+    let checked = Backup::verify(SealedFile::read(bytes.as_slice()).unwrap(), &world.key).unwrap();
     assert_eq!((checked.manifest.sections["earlier passwords"].records, checked.state), (1, without_users));
 }
 
@@ -110,17 +110,17 @@ fn a_record_that_is_missing_or_there_twice_is_noticed_by_the_manifest() {
     let world = world();
     let state = &world.state;
     let key = world.realm_key();
-    let manifest = world.read(&write(world.begin(), state, key.clone()).unwrap()).unwrap().manifest;
+    let manifest = world.read(&write_backup(world.begin(), state, key.clone()).unwrap()).unwrap().manifest;
     let with = |key: Option<KeyWrap>, cells: Vec<CellKey>, manifest: &BackupManifest| {
         let mut file = world.begin();
         if let Some(key) = key {
-            put(&mut file, &BackupRecord::RealmKey(key)).unwrap();
+            write_record(&mut file, &BackupRecord::RealmKey(key)).unwrap();
         }
         for key in cells {
             let cell = Box::new(state.cell(&key).unwrap());
-            put(&mut file, &BackupRecord::Cell(key, cell)).unwrap();
+            write_record(&mut file, &BackupRecord::Cell(key, cell)).unwrap();
         }
-        put(&mut file, &BackupRecord::Manifest(manifest.clone())).unwrap();
+        write_record(&mut file, &BackupRecord::Manifest(manifest.clone())).unwrap();
         world.read(&file.finish().unwrap()).map(drop)
     };
     let all: Vec<CellKey> = state.cell_keys().collect();
@@ -166,7 +166,7 @@ fn a_backup_of_a_level_that_this_program_does_not_know_is_refused_by_its_level()
     let mut world = world();
     let mut at = |level| {
         world.state.restore_cell(CellKey::Level, StateCell::Level(level)).unwrap();
-        world.read(&write(world.begin(), &world.state, world.realm_key()).unwrap()).map(drop)
+        world.read(&write_backup(world.begin(), &world.state, world.realm_key()).unwrap()).map(drop)
     };
     at(FeatureLevel::CURRENT).unwrap();
     let refused = at(FeatureLevel::CURRENT.next()).unwrap_err().to_string();

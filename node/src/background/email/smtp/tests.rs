@@ -25,7 +25,7 @@ fn settings(sender_name: &str) -> EmailSettings {
     }
 }
 
-fn mail(subject: &str) -> EmailMessage {
+fn test_email(subject: &str) -> EmailMessage {
     EmailMessage {
         to: "alice@corp.example".parse().unwrap(),
         message_id: "1@corp.example".to_owned(),
@@ -38,7 +38,7 @@ fn mail(subject: &str) -> EmailMessage {
 }
 
 fn head(subject: &str, sender_name: &str) -> Vec<String> {
-    let message = message(&settings(sender_name), &Branding::default(), &mail(subject)).unwrap();
+    let message = encode_email(&settings(sender_name), &Branding::default(), &test_email(subject)).unwrap();
     let whole = String::from_utf8(message.content).unwrap();
     let (head, _) = whole.split_once("\r\n\r\n").unwrap();
     let is_name = |line: &&str| !line.starts_with([' ', '\t']);
@@ -79,7 +79,7 @@ async fn a_server_that_never_ends_a_line_is_left_after_a_while() {
         |mut stream: TcpStream| async move { while stream.write_all(&[b'2'; 4096]).await.is_ok() {} };
     let (server, served) = serving(SmtpSecurity::None, String::new(), endless).await;
     let refused = smtp().connect(&server, None).await;
-    assert!(refused.is_err_and(|setback| setback.why.contains("more than a mail session needs")));
+    assert!(refused.is_err_and(|transient| transient.reason.contains("more than a mail session needs")));
     served.await.unwrap();
 }
 
@@ -123,17 +123,17 @@ async fn no_answer_of_a_server_ends_the_node() {
         };
         let (server, served) = serving(SmtpSecurity::None, String::new(), greet).await;
         let smtp = smtp();
-        let handed = smtp
+        let result = smtp
             .send(
                 &server,
                 None,
                 &settings("Realm"),
                 &Branding::default(),
-                &mail("x"),
+                &test_email("x"),
                 &DataSentFlag::default(),
             )
             .await;
-        assert!(matches!(handed, SendOutcome::Deferred(_)), "{handed:?} to {}", answer.escape_ascii());
+        assert!(matches!(result, SendOutcome::Deferred(_)), "{result:?} to {}", answer.escape_ascii());
         served.await.unwrap();
     }
 }
@@ -146,43 +146,44 @@ async fn refusing(command: &'static str, answer: &'static str) -> SendOutcome {
         let mut line = String::new();
         let mut is_mail = false;
         while stream.read_line(&mut line).await.is_ok_and(|read| read > 0) {
-            let said = match line.trim_end() {
+            let smtp_line = match line.trim_end() {
                 "." if is_mail => "250 taken",
                 _ if is_mail => "",
-                said if said.starts_with(command) => answer,
+                smtp_line if smtp_line.starts_with(command) => answer,
                 "DATA" => "354 go on",
                 _ => "250 relay",
             };
-            is_mail = if is_mail { said.is_empty() } else { said == "354 go on" };
-            if !said.is_empty() {
-                stream.write_all(format!("{said}\r\n").as_bytes()).await.unwrap();
+            is_mail = if is_mail { smtp_line.is_empty() } else { smtp_line == "354 go on" };
+            if !smtp_line.is_empty() {
+                stream.write_all(format!("{smtp_line}\r\n").as_bytes()).await.unwrap();
             }
             line.clear();
         }
     };
     let (server, served) = serving(SmtpSecurity::None, String::new(), serve).await;
     let smtp = smtp();
-    let delivery = DataSentFlag::default();
-    let handed =
-        smtp.send(&server, None, &settings("Realm"), &Branding::default(), &mail("x"), &delivery).await;
+    let data_sent = DataSentFlag::default();
+    let result = smtp
+        .send(&server, None, &settings("Realm"), &Branding::default(), &test_email("x"), &data_sent)
+        .await;
     served.abort();
-    handed
+    result
 }
 
 #[tokio::test]
-async fn a_relay_that_refuses_this_node_does_not_decide_about_the_mail() {
+async fn relay_refusing_the_node_does_not_fail_the_email() {
     for answer in [
         "550 5.7.1 Unable to relay",
         "554 5.7.1 <alice@corp.example>: Relay access denied",
         "550 5.4.1 Recipient address rejected: Access denied",
     ] {
-        let handed = refusing("RCPT", answer).await;
+        let result = refusing("RCPT", answer).await;
         assert!(
             matches!(
-                &handed,
-                SendOutcome::Deferred(TransientError { trouble: EmailDeliveryError::Relay(_), .. })
+                &result,
+                SendOutcome::Deferred(TransientError { kind: EmailDeliveryError::Relay(_), .. })
             ),
-            "{handed:?}"
+            "{result:?}"
         );
     }
     assert_eq!(refusing("RCPT", "550 5.1.1 No such user").await, SendOutcome::Refused(550));

@@ -3,7 +3,7 @@
 use super::*;
 use std::collections::BTreeMap;
 
-fn told(phase: ScriptPhase) -> ScriptInput {
+fn script_input(phase: ScriptPhase) -> ScriptInput {
     let named =
         |name: &str, value: &str| BTreeMap::from([(name.parse::<Identifier>().unwrap(), value.to_owned())]);
     let user = BTreeMap::from([
@@ -22,7 +22,7 @@ fn told(phase: ScriptPhase) -> ScriptInput {
 }
 
 fn run(phase: ScriptPhase, script: &str) -> Result<ScriptOutput, ScriptError> {
-    said(script, Some(&told(phase))).0
+    run_script(script, Some(&script_input(phase))).0
 }
 
 /// The error of a script with this function body.
@@ -32,7 +32,7 @@ fn fails(body: &str) -> String {
 }
 
 #[test]
-fn a_script_answers_by_phase_from_what_it_is_told() {
+fn script_output_depends_on_phase_and_input() {
     let script = "
         fn pre_load(run) {
             show(`Hello ${run.user.displayName}.`);
@@ -57,7 +57,7 @@ fn a_script_answers_by_phase_from_what_it_is_told() {
 }
 
 #[test]
-fn a_script_reckons_with_the_time_that_it_is_told() {
+fn script_calculates_with_the_supplied_time() {
     let script = |from: u8| {
         format!(
             "fn pre_load(run) {{
@@ -77,18 +77,19 @@ fn a_refusal_stands_though_the_script_would_catch_it() {
 }
 
 #[test]
-fn where_a_script_is_wrong_is_told_when_it_is_read() {
-    let place = |script: &str| said(script, None).0.map_err(|fault| (fault.line, fault.column));
-    assert_eq!(place("fn post_load(run) {}"), Ok(ScriptOutput::default()));
-    assert_eq!(place("fn post_load(run) {\n  let x = ;\n}"), Err((2, 11)));
-    assert_eq!(place("fn post_load(run) {\n  show(nobody);\n}"), Err((2, 8)));
-    assert_eq!(place("fn postload(run) {}"), Err((0, 0)));
+fn script_errors_are_located_at_compile_time() {
+    let error_position =
+        |script: &str| run_script(script, None).0.map_err(|fault| (fault.line, fault.column));
+    assert_eq!(error_position("fn post_load(run) {}"), Ok(ScriptOutput::default()));
+    assert_eq!(error_position("fn post_load(run) {\n  let x = ;\n}"), Err((2, 11)));
+    assert_eq!(error_position("fn post_load(run) {\n  show(nobody);\n}"), Err((2, 8)));
+    assert_eq!(error_position("fn postload(run) {}"), Err((0, 0)));
     let loops = "loop {} fn post_load(run) {}";
-    assert_eq!(place(loops), Ok(ScriptOutput::default()), "it is parsed, not run");
+    assert_eq!(error_position(loops), Ok(ScriptOutput::default()), "it is parsed, not run");
 }
 
 #[test]
-fn what_never_ends_or_grows_comes_to_a_limit() {
+fn endless_loops_and_growth_hit_a_limit() {
     assert_eq!(fails("loop {}"), "it runs too long");
     assert_eq!(fails("let x = 0; while true { x += 1; }"), "it runs too long");
     let large = "a text, a list or a map grows too large";
@@ -103,13 +104,13 @@ fn what_never_ends_or_grows_comes_to_a_limit() {
         "its function calls are nested too deeply"
     );
     let nested = format!("fn post_load(run) {{ {}1{} }}", "(".repeat(9_000), ")".repeat(9_000));
-    assert!(said(&nested, None).0.is_err());
+    assert!(run_script(&nested, None).0.is_err());
     let talks = run(ScriptPhase::PreLoad, "fn pre_load(run) { loop { show(\"Hello.\"); } }");
     assert_eq!(talks.unwrap_err().message, "it prints too much");
 }
 
 #[test]
-fn nothing_leads_out() {
+fn script_cannot_escape_the_sandbox() {
     for body in [
         "eval(\"1\")",
         "import \"/etc/passwd\" as x;",
@@ -124,7 +125,7 @@ fn nothing_leads_out() {
 }
 
 #[test]
-fn a_failure_tells_nothing_that_the_script_was_told() {
+fn script_error_does_not_leak_its_input() {
     for body in [
         "throw run.user.displayName",
         "run.form[run.user.displayName].x()",
@@ -139,7 +140,7 @@ fn a_failure_tells_nothing_that_the_script_was_told() {
 }
 
 #[test]
-fn what_is_printed_has_its_line_and_changes_nothing() {
+fn printed_output_carries_its_line_number() {
     let script = "fn pre_load(run) {
         show(\"Hello.\");
         print(`for ${run.user.title.len()}`);
@@ -148,23 +149,25 @@ fn what_is_printed_has_its_line_and_changes_nothing() {
         print(());
         run.user.title.nothing();
     }";
-    let (answer, printed) = said(script, Some(&told(ScriptPhase::PreLoad)));
-    assert_eq!(answer.unwrap_err().line, 7);
-    let lines: Vec<_> = printed.lines().map(|line| (line.line, line.text.as_str())).collect();
+    let (result, log) = run_script(script, Some(&script_input(ScriptPhase::PreLoad)));
+    assert_eq!(result.unwrap_err().line, 7);
+    let lines: Vec<_> = log.lines().map(|line| (line.line, line.text.as_str())).collect();
     let values = ["7", "1.5", "true", "c", "[1, \"a\"]", "#{\"b\": 2}"].map(|text| (4, text));
     assert_eq!(lines, [&[(3, "for 0")][..], &values, &[(5, "\"quoted\"")]].concat());
-    let (answer, _) =
-        said("fn pre_load(run) { print(run); show(\"Hello.\"); }", Some(&told(ScriptPhase::PreLoad)));
-    assert_eq!(answer.unwrap().show, ["Hello."], "printing does not change what is shown");
+    let (result, _) = run_script(
+        "fn pre_load(run) { print(run); show(\"Hello.\"); }",
+        Some(&script_input(ScriptPhase::PreLoad)),
+    );
+    assert_eq!(result.unwrap().show, ["Hello."], "printing does not change what is shown");
 }
 
 #[test]
 fn script_output_is_truncated() {
     let script =
         "fn post_load(run) { let x = \"\"; x.pad(5000, \"x\"); for n in 0..1000 { print(`${n}${x}`); } }";
-    let (answer, printed) = said(script, Some(&told(ScriptPhase::PostLoad)));
-    assert_eq!(answer, Ok(ScriptOutput::default()));
-    let lines: Vec<_> = printed.lines().collect();
+    let (result, log) = run_script(script, Some(&script_input(ScriptPhase::PostLoad)));
+    assert_eq!(result, Ok(ScriptOutput::default()));
+    let lines: Vec<_> = log.lines().collect();
     assert_eq!((lines.len(), lines[0].text.len()), (ScriptLog::MAX_LINES, ScriptLog::MAX_LINE_LEN));
     assert!(lines[ScriptLog::MAX_LINES - 1].text.starts_with("999x"), "the last ones are kept");
 }
@@ -172,6 +175,6 @@ fn script_output_is_truncated() {
 #[test]
 fn the_scripts_of_the_documents_can_be_read() {
     for script in crate::cli::doc_examples::examples("rhai") {
-        assert_eq!(said(&script, None).0, Ok(ScriptOutput::default()), "{script}");
+        assert_eq!(run_script(&script, None).0, Ok(ScriptOutput::default()), "{script}");
     }
 }

@@ -1,9 +1,9 @@
 //! `config history` and `config rollback`.
 
-use super::{CliError, answer, data_dir, plain};
+use super::{CliError, data_dir, escape_controls, print_line};
 use crate::cli::args::{OutputArgs, RollbackArgs};
 use crate::cli::client::{ClientError, LocalClient};
-use passquorum_domain::config::{ObjectDifference, summary};
+use passquorum_domain::config::{ObjectDifference, summarize};
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -27,21 +27,21 @@ pub(super) struct RevisionListEntry {
 }
 
 impl RevisionListEntry {
-    pub(super) fn readable(&self) -> String {
-        let at = self.at.and_then(utc).unwrap_or_else(|| "at an unknown time".to_owned());
-        let who = self.who.as_deref().unwrap_or("somebody");
-        let changes = self.changes.as_deref().map(|changes| format!("changes {}", summary(changes)));
-        let what = self.note.clone().or(changes).unwrap_or_default();
-        plain(&format!("revision {}, {at}, {who}: {what}", self.revision))
+    pub(super) fn format_line(&self) -> String {
+        let at = self.at.and_then(format_utc).unwrap_or_else(|| "at an unknown time".to_owned());
+        let author = self.who.as_deref().unwrap_or("somebody");
+        let changes = self.changes.as_deref().map(|changes| format!("changes {}", summarize(changes)));
+        let description = self.note.clone().or(changes).unwrap_or_default();
+        escape_controls(&format!("revision {}, {at}, {author}: {description}", self.revision))
     }
 }
 
-fn utc(at: Timestamp) -> Option<String> {
+fn format_utc(at: Timestamp) -> Option<String> {
     utc::strftime(at, "%Y-%m-%d %H:%M:%S UTC")
 }
 
 /// Requests the revisions after the given one.
-pub(super) async fn fetch(
+pub(super) async fn fetch_revisions(
     client: &LocalClient,
     after: Option<Revision>,
 ) -> Result<RevisionList, ClientError> {
@@ -50,25 +50,25 @@ pub(super) async fn fetch(
 }
 
 pub(super) async fn list(output: &OutputArgs) -> Result<(), CliError> {
-    let history = fetch(&LocalClient::of(data_dir(&output.local.dir)?), None).await?;
+    let history = fetch_revisions(&LocalClient::new(data_dir(&output.local.dir)?), None).await?;
     if output.json {
-        return answer(&serde_json::to_string(&history)?);
+        return print_line(&serde_json::to_string(&history)?);
     }
-    history.revisions.iter().try_for_each(|entry| answer(&entry.readable()))
+    history.revisions.iter().try_for_each(|entry| print_line(&entry.format_line()))
 }
 
 pub(super) async fn roll_back(args: &RollbackArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
-    let present: Value = client.get("/api/v1/config").await?;
-    let base = present.get("revision").unwrap_or(&Value::Null);
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let current: Value = client.get("/api/v1/config").await?;
+    let base = current.get("revision").unwrap_or(&Value::Null);
     let request = json!({ "base": base, "revision": args.revision, "comment": args.comment });
-    let changed: Value = client.post("/api/v1/config/rollback", &request).await?;
+    let response: Value = client.post("/api/v1/config/rollback", &request).await?;
     if args.output.json {
-        return answer(&changed.to_string());
+        return print_line(&response.to_string());
     }
-    let now = changed.get("revision").unwrap_or(&Value::Null);
-    answer(&format!(
-        "the configuration is at revision {now} now, with the contents of revision {}",
+    let revision = response.get("revision").unwrap_or(&Value::Null);
+    print_line(&format!(
+        "the configuration is at revision {revision} now, with the contents of revision {}",
         args.revision
     ))
 }

@@ -2,7 +2,7 @@
 //! entered by hand. It contacts no node and writes nothing.
 
 use crate::cli::args::LegacyArgs;
-use crate::cli::commands::{CliError, answer, plain};
+use crate::cli::commands::{CliError, escape_controls, print_line};
 use crate::cli::legacy_config::{ImportPlan, LegacyConnection, LegacySetting};
 use std::fs::File;
 use std::io::Read as _;
@@ -17,26 +17,26 @@ import`: passquorum cannot read the old profiles.";
 pub(super) fn run(args: &LegacyArgs) -> Result<(), CliError> {
     let mut files = Vec::with_capacity(args.files.len());
     for file in &args.files {
-        files.push((plain(&file.display().to_string()), read(file)?));
+        files.push((escape_controls(&file.display().to_string()), read_file(file)?));
     }
-    let plan =
-        ImportPlan::of(&files).map_err(|(file, error)| CliError::failed(format!("{file}: {error}")))?;
+    let plan = ImportPlan::from_files(&files)
+        .map_err(|(file, error)| CliError::failed(format!("{file}: {error}")))?;
     if args.json {
-        return answer(&serde_json::to_string(&plan)?);
+        return print_line(&serde_json::to_string(&plan)?);
     }
-    answer(&readable(&plan))
+    print_line(&format_plan(&plan))
 }
 
 /// Reads one byte more than the limit, so that a file that is too large is noticed.
-fn read(file: &Path) -> Result<Vec<u8>, CliError> {
+fn read_file(file: &Path) -> Result<Vec<u8>, CliError> {
     let limit = crate::cli::legacy_config::reader::MAX_FILE_BYTES as u64 + 1;
     let mut bytes = Vec::new();
-    let read = File::open(file).and_then(|open| open.take(limit).read_to_end(&mut bytes));
-    read.map_err(|error| CliError::usage(format!("{}: {error}", file.display())))?;
+    let result = File::open(file).and_then(|handle| handle.take(limit).read_to_end(&mut bytes));
+    result.map_err(|error| CliError::usage(format!("{}: {error}", file.display())))?;
     Ok(bytes)
 }
 
-fn readable(plan: &ImportPlan) -> String {
+fn format_plan(plan: &ImportPlan) -> String {
     let mut text = String::new();
     let lists = [
         (
@@ -48,34 +48,41 @@ fn readable(plan: &ImportPlan) -> String {
     ];
     for (title, items) in lists {
         text.push_str(&format!("{title} ({}):\n", items.len()));
-        items.iter().for_each(|item| text.push_str(&line(item)));
+        items.iter().for_each(|item| text.push_str(&format_setting(item)));
     }
     if !plan.connections.is_empty() {
         text.push_str("Enter each domain, with its password:\n");
     }
     for connection in &plan.connections {
-        text.push_str(&format!("  {}\n", command(connection)));
+        text.push_str(&format!("  {}\n", connection_command(connection)));
     }
     text.push_str(MANUAL_STEPS_HINT);
     text
 }
 
-fn line(item: &LegacySetting) -> String {
-    let value = item.value.as_ref().map_or_else(String::new, |value| format!(" = \"{}\"", plain(value)));
-    format!("  {}: {} {}{value}: {}\n", item.file, plain(&item.path), plain(&item.name), plain(&item.note))
+fn format_setting(item: &LegacySetting) -> String {
+    let value =
+        item.value.as_ref().map_or_else(String::new, |value| format!(" = \"{}\"", escape_controls(value)));
+    format!(
+        "  {}: {} {}{value}: {}\n",
+        item.file,
+        escape_controls(&item.path),
+        escape_controls(&item.name),
+        escape_controls(&item.note)
+    )
 }
 
 /// The command that enters a connection, quoted for a shell.
-fn command(connection: &LegacyConnection) -> String {
-    let quoted = |text: &str| format!("'{}'", plain(text).replace('\'', "'\\''"));
+fn connection_command(connection: &LegacyConnection) -> String {
+    let quote = |text: &str| format!("'{}'", escape_controls(text).replace('\'', "'\\''"));
     let servers = connection.servers.iter().map(|server| format!(" --server {server}")).collect::<String>();
-    let account = connection.account.as_deref().map_or_else(|| "ACCESS-ACCOUNT".to_owned(), quoted);
+    let account = connection.account.as_deref().map_or_else(|| "ACCESS-ACCOUNT".to_owned(), quote);
     format!(
         "passquorum connection set --id {} --alias {}{servers} --base {} --authorities AUTHORITIES.pem --bind-name {account} \
          --profile-attribute {}",
         connection.id,
-        quoted(&connection.alias),
-        quoted(connection.base.as_str()),
-        quoted(&connection.profile_attribute)
+        quote(&connection.alias),
+        quote(connection.base.as_str()),
+        quote(&connection.profile_attribute)
     )
 }

@@ -3,16 +3,16 @@
 //! does no harm. The secrets of mail servers, webhooks, factors and connected systems are not in it, and an import
 //! lists what has to be entered again.
 
-use super::put_in_force;
+use super::print_new_revision;
 use crate::cli::args::{DataDirArgs, OpenArgs, SealArgs};
 use crate::cli::client::LocalClient;
-use crate::cli::commands::{CliError, answer, backup, data_dir, open_file, plain};
+use crate::cli::commands::{CliError, backup, data_dir, escape_controls, open_file, print_line};
 use crate::keys::sealed_file::SealedFileKind;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::{SmtpLogin, SmtpServer};
 use passquorum_domain::webhook::Webhook;
-use passquorum_sites_engine::configuration::service_secrets::holders;
+use passquorum_sites_engine::configuration::service_secrets::owners;
 use serde::Deserialize;
 use std::path::Path;
 
@@ -21,10 +21,10 @@ const API_PATH: &str = "/api/v1/config/portable";
 const MAX_FILE_BYTES: usize = 1 << 20;
 
 pub(super) async fn export(local: &DataDirArgs, file: &Path, seal: &SealArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&local.dir)?);
-    let saved = backup::save(&client, API_PATH, file, seal).await?;
-    saved.file.keep()?;
-    answer(&format!("written to {}", file.display()))
+    let client = LocalClient::new(data_dir(&local.dir)?);
+    let saved = backup::download_sealed(&client, API_PATH, file, seal).await?;
+    saved.file.persist()?;
+    print_line(&format!("written to {}", file.display()))
 }
 
 /// The contents of the file, apart from the passwords.
@@ -34,53 +34,56 @@ struct PortableImport {
 }
 
 pub(super) async fn import(local: &DataDirArgs, file: &Path, open: &OpenArgs) -> Result<(), CliError> {
-    let client = LocalClient::of(data_dir(&local.dir)?);
+    let client = LocalClient::new(data_dir(&local.dir)?);
     let (sealed, key) = open_file::open(file, open)?;
-    let clear =
-        sealed.open(&key, SealedFileKind::Configuration).and_then(|clear| clear.read_all(MAX_FILE_BYTES));
-    let clear = clear.map_err(|error| open_file::named(file, &error))?;
-    let present: RealmConfig = client.get("/api/v1/config").await?;
-    let revision = format!("\"{}\"", present.revision);
+    let plaintext = sealed
+        .open(&key, SealedFileKind::Configuration)
+        .and_then(|plaintext| plaintext.read_all(MAX_FILE_BYTES));
+    let plaintext = plaintext.map_err(|error| open_file::file_error(file, &error))?;
+    let current: RealmConfig = client.get("/api/v1/config").await?;
+    let revision = format!("\"{}\"", current.revision);
     let headers = [(header::IF_MATCH, revision.as_str())];
-    let changed = client.send(Method::PUT, API_PATH, &headers, clear.to_vec()).await?;
-    put_in_force(changed.body())?;
-    let PortableImport { config } = serde_json::from_slice(&clear)?;
-    left_out(&config, &present).iter().try_for_each(|line| answer(line))
+    let response = client.send(Method::PUT, API_PATH, &headers, plaintext.to_vec()).await?;
+    print_new_revision(response.body())?;
+    let PortableImport { config } = serde_json::from_slice(&plaintext)?;
+    missing_secret_hints(&config, &current).iter().try_for_each(|line| print_line(line))
 }
 
 /// The items of the file whose secrets the realm did not know before the import.
-fn left_out(brought: &RealmConfig, present: &RealmConfig) -> Vec<String> {
+fn missing_secret_hints(imported: &RealmConfig, current: &RealmConfig) -> Vec<String> {
     let servers = |config: &RealmConfig| -> Vec<SmtpServer> {
-        config.general.mail.iter().flat_map(|mail| mail.servers.clone()).collect()
+        config.general.email.iter().flat_map(|email| email.servers.clone()).collect()
     };
-    let wanted = servers(brought);
-    let kept = servers(present);
-    let logins = wanted.iter().filter_map(|server| {
+    let imported_servers = servers(imported);
+    let current_servers = servers(current);
+    let logins = imported_servers.iter().filter_map(|server| {
         let SmtpLogin { user, oauth, .. } = server.login.as_ref()?;
-        SmtpServer::kept_password(&kept, &server.host, user, oauth.as_ref()).is_none().then(|| {
+        SmtpServer::stored_password(&current_servers, &server.host, user, oauth.as_ref()).is_none().then(|| {
             format!(
                 "mail server {}: enter the account {} and its password again, with passquorum mail set or under Email on the Admin site",
-                plain(&server.address()),
-                plain(user)
+                escape_controls(&server.address()),
+                escape_controls(user)
             )
         })
     });
-    let known = &present.general.webhooks;
-    let is_left_out = |webhook: &&Webhook| !Webhook::clone(webhook).adopt_secrets(known);
-    let webhooks = brought.general.webhooks.iter().filter(is_left_out).map(|webhook| {
-        let name = plain(&webhook.name);
+    let current_webhooks = &current.general.webhooks;
+    let lacks_secret = |webhook: &&Webhook| !Webhook::clone(webhook).adopt_secrets(current_webhooks);
+    let webhooks = imported.general.webhooks.iter().filter(lacks_secret).map(|webhook| {
+        let name = escape_controls(&webhook.name);
         format!("webhook {name} was not imported: add it again under Webhooks on the Admin site")
     });
-    let mut factors = brought.general.factors.clone();
-    let services = holders(&mut factors)
-        .filter(|(_, holder)| holder.secret().is_some() && holder.kept(&present.general.factors).is_none())
-        .map(|(_, holder)| {
-            let name = plain(&holder.name());
+    let mut factors = imported.general.factors.clone();
+    let services = owners(&mut factors)
+        .filter(|(_, owner)| {
+            owner.secret().is_some() && owner.stored_secret(&current.general.factors).is_none()
+        })
+        .map(|(_, owner)| {
+            let name = escape_controls(&owner.name());
             format!("{name} does not work until you enter its secret: passquorum factors set-secret {name}")
         });
-    let stored = &present.general.passwords.connected_systems;
-    let systems = brought.general.passwords.connected_systems.iter()
-.filter(|system| system.scim().is_some_and(|scim| scim.kept_token(stored).is_none()))
+    let stored = &current.general.passwords.connected_systems;
+    let systems = imported.general.passwords.connected_systems.iter()
+.filter(|system| system.scim().is_some_and(|scim| scim.stored_token(stored).is_none()))
 .map(|system| {
 format!("connected system {} does not work until you enter its token, with passquorum connected-system set --token-file or under Passwords on the Admin site", system.name)
 });
@@ -122,9 +125,9 @@ mod tests {
             token_scope: String::new(),
             line_feed: false,
         };
-        let mut brought = RealmConfig::empty();
-        brought.general.webhooks = vec![webhook];
-        brought.general.mail = Some(Box::new(EmailSettings {
+        let mut imported = RealmConfig::empty();
+        imported.general.webhooks = vec![webhook];
+        imported.general.email = Some(Box::new(EmailSettings {
             servers: vec![server],
             sender: "realm@corp.example".parse().unwrap(),
             sender_name: "Realm".to_owned(),
@@ -132,14 +135,17 @@ mod tests {
             language: Language::english(),
             texts: Vec::new(),
         }));
-        assert_eq!(left_out(&brought, &brought), [""; 0]);
+        assert_eq!(missing_secret_hints(&imported, &imported), [""; 0]);
 
-        let mut present = brought.clone();
-        present.general.webhooks.clear();
-        present.general.mail.as_mut().unwrap().servers[0].login = None;
-        let told = left_out(&brought, &present);
-        assert_eq!(told.len(), 2, "{told:?}");
-        assert!(told[0].starts_with("mail server mail.example:25: enter the account svc"), "{told:?}");
-        assert!(told[1].starts_with("webhook SIEM was not imported"), "{told:?}");
+        let mut current = imported.clone();
+        current.general.webhooks.clear();
+        current.general.email.as_mut().unwrap().servers[0].login = None;
+        let warnings = missing_secret_hints(&imported, &current);
+        assert_eq!(warnings.len(), 2, "{warnings:?}");
+        assert!(
+            warnings[0].starts_with("mail server mail.example:25: enter the account svc"),
+            "{warnings:?}"
+        );
+        assert!(warnings[1].starts_with("webhook SIEM was not imported"), "{warnings:?}");
     }
 }

@@ -7,28 +7,30 @@ use uuid::Uuid;
 
 /// If a connection has this alias, it is changed and keeps the spelling of its alias, and its profile attribute if
 /// none is given. Otherwise a new connection gets a new id.
-pub(super) fn of(
+pub(super) fn resolve_connection(
     mut args: ConnectionArgs,
     config: &RealmConfig,
-    new: impl FnOnce() -> Uuid,
+    new_id: impl FnOnce() -> Uuid,
 ) -> (Uuid, ConnectionArgs) {
-    let present = match args.id {
+    let existing = match args.id {
         Some(id) => config.connection(ConnectionId(id)),
-        None => passquorum_text::named(&config.connections, |connection| &connection.alias, &args.alias),
+        None => {
+            passquorum_text::find_by_name(&config.connections, |connection| &connection.alias, &args.alias)
+        }
     };
-    let Some(present) = present else {
-        return (args.id.unwrap_or_else(new), args);
+    let Some(existing) = existing else {
+        return (args.id.unwrap_or_else(new_id), args);
     };
     if args.id.is_none() {
-        args.alias.clone_from(&present.alias);
+        args.alias.clone_from(&existing.alias);
     }
-    args.profile_attribute.get_or_insert_with(|| present.profile_attribute.clone());
-    (present.id.0, args)
+    args.profile_attribute.get_or_insert_with(|| existing.profile_attribute.clone());
+    (existing.id.0, args)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::body;
+    use super::super::request_body;
     use super::*;
     use crate::cli::args::{Cli, CliCommand, ConnectionCommand};
     use clap::Parser as _;
@@ -57,21 +59,26 @@ mod tests {
                 former_profile_attribute: None,
             });
         }
-        let of = |args| of(args, &config, || Uuid::from_u128(3));
+        let of = |args| resolve_connection(args, &config, || Uuid::from_u128(3));
         for alias in ["CORP", "corp", " Corp", "ＣＯＲＰ"] {
             let (id, args) = of(typed(alias, &[]));
             assert_eq!((id, args.alias.as_str()), (corp, "CORP"), "{alias}");
-            assert_eq!(body(&args, "", "")["profile_attribute"], "info", "users' answers are stored there");
+            assert_eq!(
+                request_body(&args, "", "")["profile_attribute"],
+                "info",
+                "users' answers are stored there"
+            );
         }
         let (id, args) = of(typed("corp", &["--profile-attribute", "notes"]));
-        assert_eq!((id, body(&args, "", "")["profile_attribute"].as_str()), (corp, Some("notes")));
+        assert_eq!((id, request_body(&args, "", "")["profile_attribute"].as_str()), (corp, Some("notes")));
         let (id, args) = of(typed("LABOR", &["--id", &lab.to_string()]));
         assert_eq!((id, args.alias.as_str()), (lab, "LABOR"), "by its id it can have another name");
-        let sent = |alias: &str, more: &[&str]| body(&of(typed(alias, more)).1, "", "");
-        let new = sent("NEW", &["--passwords-only", "--kind", "389"]);
-        assert_eq!(new["profile_attribute"], "carLicense");
+        let sent = |alias: &str, more: &[&str]| request_body(&of(typed(alias, more)).1, "", "");
+        let new_id = sent("NEW", &["--passwords-only", "--kind", "389"]);
+        assert_eq!(new_id["profile_attribute"], "carLicense");
         assert!(
-            new["endpoint"]["ldaps"]["kind"] == "389" && new["endpoint"]["ldaps"]["passwords_only"] == true
+            new_id["endpoint"]["ldaps"]["kind"] == "389"
+                && new_id["endpoint"]["ldaps"]["passwords_only"] == true
         );
         assert_eq!(
             sent("CORP", &["--passwords-only", "false"])["endpoint"]["ldaps"]["passwords_only"],
@@ -79,6 +86,6 @@ mod tests {
         );
         assert!(sent("CORP", &[])["endpoint"]["ldaps"]["kind"].is_null(), "the node keeps the kind");
         let (id, args) = of(typed("NEW", &[]));
-        assert!(id == Uuid::from_u128(3) && body(&args, "", "")["profile_attribute"] == "comment");
+        assert!(id == Uuid::from_u128(3) && request_body(&args, "", "")["profile_attribute"] == "comment");
     }
 }

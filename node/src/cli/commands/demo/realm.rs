@@ -12,7 +12,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::{HashCost, NewAnswer, ProfileQuestion, QaProfile, QuestionOrigin};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
-use passquorum_domain::ports::{Directory as _, Entropy as _, UserLookup, fresh_uuid};
+use passquorum_domain::ports::{Directory as _, Entropy as _, UserLookup, random_uuid};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites::RegisteredProfile;
@@ -46,7 +46,7 @@ pub(super) struct DemoAccount {
 
 /// The users with their first passwords.
 pub(super) fn accounts() -> Vec<DemoAccount> {
-    let people = DemoSeed::demo().people.into_iter().filter(|person| !person.disabled);
+    let people = DemoSeed::demo().users.into_iter().filter(|person| !person.disabled);
     people
         .map(|person| DemoAccount {
             answers: if person.account == REGISTERED_USER { PROFILE_ANSWERS.into() } else { BTreeMap::new() },
@@ -65,9 +65,9 @@ pub(super) fn seed_directory(path: &Path) -> Result<(), CliError> {
 }
 
 /// The configuration, and its only policy.
-pub(super) fn config() -> Result<(RealmConfig, ManagementPolicy), CliError> {
+pub(super) fn build_config() -> Result<(RealmConfig, ManagementPolicy), CliError> {
     let connection = DomainConnection {
-        id: ConnectionId(fresh_uuid(&SystemEntropy)),
+        id: ConnectionId(random_uuid(&SystemEntropy)),
         alias: "DEMO".to_owned(),
         endpoint: DirectoryEndpoint::Embedded,
         profile_attribute: "comment".to_owned(),
@@ -80,7 +80,7 @@ pub(super) fn config() -> Result<(RealmConfig, ManagementPolicy), CliError> {
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
-    let policy = default_policy::policy("Everyone", everyone, &SystemEntropy);
+    let policy = default_policy::build("Everyone", everyone, &SystemEntropy);
     let group = |dn: &str| {
         Ok::<_, CliError>(RoleScope { connection: connection.id, group: DistinguishedName::parse(dn)? })
     };
@@ -97,36 +97,36 @@ pub(super) fn config() -> Result<(RealmConfig, ManagementPolicy), CliError> {
     Ok((config, policy))
 }
 
-pub(super) async fn register(
+pub(super) async fn register_profile(
     path: &Path,
     keyring: &Keyring,
     policy: &ManagementPolicy,
 ) -> Result<(), CliError> {
     let connection = policy.scope.first().map(|scope| scope.connection);
-    let connection = connection.ok_or_else(|| CliError::not_now("the demo's policy has no scope"))?;
+    let connection = connection.ok_or_else(|| CliError::unavailable("the demo's policy has no scope"))?;
     let directory = DemoDirectory::open(path, connection);
-    let UserLookup::One(user) = directory.find(&LoginName::parse(REGISTERED_USER)?).await? else {
-        return Err(CliError::not_now("the embedded directory lacks its first user"));
+    let UserLookup::One(user) = directory.find_user(&LoginName::parse(REGISTERED_USER)?).await? else {
+        return Err(CliError::unavailable("the embedded directory lacks its first user"));
     };
     let answers = BTreeMap::from(PROFILE_ANSWERS);
-    let given = policy.qa.questions.iter().filter_map(|question| {
+    let new_answers = policy.qa.questions.iter().filter_map(|question| {
         let answer = *answers.get(question.text.as_str())?;
         let origin = QuestionOrigin::Listed(question.id);
         let question = ProfileQuestion { origin, text: question.text.clone() };
         Some(SecurityAnswer::parse(answer.to_owned()).map(|answer| NewAnswer { question, answer }))
     });
-    let given = given.collect::<Result<Vec<_>, _>>()?;
+    let new_answers = new_answers.collect::<Result<Vec<_>, _>>()?;
     let salt = || {
         let mut salt = [0; 16];
         SystemEntropy.fill(&mut salt);
         salt
     };
-    let profile = QaProfile::register(given, FeatureLevel::CURRENT, HashCost::STANDARD, salt)?;
-    let held = directory.read_profile(&user.user).await?;
-    let registered = RegisteredProfile { profile, made_under: RequirementsDigest::of(&policy.qa) };
+    let profile = QaProfile::from_answers(new_answers, FeatureLevel::CURRENT, HashCost::STANDARD, salt)?;
+    let stored = directory.read_profile(&user.user).await?;
+    let registered = RegisteredProfile { profile, requirements: RequirementsDigest::from_policy(&policy.qa) };
     let guid = user.user.guid;
-    let sealed = passquorum_sites::seal_profile(keyring, guid, registered, &held)?;
-    directory.write_profile(&user.user, &held, Some(&sealed)).await?;
+    let sealed = passquorum_sites::seal_profile(keyring, guid, registered, &stored)?;
+    directory.write_profile(&user.user, &stored, Some(&sealed)).await?;
     Ok(())
 }
 
@@ -136,11 +136,11 @@ mod tests {
 
     #[test]
     fn the_configuration_is_valid_and_its_answers_make_a_whole_profile() {
-        let (config, policy) = config().unwrap_or_else(|failure| panic!("{}", failure.message));
+        let (config, policy) = build_config().unwrap_or_else(|failure| panic!("{}", failure.message));
         assert_eq!(config.problems(), Vec::new());
-        let asked = policy.qa.questions.iter().map(|question| question.text.as_str());
+        let questions = policy.qa.questions.iter().map(|question| question.text.as_str());
         let answered =
-            asked.filter(|text| PROFILE_ANSWERS.iter().any(|(question, _)| question == text)).count();
+            questions.filter(|text| PROFILE_ANSWERS.iter().any(|(question, _)| question == text)).count();
         assert_eq!(answered, policy.qa.answers_to_register());
         let registered = accounts().into_iter().filter(|account| !account.answers.is_empty()).count();
         assert_eq!(registered, 1);

@@ -38,38 +38,40 @@ impl DemoReport {
             let url = node.config.site_url.as_str();
             Ok(NodeReport {
                 id: node.id,
-                pid: node.pid().ok_or_else(|| CliError::not_now(format!("node {} has stopped", node.id)))?,
+                pid: node
+                    .pid()
+                    .ok_or_else(|| CliError::unavailable(format!("node {} has stopped", node.id)))?,
                 self_service: format!("{url}/self-service/"),
                 admin: format!("{url}/admin/"),
                 helpdesk: format!("{url}/helpdesk/"),
                 health: url.to_owned(),
                 api: format!("{url}/api/v1"),
-                restart: node.restart()?,
+                restart: node.command_line()?,
             })
         };
         let nodes = fleet.nodes().into_iter().map(node).collect::<Result<Vec<_>, CliError>>()?;
-        let authority = fleet.first().config.data.keys().join("authority.crt");
+        let authority = fleet.first().config.data.keys_dir().join("authority.crt");
         Ok(Self { nodes, accounts: accounts(), api_token, authority, tour: None })
     }
 
     /// The tour's policy has no security questions.
-    pub(super) fn of_tour(mut self, address: String) -> Self {
+    pub(super) fn with_tour(mut self, address: String) -> Self {
         self.accounts.iter_mut().for_each(|account| account.answers.clear());
         Self { tour: Some(address), ..self }
     }
 
-    pub(super) fn json(&self) -> String {
+    pub(super) fn to_json(&self) -> String {
         // Serialising fails only for maps whose keys are not strings, and there are none.
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    pub(super) fn text(&self) -> String {
+    pub(super) fn to_text(&self) -> String {
         let dir = self.authority.ancestors().nth(3).unwrap_or(&self.authority).display();
-        let end =
+        let footer =
             format!("Ctrl-C stops everything. To start it again with its data: passquorum demo --dir {dir}");
         if let Some(address) = &self.tour {
             return format!(
-                "The tour is ready. Open this address in a browser on this computer:\n\n  {address}\n\n{end} --tour"
+                "The tour is ready. Open this address in a browser on this computer:\n\n  {address}\n\n{footer} --tour"
             );
         }
         let mut out = String::from("The realm is ready. Any node serves every page.\n\n");
@@ -103,7 +105,7 @@ impl DemoReport {
         line("  - The Admin site as ada: the cluster's members, policies, questions, lockout.".to_owned());
         line("  - The Helpdesk site as hugo: look alice up, and see what can be done for her.".to_owned());
         line("\nFor a guided tour with passkeys and sample data: passquorum demo --tour".to_owned());
-        line(format!("\n{end}"));
+        line(format!("\n{footer}"));
         out.trim_end().to_owned()
     }
 }

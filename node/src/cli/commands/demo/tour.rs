@@ -39,55 +39,55 @@ const COUNT_TIMEOUT: Duration = Duration::from_secs(30);
 /// It stops listening when it is dropped.
 pub(super) struct Tour {
     port: u16,
-    front: Arc<TourProxy>,
+    proxy: Arc<TourProxy>,
     _listeners: JoinSet<()>,
     _connections: ShutdownTrigger,
 }
 
 impl Tour {
     /// Takes the ports, before any node starts.
-    pub(super) async fn open(dir: &Path, fleet: Arc<Mutex<NodeFleet>>) -> Result<Self, CliError> {
+    pub(super) async fn bind(dir: &Path, fleet: Arc<Mutex<NodeFleet>>) -> Result<Self, CliError> {
         let (first, nodes) = {
             let fleet = fleet.lock().await;
             (fleet.first().clone(), fleet.nodes())
         };
         if first.exists() && !dir.join(MARKER_FILE).exists() {
-            let why = "has a demo without the tour's sample data; choose an empty or new directory, or leave out --tour";
-            return Err(CliError::usage(format!("{} {why}", dir.display())));
+            let reason = "has a demo without the tour's sample data; choose an empty or new directory, or leave out --tour";
+            return Err(CliError::usage(format!("{} {reason}", dir.display())));
         }
         let port =
             first.config.site_address.as_str().parse::<SocketAddr>()?.port().saturating_add(PORT_OFFSET);
-        let pages = listen(port).await?;
-        let emails = listen(mail_port(port)).await?;
-        let passwords = listen(wiki_port(port)).await?;
+        let http_listeners = listen(port).await?;
+        let smtp_listeners = listen(smtp_port(port)).await?;
+        let wiki_listeners = listen(wiki_port(port)).await?;
         std::fs::write(dir.join(MARKER_FILE), "")?;
 
         let mailbox = Mailbox::default();
-        let front = Arc::new(TourProxy::new(port));
+        let proxy = Arc::new(TourProxy::new(port));
         let wiki = SampleWiki::default();
         let guide =
-            TourGuide { fleet, nodes, mailbox: mailbox.clone(), wiki: wiki.clone(), origin: front.origin() };
-        let router = proxy::router(Arc::clone(&front), guide::routes(guide));
+            TourGuide { fleet, nodes, mailbox: mailbox.clone(), wiki: wiki.clone(), origin: proxy.origin() };
+        let router = proxy::router(Arc::clone(&proxy), guide::routes(guide));
         let (connections, stop) = shutdown::channel();
         let mut listeners = JoinSet::new();
-        for (sockets, router) in [(pages, router), (passwords, wiki.routes())] {
+        for (sockets, router) in [(http_listeners, router), (wiki_listeners, wiki.routes())] {
             for listener in sockets {
                 let router = router.clone();
                 let stop = stop.clone();
-                listeners.spawn(accept(listener, move |stream| {
+                listeners.spawn(accept_loop(listener, move |stream| {
                     connection::serve(stream, router.clone(), (), stop.clone())
                 }));
             }
         }
-        for listener in emails {
+        for listener in smtp_listeners {
             let mailbox = mailbox.clone();
-            listeners.spawn(accept(listener, move |stream| mailbox.clone().receive(stream)));
+            listeners.spawn(accept_loop(listener, move |stream| mailbox.clone().serve_connection(stream)));
         }
-        Ok(Self { port, front, _listeners: listeners, _connections: connections })
+        Ok(Self { port, proxy, _listeners: listeners, _connections: connections })
     }
 
     pub(super) fn address(&self) -> String {
-        format!("{}/", self.front.origin())
+        format!("{}/", self.proxy.origin())
     }
 
     /// Creates the realm with its sample data, unless it exists.
@@ -95,24 +95,24 @@ impl Tour {
         if fleet.first().exists() {
             return Ok(());
         }
-        sample_realm::create(fleet, self.port, mail_port(self.port), wiki_port(self.port)).await
+        sample_realm::create(fleet, self.port, smtp_port(self.port), wiki_port(self.port)).await
     }
 
     /// Passes requests to the running nodes from now on, and has the users counted for the dashboard.
-    pub(super) async fn begin(&self, fleet: &NodeFleet) -> Result<(), CliError> {
+    pub(super) async fn start(&self, fleet: &NodeFleet) -> Result<(), CliError> {
         let sites =
-            fleet.nodes().iter().map(|node| SiteClient::of(&node.config)).collect::<Result<_, _>>()?;
-        self.front.forward_to(LoadBalancer::begin(sites));
-        let operator = LocalClient::of(fleet.first().config.data.clone());
-        operator.post::<Value>("/api/v1/tasks/run", &json!({ "task": "statistics" })).await?;
-        let counted = fleet::until(COUNT_TIMEOUT, || async {
-            operator.get::<Value>("/api/v1/tasks").await.ok()?.get("statistics")?.is_object().then_some(())
+            fleet.nodes().iter().map(|node| SiteClient::for_node(&node.config)).collect::<Result<_, _>>()?;
+        self.proxy.set_balancer(LoadBalancer::start(sites));
+        let client = LocalClient::new(fleet.first().config.data.clone());
+        client.post::<Value>("/api/v1/tasks/run", &json!({ "task": "statistics" })).await?;
+        let counted = fleet::poll_until(COUNT_TIMEOUT, || async {
+            client.get::<Value>("/api/v1/tasks").await.ok()?.get("statistics")?.is_object().then_some(())
         });
-        counted.await.ok_or_else(|| CliError::not_now("the sample users were not counted in time"))
+        counted.await.ok_or_else(|| CliError::unavailable("the sample users were not counted in time"))
     }
 }
 
-fn mail_port(port: u16) -> u16 {
+fn smtp_port(port: u16) -> u16 {
     port.saturating_add(1)
 }
 
@@ -122,19 +122,19 @@ fn wiki_port(port: u16) -> u16 {
 
 /// Listens at both addresses of `localhost`, so that no other program answers at the second. A host may lack IPv6.
 async fn listen(port: u16) -> Result<Vec<TcpListener>, CliError> {
-    let taken = |error: io::Error| {
-        CliError::not_now(format!(
+    let bind_error = |error: io::Error| {
+        CliError::unavailable(format!(
             "the tour cannot listen on port {port}: {error}; choose other ports with --base-port"
         ))
     };
-    let first = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await.map_err(taken)?;
+    let first = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await.map_err(bind_error)?;
     match TcpListener::bind((Ipv6Addr::LOCALHOST, port)).await {
-        Err(error) if error.kind() == io::ErrorKind::AddrInUse => Err(taken(error)),
+        Err(error) if error.kind() == io::ErrorKind::AddrInUse => Err(bind_error(error)),
         second => Ok(std::iter::once(first).chain(second.ok()).collect()),
     }
 }
 
-async fn accept<F: Future<Output = ()> + Send + 'static>(
+async fn accept_loop<F: Future<Output = ()> + Send + 'static>(
     listener: TcpListener,
     serve: impl Fn(TcpStream) -> F,
 ) {

@@ -1,6 +1,6 @@
 //! `directory points` and `directory mirror`: the objects in the directory that legacy clients read.
 
-use super::super::{CliError, answer, confirm, data_dir, log, plain};
+use super::super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_line};
 use crate::cli::args::{DataDirArgs, MirrorCommand, PointsCommand, RemovePointArgs};
 use crate::cli::client::LocalClient;
 use http::Method;
@@ -31,91 +31,93 @@ struct MirrorSummary {
     domain: Option<String>,
     container: Option<String>,
     #[serde(rename = "true")]
-    is_true: bool,
+    is_current: bool,
     error: Option<String>,
     sections: Vec<SectionSize>,
     advice: Option<String>,
 }
 
-fn client(local: &DataDirArgs) -> Result<LocalClient, CliError> {
-    Ok(LocalClient::of(data_dir(&local.dir)?))
+fn local_client(local: &DataDirArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::new(data_dir(&local.dir)?))
 }
 
-pub(super) async fn points(command: PointsCommand) -> Result<(), CliError> {
+pub(super) async fn run_points(command: PointsCommand) -> Result<(), CliError> {
     match command {
         PointsCommand::List(output) => {
-            let told: Value = client(&output.local)?.get(POINTS_PATH).await?;
+            let response: Value = local_client(&output.local)?.get(POINTS_PATH).await?;
             if output.json {
-                return answer(&told.to_string());
+                return print_line(&response.to_string());
             }
-            answer(&render(&serde_json::from_value(told)?))
+            print_line(&render_points(&serde_json::from_value(response)?))
         }
-        PointsCommand::Remove(args) => remove(&args).await,
+        PointsCommand::Remove(args) => remove_point(&args).await,
     }
 }
 
-fn render(listing: &ConnectionPointList) -> String {
+fn render_points(listing: &ConnectionPointList) -> String {
     let mut out = String::new();
     for point in &listing.points {
         let age = point.age.map_or_else(|| "of unknown age".to_owned(), |age| format!("{age} s old"));
-        let urls: Vec<_> = point.urls.iter().map(|url| plain(url)).collect();
-        let dn = plain(point.dn.as_str());
-        let verdict = point.verdict.words();
+        let urls: Vec<_> = point.urls.iter().map(|url| escape_controls(url)).collect();
+        let dn = escape_controls(point.dn.as_str());
+        let verdict = point.verdict.description();
         let _ = writeln!(out, "{dn}\n    {} ({age})\n    {verdict}", urls.join(" "));
     }
     if listing.points.is_empty() && listing.unread.is_empty() {
         out.push_str("there are no service connection points\n");
     }
     for UnlistedDomain { domain, error } in &listing.unread {
-        let _ = writeln!(out, "{}: NOT READ: {}", plain(domain), plain(error));
+        let _ = writeln!(out, "{}: NOT READ: {}", escape_controls(domain), escape_controls(error));
     }
     out.trim_end().to_owned()
 }
 
-async fn remove(args: &RemovePointArgs) -> Result<(), CliError> {
-    let client = client(&args.local)?;
+async fn remove_point(args: &RemovePointArgs) -> Result<(), CliError> {
+    let client = local_client(&args.local)?;
     if !args.yes {
-        log(&format!("This removes {}. Clients can no longer find it.", plain(&args.dn)));
+        eprint_line(&format!("This removes {}. Clients can no longer find it.", escape_controls(&args.dn)));
         let config: RealmConfig = client.get("/api/v1/config").await?;
-        confirm::by_name("the organisation's name", &config.general.organisation, "--yes")?;
+        confirm::require_name("the organisation's name", &config.general.organisation, "--yes")?;
     }
     let body = json!({ "dn": args.dn }).to_string().into_bytes();
     client.send(Method::POST, &format!("{POINTS_PATH}/remove"), &[], body).await?;
-    answer(&format!("{} was removed", plain(&args.dn)))
+    print_line(&format!("{} was removed", escape_controls(&args.dn)))
 }
 
-pub(super) async fn mirror(command: MirrorCommand) -> Result<(), CliError> {
+pub(super) async fn run_mirror(command: MirrorCommand) -> Result<(), CliError> {
     match command {
         MirrorCommand::Show(output) => {
-            let told: Value = client(&output.local)?.get(MIRROR_PATH).await?;
+            let response: Value = local_client(&output.local)?.get(MIRROR_PATH).await?;
             if output.json {
-                return answer(&told.to_string());
+                return print_line(&response.to_string());
             }
-            answer(&report(&serde_json::from_value(told)?))
+            print_line(&render_mirror(&serde_json::from_value(response)?))
         }
         MirrorCommand::Rebuild(local) => {
-            client(&local)?.send(Method::POST, &format!("{MIRROR_PATH}/rebuild"), &[], Vec::new()).await?;
-            answer("the container was removed; the leader writes it again within seconds")
+            local_client(&local)?
+                .send(Method::POST, &format!("{MIRROR_PATH}/rebuild"), &[], Vec::new())
+                .await?;
+            print_line("the container was removed; the leader writes it again within seconds")
         }
     }
 }
 
-fn report(report: &MirrorSummary) -> String {
+fn render_mirror(report: &MirrorSummary) -> String {
     let Some(container) = &report.container else {
         return "the realm is not mirrored, and publishes no service connection points".to_owned();
     };
-    let standing = match &report.error {
-        Some(error) => format!("NOT READ: {}", plain(error)),
-        None if report.is_true => "it is up to date".to_owned(),
+    let status = match &report.error {
+        Some(error) => format!("NOT READ: {}", escape_controls(error)),
+        None if report.is_current => "it is up to date".to_owned(),
         None => "it is NOT up to date; the leader corrects it within seconds".to_owned(),
     };
     let domain = report.domain.as_deref().unwrap_or_default();
-    let mut out = format!("{} in {}\n{standing}", plain(container), plain(domain));
+    let mut out = format!("{} in {}\n{status}", escape_controls(container), escape_controls(domain));
     for SectionSize { section, bytes } in &report.sections {
-        let _ = write!(out, "\n{bytes:>10} bytes  {}", plain(section));
+        let _ = write!(out, "\n{bytes:>10} bytes  {}", escape_controls(section));
     }
     if let Some(advice) = &report.advice {
-        let _ = write!(out, "\n{}", plain(advice));
+        let _ = write!(out, "\n{}", escape_controls(advice));
     }
     out
 }
@@ -125,38 +127,38 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_point_is_told_with_its_sites_age_and_verdict_and_each_silent_domain() {
-        let told = json!({
+    fn output_lists_connection_points_and_unreachable_domains() {
+        let response = json!({
             "points": [{
                 "domain": "CORP", "dn": "CN=Old,CN=One Identity,CN=System,DC=x", "owner": { "kind": "foreign" },
                 "urls": ["https://old\u{1b}.example/"], "stamp": null, "age": null, "version": null, "verdict": "foreign-stale",
             }],
             "unread": [{ "domain": "OTHER", "error": "does not answer" }],
         });
-        let told = render(&serde_json::from_value(told).unwrap());
+        let response = render_points(&serde_json::from_value(response).unwrap());
         for part in [
             "CN=Old,",
             "https://old\\u{1b}.example/ (of unknown age)",
             "remove it if",
             "OTHER: NOT READ: does not",
         ] {
-            assert!(told.contains(part), "{part}: {told}");
+            assert!(response.contains(part), "{part}: {response}");
         }
     }
 
     #[test]
-    fn the_mirror_is_told_with_its_sizes_and_what_is_wrong() {
-        let mut told = json!({
+    fn mirror_output_shows_sizes_and_errors() {
+        let mut response = json!({
             "domain": "CORP", "container": "CN=x", "fence": null, "true": false, "error": null,
             "sections": [{ "section": "nodes", "bytes": 17 }], "advice": "name fewer groups",
         });
-        let shown = |told: &Value| report(&serde_json::from_value(told.clone()).unwrap());
+        let shown = |response: &Value| render_mirror(&serde_json::from_value(response.clone()).unwrap());
         for part in ["is NOT up to date", "17 bytes  nodes", "name fewer groups"] {
-            assert!(shown(&told).contains(part), "{}", shown(&told));
+            assert!(shown(&response).contains(part), "{}", shown(&response));
         }
-        told["error"] = json!("away");
-        assert!(shown(&told).contains("NOT READ: away"));
-        told["container"] = Value::Null;
-        assert!(shown(&told).contains("not mirrored"));
+        response["error"] = json!("away");
+        assert!(shown(&response).contains("NOT READ: away"));
+        response["container"] = Value::Null;
+        assert!(shown(&response).contains("not mirrored"));
     }
 }

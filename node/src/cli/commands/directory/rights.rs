@@ -1,6 +1,6 @@
 //! `directory check`: prints which rights of the access account the node found, and how to grant missing ones.
 
-use super::super::{CliError, answer, connection_of, data_dir, plain};
+use super::super::{CliError, data_dir, escape_controls, find_connection, print_line};
 use crate::cli::args::CheckArgs;
 use crate::cli::client::LocalClient;
 use passquorum_domain::config::RealmConfig;
@@ -10,13 +10,17 @@ use serde_json::json;
 
 pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
     let CheckArgs { output, alias, ou, user, container } = args;
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = connection_of(&config, &alias)?;
+    let connection = find_connection(&config, &alias)?;
     let path = format!("/api/v1/connections/{}/rights", connection.id);
-    let asked = json!({ "below": ou, "users": user, "containers": container });
-    let report: RightsReport = client.post(&path, &asked).await?;
-    answer(&if output.json { serde_json::to_string(&report)? } else { render(&report, connection.kind()) })?;
+    let request = json!({ "below": ou, "users": user, "containers": container });
+    let report: RightsReport = client.post(&path, &request).await?;
+    print_line(&if output.json {
+        serde_json::to_string(&report)?
+    } else {
+        render(&report, connection.kind())
+    })?;
     if report.is_complete() {
         Ok(())
     } else {
@@ -26,29 +30,33 @@ pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
 
 fn render(report: &RightsReport, kind: DirectoryKind) -> String {
     let RightsReport { account, dc, users, checks, protected, warnings } = report;
-    let mut out = format!("{} as {} sees it; {users} users were checked\n", plain(account), plain(dc));
+    let mut out = format!(
+        "{} as {} sees it; {users} users were checked\n",
+        escape_controls(account),
+        escape_controls(dc)
+    );
     for check in checks {
-        out.push_str(&line(check, kind));
+        out.push_str(&render_check(check, kind));
     }
     if let Some(example) = protected.first() {
         out.push_str(&format!(
             "  note     {} users are protected by the domain (adminCount), such as {}: they inherit no rights, as intended. Leave them out of the policies' scopes.\n",
             protected.len(),
-            plain(example.as_str())
+            escape_controls(example.as_str())
         ));
     }
     for warning in warnings {
-        out.push_str(&format!("  warning  {}\n", plain(warning)));
+        out.push_str(&format!("  warning  {}\n", escape_controls(warning)));
     }
-    let is_granted =
+    let is_grantable =
         |check: &RightCheck| !matches!(check.right, AccessRight::KeepProfile(_) | AccessRight::ChangeUsers);
-    let lacks = |check: &&RightCheck| check.standing != RightStatus::Held;
+    let is_missing = |check: &&RightCheck| check.status != RightStatus::Held;
     let form = if kind.is_windows_domain() { String::new() } else { format!(" --form {}", kind.name()) };
     let delegate =
         format!("`passquorum directory delegate{form}` writes the script that grants what is missing");
     out.push_str(if report.is_complete() {
         "no right is missing"
-    } else if report.users > 0 && !checks.iter().filter(lacks).any(is_granted) {
+    } else if report.users > 0 && !checks.iter().filter(is_missing).any(is_grantable) {
         "`passquorum connection set` changes the connection"
     } else {
         &delegate
@@ -56,28 +64,31 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
     out
 }
 
-fn line(RightCheck { right, at, standing, lacking, example }: &RightCheck, kind: DirectoryKind) -> String {
-    let at = plain(at.as_str());
-    match standing {
+fn render_check(
+    RightCheck { right, object, status, lacking, example }: &RightCheck,
+    kind: DirectoryKind,
+) -> String {
+    let at = escape_controls(object.as_str());
+    match status {
         RightStatus::Held => format!("  yes      {right}: {at}\n"),
         RightStatus::Unknown => {
             format!("  unknown  {right}: {at}; the account may not read enough to check this\n")
         }
         RightStatus::Missing => {
-            let whom = example.as_ref().map_or_else(String::new, |example| {
-                format!(" for {lacking}, such as {}", plain(example.as_str()))
+            let affected = example.as_ref().map_or_else(String::new, |example| {
+                format!(" for {lacking}, such as {}", escape_controls(example.as_str()))
             });
-            format!("  MISSING  {right}: {at}{whom}\n           {}\n", grant(right, kind))
+            format!("  MISSING  {right}: {at}{affected}\n           {}\n", grant_hint(right, kind))
         }
     }
 }
 
 /// How to grant the right by hand.
-fn grant(right: &AccessRight, kind: DirectoryKind) -> String {
+fn grant_hint(right: &AccessRight, kind: DirectoryKind) -> String {
     let rules = match kind {
         DirectoryKind::Openldap => "olcAccess",
         DirectoryKind::Ds389 => "an ACI",
-        DirectoryKind::ActiveDirectory | DirectoryKind::AdLds => return grant_on_windows(right),
+        DirectoryKind::ActiveDirectory | DirectoryKind::AdLds => return windows_grant_hint(right),
     };
     let access = match right {
         AccessRight::Read(attribute) => format!("read access to {attribute}"),
@@ -87,12 +98,12 @@ fn grant(right: &AccessRight, kind: DirectoryKind) -> String {
         AccessRight::ReadPasswordPolicy => {
             "read access to the password policies and their settings in cn=config".to_owned()
         }
-        other => return grant_on_windows(other),
+        other => return windows_grant_hint(other),
     };
     format!("grant {access} in {rules}")
 }
 
-fn grant_on_windows(right: &AccessRight) -> String {
+fn windows_grant_hint(right: &AccessRight) -> String {
     match right {
         AccessRight::ReadUser => "grant Read on user objects, inherited".to_owned(),
         AccessRight::Read(attribute) => {
@@ -134,27 +145,29 @@ mod tests {
     use passquorum_domain::directory::DistinguishedName;
 
     #[test]
-    fn what_is_missing_is_said_with_whom_and_how_to_grant_it() {
+    fn missing_right_is_reported_with_example_and_remedy() {
         let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-        let at = dn("OU=People,DC=a");
+        let object = dn("OU=People,DC=a");
         let bob = dn("CN=bob,OU=People,DC=a");
         let missing = RightCheck {
             right: AccessRight::Write("comment".to_owned()),
-            at,
-            standing: RightStatus::Missing,
+            object,
+            status: RightStatus::Missing,
             lacking: 3,
             example: Some(bob),
         };
-        let told = line(&missing, DirectoryKind::ActiveDirectory);
+        let output = render_check(&missing, DirectoryKind::ActiveDirectory);
         assert!(
-            told.contains("MISSING  write comment of users: OU=People,DC=a for 3, such as CN=bob"),
-            "{told}"
+            output.contains("MISSING  write comment of users: OU=People,DC=a for 3, such as CN=bob"),
+            "{output}"
         );
-        assert!(told.contains("Read and Write of the property comment"), "{told}");
-        assert!(line(&missing, DirectoryKind::Openldap).contains("write access to comment in olcAccess"));
-        let held = RightCheck { right: AccessRight::ResetPassword, standing: RightStatus::Held, ..missing };
+        assert!(output.contains("Read and Write of the property comment"), "{output}");
+        assert!(
+            render_check(&missing, DirectoryKind::Openldap).contains("write access to comment in olcAccess")
+        );
+        let held = RightCheck { right: AccessRight::ResetPassword, status: RightStatus::Held, ..missing };
         assert_eq!(
-            line(&held, DirectoryKind::ActiveDirectory),
+            render_check(&held, DirectoryKind::ActiveDirectory),
             "  yes      reset passwords of users: OU=People,DC=a\n"
         );
     }

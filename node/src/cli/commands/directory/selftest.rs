@@ -1,7 +1,9 @@
 //! `directory selftest`: has the node test the domain, prints each result as it arrives, and writes the report.
 
 use super::super::profiles::progress::LineBuffer;
-use super::super::{CliError, answer, confirm, connection_of, data_dir, log, plain, secret_input};
+use super::super::{
+    CliError, confirm, data_dir, eprint_line, escape_controls, find_connection, print_line, secret_input,
+};
 use crate::cli::args::SelftestArgs;
 use crate::cli::client::LocalClient;
 use passquorum_domain::config::RealmConfig;
@@ -20,79 +22,93 @@ struct SelfTestEvent {
 
 pub(super) async fn run(args: SelftestArgs) -> Result<(), CliError> {
     let SelftestArgs { output, alias, ou, account, controller, report, yes } = args;
-    let client = LocalClient::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = connection_of(&config, &alias)?;
+    let connection = find_connection(&config, &alias)?;
     if !yes {
-        log(&format!(
+        eprint_line(&format!(
             "On each controller this creates 9 users and 3 groups named pqtest-… in {}, locks one of the users by wrong passwords, and \
              deletes them all. It changes no other object.",
-            plain(ou.as_str())
+            escape_controls(ou.as_str())
         ));
-        confirm::by_name("the connection's alias", &alias, "--yes")?;
+        confirm::require_name("the connection's alias", &alias, "--yes")?;
     }
-    let password =
-        secret_input::line(&format!("The password of {}, then Enter (it is not shown):", plain(&account)))?;
+    let password = secret_input::read_line(&format!(
+        "The password of {}, then Enter (it is not shown):",
+        escape_controls(&account)
+    ))?;
     if password.expose_secret().is_empty() {
-        return Err(CliError::usage(format!("enter the password of {} on standard input", plain(&account))));
+        return Err(CliError::usage(format!(
+            "enter the password of {} on standard input",
+            escape_controls(&account)
+        )));
     }
     let unwritable =
         |path: &std::path::Path, error| CliError::usage(format!("cannot write {}: {error}", path.display()));
     let report =
         report.map(|path| File::create(&path).map_err(|error| unwritable(&path, error))).transpose()?;
 
-    let asked = json!({ "ou": ou, "account": account, "password": password.expose_secret(), "controllers": controller });
+    let request = json!({ "ou": ou, "account": account, "password": password.expose_secret(), "controllers": controller });
     let mut results = Vec::new();
     let path = format!("/api/v1/connections/{}/selftest", connection.id);
-    let ended = follow(&client, &path, &asked, &mut results, !output.json).await;
+    let stream_result = stream_results(&client, &path, &request, &mut results, !output.json).await;
     if let Some(mut file) = report {
-        file.write_all(anonymous(&results, ended.is_ok()).as_bytes())?;
+        file.write_all(render_anonymized(&results, stream_result.is_ok()).as_bytes())?;
     }
-    ended?;
-    answer(&if output.json { json!({ "results": results }).to_string() } else { summary(&results) })?;
+    stream_result?;
+    print_line(&if output.json {
+        json!({ "results": results }).to_string()
+    } else {
+        format_summary(&results)
+    })?;
     let Some(first) = results.iter().find(|result| result.outcome == SelfTestOutcome::Failed) else {
         return Ok(());
     };
     Err(CliError::failed(format!(
         "the self-test failed, first at `{}`: {}\nIf the access account lacks a right in the OU, `passquorum directory check --ou` names it.",
-        plain(&first.check),
-        plain(&first.observed)
+        escape_controls(&first.check),
+        escape_controls(&first.observed)
     )))
 }
 
-async fn follow(
+async fn stream_results(
     client: &LocalClient,
     path: &str,
-    asked: &serde_json::Value,
+    request: &serde_json::Value,
     results: &mut Vec<SelfTestResult>,
-    prints: bool,
+    should_print: bool,
 ) -> Result<(), CliError> {
-    let mut download = client.stream(path, asked).await?;
+    let mut download = client.stream_post(path, request).await?;
     let mut lines = LineBuffer::default();
-    while let Ok(Some(piece)) = download.piece().await {
-        for SelfTestEvent { result, done } in lines.take(&piece)? {
+    while let Ok(Some(chunk)) = download.next_chunk().await {
+        for SelfTestEvent { result, done } in lines.push_chunk(&chunk)? {
             if done {
                 return Ok(());
             }
             let Some(result) = result else { continue };
-            if prints {
-                answer(&plain_lines(&rows(results.last(), &result, &result.controller, &result.observed)))?;
+            if should_print {
+                print_line(&join_escaped(&format_rows(
+                    results.last(),
+                    &result,
+                    &result.controller,
+                    &result.observed,
+                )))?;
             }
             results.push(result);
         }
     }
-    Err(CliError::not_now(
+    Err(CliError::unavailable(
         "the connection to the node ended early; run the command again, which also deletes what is left in the OU",
     ))
 }
 
-fn plain_lines(rows: &[String]) -> String {
-    rows.iter().map(|row| plain(row)).collect::<Vec<_>>().join("\n")
+fn join_escaped(rows: &[String]) -> String {
+    rows.iter().map(|row| escape_controls(row)).collect::<Vec<_>>().join("\n")
 }
 
 /// The result's row, behind a heading if it is the first of its controller.
-fn rows(
-    before: Option<&SelfTestResult>,
+fn format_rows(
+    previous: Option<&SelfTestResult>,
     result: &SelfTestResult,
     controller: &str,
     observed: &str,
@@ -101,9 +117,9 @@ fn rows(
         format!("  {outcome:8} {check:19} {expected:50} {observed}")
     };
     let mut rows = Vec::new();
-    if before.is_none_or(|before| before.controller != result.controller) {
+    if previous.is_none_or(|previous| previous.controller != result.controller) {
         rows.push(if result.controller.is_empty() { "the domain" } else { controller }.to_owned());
-        rows.extend(before.is_none().then(|| row("result", "check", "expected", "observed")));
+        rows.extend(previous.is_none().then(|| row("result", "check", "expected", "observed")));
     }
     let outcome = match result.outcome {
         SelfTestOutcome::Passed => "passed",
@@ -114,34 +130,38 @@ fn rows(
     rows
 }
 
-fn count(results: &[SelfTestResult], outcome: SelfTestOutcome) -> usize {
+fn count_outcome(results: &[SelfTestResult], outcome: SelfTestOutcome) -> usize {
     results.iter().filter(|result| result.outcome == outcome).count()
 }
 
-fn summary(results: &[SelfTestResult]) -> String {
+fn format_summary(results: &[SelfTestResult]) -> String {
     let [passed, failed, skipped] =
         [SelfTestOutcome::Passed, SelfTestOutcome::Failed, SelfTestOutcome::Skipped]
-            .map(|outcome| count(results, outcome));
+            .map(|outcome| count_outcome(results, outcome));
     format!("{passed} passed, {failed} failed, {skipped} skipped")
 }
 
 /// The table with numbers for the controllers, and without any other name.
-fn anonymous(results: &[SelfTestResult], is_complete: bool) -> String {
+fn render_anonymized(results: &[SelfTestResult], is_complete: bool) -> String {
     let mut lines = vec![format!("passquorum {} directory selftest", env!("CARGO_PKG_VERSION"))];
     let mut controllers = Vec::new();
-    let mut before = None;
+    let mut previous = None;
     for result in results {
-        let known = controllers.iter().position(|known| *known == &result.controller);
-        let place = known.unwrap_or(controllers.len());
-        controllers.extend(known.is_none().then_some(&result.controller));
-        lines.extend(rows(
-            before,
+        let position = controllers.iter().position(|name| *name == &result.controller);
+        let index = position.unwrap_or(controllers.len());
+        controllers.extend(position.is_none().then_some(&result.controller));
+        lines.extend(format_rows(
+            previous,
             result,
-            &format!("controller {}", place + 1),
+            &format!("controller {}", index + 1),
             &result.observed_without_names(),
         ));
-        before = Some(result);
+        previous = Some(result);
     }
-    lines.push(if is_complete { summary(results) } else { "the test did not run to its end".to_owned() });
-    plain_lines(&lines) + "\n"
+    lines.push(if is_complete {
+        format_summary(results)
+    } else {
+        "the test did not run to its end".to_owned()
+    });
+    join_escaped(&lines) + "\n"
 }

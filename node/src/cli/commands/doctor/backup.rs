@@ -1,7 +1,7 @@
 //! The check of the last backup's age. The audit records when a backup began, but not whether its file was kept.
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
-use super::request::{timely, unanswered};
+use super::request::{check_from_error, with_timeout};
 use crate::cli::client::{ClientError, LocalClient};
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -27,15 +27,15 @@ enum LastBackup {
     NotSince(Timestamp),
 }
 
-pub(super) async fn age(client: &LocalClient, now: Timestamp) -> DoctorCheck {
-    match timely(last(client, now)).await {
-        Ok(last) => judge(last, now),
-        Err(error) => unanswered(CheckCategory::Backup, CheckVerdict::Unknown, &error),
+pub(super) async fn check_age(client: &LocalClient, now: Timestamp) -> DoctorCheck {
+    match with_timeout(find_last_backup(client, now)).await {
+        Ok(last) => evaluate_age(last, now),
+        Err(error) => check_from_error(CheckCategory::Backup, CheckVerdict::Unknown, &error),
     }
 }
 
 /// Reads the audit from its end.
-async fn last(client: &LocalClient, now: Timestamp) -> Result<LastBackup, ClientError> {
+async fn find_last_backup(client: &LocalClient, now: Timestamp) -> Result<LastBackup, ClientError> {
     let mut end = client.get::<AuditRecordPage>("/api/v1/audit?limit=1").await?.last;
     while end > 0 {
         let after = end.saturating_sub(PAGE_SIZE);
@@ -53,25 +53,25 @@ async fn last(client: &LocalClient, now: Timestamp) -> Result<LastBackup, Client
     Ok(LastBackup::Never)
 }
 
-fn judge(last: LastBackup, now: Timestamp) -> DoctorCheck {
-    let found = |verdict, what| {
-        CheckCategory::Backup.found(
+fn evaluate_age(last: LastBackup, now: Timestamp) -> DoctorCheck {
+    let finding = |verdict, message| {
+        CheckCategory::Backup.finding(
             verdict,
-            what,
+            message,
             "Take one, and keep it off this host: passquorum backup FILE",
         )
     };
     match last {
         LastBackup::At(at) => {
-            let what = format!("The last backup began at {}.", utc::format(at));
+            let message = format!("The last backup began at {}.", utc::format(at));
             if now.since(at) > MAX_BACKUP_AGE {
-                found(CheckVerdict::Warning, what)
+                finding(CheckVerdict::Warning, message)
             } else {
-                CheckCategory::Backup.ok(what)
+                CheckCategory::Backup.ok(message)
             }
         }
-        LastBackup::Never => found(CheckVerdict::Warning, "This realm has no backup.".to_owned()),
-        LastBackup::NotSince(since) => found(
+        LastBackup::Never => finding(CheckVerdict::Warning, "This realm has no backup.".to_owned()),
+        LastBackup::NotSince(since) => finding(
             if now.since(since) > MAX_BACKUP_AGE { CheckVerdict::Warning } else { CheckVerdict::Unknown },
             format!("No backup began since {}, and the audit reaches no further back.", utc::format(since)),
         ),
@@ -85,7 +85,7 @@ mod tests {
     #[test]
     fn a_backup_is_old_after_a_week_and_a_short_audit_proves_nothing() {
         let then = Timestamp(1000);
-        let after = |days, last| judge(last, then.plus(Span::days(days))).verdict;
+        let after = |days, last| evaluate_age(last, then.plus(Span::days(days))).verdict;
         assert_eq!(
             [7, 8].map(|days| after(days, LastBackup::At(then))),
             [CheckVerdict::Ok, CheckVerdict::Warning]

@@ -1,7 +1,7 @@
 //! The check of a domain connection: whether each controller answers this host's node and accepts the access account.
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
-use super::request::{timely, unanswered};
+use super::request::{check_from_error, with_timeout};
 use crate::cli::client::LocalClient;
 use crate::realm::controller_check::{ControllerProbe, ControllerProbeResult, ROUTE_PATH};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
@@ -15,53 +15,59 @@ pub(super) async fn check(
     config: &RealmConfig,
     domain: &DomainConnection,
 ) -> Vec<DoctorCheck> {
-    let mut checks = connection(client, domain.id, &domain.alias).await;
+    let mut checks = check_connection(client, domain.id, &domain.alias).await;
     let groups = groups_to_check(config, domain);
     if groups.is_empty() || checks.iter().all(|check| check.verdict != CheckVerdict::Ok) {
         return checks;
     }
     let path = format!("{ROUTE_PATH}/{}/roles", domain.id);
     let note = |text: String| {
-        CheckCategory::Directory.found(CheckVerdict::Note, format!("{}: {text}", domain.alias), REMEDY_TEXT)
+        CheckCategory::Directory.finding(CheckVerdict::Note, format!("{}: {text}", domain.alias), REMEDY_TEXT)
     };
-    let response: Result<Vec<String>, _> = timely(client.post(&path, &json!(groups))).await;
+    let response: Result<Vec<String>, _> = with_timeout(client.post(&path, &json!(groups))).await;
     match response {
         Ok(notices) => checks.extend(notices.into_iter().map(note)),
-        Err(error) => checks.push(unanswered(CheckCategory::Directory, CheckVerdict::Note, &error)),
+        Err(error) => checks.push(check_from_error(CheckCategory::Directory, CheckVerdict::Note, &error)),
     }
     checks
 }
 
-pub(crate) async fn connection(client: &LocalClient, id: ConnectionId, alias: &str) -> Vec<DoctorCheck> {
-    let tried: Vec<ControllerProbe> =
-        match timely(client.post(&format!("{ROUTE_PATH}/{id}"), &json!({}))).await {
-            Ok(tried) => tried,
-            Err(error) => return vec![unanswered(CheckCategory::Directory, CheckVerdict::Unknown, &error)],
+pub(crate) async fn check_connection(
+    client: &LocalClient,
+    id: ConnectionId,
+    alias: &str,
+) -> Vec<DoctorCheck> {
+    let probes: Vec<ControllerProbe> =
+        match with_timeout(client.post(&format!("{ROUTE_PATH}/{id}"), &json!({}))).await {
+            Ok(probes) => probes,
+            Err(error) => {
+                return vec![check_from_error(CheckCategory::Directory, CheckVerdict::Unknown, &error)];
+            }
         };
-    if tried.is_empty() {
+    if probes.is_empty() {
         let remedy = "Correct the DNS records, or name the controllers: passquorum connection set --server ldaps://HOST …";
-        return vec![CheckCategory::Directory.found(
+        return vec![CheckCategory::Directory.finding(
             CheckVerdict::Wrong,
             format!("{alias}: DNS names no controller."),
             remedy,
         )];
     }
     // One controller is enough to serve the users.
-    let serves = tried.iter().any(|tried| matches!(tried.reply, ControllerProbeResult::Serves));
-    let failure = if serves { CheckVerdict::Warning } else { CheckVerdict::Wrong };
+    let any_serves = probes.iter().any(|probe| matches!(probe.reply, ControllerProbeResult::Serves));
+    let failure = if any_serves { CheckVerdict::Warning } else { CheckVerdict::Wrong };
     let check = |ControllerProbe { controller, reply }| {
         match reply {
         ControllerProbeResult::Serves => CheckCategory::Directory.ok(format!("{alias}: {controller} is reachable and accepts the access account.")),
-        ControllerProbeResult::Fails { why, remedy } => {
+        ControllerProbeResult::Fails { why: reason, remedy } => {
             let remedy = remedy.replace("--alias ALIAS", &format!("--alias {alias}"));
-            CheckCategory::Directory.found(failure, format!("{alias}: {controller}: {why}."), remedy)
+            CheckCategory::Directory.finding(failure, format!("{alias}: {controller}: {reason}."), remedy)
         }
-        ControllerProbeResult::Skipped => CheckCategory::Directory.found(
+        ControllerProbeResult::Skipped => CheckCategory::Directory.finding(
             CheckVerdict::Unknown,
             format!("{alias}: {controller} was not asked, because another one refused the account or took all the time."),
             "Fix that one, then run: passquorum doctor --check",
         ),
     }
     };
-    tried.into_iter().map(check).collect()
+    probes.into_iter().map(check).collect()
 }

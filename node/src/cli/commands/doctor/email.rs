@@ -2,7 +2,7 @@
 //! account signs in.
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
-use super::request::{timely, unanswered};
+use super::request::{check_from_error, with_timeout};
 use crate::background::email::SmtpTransport;
 use crate::cli::client::LocalClient;
 use crate::http::services::NetworkServices;
@@ -27,48 +27,51 @@ pub(super) async fn check(
     sender: Option<&MemberStatus>,
     now: Timestamp,
 ) -> Vec<DoctorCheck> {
-    let Some(mail) = &config.general.mail else {
-        let what = "No mail server is set, so users do not learn of a reset of their password.";
-        return vec![CheckCategory::Mail.found(
+    let Some(email) = &config.general.email else {
+        let message = "No mail server is set, so users do not learn of a reset of their password.";
+        return vec![CheckCategory::Mail.finding(
             CheckVerdict::Note,
-            what,
+            message,
             "passquorum mail set --server HOST --sender ADDRESS",
         )];
     };
     let (mut checks, outbox) = tokio::join!(
         async {
             match sender {
-                Some(sender) => servers(&mail.servers, host_of(&sender.cluster_address)).await,
+                Some(sender) => check_servers(&email.servers, host_of(&sender.cluster_address)).await,
                 None => Vec::new(),
             }
         },
-        timely(client.get::<EmailQueue>("/api/v1/mail/queue?consistency=local")),
+        with_timeout(client.get::<EmailQueue>("/api/v1/mail/queue?consistency=local")),
     );
     checks.push(match outbox {
         Ok(outbox) => outbox.check(now),
-        Err(error) => unanswered(CheckCategory::Mail, CheckVerdict::Unknown, &error),
+        Err(error) => check_from_error(CheckCategory::Mail, CheckVerdict::Unknown, &error),
     });
     checks
 }
 
-async fn servers(servers: &[SmtpServer], own_host: &str) -> Vec<DoctorCheck> {
+async fn check_servers(servers: &[SmtpServer], local_host: &str) -> Vec<DoctorCheck> {
     const REMEDY: &str = "Check that this host can reach it, and compare its port, encryption and CA certificates: passquorum mail servers";
-    let smtp = SmtpTransport::new(own_host.to_owned(), NetworkServices::default());
-    let greetings = join_all(servers.iter().map(|server| greeting(&smtp, server))).await;
+    let smtp = SmtpTransport::new(local_host.to_owned(), NetworkServices::default());
+    let greetings = join_all(servers.iter().map(|server| probe_server(&smtp, server))).await;
     // One server is enough to send the mails.
     let failure =
         if greetings.iter().any(Result::is_ok) { CheckVerdict::Warning } else { CheckVerdict::Wrong };
     let check = |(server, greeting): (&SmtpServer, Result<(), String>)| match greeting {
         Ok(()) => CheckCategory::Mail.ok(format!("{} answers this host.", server.address())),
-        Err(why) => CheckCategory::Mail.found(failure, format!("{}: {why}.", server.address()), REMEDY),
+        Err(reason) => {
+            CheckCategory::Mail.finding(failure, format!("{}: {reason}.", server.address()), REMEDY)
+        }
     };
     servers.iter().zip(greetings).map(check).collect()
 }
 
-async fn greeting(smtp: &SmtpTransport, server: &SmtpServer) -> Result<(), String> {
-    match timeout(GREETING_TIMEOUT, passquorum_containment::contained(smtp.reach(server))).await {
-        Ok(Ok(reached)) => reached.map_err(|setback| setback.why),
-        Ok(Err(panicked)) => Err(panicked.to_string()),
+async fn probe_server(smtp: &SmtpTransport, server: &SmtpServer) -> Result<(), String> {
+    match timeout(GREETING_TIMEOUT, passquorum_containment::contain_async(smtp.test_connection(server))).await
+    {
+        Ok(Ok(result)) => result.map_err(|error| error.reason),
+        Ok(Err(error)) => Err(error.to_string()),
         Err(_) => Err(format!("it did not answer within {} s", GREETING_TIMEOUT.as_secs())),
     }
 }
@@ -82,10 +85,11 @@ struct EmailQueue {
 struct EmailQueueEntry {
     queued_at: Timestamp,
     state: QueueEntryState,
-    #[serde(default)]
-    set_aside: bool,
+    #[serde(rename = "set_aside", default)]
+    quarantined: bool,
     /// Why the last attempt failed.
-    trouble: Option<serde::de::IgnoredAny>,
+    #[serde(rename = "trouble")]
+    last_error: Option<serde::de::IgnoredAny>,
 }
 
 #[derive(Deserialize, PartialEq)]
@@ -97,14 +101,14 @@ enum QueueEntryState {
 
 impl EmailQueue {
     fn check(&self, now: Timestamp) -> DoctorCheck {
-        let waiting = || self.mails.iter().filter(|mail| mail.state == QueueEntryState::Waiting);
-        let is_stuck = |mail: &&EmailQueueEntry| {
-            mail.set_aside || mail.trouble.is_some() || now.since(mail.queued_at) > STUCK_AFTER
+        let waiting = || self.mails.iter().filter(|email| email.state == QueueEntryState::Waiting);
+        let is_stuck = |email: &&EmailQueueEntry| {
+            email.quarantined || email.last_error.is_some() || now.since(email.queued_at) > STUCK_AFTER
         };
         match waiting().filter(is_stuck).count() {
             0 => CheckCategory::Mail
                 .ok(format!("No email is stuck in the queue; {} waiting.", waiting().count())),
-            stuck => CheckCategory::Mail.found(
+            stuck => CheckCategory::Mail.finding(
                 CheckVerdict::Warning,
                 format!(
                     "Emails are stuck in the queue: {stuck} failed or waited for more than {STUCK_AFTER}."

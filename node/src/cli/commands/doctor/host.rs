@@ -1,7 +1,7 @@
 //! The checks of this host: clock, disk and certificates. They warn at the limits of `ops/prometheus/alerts.yml`.
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
-use crate::cli::commands::{day, status};
+use crate::cli::commands::{format_date, status};
 use crate::host::data_dir::DataDir;
 use crate::keys::ca::validity_of_pem;
 use crate::telemetry::health::NodeStatus;
@@ -16,28 +16,28 @@ const CERTIFICATE_WARNING_PERIOD: Span = Span::days(14);
 /// A new authority means a new realm, which needs planning.
 const CA_WARNING_PERIOD: Span = Span::days(180);
 
-pub(super) fn clock(cluster: &ClusterStatus) -> DoctorCheck {
+pub(super) fn check_clock(cluster: &ClusterStatus) -> DoctorCheck {
     const CLOCK_REMEDY: &str = "Set the clocks of all nodes by NTP. On each host, run: timedatectl";
-    let Some(ahead) = cluster.clock_ahead_ms else {
+    let Some(ahead_ms) = cluster.clock_ahead_ms else {
         let verdict = if cluster.clock_fit { CheckVerdict::Note } else { CheckVerdict::Wrong };
-        return CheckCategory::Clock.found(
+        return CheckCategory::Clock.finding(
             verdict,
             "This node has not compared its clock with another voter's.",
             CLOCK_REMEDY,
         );
     };
-    let off = Span(ahead.unsigned_abs());
-    let seconds = format!("{}.{} s", off.0 / 1000, off.0 % 1000 / 100);
+    let drift = Span(ahead_ms.unsigned_abs());
+    let seconds = format!("{}.{} s", drift.0 / 1000, drift.0 % 1000 / 100);
     if !cluster.clock_fit {
-        let side = if ahead < 0 { "behind" } else { "ahead of" };
-        CheckCategory::Clock.found(
+        let side = if ahead_ms < 0 { "behind" } else { "ahead of" };
+        CheckCategory::Clock.finding(
             CheckVerdict::Wrong,
             format!("This node's clock is {seconds} {side} the other voters'."),
             CLOCK_REMEDY,
         )
-    } else if off > MAX_CLOCK_DRIFT {
+    } else if drift > MAX_CLOCK_DRIFT {
         // If only one other voter answers, its clock may be the wrong one.
-        CheckCategory::Clock.found(
+        CheckCategory::Clock.finding(
             CheckVerdict::Warning,
             format!("This node's clock and another voter's are {seconds} apart."),
             CLOCK_REMEDY,
@@ -48,22 +48,22 @@ pub(super) fn clock(cluster: &ClusterStatus) -> DoctorCheck {
     }
 }
 
-pub(super) fn disk(data: &DataDir) -> DoctorCheck {
+pub(super) fn check_disk(data: &DataDir) -> DoctorCheck {
     let dir = data.path().display();
     match rustix::fs::statvfs(data.path()) {
         Ok(disk) => {
             let [free, size] =
                 [disk.f_bavail, disk.f_blocks].map(|blocks| blocks.saturating_mul(disk.f_frsize));
-            let what = format!("{} of {} MiB are free for {dir}.", free / MIB, size / MIB);
+            let message = format!("{} of {} MiB are free for {dir}.", free / MIB, size / MIB);
             let remedy = format!(
                 "Free some space, but do not remove anything from the node's store folder. Start with: df -h {dir}"
             );
-            match room(free, size) {
-                CheckVerdict::Ok => CheckCategory::Disk.ok(what),
-                verdict => CheckCategory::Disk.found(verdict, what, remedy),
+            match free_space_verdict(free, size) {
+                CheckVerdict::Ok => CheckCategory::Disk.ok(message),
+                verdict => CheckCategory::Disk.finding(verdict, message, remedy),
             }
         }
-        Err(error) => CheckCategory::Disk.found(
+        Err(error) => CheckCategory::Disk.finding(
             CheckVerdict::Unknown,
             format!("{dir}: {error}"),
             format!("Run: df -h {dir}"),
@@ -71,7 +71,7 @@ pub(super) fn disk(data: &DataDir) -> DoctorCheck {
     }
 }
 
-fn room(free: u64, size: u64) -> CheckVerdict {
+fn free_space_verdict(free: u64, size: u64) -> CheckVerdict {
     if free < MIN_FREE_BYTES {
         CheckVerdict::Wrong
     } else if free < size / 10 {
@@ -81,48 +81,60 @@ fn room(free: u64, size: u64) -> CheckVerdict {
     }
 }
 
-pub(super) fn certificates(data: &DataDir, told: &NodeStatus, now: Timestamp) -> Vec<DoctorCheck> {
+pub(super) fn check_certificates(
+    data: &DataDir,
+    node_status: &NodeStatus,
+    now: Timestamp,
+) -> Vec<DoctorCheck> {
     const NODE_REMEDY: &str = "A running node renews it by itself while the realm has a leader. On its host, run: passquorum node renew";
     const SITE_REMEDY: &str = "Copy a new one to the files that site.certificate and site.key name in node.toml. Without these settings, run: passquorum node renew";
     const CA_REMEDY: &str = "It cannot be replaced. Create a new realm, and move the configuration to it: passquorum config export --portable FILE";
-    let nodes = told.cluster.members.iter().filter_map(|member| {
-        let which = format!("of {} (node {})", member.name, member.id);
-        Some(expiry(
-            &which,
-            *told.certificates.get(&member.id)?,
+    let nodes = node_status.cluster.members.iter().filter_map(|member| {
+        let label = format!("of {} (node {})", member.name, member.id);
+        Some(check_expiry(
+            &label,
+            *node_status.certificates.get(&member.id)?,
             now,
             CERTIFICATE_WARNING_PERIOD,
             NODE_REMEDY,
         ))
     });
-    let site = told
-        .site_certificate
-        .map(|end| expiry("for browsers", end, now, CERTIFICATE_WARNING_PERIOD, SITE_REMEDY));
-    let file = data.keys().join("authority.crt");
-    let authority = match std::fs::read_to_string(&file).ok().as_deref().and_then(validity_of_pem) {
-        Some(valid) => expiry("of the realm's CA", valid.until, now, CA_WARNING_PERIOD, CA_REMEDY),
+    let site = node_status.site_certificate.map(|expires_at| {
+        check_expiry("for browsers", expires_at, now, CERTIFICATE_WARNING_PERIOD, SITE_REMEDY)
+    });
+    let file = data.keys_dir().join("authority.crt");
+    let ca = match std::fs::read_to_string(&file).ok().as_deref().and_then(validity_of_pem) {
+        Some(validity) => {
+            check_expiry("of the realm's CA", validity.until, now, CA_WARNING_PERIOD, CA_REMEDY)
+        }
         None => {
-            let what = format!("{} cannot be read as a certificate.", file.display());
-            CheckCategory::Certificates.found(
+            let message = format!("{} cannot be read as a certificate.", file.display());
+            CheckCategory::Certificates.finding(
                 CheckVerdict::Warning,
-                what,
+                message,
                 "Copy it from another node before this one restarts.",
             )
         }
     };
-    let early =
-        status::early_certificates(told, now).map(|finding| CheckCategory::Certificates.adopt(finding));
-    nodes.chain(site).chain([authority]).chain(early).collect()
+    let early = status::early_certificate_findings(node_status, now)
+        .map(|finding| CheckCategory::Certificates.convert_finding(finding));
+    nodes.chain(site).chain([ca]).chain(early).collect()
 }
 
-fn expiry(which: &str, end: Timestamp, now: Timestamp, notice: Span, remedy: &str) -> DoctorCheck {
-    let what = |verb| format!("The certificate {which} {verb} on {}.", day(end));
-    if end <= now {
-        CheckCategory::Certificates.found(CheckVerdict::Wrong, what("expired"), remedy)
-    } else if end.since(now) < notice {
-        CheckCategory::Certificates.found(CheckVerdict::Warning, what("expires"), remedy)
+fn check_expiry(
+    label: &str,
+    expires_at: Timestamp,
+    now: Timestamp,
+    warning_period: Span,
+    remedy: &str,
+) -> DoctorCheck {
+    let message = |verb| format!("The certificate {label} {verb} on {}.", format_date(expires_at));
+    if expires_at <= now {
+        CheckCategory::Certificates.finding(CheckVerdict::Wrong, message("expired"), remedy)
+    } else if expires_at.since(now) < warning_period {
+        CheckCategory::Certificates.finding(CheckVerdict::Warning, message("expires"), remedy)
     } else {
-        CheckCategory::Certificates.ok(what("expires"))
+        CheckCategory::Certificates.ok(message("expires"))
     }
 }
 
@@ -132,7 +144,7 @@ mod tests {
 
     #[test]
     fn a_disk_warns_below_a_tenth_and_is_wrong_when_nearly_full() {
-        let of = |free| room(free * MIB, 10_000 * MIB);
+        let of = |free| free_space_verdict(free * MIB, 10_000 * MIB);
         assert_eq!(
             [1000, 999, 100, 99].map(of),
             [CheckVerdict::Ok, CheckVerdict::Warning, CheckVerdict::Warning, CheckVerdict::Wrong]
@@ -142,7 +154,8 @@ mod tests {
     #[test]
     fn a_certificate_warns_before_it_expires() {
         let now = Timestamp(1000);
-        let of = |days| expiry("", now.plus(Span::days(days)), now, CERTIFICATE_WARNING_PERIOD, "").verdict;
+        let of =
+            |days| check_expiry("", now.plus(Span::days(days)), now, CERTIFICATE_WARNING_PERIOD, "").verdict;
         assert_eq!([14, 13, 0].map(of), [CheckVerdict::Ok, CheckVerdict::Warning, CheckVerdict::Wrong]);
     }
 }

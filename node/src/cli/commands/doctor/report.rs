@@ -1,6 +1,6 @@
 //! The results of `doctor --check`, as lines for people, as JSON and as an exit code.
 
-use crate::cli::commands::{CliExitCode, plain};
+use crate::cli::commands::{CliExitCode, escape_controls};
 use passquorum_domain::projections::findings::{Finding, Severity};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
@@ -32,27 +32,27 @@ impl CheckCategory {
         }
     }
 
-    pub(super) fn ok(self, what: impl Into<String>) -> DoctorCheck {
-        DoctorCheck { area: self, verdict: CheckVerdict::Ok, what: what.into(), remedy: None }
+    pub(super) fn ok(self, message: impl Into<String>) -> DoctorCheck {
+        DoctorCheck { area: self, verdict: CheckVerdict::Ok, what: message.into(), remedy: None }
     }
 
-    pub(super) fn found(
+    pub(super) fn finding(
         self,
         verdict: CheckVerdict,
-        what: impl Into<String>,
+        message: impl Into<String>,
         remedy: impl Into<String>,
     ) -> DoctorCheck {
-        DoctorCheck { area: self, verdict, what: what.into(), remedy: Some(remedy.into()) }
+        DoctorCheck { area: self, verdict, what: message.into(), remedy: Some(remedy.into()) }
     }
 
     /// A finding of `status`.
-    pub(super) fn adopt(self, Finding { severity, what, remedy }: Finding) -> DoctorCheck {
+    pub(super) fn convert_finding(self, Finding { severity, what: message, remedy }: Finding) -> DoctorCheck {
         let verdict = match severity {
             Severity::Bad => CheckVerdict::Wrong,
             Severity::Warning => CheckVerdict::Warning,
             Severity::Note => CheckVerdict::Note,
         };
-        self.found(verdict, what, remedy)
+        self.finding(verdict, message, remedy)
     }
 }
 
@@ -78,7 +78,7 @@ pub(crate) enum CheckVerdict {
 }
 
 impl CheckVerdict {
-    fn word(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
             Self::Ok => "ok",
             Self::Note => "NOTE",
@@ -100,10 +100,11 @@ pub(crate) struct DoctorCheck {
 
 impl DoctorCheck {
     /// One line, and the remedy below it. Names and reasons may come from other servers.
-    pub(crate) fn in_words(&self) -> String {
-        let line = format!("{:<8} {:<13} {}", self.verdict.word(), self.area.as_str(), plain(&self.what));
+    pub(crate) fn to_text(&self) -> String {
+        let line =
+            format!("{:<8} {:<13} {}", self.verdict.label(), self.area.as_str(), escape_controls(&self.what));
         match &self.remedy {
-            Some(remedy) => format!("{line}\n{:<22} {}", "", plain(remedy)),
+            Some(remedy) => format!("{line}\n{:<22} {}", "", escape_controls(remedy)),
             None => line,
         }
     }
@@ -112,18 +113,18 @@ impl DoctorCheck {
 pub(super) struct DoctorReport(Vec<DoctorCheck>);
 
 impl DoctorReport {
-    pub(super) fn of(mut checks: Vec<DoctorCheck>) -> Self {
+    pub(super) fn new(mut checks: Vec<DoctorCheck>) -> Self {
         checks.sort_by_key(|check| check.area);
         Self(checks)
     }
 
-    fn worst(&self) -> CheckVerdict {
+    fn worst_verdict(&self) -> CheckVerdict {
         self.0.iter().map(|check| check.verdict).max().unwrap_or(CheckVerdict::Unknown)
     }
 
     /// The codes of monitoring plugins, as with `status --check`.
-    pub(super) fn exit(&self) -> CliExitCode {
-        match self.worst() {
+    pub(super) fn exit_code(&self) -> CliExitCode {
+        match self.worst_verdict() {
             CheckVerdict::Ok | CheckVerdict::Note => CliExitCode::Success,
             CheckVerdict::Unknown => CliExitCode::Unknown,
             CheckVerdict::Warning => CliExitCode::Warning,
@@ -131,11 +132,11 @@ impl DoctorReport {
         }
     }
 
-    pub(super) fn in_json(&self) -> Value {
-        json!({ "verdict": self.worst(), "checks": self.0 })
+    pub(super) fn to_json(&self) -> Value {
+        json!({ "verdict": self.worst_verdict(), "checks": self.0 })
     }
 
-    pub(super) fn in_words(&self) -> String {
-        self.0.iter().map(DoctorCheck::in_words).collect::<Vec<_>>().join("\n")
+    pub(super) fn to_text(&self) -> String {
+        self.0.iter().map(DoctorCheck::to_text).collect::<Vec<_>>().join("\n")
     }
 }

@@ -7,10 +7,10 @@ use std::time::Duration;
 /// The limit of one question to the node. It may itself need 24 s to give up on a connection's controllers.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
-pub(super) async fn timely<T>(
-    asked: impl Future<Output = Result<T, ClientError>>,
+pub(super) async fn with_timeout<T>(
+    future: impl Future<Output = Result<T, ClientError>>,
 ) -> Result<T, CheckRequestError> {
-    tokio::time::timeout(REQUEST_TIMEOUT, asked)
+    tokio::time::timeout(REQUEST_TIMEOUT, future)
         .await
         .map_err(|_| CheckRequestError::Timeout)?
         .map_err(CheckRequestError::Failed)
@@ -31,10 +31,14 @@ impl CheckRequestError {
     }
 }
 
-pub(super) fn unanswered(area: CheckCategory, verdict: CheckVerdict, why: &CheckRequestError) -> DoctorCheck {
+pub(super) fn check_from_error(
+    category: CheckCategory,
+    verdict: CheckVerdict,
+    error: &CheckRequestError,
+) -> DoctorCheck {
     const READ_LOG_REMEDY: &str =
         "Read the node's log (journalctl -u passquorum), and run: passquorum status";
-    let (what, remedy) = match why {
+    let (message, remedy) = match error {
         CheckRequestError::Timeout => (
             format!("The node did not answer within {} s.", REQUEST_TIMEOUT.as_secs()),
             READ_LOG_REMEDY.to_owned(),
@@ -55,5 +59,5 @@ pub(super) fn unanswered(area: CheckCategory, verdict: CheckVerdict, why: &Check
         }
         CheckRequestError::Failed(error) => ("The node cannot be queried.".to_owned(), error.to_string()),
     };
-    area.found(verdict, what, remedy)
+    category.finding(verdict, message, remedy)
 }

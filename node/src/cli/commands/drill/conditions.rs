@@ -34,7 +34,7 @@ pub(super) struct LiveRealm {
 }
 
 impl LiveRealm {
-    pub(super) async fn inspect(client: &LocalClient) -> Result<Self, CliError> {
+    pub(super) async fn fetch(client: &LocalClient) -> Result<Self, CliError> {
         let config: RealmConfig = client.get("/api/v1/config").await?;
         Ok(Self {
             name: config.general.organisation,
@@ -44,20 +44,20 @@ impl LiveRealm {
         })
     }
 
-    pub(super) fn voters(&self) -> u64 {
+    pub(super) fn voter_count(&self) -> u64 {
         voters(&self.status).count() as u64
     }
 
     /// All reasons against a drill now.
-    pub(super) fn objections(&self) -> Vec<String> {
-        let mut found = of_status(&self.status);
+    pub(super) fn blockers(&self) -> Vec<String> {
+        let mut blockers = status_blockers(&self.status);
         for leaving in self.nodes.iter().filter(|node| node.leaving_since.is_some()) {
-            found.push(format!("node {} is being removed", leaving.id));
+            blockers.push(format!("node {} is being removed", leaving.id));
         }
-        if !self.keys.at_rest() {
-            found.push("the realm's data key is being replaced".to_owned());
+        if !self.keys.is_complete() {
+            blockers.push("the realm's data key is being replaced".to_owned());
         }
-        found
+        blockers
     }
 }
 
@@ -65,54 +65,58 @@ fn voters(status: &ClusterStatus) -> impl Iterator<Item = &MemberStatus> {
     status.members.iter().filter(|member| member.role == MemberRole::Voter)
 }
 
-fn of_status(status: &ClusterStatus) -> Vec<String> {
-    let worse = findings(status).into_iter().filter(|finding| finding.severity < Severity::Note);
-    let mut found: Vec<String> = worse.map(|finding| finding.what).collect();
+fn status_blockers(status: &ClusterStatus) -> Vec<String> {
+    let serious = findings(status).into_iter().filter(|finding| finding.severity < Severity::Note);
+    let mut blockers: Vec<String> = serious.map(|finding| finding.what).collect();
     let count = voters(status).count();
     if count < MIN_VOTERS {
-        found.push(format!("the realm has {count} voters and cannot spare one"));
+        blockers.push(format!("the realm has {count} voters and cannot spare one"));
     }
     for voter in voters(status) {
-        if voter.answers.is_none() {
-            found.push(format!("the leader has not checked node {} yet; try again in a moment", voter.id));
+        if voter.is_responsive.is_none() {
+            blockers.push(format!("the leader has not checked node {} yet; try again in a moment", voter.id));
         }
         if voter.lag.is_none_or(|lag| lag >= LAG_THRESHOLD) {
-            found.push(format!("node {} has not caught up", voter.id));
+            blockers.push(format!("node {} has not caught up", voter.id));
         }
     }
     if !voters(status).any(|voter| voter.id == status.node) {
-        found.push("this host's node has no vote; run the drill on a node that has one".to_owned());
+        blockers.push("this host's node has no vote; run the drill on a node that has one".to_owned());
     }
-    found
+    blockers
 }
 
 /// A voter that did not answer the last check.
-pub(super) fn gone(status: &ClusterStatus) -> Option<NodeId> {
-    voters(status).find(|voter| voter.answers == Some(false)).map(|voter| voter.id)
+pub(super) fn unreachable_voter(status: &ClusterStatus) -> Option<NodeId> {
+    voters(status).find(|voter| voter.is_responsive == Some(false)).map(|voter| voter.id)
 }
 
 /// Returns when the drill must stop: no write was acknowledged for too long, or a voter no longer answers.
-pub(super) async fn broken(load: &LoadGenerator, client: &LocalClient, patience: Duration) -> CliError {
+pub(super) async fn wait_for_abort(
+    load: &LoadGenerator,
+    client: &LocalClient,
+    max_outage: Duration,
+) -> CliError {
     let mut ticks = interval(POLL_INTERVAL);
     let mut missed: Option<(NodeId, Instant)> = None;
     loop {
         ticks.tick().await;
-        let silent = load.silent_for();
-        if silent > patience {
-            let seconds = silent.as_secs_f64();
-            return CliError::not_now(format!("given up: no write was acknowledged for {seconds:.1} s"));
+        let outage = load.time_since_last_ack();
+        if outage > max_outage {
+            let seconds = outage.as_secs_f64();
+            return CliError::unavailable(format!("given up: no write was acknowledged for {seconds:.1} s"));
         }
         // A node that does not answer must not delay the check of the load.
-        let status = timeout(patience, client.get::<ClusterStatus>("/api/v1/status")).await;
+        let status = timeout(max_outage, client.get::<ClusterStatus>("/api/v1/status")).await;
         let Ok(Ok(status)) = status else { continue };
-        let Some(voter) = gone(&status) else {
+        let Some(voter) = unreachable_voter(&status) else {
             missed = None;
             continue;
         };
         let (_, since) = missed.filter(|(node, _)| *node == voter).unwrap_or((voter, Instant::now()));
         missed = Some((voter, since));
         if since.elapsed() > VOTER_TIMEOUT {
-            return CliError::not_now(format!("given up: node {voter} no longer answers"));
+            return CliError::unavailable(format!("given up: node {voter} no longer answers"));
         }
     }
 }
@@ -134,7 +138,7 @@ mod tests {
             site_url: String::new(),
             applied: Some(9),
             lag: Some(0),
-            answers: Some(true),
+            is_responsive: Some(true),
             engine: None,
         };
         ClusterStatus {
@@ -158,30 +162,32 @@ mod tests {
     fn after(change: impl FnOnce(&mut ClusterStatus)) -> String {
         let mut status = healthy(3);
         change(&mut status);
-        of_status(&status).join("\n")
+        status_blockers(&status).join("\n")
     }
 
     #[test]
     fn a_healthy_realm_that_can_spare_a_voter_allows_a_drill() {
-        assert_eq!(of_status(&healthy(3)), Vec::<String>::new());
-        assert_eq!(of_status(&healthy(5)), Vec::<String>::new());
-        assert!(of_status(&healthy(1)).join("").contains("cannot spare one"));
+        assert_eq!(status_blockers(&healthy(3)), Vec::<String>::new());
+        assert_eq!(status_blockers(&healthy(5)), Vec::<String>::new());
+        assert!(status_blockers(&healthy(1)).join("").contains("cannot spare one"));
     }
 
     #[test]
     fn a_voter_that_no_longer_answers_ends_a_drill() {
         let mut status = healthy(3);
-        assert_eq!(gone(&status), None);
-        status.members[1].answers = Some(false);
-        assert_eq!(gone(&status), Some(NodeId(2)));
+        assert_eq!(unreachable_voter(&status), None);
+        status.members[1].is_responsive = Some(false);
+        assert_eq!(unreachable_voter(&status), Some(NodeId(2)));
         status.members[1].role = MemberRole::Learner;
-        assert_eq!(gone(&status), None, "it does not vote");
+        assert_eq!(unreachable_voter(&status), None, "it does not vote");
     }
 
     #[test]
     fn a_realm_with_a_problem_allows_no_drill() {
-        assert!(after(|status| status.members[2].answers = Some(false)).contains("does not answer"));
-        assert!(after(|status| status.members[2].answers = None).contains("has not checked node 3 yet"));
+        assert!(after(|status| status.members[2].is_responsive = Some(false)).contains("does not answer"));
+        assert!(
+            after(|status| status.members[2].is_responsive = None).contains("has not checked node 3 yet")
+        );
         assert!(after(|status| status.members[1].lag = None).contains("node 2 has not caught up"));
         assert!(
             after(|status| status.members[1].lag = Some(LAG_THRESHOLD)).contains("node 2 has not caught up")

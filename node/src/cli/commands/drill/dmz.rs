@@ -5,8 +5,8 @@ use super::STEP_TIMEOUT;
 use super::cluster::DrillCluster;
 use super::relay::TcpRelay;
 use crate::cli::commands::CliError;
+use crate::cli::commands::fleet::poll_until;
 use crate::cli::commands::fleet::site::SiteClient;
-use crate::cli::commands::fleet::until;
 use http::StatusCode;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -30,110 +30,116 @@ enum PageProbeOutcome {
 
 #[derive(Debug, Clone, Copy)]
 struct PageProbe {
-    begun: Instant,
-    ended: Instant,
-    saw: PageProbeOutcome,
+    started_at: Instant,
+    ended_at: Instant,
+    outcome: PageProbeOutcome,
 }
 
 /// A simulated user who opens the same page again and again.
 struct PageProber {
-    visits: Arc<Mutex<Vec<PageProbe>>>,
-    _opens: JoinSet<()>,
+    probes: Arc<Mutex<Vec<PageProbe>>>,
+    _task: JoinSet<()>,
 }
 
 impl PageProber {
-    fn begin(site: SiteClient) -> Self {
-        let visits = Arc::new(Mutex::new(Vec::new()));
-        let seen = Arc::clone(&visits);
-        let mut opens = JoinSet::new();
-        opens.spawn(async move {
+    fn start(site: SiteClient) -> Self {
+        let probes = Arc::new(Mutex::new(Vec::new()));
+        let shared = Arc::clone(&probes);
+        let mut task = JoinSet::new();
+        task.spawn(async move {
             let mut ticks = interval(PROBE_INTERVAL);
             ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
             loop {
                 ticks.tick().await;
-                let begun = Instant::now();
-                let saw = inspect(&site).await;
-                locked(&seen).push(PageProbe { begun, ended: Instant::now(), saw });
+                let started_at = Instant::now();
+                let outcome = probe_page(&site).await;
+                lock(&shared).push(PageProbe { started_at, ended_at: Instant::now(), outcome });
             }
         });
-        Self { visits, _opens: opens }
+        Self { probes, _task: task }
     }
 
     /// Waits for a visit after this time with this result.
-    async fn sees(&self, saw: PageProbeOutcome, after: Instant) -> Result<PageProbe, CliError> {
-        let seen = until(STEP_TIMEOUT, || async {
-            locked(&self.visits).iter().find(|visit| visit.begun >= after && visit.saw == saw).copied()
+    async fn wait_for(&self, outcome: PageProbeOutcome, after: Instant) -> Result<PageProbe, CliError> {
+        let found = poll_until(STEP_TIMEOUT, || async {
+            lock(&self.probes)
+                .iter()
+                .find(|probe| probe.started_at >= after && probe.outcome == outcome)
+                .copied()
         });
-        let wanted = if saw == PageProbeOutcome::Page {
+        let problem = if outcome == PageProbeOutcome::Page {
             "does not serve"
         } else {
             "does not report that it cannot serve"
         };
-        seen.await.ok_or_else(|| CliError::not_now(format!("the DMZ site {wanted}")))
+        found.await.ok_or_else(|| CliError::unavailable(format!("the DMZ site {problem}")))
     }
 
-    fn count(&self, saw: PageProbeOutcome) -> u64 {
-        locked(&self.visits).iter().filter(|visit| visit.saw == saw).count() as u64
+    fn count(&self, outcome: PageProbeOutcome) -> u64 {
+        lock(&self.probes).iter().filter(|probe| probe.outcome == outcome).count() as u64
     }
 }
 
-async fn inspect(site: &SiteClient) -> PageProbeOutcome {
-    let Ok(answer) = site.get(PROBE_PATH).await else { return PageProbeOutcome::Nothing };
-    let says = |code: ErrorCode| String::from_utf8_lossy(answer.body()).contains(&code.to_string());
-    match answer.status() {
+async fn probe_page(site: &SiteClient) -> PageProbeOutcome {
+    let Ok(response) = site.get(PROBE_PATH).await else { return PageProbeOutcome::Nothing };
+    let has_code = |code: ErrorCode| String::from_utf8_lossy(response.body()).contains(&code.to_string());
+    match response.status() {
         StatusCode::OK => PageProbeOutcome::Page,
-        StatusCode::SERVICE_UNAVAILABLE if says(ErrorCode::NoVoter) => PageProbeOutcome::NoVoter,
+        StatusCode::SERVICE_UNAVAILABLE if has_code(ErrorCode::NoVoter) => PageProbeOutcome::NoVoter,
         _ => PageProbeOutcome::Nothing,
     }
 }
 
-fn locked(visits: &Mutex<Vec<PageProbe>>) -> MutexGuard<'_, Vec<PageProbe>> {
-    visits.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock(probes: &Mutex<Vec<PageProbe>>) -> MutexGuard<'_, Vec<PageProbe>> {
+    probes.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 pub(super) async fn partition(cluster: &mut DrillCluster) -> Result<(), CliError> {
-    let place = cluster.size().saturating_add(1);
-    let relay = stand_between(cluster, place).await?;
-    cluster.begin().await?;
-    cluster.none_may_fail();
-    cluster.put_under_load().await?;
-    let visitor = PageProber::begin(SiteClient::of(&cluster.node(place)?.config)?);
-    visitor.sees(PageProbeOutcome::Page, Instant::now()).await?;
+    let node_id = cluster.voter_count().saturating_add(1);
+    let relay = insert_relay(cluster, node_id).await?;
+    cluster.start_all().await?;
+    cluster.forbid_failures();
+    cluster.start_local_load().await?;
+    let prober = PageProber::start(SiteClient::for_node(&cluster.node(node_id)?.config)?);
+    prober.wait_for(PageProbeOutcome::Page, Instant::now()).await?;
 
     relay.cut();
-    let cut = Instant::now();
-    cluster.journal.note(format!("node {place}, in the DMZ, is cut off from all voters"));
-    let told = visitor.sees(PageProbeOutcome::NoVoter, cut).await?;
-    cluster.journal.note("its site reports that it cannot serve");
-    cluster.more_load().await?;
+    let cut_at = Instant::now();
+    cluster.journal.log_event(format!("node {node_id}, in the DMZ, is cut off from all voters"));
+    let first_error = prober.wait_for(PageProbeOutcome::NoVoter, cut_at).await?;
+    cluster.journal.log_event("its site reports that it cannot serve");
+    cluster.wait_for_writes().await?;
     relay.restore();
-    let mended = Instant::now();
-    cluster.journal.note("the voters can reach it again");
-    let served = visitor.sees(PageProbeOutcome::Page, mended).await?;
-    cluster.journal.note("its site serves again");
-    cluster.catches_up(place, 1).await?;
-    cluster.journal.note("it has caught up");
+    let restored_at = Instant::now();
+    cluster.journal.log_event("the voters can reach it again");
+    let first_page = prober.wait_for(PageProbeOutcome::Page, restored_at).await?;
+    cluster.journal.log_event("its site serves again");
+    cluster.wait_for_catch_up(node_id, 1).await?;
+    cluster.journal.log_event("it has caught up");
 
     let journal = &mut cluster.journal;
-    journal.measure_time("dmz_noticed_ms", told.ended.saturating_duration_since(cut));
-    journal.measure_time("dmz_unavailable_ms", served.ended.saturating_duration_since(told.ended));
-    journal.measure_time("dmz_back_ms", served.ended.saturating_duration_since(mended));
-    journal.measure_time("dmz_caught_up_ms", mended.elapsed());
-    journal.measure("dmz_pages", visitor.count(PageProbeOutcome::Page));
-    journal.measure("dmz_refused", visitor.count(PageProbeOutcome::NoVoter));
-    journal.measure("dmz_unanswered", visitor.count(PageProbeOutcome::Nothing));
+    journal.record_duration("dmz_noticed_ms", first_error.ended_at.saturating_duration_since(cut_at));
+    journal.record_duration(
+        "dmz_unavailable_ms",
+        first_page.ended_at.saturating_duration_since(first_error.ended_at),
+    );
+    journal.record_duration("dmz_back_ms", first_page.ended_at.saturating_duration_since(restored_at));
+    journal.record_duration("dmz_caught_up_ms", restored_at.elapsed());
+    journal.record_metric("dmz_pages", prober.count(PageProbeOutcome::Page));
+    journal.record_metric("dmz_refused", prober.count(PageProbeOutcome::NoVoter));
+    journal.record_metric("dmz_unanswered", prober.count(PageProbeOutcome::Nothing));
     Ok(())
 }
 
 /// Places a node in the perimeter, where the voters reach it through a relay.
-async fn stand_between(cluster: &mut DrillCluster, place: u64) -> Result<TcpRelay, CliError> {
-    let own = cluster.node(place)?.config.cluster_address;
-    let relay = TcpRelay::begin(own.as_str().parse()?).await?;
-    let reached = relay.address.to_string().parse()?;
-    cluster.fleet.alter(place, |node| {
+async fn insert_relay(cluster: &mut DrillCluster, node_id: u64) -> Result<TcpRelay, CliError> {
+    let listen_address = cluster.node(node_id)?.config.cluster_address;
+    let relay = TcpRelay::start(listen_address.as_str().parse()?).await?;
+    let relay_address = relay.address.to_string().parse()?;
+    cluster.fleet.update_node(node_id, |node| {
         node.role = NodeRole::DmzLearner;
-        node.config.cluster_listen = Some(own);
-        node.config.cluster_address = reached;
+        node.config.cluster_listen = Some(listen_address);
+        node.config.cluster_address = relay_address;
     });
     Ok(relay)
 }

@@ -1,7 +1,7 @@
 //! Collects what happens during a drill and makes the report from it.
 
 use super::load::LoadResults;
-use super::report::{DrillReport, DrillResults, milliseconds};
+use super::report::{DrillReport, DrillResults, to_millis};
 use crate::cli::args::DrillName;
 use crate::host::env::SystemClock;
 use passquorum_domain::ports::Clock as _;
@@ -12,73 +12,73 @@ use tokio::time::Instant;
 
 pub(super) struct DrillJournal {
     at: Timestamp,
-    notes: Vec<(Instant, String)>,
-    measures: BTreeMap<&'static str, u64>,
+    events: Vec<(Instant, String)>,
+    metrics: BTreeMap<&'static str, u64>,
     remarks: Vec<String>,
-    faults: Vec<String>,
+    violations: Vec<String>,
 }
 
 impl DrillJournal {
-    pub(super) fn begin() -> Self {
+    pub(super) fn new() -> Self {
         Self {
             at: SystemClock.now(),
-            notes: Vec::new(),
-            measures: BTreeMap::new(),
+            events: Vec::new(),
+            metrics: BTreeMap::new(),
             remarks: Vec::new(),
-            faults: Vec::new(),
+            violations: Vec::new(),
         }
     }
 
     /// Notes an event with the current time.
-    pub(super) fn note(&mut self, what: impl Into<String>) {
-        self.notes.push((Instant::now(), what.into()));
+    pub(super) fn log_event(&mut self, message: impl Into<String>) {
+        self.events.push((Instant::now(), message.into()));
     }
 
     /// Adds a sentence that the reader of the report needs to know.
-    pub(super) fn remark(&mut self, what: impl Into<String>) {
-        self.remarks.push(what.into());
+    pub(super) fn add_remark(&mut self, message: impl Into<String>) {
+        self.remarks.push(message.into());
     }
 
     /// Records that a promise of the product was broken. The drill has then failed.
-    pub(super) fn fault(&mut self, what: impl Into<String>) {
-        self.faults.push(what.into());
+    pub(super) fn add_violation(&mut self, message: impl Into<String>) {
+        self.violations.push(message.into());
     }
 
     pub(super) fn is_clean(&self) -> bool {
-        self.faults.is_empty()
+        self.violations.is_empty()
     }
 
     /// Records a figure that only this drill measures.
-    pub(super) fn measure(&mut self, name: &'static str, value: u64) {
-        self.measures.insert(name, value);
+    pub(super) fn record_metric(&mut self, name: &'static str, value: u64) {
+        self.metrics.insert(name, value);
     }
 
-    pub(super) fn measure_time(&mut self, name: &'static str, time: Duration) {
-        self.measure(name, milliseconds(time));
+    pub(super) fn record_duration(&mut self, name: &'static str, time: Duration) {
+        self.record_metric(name, to_millis(time));
     }
 
-    pub(super) fn report(
+    pub(super) fn into_report(
         self,
         drill: DrillName,
         live: bool,
         nodes: u64,
-        past: LoadResults,
+        results: LoadResults,
         lost: usize,
     ) -> DrillReport {
-        let Self { at, notes, measures, remarks, faults } = self;
-        let LoadResults { begun, outcomes, .. } = past;
+        let Self { at, events, metrics, remarks, violations } = self;
+        let LoadResults { started_at, outcomes, .. } = results;
         DrillReport::new(DrillResults {
             drill,
             live,
             nodes,
             at,
-            begun,
+            started_at,
             outcomes,
-            notes,
+            events,
             lost,
-            measures,
+            metrics,
             remarks,
-            faults,
+            violations,
         })
     }
 }

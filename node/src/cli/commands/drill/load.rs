@@ -6,8 +6,8 @@ use crate::cli::client::ApiProblem;
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::CliError;
 use crate::cli::commands::fleet::balancer::LoadBalancer;
+use crate::cli::commands::fleet::poll_until;
 use crate::cli::commands::fleet::site::RESPONSE_TIMEOUT;
-use crate::cli::commands::fleet::until;
 use http::{Method, StatusCode};
 use http::{Request, header};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -25,20 +25,20 @@ pub(super) enum LoadTarget {
 
 impl LoadTarget {
     /// Writes a label, or returns why that failed.
-    async fn put(&self, path: &str) -> Result<(), String> {
+    async fn put_label(&self, path: &str) -> Result<(), String> {
         let value = b"drill".to_vec();
         match self {
             Self::Node(client) => {
-                let put = client.send(Method::PUT, path, &[], value).await;
-                put.map(drop).map_err(|error| first_line(&error))
+                let result = client.send(Method::PUT, path, &[], value).await;
+                result.map(drop).map_err(|error| first_line(&error))
             }
             Self::Balancer(balancer, token) => {
                 let request = Request::put(path).header(header::AUTHORIZATION, format!("Bearer {token}"));
                 let request = request.body(value.into()).map_err(|error| first_line(&error))?;
-                let answer =
+                let response =
                     balancer.send(&request, RESPONSE_TIMEOUT).await.map_err(|error| first_line(&error))?;
-                let refusal = || first_line(&ApiProblem::read(answer.status(), answer.body()));
-                answer.status().is_success().then_some(()).ok_or_else(refusal)
+                let refusal = || first_line(&ApiProblem::from_response(response.status(), response.body()));
+                response.status().is_success().then_some(()).ok_or_else(refusal)
             }
         }
     }
@@ -48,7 +48,7 @@ impl LoadTarget {
 pub(super) struct LoadSettings {
     pub(super) writers: usize,
     /// The least time between two writes of a writer.
-    pub(super) between: Duration,
+    pub(super) interval: Duration,
     /// What the labels' names begin with.
     pub(super) prefix: String,
 }
@@ -56,7 +56,7 @@ pub(super) struct LoadSettings {
 impl LoadSettings {
     /// The pace for a temporary cluster.
     pub(super) fn full() -> Self {
-        Self { writers: 4, between: Duration::from_millis(20), prefix: "drill".to_owned() }
+        Self { writers: 4, interval: Duration::from_millis(20), prefix: "drill".to_owned() }
     }
 
     pub(super) fn label(&self, key: u64) -> String {
@@ -71,8 +71,8 @@ impl LoadSettings {
 #[derive(Debug, Clone)]
 pub(super) struct LoadWrite {
     pub(super) key: u64,
-    pub(super) begun: Instant,
-    pub(super) ended: Instant,
+    pub(super) started_at: Instant,
+    pub(super) ended_at: Instant,
     /// Why it was not acknowledged.
     pub(super) failure: Option<String>,
 }
@@ -85,8 +85,12 @@ impl LoadWrite {
 
 /// Whether the object of a request exists. A realm that has no quorum for a moment cannot answer, so it is asked
 /// again: that is not a lost write.
-pub(super) async fn finds(client: &LocalClient, method: Method, path: &str) -> Result<bool, CliError> {
-    let found = until(STEP_TIMEOUT, || async {
+pub(super) async fn send_with_retry(
+    client: &LocalClient,
+    method: Method,
+    path: &str,
+) -> Result<bool, CliError> {
+    let found = poll_until(STEP_TIMEOUT, || async {
         match client.send(method.clone(), path, &[], Vec::new()).await {
             Ok(_) => Some(Ok(true)),
             Err(ClientError::Refused(problem)) if problem.status == StatusCode::NOT_FOUND => Some(Ok(false)),
@@ -94,12 +98,12 @@ pub(super) async fn finds(client: &LocalClient, method: Method, path: &str) -> R
             Err(error) => Some(Err(CliError::from(error))),
         }
     });
-    found.await.unwrap_or_else(|| Err(CliError::not_now("the realm did not answer in time")))
+    found.await.unwrap_or_else(|| Err(CliError::unavailable("the realm did not answer in time")))
 }
 
 pub(super) struct LoadGenerator {
-    pub(super) pace: LoadSettings,
-    begun: Instant,
+    pub(super) settings: LoadSettings,
+    started_at: Instant,
     outcomes: Arc<Mutex<Vec<LoadWrite>>>,
     /// The first number that no writer has taken.
     next_key: Arc<AtomicU64>,
@@ -107,79 +111,80 @@ pub(super) struct LoadGenerator {
 }
 
 pub(super) struct LoadResults {
-    pub(super) pace: LoadSettings,
-    pub(super) begun: Instant,
+    pub(super) settings: LoadSettings,
+    pub(super) started_at: Instant,
     /// In the order in which they ended.
     pub(super) outcomes: Vec<LoadWrite>,
     /// Writes below this number have started. Some may have been interrupted, and have no outcome.
-    pub(super) keys: u64,
+    pub(super) key_count: u64,
 }
 
 impl LoadGenerator {
     /// Starts the writers. A writer whose write failed continues with the next destination.
-    pub(super) fn begin(destinations: Vec<LoadTarget>, pace: LoadSettings) -> Self {
+    pub(super) fn start(destinations: Vec<LoadTarget>, settings: LoadSettings) -> Self {
         let outcomes = Arc::new(Mutex::new(Vec::new()));
         let next_key = Arc::new(AtomicU64::new(0));
         let destinations = Arc::new(destinations);
         let mut writers = JoinSet::new();
-        for writer in 0..pace.writers {
+        for writer in 0..settings.writers {
             let outcomes = Arc::clone(&outcomes);
             let keys = Arc::clone(&next_key);
             let destinations = Arc::clone(&destinations);
-            let pace = pace.clone();
+            let settings = settings.clone();
             writers.spawn(async move {
-                let mut ticks = interval(pace.between);
+                let mut ticks = interval(settings.interval);
                 ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-                let mut turn = destinations.iter().cycle().skip(writer);
-                let mut destination = turn.next();
-                while let Some(asked) = destination {
+                let mut rotation = destinations.iter().cycle().skip(writer);
+                let mut destination = rotation.next();
+                while let Some(target) = destination {
                     ticks.tick().await;
                     let key = keys.fetch_add(1, Ordering::Relaxed);
-                    let begun = Instant::now();
-                    let failure = asked.put(&pace.path(key)).await.err();
+                    let started_at = Instant::now();
+                    let failure = target.put_label(&settings.path(key)).await.err();
                     if failure.is_some() {
-                        destination = turn.next();
+                        destination = rotation.next();
                     }
-                    locked(&outcomes).push(LoadWrite { key, begun, ended: Instant::now(), failure });
+                    lock(&outcomes).push(LoadWrite { key, started_at, ended_at: Instant::now(), failure });
                 }
             });
         }
-        Self { pace, begun: Instant::now(), outcomes, next_key, writers }
+        Self { settings, started_at: Instant::now(), outcomes, next_key, writers }
     }
 
     /// Waits for so many more acknowledged writes.
-    pub(super) async fn goes_on(&self, more: usize) -> Result<(), CliError> {
-        let goal = self.acknowledged().saturating_add(more);
-        let reached = until(STEP_TIMEOUT, || async { (self.acknowledged() >= goal).then_some(()) });
-        reached.await.ok_or_else(|| CliError::not_now("too few writes were acknowledged in time"))
+    pub(super) async fn wait_for_writes(&self, count: usize) -> Result<(), CliError> {
+        let goal = self.acknowledged_count().saturating_add(count);
+        let reached =
+            poll_until(STEP_TIMEOUT, || async { (self.acknowledged_count() >= goal).then_some(()) });
+        reached.await.ok_or_else(|| CliError::unavailable("too few writes were acknowledged in time"))
     }
 
     /// Waits for the acknowledgement of a write that starts after this call.
-    pub(super) async fn serves_again(&self) -> Result<(), CliError> {
+    pub(super) async fn wait_until_writable(&self) -> Result<(), CliError> {
         let now = Instant::now();
-        let served = until(STEP_TIMEOUT, || async { self.acknowledged_since(now).then_some(()) });
-        served.await.ok_or_else(|| CliError::not_now("writes are no longer acknowledged"))
+        let served = poll_until(STEP_TIMEOUT, || async { self.has_ack_since(now).then_some(()) });
+        served.await.ok_or_else(|| CliError::unavailable("writes are no longer acknowledged"))
     }
 
-    fn acknowledged(&self) -> usize {
-        locked(&self.outcomes).iter().filter(|outcome| outcome.is_acknowledged()).count()
+    fn acknowledged_count(&self) -> usize {
+        lock(&self.outcomes).iter().filter(|outcome| outcome.is_acknowledged()).count()
     }
 
     /// Whether a write that started after this time was acknowledged.
-    fn acknowledged_since(&self, at: Instant) -> bool {
-        locked(&self.outcomes).iter().any(|outcome| outcome.is_acknowledged() && outcome.begun > at)
+    fn has_ack_since(&self, at: Instant) -> bool {
+        lock(&self.outcomes).iter().any(|outcome| outcome.is_acknowledged() && outcome.started_at > at)
     }
 
     /// The time since the last acknowledged write.
-    pub(super) fn silent_for(&self) -> Duration {
-        let outcomes = locked(&self.outcomes);
+    pub(super) fn time_since_last_ack(&self) -> Duration {
+        let outcomes = lock(&self.outcomes);
         let last =
-            outcomes.iter().filter(|outcome| outcome.is_acknowledged()).map(|outcome| outcome.ended).max();
-        last.unwrap_or(self.begun).elapsed()
+            outcomes.iter().filter(|outcome| outcome.is_acknowledged()).map(|outcome| outcome.ended_at).max();
+        last.unwrap_or(self.started_at).elapsed()
     }
 
     pub(super) fn acknowledged_keys(&self) -> Vec<u64> {
-        locked(&self.outcomes)
+        lock(&self.outcomes)
             .iter()
             .filter(|outcome| outcome.is_acknowledged())
             .map(|outcome| outcome.key)
@@ -187,19 +192,19 @@ impl LoadGenerator {
     }
 
     /// Stops the writers and returns the outcome of each write.
-    pub(super) async fn end(mut self) -> LoadResults {
+    pub(super) async fn stop(mut self) -> LoadResults {
         self.writers.shutdown().await;
-        let mut outcomes = std::mem::take(&mut *locked(&self.outcomes));
-        outcomes.sort_by_key(|outcome| outcome.ended);
+        let mut outcomes = std::mem::take(&mut *lock(&self.outcomes));
+        outcomes.sort_by_key(|outcome| outcome.ended_at);
         LoadResults {
-            pace: self.pace,
-            begun: self.begun,
+            settings: self.settings,
+            started_at: self.started_at,
             outcomes,
-            keys: self.next_key.load(Ordering::Relaxed),
+            key_count: self.next_key.load(Ordering::Relaxed),
         }
     }
 }
 
-fn locked(outcomes: &Mutex<Vec<LoadWrite>>) -> MutexGuard<'_, Vec<LoadWrite>> {
+fn lock(outcomes: &Mutex<Vec<LoadWrite>>) -> MutexGuard<'_, Vec<LoadWrite>> {
     outcomes.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -19,19 +19,19 @@ pub(super) struct TcpRelay {
 
 impl TcpRelay {
     /// Starts a relay to this address.
-    pub(super) async fn begin(to: SocketAddr) -> io::Result<Self> {
+    pub(super) async fn start(target: SocketAddr) -> io::Result<Self> {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
         let address = listener.local_addr()?;
         let (open, gate) = watch::channel(true);
         let mut listening = JoinSet::new();
         listening.spawn(async move {
             let mut streams = JoinSet::new();
-            while let Ok((near, _)) = listener.accept().await {
+            while let Ok((client, _)) = listener.accept().await {
                 while streams.try_join_next().is_some() {}
                 let gate = gate.clone();
                 streams.spawn(async move {
                     // The two ends notice a broken stream themselves.
-                    let _ = pass(near, to, gate).await;
+                    let _ = relay_connection(client, target, gate).await;
                 });
             }
         });
@@ -48,34 +48,41 @@ impl TcpRelay {
     }
 }
 
-async fn pass(near: TcpStream, to: SocketAddr, mut gate: watch::Receiver<bool>) -> io::Result<()> {
-    opened(&mut gate).await?;
-    let far = TcpStream::connect(to).await?;
-    near.set_nodelay(true)?;
-    far.set_nodelay(true)?;
-    let (near_in, near_out) = near.into_split();
-    let (far_in, far_out) = far.into_split();
-    tokio::try_join!(pump(near_in, far_out, gate.clone()), pump(far_in, near_out, gate))?;
+async fn relay_connection(
+    client: TcpStream,
+    target: SocketAddr,
+    mut gate: watch::Receiver<bool>,
+) -> io::Result<()> {
+    wait_until_open(&mut gate).await?;
+    let server = TcpStream::connect(target).await?;
+    client.set_nodelay(true)?;
+    server.set_nodelay(true)?;
+    let (client_read, client_write) = client.into_split();
+    let (server_read, server_write) = server.into_split();
+    tokio::try_join!(
+        copy_when_open(client_read, server_write, gate.clone()),
+        copy_when_open(server_read, client_write, gate)
+    )?;
     Ok(())
 }
 
-async fn pump(
-    mut from: tokio::net::tcp::OwnedReadHalf,
-    mut to: tokio::net::tcp::OwnedWriteHalf,
+async fn copy_when_open(
+    mut reader: tokio::net::tcp::OwnedReadHalf,
+    mut writer: tokio::net::tcp::OwnedWriteHalf,
     mut gate: watch::Receiver<bool>,
 ) -> io::Result<()> {
-    let mut piece = vec![0; BUFFER_BYTES];
+    let mut buffer = vec![0; BUFFER_BYTES];
     loop {
-        let length = from.read(&mut piece).await?;
-        opened(&mut gate).await?;
-        match piece.get(..length) {
-            None | Some([]) => return to.shutdown().await,
-            Some(read) => to.write_all(read).await?,
+        let length = reader.read(&mut buffer).await?;
+        wait_until_open(&mut gate).await?;
+        match buffer.get(..length) {
+            None | Some([]) => return writer.shutdown().await,
+            Some(chunk) => writer.write_all(chunk).await?,
         }
     }
 }
 
-async fn opened(gate: &mut watch::Receiver<bool>) -> io::Result<()> {
+async fn wait_until_open(gate: &mut watch::Receiver<bool>) -> io::Result<()> {
     gate.wait_for(|open| *open).await.map(drop).map_err(io::Error::other)
 }
 
@@ -85,21 +92,21 @@ mod tests {
     use std::time::Duration;
 
     #[tokio::test]
-    async fn nothing_passes_a_relay_that_is_cut_and_everything_does_once_it_is_mended() {
+    async fn cut_relay_blocks_traffic_until_restored() {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let relay = TcpRelay::begin(listener.local_addr().unwrap()).await.unwrap();
-        let mut near = TcpStream::connect(relay.address).await.unwrap();
-        let (mut far, _) = listener.accept().await.unwrap();
-        near.write_all(b"a").await.unwrap();
-        assert_eq!(far.read_u8().await.unwrap(), b'a');
+        let relay = TcpRelay::start(listener.local_addr().unwrap()).await.unwrap();
+        let mut client = TcpStream::connect(relay.address).await.unwrap();
+        let (mut server, _) = listener.accept().await.unwrap();
+        client.write_all(b"a").await.unwrap();
+        assert_eq!(server.read_u8().await.unwrap(), b'a');
 
         relay.cut();
-        near.write_all(b"b").await.unwrap();
-        let waited = tokio::time::timeout(Duration::from_millis(200), far.read_u8()).await;
+        client.write_all(b"b").await.unwrap();
+        let waited = tokio::time::timeout(Duration::from_millis(200), server.read_u8()).await;
         assert!(waited.is_err(), "something passed: {waited:?}");
         relay.restore();
-        assert_eq!(far.read_u8().await.unwrap(), b'b');
-        drop(near);
-        assert!(far.read_u8().await.is_err(), "an end is passed on");
+        assert_eq!(server.read_u8().await.unwrap(), b'b');
+        drop(client);
+        assert!(server.read_u8().await.is_err(), "an end is passed on");
     }
 }

@@ -3,7 +3,7 @@
 
 use super::journal::DrillJournal;
 use super::load::LoadGenerator;
-use super::{failed, own_command};
+use super::{drill_error, run_cli_for_node};
 use crate::background::backup::Backup;
 use crate::cli::args::OpenArgs;
 use crate::cli::client::LocalClient;
@@ -13,7 +13,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::audit::verify_chain;
 use passquorum_domain::state::label::LabelKey;
 use passquorum_domain::state::{CellKey, RealmState};
-use passquorum_raft::survey;
+use passquorum_raft::recover_state;
 use std::fs::DirBuilder;
 use std::io;
 use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _};
@@ -30,35 +30,35 @@ const TMPFS_DIR: &str = "/dev/shm";
 struct PrivateTempDir(PathBuf);
 
 impl PrivateTempDir {
-    fn make(data: &DataDir) -> Result<Self, CliError> {
-        let folder = Self::place(data)?;
-        let made = (|| {
+    fn create(data: &DataDir) -> Result<Self, CliError> {
+        let folder = Self::path_for(data)?;
+        let result = (|| {
             if folder.exists() {
                 std::fs::remove_dir_all(&folder)?;
             }
             // `create` fails if another process has just made the folder.
             DirBuilder::new().mode(0o700).create(&folder)
         })();
-        made.map_err(|error| failed(format!("{}: {error}", folder.display())))?;
+        result.map_err(|error| drill_error(format!("{}: {error}", folder.display())))?;
         Ok(Self(folder))
     }
 
     /// In memory if the host has such a file system. The place depends only on the data directory, so that a drill
     /// finds and deletes what a killed one has left.
-    fn place(data: &DataDir) -> io::Result<PathBuf> {
+    fn path_for(data: &DataDir) -> io::Result<PathBuf> {
         if Path::new(TMPFS_DIR).is_dir() {
-            let own = data.path().metadata()?;
+            let metadata = data.path().metadata()?;
             return Ok(Path::new(TMPFS_DIR).join(format!(
                 "passquorum-rehearsal-{}-{}",
-                own.dev(),
-                own.ino()
+                metadata.dev(),
+                metadata.ino()
             )));
         }
-        DataDir::at(&data.drills()).create()?;
-        Ok(data.drills().join("rehearsal"))
+        DataDir::new(&data.drills_dir()).create()?;
+        Ok(data.drills_dir().join("rehearsal"))
     }
 
-    fn text(&self, name: &str) -> String {
+    fn file_path(&self, name: &str) -> String {
         self.0.join(name).display().to_string()
     }
 }
@@ -71,64 +71,68 @@ impl Drop for PrivateTempDir {
     }
 }
 
-pub(super) async fn restore(
+pub(super) async fn restore_and_compare(
     client: &LocalClient,
     data: &DataDir,
     load: &LoadGenerator,
     journal: &mut DrillJournal,
 ) -> Result<(), CliError> {
-    let scratch = PrivateTempDir::make(data)?;
-    let file = scratch.text("realm.backup");
-    let key = scratch.text("key");
-    let node = scratch.text("node");
-    let recipient = own_command_of(&["backup", "keygen", &key]).await?;
+    let scratch = PrivateTempDir::create(data)?;
+    let file = scratch.file_path("realm.backup");
+    let key = scratch.file_path("key");
+    let node = scratch.file_path("node");
+    let recipient = run_cli(&["backup", "keygen", &key]).await?;
     let written = load.acknowledged_keys();
-    let begun = Instant::now();
-    own_command(data.path(), &["backup", &file, "--recipient", &recipient]).await?;
-    journal.measure_time("backup_ms", begun.elapsed());
-    journal.measure("backup_bytes", std::fs::metadata(&file)?.len());
-    journal.note("a backup is taken");
+    let started_at = Instant::now();
+    run_cli_for_node(data.path(), &["backup", &file, "--recipient", &recipient]).await?;
+    journal.record_duration("backup_ms", started_at.elapsed());
+    journal.record_metric("backup_bytes", std::fs::metadata(&file)?.len());
+    journal.log_event("a backup is taken");
 
-    let begun = Instant::now();
+    let started_at = Instant::now();
     let restore =
         [["restore", &file, "--key", &key, "--name", "rehearsal"].as_slice(), &UNUSED_ADDRESS_ARGS].concat();
-    own_command(Path::new(&node), &restore).await?;
-    let restored = survey(&DataDir::at(Path::new(&node)).store()).await?;
-    journal.measure_time("restore_ms", begun.elapsed());
-    journal.note("the backup is restored beside the realm");
+    run_cli_for_node(Path::new(&node), &restore).await?;
+    let restored = recover_state(&DataDir::new(Path::new(&node)).store_dir()).await?;
+    journal.record_duration("restore_ms", started_at.elapsed());
+    journal.log_event("the backup is restored beside the realm");
 
-    let opened = OpenArgs { key: Some(key.into()), passphrase_file: None };
-    let (sealed, opener) = open_file::open(Path::new(&file), &opened)?;
-    let backup = Backup::read(sealed, &opener).map_err(|error| open_file::named(Path::new(&file), &error))?;
+    let open_args = OpenArgs { key: Some(key.into()), passphrase_file: None };
+    let (sealed, wrap_key) = open_file::open(Path::new(&file), &open_args)?;
+    let backup =
+        Backup::read(sealed, &wrap_key).map_err(|error| open_file::file_error(Path::new(&file), &error))?;
     compare_with_backup(&backup.state, &restored.state, journal);
     compare_with_realm(client, &restored.state, journal).await?;
-    let missing = written.iter().filter(|key| !has(&restored.state, &load.pace.label(**key))).count();
-    journal.measure("labels_compared", written.len() as u64);
+    let missing =
+        written.iter().filter(|key| !has_label(&restored.state, &load.settings.label(**key))).count();
+    journal.record_metric("labels_compared", written.len() as u64);
     if missing > 0 {
-        journal.fault(format!("the backup lacks {missing} writes that were acknowledged before it began"));
+        journal.add_violation(format!(
+            "the backup lacks {missing} writes that were acknowledged before it began"
+        ));
     }
-    journal.note("the restored backup is compared with the realm");
+    journal.log_event("the restored backup is compared with the realm");
     Ok(())
 }
 
-async fn own_command_of(arguments: &[&str]) -> Result<String, CliError> {
-    let ran = tokio::process::Command::new(std::env::current_exe()?)
+async fn run_cli(arguments: &[&str]) -> Result<String, CliError> {
+    let output = tokio::process::Command::new(std::env::current_exe()?)
         .args(arguments)
         .kill_on_drop(true)
         .output()
         .await?;
-    if !ran.status.success() {
-        return Err(failed(String::from_utf8_lossy(&ran.stderr).trim().to_owned()));
+    if !output.status.success() {
+        return Err(drill_error(String::from_utf8_lossy(&output.stderr).trim().to_owned()));
     }
-    Ok(String::from_utf8_lossy(&ran.stdout).trim().to_owned())
+    Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
-fn has(state: &RealmState, label: &str) -> bool {
+fn has_label(state: &RealmState, label: &str) -> bool {
     LabelKey::parse(label).is_ok_and(|key| state.label(&key).is_some())
 }
 
 /// Whether restoring, which starts a new epoch, leaves such a cell unchanged.
-fn stays(key: &CellKey) -> bool {
+fn survives_restore(key: &CellKey) -> bool {
     matches!(
         key,
         CellKey::Config
@@ -141,14 +145,14 @@ fn stays(key: &CellKey) -> bool {
 }
 
 fn compare_with_backup(backup: &RealmState, restored: &RealmState, journal: &mut DrillJournal) {
-    let keys: Vec<CellKey> = backup.cell_keys().filter(stays).collect();
-    let differ = keys.iter().filter(|key| backup.cell(key) != restored.cell(key)).count();
-    journal.measure("cells_compared", keys.len() as u64);
-    if differ > 0 {
-        journal.fault(format!("{differ} restored values differ from the backup"));
+    let keys: Vec<CellKey> = backup.cell_keys().filter(survives_restore).collect();
+    let mismatches = keys.iter().filter(|key| backup.cell(key) != restored.cell(key)).count();
+    journal.record_metric("cells_compared", keys.len() as u64);
+    if mismatches > 0 {
+        journal.add_violation(format!("{mismatches} restored values differ from the backup"));
     }
     if let Err(record) = verify_chain(restored.audit()) {
-        journal.fault(format!("the audit chain is broken at record {record}"));
+        journal.add_violation(format!("the audit chain is broken at record {record}"));
     }
 }
 
@@ -158,13 +162,13 @@ async fn compare_with_realm(
     journal: &mut DrillJournal,
 ) -> Result<(), CliError> {
     let Some(config) = restored.config() else {
-        journal.fault("the restored backup has no configuration");
+        journal.add_violation("the restored backup has no configuration");
         return Ok(());
     };
     let path = format!("/api/v1/config/revisions/{}", config.revision);
-    let living: RealmConfig = client.get(&path).await?;
-    if living != **config {
-        journal.fault(format!("configuration revision {} differs from the realm's", config.revision));
+    let live_config: RealmConfig = client.get(&path).await?;
+    if live_config != **config {
+        journal.add_violation(format!("configuration revision {} differs from the realm's", config.revision));
     }
     Ok(())
 }

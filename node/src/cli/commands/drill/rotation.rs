@@ -6,7 +6,7 @@ use super::cluster::DrillCluster;
 use super::journal::DrillJournal;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::CliError;
-use crate::cli::commands::fleet::until;
+use crate::cli::commands::fleet::poll_until;
 use crate::telemetry::health::NodeStatus;
 use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
 use passquorum_domain::types::time::Timestamp;
@@ -25,58 +25,61 @@ pub(super) struct RotationStatus {
 
 impl RotationStatus {
     /// Whether all values that can be re-encrypted use the newest key, and no newer key is being distributed.
-    pub(super) fn at_rest(&self) -> bool {
-        let left = |(generation, uses): (&u32, &KeyUseCounts)| {
+    pub(super) fn is_complete(&self) -> bool {
+        let needs_reseal = |(generation, uses): (&u32, &KeyUseCounts)| {
             *generation != self.keys.sealing && uses.to_reseal > 0
         };
-        self.keys.next.is_none() && !self.keys.due && !self.uses.iter().any(left)
+        self.keys.next.is_none() && !self.keys.due && !self.uses.iter().any(needs_reseal)
     }
 }
 
 pub(super) async fn rotate(cluster: &mut DrillCluster) -> Result<(), CliError> {
-    cluster.begin().await?;
-    cluster.put_clients_to_work().await?;
-    for place in 1..=cluster.size() {
-        let client = LocalClient::of(cluster.node(place)?.config.data);
-        renew(&client, &mut cluster.journal).await?;
+    cluster.start_all().await?;
+    cluster.start_balanced_load().await?;
+    for node_id in 1..=cluster.voter_count() {
+        let client = LocalClient::new(cluster.node(node_id)?.config.data);
+        renew_certificate(&client, &mut cluster.journal).await?;
     }
-    cluster.more_load().await?;
-    let client = LocalClient::of(cluster.node(2)?.config.data);
+    cluster.wait_for_writes().await?;
+    let client = LocalClient::new(cluster.node(2)?.config.data);
     let generation = replace_data_key(&client, &mut cluster.journal).await?;
-    for place in 1..=cluster.size() {
-        let client = LocalClient::of(cluster.node(place)?.config.data);
-        let has = until(STEP_TIMEOUT, || async {
-            let told: RotationStatus = client.get("/api/v1/keys?consistency=local").await.ok()?;
-            (told.keys.sealing == generation && told.at_rest()).then_some(())
+    for node_id in 1..=cluster.voter_count() {
+        let client = LocalClient::new(cluster.node(node_id)?.config.data);
+        let has_key = poll_until(STEP_TIMEOUT, || async {
+            let status: RotationStatus = client.get("/api/v1/keys?consistency=local").await.ok()?;
+            (status.keys.sealing == generation && status.is_complete()).then_some(())
         });
-        if has.await.is_none() {
-            cluster.journal.fault(format!("node {place} does not have data key {generation}"));
+        if has_key.await.is_none() {
+            cluster.journal.add_violation(format!("node {node_id} does not have data key {generation}"));
         }
     }
-    cluster.journal.note(format!("every node encrypts with data key {generation}"));
-    cluster.more_load().await
+    cluster.journal.log_event(format!("every node encrypts with data key {generation}"));
+    cluster.wait_for_writes().await
 }
 
 /// Has the node renew its key and certificate.
-pub(super) async fn renew(client: &LocalClient, journal: &mut DrillJournal) -> Result<(), CliError> {
-    let (node, before) = own_end(client).await?;
+pub(super) async fn renew_certificate(
+    client: &LocalClient,
+    journal: &mut DrillJournal,
+) -> Result<(), CliError> {
+    let (node, old_expiry) = certificate_expiry(client).await?;
     let _: Value = client.post("/api/v1/certificate/renew", &json!({})).await?;
-    let renewed = until(STEP_TIMEOUT, || async {
-        let (_, end) = own_end(client).await.ok()?;
-        (end > before).then_some(())
+    let renewed = poll_until(STEP_TIMEOUT, || async {
+        let (_, expiry) = certificate_expiry(client).await.ok()?;
+        (expiry > old_expiry).then_some(())
     });
     if renewed.await.is_none() {
-        journal.fault(format!("node {node} has no newer certificate"));
+        journal.add_violation(format!("node {node} has no newer certificate"));
     }
-    journal.note(format!("node {node} has a new certificate"));
+    journal.log_event(format!("node {node} has a new certificate"));
     Ok(())
 }
 
-async fn own_end(client: &LocalClient) -> Result<(u64, Timestamp), CliError> {
+async fn certificate_expiry(client: &LocalClient) -> Result<(u64, Timestamp), CliError> {
     let status: NodeStatus = client.get("/status").await?;
     let node = status.cluster.node;
-    let end = status.certificates.get(&node).copied();
-    Ok((node.0, end.ok_or_else(|| CliError::not_now(format!("node {node} has no certificate")))?))
+    let expiry = status.certificates.get(&node).copied();
+    Ok((node.0, expiry.ok_or_else(|| CliError::unavailable(format!("node {node} has no certificate")))?))
 }
 
 /// Replaces the realm's data key, and waits until every value is encrypted with the new one.
@@ -84,21 +87,22 @@ pub(super) async fn replace_data_key(
     client: &LocalClient,
     journal: &mut DrillJournal,
 ) -> Result<u32, CliError> {
-    let begun = Instant::now();
-    let answer: Value = client.post("/api/v1/keys/rotate", &json!({})).await?;
+    let started_at = Instant::now();
+    let response: Value = client.post("/api/v1/keys/rotate", &json!({})).await?;
     let generation =
-        answer.get("generation").and_then(Value::as_u64).and_then(|number| u32::try_from(number).ok());
+        response.get("generation").and_then(Value::as_u64).and_then(|number| u32::try_from(number).ok());
     let generation =
-        generation.ok_or_else(|| CliError::not_now("the node's answer names no key generation"))?;
-    journal.note(format!("data key {generation} is being distributed"));
-    let done = until(STEP_TIMEOUT, || async {
-        let told: RotationStatus = client.get("/api/v1/keys").await.ok()?;
-        (told.keys.sealing == generation && told.at_rest()).then_some(())
+        generation.ok_or_else(|| CliError::unavailable("the node's answer names no key generation"))?;
+    journal.log_event(format!("data key {generation} is being distributed"));
+    let done = poll_until(STEP_TIMEOUT, || async {
+        let status: RotationStatus = client.get("/api/v1/keys").await.ok()?;
+        (status.keys.sealing == generation && status.is_complete()).then_some(())
     });
-    done.await
-        .ok_or_else(|| CliError::not_now(format!("data key {generation} did not come into use in time")))?;
-    journal.measure_time("key_rotated_ms", begun.elapsed());
-    journal.measure("key_generation", u64::from(generation));
-    journal.note(format!("all values are encrypted with data key {generation}"));
+    done.await.ok_or_else(|| {
+        CliError::unavailable(format!("data key {generation} did not come into use in time"))
+    })?;
+    journal.record_duration("key_rotated_ms", started_at.elapsed());
+    journal.record_metric("key_generation", u64::from(generation));
+    journal.log_event(format!("all values are encrypted with data key {generation}"));
     Ok(generation)
 }

@@ -3,10 +3,10 @@
 //! cluster. One node goes back to it and forward again, and then the upgrade is finalised.
 
 use super::cluster::DrillCluster;
-use super::{STEP_TIMEOUT, failed};
+use super::{STEP_TIMEOUT, drill_error};
 use crate::cli::client::LocalClient;
 use crate::cli::commands::CliError;
-use crate::cli::commands::fleet::{NodeFleet, until};
+use crate::cli::commands::fleet::{NodeFleet, poll_until};
 use crate::config::file;
 use crate::host::secret_file;
 use passquorum_domain::ports::UpgradeStatus;
@@ -21,105 +21,108 @@ use tokio::process::Command;
 /// How long a stopping node keeps serving, so that the load balancer notices.
 const DRAIN_PERIOD: Duration = Duration::from_secs(3);
 
-pub(super) async fn roll(cluster: &mut DrillCluster, earlier: Option<&Path>) -> Result<(), CliError> {
-    let own = std::env::current_exe()?;
+pub(super) async fn rolling_upgrade(
+    cluster: &mut DrillCluster,
+    earlier: Option<&Path>,
+) -> Result<(), CliError> {
+    let current = std::env::current_exe()?;
     let earlier = earlier.map(std::path::absolute).transpose()?;
     match &earlier {
         Some(earlier) => {
-            let from = version(earlier).await?;
-            let to = version(&own).await?;
-            cluster.journal.remark(format!("from {from} to {to}"));
-            found_with(cluster, earlier).await?;
+            let from = program_version(earlier).await?;
+            let to = program_version(&current).await?;
+            cluster.journal.add_remark(format!("from {from} to {to}"));
+            start_with_program(cluster, earlier).await?;
         }
         None => {
-            let same = version(&own).await?;
-            cluster.journal.remark(format!("a rolling restart of {same}"));
-            for place in 1..=cluster.size() {
-                cluster.fleet.alter(place, |node| node.config.drain = DRAIN_PERIOD);
+            let version = program_version(&current).await?;
+            cluster.journal.add_remark(format!("a rolling restart of {version}"));
+            for node_id in 1..=cluster.voter_count() {
+                cluster.fleet.update_node(node_id, |node| node.config.drain = DRAIN_PERIOD);
             }
-            cluster.begin().await?;
+            cluster.start_all().await?;
         }
     }
-    cluster.put_clients_to_work().await?;
-    let leader = cluster.leader().await?;
-    let others = (1..=cluster.size()).filter(|place| *place != leader);
-    for place in others.chain([leader]) {
-        replace(cluster, place, &own).await?;
-        cluster.journal.note(format!("node {place} runs the new program"));
+    cluster.start_balanced_load().await?;
+    let leader = cluster.wait_for_leader().await?;
+    let others = (1..=cluster.voter_count()).filter(|node_id| *node_id != leader);
+    for node_id in others.chain([leader]) {
+        restart_with(cluster, node_id, &current).await?;
+        cluster.journal.log_event(format!("node {node_id} runs the new program"));
     }
     if let Some(earlier) = earlier {
-        replace(cluster, leader, &earlier).await?;
-        cluster.journal.note(format!("node {leader} went back to the earlier program"));
-        replace(cluster, leader, &own).await?;
-        cluster.journal.note(format!("node {leader} runs the new program again"));
-        finish(cluster).await?;
+        restart_with(cluster, leader, &earlier).await?;
+        cluster.journal.log_event(format!("node {leader} went back to the earlier program"));
+        restart_with(cluster, leader, &current).await?;
+        cluster.journal.log_event(format!("node {leader} runs the new program again"));
+        finalise_upgrade(cluster).await?;
     }
-    cluster.more_load().await
+    cluster.wait_for_writes().await
 }
 
 /// Finalises the upgrade, if the two programs support different feature levels.
-async fn finish(cluster: &mut DrillCluster) -> Result<(), CliError> {
+async fn finalise_upgrade(cluster: &mut DrillCluster) -> Result<(), CliError> {
     let status = upgrade_status(cluster, 1).await?;
     let level = status.supported;
     if status.level >= level {
         cluster
             .journal
-            .remark("both programs support the same feature level, so there was nothing to finalise");
+            .add_remark("both programs support the same feature level, so there was nothing to finalise");
         return Ok(());
     }
-    cluster.passquorum(1, &["upgrade", "finalise"]).await?;
-    for place in 1..=cluster.size() {
-        let raised = until(STEP_TIMEOUT, || async {
-            (upgrade_status(cluster, place).await.ok()?.level == level).then_some(())
+    cluster.run_cli(1, &["upgrade", "finalise"]).await?;
+    for node_id in 1..=cluster.voter_count() {
+        let raised = poll_until(STEP_TIMEOUT, || async {
+            (upgrade_status(cluster, node_id).await.ok()?.level == level).then_some(())
         });
         if raised.await.is_none() {
-            cluster.journal.fault(format!("node {place} does not run at feature level {level}"));
+            cluster.journal.add_violation(format!("node {node_id} does not run at feature level {level}"));
         }
     }
-    cluster.journal.note(format!("the upgrade is finalised: the realm runs at feature level {level}"));
+    cluster.journal.log_event(format!("the upgrade is finalised: the realm runs at feature level {level}"));
     Ok(())
 }
 
-async fn upgrade_status(cluster: &DrillCluster, place: u64) -> Result<UpgradeStatus, CliError> {
-    Ok(LocalClient::of(cluster.node(place)?.config.data).get("/api/v1/upgrade").await?)
+async fn upgrade_status(cluster: &DrillCluster, node_id: u64) -> Result<UpgradeStatus, CliError> {
+    Ok(LocalClient::new(cluster.node(node_id)?.config.data).get("/api/v1/upgrade").await?)
 }
 
 /// Stops a node, starts it with this program, and waits until all nodes are ready.
-async fn replace(cluster: &mut DrillCluster, place: u64, program: &Path) -> Result<(), CliError> {
-    cluster.end(place).await?;
-    cluster.fleet.alter(place, |node| node.run_with(program));
-    cluster.start(place).await?;
-    cluster.catches_up(place, place % cluster.size() + 1).await?;
-    cluster.all_ready().await?;
-    cluster.more_load().await
+async fn restart_with(cluster: &mut DrillCluster, node_id: u64, program: &Path) -> Result<(), CliError> {
+    cluster.stop_node(node_id).await?;
+    cluster.fleet.update_node(node_id, |node| node.set_program(program));
+    cluster.start_node(node_id).await?;
+    cluster.wait_for_catch_up(node_id, node_id % cluster.voter_count() + 1).await?;
+    cluster.wait_until_all_ready().await?;
+    cluster.wait_for_writes().await
 }
 
-async fn version(program: &Path) -> Result<String, CliError> {
-    let ran = Command::new(program).arg("--version").stdin(Stdio::null()).output().await;
-    let ran = ran.map_err(|error| CliError::usage(format!("{}: {error}", program.display())))?;
-    Ok(String::from_utf8_lossy(&ran.stdout).trim().to_owned())
+async fn program_version(program: &Path) -> Result<String, CliError> {
+    let output = Command::new(program).arg("--version").stdin(Stdio::null()).output().await;
+    let output = output.map_err(|error| CliError::usage(format!("{}: {error}", program.display())))?;
+    Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
 /// Lets an earlier program create the cluster, and starts the nodes with it.
-async fn found_with(cluster: &mut DrillCluster, earlier: &Path) -> Result<(), CliError> {
+async fn start_with_program(cluster: &mut DrillCluster, earlier: &Path) -> Result<(), CliError> {
     let base_port = cluster.base_port()?;
-    cluster.token = found(earlier, &cluster.dir, cluster.size(), base_port).await?;
-    let voters = u16::try_from(cluster.size()).unwrap_or(u16::MAX);
+    cluster.token = create_cluster(earlier, &cluster.dir, cluster.voter_count(), base_port).await?;
+    let voters = u16::try_from(cluster.voter_count()).unwrap_or(u16::MAX);
     cluster.fleet = NodeFleet::plan(&cluster.dir, voters, base_port)?;
-    for place in 1..=cluster.size() {
-        cluster.fleet.alter(place, |node| {
+    for node_id in 1..=cluster.voter_count() {
+        cluster.fleet.update_node(node_id, |node| {
             node.config.drain = DRAIN_PERIOD;
-            node.run_with(earlier);
+            node.set_program(earlier);
         });
-        let node = cluster.node(place)?;
-        secret_file::write(&node.config.data.settings(), file::render(&node.config).as_bytes())?;
+        let node = cluster.node(node_id)?;
+        secret_file::write(&node.config.data.config_file(), file::render(&node.config).as_bytes())?;
         cluster.fleet.spawn(&node)?;
     }
-    cluster.all_ready().await
+    cluster.wait_until_all_ready().await
 }
 
 /// Runs the `demo` command of a program until the cluster exists. Returns a token for the operators' API.
-async fn found(program: &Path, dir: &Path, nodes: u64, base_port: u16) -> Result<String, CliError> {
+async fn create_cluster(program: &Path, dir: &Path, nodes: u64, base_port: u16) -> Result<String, CliError> {
     let mut demo = Command::new(program)
         .args([
             "demo",
@@ -140,13 +143,13 @@ async fn found(program: &Path, dir: &Path, nodes: u64, base_port: u16) -> Result
     if let Some(out) = demo.stdout.take() {
         tokio::time::timeout(STEP_TIMEOUT, BufReader::new(out).read_line(&mut line)).await??;
     }
-    let told: Value = serde_json::from_str(&line)
-        .map_err(|_| failed(format!("{} demo created no cluster", program.display())))?;
+    let report: Value = serde_json::from_str(&line)
+        .map_err(|_| drill_error(format!("{} demo created no cluster", program.display())))?;
     let pid = demo.id().and_then(|pid| i32::try_from(pid).ok()).and_then(Pid::from_raw);
     if let Some(pid) = pid {
         kill_process(pid, Signal::TERM)?;
     }
     demo.wait().await?;
-    let token = told.get("api_token").and_then(Value::as_str).map(str::to_owned);
-    token.ok_or_else(|| failed(format!("{} demo printed no token", program.display())))
+    let token = report.get("api_token").and_then(Value::as_str).map(str::to_owned);
+    token.ok_or_else(|| drill_error(format!("{} demo printed no token", program.display())))
 }

@@ -27,54 +27,54 @@ struct Backend {
 
 pub(in crate::cli::commands) struct LoadBalancer {
     backends: Arc<Vec<Backend>>,
-    turn: AtomicUsize,
+    next_index: AtomicUsize,
     _checks: JoinSet<()>,
 }
 
 impl LoadBalancer {
     /// Starts the checks. Nodes count as ready until a check says otherwise.
-    pub(in crate::cli::commands) fn begin(sites: Vec<SiteClient>) -> Self {
+    pub(in crate::cli::commands) fn start(sites: Vec<SiteClient>) -> Self {
         let backends = sites.into_iter().map(|site| Backend { site, ready: AtomicBool::new(true) });
         let backends: Arc<Vec<Backend>> = Arc::new(backends.collect());
         let mut checks = JoinSet::new();
-        for place in 0..backends.len() {
+        for index in 0..backends.len() {
             let backends = Arc::clone(&backends);
             checks.spawn(async move {
                 let mut ticks = interval(CHECK_INTERVAL);
-                let mut against = 0_u32;
-                while let Some(backend) = backends.get(place) {
+                let mut mismatches = 0_u32;
+                while let Some(backend) = backends.get(index) {
                     ticks.tick().await;
-                    let said = backend.site.get("/ready").await;
-                    let ready = said.is_ok_and(|said| said.status().is_success());
+                    let response = backend.site.get("/ready").await;
+                    let ready = response.is_ok_and(|response| response.status().is_success());
                     let differs = ready != backend.ready.load(Ordering::Relaxed);
-                    against = if differs { against.saturating_add(1) } else { 0 };
-                    if against >= READINESS_THRESHOLD {
+                    mismatches = if differs { mismatches.saturating_add(1) } else { 0 };
+                    if mismatches >= READINESS_THRESHOLD {
                         backend.ready.store(ready, Ordering::Relaxed);
-                        against = 0;
+                        mismatches = 0;
                     }
                 }
             });
         }
-        Self { backends, turn: AtomicUsize::new(0), _checks: checks }
+        Self { backends, next_index: AtomicUsize::new(0), _checks: checks }
     }
 
     /// Sends a request to the next node that accepts the connection.
     pub(in crate::cli::commands) async fn send(
         &self,
         request: &Request<Bytes>,
-        limit: Duration,
+        timeout: Duration,
     ) -> Result<Response<Bytes>, SiteClientError> {
-        let turn = self.turn.fetch_add(1, Ordering::Relaxed) % self.backends.len().max(1);
-        let round = || self.backends.iter().cycle().skip(turn).take(self.backends.len());
-        let ready: Vec<_> = round().filter(|backend| backend.ready.load(Ordering::Relaxed)).collect();
-        let asked = if ready.is_empty() { round().collect() } else { ready };
-        let mut refused = io::Error::other("there is no node");
-        for Backend { site, .. } in asked {
-            match site.send(request.clone(), limit).await {
-                Err(SiteClientError::Connect(error)) => refused = error,
-                answered => return answered,
+        let start = self.next_index.fetch_add(1, Ordering::Relaxed) % self.backends.len().max(1);
+        let rotation = || self.backends.iter().cycle().skip(start).take(self.backends.len());
+        let ready: Vec<_> = rotation().filter(|backend| backend.ready.load(Ordering::Relaxed)).collect();
+        let candidates = if ready.is_empty() { rotation().collect() } else { ready };
+        let mut last_error = io::Error::other("there is no node");
+        for Backend { site, .. } in candidates {
+            match site.send(request.clone(), timeout).await {
+                Err(SiteClientError::Connect(error)) => last_error = error,
+                result => return result,
             }
         }
-        Err(refused.into())
+        Err(last_error.into())
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::cli::commands::CliError;
 use crate::config::{NodeConfig, SiteUrl};
-use crate::http::connection::{HttpRequestError, ask};
+use crate::http::connection::{HttpRequestError, send_request};
 use bytes::Bytes;
 use http::{HeaderValue, Request, Response, header};
 use http_body_util::Full;
@@ -41,14 +41,14 @@ pub(in crate::cli::commands) struct SiteClient {
 }
 
 impl SiteClient {
-    pub(in crate::cli::commands) fn of(node: &NodeConfig) -> Result<Self, CliError> {
-        Self::at(&node.site_url, &node.data.keys().join("authority.crt"))
+    pub(in crate::cli::commands) fn for_node(node: &NodeConfig) -> Result<Self, CliError> {
+        Self::new(&node.site_url, &node.data.keys_dir().join("authority.crt"))
     }
 
-    fn at(url: &SiteUrl, authority: &Path) -> Result<Self, CliError> {
+    fn new(url: &SiteUrl, ca_file: &Path) -> Result<Self, CliError> {
         let mut roots = RootCertStore::empty();
-        let certificate = CertificateDer::from_pem_file(authority)
-            .map_err(|error| CliError::not_now(format!("{}: {error}", authority.display())))?;
+        let certificate = CertificateDer::from_pem_file(ca_file)
+            .map_err(|error| CliError::unavailable(format!("{}: {error}", ca_file.display())))?;
         roots.add(certificate)?;
         let mut tls = rustls::ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_protocol_versions(&[&rustls::version::TLS13])?
@@ -69,16 +69,16 @@ impl SiteClient {
     pub(super) async fn send(
         &self,
         mut request: Request<Bytes>,
-        limit: Duration,
+        timeout: Duration,
     ) -> Result<Response<Bytes>, SiteClientError> {
         let host = HeaderValue::try_from(&self.address).map_err(http::Error::from)?;
         request.headers_mut().entry(header::HOST).or_insert(host);
-        let asked = async {
+        let exchange = async {
             let stream = TcpStream::connect(&self.address).await?;
             stream.set_nodelay(true)?;
             let stream = self.tls.connect(self.name.clone(), stream).await?;
-            Ok(ask(stream, request.map(Full::new)).await?)
+            Ok(send_request(stream, request.map(Full::new)).await?)
         };
-        tokio::time::timeout(limit, asked).await.unwrap_or(Err(SiteClientError::Timeout(limit)))
+        tokio::time::timeout(timeout, exchange).await.unwrap_or(Err(SiteClientError::Timeout(timeout)))
     }
 }

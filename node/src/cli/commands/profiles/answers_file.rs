@@ -5,9 +5,9 @@
 use super::code_page;
 use super::delimited::{self, InputRow, UNCLOSED_QUOTE_ERROR};
 use super::workbook::{self, FORMULA_ERROR};
-use crate::cli::commands::{CliError, plain};
+use crate::cli::commands::{CliError, escape_controls};
 use crate::host::bounded_file;
-use passquorum_text::{same, visible};
+use passquorum_text::{eq_folded, strip_invisible};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
@@ -38,52 +38,53 @@ pub(super) struct AnswersFile {
     /// The users with their answers, in batches, in the order in which they first occur.
     pub(super) batches: Vec<Vec<Value>>,
     /// The errors, with line numbers and without answers.
-    pub(super) faults: Vec<String>,
+    pub(super) errors: Vec<String>,
     /// How many users are left out because of errors.
-    pub(super) left_out: usize,
+    pub(super) skipped_users: usize,
     /// What was assumed, and which parts of the file were not read.
     pub(super) warnings: Vec<String>,
 }
 
 impl AnswersFile {
     /// How many users are in the file.
-    pub(super) fn people(&self) -> usize {
-        self.batches.iter().map(Vec::len).sum::<usize>().saturating_add(self.left_out)
+    pub(super) fn user_count(&self) -> usize {
+        self.batches.iter().map(Vec::len).sum::<usize>().saturating_add(self.skipped_users)
     }
 }
 
 pub(super) fn read(file: &Path, encoding: Option<&str>) -> Result<AnswersFile, CliError> {
-    let (name, opened) = match file == Path::new("-") {
+    let (name, input) = match file == Path::new("-") {
         true => ("standard input".to_owned(), stdin().as_fd().try_clone_to_owned().map(File::from)),
         false => (file.display().to_string(), File::open(file)),
     };
-    let saved = opened.and_then(|opened| bounded_file::read_at_most(opened, MAX_FILE_MIB));
-    let saved = Zeroizing::new(saved.map_err(|error| CliError::usage(format!("{name}: {error}")))?);
-    let answers = parse(&saved, &name, encoding)?;
-    if answers.people() == 0 {
+    let content = input.and_then(|input| bounded_file::read_limited(input, MAX_FILE_MIB));
+    let content = Zeroizing::new(content.map_err(|error| CliError::usage(format!("{name}: {error}")))?);
+    let answers = parse(&content, &name, encoding)?;
+    if answers.user_count() == 0 {
         return Err(CliError::usage(format!("{name}: there are no answers below the names of the columns")));
     }
     Ok(answers)
 }
 
-pub(super) fn parse(saved: &[u8], name: &str, encoding: Option<&str>) -> Result<AnswersFile, CliError> {
-    let read = if workbook::is_one(saved) { of_workbook(saved) } else { of_text(saved, encoding) };
-    let mut answers = read.map_err(|why| CliError::usage(format!("{name}: {why}")))?;
+pub(super) fn parse(content: &[u8], name: &str, encoding: Option<&str>) -> Result<AnswersFile, CliError> {
+    let result =
+        if workbook::is_workbook(content) { parse_workbook(content) } else { parse_text(content, encoding) };
+    let mut answers = result.map_err(|reason| CliError::usage(format!("{name}: {reason}")))?;
     answers.warnings.iter_mut().for_each(|warning| *warning = format!("{name}: {warning}"));
     Ok(answers)
 }
 
-fn of_workbook(saved: &[u8]) -> Result<AnswersFile, String> {
-    let sheets = workbook::sheets(saved)?;
-    let found = sheets.iter().find_map(|sheet| Some((sheet, table(sheet.rows())?)));
-    let (sheet, (columns, rows)) = found.ok_or_else(no_columns)?;
+fn parse_workbook(content: &[u8]) -> Result<AnswersFile, String> {
+    let sheets = workbook::read_sheets(content)?;
+    let found = sheets.iter().find_map(|sheet| Some((sheet, find_header(sheet.rows())?)));
+    let (sheet, (columns, rows)) = found.ok_or_else(missing_header_error)?;
     // A cell beside the table is a note, not a sign of a wrong separator.
-    let mut answers = people(ColumnPositions { width: usize::MAX, ..columns }, rows);
+    let mut answers = group_by_user(ColumnPositions { width: usize::MAX, ..columns }, rows);
     for other in sheets.iter().filter(|other| other.name != sheet.name) {
-        let read = plain(&sheet.name);
-        let other = plain(&other.name);
+        let sheet_name = escape_controls(&sheet.name);
+        let other = escape_controls(&other.name);
         answers.warnings.push(format!(
-            "only the sheet {read} was read; if {other} has answers too, save it as a file of its own"
+            "only the sheet {sheet_name} was read; if {other} has answers too, save it as a file of its own"
         ));
     }
     if sheet.has_unformatted_numbers {
@@ -92,21 +93,21 @@ fn of_workbook(saved: &[u8]) -> Result<AnswersFile, String> {
     Ok(answers)
 }
 
-fn of_text(saved: &[u8], encoding: Option<&str>) -> Result<AnswersFile, String> {
-    let (text, assumption) = code_page::text(saved, encoding)?;
+fn parse_text(content: &[u8], encoding: Option<&str>) -> Result<AnswersFile, String> {
+    let (text, assumption) = code_page::decode_text(content, encoding)?;
     let separators = delimited::separators(&text);
     let mut tables = separators.into_iter().filter_map(|separator| {
-        let (columns, _) = table(delimited::rows(&text, separator, COLUMN_NAMES.len()))?;
+        let (columns, _) = find_header(delimited::parse_rows(&text, separator, COLUMN_NAMES.len()))?;
         // The width of a row helps to distinguish line breaks in a cell from rows after a missing quotation mark.
-        table(delimited::rows(&text, separator, columns.width))
+        find_header(delimited::parse_rows(&text, separator, columns.width))
     });
-    let (columns, rows) = tables.next().ok_or_else(no_columns)?;
-    let mut answers = people(columns, rows);
+    let (columns, rows) = tables.next().ok_or_else(missing_header_error)?;
+    let mut answers = group_by_user(columns, rows);
     answers.warnings.extend(assumption);
     Ok(answers)
 }
 
-fn no_columns() -> String {
+fn missing_header_error() -> String {
     format!("the first line must name the columns {}", COLUMN_NAMES.join(", "))
 }
 
@@ -116,89 +117,90 @@ struct ColumnPositions {
     columns: [usize; 3],
     width: usize,
     /// A name that two columns have.
-    repeated: Option<&'static str>,
+    duplicate_name: Option<&'static str>,
 }
 
 /// Finds the line that names the columns. Titles may precede it.
-fn table<R: Iterator<Item = InputRow>>(mut rows: R) -> Option<(ColumnPositions, R)> {
-    let places = rows.by_ref().take(MAX_LINES_BEFORE_HEADER).find_map(|row| {
-        let named = |column: &'static str| {
+fn find_header<R: Iterator<Item = InputRow>>(mut rows: R) -> Option<(ColumnPositions, R)> {
+    let positions = rows.by_ref().take(MAX_LINES_BEFORE_HEADER).find_map(|row| {
+        let indexes_of = |column: &'static str| {
             let cells = row.cells.iter().enumerate();
             cells
-                .filter(move |(_, cell)| cell.as_ref().is_ok_and(|cell| same(cell, column)))
-                .map(|(place, _)| place)
+                .filter(move |(_, cell)| cell.as_ref().is_ok_and(|cell| eq_folded(cell, column)))
+                .map(|(index, _)| index)
         };
-        let [Some(user), Some(question), Some(answer)] = COLUMN_NAMES.map(|column| named(column).next())
+        let [Some(user), Some(question), Some(answer)] = COLUMN_NAMES.map(|column| indexes_of(column).next())
         else {
             return None;
         };
-        let repeated = COLUMN_NAMES.into_iter().find(|column| named(column).count() > 1);
-        Some(ColumnPositions { columns: [user, question, answer], width: row.cells.len(), repeated })
+        let duplicate_name = COLUMN_NAMES.into_iter().find(|column| indexes_of(column).count() > 1);
+        Some(ColumnPositions { columns: [user, question, answer], width: row.cells.len(), duplicate_name })
     })?;
-    Some((places, rows))
+    Some((positions, rows))
 }
 
-fn people(places: ColumnPositions, rows: impl Iterator<Item = InputRow>) -> AnswersFile {
+fn group_by_user(positions: ColumnPositions, rows: impl Iterator<Item = InputRow>) -> AnswersFile {
     let mut order: BTreeMap<String, usize> = BTreeMap::new();
-    let mut people: Vec<(String, Vec<Value>, usize)> = Vec::new();
-    let mut faults = Vec::new();
-    let mut faulty = BTreeSet::new();
+    let mut users: Vec<(String, Vec<Value>, usize)> = Vec::new();
+    let mut errors = Vec::new();
+    let mut invalid_users = BTreeSet::new();
     let mut nameless = 0_usize;
     for row in rows.filter(|row| !row.is_empty()) {
-        match answer_of(places, &row) {
+        match parse_row(positions, &row) {
             Ok([user, question, answer]) => {
-                let place = *order.entry(user.to_lowercase()).or_insert_with(|| {
-                    people.push((user, Vec::new(), 0));
-                    people.len().saturating_sub(1)
+                let index = *order.entry(user.to_lowercase()).or_insert_with(|| {
+                    users.push((user, Vec::new(), 0));
+                    users.len().saturating_sub(1)
                 });
-                let Some((user, answers, bytes)) = people.get_mut(place) else { continue };
-                let given = json!({ "question": question, "answer": answer });
-                *bytes += given.to_string().len();
+                let Some((user, answers, bytes)) = users.get_mut(index) else { continue };
+                let entry = json!({ "question": question, "answer": answer });
+                *bytes += entry.to_string().len();
                 if *bytes <= MAX_USER_KIB * 1024 {
-                    answers.push(given);
-                } else if faulty.insert(user.to_lowercase()) {
-                    faults.push(format!(
+                    answers.push(entry);
+                } else if invalid_users.insert(user.to_lowercase()) {
+                    errors.push(format!(
                         "line {}: the lines of one user may have {MAX_USER_KIB} KiB; {} was skipped",
                         row.line,
-                        plain(user)
+                        escape_controls(user)
                     ));
                 }
             }
-            Err((Some(user), why)) => {
-                faults.push(format!("line {}: {why}; {} was skipped", row.line, plain(&user)));
-                faulty.insert(user.to_lowercase());
+            Err((Some(user), reason)) => {
+                errors.push(format!("line {}: {reason}; {} was skipped", row.line, escape_controls(&user)));
+                invalid_users.insert(user.to_lowercase());
             }
-            Err((None, why)) => {
-                faults.push(format!("line {}: {why}", row.line));
+            Err((None, reason)) => {
+                errors.push(format!("line {}: {reason}", row.line));
                 nameless = nameless.saturating_add(1);
             }
         }
     }
     // A user with an error is left out completely: some of the answers would otherwise count as all of them.
-    people.retain(|(user, ..)| !faulty.contains(&user.to_lowercase()));
-    let batches =
-        batches(people.into_iter().map(|(user, answers, _)| json!({ "user": user, "answers": answers })));
-    let repeated = places
-        .repeated
+    users.retain(|(user, ..)| !invalid_users.contains(&user.to_lowercase()));
+    let batches = split_into_batches(
+        users.into_iter().map(|(user, answers, _)| json!({ "user": user, "answers": answers })),
+    );
+    let repeated = positions
+        .duplicate_name
         .map(|column| format!("several columns are named {column}, and only the first was read"));
     AnswersFile {
         batches,
-        faults,
-        left_out: faulty.len().saturating_add(nameless),
+        errors,
+        skipped_users: invalid_users.len().saturating_add(nameless),
         warnings: Vec::from_iter(repeated),
     }
 }
 
-fn batches(people: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
+fn split_into_batches(users: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
     let mut batches: Vec<Vec<Value>> = Vec::new();
     let mut bytes = 0;
-    for person in people {
-        let size = person.to_string().len();
+    for user in users {
+        let size = user.to_string().len();
         match batches.last_mut() {
-            Some(batch) if batch.len() < MAX_BATCH_USERS && bytes < BATCH_BYTES => batch.push(person),
+            Some(batch) if batch.len() < MAX_BATCH_USERS && bytes < BATCH_BYTES => batch.push(user),
             _ => {
                 bytes = 0;
-                batches.push(vec![person]);
+                batches.push(vec![user]);
             }
         }
         bytes += size;
@@ -207,36 +209,38 @@ fn batches(people: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
 }
 
 /// Returns user, question and answer of a row. An error comes with the user, if the row names one.
-fn answer_of(places: ColumnPositions, row: &InputRow) -> Result<[String; 3], (Option<String>, String)> {
-    let cell = |place: usize| match row.cells.get(place) {
+fn parse_row(positions: ColumnPositions, row: &InputRow) -> Result<[String; 3], (Option<String>, String)> {
+    let cell = |index: usize| match row.cells.get(index) {
         Some(Ok(text)) if text.chars().nth(MAX_CELL_CHARACTERS).is_some() => {
             Err("a cell has more than 1,000 characters")
         }
         Some(Ok(text)) if is_error_value(text) => Err(FORMULA_ERROR),
         other => other.cloned().unwrap_or(Ok(String::new())),
     };
-    let [user, question, answer] = places.columns.map(cell);
+    let [user, question, answer] = positions.columns.map(cell);
     // Otherwise a mark on one line would make two users of one, each with a part of the answers.
-    let user = user.map(|user| visible(&user).trim().to_owned());
-    let named = user.as_ref().ok().filter(|user| !user.is_empty()).cloned();
-    let wrong = |why: &str| (named.clone(), why.to_owned());
-    if let Some(why) =
-        row.cells.iter().find_map(|cell| cell.as_ref().err().filter(|why| **why == UNCLOSED_QUOTE_ERROR))
+    let user = user.map(|user| strip_invisible(&user).trim().to_owned());
+    let user_name = user.as_ref().ok().filter(|user| !user.is_empty()).cloned();
+    let row_error = |reason: &str| (user_name.clone(), reason.to_owned());
+    if let Some(reason) = row
+        .cells
+        .iter()
+        .find_map(|cell| cell.as_ref().err().filter(|reason| **reason == UNCLOSED_QUOTE_ERROR))
     {
-        return Err(wrong(why));
+        return Err(row_error(reason));
     }
-    let mut beyond = row.cells.iter().skip(places.width);
-    if beyond.any(|cell| cell.as_ref().is_ok_and(|cell| !cell.is_empty())) {
-        return Err(wrong(EXTRA_CELLS_ERROR));
+    let mut extra_cells = row.cells.iter().skip(positions.width);
+    if extra_cells.any(|cell| cell.as_ref().is_ok_and(|cell| !cell.is_empty())) {
+        return Err(row_error(EXTRA_CELLS_ERROR));
     }
     let [user, question, answer] = match (user, question, answer) {
         (Ok(user), Ok(question), Ok(answer)) => [user, question, answer],
-        (Err(why), ..) | (_, Err(why), _) | (.., Err(why)) => return Err(wrong(why)),
+        (Err(reason), ..) | (_, Err(reason), _) | (.., Err(reason)) => return Err(row_error(reason)),
     };
     let empty = COLUMN_NAMES.into_iter().zip([&user, &question, &answer]).find(|(_, text)| text.is_empty());
     match empty {
-        Some((column, _)) => Err(wrong(&format!("the {column} is empty"))),
-        None if is_shortened(&answer) => Err(wrong(SHORTENED_ANSWER_ERROR)),
+        Some((column, _)) => Err(row_error(&format!("the {column} is empty"))),
+        None if is_shortened(&answer) => Err(row_error(SHORTENED_ANSWER_ERROR)),
         None => Ok([user, question, answer]),
     }
 }
@@ -254,12 +258,12 @@ fn is_shortened(answer: &str) -> bool {
 
 /// Whether a text is what a failed formula leaves, in any language of Excel or LibreOffice: `#N/A`, `#BEZUG!`, `Err:502`.
 fn is_error_value(text: &str) -> bool {
-    let of_excel = text.strip_prefix('#').is_some_and(|name| {
+    let is_excel_error = text.strip_prefix('#').is_some_and(|name| {
         let is_uppercase = name.chars().any(char::is_alphabetic) && !name.chars().any(char::is_lowercase);
         is_uppercase
             && (name.ends_with(['!', '?']) || name.contains('/') || ["NV", "YOK", "HIÁNYZIK"].contains(&name))
     });
-    of_excel || text.strip_prefix("Err:").is_some_and(|code| code.parse::<u16>().is_ok())
+    is_excel_error || text.strip_prefix("Err:").is_some_and(|code| code.parse::<u16>().is_ok())
 }
 
 #[cfg(test)]

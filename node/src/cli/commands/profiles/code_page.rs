@@ -7,28 +7,29 @@ use zeroize::Zeroizing;
 const MIN_GARBLED_RUN_LEN: usize = 4;
 
 /// Returns the text, and a warning if its code page was assumed.
-pub(super) fn text(
-    saved: &[u8],
+pub(super) fn decode_text(
+    bytes: &[u8],
     encoding: Option<&str>,
 ) -> Result<(Zeroizing<String>, Option<String>), String> {
     if let Some(label) = encoding {
-        return decode_as(saved, label)
+        return decode_as(bytes, label)
             .map(|text| (Zeroizing::new(text), None))
-            .map_err(|why| why.to_string());
+            .map_err(|error| error.to_string());
     }
-    let decoded = decode(saved).map_err(|why| format!("{why}, or name its code page with --encoding"))?;
-    let assumption = decoded.assumption();
+    let decoded = decode(bytes).map_err(|error| format!("{error}, or name its code page with --encoding"))?;
+    let assumption = decoded.encoding_warning();
     let text = Zeroizing::new(decoded.text);
     let Some(assumption) = assumption else { return Ok((text, None)) };
     let is_utf8 = |line: &[u8]| !line.is_ascii() && str::from_utf8(line).is_ok();
-    if let Some(index) = saved.split(|byte| *byte == b'\n').position(is_utf8) {
+    if let Some(index) = bytes.split(|byte| *byte == b'\n').position(is_utf8) {
         return Err(format!(
             "line {} is UTF-8, but other lines are not; save the whole file as UTF-8",
             index + 1
         ));
     }
     let is_garbled = |line: &str| {
-        line.split(|letter: char| letter.is_ascii()).any(|run| run.chars().count() >= MIN_GARBLED_RUN_LEN)
+        line.split(|character: char| character.is_ascii())
+            .any(|run| run.chars().count() >= MIN_GARBLED_RUN_LEN)
     };
     match text.lines().position(is_garbled) {
         Some(index) => Err(format!(

@@ -22,13 +22,13 @@ impl InputRow {
 
 /// The separators to try: the one that the text names, as Excel does, or all of them.
 pub(super) fn separators(text: &str) -> Vec<char> {
-    match named_separator(text) {
-        Some(named) => vec![named],
+    match declared_separator(text) {
+        Some(separator) => vec![separator],
         None => SEPARATORS.to_vec(),
     }
 }
 
-fn named_separator(text: &str) -> Option<char> {
+fn declared_separator(text: &str) -> Option<char> {
     let line = text.lines().next()?.trim_matches('"');
     let (name, separator) = line.split_at_checked(4)?;
     separator.chars().next().filter(|_| name.eq_ignore_ascii_case("sep="))
@@ -36,16 +36,16 @@ fn named_separator(text: &str) -> Option<char> {
 
 /// The rows of a text whose lines end with `
 /// `. `width` is the usual number of cells.
-pub(super) fn rows(text: &str, separator: char, width: usize) -> CsvRows<'_> {
-    let mut rows = CsvRows { left: text, line: 1, separator, width };
-    if named_separator(text).is_some() {
+pub(super) fn parse_rows(text: &str, separator: char, width: usize) -> CsvRows<'_> {
+    let mut rows = CsvRows { remaining: text, line: 1, separator, width };
+    if declared_separator(text).is_some() {
         rows.go_to_next_line();
     }
     rows
 }
 
 pub(super) struct CsvRows<'a> {
-    left: &'a str,
+    remaining: &'a str,
     line: usize,
     separator: char,
     width: usize,
@@ -55,18 +55,18 @@ impl Iterator for CsvRows<'_> {
     type Item = InputRow;
 
     fn next(&mut self) -> Option<InputRow> {
-        if self.left.is_empty() {
+        if self.remaining.is_empty() {
             return None;
         }
         let line = self.line;
         let mut cells = Vec::new();
         loop {
             let is_blank = |character: char| character == ' ' && self.separator != ' ';
-            let cell = match self.left.trim_start_matches(is_blank).strip_prefix('"') {
-                Some(quoted) => self.quoted(quoted),
+            let cell = match self.remaining.trim_start_matches(is_blank).strip_prefix('"') {
+                Some(quoted) => self.parse_quoted(quoted),
                 None => {
-                    let end = self.left.find([self.separator, '\n']).unwrap_or(self.left.len());
-                    Some(self.left.split_at(end)).map(|(cell, after)| (cell.to_owned(), after))
+                    let end = self.remaining.find([self.separator, '\n']).unwrap_or(self.remaining.len());
+                    Some(self.remaining.split_at(end)).map(|(cell, after)| (cell.to_owned(), after))
                 }
             };
             let Some((cell, after)) = cell else {
@@ -74,12 +74,13 @@ impl Iterator for CsvRows<'_> {
                 self.go_to_next_line();
                 break;
             };
-            let taken = self.left.get(..self.left.len().saturating_sub(after.len())).unwrap_or_default();
-            self.line = self.line.saturating_add(taken.matches('\n').count());
+            let consumed =
+                self.remaining.get(..self.remaining.len().saturating_sub(after.len())).unwrap_or_default();
+            self.line = self.line.saturating_add(consumed.matches('\n').count());
             cells.push(Ok(cell.replace('\n', " ").trim().to_owned()));
-            self.left = after;
+            self.remaining = after;
             match after.strip_prefix(self.separator) {
-                Some(next) => self.left = next,
+                Some(next) => self.remaining = next,
                 None => {
                     self.go_to_next_line();
                     break;
@@ -92,16 +93,16 @@ impl Iterator for CsvRows<'_> {
 
 impl<'a> CsvRows<'a> {
     /// The text before the closing quotation mark, and the text after it.
-    fn quoted(&self, text: &'a str) -> Option<(String, &'a str)> {
+    fn parse_quoted(&self, text: &'a str) -> Option<(String, &'a str)> {
         let mut cell = String::new();
-        let mut left = text;
+        let mut remaining = text;
         let after = loop {
-            let (part, after) = left.split_once('"')?;
+            let (part, after) = remaining.split_once('"')?;
             cell.push_str(part);
             match after.strip_prefix('"') {
                 Some(more) => {
                     cell.push('"');
-                    left = more;
+                    remaining = more;
                 }
                 None => break after.trim_start_matches(' '),
             }
@@ -114,7 +115,7 @@ impl<'a> CsvRows<'a> {
     }
 
     fn go_to_next_line(&mut self) {
-        self.left = self.left.split_once('\n').map_or("", |(_, next)| next);
+        self.remaining = self.remaining.split_once('\n').map_or("", |(_, next)| next);
         self.line = self.line.saturating_add(1);
     }
 }

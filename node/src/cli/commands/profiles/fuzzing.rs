@@ -4,7 +4,7 @@
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
 use super::answers_file::{AnswersFile, parse};
-use super::delimited::{InputRow, rows, separators};
+use super::delimited::{InputRow, parse_rows, separators};
 use super::workbook;
 use passquorum_text::decode;
 use serde_json::Value;
@@ -20,17 +20,21 @@ pub(crate) fn separated_values(data: &[u8]) {
     // A single one is named on the first line, which then is no row.
     let start = if separators.len() == 1 { 2 } else { 1 };
     for separator in separators {
-        let is_kept = |letter: &char| !letter.is_whitespace() && !['"', separator].contains(letter);
+        let is_content =
+            |character: &char| !character.is_whitespace() && !['"', separator].contains(character);
         for width in [1, 3] {
-            let rows: Vec<InputRow> = rows(&decoded.text, separator, width).collect();
+            let rows: Vec<InputRow> = parse_rows(&decoded.text, separator, width).collect();
             let has_rows = decoded.text.lines().count() >= start;
             assert_eq!(rows.first().map(|first| first.line), has_rows.then_some(start));
             let ends = rows.iter().skip(1).map(|next| next.line - 1).chain([lines.len()]);
             for (row, end) in rows.iter().zip(ends) {
-                let saved = lines.get(row.line - 1..end).expect("rows follow one another").concat();
+                let source = lines.get(row.line - 1..end).expect("rows follow one another").concat();
                 let cells: Option<String> = row.cells.iter().map(|cell| cell.as_deref().ok()).collect();
                 if let Some(cells) = cells {
-                    assert!(saved.chars().filter(is_kept).eq(cells.chars().filter(is_kept)), "{row:?}");
+                    assert!(
+                        source.chars().filter(is_content).eq(cells.chars().filter(is_content)),
+                        "{row:?}"
+                    );
                 }
             }
         }
@@ -41,25 +45,25 @@ pub(crate) fn separated_values(data: &[u8]) {
 /// are taken again as they are.
 pub(crate) fn answers_files(data: &[u8]) {
     // Workbooks are read by a library.
-    if workbook::is_one(data) {
+    if workbook::is_workbook(data) {
         return;
     }
     if let Ok(answers) = parse(data, "file", None) {
-        taken_again(&answers);
+        assert_roundtrip(&answers);
     }
     let Ok(decoded) = decode(data) else { return };
     let text = format!("{HEADER_LINE}{}", decoded.text);
     let answers = parse(text.as_bytes(), "file", None).expect("the columns are named");
-    let taken = taken_again(&answers);
-    let rows = rows(&text, ',', 3).skip(1).filter(|row| !row.is_empty()).count();
+    let answer_count = assert_roundtrip(&answers);
+    let rows = parse_rows(&text, ',', 3).skip(1).filter(|row| !row.is_empty()).count();
     // With the row that is reported, the other answers of its person are left out.
-    assert!(taken + answers.faults.len() <= rows, "{answers:?}");
-    assert!(taken == rows || !answers.faults.is_empty(), "{answers:?}");
+    assert!(answer_count + answers.errors.len() <= rows, "{answers:?}");
+    assert!(answer_count == rows || !answers.errors.is_empty(), "{answers:?}");
 }
 
 /// Writes the answers as a table and reads that. Returns how many there are.
-fn taken_again(answers: &AnswersFile) -> usize {
-    assert_eq!(answers.left_out == 0, answers.faults.is_empty());
+fn assert_roundtrip(answers: &AnswersFile) -> usize {
+    assert_eq!(answers.skipped_users == 0, answers.errors.is_empty());
     let mut table = HEADER_LINE.to_owned();
     let mut count = 0;
     for person in answers.batches.iter().flatten() {
@@ -70,13 +74,13 @@ fn taken_again(answers: &AnswersFile) -> usize {
             count += 1;
         }
     }
-    let again = parse(table.as_bytes(), "file", None).expect("the columns are named");
+    let reparsed = parse(table.as_bytes(), "file", None).expect("the columns are named");
     let expected = AnswersFile {
         batches: answers.batches.clone(),
-        faults: Vec::new(),
-        left_out: 0,
+        errors: Vec::new(),
+        skipped_users: 0,
         warnings: Vec::new(),
     };
-    assert_eq!(again, expected);
+    assert_eq!(reparsed, expected);
     count
 }

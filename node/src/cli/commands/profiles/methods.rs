@@ -5,7 +5,7 @@ use crate::cli::args::{
     FirstPasswordArgs, ListMethodsArgs, MethodsCommand, OutputArgs, PasscodeArgs, RemoveMethodsArgs,
 };
 use crate::cli::client::LocalClient;
-use crate::cli::commands::{CliError, answer, data_dir, day, log, plain};
+use crate::cli::commands::{CliError, data_dir, eprint_line, escape_controls, format_date, print_line};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -15,47 +15,56 @@ use serde_json::{Value, json};
 pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(), CliError> {
     match command {
         MethodsCommand::List(ListMethodsArgs { output, user }) => {
-            of_user(&output, "/api/v1/methods/list", &json!({ "name": user }), "registered").await
+            post_and_print_credentials(
+                &output,
+                "/api/v1/methods/list",
+                &json!({ "name": user }),
+                "registered",
+            )
+            .await
         }
         MethodsCommand::Remove(RemoveMethodsArgs { output, user, id, all }) => {
             let body = json!({ "name": user, "id": id, "all": all });
-            of_user(&output, "/api/v1/methods/remove", &body, "removed").await?;
+            post_and_print_credentials(&output, "/api/v1/methods/remove", &body, "removed").await?;
             if !output.json {
-                log(
+                eprint_line(
                     "A user who has lost their last factor needs a passcode: passquorum methods passcode USER",
                 );
             }
             Ok(())
         }
-        MethodsCommand::Passcode(args) => passcode(&args).await,
-        MethodsCommand::FirstPassword(args) => first_password(&args).await,
+        MethodsCommand::Passcode(args) => assign_passcode(&args).await,
+        MethodsCommand::FirstPassword(args) => send_first_password_link(&args).await,
         MethodsCommand::WithdrawPasscode(ListMethodsArgs { output, user }) => {
             let body = json!({ "name": user });
-            let what = "registered; the passcode is withdrawn";
-            of_user(&output, "/api/v1/methods/withdraw-passcode", &body, what).await
+            let outcome = "registered; the passcode is withdrawn";
+            post_and_print_credentials(&output, "/api/v1/methods/withdraw-passcode", &body, outcome).await
         }
-        MethodsCommand::Report(output) => report(&output).await,
+        MethodsCommand::Report(output) => print_report(&output).await,
     }
 }
 
-async fn passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result<(), CliError> {
+async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result<(), CliError> {
     #[derive(Deserialize)]
     struct PasscodeResponse {
         user: String,
         passcode: String,
     }
     let body = json!({ "name": user, "hours": hours });
-    let told: Value =
-        LocalClient::of(data_dir(&output.local.dir)?).post("/api/v1/methods/passcode", &body).await?;
+    let response: Value =
+        LocalClient::new(data_dir(&output.local.dir)?).post("/api/v1/methods/passcode", &body).await?;
     if output.json {
-        return answer(&told.to_string());
+        return print_line(&response.to_string());
     }
-    let PasscodeResponse { user, passcode } = serde_json::from_value(told)?;
-    log(&format!("{} can use this once within {hours} h, under I Have a Passcode:", plain(&user)));
-    answer(&plain(&passcode))
+    let PasscodeResponse { user, passcode } = serde_json::from_value(response)?;
+    eprint_line(&format!(
+        "{} can use this once within {hours} h, under I Have a Passcode:",
+        escape_controls(&user)
+    ));
+    print_line(&escape_controls(&passcode))
 }
 
-async fn first_password(args: &FirstPasswordArgs) -> Result<(), CliError> {
+async fn send_first_password_link(args: &FirstPasswordArgs) -> Result<(), CliError> {
     #[derive(Deserialize)]
     struct SentLink {
         to: String,
@@ -64,14 +73,17 @@ async fn first_password(args: &FirstPasswordArgs) -> Result<(), CliError> {
     }
     let FirstPasswordArgs { output, user, to, valid_from, language } = args;
     let body = json!({ "name": user, "to": to, "valid_from": valid_from, "language": language });
-    let told: Value =
-        LocalClient::of(data_dir(&output.local.dir)?).post("/api/v1/first-password", &body).await?;
+    let response: Value =
+        LocalClient::new(data_dir(&output.local.dir)?).post("/api/v1/first-password", &body).await?;
     if output.json {
-        return answer(&told.to_string());
+        return print_line(&response.to_string());
     }
-    let SentLink { to, valid_from, valid_until } = serde_json::from_value(told)?;
+    let SentLink { to, valid_from, valid_until } = serde_json::from_value(response)?;
     let [from, until] = [valid_from, valid_until].map(utc::format);
-    answer(&format!("the link is on its way to {}; it works once, from {from} until {until}", plain(&to)))
+    print_line(&format!(
+        "the link is on its way to {}; it works once, from {from} until {until}",
+        escape_controls(&to)
+    ))
 }
 
 #[derive(Deserialize)]
@@ -91,21 +103,31 @@ struct CredentialListEntry {
 }
 
 /// Prints the credentials that the node answers with. `what` says what is true of them.
-async fn of_user(output: &OutputArgs, path: &str, body: &Value, what: &str) -> Result<(), CliError> {
-    let told: Value = LocalClient::of(data_dir(&output.local.dir)?).post(path, body).await?;
+async fn post_and_print_credentials(
+    output: &OutputArgs,
+    path: &str,
+    body: &Value,
+    outcome: &str,
+) -> Result<(), CliError> {
+    let response: Value = LocalClient::new(data_dir(&output.local.dir)?).post(path, body).await?;
     if output.json {
-        return answer(&told.to_string());
+        return print_line(&response.to_string());
     }
-    let UserMethods { user, credentials } = serde_json::from_value(told)?;
-    answer(&format!("{}: {} {what}", plain(&user), credentials.len()))?;
+    let UserMethods { user, credentials } = serde_json::from_value(response)?;
+    print_line(&format!("{}: {} {outcome}", escape_controls(&user), credentials.len()))?;
     for CredentialListEntry { id, kind, name, added, last_used, codes_left } in credentials {
-        let about = match codes_left {
+        let detail = match codes_left {
             Some(left) => format!(", {left} left"),
             None if name.is_empty() => String::new(),
-            None => format!(" \"{}\"", plain(&name)),
+            None => format!(" \"{}\"", escape_controls(&name)),
         };
-        let used = last_used.map_or_else(|| "not used yet".to_owned(), |at| format!("last used {}", day(at)));
-        answer(&format!("{}  {kind}{about}, added {}, {used}", plain(&id), day(added)))?;
+        let used = last_used
+            .map_or_else(|| "not used yet".to_owned(), |at| format!("last used {}", format_date(at)));
+        print_line(&format!(
+            "{}  {kind}{detail}, added {}, {used}",
+            escape_controls(&id),
+            format_date(added)
+        ))?;
     }
     Ok(())
 }
@@ -134,36 +156,43 @@ struct MethodsReportProblem {
     why: String,
 }
 
-async fn report(output: &OutputArgs) -> Result<(), CliError> {
+async fn print_report(output: &OutputArgs) -> Result<(), CliError> {
     let mut download =
-        LocalClient::of(data_dir(&output.local.dir)?).stream_get("/api/v1/methods/report").await?;
+        LocalClient::new(data_dir(&output.local.dir)?).stream_get("/api/v1/methods/report").await?;
     let mut lines = LineBuffer::default();
     let mut last = MethodsReportLine::default();
     let mut users = Vec::new();
     if !output.json {
-        answer("user,dn")?;
+        print_line("user,dn")?;
     }
-    while let Some(piece) = download.piece().await? {
-        for mut line in lines.take::<MethodsReportLine>(&piece)? {
+    while let Some(chunk) = download.next_chunk().await? {
+        for mut line in lines.push_chunk::<MethodsReportLine>(&chunk)? {
             for MethodsReportProblem { user, code, why } in &line.problems {
-                log(&format!("{}: {}: {}", plain(user), plain(code), plain(why)));
+                eprint_line(&format!(
+                    "{}: {}: {}",
+                    escape_controls(user),
+                    escape_controls(code),
+                    escape_controls(why)
+                ));
             }
             if output.json {
                 users.append(&mut line.users);
             }
             for FoundUser { user, dn } in &line.users {
-                answer(&format!("{},{}", cell(user), cell(dn)))?;
+                print_line(&format!("{},{}", csv_cell(user), csv_cell(dn)))?;
             }
             last = line;
         }
     }
     let MethodsReportLine { seen, found, failed, done: true, .. } = last else {
-        return Err(CliError::not_now("the connection to the node ended early; run the command again"));
+        return Err(CliError::unavailable("the connection to the node ended early; run the command again"));
     };
     if output.json {
-        answer(&json!({ "seen": seen, "found": found, "failed": failed, "users": users }).to_string())?;
+        print_line(&json!({ "seen": seen, "found": found, "failed": failed, "users": users }).to_string())?;
     } else {
-        log(&format!("{found} of {seen} users with a profile have security questions and nothing else"));
+        eprint_line(&format!(
+            "{found} of {seen} users with a profile have security questions and nothing else"
+        ));
     }
     match failed {
         0 => Ok(()),
@@ -175,12 +204,12 @@ async fn report(output: &OutputArgs) -> Result<(), CliError> {
 
 /// A cell of CSV in which no spreadsheet finds a formula. One that splits at semicolons ignores these quotation marks, so the text
 /// after a semicolon is guarded like the beginning.
-fn cell(text: &str) -> String {
-    let guarded = |part: &str| {
+fn csv_cell(text: &str) -> String {
+    let escape = |part: &str| {
         let is_formula = part.trim_start_matches([' ', '"']).starts_with(['=', '+', '-', '@']);
         if is_formula { format!("'{part}") } else { part.to_owned() }
     };
-    let parts: Vec<_> = plain(text).split(';').map(guarded).collect();
+    let parts: Vec<_> = escape_controls(text).split(';').map(escape).collect();
     format!("\"{}\"", parts.join(";").replace('"', "\"\""))
 }
 
@@ -190,9 +219,9 @@ mod tests {
 
     #[test]
     fn a_cell_is_one_line_of_text_and_never_a_formula() {
-        assert_eq!(cell("CORP\\alice"), r#""CORP\alice""#);
-        assert_eq!(cell("CN=\"A\",DC=x"), r#""CN=""A"",DC=x""#);
-        assert_eq!(cell("=1+1\n@x"), r#""'=1+1\n@x""#);
-        assert_eq!(cell("CN=a; -2+3"), r#""CN=a;' -2+3""#);
+        assert_eq!(csv_cell("CORP\\alice"), r#""CORP\alice""#);
+        assert_eq!(csv_cell("CN=\"A\",DC=x"), r#""CN=""A"",DC=x""#);
+        assert_eq!(csv_cell("=1+1\n@x"), r#""'=1+1\n@x""#);
+        assert_eq!(csv_cell("CN=a; -2+3"), r#""CN=a;' -2+3""#);
     }
 }

@@ -12,7 +12,8 @@ const MAX_LINE_BYTES: usize = 4 * 1024 * 1024;
 
 #[derive(Debug, Clone, Default, Deserialize)]
 pub(super) struct TaskProgress {
-    of: Option<u64>,
+    #[serde(rename = "of")]
+    expected: Option<u64>,
     pub(super) seen: u64,
     pub(super) changed: u64,
     pub(super) unchanged: u64,
@@ -52,43 +53,43 @@ pub(in crate::cli::commands) struct LineBuffer(Vec<u8>);
 
 impl LineBuffer {
     /// Adds a piece and returns the lines that are complete.
-    pub(in crate::cli::commands) fn take<T: DeserializeOwned>(
+    pub(in crate::cli::commands) fn push_chunk<T: DeserializeOwned>(
         &mut self,
-        piece: &[u8],
+        chunk: &[u8],
     ) -> Result<Vec<T>, CliError> {
-        self.0.extend_from_slice(piece);
-        let mut taken = Vec::new();
+        self.0.extend_from_slice(chunk);
+        let mut items = Vec::new();
         while let Some(end) = self.0.iter().position(|byte| *byte == b'\n') {
             let line: Vec<u8> = self.0.drain(..=end).collect();
             match serde_json::from_slice(&line)? {
-                ProgressEvent::Progress(word) => taken.push(word),
+                ProgressEvent::Progress(item) => items.push(item),
                 ProgressEvent::Failed { problem: StreamProblem { code, detail, remedy } } => {
                     let message = format!(
                         "{code}: {detail}\n{remedy}\nFinished work is kept; run the command again to continue."
                     );
-                    return Err(CliError::not_now(message));
+                    return Err(CliError::unavailable(message));
                 }
             }
         }
         if self.0.len() > MAX_LINE_BYTES {
             return Err(CliError::failed("the node's answer has no lines"));
         }
-        Ok(taken)
+        Ok(items)
     }
 }
 
 /// The progress bar of a task that may have several parts.
 pub(super) struct ProgressBar {
-    of: Option<u64>,
-    before: TaskProgress,
+    expected: Option<u64>,
+    finished_parts: TaskProgress,
     total: TaskProgress,
-    drawn: bool,
+    is_drawn: bool,
 }
 
 impl ProgressBar {
-    pub(super) fn new(of: Option<u64>) -> Self {
-        let before = TaskProgress::default();
-        Self { of, total: before.clone(), before, drawn: false }
+    pub(super) fn new(expected: Option<u64>) -> Self {
+        let finished_parts = TaskProgress::default();
+        Self { expected, total: finished_parts.clone(), finished_parts, is_drawn: false }
     }
 
     pub(super) fn total(&self) -> &TaskProgress {
@@ -96,58 +97,58 @@ impl ProgressBar {
     }
 
     /// Counts users who are not even sent to the node.
-    pub(super) fn leave_out(&mut self, people: u64) {
-        self.before.seen += people;
-        self.before.failed += people;
-        self.total = self.before.clone();
+    pub(super) fn add_skipped(&mut self, users: u64) {
+        self.finished_parts.seen += users;
+        self.finished_parts.failed += users;
+        self.total = self.finished_parts.clone();
     }
 
     /// Shows the progress of the current part.
-    pub(super) fn show(&mut self, now: TaskProgress) {
-        let before = &self.before;
+    pub(super) fn update(&mut self, current: TaskProgress) {
+        let before = &self.finished_parts;
         self.total = TaskProgress {
-            of: self.of.or(now.of),
-            seen: before.seen + now.seen,
-            changed: before.changed + now.changed,
-            unchanged: before.unchanged + now.unchanged,
-            failed: before.failed + now.failed,
+            expected: self.expected.or(current.expected),
+            seen: before.seen + current.seen,
+            changed: before.changed + current.changed,
+            unchanged: before.unchanged + current.unchanged,
+            failed: before.failed + current.failed,
             problems: Vec::new(),
-            done: now.done,
+            done: current.done,
         };
         if stderr().is_terminal() {
             // Standard error is closed, so this cannot be reported.
-            let _ = write!(stderr(), "\r\x1b[K{}", line(&self.total)).and_then(|()| stderr().flush());
-            self.drawn = true;
+            let _ = write!(stderr(), "\r\x1b[K{}", format_bar(&self.total)).and_then(|()| stderr().flush());
+            self.is_drawn = true;
         }
     }
 
     /// Clears the bar before a line of text is printed.
     pub(super) fn clear(&mut self) {
-        if std::mem::take(&mut self.drawn) {
+        if std::mem::take(&mut self.is_drawn) {
             let _ = write!(stderr(), "\r\x1b[K");
         }
     }
 
     /// Ends a part. If its last line is missing, the connection broke.
-    pub(super) fn end_of_one(&mut self) -> Result<(), CliError> {
+    pub(super) fn finish_part(&mut self) -> Result<(), CliError> {
         self.clear();
         if !self.total.done {
-            return Err(CliError::not_now(
+            return Err(CliError::unavailable(
                 "the connection to the node ended early. Finished work is kept; run the command again to continue",
             ));
         }
         self.total.done = false;
-        self.before = self.total.clone();
+        self.finished_parts = self.total.clone();
         Ok(())
     }
 }
 
-fn line(progress: &TaskProgress) -> String {
-    match progress.of.filter(|of| *of > 0) {
-        Some(of) => {
-            let full = usize::try_from(progress.seen.min(of) * BAR_WIDTH / of).unwrap_or(0);
+fn format_bar(progress: &TaskProgress) -> String {
+    match progress.expected.filter(|expected| *expected > 0) {
+        Some(expected) => {
+            let full = usize::try_from(progress.seen.min(expected) * BAR_WIDTH / expected).unwrap_or(0);
             let empty = BAR_WIDTH as usize - full;
-            format!("[{}{}] {} of {of}", "#".repeat(full), ".".repeat(empty), progress.seen)
+            format!("[{}{}] {} of {expected}", "#".repeat(full), ".".repeat(empty), progress.seen)
         }
         None => format!("{} so far", progress.seen),
     }
@@ -166,16 +167,17 @@ mod tests {
         let text = format!("{}\n{}\n", numbers(1, false), numbers(2, true));
         for cut in 0..text.len() {
             let mut lines = LineBuffer::default();
-            let mut taken: Vec<TaskProgress> = lines.take(&text.as_bytes()[..cut]).unwrap();
-            taken.extend(lines.take(&text.as_bytes()[cut..]).unwrap());
-            assert_eq!(taken.iter().map(|progress| progress.seen).collect::<Vec<_>>(), [1, 2]);
+            let mut items: Vec<TaskProgress> = lines.push_chunk(&text.as_bytes()[..cut]).unwrap();
+            items.extend(lines.push_chunk(&text.as_bytes()[cut..]).unwrap());
+            assert_eq!(items.iter().map(|progress| progress.seen).collect::<Vec<_>>(), [1, 2]);
         }
     }
 
     #[test]
     fn a_problem_ends_it_and_says_how_to_go_on() {
         let line = r#"{"problem":{"code":"PQ-NO-QUORUM","detail":"no majority","remedy":"Wait."}}"#;
-        let failure = LineBuffer::default().take::<TaskProgress>(format!("{line}\n").as_bytes()).unwrap_err();
+        let failure =
+            LineBuffer::default().push_chunk::<TaskProgress>(format!("{line}\n").as_bytes()).unwrap_err();
         assert_eq!(failure.exit, crate::cli::commands::CliExitCode::Unavailable);
         assert!(failure.message.starts_with("PQ-NO-QUORUM: no majority\nWait.\n"), "{}", failure.message);
     }
@@ -184,15 +186,15 @@ mod tests {
     fn parts_add_up_and_one_without_a_last_word_has_broken_off() {
         let mut bar = ProgressBar::new(Some(8));
         for done in [true, false] {
-            bar.show(serde_json::from_str(&numbers(4, done)).unwrap());
-            assert_eq!(bar.end_of_one().is_ok(), done);
+            bar.update(serde_json::from_str(&numbers(4, done)).unwrap());
+            assert_eq!(bar.finish_part().is_ok(), done);
         }
         assert_eq!(bar.total().seen, 8);
-        assert_eq!(line(bar.total()), "[##############################] 8 of 8");
+        assert_eq!(format_bar(bar.total()), "[##############################] 8 of 8");
         let mut bar = ProgressBar::new(Some(8));
-        bar.show(serde_json::from_str(&numbers(4, true)).unwrap());
-        bar.end_of_one().unwrap();
-        assert!(bar.end_of_one().is_err(), "a part without any line was interrupted too");
+        bar.update(serde_json::from_str(&numbers(4, true)).unwrap());
+        bar.finish_part().unwrap();
+        assert!(bar.finish_part().is_err(), "a part without any line was interrupted too");
         assert_eq!(bar.total().seen, 4);
     }
 }

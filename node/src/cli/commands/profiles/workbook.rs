@@ -29,52 +29,53 @@ pub(super) struct Worksheet {
 }
 
 /// Whether a file may be a workbook: a ZIP file, or the older format.
-pub(super) fn is_one(saved: &[u8]) -> bool {
-    saved.starts_with(b"PK\x03\x04") || saved.starts_with(b"\xd0\xcf\x11\xe0")
+pub(super) fn is_workbook(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0")
 }
 
-pub(super) fn sheets(saved: &[u8]) -> Result<Vec<Worksheet>, String> {
-    read(saved).map_err(|error| match has_password(saved) {
+pub(super) fn read_sheets(bytes: &[u8]) -> Result<Vec<Worksheet>, String> {
+    parse_workbook(bytes).map_err(|error| match has_password(bytes) {
         true => "this workbook is protected by a password; save a copy without one, and delete it after the import".to_owned(),
         false => format!("this workbook cannot be read ({error}); save it as xlsx or CSV"),
     })
 }
 
-fn has_password(saved: &[u8]) -> bool {
-    matches!(Xlsx::new(Cursor::new(saved)), Err(XlsxError::Password))
-        || matches!(Xls::new(Cursor::new(saved)), Err(XlsError::Password))
-        || matches!(Ods::new(Cursor::new(saved)), Err(OdsError::Password))
+fn has_password(bytes: &[u8]) -> bool {
+    matches!(Xlsx::new(Cursor::new(bytes)), Err(XlsxError::Password))
+        || matches!(Xls::new(Cursor::new(bytes)), Err(XlsError::Password))
+        || matches!(Ods::new(Cursor::new(bytes)), Err(OdsError::Password))
 }
 
-fn read(saved: &[u8]) -> Result<Vec<Worksheet>, calamine::Error> {
-    let mut book = open_workbook_auto_from_rs(Cursor::new(saved))?;
-    let tables = book.sheets_metadata().iter().filter(|sheet| sheet.typ == calamine::SheetType::WorkSheet);
+fn parse_workbook(bytes: &[u8]) -> Result<Vec<Worksheet>, calamine::Error> {
+    let mut workbook = open_workbook_auto_from_rs(Cursor::new(bytes))?;
+    let tables =
+        workbook.sheets_metadata().iter().filter(|sheet| sheet.typ == calamine::SheetType::WorkSheet);
     let mut sheets: Vec<_> =
         tables.map(|sheet| Worksheet { name: sheet.name.clone(), ..Worksheet::default() }).collect();
     for sheet in &mut sheets {
         let name = sheet.name.clone();
-        match &mut book {
-            Sheets::Xlsx(book) => {
-                let mut cells = book.worksheet_cells_reader(&name)?;
+        match &mut workbook {
+            Sheets::Xlsx(workbook) => {
+                let mut cells = workbook.worksheet_cells_reader(&name)?;
                 while let Some((cell, style)) = cells.next_cell_with_style_id()? {
                     let format = cells.styles().get(style).and_then(|style| style.number_format.as_ref());
                     let format = format.map_or("General", |format| &format.format_code);
                     let (row, column) = cell.get_position();
-                    sheet.add(row, column, &cell.get_value().clone().into(), Some(format));
+                    sheet.add_cell(row, column, &cell.get_value().clone().into(), Some(format));
                 }
             }
-            Sheets::Xlsb(book) => {
-                let mut cells = book.worksheet_cells_reader(&name)?;
+            Sheets::Xlsb(workbook) => {
+                let mut cells = workbook.worksheet_cells_reader(&name)?;
                 while let Some(cell) = cells.next_cell()? {
                     let (row, column) = cell.get_position();
-                    sheet.add(row, column, &cell.get_value().clone().into(), None);
+                    sheet.add_cell(row, column, &cell.get_value().clone().into(), None);
                 }
             }
             other => {
                 let range = other.worksheet_range(&name)?;
                 let (top, left) = range.start().unwrap_or_default();
                 for (row, column, value) in range.used_cells() {
-                    sheet.add(
+                    sheet.add_cell(
                         top.saturating_add(row as u32),
                         left.saturating_add(column as u32),
                         value,
@@ -89,9 +90,9 @@ fn read(saved: &[u8]) -> Result<Vec<Worksheet>, calamine::Error> {
 }
 
 impl Worksheet {
-    fn add(&mut self, row: u32, column: u32, value: &Data, format: Option<&str>) {
+    fn add_cell(&mut self, row: u32, column: u32, value: &Data, format: Option<&str>) {
         self.has_unformatted_numbers |= format.is_none() && matches!(value, Data::Int(_) | Data::Float(_));
-        let text = shown(value, format.unwrap_or("General"));
+        let text = displayed_text(value, format.unwrap_or("General"));
         if column < MAX_COLUMNS && !text.as_ref().is_ok_and(String::is_empty) {
             self.cells.entry(row).or_default().push((column, text));
         }
@@ -112,7 +113,7 @@ impl Worksheet {
     }
 }
 
-fn shown(value: &Data, format: &str) -> SheetCell {
+fn displayed_text(value: &Data, format: &str) -> SheetCell {
     let number = match value {
         Data::Empty => return Ok(String::new()),
         Data::String(text) => return Ok(text.replace(['\r', '\n'], " ").trim().to_owned()),

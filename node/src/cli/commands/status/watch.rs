@@ -3,9 +3,9 @@
 //!
 //! If the node does not answer, the view shows that and continues.
 
-use super::{fetch_notices, in_json, render, word};
+use super::{fetch_notices, render, render_json, severity_label};
 use crate::cli::client::LocalClient;
-use crate::cli::commands::{CliError, answer};
+use crate::cli::commands::{CliError, print_line};
 use crate::server::supervise;
 use crate::telemetry::health::NodeStatus;
 use passquorum_domain::projections::findings::Severity;
@@ -22,17 +22,19 @@ pub(super) async fn run(client: &LocalClient, as_json: bool) -> Result<(), CliEr
     // Once only, since they may cost requests to the directories.
     let notices = fetch_notices(client).await;
     loop {
-        let seen = client.get::<NodeStatus>("/status").await;
-        let seen = seen.map(|status| NodeStatus { notices: notices.clone(), ..status });
+        let result = client.get::<NodeStatus>("/status").await;
+        let result = result.map(|status| NodeStatus { notices: notices.clone(), ..status });
         match (&screen, as_json) {
-            (_, true) => answer(&match seen {
-                Ok(status) => in_json(&status)?,
+            (_, true) => print_line(&match result {
+                Ok(status) => render_json(&status)?,
                 Err(error) => json!({ "error": error.to_string() }).to_string(),
             })?,
             (Some(screen), _) => {
-                screen.show(&seen.map_or_else(|error| error.to_string(), |status| render(&status)))?
+                screen.draw(&result.map_or_else(|error| error.to_string(), |status| render(&status)))?
             }
-            (None, _) => answer(&seen.map_or_else(|error| error.to_string(), |status| render(&status)))?,
+            (None, _) => {
+                print_line(&result.map_or_else(|error| error.to_string(), |status| render(&status)))?
+            }
         }
         tokio::select! {
             _ = &mut stop => return Ok(()),
@@ -48,36 +50,36 @@ struct AlternateScreen {
 
 impl AlternateScreen {
     fn enter() -> std::io::Result<Self> {
-        write_out("\x1b[?1049h\x1b[?25l")?;
+        write_stdout("\x1b[?1049h\x1b[?25l")?;
         // See no-color.org.
         Ok(Self { colours: std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty()) })
     }
 
-    fn show(&self, view: &str) -> std::io::Result<()> {
+    fn draw(&self, view: &str) -> std::io::Result<()> {
         let mut frame = String::from("\x1b[H");
         for line in view.lines() {
-            let colour = if self.colours { colour(line) } else { "" };
+            let colour = if self.colours { line_colour(line) } else { "" };
             frame.push_str(colour);
             frame.extend(line.chars().filter(|c| !c.is_control()));
             frame.push_str("\x1b[0m\x1b[K\r\n");
         }
         frame.push_str("\x1b[J\r\nCtrl-C ends");
-        write_out(&frame)
+        write_stdout(&frame)
     }
 }
 
 impl Drop for AlternateScreen {
     fn drop(&mut self) {
         // The terminal is gone, so this cannot be reported.
-        let _ = write_out("\x1b[?25h\x1b[?1049l");
+        let _ = write_stdout("\x1b[?25h\x1b[?1049l");
     }
 }
 
-fn colour(line: &str) -> &'static str {
-    let begins = |severity| line.starts_with(word(severity));
-    if begins(Severity::Bad) || line.contains("quorum NO") {
+fn line_colour(line: &str) -> &'static str {
+    let has_label = |severity| line.starts_with(severity_label(severity));
+    if has_label(Severity::Bad) || line.contains("quorum NO") {
         "\x1b[1;31m"
-    } else if begins(Severity::Warning) {
+    } else if has_label(Severity::Warning) {
         "\x1b[1;33m"
     } else if line.contains("  leader ") && !line.starts_with("leader") {
         "\x1b[1m"
@@ -86,7 +88,7 @@ fn colour(line: &str) -> &'static str {
     }
 }
 
-fn write_out(text: &str) -> std::io::Result<()> {
+fn write_stdout(text: &str) -> std::io::Result<()> {
     let mut out = std::io::stdout();
     out.write_all(text.as_bytes())?;
     out.flush()

@@ -1,12 +1,12 @@
 //! Which parts of the replaced product's files are taken over, and what is reported about the rest.
 
-use super::super::reader::elements;
+use super::super::reader::parse_elements;
 use super::*;
 use proptest::prelude::*;
 
 fn plan(files: &[&str]) -> ImportPlan {
     let named = |(number, text): (usize, &&str)| (format!("file{number}"), text.as_bytes().to_vec());
-    ImportPlan::of(&files.iter().enumerate().map(named).collect::<Vec<_>>()).unwrap()
+    ImportPlan::from_files(&files.iter().enumerate().map(named).collect::<Vec<_>>()).unwrap()
 }
 
 fn notes(items: &[LegacySetting]) -> Vec<(&str, &str)> {
@@ -50,7 +50,7 @@ fn settings_beside_a_domains_name_make_a_connection_and_the_rest_is_not_known() 
 }
 
 #[test]
-fn what_is_said_twice_or_of_no_domain_or_is_no_domain_is_not_taken() {
+fn duplicate_orphaned_and_invalid_entries_are_not_imported() {
     let found = plan(&["<a><s name=\"alias\" value=\"X\"/></a>"]);
     assert_eq!(notes(&found.inventory.unknown), [("/a/s", "it does not belong to a domain: not taken over")]);
     let found = plan(&["<a domainName=\"x\"><domainName>a b</domainName><domainName/></a>"]);
@@ -66,7 +66,7 @@ fn what_is_said_twice_or_of_no_domain_or_is_no_domain_is_not_taken() {
 
 #[test]
 fn a_file_that_is_none_says_what_to_do() {
-    let refused = |bytes: &[u8]| ImportPlan::of(&[("f".to_owned(), bytes.to_vec())]).unwrap_err().1;
+    let refused = |bytes: &[u8]| ImportPlan::from_files(&[("f".to_owned(), bytes.to_vec())]).unwrap_err().1;
     assert_eq!(refused(b"\x00\x01\xff\xfe"), XmlReadError::NotText);
     assert!(refused(b"\xff\xfe<").to_string().contains("connection set"));
     assert!(matches!(refused(b"{}"), XmlReadError::NotXml(_)));
@@ -87,7 +87,7 @@ fn text_of_windows_is_read() {
         [&[0xfe, 0xff], &big[..]].concat(),
         [&[0xef, 0xbb, 0xbf], LOCAL.as_bytes()].concat(),
     ] {
-        assert_eq!(elements(&bytes).unwrap(), elements(LOCAL.as_bytes()).unwrap());
+        assert_eq!(parse_elements(&bytes).unwrap(), parse_elements(LOCAL.as_bytes()).unwrap());
     }
 }
 
@@ -120,10 +120,10 @@ fn xml() -> impl Strategy<Value = String> {
 proptest! {
     #[test]
     fn each_element_is_in_exactly_one_list(text in xml()) {
-        let elements = elements(text.as_bytes()).unwrap();
+        let elements = parse_elements(text.as_bytes()).unwrap();
         let found = plan(&[&text]).inventory;
         let mut listed: Vec<_> = [&found.taken, &found.by_hand, &found.unknown].into_iter().flatten().map(|i| &i.path).collect();
-        let mut there: Vec<_> = elements.iter().filter(|element| !element.is_bare).map(|element| &element.path).collect();
+        let mut there: Vec<_> = elements.iter().filter(|element| !element.is_container).map(|element| &element.path).collect();
         prop_assert_eq!(found.count(), there.len());
         listed.sort();
         there.sort();
@@ -134,6 +134,6 @@ proptest! {
 
     #[test]
     fn no_bytes_make_it_panic(bytes in prop::collection::vec(any::<u8>(), 0..400)) {
-        drop(ImportPlan::of(&[("f".to_owned(), bytes)]));
+        drop(ImportPlan::from_files(&[("f".to_owned(), bytes)]));
     }
 }

@@ -55,7 +55,7 @@ pub enum ColourScheme {
 
 impl AccentColours {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
@@ -63,7 +63,7 @@ impl AccentColours {
     pub fn colours(&self) -> impl Iterator<Item = (ColourScheme, Colour)> + use<> {
         [(ColourScheme::Light, self.light), (ColourScheme::Dark, self.dark)]
             .into_iter()
-            .filter_map(|(mode, colour)| Some((mode, colour?)))
+            .filter_map(|(scheme, colour)| Some((scheme, colour?)))
     }
 }
 
@@ -79,28 +79,28 @@ impl ColourScheme {
 
     /// The backgrounds of text in the style sheet: the page, a card, and notices of success and of warning.
     #[must_use]
-    pub fn grounds(self) -> [Colour; 4] {
+    pub fn backgrounds(self) -> [Colour; 4] {
         match self {
             Self::Light => [0xf3_f5f6, 0xff_ffff, 0xe6_f4ea, 0xfd_f3df],
             Self::Dark => [0x11_181c, 0x1a_2329, 0x14_3023, 0x37_2a12],
         }
-        .map(Colour::of)
+        .map(Colour::from_rgb)
     }
 
     /// The style sheet's colours for normal and muted text.
     #[must_use]
-    pub fn inks(self) -> [Colour; 2] {
+    pub fn text_colours(self) -> [Colour; 2] {
         match self {
             Self::Light => [0x17_232a, 0x4c_5b64],
             Self::Dark => [0xe8_eef1, 0xa9_b8c0],
         }
-        .map(Colour::of)
+        .map(Colour::from_rgb)
     }
 
     /// The text colour of a button in the accent colour.
     #[must_use]
-    pub fn on_accent(self) -> Colour {
-        let [page, card, ..] = self.grounds();
+    pub fn button_text_colour(self) -> Colour {
+        let [page, card, ..] = self.backgrounds();
         match self {
             Self::Light => card,
             Self::Dark => page,
@@ -109,27 +109,27 @@ impl ColourScheme {
 
     /// The hover colour: the accent, shifted towards the text colour.
     #[must_use]
-    pub fn strong(self, accent: Colour) -> Colour {
-        let [text, _] = self.inks();
-        accent.mixed(text, 4)
+    pub fn hover_colour(self, accent: Colour) -> Colour {
+        let [text, _] = self.text_colours();
+        accent.mix(text, 4)
     }
 
     /// The card background, tinted with the accent.
     #[must_use]
     pub fn tint(self, accent: Colour) -> Colour {
-        let [_, card, ..] = self.grounds();
-        card.mixed(accent, 10)
+        let [_, card, ..] = self.backgrounds();
+        card.mix(accent, 10)
     }
 
     /// Checks that the accent is legible on every background.
-    pub(super) fn check(self, accent: Colour) -> Result<(), LowContrastError> {
-        let grounds = self.grounds().into_iter().chain([self.tint(accent)]);
-        let ratios = grounds.map(|ground| (accent.contrast(ground), ground));
+    pub(super) fn check_contrast(self, accent: Colour) -> Result<(), LowContrastError> {
+        let backgrounds = self.backgrounds().into_iter().chain([self.tint(accent)]);
+        let ratios = backgrounds.map(|background| (accent.contrast(background), background));
         let worst = ratios.min_by(|(one, _), (other, _)| one.total_cmp(other));
         match worst {
-            Some((ratio, ground)) if ratio < MIN_CONTRAST => Err(LowContrastError {
+            Some((ratio, background)) if ratio < MIN_CONTRAST => Err(LowContrastError {
                 colour: accent,
-                ground,
+                ground: background,
                 // Round down, so that a failing ratio never looks sufficient.
                 ratio: format!("{:.2}", (ratio * 100.0).floor() / 100.0),
                 too_light: self == Self::Light,
@@ -140,13 +140,13 @@ impl ColourScheme {
 }
 
 impl Colour {
-    const fn of(rgb: u32) -> Self {
+    const fn from_rgb(rgb: u32) -> Self {
         let [_, red, green, blue] = rgb.to_be_bytes();
         Self([red, green, blue])
     }
 
     /// Mixes in `1 / parts` of another colour.
-    fn mixed(self, other: Self, parts: u16) -> Self {
+    fn mix(self, other: Self, parts: u16) -> Self {
         let Self([red, green, blue]) = self;
         let Self([other_red, other_green, other_blue]) = other;
         let mix = |one: u8, other: u8| {
@@ -158,7 +158,7 @@ impl Colour {
 
     /// The relative luminance of WCAG 2.2.
     fn luminance(self) -> f64 {
-        let [red, green, blue] = self.0.map(linear);
+        let [red, green, blue] = self.0.map(srgb_to_linear);
         0.2126 * red + 0.7152 * green + 0.0722 * blue
     }
 
@@ -172,7 +172,7 @@ impl Colour {
 }
 
 /// Converts an sRGB channel to linear light.
-fn linear(channel: u8) -> f64 {
+fn srgb_to_linear(channel: u8) -> f64 {
     let value = f64::from(channel) / 255.0;
     if value <= 0.04045 {
         return value / 12.92;
@@ -199,7 +199,10 @@ impl FromStr for Colour {
     fn from_str(text: &str) -> Result<Self, ParseColourError> {
         let digits = text.strip_prefix('#').filter(|digits| digits.len() == 6);
         let digits = digits.filter(|digits| digits.bytes().all(|digit| digit.is_ascii_hexdigit()));
-        digits.and_then(|digits| u32::from_str_radix(digits, 16).ok()).map(Self::of).ok_or(ParseColourError)
+        digits
+            .and_then(|digits| u32::from_str_radix(digits, 16).ok())
+            .map(Self::from_rgb)
+            .ok_or(ParseColourError)
     }
 }
 
@@ -235,19 +238,20 @@ mod tests {
         for channel in 0..=u8::MAX {
             let value = f64::from(channel) / 255.0;
             let exact = if value <= 0.04045 { value / 12.92 } else { ((value + 0.055) / 1.055).powf(2.4) };
-            assert!((linear(channel) - exact).abs() < 1e-14, "{channel}");
+            assert!((srgb_to_linear(channel) - exact).abs() < 1e-14, "{channel}");
         }
     }
 
     #[test]
-    fn one_that_cannot_be_read_is_told_with_both_ratios() {
-        let told = |mode: ColourScheme, text| mode.check(colour(text)).unwrap_err().to_string();
+    fn low_contrast_error_shows_both_ratios() {
+        let error_text =
+            |scheme: ColourScheme, text| scheme.check_contrast(colour(text)).unwrap_err().to_string();
         let expected = "#ffdd00 has a contrast of 1.18 to 1 with the ground #e6f4ea, and text needs 4.5 to 1; take a darker one";
-        assert_eq!(told(ColourScheme::Light, "#ffdd00"), expected);
-        assert!(told(ColourScheme::Dark, "#0f5c63").ends_with("take a lighter one"));
+        assert_eq!(error_text(ColourScheme::Light, "#ffdd00"), expected);
+        assert!(error_text(ColourScheme::Dark, "#0f5c63").ends_with("take a lighter one"));
         assert!(
-            ColourScheme::Light.check(colour("#0f5c63")).is_ok()
-                && ColourScheme::Dark.check(colour("#7fd6ca")).is_ok()
+            ColourScheme::Light.check_contrast(colour("#0f5c63")).is_ok()
+                && ColourScheme::Dark.check_contrast(colour("#7fd6ca")).is_ok()
         );
     }
 
@@ -262,14 +266,14 @@ mod tests {
     proptest! {
         #[test]
         fn what_comes_from_a_colour_that_is_taken_can_be_read_too(rgb in 0_u32..0x100_0000) {
-            let accent = Colour::of(rgb);
-            for mode in [ColourScheme::Light, ColourScheme::Dark].into_iter().filter(|mode| mode.check(accent).is_ok()) {
-                let (strong, tint, on_accent) = (mode.strong(accent), mode.tint(accent), mode.on_accent());
-                let [text, soft] = mode.inks();
+            let accent = Colour::from_rgb(rgb);
+            for scheme in [ColourScheme::Light, ColourScheme::Dark].into_iter().filter(|scheme| scheme.check_contrast(accent).is_ok()) {
+                let (strong, tint, on_accent) = (scheme.hover_colour(accent), scheme.tint(accent), scheme.button_text_colour());
+                let [text, soft] = scheme.text_colours();
                 let mut pairs = vec![(on_accent, accent), (on_accent, strong), (strong, tint), (text, tint), (soft, tint)];
-                pairs.extend(mode.grounds().map(|ground| (strong, ground)));
-                for (ink, ground) in pairs {
-                    prop_assert!(ink.contrast(ground) >= MIN_CONTRAST, "{accent} {mode:?}: {ink} on {ground}");
+                pairs.extend(scheme.backgrounds().map(|background| (strong, background)));
+                for (ink, background) in pairs {
+                    prop_assert!(ink.contrast(background) >= MIN_CONTRAST, "{accent} {scheme:?}: {ink} on {background}");
                 }
             }
         }

@@ -10,7 +10,8 @@ use sha2::{Digest as _, Sha256};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "Blob", into = "Blob")]
 pub struct Logo {
-    picture: Blob,
+    #[serde(rename = "picture")]
+    image: Blob,
     hash: String,
 }
 
@@ -26,7 +27,7 @@ pub enum ImageFormat {
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
 pub enum LogoError {
     /// It is too large for a realm below feature level 8.
-    #[error("use a picture of at most {most} bytes; this one has {0}", most = Logo::MAX_BYTES_BEFORE_EIGHTH)]
+    #[error("use a picture of at most {max} bytes; this one has {0}", max = Logo::MAX_BYTES_BEFORE_EIGHTH)]
     TooLarge(usize),
     /// It is of no known kind.
     #[error("use a PNG, a JPEG or an SVG picture; this is none, whatever its name says")]
@@ -48,23 +49,23 @@ impl Logo {
     pub const MAX_BYTES: usize = 200 * 1024;
     const MAX_BYTES_BEFORE_EIGHTH: usize = 24 * 1024;
 
-    pub(super) fn needs(&self) -> FeatureLevel {
+    pub(super) fn required_level(&self) -> FeatureLevel {
         let is_large = self.as_bytes().len() > Self::MAX_BYTES_BEFORE_EIGHTH;
         if is_large { FeatureLevel::EIGHTH } else { FeatureLevel::START }
     }
 
     /// Why a realm at this level refuses it.
-    pub(super) fn fault(&self, level: FeatureLevel) -> Option<LogoError> {
-        if self.needs() > level {
+    pub(super) fn validation_error(&self, level: FeatureLevel) -> Option<LogoError> {
+        if self.required_level() > level {
             Some(LogoError::TooLarge(self.as_bytes().len()))
         } else {
-            self.kind().err()
+            self.detect_format().err()
         }
     }
 
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
-        self.picture.as_bytes()
+        self.image.as_bytes()
     }
 
     /// The first 16 bytes of the picture's SHA-256, in hex.
@@ -74,14 +75,14 @@ impl Logo {
     }
 
     /// Why no browser would show a picture of a known kind, or why it is more than a picture.
-    pub(in crate::config) fn defect(&self) -> Option<&'static str> {
+    pub(in crate::config) fn find_defect(&self) -> Option<&'static str> {
         let has = |part: &[u8]| self.as_bytes().windows(part.len()).any(|window| window == part);
-        let is_whole = match self.kind().ok()? {
+        let is_complete = match self.detect_format().ok()? {
             ImageFormat::Png => has(b"IEND"),
             ImageFormat::Jpeg => has(b"\xff\xd9"),
             ImageFormat::Svg => {
                 let text = std::str::from_utf8(self.as_bytes()).ok()?;
-                if has_foreign_part(text) {
+                if has_foreign_content(text) {
                     return Some(
                         "this SVG has HTML, or a link that is no web address; remove that, or use a PNG",
                     );
@@ -103,14 +104,14 @@ impl Logo {
                 text.contains(&format!("</{name}")) || root.trim_end().ends_with("/>")
             }
         };
-        (!is_whole).then_some("this picture is cut off; save it again")
+        (!is_complete).then_some("this picture is cut off; save it again")
     }
 
     /// Detects the format from the content.
     ///
     /// # Errors
     /// The picture is too large, has an unknown format, or has active content.
-    pub fn kind(&self) -> Result<ImageFormat, LogoError> {
+    pub fn detect_format(&self) -> Result<ImageFormat, LogoError> {
         let bytes = self.as_bytes();
         if bytes.len() > Self::MAX_BYTES {
             Err(LogoError::OverMaximum(bytes.len()))
@@ -120,14 +121,14 @@ impl Logo {
             Ok(ImageFormat::Jpeg)
         } else {
             let text = std::str::from_utf8(bytes).map_err(|_| LogoError::Unknown)?;
-            passive(text).map(|()| ImageFormat::Svg)
+            check_passive_svg(text).map(|()| ImageFormat::Svg)
         }
     }
 }
 
 /// Checks that a text is an SVG without active content. Every `<` counts as a tag, even in a comment, so no XML parser
 /// can find an element that this check missed.
-fn passive(text: &str) -> Result<(), LogoError> {
+fn check_passive_svg(text: &str) -> Result<(), LogoError> {
     let is_end = |c: char| c.is_whitespace() || matches!(c, '>' | '/' | '<');
     let mut is_svg = false;
     for tag in text.split('<').skip(1) {
@@ -138,19 +139,19 @@ fn passive(text: &str) -> Result<(), LogoError> {
         if ACTIVE_SVG_ELEMENTS.contains(&local) || (name.starts_with(['!', '?']) && !is_declaration) {
             return Err(LogoError::Active(name.chars().take(40).collect()));
         }
-        if let Some(event) = attributes(tag).find(|name| is_event(name)) {
+        if let Some(event) = attribute_names(tag).find(|name| is_event_handler(name)) {
             return Err(LogoError::Active(event.chars().take(40).collect()));
         }
         is_svg |= local == "svg";
     }
-    let begins = text.trim_start_matches('\u{feff}').trim_start().starts_with('<');
-    if is_svg && begins { Ok(()) } else { Err(LogoError::Unknown) }
+    let starts_with_tag = text.trim_start_matches('\u{feff}').trim_start().starts_with('<');
+    if is_svg && starts_with_tag { Ok(()) } else { Err(LogoError::Unknown) }
 }
 
-/// Whether an SVG declares XHTML or has a link that could run. [`passive`] cannot check this, since `apply` must accept what it once did.
-fn has_foreign_part(text: &str) -> bool {
+/// Whether an SVG declares XHTML or has a link that could run. [`check_passive_svg`] cannot check this, since `apply` must accept what it once did.
+fn has_foreign_content(text: &str) -> bool {
     const SAFE_LINKS: [&str; 5] = ["#", "data:image/", "data:img/", "http://", "https://"];
-    attributes(text).zip(text.split('=').skip(1)).any(|(name, rest)| {
+    attribute_names(text).zip(text.split('=').skip(1)).any(|(name, rest)| {
         let value = rest.split(['"', '\'']).nth(1).unwrap_or_default().trim();
         // A character reference can spell anything.
         let may_contain = |word: &str| value.contains(word) || value.contains('&');
@@ -164,14 +165,14 @@ fn has_foreign_part(text: &str) -> bool {
 }
 
 /// The names before the equals signs.
-fn attributes(tag: &str) -> impl Iterator<Item = &str> {
+fn attribute_names(tag: &str) -> impl Iterator<Item = &str> {
     let (named, _) = tag.rsplit_once('=').unwrap_or_default();
     let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | '\'');
     named.split('=').filter_map(move |before| before.trim_end().rsplit(is_end).next())
 }
 
 /// Whether an attribute is an event handler, such as `onload`.
-fn is_event(name: &str) -> bool {
+fn is_event_handler(name: &str) -> bool {
     let on = name.get(..2).is_some_and(|on| on.eq_ignore_ascii_case("on"));
     on && name.len() > 2 && name.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
@@ -188,21 +189,21 @@ impl ImageFormat {
 }
 
 impl From<Blob> for Logo {
-    fn from(picture: Blob) -> Self {
-        let digest: [u8; 32] = Sha256::digest(picture.as_bytes()).into();
-        Self { picture, hash: HEXLOWER.encode(&digest[..16]) }
+    fn from(image: Blob) -> Self {
+        let digest: [u8; 32] = Sha256::digest(image.as_bytes()).into();
+        Self { image, hash: HEXLOWER.encode(&digest[..16]) }
     }
 }
 
 impl From<Vec<u8>> for Logo {
-    fn from(picture: Vec<u8>) -> Self {
-        Blob::from(picture).into()
+    fn from(image: Vec<u8>) -> Self {
+        Blob::from(image).into()
     }
 }
 
 impl From<Logo> for Blob {
     fn from(logo: Logo) -> Self {
-        logo.picture
+        logo.image
     }
 }
 
@@ -210,23 +211,23 @@ impl From<Logo> for Blob {
 mod tests {
     use super::*;
 
-    fn kind(content: impl Into<Vec<u8>>) -> Result<ImageFormat, LogoError> {
-        Logo::from(content.into()).kind()
+    fn detect_format(content: impl Into<Vec<u8>>) -> Result<ImageFormat, LogoError> {
+        Logo::from(content.into()).detect_format()
     }
 
     #[test]
-    fn a_picture_is_told_by_its_content() {
-        assert_eq!(kind(b"\x89PNG\r\n\x1a\n...".to_vec()), Ok(ImageFormat::Png));
-        assert_eq!(kind(b"\xff\xd8\xff\xe0...".to_vec()), Ok(ImageFormat::Jpeg));
+    fn image_format_is_detected_from_content() {
+        assert_eq!(detect_format(b"\x89PNG\r\n\x1a\n...".to_vec()), Ok(ImageFormat::Png));
+        assert_eq!(detect_format(b"\xff\xd8\xff\xe0...".to_vec()), Ok(ImageFormat::Jpeg));
         let drawn = "<!-- Made with a pen --><svg xmlns=\"http://www.w3.org/2000/svg\"><desc>On a script</desc>\
                      <path d=\"M0 0\" font-family=\"one\"/></svg>";
         for head in ["", "\u{feff}", "<?xml version=\"1.0\"?>\n"] {
-            assert_eq!(kind(format!("{head}{drawn}")), Ok(ImageFormat::Svg), "{head}");
+            assert_eq!(detect_format(format!("{head}{drawn}")), Ok(ImageFormat::Svg), "{head}");
         }
         for other in
             [&b"GIF89a"[..], b"", b"svg", b"<html><body></body></html>", b"\xff\xfe<\0s\0v\0g\0", b"x<svg/>"]
         {
-            assert_eq!(kind(other), Err(LogoError::Unknown), "{other:?}");
+            assert_eq!(detect_format(other), Err(LogoError::Unknown), "{other:?}");
         }
     }
 
@@ -244,7 +245,7 @@ mod tests {
             ("<?xml-stylesheet href=\"x\"?>", "?xml-stylesheet"),
             ("<![CDATA[<]]>", "![CDATA["),
         ] {
-            let fault = kind(format!("<svg>{active}</svg>"));
+            let fault = detect_format(format!("<svg>{active}</svg>"));
             assert_eq!(fault, Err(LogoError::Active(named.to_owned())), "{active}");
         }
     }
@@ -262,19 +263,19 @@ mod tests {
         ] {
             let logo =
                 Logo::from(format!("<svg xmlns='http://www.w3.org/2000/svg'>{content}</svg>").into_bytes());
-            assert_eq!(logo.defect().is_some(), is_refused, "{content}");
-            assert_eq!(logo.fault(FeatureLevel::EIGHTH), None, "{content}");
+            assert_eq!(logo.find_defect().is_some(), is_refused, "{content}");
+            assert_eq!(logo.validation_error(FeatureLevel::EIGHTH), None, "{content}");
         }
     }
 
     #[test]
     fn a_large_one_is_refused_and_the_hash_names_the_content() {
         let large = vec![0; Logo::MAX_BYTES + 1];
-        assert_eq!(kind(large.clone()), Err(LogoError::OverMaximum(large.len())));
+        assert_eq!(detect_format(large.clone()), Err(LogoError::OverMaximum(large.len())));
         let photo = Logo::from([b"\xff\xd8\xff".as_slice(), &[0; 30_000]].concat());
-        assert_eq!(photo.fault(FeatureLevel::EIGHTH), None);
+        assert_eq!(photo.validation_error(FeatureLevel::EIGHTH), None);
         let as_released = "use a picture of at most 24576 bytes; this one has 30003";
-        assert_eq!(photo.fault(FeatureLevel::SEVENTH).unwrap().to_string(), as_released);
+        assert_eq!(photo.validation_error(FeatureLevel::SEVENTH).unwrap().to_string(), as_released);
         let logo = Logo::from(b"abc".to_vec());
         assert_eq!(logo.hash(), "ba7816bf8f01cfea414140de5dae2223");
         let json = serde_json::to_string(&logo).unwrap();

@@ -27,7 +27,7 @@ fn with(connections: Vec<DomainConnection>) -> RealmConfig {
 }
 
 #[test]
-fn only_what_differs_is_shown_with_both_values() {
+fn diff_shows_changed_fields_with_both_values() {
     let mut before = RealmConfig::empty();
     before.general.organisation = "Old".to_owned();
     let mut after = RealmConfig::empty();
@@ -41,50 +41,53 @@ fn only_what_differs_is_shown_with_both_values() {
         after: Some(after.to_owned()),
     };
     let fields = vec![field("organisation", "Old", "New"), field("session", "15m", "1h")];
-    let found = differences(&before, &after);
+    let changes = diff_configs(&before, &after);
     let expected = ObjectDifference {
         object: "general".into(),
         path: vec![PathPart::Member("general".into())],
         change: ObjectChange::Changed,
         fields,
     };
-    assert_eq!(found, [expected]);
-    assert_eq!(summary(&found), "general.organisation, general.session");
-    assert_eq!(summary(&[]), "nothing but the revision");
+    assert_eq!(changes, [expected]);
+    assert_eq!(summarize(&changes), "general.organisation, general.session");
+    assert_eq!(summarize(&[]), "nothing but the revision");
 }
 
 #[test]
 fn things_with_an_id_are_matched_by_it_and_their_order_is_one_field() {
     let before = with(vec![connection(2, "B"), connection(1, "A")]);
     let mut after = with(vec![connection(1, "A"), connection(2, "B")]);
-    let found = differences(&before, &after);
-    assert_eq!(summary(&found), "connections.order");
-    assert_eq!(found[0].fields[0].before.as_deref(), Some("B, A"));
+    let changes = diff_configs(&before, &after);
+    assert_eq!(summarize(&changes), "connections.order");
+    assert_eq!(changes[0].fields[0].before.as_deref(), Some("B, A"));
     after.connections.pop();
-    assert_eq!(summary(&differences(&before, &after)), "connections[B] (removed)");
-    assert_eq!(summary(&differences(&after, &before)), "connections[B] (added)");
+    assert_eq!(summarize(&diff_configs(&before, &after)), "connections[B] (removed)");
+    assert_eq!(summarize(&diff_configs(&after, &before)), "connections[B] (added)");
 }
 
 #[test]
 fn the_same_id_twice_hides_nothing() {
     let before = with(vec![connection(1, "A"), connection(1, "A")]);
     let after = with(vec![connection(1, "A"), connection(1, "B")]);
-    assert_eq!(summary(&differences(&before, &after)), "connections[A#2].alias");
-    assert_eq!(summary(&differences(&before, &with(vec![connection(1, "A")]))), "connections[A#2] (removed)");
+    assert_eq!(summarize(&diff_configs(&before, &after)), "connections[A#2].alias");
+    assert_eq!(
+        summarize(&diff_configs(&before, &with(vec![connection(1, "A")]))),
+        "connections[A#2] (removed)"
+    );
 }
 
 #[test]
-fn what_is_usual_and_what_has_nothing_in_it_is_seen() {
+fn diff_detects_default_and_empty_values() {
     let mut before = with(vec![connection(1, "A")]);
     before.policies.push(policy(ConnectionId(Uuid::from_u128(1))));
     let mut after = before.clone();
     after.policies[0].helpdesk.tasks.insert(HelpdeskTask::ResetPassword);
-    let found = summary(&differences(&before, &after));
+    let found = summarize(&diff_configs(&before, &after));
     assert_eq!(found, "policies[Everyone].helpdesk.tasks[reset-password]");
     let mut after = before.clone();
-    after.policies[0].enforcement.registration = Some(ReminderRule::on([]));
-    assert_eq!(summary(&differences(&before, &after)), "policies[Everyone].enforcement.registration");
-    assert_eq!(summary(&differences(&after, &before)), "policies[Everyone].enforcement.registration");
+    after.policies[0].enforcement.registration = Some(ReminderRule::for_days([]));
+    assert_eq!(summarize(&diff_configs(&before, &after)), "policies[Everyone].enforcement.registration");
+    assert_eq!(summarize(&diff_configs(&after, &before)), "policies[Everyone].enforcement.registration");
 }
 
 #[test]
@@ -95,8 +98,8 @@ fn a_schedule_is_shown_as_people_write_it() {
         config.general.schedules = [(TaskKind::PasswordExpiry, schedule)].into();
         config
     };
-    let found = differences(&timed("mon-fri 07:00"), &timed("never"));
-    let [ObjectDifference { fields, .. }] = found.as_slice() else { panic!("{found:?}") };
+    let changes = diff_configs(&timed("mon-fri 07:00"), &timed("never"));
+    let [ObjectDifference { fields, .. }] = changes.as_slice() else { panic!("{changes:?}") };
     let shown = FieldDifference {
         field: "schedules.password-expiry".to_owned(),
         path: ["schedules", "password-expiry"].map(|name| PathPart::Member(name.into())).into(),
@@ -127,22 +130,22 @@ fn the_path_of_a_webhooks_address_is_seen_to_change_and_not_shown() {
         }];
         config
     };
-    let found = differences(&with("https://siem/T0KEN"), &with("https://siem:8443/T0KEN?x"));
-    assert_eq!(summary(&found), "general.webhooks[SIEM].url");
-    let [ObjectDifference { fields, .. }] = found.as_slice() else { panic!("{found:?}") };
+    let changes = diff_configs(&with("https://siem/T0KEN"), &with("https://siem:8443/T0KEN?x"));
+    assert_eq!(summarize(&changes), "general.webhooks[SIEM].url");
+    let [ObjectDifference { fields, .. }] = changes.as_slice() else { panic!("{changes:?}") };
     assert_eq!(fields[0].before.as_deref(), Some("https://siem/(kept)"));
     assert_eq!(fields[0].after.as_deref(), Some("https://siem:8443/(kept)"));
     assert!(
-        !format!("{:?}", differences(&RealmConfig::empty(), &with("https://siem/T0KEN"))).contains("T0KEN")
+        !format!("{:?}", diff_configs(&RealmConfig::empty(), &with("https://siem/T0KEN"))).contains("T0KEN")
     );
 }
 
 #[test]
 fn a_long_summary_is_cut_and_says_so() {
     let after = with((0..25).map(|n| connection(n, &format!("C{n:02}"))).collect());
-    let text = summary(&differences(&RealmConfig::empty(), &after));
+    let text = summarize(&diff_configs(&RealmConfig::empty(), &after));
     assert!(text.starts_with("connections[C00] (added), ") && text.ends_with(" and 5 more"), "{text}");
     let after = with((0..20).map(|n| connection(n, &format!("{n:02}{}", "é".repeat(98)))).collect());
-    let text = summary(&differences(&RealmConfig::empty(), &after));
+    let text = summarize(&diff_configs(&RealmConfig::empty(), &after));
     assert!(text.ends_with('…') && text.chars().count() == MAX_SUMMARY_LEN + 1, "{text}");
 }

@@ -40,7 +40,7 @@ pub struct OidcIssuer {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub groups: Vec<ClaimedGroup>,
     /// The claim that says how the user signed in.
-    #[serde(default, skip_serializing_if = "AssuranceClaim::is_usual")]
+    #[serde(default, skip_serializing_if = "AssuranceClaim::is_default")]
     pub assurance_claim: AssuranceClaim,
     /// An ID token must have one of these values in that claim. Nothing is required without any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -77,7 +77,7 @@ impl AssuranceClaim {
     }
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }
@@ -104,8 +104,8 @@ impl OidcIssuer {
         self.assurance_values.is_empty() && !self.independent && !self.sign_in_only
     }
 
-    pub(in crate::config) fn needs(&self) -> FeatureLevel {
-        if self.lacks_assurance() && self.assurance_claim.is_usual() {
+    pub(in crate::config) fn required_level(&self) -> FeatureLevel {
+        if self.lacks_assurance() && self.assurance_claim.is_default() {
             FeatureLevel::SEVENTH
         } else {
             FeatureLevel::EIGHTH
@@ -114,27 +114,27 @@ impl OidcIssuer {
 }
 
 impl ConfigValidator {
-    pub(super) fn issuer(&mut self, at: &str, issuer: &OidcIssuer) {
-        self.text(&format!("{at}.label"), &issuer.label, 1..=100);
+    pub(super) fn check_issuer(&mut self, path: &str, issuer: &OidcIssuer) {
+        self.check_text(&format!("{path}.label"), &issuer.label, 1..=100);
         if issuer.url.as_str().contains('?') {
-            self.add(format!("{at}.url"), ValidationError::Factor(FactorConfigError::IssuerAddress));
+            self.add_error(format!("{path}.url"), ValidationError::Factor(FactorConfigError::IssuerAddress));
         }
-        self.text(&format!("{at}.client"), &issuer.client, 1..=255);
-        self.at_most_100(&format!("{at}.scopes"), issuer.scopes.len());
-        issuer.scopes.iter().for_each(|scope| self.text(&format!("{at}.scopes"), scope, 1..=255));
-        self.text(&format!("{at}.claim"), &issuer.claim, 1..=255);
-        self.attribute(&format!("{at}.attribute"), &issuer.attribute);
+        self.check_text(&format!("{path}.client"), &issuer.client, 1..=255);
+        self.check_list_len(&format!("{path}.scopes"), issuer.scopes.len());
+        issuer.scopes.iter().for_each(|scope| self.check_text(&format!("{path}.scopes"), scope, 1..=255));
+        self.check_text(&format!("{path}.claim"), &issuer.claim, 1..=255);
+        self.check_attribute(&format!("{path}.attribute"), &issuer.attribute);
         if let Some(claim) = &issuer.groups_claim {
-            self.text(&format!("{at}.groups_claim"), claim, 1..=255);
+            self.check_text(&format!("{path}.groups_claim"), claim, 1..=255);
         }
-        self.few(format!("{at}.assurance_values"), issuer.assurance_values.len(), 0);
+        self.check_entry_count(format!("{path}.assurance_values"), issuer.assurance_values.len(), 0);
         for value in &issuer.assurance_values {
-            self.text(&format!("{at}.assurance_values"), value, 1..=128);
+            self.check_text(&format!("{path}.assurance_values"), value, 1..=128);
         }
-        self.at_most_100(&format!("{at}.groups"), issuer.groups.len());
+        self.check_list_len(&format!("{path}.groups"), issuer.groups.len());
         for (index, group) in issuer.groups.iter().enumerate() {
-            self.text(&format!("{at}.groups[{index}].value"), &group.value, 1..=255);
-            self.connection_id(format!("{at}.groups[{index}].connection"), group.connection);
+            self.check_text(&format!("{path}.groups[{index}].value"), &group.value, 1..=255);
+            self.check_connection_id(format!("{path}.groups[{index}].connection"), group.connection);
         }
     }
 }

@@ -157,13 +157,13 @@ pub enum BodyEncoding {
 
 impl ProviderRequest {
     /// Compiles a pattern. The limit bounds the time that it takes to match an answer.
-    pub fn pattern(text: &str) -> Result<Regex, regex_lite::Error> {
+    pub fn compile_pattern(text: &str) -> Result<Regex, regex_lite::Error> {
         RegexBuilder::new(text).size_limit(32 * 1024).build()
     }
 
     #[must_use]
     pub fn uses(&self, parameter: ProviderParameter) -> bool {
-        [&self.url, &self.body].into_iter().chain(&self.headers).any(|text| parameter.is_in(text))
+        [&self.url, &self.body].into_iter().chain(&self.headers).any(|text| parameter.occurs_in(text))
     }
 }
 
@@ -173,13 +173,13 @@ impl MessageProvider {
 
     /// Whether the realm makes and checks the code.
     #[must_use]
-    pub fn has_own_code(&self) -> bool {
+    pub fn uses_realm_code(&self) -> bool {
         self.poll.is_none() && self.check.is_none()
     }
 
     /// Whether a proof begins with a message, a call or a notification.
     #[must_use]
-    pub fn sends(&self) -> bool {
+    pub fn sends_message(&self) -> bool {
         !self.start.url.is_empty()
     }
 
@@ -188,7 +188,7 @@ impl MessageProvider {
     pub fn uses(&self, parameter: ProviderParameter) -> bool {
         self.requests().any(|request| {
             request.uses(parameter)
-                || (request.uses(ProviderParameter::Message) && parameter.is_in(&self.message))
+                || (request.uses(ProviderParameter::Message) && parameter.occurs_in(&self.message))
         })
     }
 
@@ -197,16 +197,16 @@ impl MessageProvider {
     }
 
     #[must_use]
-    pub fn takes_registered_numbers(&self) -> bool {
+    pub fn uses_registered_numbers(&self) -> bool {
         self.registered_numbers && self.channel != MessageChannel::Push
     }
 
-    pub(in crate::config) fn needs(&self) -> FeatureLevel {
-        let is_later = self.token_url.is_some()
+    pub(in crate::config) fn required_level(&self) -> FeatureLevel {
+        let needs_eighth = self.token_url.is_some()
             || !self.token_scope.is_empty()
             || self.uses(ProviderParameter::Language);
         let mut attributes = self.phone_attributes.iter().chain([&self.user_attribute]);
-        if is_later || attributes.any(|one| one.is_of_eighth_level()) {
+        if needs_eighth || attributes.any(|attribute| attribute.needs_eighth_level()) {
             FeatureLevel::EIGHTH
         } else {
             FeatureLevel::SEVENTH

@@ -41,12 +41,12 @@ pub struct RadiusServer {
 
 impl RadiusSettings {
     #[must_use]
-    pub fn pushes(&self) -> bool {
+    pub fn uses_push(&self) -> bool {
         self.servers.iter().any(|server| server.pushes)
     }
 
-    pub(in crate::config) fn needs(&self) -> FeatureLevel {
-        if self.pushes() || self.fixed_passcode.is_some() || self.user_attribute.is_of_eighth_level() {
+    pub(in crate::config) fn required_level(&self) -> FeatureLevel {
+        if self.uses_push() || self.fixed_passcode.is_some() || self.user_attribute.needs_eighth_level() {
             FeatureLevel::EIGHTH
         } else {
             FeatureLevel::SEVENTH
@@ -68,19 +68,19 @@ impl RadiusServer {
 }
 
 impl ConfigValidator {
-    pub(super) fn radius(&mut self, at: &str, radius: &RadiusSettings) {
-        self.text(&format!("{at}.label"), &radius.label, 1..=100);
+    pub(super) fn check_radius(&mut self, path: &str, radius: &RadiusSettings) {
+        self.check_text(&format!("{path}.label"), &radius.label, 1..=100);
         // An attribute holds 253 bytes, and a character takes up to four.
-        self.text(&format!("{at}.nas_identifier"), &radius.nas_identifier, 1..=63);
-        self.few(format!("{at}.servers"), radius.servers.len(), 1);
+        self.check_text(&format!("{path}.nas_identifier"), &radius.nas_identifier, 1..=63);
+        self.check_entry_count(format!("{path}.servers"), radius.servers.len(), 1);
         for (index, server) in radius.servers.iter().enumerate() {
-            let field = format!("{at}.servers[{index}].timeout");
-            let longest =
+            let field = format!("{path}.servers[{index}].timeout");
+            let max_timeout =
                 if server.pushes { RadiusServer::MAX_PUSH_TIMEOUT } else { RadiusServer::MAX_TIMEOUT };
-            self.span(&field, server.timeout, Span::seconds(1), longest);
+            self.check_span(&field, server.timeout, Span::seconds(1), max_timeout);
         }
         if let Some(passcode) = &radius.fixed_passcode {
-            self.text(&format!("{at}.fixed_passcode"), passcode, 1..=32);
+            self.check_text(&format!("{path}.fixed_passcode"), passcode, 1..=32);
         }
     }
 }

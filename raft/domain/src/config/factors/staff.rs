@@ -112,34 +112,40 @@ impl Default for StaffSignIn {
 
 impl StaffSignIn {
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }
 
 impl ConfigValidator {
-    pub(super) fn staff_sign_in(&mut self, at: &str, staff: &StaffSignIn) {
+    pub(super) fn check_staff_sign_in(&mut self, path: &str, staff: &StaffSignIn) {
         for name in &staff.issuers {
-            let fault = self.factors.lacks(&Factor::Identity(name.clone()));
-            if let Some(fault) = fault.filter(|fault| !matches!(fault, FactorConfigError::SignInOnly(_))) {
-                self.add(format!("{at}.issuers"), ValidationError::Factor(fault));
+            let error = self.factors.setup_error(&Factor::Identity(name.clone()));
+            if let Some(error) = error.filter(|error| !matches!(error, FactorConfigError::SignInOnly(_))) {
+                self.add_error(format!("{path}.issuers"), ValidationError::Factor(error));
             }
         }
-        self.few(format!("{at}.second_factors"), staff.second_factors.len(), 0);
-        staff.second_factors.iter().for_each(|factor| self.factor(&format!("{at}.second_factors"), factor));
+        self.check_entry_count(format!("{path}.second_factors"), staff.second_factors.len(), 0);
+        staff
+            .second_factors
+            .iter()
+            .for_each(|factor| self.check_factor(&format!("{path}.second_factors"), factor));
         if staff.passkeys {
-            self.factor(&format!("{at}.passkeys"), &Factor::Passkey);
+            self.check_factor(&format!("{path}.passkeys"), &Factor::Passkey);
         }
         for (index, domain) in staff.kerberos.iter().enumerate() {
-            self.connection_id(format!("{at}.kerberos[{index}].connection"), domain.connection);
+            self.check_connection_id(format!("{path}.kerberos[{index}].connection"), domain.connection);
         }
-        self.at_most_100(&format!("{at}.emergency"), staff.emergency.len());
+        self.check_list_len(&format!("{path}.emergency"), staff.emergency.len());
         for (index, group) in staff.emergency.iter().enumerate() {
-            self.connection_id(format!("{at}.emergency[{index}].connection"), group.connection);
+            self.check_connection_id(format!("{path}.emergency[{index}].connection"), group.connection);
         }
-        self.span(&format!("{at}.fresh_for"), staff.fresh_for, Span::minutes(1), Span::hours(1));
-        let mut refuse = |field, fault| {
-            self.add(format!("{at}.{field}"), ValidationError::Factor(FactorConfigError::Staff(fault)))
+        self.check_span(&format!("{path}.fresh_for"), staff.fresh_for, Span::minutes(1), Span::hours(1));
+        let mut refuse = |field, error| {
+            self.add_error(
+                format!("{path}.{field}"),
+                ValidationError::Factor(FactorConfigError::Staff(error)),
+            )
         };
         if !staff.second_factor_roles.is_empty() && staff.second_factors.is_empty() {
             refuse("second_factors", StaffConfigError::NoSecondFactor);

@@ -9,9 +9,9 @@ impl RealmConfig {
     /// The rules of a user in this domain whom no password policy names by group or OU.
     #[must_use]
     pub fn general_password_policy(&self, connection: ConnectionId) -> Option<PasswordPolicy> {
-        let own = self.password_policies_of(connection, &[]).enforced.cloned();
+        let dedicated = self.password_policies_of(connection, &[]).enforced.cloned();
         // Policies for few users come first, so the last one is the most general.
-        own.or_else(|| self.carried_password_policies(connection).last())
+        dedicated.or_else(|| self.management_password_policies(connection).last())
     }
 
     /// Whether earlier password policies are for all users of this one. It may be a management policy's own.
@@ -20,20 +20,24 @@ impl RealmConfig {
         let scopes = self.scopes_of(policy);
         let is_covered = |scope: &PasswordScope| {
             let mut earlier =
-                self.enforced_scopes(scope.connection).take_while(|(one, _)| one.id != policy.id);
-            earlier.any(|(_, wide)| covers(wide, scope))
+                self.enforced_scopes(scope.connection).take_while(|(candidate, _)| candidate.id != policy.id);
+            earlier.any(|(_, outer)| covers(outer, scope))
         };
         policy.mode != PolicyMode::Off && !scopes.is_empty() && scopes.iter().all(is_covered)
     }
 
     /// The policies that come after this one and may have users in common with it.
     #[must_use]
-    pub fn displaced_by(&self, policy: &PasswordPolicy) -> Vec<PasswordPolicy> {
+    pub fn policies_displaced_by(&self, policy: &PasswordPolicy) -> Vec<PasswordPolicy> {
         let mut displaced: Vec<PasswordPolicy> = Vec::new();
         for connection in policy.scope.iter().map(|scope| scope.connection) {
-            let later = self.enforced_scopes(connection).skip_while(|(one, _)| one.id != policy.id);
-            for other in later.map(|(one, _)| one.clone()).chain(self.carried_password_policies(connection)) {
-                if other.id != policy.id && displaced.iter().all(|known| known.id != other.id) {
+            let later =
+                self.enforced_scopes(connection).skip_while(|(candidate, _)| candidate.id != policy.id);
+            for other in later
+                .map(|(candidate, _)| candidate.clone())
+                .chain(self.management_password_policies(connection))
+            {
+                if other.id != policy.id && displaced.iter().all(|existing| existing.id != other.id) {
                     displaced.push(other);
                 }
             }
@@ -48,39 +52,40 @@ impl RealmConfig {
         self.password_scopes(connection).filter(|(policy, _)| policy.mode == PolicyMode::On)
     }
 
-    fn carried_password_policies(&self, connection: ConnectionId) -> impl Iterator<Item = PasswordPolicy> {
-        let here = self.policies.iter().filter(move |policy| {
-            policy.scope.iter().any(|scope| self.is_one_domain(scope.connection, connection))
+    fn management_password_policies(&self, connection: ConnectionId) -> impl Iterator<Item = PasswordPolicy> {
+        let policies = self.policies.iter().filter(move |policy| {
+            policy.scope.iter().any(|scope| self.is_same_domain(scope.connection, connection))
         });
-        here.map(|policy| policy.password_policy())
+        policies.map(|policy| policy.password_policy())
     }
 
     /// A management policy serves the union of its groups and OUs, so each of them is a scope.
     fn scopes_of(&self, policy: &PasswordPolicy) -> Vec<PasswordScope> {
-        let Some(carrier) = self.policy(policy.id) else { return policy.scope.clone() };
+        let Some(management_policy) = self.policy(policy.id) else { return policy.scope.clone() };
         let mut scopes = Vec::new();
-        for scope in &carrier.scope {
-            let of = |ous, groups| PasswordScope { connection: scope.connection, ous, groups };
-            scopes.extend(scope.allowed_ous.iter().map(|ou| of(vec![ou.clone()], Vec::new())));
-            scopes.extend(scope.allowed_groups.iter().map(|group| of(Vec::new(), vec![group.clone()])));
+        for scope in &management_policy.scope {
+            let new_scope = |ous, groups| PasswordScope { connection: scope.connection, ous, groups };
+            scopes.extend(scope.allowed_ous.iter().map(|ou| new_scope(vec![ou.clone()], Vec::new())));
+            scopes
+                .extend(scope.allowed_groups.iter().map(|group| new_scope(Vec::new(), vec![group.clone()])));
         }
         scopes
     }
 }
 
-fn covers(wide: &PasswordScope, scope: &PasswordScope) -> bool {
-    let has_ous =
-        !scope.ous.is_empty() && scope.ous.iter().all(|ou| wide.ous.iter().any(|one| ou.is_within(one)));
+fn covers(outer: &PasswordScope, scope: &PasswordScope) -> bool {
+    let has_ous = !scope.ous.is_empty()
+        && scope.ous.iter().all(|ou| outer.ous.iter().any(|candidate| ou.is_within(candidate)));
     let has_groups = !scope.groups.is_empty()
-        && scope.groups.iter().all(|group| wide.groups.iter().any(|one| one.is_same(group)));
-    (wide.ous.is_empty() || has_ous) && (wide.groups.is_empty() || has_groups)
+        && scope.groups.iter().all(|group| outer.groups.iter().any(|candidate| candidate.is_same(group)));
+    (outer.ous.is_empty() || has_ous) && (outer.groups.is_empty() || has_groups)
 }
 
 impl PasswordPolicy {
     /// The minimum length that it demands, if any.
     #[must_use]
     pub fn min_length(&self) -> Option<u32> {
-        self.bare_rules()
+        self.iter_rules()
             .filter_map(|rule| if let Rule::Length(rule) = rule { Some(rule.min) } else { None })
             .max()
     }

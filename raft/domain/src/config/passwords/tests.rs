@@ -54,7 +54,7 @@ fn a_user_gets_the_first_policy_that_is_on_through_any_connection_to_the_domain(
         own(13, "on", json!({ "connection": id(2), "ous": ["OU=A,DC=x"], "groups": ["CN=Admins,DC=x"] }), json!([])),
         own(14, "on", json!({ "connection": id(3) }), json!([])),
     ] }));
-    assert_eq!((config.problems(), config.needs()), (Vec::new(), FeatureLevel::SEVENTH));
+    assert_eq!((config.problems(), config.required_level()), (Vec::new(), FeatureLevel::SEVENTH));
     let chosen = |connection, names: &[&str]| {
         let names: Vec<_> = names.iter().map(|name| dn(name)).collect();
         let SelectedPolicies { enforced, shadow } = config.password_policies_of(id(connection), &names);
@@ -78,7 +78,7 @@ fn controllers_get_the_rules_that_hold_everywhere_with_their_lists_and_then_thos
         "controllers": [{ "connection": id(1), "container": "CN=rules,DC=x", "on_failure": "closed" }],
     }));
     let mut carrying = policy(id(1));
-    carrying.scope = vec![UserScope { allowed_ous: vec![dn("OU=A,DC=x")], ..UserScope::of(id(1)) }];
+    carrying.scope = vec![UserScope { allowed_ous: vec![dn("OU=A,DC=x")], ..UserScope::empty(id(1)) }];
     config.policies.push(carrying.clone());
     let set = config.rule_set(RealmId(Uuid::nil()), &config.general.passwords.controllers[0]);
     let names = |policy: &published::PublishedPolicy| {

@@ -58,13 +58,13 @@ pub enum TaskOrderError {
     #[error("{0} stands there twice")]
     Duplicate(HelpdeskTask),
     /// A task before another one that has to come first.
-    #[error("put {later} after {first}: {why}")]
+    #[error("put {later} after {first}: {reason}")]
     TooEarly {
         /// The task that has to come later.
         later: HelpdeskTask,
         /// The task that has to come first.
         first: HelpdeskTask,
-        why: &'static str,
+        reason: &'static str,
     },
     #[error("{0} cannot be part of a workflow; allow it as a single task")]
     StandaloneOnly(HelpdeskTask),
@@ -103,18 +103,22 @@ impl TryFrom<Vec<HelpdeskTask>> for TaskOrder {
         if tasks.is_empty() {
             return Err(TaskOrderError::Empty);
         }
-        if let Some(task) = tasks.iter().find(|task| HelpdeskTask::in_workflows().all(|one| one != **task)) {
+        if let Some(task) =
+            tasks.iter().find(|task| HelpdeskTask::workflow_tasks().all(|other| other != **task))
+        {
             return Err(TaskOrderError::StandaloneOnly(*task));
         }
-        let place = |task: HelpdeskTask| tasks.iter().position(|one| *one == task);
-        if let Some((_, task)) = tasks.iter().enumerate().find(|(at, task)| place(**task) != Some(*at)) {
+        let index_of = |task: HelpdeskTask| tasks.iter().position(|other| *other == task);
+        if let Some((_, task)) =
+            tasks.iter().enumerate().find(|(index, task)| index_of(**task) != Some(*index))
+        {
             return Err(TaskOrderError::Duplicate(*task));
         }
-        for (first, later, why) in ORDER_CONSTRAINTS {
-            if let (Some(first_at), Some(later_at)) = (place(first), place(later))
-                && later_at < first_at
+        for (first, later, reason) in ORDER_CONSTRAINTS {
+            if let (Some(first_index), Some(later_index)) = (index_of(first), index_of(later))
+                && later_index < first_index
             {
-                return Err(TaskOrderError::TooEarly { later, first, why });
+                return Err(TaskOrderError::TooEarly { later, first, reason });
             }
         }
         Ok(Self(tasks))

@@ -17,8 +17,8 @@ impl QaPolicy {
     /// A list of which a user answers three questions. Users cannot write their
     /// own: those are shown to anyone who types the user's name.
     #[must_use]
-    pub fn proposed(mut fresh: impl FnMut() -> QuestionId) -> Self {
-        let question = |(kind, text)| SecurityQuestion::new(fresh(), kind, text);
+    pub fn with_default_questions(mut new_id: impl FnMut() -> QuestionId) -> Self {
+        let question = |(kind, text)| SecurityQuestion::new(new_id(), kind, text);
         Self {
             questions: DEFAULT_QUESTIONS.into_iter().map(question).collect(),
             optional_to_register: 1,

@@ -49,46 +49,51 @@ impl AnswerHash {
         salt: [u8; 16],
     ) -> Result<Self, HashError> {
         let HashCost { memory_kib, passes } = cost;
-        let compared = if level >= FeatureLevel::EIGHTH {
+        let normalized = if level >= FeatureLevel::EIGHTH {
             answer.normalized()
         } else if level >= FeatureLevel::SEVENTH {
             answer.lowercased()
         } else {
-            answer.formerly_normalized()
+            answer.legacy_normalized()
         };
-        Ok(Self { memory_kib, passes, salt, hash: derive(&compared, &salt, memory_kib, passes)? })
+        Ok(Self { memory_kib, passes, salt, hash: derive_hash(&normalized, &salt, memory_kib, passes)? })
     }
 
     /// Compares in constant time. The time does not reveal which normalisation matched either.
     pub fn verify(&self, answer: &SecurityAnswer) -> Result<bool, HashError> {
-        let mut is_right = subtle::Choice::from(0);
-        for compared in ways_to_compare(answer) {
-            let derived = derive(&compared, &self.salt, self.memory_kib, self.passes)?;
-            is_right |= subtle::ConstantTimeEq::ct_eq(&derived[..], &self.hash[..]);
+        let mut is_match = subtle::Choice::from(0);
+        for normalized in normalized_forms(answer) {
+            let derived = derive_hash(&normalized, &self.salt, self.memory_kib, self.passes)?;
+            is_match |= subtle::ConstantTimeEq::ct_eq(&derived[..], &self.hash[..]);
         }
-        Ok(is_right.into())
+        Ok(is_match.into())
     }
 
     /// Spends the time of one check, for a user who does not exist or has no profile.
-    pub fn spend(answer: &SecurityAnswer, cost: HashCost) -> Result<(), HashError> {
-        ways_to_compare(answer)
-            .iter()
-            .try_for_each(|compared| derive(compared, &[0; 16], cost.memory_kib, cost.passes).map(drop))
+    pub fn verify_dummy(answer: &SecurityAnswer, cost: HashCost) -> Result<(), HashError> {
+        normalized_forms(answer).iter().try_for_each(|normalized| {
+            derive_hash(normalized, &[0; 16], cost.memory_kib, cost.passes).map(drop)
+        })
     }
 }
 
 /// The texts to hash for a typed answer: one for each normalisation that gives another result.
-fn ways_to_compare(answer: &SecurityAnswer) -> Vec<Zeroizing<String>> {
-    let mut ways = vec![answer.normalized(), answer.lowercased(), answer.formerly_normalized()];
-    ways.dedup();
-    ways
+fn normalized_forms(answer: &SecurityAnswer) -> Vec<Zeroizing<String>> {
+    let mut forms = vec![answer.normalized(), answer.lowercased(), answer.legacy_normalized()];
+    forms.dedup();
+    forms
 }
 
-fn derive(compared: &str, salt: &[u8; 16], memory_kib: u32, passes: u32) -> Result<[u8; 32], HashError> {
+fn derive_hash(
+    normalized: &str,
+    salt: &[u8; 16],
+    memory_kib: u32,
+    passes: u32,
+) -> Result<[u8; 32], HashError> {
     let params = Params::new(memory_kib.min(1 << 20), passes.min(16), 1, Some(32)).map_err(|_| HashError)?;
     let mut out = [0; 32];
     Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
-        .hash_password_into(compared.as_bytes(), salt, &mut out)
+        .hash_password_into(normalized.as_bytes(), salt, &mut out)
         .map_err(|_| HashError)?;
     Ok(out)
 }
@@ -107,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_kept_before_opens_with_what_was_typed_then_and_with_a_phones_punctuation() {
+    fn level_six_hashes_accept_original_and_smart_punctuation() {
         for (kept, typed) in [
             ("St. John\u{2019}s", "st. john\u{2019}s"),
             ("St. John's", "St. John\u{2019}s"),
@@ -148,8 +153,8 @@ mod tests {
     }
 
     #[test]
-    fn how_much_is_hashed_is_told_by_what_was_typed_alone() {
-        assert_eq!(ways_to_compare(&answer("Rex  the DOG")).len(), 1);
-        assert_eq!(ways_to_compare(&answer("Rex\u{2019}s")).len(), 2);
+    fn hashing_work_depends_only_on_the_input() {
+        assert_eq!(normalized_forms(&answer("Rex  the DOG")).len(), 1);
+        assert_eq!(normalized_forms(&answer("Rex\u{2019}s")).len(), 2);
     }
 }

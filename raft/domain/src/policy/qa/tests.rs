@@ -36,18 +36,18 @@ fn given(n: u128, text: &str, answer: &str) -> NewAnswer {
 #[test]
 fn a_complete_registration_verifies_and_a_wrong_answer_does_not() {
     let answers = vec![given(1, "First school?", "Northside"), given(2, "First pet?", "Rex the dog")];
-    assert_eq!(policy().problems(&answers), Vec::new());
+    assert_eq!(policy().validate_answers(&answers), Vec::new());
     let profile =
-        QaProfile::register(answers, FeatureLevel::CURRENT, HashCost::STANDARD, || [7; 16]).unwrap();
+        QaProfile::from_answers(answers, FeatureLevel::CURRENT, HashCost::STANDARD, || [7; 16]).unwrap();
     let answer = |text: &str| SecurityAnswer::parse(text.to_owned()).unwrap();
-    let verify = |asked: &[usize], answers: &[&str]| {
-        profile.verify(asked, &answers.iter().map(|text| answer(text)).collect::<Vec<_>>()).unwrap()
+    let verify = |selected: &[usize], answers: &[&str]| {
+        profile.verify(selected, &answers.iter().map(|text| answer(text)).collect::<Vec<_>>()).unwrap()
     };
     assert_eq!(verify(&[0, 1], &[" NORTHSIDE", "rex  the dog"]), [true, true]);
     assert_eq!(verify(&[0, 1], &["Northside", "Max"]), [true, false]);
     assert_eq!(verify(&[1, 0], &["Northside", "Rex the dog"]), [false, false], "each to its own question");
     assert_eq!(verify(&[5], &["x"]), [false]);
-    assert_eq!((profile.place_of(id(2)), profile.place_of(id(3))), (Some(1), None));
+    assert_eq!((profile.index_of(id(2)), profile.index_of(id(3))), (Some(1), None));
     assert!(policy().is_met_by(&profile));
     let written = serde_json::to_value(&profile).unwrap();
     assert_eq!(written.as_object().unwrap().len(), 1, "what has no private address is written as before");
@@ -57,9 +57,9 @@ fn a_complete_registration_verifies_and_a_wrong_answer_does_not() {
 fn every_problem_is_named_at_once() {
     let answers =
         vec![given(2, "First pet?", "pet"), given(3, "Favourite film?", "PET"), given(9, "Gone?", "ab")];
-    let problems = policy().problems(&answers);
+    let problems = policy().validate_answers(&answers);
     assert!(problems.contains(&QaProfileError::MissingMandatory { text: "First school?".into() }));
-    assert!(problems.contains(&QaProfileError::OptionalCount { wanted: 1 }));
+    assert!(problems.contains(&QaProfileError::OptionalCount { expected: 1 }));
     assert!(problems.contains(&QaProfileError::AnswerInQuestion { index: 0 }));
     assert!(problems.contains(&QaProfileError::SameAnswer { index: 1 }));
     assert!(problems.contains(&QaProfileError::UnknownQuestion { index: 2 }));
@@ -67,24 +67,24 @@ fn every_problem_is_named_at_once() {
 }
 
 #[test]
-fn what_operators_may_see_proves_nothing_to_the_sites_unless_the_policy_says_so() {
+fn operator_visible_answers_count_only_if_policy_allows() {
     let mut policy = policy();
     policy.questions.push(SecurityQuestion::new(id(4), QuestionKind::Helpdesk, "Staff id?"));
     assert_eq!(policy.answers_to_register(), 3);
     let answers =
         [given(1, "First school?", "Northside"), given(2, "First pet?", "Rex"), given(4, "Id?", "Q77")];
     assert_eq!(
-        policy.problems(&answers[..2]),
+        policy.validate_answers(&answers[..2]),
         [QaProfileError::MissingMandatory { text: "Staff id?".into() }]
     );
     let mut profile =
-        QaProfile::register(answers.to_vec(), FeatureLevel::CURRENT, HashCost::MIN, || [7; 16]).unwrap();
+        QaProfile::from_answers(answers.to_vec(), FeatureLevel::CURRENT, HashCost::MIN, || [7; 16]).unwrap();
     assert!(!policy.is_met_by(&profile), "the helpdesk's answer is not kept");
     let kept = || Some(Sealed(crate::types::blob::Blob::from(&b"sealed"[..])));
-    profile.entries[2].kept = kept();
+    profile.entries[2].sealed_answer = kept();
     assert!(policy.is_met_by(&profile));
     let visitors = |policy: &QaPolicy, profile: &QaProfile| {
-        profile.entries.iter().map(|entry| policy.is_for_visitors(entry)).collect::<Vec<_>>()
+        profile.entries.iter().map(|entry| policy.is_for_self_service(entry)).collect::<Vec<_>>()
     };
     assert_eq!(visitors(&policy, &profile), [true, true, false]);
     // Operators may have seen the answer to a helpdesk question, even if it was later reclassified or removed.
@@ -96,27 +96,27 @@ fn what_operators_may_see_proves_nothing_to_the_sites_unless_the_policy_says_so(
         }
         assert_eq!(visitors(&later, &profile), [true, true, false], "{kind:?}");
     }
-    profile.entries[0].kept = kept();
+    profile.entries[0].sealed_answer = kept();
     assert_eq!(visitors(&policy, &profile), [false, true, false], "kept under a policy that kept answers");
     policy.keep_mandatory_answers = true;
     assert_eq!(visitors(&policy, &profile), [true, true, false]);
     assert!(policy.is_met_by(&profile));
-    profile.entries[0].kept = None;
+    profile.entries[0].sealed_answer = None;
     assert!(!policy.is_met_by(&profile));
 }
 
 #[test]
 fn a_question_in_several_languages_is_one() {
     let mut policy = policy();
-    let before = RequirementsDigest::of(&policy);
+    let before = RequirementsDigest::from_policy(&policy);
     let plain = serde_json::to_string(&policy).unwrap();
     assert!(!plain.contains("texts"), "an earlier program reads what has none: {plain}");
     policy.questions[0].texts = [(Language::german(), "Erste Schule?")].into();
-    assert_eq!(RequirementsDigest::of(&policy), before, "nobody has to register anew");
-    let asked = given(1, "First school?", "Northside").question;
+    assert_eq!(RequirementsDigest::from_policy(&policy), before, "nobody has to register anew");
+    let selected = given(1, "First school?", "Northside").question;
     let german = Language::german();
-    assert_eq!(policy.text_of(&asked, Some(&german)), "Erste Schule?");
-    assert_eq!(policy.text_of(&asked, None), "First school?");
+    assert_eq!(policy.question_text(&selected, Some(&german)), "Erste Schule?");
+    assert_eq!(policy.question_text(&selected, None), "First school?");
 }
 
 #[test]
@@ -124,12 +124,14 @@ fn a_question_is_the_same_however_it_is_written_and_each_is_answered_once() {
     let mut policy = policy();
     policy.questions[0].texts = [(Language::german(), "Erste Schule?")].into();
     for words in ["First  school?", "first school?", "\u{feff}First\u{a0}school?", " ERSTE Schule? "] {
-        assert!(policy.questions[0].is_called(words), "{words:?}");
+        assert!(policy.questions[0].matches_text(words), "{words:?}");
     }
-    assert!(!policy.questions[0].is_called("First school"));
+    assert!(!policy.questions[0].matches_text("First school"));
     policy.user_defined_to_register = 2;
-    let own =
-        |text: &str, answer: &str| NewAnswer { question: ProfileQuestion::own(text), ..given(1, "", answer) };
+    let own = |text: &str, answer: &str| NewAnswer {
+        question: ProfileQuestion::user_defined(text),
+        ..given(1, "", answer)
+    };
     let answers = [own("Who is Sam\u{2019}s aunt?", "Northside"), own("Who is  sam's aunt?", "Southside")];
-    assert!(policy.problems(&answers).contains(&QaProfileError::RepeatedQuestion { index: 1 }));
+    assert!(policy.validate_answers(&answers).contains(&QaProfileError::RepeatedQuestion { index: 1 }));
 }

@@ -6,17 +6,17 @@ impl ProfileQuestion {
     /// A question as the user wrote it, without invisible characters that change how the text around them is
     /// read. They come with text that is copied from elsewhere, so the user could not find them.
     #[must_use]
-    pub fn own(written: &str) -> Self {
-        let seen: String = written.chars().filter(|letter| !is_hidden(*letter)).collect();
-        Self { origin: QuestionOrigin::UserDefined, text: seen.trim().to_owned() }
+    pub fn user_defined(input: &str) -> Self {
+        let visible: String = input.chars().filter(|character| !is_invisible(*character)).collect();
+        Self { origin: QuestionOrigin::UserDefined, text: visible.trim().to_owned() }
     }
 }
 
 /// Whether a character is invisible: direction marks and controls, separators and the like. Zero-width joiners and
 /// non-joiners are allowed, since Persian, Indic scripts and emoji need them.
-fn is_hidden(letter: char) -> bool {
+fn is_invisible(character: char) -> bool {
     matches!(
-        letter,
+        character,
         '\u{ad}'
             | '\u{34f}'
             | '\u{61c}'
@@ -37,8 +37,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letters_that_reverse_the_text_around_them_are_left_out_and_joiners_stay() {
-        let text = |written: &str| ProfileQuestion::own(written).text;
+    fn bidi_controls_are_stripped_and_joiners_kept() {
+        let text = |input: &str| ProfileQuestion::user_defined(input).text;
         assert_eq!(text("\u{202e}Where was\u{200f} the\u{2066} den?\u{2069}\u{feff} "), "Where was the den?");
         let persian = "کجا می\u{200c}رفتی؟";
         assert_eq!(text(persian), persian);

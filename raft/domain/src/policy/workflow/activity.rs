@@ -72,8 +72,8 @@ pub struct EditProfile {
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
     pub only_when_out_of_date: bool,
     /// The script and command around it.
-    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<ActivityHooks>>,
+    #[serde(rename = "around", default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub hooks: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Register private mail address*. The address is kept in the Q&A profile, and codes can go
@@ -85,8 +85,8 @@ pub struct RegisterPrivateAddress {
     #[serde(default)]
     pub required: bool,
     /// The script and command around it.
-    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<ActivityHooks>>,
+    #[serde(rename = "around", default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub hooks: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Reset password*.
@@ -101,8 +101,8 @@ pub struct ResetPassword {
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
     pub offline: bool,
     /// The script and command around it.
-    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<ActivityHooks>>,
+    #[serde(rename = "around", default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub hooks: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Change password*.
@@ -110,8 +110,8 @@ pub struct ResetPassword {
 #[serde(deny_unknown_fields)]
 pub struct ChangePassword {
     /// The script and command around it.
-    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<ActivityHooks>>,
+    #[serde(rename = "around", default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub hooks: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Unlock account*.
@@ -119,8 +119,8 @@ pub struct ChangePassword {
 #[serde(deny_unknown_fields)]
 pub struct UnlockAccount {
     /// The script and command around it.
-    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<ActivityHooks>>,
+    #[serde(rename = "around", default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub hooks: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Enable account*.
@@ -128,8 +128,8 @@ pub struct UnlockAccount {
 #[serde(deny_unknown_fields)]
 pub struct EnableAccount {
     /// The script and command around it.
-    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<ActivityHooks>>,
+    #[serde(rename = "around", default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub hooks: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Restart workflow if error occurs*.
@@ -166,7 +166,7 @@ pub struct ActivityTraits {
     /// Whether a user can pass it with their answers alone, or without any proof.
     pub passable_with_answers_only: bool,
     /// Whether it may have to send an email, and so needs a mail server.
-    pub needs_mail: bool,
+    pub needs_email: bool,
     /// Whether new security questions that the helpdesk has demanded come before it.
     pub follows_new_questions: bool,
 }
@@ -177,43 +177,44 @@ impl Activity {
     pub fn traits(&self) -> ActivityTraits {
         use ActivityPurpose::{Change, Custom, Other, Proof};
         use IdleTimeout::{Long, Short};
-        let of = |purpose, idle_timeout| ActivityTraits {
+        let base = |purpose, idle_timeout| ActivityTraits {
             purpose,
             idle_timeout,
             passable_with_answers_only: false,
-            needs_mail: false,
+            needs_email: false,
             follows_new_questions: purpose == Change,
         };
         let with_answers =
-            |purpose, idle| ActivityTraits { passable_with_answers_only: true, ..of(purpose, idle) };
+            |purpose, idle| ActivityTraits { passable_with_answers_only: true, ..base(purpose, idle) };
         match self {
             Self::AuthenticateWithQuestions(_) => with_answers(Proof, Long),
             Self::AuthenticateWithPassword(_)
             | Self::AuthenticateWithPasscode(_)
             | Self::AuthenticateWithFactor(_)
-            | Self::AuthenticateWithPolicyMethods(_) => of(Proof, Long),
-            Self::RegisterPolicyMethods(_) => of(Change, Long),
-            Self::AuthenticateWithMailCode(_) => ActivityTraits { needs_mail: true, ..of(Proof, Long) },
+            | Self::AuthenticateWithPolicyMethods(_) => base(Proof, Long),
+            Self::RegisterPolicyMethods(_) => base(Change, Long),
+            Self::AuthenticateWithMailCode(_) => ActivityTraits { needs_email: true, ..base(Proof, Long) },
             Self::AuthenticationMethods(methods) => ActivityTraits {
-                passable_with_answers_only: methods.takes_any_one() && methods.asked_questions().is_some(),
-                needs_mail: methods.offered.iter().any(|method| method.activity().traits().needs_mail),
-                ..of(Proof, Long)
+                passable_with_answers_only: methods.accepts_any_one()
+                    && methods.question_settings().is_some(),
+                needs_email: methods.offered.iter().any(|method| method.to_activity().traits().needs_email),
+                ..base(Proof, Long)
             },
             Self::ResetPassword(_)
             | Self::UnlockAccount(_)
             | Self::EnableAccount(_)
             | Self::SubscribeToNotifications(_) => with_answers(Change, Short),
-            Self::ChangePassword(_) => of(Change, Short),
+            Self::ChangePassword(_) => base(Change, Short),
             Self::EditProfile(_) => with_answers(Change, Long),
             Self::RegisterMethods(settings) => ActivityTraits {
-                needs_mail: settings.offered.contains(&RegistrableMethod::PrivateAddress),
-                follows_new_questions: settings.goal.is_for_everybody(),
-                ..of(Change, Long)
+                needs_email: settings.offered.contains(&RegistrableMethod::PrivateAddress),
+                follows_new_questions: settings.goal.is_unconditional(),
+                ..base(Change, Long)
             },
             Self::RegisterPrivateAddress(_) => {
-                ActivityTraits { needs_mail: true, follows_new_questions: false, ..of(Change, Long) }
+                ActivityTraits { needs_email: true, follows_new_questions: false, ..base(Change, Long) }
             }
-            Self::Custom(_) => of(Custom, Long),
+            Self::Custom(_) => base(Custom, Long),
             Self::AcceptAgreement(_) => with_answers(Other, Long),
             Self::Captcha(_) | Self::RestartOnError(_) => with_answers(Other, Short),
         }
@@ -227,7 +228,7 @@ impl Activity {
 
     /// Whether it does something for the user.
     #[must_use]
-    pub fn acts(&self) -> bool {
+    pub fn makes_change(&self) -> bool {
         self.traits().purpose == ActivityPurpose::Change
     }
 
@@ -239,18 +240,18 @@ impl Activity {
 
     /// The factors that it may ask for.
     pub fn factors(&self) -> impl Iterator<Item = &Factor> {
-        let (alone, offered) = match self {
+        let (single, offered) = match self {
             Self::AuthenticateWithFactor(settings) => (Some(&settings.factor), [].as_slice()),
             Self::AuthenticationMethods(methods) => (None, methods.offered.as_slice()),
             _ => (None, [].as_slice()),
         };
-        alone.into_iter().chain(offered.iter().filter_map(AuthenticationMethod::factor))
+        single.into_iter().chain(offered.iter().filter_map(AuthenticationMethod::factor))
     }
 
     /// Whether it uses something that the first release does not know.
-    pub(crate) fn is_of_seventh_level(&self) -> bool {
+    pub(crate) fn needs_seventh_level(&self) -> bool {
         match self {
-            Self::AuthenticationMethods(methods) if !methods.takes_any_one() => true,
+            Self::AuthenticationMethods(methods) if !methods.accepts_any_one() => true,
             Self::RegisterMethods(_) | Self::ResetPassword(ResetPassword { offline: true, .. }) => true,
             other => other.factors().next().is_some(),
         }
@@ -263,36 +264,39 @@ impl Activity {
     }
 
     /// Whether it uses something that release 13072faf does not know.
-    pub(crate) fn is_of_eighth_level(&self) -> bool {
+    pub(crate) fn needs_eighth_level(&self) -> bool {
         let Self::AuthenticationMethods(methods) = self else { return self.follows_policy_methods() };
         methods.needs.passkey_suffices
-            || methods.privileged.as_ref().is_some_and(|one| one.needs.passkey_suffices)
+            || methods.privileged.as_ref().is_some_and(|privileged| privileged.needs.passkey_suffices)
     }
 
     /// The security questions that it may ask.
     #[must_use]
-    pub fn asked_questions(&self) -> Option<&QuestionAuthentication> {
+    pub fn question_settings(&self) -> Option<&QuestionAuthentication> {
         match self {
             Self::AuthenticateWithQuestions(settings) => Some(settings),
-            Self::AuthenticationMethods(methods) => methods.asked_questions(),
+            Self::AuthenticationMethods(methods) => methods.question_settings(),
             _ => None,
         }
     }
 
     /// What is wrong with its own settings.
-    pub(super) fn problem(&self, position: usize) -> Option<WorkflowConfigError> {
-        if self.around().is_some_and(|around| !around.is_valid()) {
+    pub(super) fn config_error(&self, position: usize) -> Option<WorkflowConfigError> {
+        if self.hooks().is_some_and(|hooks| !hooks.is_valid()) {
             return Some(WorkflowConfigError::InvalidHooks(position));
         }
-        let (right, problem) = match self {
+        let (is_valid, problem) = match self {
             Self::AuthenticateWithQuestions(settings) => {
-                (!settings.asks_nothing(), WorkflowConfigError::AsksNothing(position))
+                (!settings.selects_no_question(), WorkflowConfigError::AsksNothing(position))
             }
             Self::AcceptAgreement(AcceptAgreement { text, texts }) => {
-                let fits = |text: &String| {
+                let has_valid_length = |text: &String| {
                     !text.trim().is_empty() && text.chars().count() <= AcceptAgreement::MAX_LENGTH
                 };
-                (fits(text) && texts.0.values().all(fits), WorkflowConfigError::AgreementLength(position))
+                (
+                    has_valid_length(text) && texts.0.values().all(has_valid_length),
+                    WorkflowConfigError::AgreementLength(position),
+                )
             }
             Self::Captcha(settings) => (settings.is_valid(), WorkflowConfigError::CaptchaBounds(position)),
             Self::AuthenticateWithMailCode(settings) => {
@@ -302,7 +306,7 @@ impl Activity {
                 (false, WorkflowConfigError::Unattainable(position))
             }
             Self::AuthenticationMethods(methods) if methods.is_valid() => {
-                return methods.offered.iter().find_map(|method| method.activity().problem(position));
+                return methods.offered.iter().find_map(|method| method.to_activity().config_error(position));
             }
             Self::AuthenticationMethods(_) => (false, WorkflowConfigError::NoChoice(position)),
             Self::SubscribeToNotifications(settings) => {
@@ -312,7 +316,7 @@ impl Activity {
                 (settings.is_valid(), WorkflowConfigError::NothingToRegister(position))
             }
             Self::Custom(settings) => {
-                return settings.problem().map(|problem| WorkflowConfigError::Custom(position, problem));
+                return settings.config_error().map(|problem| WorkflowConfigError::Custom(position, problem));
             }
             Self::AuthenticateWithPassword(_)
             | Self::AuthenticateWithPasscode(_)
@@ -327,40 +331,40 @@ impl Activity {
             | Self::RestartOnError(_)
             | Self::RegisterPrivateAddress(_) => return None,
         };
-        (!right).then_some(problem)
+        (!is_valid).then_some(problem)
     }
 
     /// The script and command around it.
     #[must_use]
-    pub fn around(&self) -> Option<&ActivityHooks> {
+    pub fn hooks(&self) -> Option<&ActivityHooks> {
         match self {
-            Self::EditProfile(EditProfile { around, .. })
-            | Self::ResetPassword(ResetPassword { around, .. })
-            | Self::ChangePassword(ChangePassword { around })
-            | Self::UnlockAccount(UnlockAccount { around })
-            | Self::EnableAccount(EnableAccount { around })
-            | Self::SubscribeToNotifications(SubscribeToNotifications { around, .. })
-            | Self::RegisterPrivateAddress(RegisterPrivateAddress { around, .. }) => around.as_deref(),
+            Self::EditProfile(EditProfile { hooks, .. })
+            | Self::ResetPassword(ResetPassword { hooks, .. })
+            | Self::ChangePassword(ChangePassword { hooks })
+            | Self::UnlockAccount(UnlockAccount { hooks })
+            | Self::EnableAccount(EnableAccount { hooks })
+            | Self::SubscribeToNotifications(SubscribeToNotifications { hooks, .. })
+            | Self::RegisterPrivateAddress(RegisterPrivateAddress { hooks, .. }) => hooks.as_deref(),
             _ => None,
         }
     }
 
     /// The attributes of the user that its scripts and commands get.
-    pub fn read_attributes(&self) -> impl Iterator<Item = UserAttribute> {
-        let own = if let Self::Custom(custom) = self { Some(&custom.reads) } else { None };
-        own.into_iter().chain(self.around().map(|hooks| &hooks.reads)).flatten().copied()
+    pub fn readable_attributes(&self) -> impl Iterator<Item = UserAttribute> {
+        let custom_reads = if let Self::Custom(custom) = self { Some(&custom.reads) } else { None };
+        custom_reads.into_iter().chain(self.hooks().map(|hooks| &hooks.reads)).flatten().copied()
     }
 
     /// The `around` field; `None` if this kind of activity has none.
-    pub fn place_around(&mut self) -> Option<&mut Option<Box<ActivityHooks>>> {
+    pub fn hooks_mut(&mut self) -> Option<&mut Option<Box<ActivityHooks>>> {
         match self {
-            Self::EditProfile(EditProfile { around, .. })
-            | Self::ResetPassword(ResetPassword { around, .. })
-            | Self::ChangePassword(ChangePassword { around })
-            | Self::UnlockAccount(UnlockAccount { around })
-            | Self::EnableAccount(EnableAccount { around })
-            | Self::SubscribeToNotifications(SubscribeToNotifications { around, .. })
-            | Self::RegisterPrivateAddress(RegisterPrivateAddress { around, .. }) => Some(around),
+            Self::EditProfile(EditProfile { hooks, .. })
+            | Self::ResetPassword(ResetPassword { hooks, .. })
+            | Self::ChangePassword(ChangePassword { hooks })
+            | Self::UnlockAccount(UnlockAccount { hooks })
+            | Self::EnableAccount(EnableAccount { hooks })
+            | Self::SubscribeToNotifications(SubscribeToNotifications { hooks, .. })
+            | Self::RegisterPrivateAddress(RegisterPrivateAddress { hooks, .. }) => Some(hooks),
             _ => None,
         }
     }
@@ -369,8 +373,8 @@ impl Activity {
     #[must_use]
     pub fn command(&self) -> Option<&Identifier> {
         match self {
-            Self::Custom(own) => own.command.as_ref(),
-            built_in => built_in.around()?.command.as_ref(),
+            Self::Custom(custom) => custom.command.as_ref(),
+            built_in => built_in.hooks()?.command.as_ref(),
         }
     }
 }
@@ -378,7 +382,7 @@ impl Activity {
 impl AuthenticationMethod {
     /// The activity for it.
     #[must_use]
-    pub fn activity(&self) -> Activity {
+    pub fn to_activity(&self) -> Activity {
         match self {
             Self::Questions(settings) => Activity::AuthenticateWithQuestions(settings.clone()),
             Self::Password(settings) => Activity::AuthenticateWithPassword(*settings),

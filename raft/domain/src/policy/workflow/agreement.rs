@@ -28,33 +28,34 @@ impl AcceptAgreement {
 
     /// The text for readers of a language.
     #[must_use]
-    pub fn said_in(&self, language: Option<&Language>) -> &str {
-        self.texts.of(&self.text, language)
+    pub fn localize(&self, language: Option<&Language>) -> &str {
+        self.texts.localize(&self.text, language)
     }
 
     /// Returns the text with its parameters replaced. A value that looks like a parameter is not replaced again.
     #[must_use]
-    pub fn filled(
+    pub fn render(
         &self,
         language: Option<&Language>,
         value: impl Fn(AgreementParameter) -> String,
     ) -> String {
-        let mut rest = self.said_in(language);
+        let mut rest = self.localize(language);
         let mut out = String::with_capacity(rest.len());
-        while let Some((before, from)) = rest.find('#').map(|place| rest.split_at(place)) {
+        while let Some((before, tail)) = rest.find('#').map(|index| rest.split_at(index)) {
             out.push_str(before);
-            let known = AgreementParameter::ALL.into_iter().find(|known| from.starts_with(known.name()));
-            let taken = match known {
-                Some(known) => {
-                    out.push_str(&value(known));
-                    known.name().len()
+            let parameter =
+                AgreementParameter::ALL.into_iter().find(|parameter| tail.starts_with(parameter.name()));
+            let consumed = match parameter {
+                Some(parameter) => {
+                    out.push_str(&value(parameter));
+                    parameter.name().len()
                 }
                 None => {
                     out.push('#');
                     1
                 }
             };
-            rest = from.get(taken..).unwrap_or_default();
+            rest = tail.get(consumed..).unwrap_or_default();
         }
         out.push_str(rest);
         out
@@ -97,7 +98,7 @@ mod tests {
     fn parameters_are_replaced_once_and_whatever_else_has_a_hash_stays() {
         let text = "#USER_ACCOUNT_NAME# of #ORGANISATION_NAME# (#1, #USER_X#, ##USER_DISPLAY_NAME##)";
         let agreement = AcceptAgreement::new(text);
-        let filled = agreement.filled(None, |parameter| match parameter {
+        let filled = agreement.render(None, |parameter| match parameter {
             AgreementParameter::AccountName => "#USER_DISPLAY_NAME#".into(),
             other => format!("{other:?}"),
         });

@@ -17,7 +17,8 @@ pub struct PasswordAuthentication {}
 #[serde(deny_unknown_fields)]
 pub struct QuestionAuthentication {
     /// Which of the profile's questions are asked.
-    pub ask: QuestionSelection,
+    #[serde(rename = "ask")]
+    pub selection: QuestionSelection,
     /// The kinds of question that it may ask; empty for any.
     #[serde(default, with = "document::only", skip_serializing_if = "BTreeSet::is_empty")]
     pub from: BTreeSet<QuestionCategory>,
@@ -71,13 +72,13 @@ impl TooFewQuestions {
 impl QuestionAuthentication {
     /// Asks these of the profile's questions, of any kind.
     #[must_use]
-    pub fn asking(ask: QuestionSelection) -> Self {
-        Self { ask, from: BTreeSet::new(), too_few: TooFewQuestions::AskAll, name_wrong: false }
+    pub fn with_selection(selection: QuestionSelection) -> Self {
+        Self { selection, from: BTreeSet::new(), too_few: TooFewQuestions::AskAll, name_wrong: false }
     }
 
     /// Whether it never asks anything.
-    pub(super) fn asks_nothing(&self) -> bool {
-        match &self.ask {
+    pub(super) fn selects_no_question(&self) -> bool {
+        match &self.selection {
             QuestionSelection::Random(count) => *count == 0,
             QuestionSelection::These(list) => list.is_empty(),
             QuestionSelection::All => false,
@@ -150,7 +151,7 @@ pub struct AuthenticationMethods {
     /// The methods in display order; the first is preselected. At least two, without duplicates.
     pub offered: Vec<AuthenticationMethod>,
     /// How many of them a user has to pass.
-    #[serde(default, with = "document::only", skip_serializing_if = "ProofRequirement::is_usual")]
+    #[serde(default, with = "document::only", skip_serializing_if = "ProofRequirement::is_default")]
     pub needs: ProofRequirement,
     /// What privileged users have to pass in addition.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
@@ -185,7 +186,7 @@ impl AuthenticationMethod {
 
     #[must_use]
     pub fn strength(&self) -> MethodStrength {
-        self.factor().map_or(MethodStrength::Basic, MethodStrength::of)
+        self.factor().map_or(MethodStrength::Basic, MethodStrength::for_factor)
     }
 }
 
@@ -207,8 +208,8 @@ impl AuthenticationMethods {
 
     /// Whether any one method is enough for every user.
     #[must_use]
-    pub fn takes_any_one(&self) -> bool {
-        self.needs.is_usual() && self.privileged.is_none() && !self.questions_fade
+    pub fn accepts_any_one(&self) -> bool {
+        self.needs.is_default() && self.privileged.is_none() && !self.questions_fade
     }
 
     /// Whether there are at least two methods and no duplicates.
@@ -223,13 +224,16 @@ impl AuthenticationMethods {
     /// Whether a user who has every method can pass.
     pub(crate) fn is_attainable(&self) -> bool {
         let strengths: Vec<_> = self.offered.iter().map(AuthenticationMethod::strength).collect();
-        let most = self.privileged.as_ref().map_or(self.needs, |privileged| privileged.needs.and(self.needs));
-        self.needs.methods > 0 && strengths.len() <= Self::MAX_METHODS && most.missing(&strengths) == 0
+        let strictest =
+            self.privileged.as_ref().map_or(self.needs, |privileged| privileged.needs.combine(self.needs));
+        self.needs.methods > 0
+            && strengths.len() <= Self::MAX_METHODS
+            && strictest.missing_count(&strengths) == 0
     }
 
     /// The security questions among them.
     #[must_use]
-    pub fn asked_questions(&self) -> Option<&QuestionAuthentication> {
+    pub fn question_settings(&self) -> Option<&QuestionAuthentication> {
         self.offered.iter().find_map(|method| match method {
             AuthenticationMethod::Questions(settings) => Some(settings),
             _ => None,

@@ -26,9 +26,9 @@ impl Captcha {
     #[must_use]
     pub fn is_solved(self, challenge: &str, number: u64) -> bool {
         let hash = Sha256::digest(format!("{challenge}:{number}"));
-        let whole = hash.iter().take_while(|byte| **byte == 0).count();
-        let partly = hash.get(whole).map_or(0, |byte| byte.leading_zeros() as usize);
-        let zeros = whole * 8 + partly;
+        let zero_bytes = hash.iter().take_while(|byte| **byte == 0).count();
+        let extra_bits = hash.get(zero_bytes).map_or(0, |byte| byte.leading_zeros() as usize);
+        let zeros = zero_bytes * 8 + extra_bits;
         zeros >= usize::from(self.difficulty)
     }
 
@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn work_is_as_many_zero_bits_as_are_asked_for_and_no_other_challenges() {
+    fn proof_of_work_must_match_difficulty_and_challenge() {
         let settings = Captcha { difficulty: 12, ..Captcha::default() };
         let found = (0..).find(|number| settings.is_solved("one", *number)).unwrap();
         let digest = Sha256::digest(format!("one:{found}"));

@@ -36,10 +36,10 @@ impl Identifier {
 impl std::str::FromStr for Identifier {
     type Err = ParseIdentifierError;
     fn from_str(text: &str) -> Result<Self, ParseIdentifierError> {
-        let fits = text.len() <= 32
+        let is_valid = text.len() <= 32
             && text.starts_with(|first: char| first.is_ascii_lowercase())
             && text.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_');
-        if fits { Ok(Self(text.to_owned())) } else { Err(ParseIdentifierError) }
+        if is_valid { Ok(Self(text.to_owned())) } else { Err(ParseIdentifierError) }
     }
 }
 
@@ -112,7 +112,7 @@ impl UserAttribute {
         "otherMobile",
     ];
 
-    pub(crate) fn is_of_eighth_level(self) -> bool {
+    pub(crate) fn needs_eighth_level(self) -> bool {
         self.0 == "otherMobile"
     }
 
@@ -202,7 +202,7 @@ pub enum CustomActivityError {
 impl CustomActivityError {
     /// The field of the activity that the problem is about; empty if it is about the whole form.
     #[must_use]
-    pub fn field(self) -> String {
+    pub fn field_path(self) -> String {
         let (number, field) = match self {
             Self::Name => return ".name".to_owned(),
             Self::Instruction => return ".instruction".to_owned(),
@@ -236,11 +236,11 @@ impl CustomActivity {
 
     /// The first problem, except in translations: the configuration's check names each of those with its
     /// place.
-    pub(crate) fn problem(&self) -> Option<CustomActivityError> {
-        let is_line = |text: &str, most| {
-            (1..=most).contains(&text.trim().chars().count()) && !text.chars().any(char::is_control)
+    pub(crate) fn config_error(&self) -> Option<CustomActivityError> {
+        let is_line = |text: &str, max_len| {
+            (1..=max_len).contains(&text.trim().chars().count()) && !text.chars().any(char::is_control)
         };
-        let fits = |text: &str, most| text.chars().nth(most).is_none();
+        let fits = |text: &str, max_len| text.chars().nth(max_len).is_none();
         if !is_line(&self.name, 100) {
             return Some(CustomActivityError::Name);
         }
@@ -262,7 +262,7 @@ impl CustomActivity {
             } else if control.is_secret() && self.command.is_none() {
                 Some(CustomActivityError::SecretWithoutCommand(number))
             } else {
-                control.kind.problem().map(|problem| CustomActivityError::Bounds(number, problem))
+                control.kind.config_error().map(|problem| CustomActivityError::Bounds(number, problem))
             }
         })
     }
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_with_an_activity_is_told() {
+    fn invalid_custom_activity_is_reported() {
         let text = |id: &str, kind| FormControl {
             id: id.parse().unwrap(),
             label: "Label".into(),
@@ -314,29 +314,32 @@ mod tests {
             kind,
             options: Translations::default(),
         };
-        let usual = ControlKind::Text(TextBounds::default());
+        let default_text = ControlKind::Text(TextBounds::default());
         let right = CustomActivity {
             name: "Badge".into(),
-            controls: vec![text("badge", usual.clone())],
+            controls: vec![text("badge", default_text.clone())],
             ..CustomActivity::default()
         };
-        assert_eq!(right.problem(), None);
-        let with = |controls: Vec<FormControl>| CustomActivity { controls, ..right.clone() }.problem();
+        assert_eq!(right.config_error(), None);
+        let with = |controls: Vec<FormControl>| CustomActivity { controls, ..right.clone() }.config_error();
         let secret = || text("pin", ControlKind::Secret(TextBounds::default()));
         assert_eq!(
-            with(vec![text("a", usual.clone()), text("a", usual.clone())]),
+            with(vec![text("a", default_text.clone()), text("a", default_text.clone())]),
             Some(CustomActivityError::Repeated(2))
         );
         assert_eq!(with(vec![secret()]), Some(CustomActivityError::SecretWithoutCommand(1)));
-        assert_eq!(with(vec![text("a", usual); 13]), Some(CustomActivityError::Controls));
+        assert_eq!(with(vec![text("a", default_text); 13]), Some(CustomActivityError::Controls));
         let command = Some("check_pin".parse().unwrap());
         let sent = CustomActivity { controls: vec![secret()], command, ..right.clone() };
-        assert_eq!(sent.problem(), None);
+        assert_eq!(sent.config_error(), None);
         let long = "x".repeat(CustomActivity::MAX_SCRIPT_LEN + 1);
         assert_eq!(
-            CustomActivity { script: long, ..right.clone() }.problem(),
+            CustomActivity { script: long, ..right.clone() }.config_error(),
             Some(CustomActivityError::Script)
         );
-        assert_eq!(CustomActivity { name: " ".into(), ..right }.problem(), Some(CustomActivityError::Name));
+        assert_eq!(
+            CustomActivity { name: " ".into(), ..right }.config_error(),
+            Some(CustomActivityError::Name)
+        );
     }
 }

@@ -4,13 +4,16 @@ use super::*;
 
 impl Workflow {
     /// The default workflows, with ids from `fresh`.
-    pub fn defaults(mut fresh: impl FnMut() -> WorkflowId) -> Vec<Self> {
+    pub fn defaults(mut new_id: impl FnMut() -> WorkflowId) -> Vec<Self> {
         let password = || Activity::AuthenticateWithPassword(PasswordAuthentication {});
-        let questions =
-            || Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(QuestionSelection::All));
+        let questions = || {
+            Activity::AuthenticateWithQuestions(QuestionAuthentication::with_selection(
+                QuestionSelection::All,
+            ))
+        };
         let edit = || Activity::EditProfile(EditProfile::default());
         let mut workflow = |kind, name: &str, description: &str, activities| Self {
-            id: fresh(),
+            id: new_id(),
             kind,
             name: name.to_owned(),
             names: Translations::default(),
@@ -32,7 +35,7 @@ impl Workflow {
                         unlock: true,
                         must_change: false,
                         offline: false,
-                        around: None,
+                        hooks: None,
                     }),
                 ],
             ),
@@ -70,13 +73,16 @@ impl Workflow {
                 WorkflowKind::Notifications,
                 "My Notifications",
                 "Choose what you are told of by mail.",
-                vec![password(), Activity::SubscribeToNotifications(SubscribeToNotifications::usual())],
+                vec![
+                    password(),
+                    Activity::SubscribeToNotifications(SubscribeToNotifications::with_defaults()),
+                ],
             ),
         ]
     }
 
     /// Replaces a built-in description that names security questions. An administrator's own stays.
-    pub(crate) fn describe_without_questions(&mut self) {
+    pub(crate) fn use_neutral_description(&mut self) {
         let neutral = match self.kind {
             WorkflowKind::ForgotPassword => "Verify your identity and choose a new password.",
             WorkflowKind::UnlockAccount => {

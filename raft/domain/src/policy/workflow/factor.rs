@@ -32,7 +32,7 @@ pub struct FactorTraits {
     /// Whether it works only in the user's own browser, at a known address of the sites. It then cannot verify a caller.
     pub needs_browser: bool,
     /// Whether a service outside the realm takes part.
-    pub is_outside: bool,
+    pub is_external: bool,
 }
 
 impl Factor {
@@ -41,14 +41,15 @@ impl Factor {
 
     #[must_use]
     pub fn traits(&self) -> FactorTraits {
-        let code = FactorTraits { strength: MethodStrength::Strong, needs_browser: false, is_outside: false };
+        let code =
+            FactorTraits { strength: MethodStrength::Strong, needs_browser: false, is_external: false };
         match self {
             Self::App | Self::RecoveryCode => code,
             Self::Passkey => {
                 FactorTraits { strength: MethodStrength::PhishingResistant, needs_browser: true, ..code }
             }
-            Self::Radius | Self::Provider(_) => FactorTraits { is_outside: true, ..code },
-            Self::Identity(_) => FactorTraits { needs_browser: true, is_outside: true, ..code },
+            Self::Radius | Self::Provider(_) => FactorTraits { is_external: true, ..code },
+            Self::Identity(_) => FactorTraits { needs_browser: true, is_external: true, ..code },
         }
     }
 }
@@ -118,12 +119,12 @@ pub enum MethodStrength {
 
 impl MethodStrength {
     #[must_use]
-    pub fn of(factor: &Factor) -> Self {
+    pub fn for_factor(factor: &Factor) -> Self {
         factor.traits().strength
     }
 
     #[must_use]
-    pub fn of_kind(kind: CredentialKind) -> Self {
+    pub fn for_credential_kind(kind: CredentialKind) -> Self {
         if kind == CredentialKind::Passkey { Self::PhishingResistant } else { Self::Strong }
     }
 }
@@ -159,34 +160,35 @@ impl ProofRequirement {
     }
 
     #[must_use]
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
     /// How many more methods a user needs at least, after passing methods of these strengths.
     #[must_use]
-    pub fn missing(self, passed: &[MethodStrength]) -> usize {
+    pub fn missing_count(self, passed: &[MethodStrength]) -> usize {
         if self.passkey_suffices && passed.contains(&MethodStrength::PhishingResistant) {
             return 0;
         }
-        let lack = |least: u8, strength| {
-            usize::from(least).saturating_sub(passed.iter().filter(|one| **one >= strength).count())
+        let shortfall = |min: u8, strength| {
+            usize::from(min)
+                .saturating_sub(passed.iter().filter(|passed_strength| **passed_strength >= strength).count())
         };
-        lack(self.methods.max(1), MethodStrength::Basic)
-            .max(lack(self.strong, MethodStrength::Strong))
-            .max(lack(self.phishing_resistant.into(), MethodStrength::PhishingResistant))
+        shortfall(self.methods.max(1), MethodStrength::Basic)
+            .max(shortfall(self.strong, MethodStrength::Strong))
+            .max(shortfall(self.phishing_resistant.into(), MethodStrength::PhishingResistant))
     }
 
     /// The requirement that asks for everything that either of the two asks for.
     #[must_use]
-    pub fn and(self, other: Self) -> Self {
+    pub fn combine(self, other: Self) -> Self {
         Self {
             methods: self.methods.max(other.methods),
             strong: self.strong.max(other.strong),
             phishing_resistant: self.phishing_resistant || other.phishing_resistant,
             passkey_suffices: [self, other]
                 .iter()
-                .all(|one| one.missing(&[MethodStrength::PhishingResistant]) == 0),
+                .all(|requirement| requirement.missing_count(&[MethodStrength::PhishingResistant]) == 0),
         }
     }
 }
@@ -207,8 +209,8 @@ pub struct RegisterMethods {
     /// What users can register; at least one.
     pub offered: BTreeSet<RegistrableMethod>,
     /// How many of these a user needs before they can continue.
-    #[serde(default)]
-    pub least: u8,
+    #[serde(rename = "least", default)]
+    pub min_count: u8,
     #[serde(skip)]
     pub goal: RegistrationGoal,
 }
@@ -216,7 +218,7 @@ pub struct RegisterMethods {
 /// When a user has registered enough. It is not stored: only steps that the realm adds have another than the default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum RegistrationGoal {
-    /// They have [`RegisterMethods::least`] of the offered things.
+    /// They have [`RegisterMethods::min_count`] of the offered things.
     #[default]
     Count,
     /// They can pass the list.
@@ -230,7 +232,7 @@ pub enum RegistrationGoal {
 impl RegistrationGoal {
     /// Whether every user of the workflow takes the step.
     #[must_use]
-    pub fn is_for_everybody(self) -> bool {
+    pub fn is_unconditional(self) -> bool {
         matches!(self, Self::Count | Self::PassList)
     }
 }
@@ -260,7 +262,7 @@ pub enum RegistrableMethod {
 impl RegistrableMethod {
     /// Its kind of credential. `None` if it is kept in the profile.
     #[must_use]
-    pub fn credential(self) -> Option<CredentialKind> {
+    pub fn credential_kind(self) -> Option<CredentialKind> {
         match self {
             Self::Passkey => Some(CredentialKind::Passkey),
             Self::App => Some(CredentialKind::App),
@@ -274,17 +276,17 @@ impl RegistrableMethod {
 impl RegisterMethods {
     /// What works without further settings.
     #[must_use]
-    pub fn usual() -> Self {
+    pub fn with_defaults() -> Self {
         Self {
             offered: [RegistrableMethod::App, RegistrableMethod::RecoveryCodes, RegistrableMethod::Questions]
                 .into(),
-            least: 1,
+            min_count: 1,
             goal: RegistrationGoal::Count,
         }
     }
 
     pub(super) fn is_valid(&self) -> bool {
-        !self.offered.is_empty() && usize::from(self.least) <= self.offered.len()
+        !self.offered.is_empty() && usize::from(self.min_count) <= self.offered.len()
     }
 }
 
@@ -306,19 +308,22 @@ mod tests {
 
     #[test]
     fn a_passkey_suffices_only_where_both_requirements_take_it_alone() {
-        let needs = ProofRequirement::default().and(ProofRequirement::PASSKEY_OR_TWO);
-        assert_eq!([[PhishingResistant], [Strong]].map(|passed| needs.missing(&passed)), [0, 1]);
-        assert_eq!(needs.and(ProofRequirement::any(2)).missing(&[PhishingResistant]), 1);
+        let needs = ProofRequirement::default().combine(ProofRequirement::PASSKEY_OR_TWO);
+        assert_eq!([[PhishingResistant], [Strong]].map(|passed| needs.missing_count(&passed)), [0, 1]);
+        assert_eq!(needs.combine(ProofRequirement::any(2)).missing_count(&[PhishingResistant]), 1);
     }
 
     #[test]
     fn a_stronger_method_counts_for_the_weaker_demands_but_only_once() {
         let needs = ProofRequirement { strong: 1, ..ProofRequirement::any(2) };
-        assert_eq!(needs.missing(&[]), 2);
-        assert_eq!(needs.missing(&[PhishingResistant]), 1);
-        assert_eq!(needs.missing(&[Basic, Basic]), 1);
-        assert_eq!(needs.missing(&[Basic, PhishingResistant]), 0);
-        assert_eq!(ProofRequirement { phishing_resistant: true, ..needs }.missing(&[Strong, Strong]), 1);
-        assert_eq!(ProofRequirement { methods: 0, ..ProofRequirement::default() }.missing(&[]), 1);
+        assert_eq!(needs.missing_count(&[]), 2);
+        assert_eq!(needs.missing_count(&[PhishingResistant]), 1);
+        assert_eq!(needs.missing_count(&[Basic, Basic]), 1);
+        assert_eq!(needs.missing_count(&[Basic, PhishingResistant]), 0);
+        assert_eq!(
+            ProofRequirement { phishing_resistant: true, ..needs }.missing_count(&[Strong, Strong]),
+            1
+        );
+        assert_eq!(ProofRequirement { methods: 0, ..ProofRequirement::default() }.missing_count(&[]), 1);
     }
 }

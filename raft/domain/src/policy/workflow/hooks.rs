@@ -25,7 +25,7 @@ pub struct ActivityHooks {
 
 impl ActivityHooks {
     pub(super) fn is_valid(&self) -> bool {
-        let has_something = self.command.is_some() || !self.script.trim().is_empty();
-        has_something && self.script.chars().nth(CustomActivity::MAX_SCRIPT_LEN).is_none()
+        let has_hook = self.command.is_some() || !self.script.trim().is_empty();
+        has_hook && self.script.chars().nth(CustomActivity::MAX_SCRIPT_LEN).is_none()
     }
 }

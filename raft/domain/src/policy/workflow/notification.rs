@@ -60,20 +60,20 @@ pub struct SubscribeToNotifications {
     /// all.
     pub offered: BTreeSet<NotificationEvent>,
     /// The script and command around it.
-    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<ActivityHooks>>,
+    #[serde(rename = "around", default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub hooks: Option<Box<ActivityHooks>>,
 }
 
 impl SubscribeToNotifications {
-    pub fn of(offered: impl IntoIterator<Item = NotificationEvent>) -> Self {
-        Self { offered: offered.into_iter().collect(), around: None }
+    pub fn new(offered: impl IntoIterator<Item = NotificationEvent>) -> Self {
+        Self { offered: offered.into_iter().collect(), hooks: None }
     }
 
     /// The defaults of a new realm: everything except what an attacker who has taken over an account would
     /// turn off first.
     #[must_use]
-    pub fn usual() -> Self {
+    pub fn with_defaults() -> Self {
         use NotificationEvent::{Account, Failure, Other};
-        Self::of([Account, Other, Failure])
+        Self::new([Account, Other, Failure])
     }
 }

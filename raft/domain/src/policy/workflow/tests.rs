@@ -13,8 +13,8 @@ fn problems(activities: Vec<Activity>) -> Vec<WorkflowConfigError> {
     Workflow { activities, ..defaults().remove(0) }.problems()
 }
 
-fn questions(ask: QuestionSelection) -> Activity {
-    Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(ask))
+fn questions(selection: QuestionSelection) -> Activity {
+    Activity::AuthenticateWithQuestions(QuestionAuthentication::with_selection(selection))
 }
 
 #[test]
@@ -31,7 +31,7 @@ fn an_action_without_authentication_is_refused() {
             unlock: true,
             must_change: false,
             offline: false,
-            around: None,
+            hooks: None,
         })
     };
     let agreement = |text: &str| Activity::AcceptAgreement(AcceptAgreement::new(text));
@@ -65,22 +65,25 @@ fn an_administrators_own_step_is_for_who_is_proved_and_proves_nothing() {
     assert_eq!(unnamed, [WorkflowConfigError::Custom(2, CustomActivityError::Name)]);
 }
 
-fn around(script: &str) -> Option<Box<ActivityHooks>> {
+fn script_hooks(script: &str) -> Option<Box<ActivityHooks>> {
     Some(Box::new(ActivityHooks { script: script.to_owned(), ..ActivityHooks::default() }))
 }
 
 #[test]
-fn a_script_stands_around_what_does_something_for_somebody_who_is_proved() {
-    let unlock = |around| Activity::UnlockAccount(UnlockAccount { around });
+fn hooks_are_limited_to_actions_after_authentication() {
+    let unlock = |hooks| Activity::UnlockAccount(UnlockAccount { hooks });
     let asks = || questions(QuestionSelection::All);
-    assert_eq!(problems(vec![asks(), unlock(around("fn pre_load(run) {}"))]), []);
-    let before = problems(vec![unlock(around("fn pre_load(run) {}")), asks()]);
+    assert_eq!(problems(vec![asks(), unlock(script_hooks("fn pre_load(run) {}"))]), []);
+    let before = problems(vec![unlock(script_hooks("fn pre_load(run) {}")), asks()]);
     assert_eq!(before, [WorkflowConfigError::ActsUnauthenticated(1)]);
     let command = Some("ask".parse().unwrap());
     let alone = Some(Box::new(ActivityHooks { command, ..ActivityHooks::default() }));
     assert_eq!(problems(vec![asks(), unlock(alone)]), []);
     for wrong in ["", " \n", &"x".repeat(CustomActivity::MAX_SCRIPT_LEN + 1)] {
-        assert_eq!(problems(vec![asks(), unlock(around(wrong))]), [WorkflowConfigError::InvalidHooks(2)]);
+        assert_eq!(
+            problems(vec![asks(), unlock(script_hooks(wrong))]),
+            [WorkflowConfigError::InvalidHooks(2)]
+        );
     }
 
     let captcha = Activity::Captcha(Captcha::default());
@@ -88,11 +91,11 @@ fn a_script_stands_around_what_does_something_for_somebody_who_is_proved() {
     let address = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
     let others = [captcha, agreement, address, Activity::Custom(Box::default())];
     for mut activity in defaults().into_iter().flat_map(|all| all.activities).chain(others) {
-        let acts = activity.acts();
-        assert_eq!(activity.place_around().is_some(), acts, "{activity:?}");
-        let Some(place) = activity.place_around() else { continue };
-        *place = around("fn pre_load(run) {}");
-        assert_eq!(activity.around(), around("fn pre_load(run) {}").as_deref());
+        let acts = activity.makes_change();
+        assert_eq!(activity.hooks_mut().is_some(), acts, "{activity:?}");
+        let Some(slot) = activity.hooks_mut() else { continue };
+        *slot = script_hooks("fn pre_load(run) {}");
+        assert_eq!(activity.hooks(), script_hooks("fn pre_load(run) {}").as_deref());
         let json = serde_json::to_string(&activity).unwrap();
         assert_eq!(serde_json::from_str::<Activity>(&json).unwrap(), activity);
     }
@@ -122,8 +125,12 @@ fn captcha(difficulty: u8, pause: Span) -> Activity {
     Activity::Captcha(Captcha { difficulty, pause })
 }
 
-fn mail_code(digits: u8, life: Span) -> AuthenticationMethod {
-    AuthenticationMethod::MailCode(EmailCodeAuthentication { digits, life, to: CodeAddress::Directory })
+fn email_code(digits: u8, lifetime: Span) -> AuthenticationMethod {
+    AuthenticationMethod::MailCode(EmailCodeAuthentication {
+        digits,
+        life: lifetime,
+        to: CodeAddress::Directory,
+    })
 }
 
 #[test]
@@ -141,20 +148,20 @@ fn settings_out_of_their_bounds_are_refused_where_they_stand() {
         assert_eq!(problems(vec![captcha(difficulty, pause), asks(), unlock()]), expected);
     }
     let minutes = Span::minutes;
-    for (digits, life, right) in
+    for (digits, lifetime, right) in
         [(6, minutes(1), true), (10, minutes(30), true), (5, minutes(9), false), (6, minutes(31), false)]
     {
         let expected = if right { vec![] } else { vec![WorkflowConfigError::MailCodeBounds(1)] };
-        assert_eq!(problems(vec![mail_code(digits, life).activity(), unlock()]), expected);
+        assert_eq!(problems(vec![email_code(digits, lifetime).to_activity(), unlock()]), expected);
     }
-    let nothing = Activity::SubscribeToNotifications(SubscribeToNotifications::of([]));
+    let nothing = Activity::SubscribeToNotifications(SubscribeToNotifications::new([]));
     assert_eq!(problems(vec![asks(), nothing]), [WorkflowConfigError::NothingToTurnOff(2)]);
 }
 
 #[test]
 fn methods_are_a_choice_among_different_ones_each_valid_and_prove_no_password() {
     let password = AuthenticationMethod::Password(PasswordAuthentication {});
-    let asks = |ask| AuthenticationMethod::Questions(QuestionAuthentication::asking(ask));
+    let asks = |selection| AuthenticationMethod::Questions(QuestionAuthentication::with_selection(selection));
     let of = |offered: &[&AuthenticationMethod], then: Activity| {
         let offered = offered.iter().map(|method| (*method).clone()).collect();
         problems(vec![Activity::AuthenticationMethods(AuthenticationMethods::any_of(offered)), then])
@@ -162,13 +169,13 @@ fn methods_are_a_choice_among_different_ones_each_valid_and_prove_no_password() 
     let unlock = || Activity::UnlockAccount(UnlockAccount::default());
     let all = asks(QuestionSelection::All);
     let none = asks(QuestionSelection::Random(0));
-    let code = mail_code(6, Span::minutes(5));
+    let code = email_code(6, Span::minutes(5));
     assert_eq!(of(&[&all, &password, &code], unlock()), []);
     for too_few in [&[][..], &[&password], &[&all, &all]] {
         assert_eq!(of(too_few, unlock()), [WorkflowConfigError::NoChoice(1)]);
     }
     assert_eq!(of(&[&password, &none], unlock()), [WorkflowConfigError::AsksNothing(1)]);
-    let short = mail_code(4, Span::minutes(5));
+    let short = email_code(4, Span::minutes(5));
     assert_eq!(of(&[&password, &short], unlock()), [WorkflowConfigError::MailCodeBounds(1)]);
     let change = Activity::ChangePassword(ChangePassword::default());
     assert_eq!(of(&[&password, &code], change), [WorkflowConfigError::NeedsPassword(2)]);
@@ -187,7 +194,7 @@ fn the_compact_form_has_no_byte_of_what_came_later() {
         descriptions: [(Language::german(), "Los")].into(),
         activities: vec![Activity::EditProfile(EditProfile {
             only_when_out_of_date: true,
-            around: around("fn pre_load(run) {}"),
+            hooks: script_hooks("fn pre_load(run) {}"),
         })],
         ..plain.clone()
     };
@@ -196,13 +203,13 @@ fn the_compact_form_has_no_byte_of_what_came_later() {
 
 #[test]
 fn a_code_to_the_address_of_the_directory_is_written_as_before() {
-    let usual = EmailCodeAuthentication::default();
-    assert_eq!(serde_json::to_string(&usual).unwrap(), r#"{"digits":6,"life":600000}"#);
-    let private = EmailCodeAuthentication { to: CodeAddress::PrivateOrDirectory, ..usual };
+    let defaults = EmailCodeAuthentication::default();
+    assert_eq!(serde_json::to_string(&defaults).unwrap(), r#"{"digits":6,"life":600000}"#);
+    let private = EmailCodeAuthentication { to: CodeAddress::PrivateOrDirectory, ..defaults };
     let bytes = |code: &EmailCodeAuthentication| {
         bincode::serde::encode_to_vec(code, bincode::config::standard()).unwrap()
     };
-    assert_eq!(bytes(&private), bytes(&usual));
+    assert_eq!(bytes(&private), bytes(&defaults));
     let document = serde_json::to_string(&private).unwrap();
     assert_eq!(serde_json::from_str::<EmailCodeAuthentication>(&document).unwrap(), private);
 }

@@ -30,8 +30,8 @@ fn written(point: &ConnectionPoint, stamp: Timestamp, fence: Fence) -> ExistingP
     }
 }
 
-fn steps<'a>(wanted: &[ConnectionPoint], found: &'a [ExistingPoint]) -> Vec<PointAction<'a>> {
-    plan(OURS, wanted.to_vec(), found, OWN, NOW).unwrap()
+fn steps<'a>(desired: &[ConnectionPoint], found: &'a [ExistingPoint]) -> Vec<PointAction<'a>> {
+    plan_actions(OURS, desired.to_vec(), found, OWN, NOW).unwrap()
 }
 
 #[test]
@@ -49,19 +49,19 @@ fn the_form_of_a_point_is_fixed() {
     expected.reverse();
     let found = ExistingPoint { keywords: expected, ..written(&point(7), NOW, OWN) };
     assert_eq!(found.urls(), ["https://n7.example:8443/PMUser/"]);
-    assert_eq!((found.stamp(), found.version()), (Some(NOW), Some(version)));
+    assert_eq!((found.timestamp(), found.version()), (Some(NOW), Some(version)));
     assert_eq!(steps(&[point(7)], &[found]), []);
 }
 
 #[test]
 fn a_missing_point_is_published_and_a_true_one_is_left_alone() {
     let found = [written(&point(1), NOW.minus(Span(REFRESH_INTERVAL.0 - 1000)), OWN)];
-    let missing = PointAction::Publish { seen: None, point: point(2), stamp: NOW };
+    let missing = PointAction::Publish { existing: None, point: point(2), stamp: NOW };
     assert_eq!(steps(&[point(1), point(2)], &found), [missing]);
 }
 
 #[test]
-fn whatever_is_not_true_any_more_is_written_again() {
+fn outdated_connection_points_are_rewritten() {
     let good = written(&point(1), NOW, OWN);
     let moved = ConnectionPoint { url: "https://elsewhere/PMUser/".to_owned(), ..point(1) };
     let earlier_reign = Fence { term: OWN.term - 1, index: 90 };
@@ -79,7 +79,7 @@ fn whatever_is_not_true_any_more_is_written_again() {
     ];
     for found in cases {
         let found = [found];
-        let expected = PointAction::Publish { seen: Some(&found[0]), point: point(1), stamp: NOW };
+        let expected = PointAction::Publish { existing: Some(&found[0]), point: point(1), stamp: NOW };
         assert_eq!(steps(&[point(1)], &found), [expected], "{found:?}");
     }
 }
@@ -88,12 +88,12 @@ fn whatever_is_not_true_any_more_is_written_again() {
 fn a_time_stamp_does_not_go_back_when_the_leader_before_had_a_faster_clock() {
     let ahead = NOW.plus(Span::seconds(20));
     let found = [written(&point(1), ahead, Fence { term: OWN.term - 1, index: 90 })];
-    let expected = PointAction::Publish { seen: Some(&found[0]), point: point(1), stamp: ahead };
+    let expected = PointAction::Publish { existing: Some(&found[0]), point: point(1), stamp: ahead };
     assert_eq!(steps(&[point(1)], &found), [expected]);
 }
 
 #[test]
-fn the_point_of_a_node_that_left_is_withdrawn_and_no_stranger_is_touched() {
+fn only_the_removed_nodes_point_is_withdrawn() {
     let other_realm = written(&ConnectionPoint { realm: OTHER, ..point(3) }, NOW, OWN);
     let foreign = ExistingPoint {
         name: "old product".to_owned(),
@@ -117,14 +117,14 @@ fn a_newer_fence_on_any_of_them_stops_everything() {
     let newer = Fence { term: OWN.term + 1, index: 1 };
     for node in [1, 3] {
         let found = [written(&point(node), NOW, newer)];
-        let outcome = plan(OURS, vec![point(1)], &found, OWN, NOW);
-        assert_eq!(outcome, Err(PointsError::Stale { found: newer, own: OWN }));
+        let outcome = plan_actions(OURS, vec![point(1)], &found, OWN, NOW);
+        assert_eq!(outcome, Err(PointsError::Stale { found: newer, attempted: OWN }));
     }
 }
 
 #[test]
-fn a_url_that_finds_no_room_is_told_with_its_node() {
+fn overflowing_url_is_reported_with_its_node() {
     let long = ConnectionPoint { url: format!("https://{}/PMUser/", "a".repeat(230)), ..point(4) };
-    let other = PointAction::Publish { seen: None, point: point(5), stamp: NOW };
+    let other = PointAction::Publish { existing: None, point: point(5), stamp: NOW };
     assert_eq!(steps(&[long, point(5)], &[]), [PointAction::GiveUp(NodeId(4)), other]);
 }

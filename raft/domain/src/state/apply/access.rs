@@ -17,7 +17,7 @@ impl ApplyContext<'_> {
         }
         self.state.join_tokens.insert(id, token);
         self.touch(CellKey::JoinToken(id));
-        if let Some(record) = self.token_record() {
+        if let Some(record) = self.new_token_record() {
             self.state.join_token_records.insert(id, record);
             self.touch(CellKey::JoinTokenRecord(id));
         }
@@ -37,9 +37,9 @@ impl ApplyContext<'_> {
     }
 
     /// A removed node no longer needs replacing. Its replacement tokens still admit a node.
-    pub(super) fn forget_replacements_of(&mut self, node: NodeId) {
-        let of_node = self.state.replacements.iter().filter(|(_, replaces)| **replaces == node);
-        for token in of_node.map(|(token, _)| *token).collect::<Vec<_>>() {
+    pub(super) fn remove_replacements_of(&mut self, node: NodeId) {
+        let replacements = self.state.replacements.iter().filter(|(_, replaces)| **replaces == node);
+        for token in replacements.map(|(token, _)| *token).collect::<Vec<_>>() {
             self.state.replacements.remove(&token);
             self.touch(CellKey::Replacement(token));
         }
@@ -52,7 +52,7 @@ impl ApplyContext<'_> {
         }
         self.state.api_tokens.insert(id, token);
         self.touch(CellKey::ApiToken(id));
-        if let Some(record) = self.token_record() {
+        if let Some(record) = self.new_token_record() {
             self.put_api_token_record(id, record);
         }
         self.audit(AuditEvent::ApiTokenCreated(id), None);
@@ -89,7 +89,7 @@ impl ApplyContext<'_> {
 
     /// Tokens from before the seventh level get a record at their next use, which does not name who created
     /// them.
-    pub(super) fn note_token_use(&mut self, id: ApiTokenId) -> CommandOutcome {
+    pub(super) fn record_token_use(&mut self, id: ApiTokenId) -> CommandOutcome {
         if !self.state.api_tokens.contains_key(&id) {
             return Err(Rejection::NotFound);
         }
@@ -107,7 +107,7 @@ impl ApplyContext<'_> {
     }
 
     /// The record of a token that is created now.
-    fn token_record(&self) -> Option<TokenRecord> {
+    fn new_token_record(&self) -> Option<TokenRecord> {
         (self.state.level >= FeatureLevel::SEVENTH).then(|| TokenRecord {
             made_by: Some(self.actor.clone()),
             made_at: Some(self.at),

@@ -19,7 +19,7 @@ impl RealmState {
     /// Until when a target is locked, if it is.
     #[must_use]
     pub fn locked_until(&self, target: AttemptTarget, at: Timestamp) -> Option<Timestamp> {
-        self.counters.get(&target).and_then(|counter| counter.locked_at(at))
+        self.counters.get(&target).and_then(|counter| counter.lock_end(at))
     }
 
     /// The counter that locks a user's self-service for every browser, or else the one for unknown browsers.
@@ -27,16 +27,17 @@ impl RealmState {
     pub fn user_counter(&self, subject: KeyedHash, at: Timestamp) -> Option<&AttemptCounter> {
         let targets = [AttemptTarget::User(subject), AttemptTarget::UnknownBrowsers(subject)];
         let counters = targets.into_iter().filter_map(|target| self.counter(target));
-        counters.max_by_key(|counter| (counter.imposed_lock(at), counter.locked_at(at), counter.last_attempt))
+        counters
+            .max_by_key(|counter| (counter.admin_lock_end(at), counter.lock_end(at), counter.last_attempt))
     }
 
     /// When the last lock of a user ends, including those of their password and of their known browsers.
     #[must_use]
-    pub fn any_lock(&self, subject: KeyedHash, at: Timestamp) -> Option<Timestamp> {
-        self.targets_of(subject).filter_map(|target| self.locked_until(target, at)).max()
+    pub fn latest_lock_end(&self, subject: KeyedHash, at: Timestamp) -> Option<Timestamp> {
+        self.attempt_targets(subject).filter_map(|target| self.locked_until(target, at)).max()
     }
 
-    fn targets_of(&self, subject: KeyedHash) -> impl Iterator<Item = AttemptTarget> {
+    fn attempt_targets(&self, subject: KeyedHash) -> impl Iterator<Item = AttemptTarget> {
         let browsers = self.known_browsers.get(&subject).into_iter().flatten();
         [AttemptTarget::User, AttemptTarget::UnknownBrowsers, AttemptTarget::Password]
             .map(|target| target(subject))
@@ -46,8 +47,8 @@ impl RealmState {
 
     /// How many attempts from this address were right lately.
     #[must_use]
-    pub fn right_attempts(&self, source: KeyedHash, at: Timestamp) -> u32 {
-        self.right_attempts.get(&source).map_or(0, |right| right.recent(at))
+    pub fn successful_attempts(&self, source: KeyedHash, at: Timestamp) -> u32 {
+        self.successful_attempts.get(&source).map_or(0, |successes| successes.recent_count(at))
     }
 
     #[must_use]
@@ -79,7 +80,7 @@ impl ApplyContext<'_> {
             }
             // Attempts of a source are never decided.
             AttemptTarget::Source(_) => counter.count(attempt, self.at, &settings),
-            _ => counter.count_apart(attempt, self.at, &settings),
+            _ => counter.count_provisionally(attempt, self.at, &settings),
         };
         match verdict {
             AttemptVerdict::Locked { until } => Err(Rejection::Locked { until }),
@@ -96,55 +97,68 @@ impl ApplyContext<'_> {
         &mut self,
         attempt: AttemptId,
         target: AttemptTarget,
-        right: bool,
+        is_correct: bool,
     ) -> CommandOutcome {
-        if !self.decide_on(target, attempt, right) {
+        if !self.record_verdict(target, attempt, is_correct) {
             return Err(Rejection::NotFound);
         }
-        self.audit_decision(right, subject_of(target));
+        self.audit_decision(is_correct, subject_of(target));
         Ok(CommandEffect::Done)
     }
 
     /// Returns false if the attempt is not among the undecided ones of this target.
-    pub(super) fn decide_on(&mut self, target: AttemptTarget, attempt: AttemptId, right: bool) -> bool {
+    pub(super) fn record_verdict(
+        &mut self,
+        target: AttemptTarget,
+        attempt: AttemptId,
+        is_correct: bool,
+    ) -> bool {
         let Some(counter) = self.state.counters.get_mut(&target) else { return false };
         // Success clears only this attempt. Otherwise an attacker who knows one answer, or the password, could reset
         // the counter and keep guessing the others.
-        let known = if right { counter.take_back(attempt) } else { counter.fail_at(attempt, self.at) };
-        if known {
-            if right && counter.failures == 0 {
+        let was_pending =
+            if is_correct { counter.refund(attempt) } else { counter.fail_at(attempt, self.at) };
+        if was_pending {
+            if is_correct && counter.failures == 0 {
                 self.state.counters.remove(&target);
             }
             self.touch(CellKey::Counter(target));
         }
-        known
+        was_pending
     }
 
-    pub(super) fn audit_decision(&mut self, right: bool, subject: Option<KeyedHash>) {
-        self.audit(if right { AuditEvent::AttemptSucceeded } else { AuditEvent::AttemptFailed }, subject);
+    pub(super) fn audit_decision(&mut self, is_correct: bool, subject: Option<KeyedHash>) {
+        self.audit(
+            if is_correct { AuditEvent::AttemptSucceeded } else { AuditEvent::AttemptFailed },
+            subject,
+        );
     }
 
-    pub(super) fn take_back_attempts(&mut self, source: KeyedHash, attempts: &[AttemptId]) -> CommandOutcome {
+    pub(super) fn refund_attempts(&mut self, source: KeyedHash, attempts: &[AttemptId]) -> CommandOutcome {
         for attempt in attempts {
-            self.decide_on(AttemptTarget::Source(source), *attempt, true);
+            self.record_verdict(AttemptTarget::Source(source), *attempt, true);
         }
-        let right = self.state.right_attempts.entry(source).or_default();
-        *right = right.with_one_more(self.at);
+        let successes = self.state.successful_attempts.entry(source).or_default();
+        *successes = successes.incremented(self.at);
         self.touch(CellKey::RightAttempts(source));
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn forget_right_attempts(&mut self) {
-        let past = self.state.right_attempts.iter().filter(|(_, right)| right.recent(self.at) == 0);
-        for source in past.map(|(source, _)| *source).collect::<Vec<_>>() {
-            self.state.right_attempts.remove(&source);
+    pub(super) fn sweep_successful_attempts(&mut self) {
+        let expired = self
+            .state
+            .successful_attempts
+            .iter()
+            .filter(|(_, successes)| successes.recent_count(self.at) == 0);
+        for source in expired.map(|(source, _)| *source).collect::<Vec<_>>() {
+            self.state.successful_attempts.remove(&source);
             self.touch(CellKey::RightAttempts(source));
         }
     }
 
     pub(super) fn lift_lock(&mut self, subject: KeyedHash) -> CommandOutcome {
         let counted =
-            self.state.targets_of(subject).filter(|target| self.state.counters.contains_key(target));
+            self.state.attempt_targets(subject).filter(|target| self.state.counters.contains_key(target));
         let targets: Vec<_> = counted.collect();
         if targets.is_empty() {
             return Err(Rejection::NotFound);

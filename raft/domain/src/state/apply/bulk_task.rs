@@ -20,11 +20,11 @@ use std::collections::BTreeMap;
 const CONDITION_FAILED: Rejection = Rejection::ConditionFailed { current: None };
 
 impl ApplyContext<'_> {
-    pub(super) fn bulk_task(&mut self, id: BulkTaskId, step: BulkStep) -> CommandOutcome {
-        let present = self.state.bulk_tasks.get(&id).cloned();
-        let status = present.as_ref().map(|task| task.status(self.at));
+    pub(super) fn apply_bulk_step(&mut self, id: BulkTaskId, step: BulkStep) -> CommandOutcome {
+        let existing = self.state.bulk_tasks.get(&id).cloned();
+        let status = existing.as_ref().map(|task| task.status(self.at));
         let is_running = status == Some(BulkStatus::Running);
-        let task = match (step, present) {
+        let task = match (step, existing) {
             // The form was sent again.
             (BulkStep::Request { .. } | BulkStep::Propose { .. }, Some(_)) => return Ok(CommandEffect::Done),
             (BulkStep::Request { plan, users }, None) => self.request_bulk_task(id, plan, users)?,
@@ -37,45 +37,57 @@ impl ApplyContext<'_> {
             (BulkStep::Announce { plan, users }, None) => {
                 let mut task = self.request_bulk_task(id, plan, users)?;
                 (0..plan.users).for_each(|index| task.unnotified.insert(index));
-                self.move_on(id, BulkTask { needs_approval: false, taken: plan.users, ..task }, plan.users)
+                self.advance_bulk_task(
+                    id,
+                    BulkTask { needs_approval: false, taken: plan.users, ..task },
+                    plan.users,
+                )
             }
             (_, None) => return Err(Rejection::NotFound),
             (BulkStep::Approve, Some(task))
                 if status == Some(BulkStatus::AwaitsApproval)
-                    && (task.requested.by != self.actor || planted::on(PlantedBug::ApproveOwnTask)) =>
+                    && (task.requested.by != self.actor
+                        || planted::is_active(PlantedBug::ApproveOwnTask)) =>
             {
                 self.audit(AuditEvent::BulkTaskApproved(id), None);
-                BulkTask { approved: Some(self.decision()), ..task }
+                BulkTask { approved: Some(self.new_decision()), ..task }
             }
-            (BulkStep::Stop, Some(task)) if !task.is_over(self.at) => {
+            (BulkStep::Stop, Some(task)) if !task.is_finished(self.at) => {
                 self.audit(AuditEvent::BulkTaskStopped(id), None);
-                BulkTask { stopped: Some(self.decision()), ..task }
+                BulkTask { stopped: Some(self.new_decision()), ..task }
             }
             (BulkStep::Take { from, subjects }, Some(mut task)) if is_running && task.taken == from => {
-                let taken = after(from, &subjects)
+                let taken = end_index(from, &subjects)
                     .filter(|taken| *taken <= task.plan.users)
                     .ok_or(CONDITION_FAILED)?;
                 let notifies =
-                    task.plan.measures.remove_credentials() && self.state.level >= FeatureLevel::NINTH;
+                    task.plan.measures.removes_credentials() && self.state.level >= FeatureLevel::NINTH;
                 for (index, subject) in (from..taken).zip(subjects) {
                     if notifies && self.state.credentials(subject).next().is_some() {
                         task.unnotified.insert(index);
                     }
-                    self.take_user(subject, task.plan.measures);
+                    self.apply_measures(subject, task.plan.measures);
                 }
-                let task = BulkTask { taken, trouble: None, ..task };
-                if task.plan.measures.change_directory() { task } else { self.move_on(id, task, taken) }
+                let task = BulkTask { taken, last_error: None, ..task };
+                if task.plan.measures.changes_directory() {
+                    task
+                } else {
+                    self.advance_bulk_task(id, task, taken)
+                }
             }
             (BulkStep::Finish { from, results }, Some(task))
                 if !task.lacks_approval() && task.done == from =>
             {
                 let done =
-                    after(from, &results).filter(|done| *done <= task.taken).ok_or(CONDITION_FAILED)?;
-                let done = task.taken.min(done.saturating_add(planted::on(PlantedBug::BulkSkipsUser).into()));
+                    end_index(from, &results).filter(|done| *done <= task.taken).ok_or(CONDITION_FAILED)?;
+                let done =
+                    task.taken.min(done.saturating_add(planted::is_active(PlantedBug::BulkSkipsUser).into()));
                 let task = self.record_results(task, results);
-                self.move_on(id, task, done)
+                self.advance_bulk_task(id, task, done)
             }
-            (BulkStep::Hold { code }, Some(task)) if is_running => BulkTask { trouble: Some(code), ..task },
+            (BulkStep::Hold { code }, Some(task)) if is_running => {
+                BulkTask { last_error: Some(code), ..task }
+            }
             (BulkStep::Notify(notices), Some(task)) => self.queue_removal_notices(task, notices)?,
             _ => return Err(CONDITION_FAILED),
         };
@@ -93,7 +105,7 @@ impl ApplyContext<'_> {
             if !task.unnotified.remove(notice.index) {
                 return Err(CONDITION_FAILED);
             }
-            notice.email.iter().try_for_each(|email| self.may_take_mail(&email.content))?;
+            notice.email.iter().try_for_each(|email| self.check_email_content(&email.content))?;
         }
         if !self.state.has_room_for_task_emails(notices.len()) {
             return Err(Rejection::OutboxFull);
@@ -102,12 +114,12 @@ impl ApplyContext<'_> {
         for RemovalNotice { subject, email, .. } in notices {
             let Some(email) = email else { continue };
             // Fails only for an email that is queued already.
-            let _ = self.queue_mail(email.id, Some(subject), email.content, not_after);
+            let _ = self.queue_email(email.id, Some(subject), email.content, not_after);
         }
         Ok(task)
     }
 
-    fn decision(&self) -> BulkDecision {
+    fn new_decision(&self) -> BulkDecision {
         BulkDecision { by: self.actor.clone(), at: self.at, note: self.detail.clone() }
     }
 
@@ -121,46 +133,46 @@ impl ApplyContext<'_> {
         config.connection(plan.connection).ok_or(Rejection::NotFound)?;
         let needs_approval = config.general.factors.staff.bulk_approval;
         if self.state.bulk_tasks.len() >= BulkTask::MAX_STORED {
-            let over = self.state.bulk_tasks().filter(|(_, task)| task.is_over(self.at));
-            let (oldest, _) = over
+            let finished = self.state.bulk_tasks().filter(|(_, task)| task.is_finished(self.at));
+            let (oldest, _) = finished
                 .min_by_key(|(_, task)| (!task.unnotified.is_empty(), task.changed_at))
                 .ok_or(Rejection::TooLarge)?;
-            self.forget_bulk_task(oldest);
+            self.remove_bulk_task(oldest);
         }
         self.state.bulk_users.insert(id, users);
         self.touch(CellKey::BulkUsers(id));
         self.audit(AuditEvent::BulkTaskRequested { task: id, users: plan.users }, None);
         Ok(BulkTask {
             plan,
-            requested: self.decision(),
+            requested: self.new_decision(),
             needs_approval,
             approved: None,
             stopped: None,
-            taken: if plan.measures.change_state() { 0 } else { plan.users },
+            taken: if plan.measures.changes_state() { 0 } else { plan.users },
             done: 0,
             failed: 0,
             problems: BTreeMap::new(),
-            trouble: None,
+            last_error: None,
             changed_at: self.at,
             unnotified: UserIndexes::default(),
         })
     }
 
-    fn take_user(&mut self, subject: KeyedHash, measures: BulkMeasures) {
+    fn apply_measures(&mut self, subject: KeyedHash, measures: BulkMeasures) {
         match measures.lock {
             Some(LockChange::Lock(span)) => self.lock_user(subject, span.min(BulkTask::MAX_LOCK_DURATION)),
-            Some(LockChange::Unlock) if self.state.any_lock(subject, self.at).is_some() => {
+            Some(LockChange::Unlock) if self.state.latest_lock_end(subject, self.at).is_some() => {
                 // Cannot fail: a locked user has a counter.
                 let _ = self.lift_lock(subject);
             }
             Some(LockChange::Unlock) | None => {}
         }
-        let ends_methods = measures.remove_credentials();
-        if ends_methods || matches!(measures.lock, Some(LockChange::Lock(_))) {
+        let revokes_methods = measures.removes_credentials();
+        if revokes_methods || matches!(measures.lock, Some(LockChange::Lock(_))) {
             self.revoke_proofs(subject, None);
         }
-        if ends_methods {
-            self.end_methods(subject);
+        if revokes_methods {
+            self.revoke_methods(subject);
         }
     }
 
@@ -171,7 +183,7 @@ impl ApplyContext<'_> {
         self.audit(AuditEvent::SelfServiceLocked { until }, Some(subject));
     }
 
-    fn end_methods(&mut self, subject: KeyedHash) {
+    fn revoke_methods(&mut self, subject: KeyedHash) {
         let ids: Vec<_> = self.state.credentials(subject).map(|credential| credential.id).collect();
         for id in ids {
             // Cannot fail: the credential was just listed.
@@ -180,14 +192,14 @@ impl ApplyContext<'_> {
         if self.state.passcodes.remove(&subject).is_some() {
             self.touch(CellKey::Passcode(subject));
         }
-        if let Some(code) = self.state.mail_codes.get(&subject).cloned() {
-            self.state.mail_codes.insert(subject, code.used());
+        if let Some(code) = self.state.email_codes.get(&subject).cloned() {
+            self.state.email_codes.insert(subject, code.after_use());
             self.touch(CellKey::MailCode(subject));
         }
     }
 
     fn record_results(&mut self, mut task: BulkTask, results: Vec<UserResult>) -> BulkTask {
-        for (place, result) in (task.done..task.taken).zip(results) {
+        for (index, result) in (task.done..task.taken).zip(results) {
             let UserResult { subject, forced_change, unregistered, problem } = result;
             let forced = forced_change.map(AuditEvent::PasswordChangeForced);
             for event in forced.into_iter().chain(unregistered.map(AuditEvent::Unregistered)) {
@@ -196,40 +208,40 @@ impl ApplyContext<'_> {
             let Some(problem) = problem else { continue };
             task.failed = task.failed.saturating_add(1);
             if task.problems.len() < BulkTask::MAX_PROBLEMS {
-                task.problems.insert(place, problem);
+                task.problems.insert(index, problem);
             }
         }
         task
     }
 
-    fn move_on(&mut self, id: BulkTaskId, task: BulkTask, done: u32) -> BulkTask {
+    fn advance_bulk_task(&mut self, id: BulkTaskId, task: BulkTask, done: u32) -> BulkTask {
         if done == task.plan.users {
             self.audit(AuditEvent::BulkTaskEnded { task: id, failed: task.failed }, None);
         }
-        BulkTask { done, trouble: None, ..task }
+        BulkTask { done, last_error: None, ..task }
     }
 
-    fn forget_bulk_task(&mut self, id: BulkTaskId) {
+    fn remove_bulk_task(&mut self, id: BulkTaskId) {
         self.state.bulk_tasks.remove(&id);
         self.state.bulk_users.remove(&id);
         self.touch(CellKey::BulkTask(id));
         self.touch(CellKey::BulkUsers(id));
     }
 
-    pub(super) fn forget_bulk_tasks(&mut self) {
-        let past = self.state.bulk_tasks().filter(|(_, task)| task.is_past(self.at));
-        for id in past.map(|(id, _)| id).collect::<Vec<_>>() {
-            self.forget_bulk_task(id);
+    pub(super) fn sweep_bulk_tasks(&mut self) {
+        let expired = self.state.bulk_tasks().filter(|(_, task)| task.is_past_retention(self.at));
+        for id in expired.map(|(id, _)| id).collect::<Vec<_>>() {
+            self.remove_bulk_task(id);
         }
     }
 
     /// The lost cluster may have finished these tasks, and their users may have registered again since.
     pub(super) fn stop_bulk_tasks(&mut self) {
         for (id, task) in &self.state.bulk_tasks.clone() {
-            if !task.is_over(self.at) {
+            if !task.is_finished(self.at) {
                 self.state
                     .bulk_tasks
-                    .insert(*id, BulkTask { stopped: Some(self.decision()), ..task.clone() });
+                    .insert(*id, BulkTask { stopped: Some(self.new_decision()), ..task.clone() });
                 self.audit(AuditEvent::BulkTaskStopped(*id), None);
             }
         }
@@ -237,6 +249,6 @@ impl ApplyContext<'_> {
 }
 
 /// The place after these users; `None` if there are none.
-fn after<T>(from: u32, users: &[T]) -> Option<u32> {
+fn end_index<T>(from: u32, users: &[T]) -> Option<u32> {
     from.checked_add(u32::try_from(users.len()).ok().filter(|count| *count > 0)?)
 }

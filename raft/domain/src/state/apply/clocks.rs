@@ -8,7 +8,7 @@ use crate::types::time::Timestamp;
 
 impl RealmState {
     /// Moves times that lie in the future to now. Returns the cells that this changes.
-    pub(super) fn end_as_of(&mut self, now: Timestamp) -> Vec<CellKey> {
+    pub(super) fn clamp_future_times(&mut self, now: Timestamp) -> Vec<CellKey> {
         let mut touched = Vec::new();
         for (target, counter) in &self.counters.clone() {
             if let Some(counter) = counter.clamped_to(now) {
@@ -16,9 +16,9 @@ impl RealmState {
                 touched.push(CellKey::Counter(*target));
             }
         }
-        for (subject, code) in &self.mail_codes.clone() {
+        for (subject, code) in &self.email_codes.clone() {
             if let Some(code) = code.clamped_to(now) {
-                self.mail_codes.insert(*subject, code);
+                self.email_codes.insert(*subject, code);
                 touched.push(CellKey::MailCode(*subject));
             }
         }

@@ -35,7 +35,7 @@ impl RealmState {
     pub fn ever_had_factor(&self, subject: KeyedHash) -> bool {
         if self.credentials(subject).next().is_some() {
             true
-        } else if planted::on(PlantedBug::ForgetFormerFactors) {
+        } else if planted::is_active(PlantedBug::ForgetFormerFactors) {
             false
         } else if self.level < FeatureLevel::NINTH {
             self.audit_of(subject).any(is_removal)
@@ -53,26 +53,29 @@ impl RealmState {
     /// part by part reads each only once.
     pub fn stale_credentials(
         &self,
-        sealing: u32,
+        current_generation: u32,
         from: KeyedHash,
     ) -> impl Iterator<Item = (KeyedHash, &Credential)> {
-        let stale: u64 = self.credentials_by_generation.range(..sealing).map(|(_, count)| count).sum();
+        let stale: u64 =
+            self.credentials_by_generation.range(..current_generation).map(|(_, count)| count).sum();
         let first = (from, CredentialId(Uuid::nil()));
         self.credentials
             .range(first..)
             .chain(self.credentials.range(..first))
-            .filter(move |(_, credential)| credential.content.generation().is_some_and(|of| of < sealing))
+            .filter(move |(_, credential)| {
+                credential.content.generation().is_some_and(|generation| generation < current_generation)
+            })
             .take(usize::try_from(stale).unwrap_or(usize::MAX))
             .map(|((subject, _), credential)| (*subject, &**credential))
     }
 
     /// Stores a credential, and counts it for its key.
-    pub(crate) fn keep_credential(&mut self, subject: KeyedHash, id: CredentialId, credential: Credential) {
+    pub(crate) fn insert_credential(&mut self, subject: KeyedHash, id: CredentialId, credential: Credential) {
         if let Some(generation) = credential.content.generation() {
             *self.credentials_by_generation.entry(generation).or_default() += 1;
         }
         if let Some(former) = self.credentials.insert((subject, id), Arc::new(credential)) {
-            self.discount_credential(&former);
+            self.decrement_generation_count(&former);
         }
     }
 
@@ -80,10 +83,10 @@ impl RealmState {
         self.credentials
             .remove(&(subject, id))
             .map(Arc::unwrap_or_clone)
-            .inspect(|taken| self.discount_credential(taken))
+            .inspect(|removed| self.decrement_generation_count(removed))
     }
 
-    fn discount_credential(&mut self, credential: &Credential) {
+    fn decrement_generation_count(&mut self, credential: &Credential) {
         let Some(generation) = credential.content.generation() else { return };
         match self.credentials_by_generation.get_mut(&generation) {
             Some(count @ 2..) => *count -= 1,
@@ -96,25 +99,25 @@ impl ApplyContext<'_> {
     pub(super) fn change_credential(
         &mut self,
         subject: KeyedHash,
-        by: Option<SessionId>,
+        run: Option<SessionId>,
         change: CredentialChange,
-        mails: Vec<SealedEmail>,
+        emails: Vec<SealedEmail>,
     ) -> CommandOutcome {
-        mails.iter().try_for_each(|mail| self.may_take_mail(&mail.content))?;
+        emails.iter().try_for_each(|email| self.check_email_content(&email.content))?;
         match change {
             CredentialChange::Add(new) if self.state.credentials.contains_key(&(subject, new.id)) => {
                 return Ok(CommandEffect::Done);
             }
-            CredentialChange::Add(new) => self.add_credential(subject, new, by)?,
+            CredentialChange::Add(new) => self.add_credential(subject, new, run)?,
             CredentialChange::Remove(id) => {
-                by.map_or(Ok(()), |_| self.refuse_imposed_lock(subject))?;
-                self.remove_credential(subject, id, by)?
+                run.map_or(Ok(()), |_| self.check_no_admin_lock(subject))?;
+                self.remove_credential(subject, id, run)?
             }
         };
-        for SealedEmail { id, content } in mails {
+        for SealedEmail { id, content } in emails {
             // A full outbox must not keep a stolen credential valid.
             if let Err(refusal) =
-                self.queue_mail(id, Some(subject), content, self.at.plus(QueuedEmail::NOTICE_LIFETIME))
+                self.queue_email(id, Some(subject), content, self.at.plus(QueuedEmail::NOTICE_LIFETIME))
             {
                 self.audit(AuditEvent::Refused(refusal), Some(subject));
             }
@@ -123,9 +126,9 @@ impl ApplyContext<'_> {
     }
 
     /// A run may have passed its proofs before an administrator locked the user.
-    fn refuse_imposed_lock(&self, subject: KeyedHash) -> Result<(), Rejection> {
+    fn check_no_admin_lock(&self, subject: KeyedHash) -> Result<(), Rejection> {
         let counter = self.state.counter(AttemptTarget::User(subject));
-        let until = counter.and_then(|counter| counter.imposed_lock(self.at));
+        let until = counter.and_then(|counter| counter.admin_lock_end(self.at));
         until.map_or(Ok(()), |until| Err(Rejection::Locked { until }))
     }
 
@@ -134,23 +137,23 @@ impl ApplyContext<'_> {
         &mut self,
         subject: KeyedHash,
         credential: Credential,
-        by: Option<SessionId>,
+        run: Option<SessionId>,
     ) -> CommandOutcome {
         let Credential { id, kind, .. } = credential;
         if self.state.credentials.contains_key(&(subject, id)) {
             return Ok(CommandEffect::Done);
         }
-        self.refuse_imposed_lock(subject)?;
-        let alike = self.state.credentials(subject).filter(|present| present.kind == kind);
-        let alike: Vec<_> = alike.map(|present| present.id).collect();
+        self.check_no_admin_lock(subject)?;
+        let same_kind = self.state.credentials(subject).filter(|existing| existing.kind == kind);
+        let same_kind: Vec<_> = same_kind.map(|existing| existing.id).collect();
         if credential.content.0.as_bytes().len() > Credential::MAX_CONTENT_BYTES
             || credential.codes.len() > Credential::RECOVERY_CODE_COUNT
-            || (!kind.is_single() && alike.len() >= kind.most())
+            || (!kind.is_single() && same_kind.len() >= kind.max_per_user())
         {
             return Err(Rejection::TooLarge);
         }
-        for replaced in alike.into_iter().filter(|_| kind.is_single()) {
-            self.remove_credential(subject, replaced, by)?;
+        for replaced in same_kind.into_iter().filter(|_| kind.is_single()) {
+            self.remove_credential(subject, replaced, run)?;
         }
         self.put_credential(subject, credential);
         self.audit(AuditEvent::CredentialAdded(kind), Some(subject));
@@ -161,12 +164,12 @@ impl ApplyContext<'_> {
         &mut self,
         subject: KeyedHash,
         id: CredentialId,
-        by: Option<SessionId>,
+        run: Option<SessionId>,
     ) -> CommandOutcome {
         let removed = self.state.take_credential(subject, id).ok_or(Rejection::NotFound)?;
         self.touch(CellKey::Credential(subject, id));
         self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
-        self.revoke_proofs(subject, by);
+        self.revoke_proofs(subject, run);
         if self.state.credentials(subject).next().is_none() {
             self.mark_had_factor(subject);
         }
@@ -186,14 +189,14 @@ impl ApplyContext<'_> {
         &mut self,
         subject: KeyedHash,
         id: CredentialId,
-        used: CredentialUse,
+        usage: CredentialUse,
     ) -> CommandOutcome {
-        let present = self.state.credentials.get(&(subject, id)).ok_or(Rejection::TokenInvalid)?;
-        let next = present.after(used, self.at).ok_or(Rejection::TokenInvalid)?;
+        let existing = self.state.credentials.get(&(subject, id)).ok_or(Rejection::TokenInvalid)?;
+        let next = existing.after_use(usage, self.at).ok_or(Rejection::TokenInvalid)?;
         let kind = next.kind;
         let stays_unused = match kind {
-            CredentialKind::App => planted::on(PlantedBug::ReuseAppCode),
-            CredentialKind::RecoveryCodes => planted::on(PlantedBug::ReuseRecoveryCode),
+            CredentialKind::App => planted::is_active(PlantedBug::ReuseAppCode),
+            CredentialKind::RecoveryCodes => planted::is_active(PlantedBug::ReuseRecoveryCode),
             CredentialKind::Passkey | CredentialKind::Phone => false,
         };
         if !stays_unused {
@@ -205,13 +208,13 @@ impl ApplyContext<'_> {
 
     /// Replaces contents by the same ones under the present key. Skips credentials that were removed meanwhile.
     pub(super) fn reseal_credentials(&mut self, resealed: Vec<ResealedCredential>) -> CommandOutcome {
-        let sealing = self.state.keys.as_ref().map(|keys| keys.sealing);
-        if resealed.iter().any(|one| one.content.generation() != sealing) {
+        let current_generation = self.state.keys.as_ref().map(|keys| keys.sealing);
+        if resealed.iter().any(|credential| credential.content.generation() != current_generation) {
             return Err(Rejection::KeysChanged);
         }
         for ResealedCredential { subject, id, content } in resealed {
-            if let Some(present) = self.state.credentials.get(&(subject, id)) {
-                self.put_credential(subject, Credential { content, ..Credential::clone(present) });
+            if let Some(existing) = self.state.credentials.get(&(subject, id)) {
+                self.put_credential(subject, Credential { content, ..Credential::clone(existing) });
             }
         }
         Ok(CommandEffect::Done)
@@ -230,6 +233,6 @@ impl ApplyContext<'_> {
 
     fn put_credential(&mut self, subject: KeyedHash, credential: Credential) {
         self.touch(CellKey::Credential(subject, credential.id));
-        self.state.keep_credential(subject, credential.id, credential);
+        self.state.insert_credential(subject, credential.id, credential);
     }
 }

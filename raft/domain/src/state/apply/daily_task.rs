@@ -40,12 +40,14 @@ impl RealmState {
         let Some(config) = self.config.as_ref() else {
             return BTreeSet::new();
         };
-        let is_here = |task: &DailyTask| task.connection().is_none_or(|id| config.connection(id).is_some());
+        let has_connection =
+            |task: &DailyTask| task.connection().is_none_or(|id| config.connection(id).is_some());
         // A run that was started is completed, even if its rule was turned off since.
-        let begun = self.tasks().filter(|(_, record)| record.under_way().is_some()).map(|(task, _)| task);
-        let wanted = DailyTask::of(config).into_iter().filter(|task| self.is_due(*task, config, now));
-        let can_be_done = |task: &DailyTask| !task.sends_mail() || config.general.mail.is_some();
-        begun.filter(is_here).chain(wanted).filter(can_be_done).collect()
+        let running = self.tasks().filter(|(_, record)| record.active_run().is_some()).map(|(task, _)| task);
+        let scheduled =
+            DailyTask::for_config(config).into_iter().filter(|task| self.is_due(*task, config, now));
+        let can_run = |task: &DailyTask| !task.sends_email() || config.general.email.is_some();
+        running.filter(has_connection).chain(scheduled).filter(can_run).collect()
     }
 
     /// The task's next scheduled start, if any. It may be far off if the last run started while clocks ran ahead. An
@@ -53,53 +55,59 @@ impl RealmState {
     #[must_use]
     pub fn next_run(&self, task: DailyTask, now: Timestamp) -> Option<Timestamp> {
         let config = self.config.as_ref()?;
-        let after = self.begins_after(task, config).map_or(now, |after| after.max(now));
-        config.general.times_of(task.kind()).next(after).filter(|_| DailyTask::of(config).contains(&task))
+        let after = self.schedule_baseline(task, config).map_or(now, |after| after.max(now));
+        config
+            .general
+            .run_times(task.kind())
+            .next_after(after)
+            .filter(|_| DailyTask::for_config(config).contains(&task))
     }
 
     /// Whether a task has to start: an operator requested it, or its time has come.
     fn is_due(&self, task: DailyTask, config: &RealmConfig, now: Timestamp) -> bool {
-        let times = config.general.times_of(task.kind());
-        self.tasks.get(&task).is_some_and(|record| record.asked_at.is_some())
-            || self.begins_after(task, config).is_none_or(|after| times.has_come(after, now))
+        let times = config.general.run_times(task.kind());
+        self.tasks.get(&task).is_some_and(|record| record.requested_at.is_some())
+            || self.schedule_baseline(task, config).is_none_or(|after| times.is_due(after, now))
     }
 
     /// The task's next scheduled start comes after this time: its last start, or the last configuration change if it
     /// never ran. A task that changes accounts also waits after every later change.
-    fn begins_after(&self, task: DailyTask, config: &RealmConfig) -> Option<Timestamp> {
-        let begun = self.tasks.get(&task).and_then(|record| record.run.as_ref()).map(|run| run.begun_at);
-        let origin = self.revisions.get(&config.revision).and_then(|kept| kept.origin.as_ref());
-        let changed = || origin.map(|origin| origin.at).or(self.realm.as_ref().map(|realm| realm.created_at));
+    fn schedule_baseline(&self, task: DailyTask, config: &RealmConfig) -> Option<Timestamp> {
+        let started_at =
+            self.tasks.get(&task).and_then(|record| record.run.as_ref()).map(|run| run.started_at);
+        let origin = self.revisions.get(&config.revision).and_then(|stored| stored.origin.as_ref());
+        let changed_at =
+            || origin.map(|origin| origin.at).or(self.realm.as_ref().map(|realm| realm.created_at));
         match task {
-            DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => begun.max(changed()),
-            _ => begun.or_else(changed),
+            DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => started_at.max(changed_at()),
+            _ => started_at.or_else(changed_at),
         }
     }
 }
 
 impl ApplyContext<'_> {
-    pub(super) fn daily_task(&mut self, task: DailyTask, step: TaskStep) -> CommandOutcome {
+    pub(super) fn apply_task_step(&mut self, task: DailyTask, step: TaskStep) -> CommandOutcome {
         let config = self.state.config.as_ref().ok_or(Rejection::NoRealm)?;
         if task.connection().is_some_and(|connection| config.connection(connection).is_none()) {
             return Err(Rejection::NotFound);
         }
         match step {
-            TaskStep::Request => self.ask_for(task),
+            TaskStep::Request => self.request_run(task),
             TaskStep::Begin(JsonDocument(plan)) => self.begin_run(task, plan),
             TaskStep::Advance(advance) => self.advance_run(task, *advance),
             TaskStep::Hold { run, code } => {
-                let mut held = self.run_under_way(task, run)?;
-                held.trouble = Some(code);
-                self.put_run(task, held);
+                let mut task_run = self.active_run(task, run)?;
+                task_run.last_error = Some(code);
+                self.put_run(task, task_run);
                 Ok(CommandEffect::Done)
             }
-            TaskStep::End { run, counted, statistics } => self.end_run(task, run, counted, statistics),
+            TaskStep::End { run, counted: counts, statistics } => self.end_run(task, run, counts, statistics),
         }
     }
 
-    fn ask_for(&mut self, task: DailyTask) -> CommandOutcome {
+    fn request_run(&mut self, task: DailyTask) -> CommandOutcome {
         let mut record = self.state.tasks.get(&task).cloned().unwrap_or_default();
-        record.asked_at = Some(self.at);
+        record.requested_at = Some(self.at);
         self.put_task(task, record);
         self.audit(AuditEvent::DailyTaskAsked(task), None);
         Ok(CommandEffect::Done)
@@ -114,29 +122,29 @@ impl ApplyContext<'_> {
         if !is_next {
             return Err(CONDITION_FAILED);
         }
-        self.forget_tasks();
-        self.put_task(task, TaskRecord { asked_at: None, run: Some(TaskRun::begun(plan, self.at)) });
+        self.remove_orphaned_tasks();
+        self.put_task(task, TaskRecord { requested_at: None, run: Some(TaskRun::new(plan, self.at)) });
         Ok(CommandEffect::Done)
     }
 
     fn advance_run(&mut self, task: DailyTask, advance: TaskAdvance) -> CommandOutcome {
-        let mut run = self.run_under_way(task, advance.run)?;
-        if run.place != advance.from || Some(advance.to) <= run.place {
+        let mut run = self.active_run(task, advance.run)?;
+        if run.cursor != advance.from || Some(advance.to) <= run.cursor {
             return Err(CONDITION_FAILED);
         }
         // Queue all of the step's mails or none.
-        self.have_room_for(&advance.mails)?;
-        let mut people: Vec<KeyedHash> = Vec::with_capacity(advance.mails.len());
-        for TaskEmail { subject, content, not_after } in advance.mails {
-            let id = task.mail(advance.run, subject);
-            if self.state.mail(id).is_none() {
-                self.take_mail(id, Some(subject), content, not_after)?;
+        self.check_outbox_capacity(&advance.emails)?;
+        let mut people: Vec<KeyedHash> = Vec::with_capacity(advance.emails.len());
+        for TaskEmail { subject, content, not_after } in advance.emails {
+            let id = task.email_id(advance.run, subject);
+            if self.state.email(id).is_none() {
+                self.queue_email_unaudited(id, Some(subject), content, not_after)?;
                 people.push(subject);
             }
         }
-        run.place = Some(advance.to);
+        run.cursor = Some(advance.to);
         run.counted = run.counted.plus(advance.counted);
-        run.trouble = None;
+        run.last_error = None;
         self.put_run(task, run);
         if !people.is_empty() {
             self.audit(AuditEvent::PeopleReminded { task, people }, None);
@@ -144,12 +152,12 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    fn have_room_for(&self, mails: &[TaskEmail]) -> Result<(), Rejection> {
-        if mails.len() > TaskAdvance::MAX_EMAILS {
+    fn check_outbox_capacity(&self, emails: &[TaskEmail]) -> Result<(), Rejection> {
+        if emails.len() > TaskAdvance::MAX_EMAILS {
             return Err(Rejection::TooLarge);
         }
-        mails.iter().try_for_each(|mail| self.may_take_mail(&mail.content))?;
-        if !self.state.has_room_for_task_emails(mails.len()) {
+        emails.iter().try_for_each(|email| self.check_email_content(&email.content))?;
+        if !self.state.has_room_for_task_emails(emails.len()) {
             return Err(Rejection::OutboxFull);
         }
         Ok(())
@@ -159,12 +167,12 @@ impl ApplyContext<'_> {
         &mut self,
         task: DailyTask,
         run: u64,
-        counted: TaskCount,
+        counts: TaskCount,
         statistics: Option<JsonDocument<UserStatistics>>,
     ) -> CommandOutcome {
-        let mut run = self.run_under_way(task, run)?;
-        run.counted = run.counted.plus(counted);
-        run.trouble = None;
+        let mut run = self.active_run(task, run)?;
+        run.counted = run.counted.plus(counts);
+        run.last_error = None;
         run.ended_at = Some(self.at);
         let people = run.counted.people;
         self.put_run(task, run);
@@ -176,14 +184,14 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    fn run_under_way(&self, task: DailyTask, number: u64) -> Result<TaskRun, Rejection> {
-        let run = self.state.tasks.get(&task).and_then(TaskRecord::under_way);
+    fn active_run(&self, task: DailyTask, number: u64) -> Result<TaskRun, Rejection> {
+        let run = self.state.tasks.get(&task).and_then(TaskRecord::active_run);
         run.filter(|run| run.plan.number == number).cloned().ok_or(CONDITION_FAILED)
     }
 
     fn put_run(&mut self, task: DailyTask, run: TaskRun) {
-        let asked_at = self.state.tasks.get(&task).and_then(|record| record.asked_at);
-        self.put_task(task, TaskRecord { asked_at, run: Some(run) });
+        let requested_at = self.state.tasks.get(&task).and_then(|record| record.requested_at);
+        self.put_task(task, TaskRecord { requested_at, run: Some(run) });
     }
 
     fn put_task(&mut self, task: DailyTask, record: TaskRecord) {
@@ -192,10 +200,11 @@ impl ApplyContext<'_> {
     }
 
     /// Forgets the tasks of connections that were removed.
-    fn forget_tasks(&mut self) {
+    fn remove_orphaned_tasks(&mut self) {
         let Some(config) = self.state.config.clone() else { return };
-        let is_gone = |task: &DailyTask| task.connection().is_some_and(|id| config.connection(id).is_none());
-        for task in self.state.tasks.keys().copied().filter(is_gone).collect::<Vec<_>>() {
+        let is_orphaned =
+            |task: &DailyTask| task.connection().is_some_and(|id| config.connection(id).is_none());
+        for task in self.state.tasks.keys().copied().filter(is_orphaned).collect::<Vec<_>>() {
             self.state.tasks.remove(&task);
             self.touch(CellKey::Task(task));
         }

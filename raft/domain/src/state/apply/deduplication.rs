@@ -38,14 +38,14 @@ enum RetentionClass {
 }
 
 impl RetentionClass {
-    fn of(request: RequestId) -> Self {
+    fn for_request(request: RequestId) -> Self {
         match request {
             RequestId::Internal(_) => Self::Internal,
             RequestId::Client(_) => Self::Client,
         }
     }
 
-    fn span(self) -> Span {
+    fn retention(self) -> Span {
         match self {
             Self::Internal => INTERNAL_RETENTION,
             Self::Client => CLIENT_RETENTION,
@@ -59,104 +59,110 @@ impl RealmState {
     ///
     /// Internal request ids begin with their time, so the oldest sort first. A request whose id has an earlier time
     /// delays the others until it expires.
-    fn overdue(&self, memory: RetentionClass, now: Timestamp, most: usize) -> Vec<(Timestamp, RequestId)> {
-        let past = |at: &Timestamp| now.since(*at) > memory.span();
-        match memory {
+    fn expired_requests(
+        &self,
+        class: RetentionClass,
+        now: Timestamp,
+        limit: usize,
+    ) -> Vec<(Timestamp, RequestId)> {
+        let is_expired = |at: &Timestamp| now.since(*at) > class.retention();
+        match class {
             RetentionClass::Internal => self
                 .requests
                 .range(RequestId::Internal(Uuid::nil())..RequestId::Client(Uuid::nil()))
-                .map(|(request, remembered)| (remembered.at, *request))
-                .take(most)
-                .take_while(|(at, request)| past(&self.kept_from(*request, *at)))
+                .map(|(request, stored)| (stored.at, *request))
+                .take(limit)
+                .take_while(|(at, request)| is_expired(&self.retention_start(*request, *at)))
                 .collect(),
             RetentionClass::Client => {
-                let first = self.client_requests.iter().take(most);
-                first.take_while(|(at, _)| past(at)).copied().collect()
+                let first = self.client_requests.iter().take(limit);
+                first.take_while(|(at, _)| is_expired(at)).copied().collect()
             }
         }
     }
 
     /// When the span of an internal request begins. A form that may be repeated until its run ends has that end in its
     /// id. The release before ignores this, so every node must until the upgrade is finished.
-    fn kept_from(&self, request: RequestId, at: Timestamp) -> Timestamp {
-        let named = request.time().filter(|_| self.level >= FeatureLevel::SEVENTH);
-        named.map_or(at, |named| named.max(at))
+    fn retention_start(&self, request: RequestId, at: Timestamp) -> Timestamp {
+        let id_time = request.time().filter(|_| self.level >= FeatureLevel::SEVENTH);
+        id_time.map_or(at, |id_time| id_time.max(at))
     }
 
     /// Whether a sweep at this time would evict requests. The release before does not, so no node may until the upgrade is finished.
-    pub(super) fn has_needless_requests(&self, at: Timestamp) -> bool {
+    pub(super) fn has_evictable_requests(&self, at: Timestamp) -> bool {
         self.level >= FeatureLevel::SEVENTH
             && self.requests.len().saturating_sub(self.client_requests.len()) > SWEEP_THRESHOLD
-            && !self.overdue(RetentionClass::Internal, at, 1).is_empty()
+            && !self.expired_requests(RetentionClass::Internal, at, 1).is_empty()
     }
 
     /// Continues from a command's time if clocks were set back before it. Returns the cells that this
     /// changes.
-    pub(super) fn follow_clocks_back(&mut self, at: Timestamp) -> Vec<CellKey> {
+    pub(super) fn handle_clock_rollback(&mut self, at: Timestamp) -> Vec<CellKey> {
         if self.totals.latest.since(at) <= CLOCK_ROLLBACK_THRESHOLD {
             return Vec::new();
         }
-        self.go_on_from(at, at.plus(INTERNAL_RETENTION))
+        self.rewind_time(at, at.plus(INTERNAL_RETENTION))
     }
 
     /// Sets the state's time back to `at`. Requests from `known_from` on no longer count as forgotten. Stored requests
     /// with later times are still recognised, and expire once the clock passes them again. Returns the changed cells.
-    pub(super) fn go_on_from(&mut self, at: Timestamp, known_from: Timestamp) -> Vec<CellKey> {
+    pub(super) fn rewind_time(&mut self, at: Timestamp, known_from: Timestamp) -> Vec<CellKey> {
         let totals = &mut self.totals;
         totals.latest = totals.latest.min(at);
         totals.forgotten_before = totals.forgotten_before.min(known_from);
-        let mut touched = self.end_as_of(at);
+        let mut touched = self.clamp_future_times(at);
         touched.push(CellKey::Totals);
         touched
     }
 
     /// Stores a request, and indexes it by time if it came from a client.
-    pub(crate) fn keep_request(&mut self, request: RequestId, remembered: StoredOutcome) {
-        if RetentionClass::of(request) == RetentionClass::Client {
-            self.client_requests.insert((remembered.at, request));
+    pub(crate) fn insert_request(&mut self, request: RequestId, stored: StoredOutcome) {
+        if RetentionClass::for_request(request) == RetentionClass::Client {
+            self.client_requests.insert((stored.at, request));
         }
-        self.requests.insert(request, remembered);
+        self.requests.insert(request, stored);
     }
 
     /// The answer to a request, as long as it is remembered.
     #[must_use]
-    pub fn answered(&self, request: RequestId) -> Option<&CommandOutcome> {
-        self.requests.get(&request).map(|remembered| &remembered.outcome)
+    pub fn stored_outcome(&self, request: RequestId) -> Option<&CommandOutcome> {
+        self.requests.get(&request).map(|stored| &stored.outcome)
     }
 
     /// The earlier answer, or the refusal of a request that is too old.
-    pub(super) fn recall(&self, request: RequestId, at: Timestamp) -> Option<CommandOutcome> {
-        if let Some(remembered) = self.requests.get(&request)
-            && !planted::on(PlantedBug::NoRequestDedup)
+    pub(super) fn replay_outcome(&self, request: RequestId, at: Timestamp) -> Option<CommandOutcome> {
+        if let Some(stored) = self.requests.get(&request)
+            && !planted::is_active(PlantedBug::NoRequestDedup)
         {
-            return Some(remembered.outcome.clone());
+            return Some(stored.outcome.clone());
         }
-        (RetentionClass::of(request) == RetentionClass::Internal && at < self.totals.forgotten_before)
+        (RetentionClass::for_request(request) == RetentionClass::Internal
+            && at < self.totals.forgotten_before)
             .then_some(Err(Rejection::TooOld))
     }
 }
 
 impl ApplyContext<'_> {
-    pub(super) fn remember(&mut self, request: RequestId, outcome: &CommandOutcome) {
+    pub(super) fn store_outcome(&mut self, request: RequestId, outcome: &CommandOutcome) {
         let at = self.at;
         self.state.totals.latest = self.state.totals.latest.max(at);
-        self.state.keep_request(request, StoredOutcome { at, outcome: outcome.clone() });
+        self.state.insert_request(request, StoredOutcome { at, outcome: outcome.clone() });
         self.touch(CellKey::Request(request));
-        for memory in [RetentionClass::Internal, RetentionClass::Client] {
-            self.forget(memory, self.state.totals.latest, MAX_EVICTIONS_PER_REQUEST);
+        for class in [RetentionClass::Internal, RetentionClass::Client] {
+            self.evict_requests(class, self.state.totals.latest, MAX_EVICTIONS_PER_REQUEST);
         }
     }
 
     pub(super) fn sweep_requests(&mut self) {
-        if self.state.has_needless_requests(self.at) {
-            self.forget(RetentionClass::Internal, self.at, MAX_EVICTIONS_PER_SWEEP);
+        if self.state.has_evictable_requests(self.at) {
+            self.evict_requests(RetentionClass::Internal, self.at, MAX_EVICTIONS_PER_SWEEP);
         }
     }
 
-    fn forget(&mut self, memory: RetentionClass, now: Timestamp, most: usize) {
-        for (at, request) in self.state.overdue(memory, now, most) {
+    fn evict_requests(&mut self, class: RetentionClass, now: Timestamp, limit: usize) {
+        for (at, request) in self.state.expired_requests(class, now, limit) {
             self.state.requests.remove(&request);
-            match memory {
+            match class {
                 RetentionClass::Internal => {
                     let horizon = &mut self.state.totals.forgotten_before;
                     *horizon = (*horizon).max(Timestamp(at.0.saturating_add(1)));

@@ -20,7 +20,7 @@ impl RealmState {
     }
 
     #[must_use]
-    pub fn mail(&self, id: EmailId) -> Option<&QueuedEmail> {
+    pub fn email(&self, id: EmailId) -> Option<&QueuedEmail> {
         self.outbox.get(&id)
     }
 
@@ -33,8 +33,8 @@ impl RealmState {
     /// How full the outbox is.
     #[must_use]
     pub fn outbox_count(&self) -> OutboxCount {
-        self.outbox.values().fold(OutboxCount::default(), |mut count, mail| {
-            match mail.content() {
+        self.outbox.values().fold(OutboxCount::default(), |mut count, email| {
+            match email.content() {
                 Some(Sealed(content)) => {
                     count.waiting += 1;
                     count.bytes += content.as_bytes().len();
@@ -47,39 +47,39 @@ impl RealmState {
 }
 
 impl ApplyContext<'_> {
-    pub(super) fn queue_mail(
+    pub(super) fn queue_email(
         &mut self,
         id: EmailId,
         subject: Option<KeyedHash>,
         content: Sealed,
         not_after: Timestamp,
     ) -> CommandOutcome {
-        self.take_mail(id, subject, content, not_after)?;
+        self.queue_email_unaudited(id, subject, content, not_after)?;
         self.audit(AuditEvent::MailQueued(id), subject);
         Ok(CommandEffect::Done)
     }
 
     /// Whether the outbox accepts a mail with this content if there is room.
-    pub(super) fn may_take_mail(&self, content: &Sealed) -> Result<(), Rejection> {
+    pub(super) fn check_email_content(&self, content: &Sealed) -> Result<(), Rejection> {
         if content.0.as_bytes().len() > QueuedEmail::MAX_CONTENT_BYTES {
             return Err(Rejection::TooLarge);
         }
-        let sealing = self.state.keys.as_ref().ok_or(Rejection::NoRealm)?;
-        if content.generation().is_some_and(|generation| !sealing.has(generation)) {
+        let keys = self.state.keys.as_ref().ok_or(Rejection::NoRealm)?;
+        if content.generation().is_some_and(|generation| !keys.contains(generation)) {
             return Err(Rejection::KeysChanged);
         }
         Ok(())
     }
 
     /// Queues a mail without an audit record.
-    pub(super) fn take_mail(
+    pub(super) fn queue_email_unaudited(
         &mut self,
         id: EmailId,
         subject: Option<KeyedHash>,
         content: Sealed,
         not_after: Timestamp,
     ) -> Result<(), Rejection> {
-        self.may_take_mail(&content)?;
+        self.check_email_content(&content)?;
         let size = content.0.as_bytes().len();
         if self.state.outbox.contains_key(&id) {
             return Err(Rejection::ConditionFailed { current: None });
@@ -88,7 +88,7 @@ impl ApplyContext<'_> {
         if count.waiting >= QueuedEmail::MAX_WAITING || count.bytes + size > QueuedEmail::MAX_TOTAL_BYTES {
             return Err(Rejection::OutboxFull);
         }
-        let mail = QueuedEmail {
+        let email = QueuedEmail {
             id,
             subject,
             queued_at: self.at,
@@ -97,150 +97,151 @@ impl ApplyContext<'_> {
             state: EmailState::Waiting { content, claim: None },
             tries: DeliveryAttempts::default(),
         };
-        self.put_mail(mail);
+        self.put_email(email);
         Ok(())
     }
 
     /// Whether the outbox has room for one more mail of any size.
-    pub(super) fn has_room_for_any_mail(&self) -> bool {
+    pub(super) fn has_room_for_any_email(&self) -> bool {
         let count = self.state.outbox_count();
         count.waiting < QueuedEmail::MAX_WAITING
             && count.bytes.saturating_add(QueuedEmail::MAX_CONTENT_BYTES) <= QueuedEmail::MAX_TOTAL_BYTES
     }
 
-    pub(super) fn claim_mail(&mut self, id: EmailId, claim: EmailClaim) -> CommandOutcome {
-        let mut mail = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
+    pub(super) fn claim_email(&mut self, id: EmailId, claim: EmailClaim) -> CommandOutcome {
+        let mut email = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
         // The node that sends it may need longer than planned.
-        let is_longer = self.state.level >= FeatureLevel::SEVENTH && mail.is_prolonged_by(claim, self.at);
-        if !is_longer && !mail.is_due(self.at) {
+        let is_extension =
+            self.state.level >= FeatureLevel::SEVENTH && email.is_claim_extension(claim, self.at);
+        if !is_extension && !email.is_due(self.at) {
             return Err(Rejection::ConditionFailed { current: None });
         }
-        if let EmailState::Waiting { claim: present, .. } = &mut mail.state {
-            *present = Some(claim);
+        if let EmailState::Waiting { claim: current, .. } = &mut email.state {
+            *current = Some(claim);
         }
-        if is_longer {
-            self.put_mail(mail);
+        if is_extension {
+            self.put_email(email);
             return Ok(CommandEffect::Done);
         }
-        mail.attempts = mail.attempts.saturating_add(1);
+        email.attempts = email.attempts.saturating_add(1);
         if self.state.level >= FeatureLevel::SEVENTH {
-            mail.tries.unfinished = mail.tries.unfinished.saturating_add(1);
+            email.tries.unfinished = email.tries.unfinished.saturating_add(1);
         }
-        self.put_mail(mail);
+        self.put_email(email);
         Ok(CommandEffect::Done)
     }
 
     /// Records a failed attempt. The claim stays, and delays the next attempt.
-    pub(super) fn put_off_mail(
+    pub(super) fn defer_email(
         &mut self,
         id: EmailId,
-        trouble: EmailDeliveryError,
-        prolonged: Option<EmailClaim>,
+        error: EmailDeliveryError,
+        extended_claim: Option<EmailClaim>,
     ) -> CommandOutcome {
-        let mut mail = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
-        if mail.content().is_none() {
+        let mut email = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
+        if email.content().is_none() {
             return Err(Rejection::ConditionFailed { current: None });
         }
         // An attempt without an answer has an unknown result: each repetition may send the mail again.
-        let unfinished = if trouble == EmailDeliveryError::Unanswered { mail.tries.unfinished } else { 0 };
-        mail.tries = DeliveryAttempts { unfinished, trouble: Some(trouble) };
-        if let Some(prolonged) = prolonged.filter(|_| trouble != EmailDeliveryError::Unanswered) {
-            mail.shorten(prolonged, self.at);
+        let unfinished = if error == EmailDeliveryError::Unanswered { email.tries.unfinished } else { 0 };
+        email.tries = DeliveryAttempts { unfinished, last_error: Some(error) };
+        if let Some(extended_claim) = extended_claim.filter(|_| error != EmailDeliveryError::Unanswered) {
+            email.shorten_claim(extended_claim, self.at);
         }
-        self.put_mail(mail);
+        self.put_email(email);
         Ok(CommandEffect::Done)
     }
 
     /// Makes a waiting mail due at once. Refused while a node is sending it.
-    pub(super) fn release_mail(&mut self, id: EmailId) -> CommandOutcome {
-        let mut mail = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
-        let is_under_way = mail.tries.unfinished > 0 && !mail.is_set_aside(self.at);
-        let EmailState::Waiting { claim, .. } = &mut mail.state else {
+    pub(super) fn release_email(&mut self, id: EmailId) -> CommandOutcome {
+        let mut email = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
+        let is_sending = email.tries.unfinished > 0 && !email.is_quarantined(self.at);
+        let EmailState::Waiting { claim, .. } = &mut email.state else {
             return Err(Rejection::ConditionFailed { current: None });
         };
-        if is_under_way {
+        if is_sending {
             return Err(Rejection::ConditionFailed { current: None });
         }
         *claim = None;
-        mail.tries.unfinished = 0;
-        let subject = mail.subject;
-        self.put_mail(mail);
+        email.tries.unfinished = 0;
+        let subject = email.subject;
+        self.put_email(email);
         self.audit(AuditEvent::MailReleased(id), subject);
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn close_mail(&mut self, id: EmailId, result: EmailResult) -> CommandOutcome {
-        let mut mail = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
+    pub(super) fn close_email(&mut self, id: EmailId, result: EmailResult) -> CommandOutcome {
+        let mut email = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
         // The sender may learn the server's answer only after its claim has ended. That answer replaces `Expired`, and
         // is final.
-        let replaceable = match &mail.state {
+        let replaceable = match &email.state {
             EmailState::Waiting { .. } => true,
-            EmailState::Closed { result: present, .. } => {
-                *present == EmailResult::Expired && result != EmailResult::Expired
+            EmailState::Closed { result: current, .. } => {
+                *current == EmailResult::Expired && result != EmailResult::Expired
             }
         };
         if !replaceable {
             return Err(Rejection::ConditionFailed { current: None });
         }
-        mail.state = EmailState::Closed { result, at: self.at };
-        mail.tries = DeliveryAttempts::default();
-        let subject = mail.subject;
-        self.put_mail(mail);
+        email.state = EmailState::Closed { result, at: self.at };
+        email.tries = DeliveryAttempts::default();
+        let subject = email.subject;
+        self.put_email(email);
         // A daily task may mail more users than the audit window holds, so one record covers many of its mails.
-        if !(id.is_of_a_task() && result == EmailResult::Sent) {
+        if !(id.is_from_task() && result == EmailResult::Sent) {
             self.audit(AuditEvent::MailClosed(id, result), subject);
         }
-        self.forget_surplus_mail();
+        self.trim_closed_emails();
         Ok(CommandEffect::Done)
     }
 
     /// Closes mails that no server accepted in time, and forgets those that were closed long ago.
     pub(super) fn sweep_outbox(&mut self) -> Result<(), Rejection> {
         let at = self.at;
-        let ids = |state: &RealmState, is_meant: fn(&QueuedEmail, Timestamp) -> bool| -> Vec<EmailId> {
-            state.outbox.values().filter(|mail| is_meant(mail, at)).map(|mail| mail.id).collect()
+        let ids = |state: &RealmState, predicate: fn(&QueuedEmail, Timestamp) -> bool| -> Vec<EmailId> {
+            state.outbox.values().filter(|email| predicate(email, at)).map(|email| email.id).collect()
         };
-        for id in ids(self.state, QueuedEmail::is_overdue) {
-            self.close_mail(id, EmailResult::Expired)?;
+        for id in ids(self.state, QueuedEmail::is_expired) {
+            self.close_email(id, EmailResult::Expired)?;
         }
-        for id in ids(self.state, QueuedEmail::is_past) {
-            self.forget_mail(id);
+        for id in ids(self.state, QueuedEmail::is_past_retention) {
+            self.remove_email(id);
         }
         Ok(())
     }
 
     /// Replaces a content by the same one sealed under another key.
-    pub(super) fn reseal_mail(&mut self, old: &Sealed, new: &Sealed) -> bool {
-        let found = self.state.outbox.values().find(|mail| mail.content() == Some(old)).cloned();
-        let Some(mut mail) = found else { return false };
-        if let EmailState::Waiting { content, .. } = &mut mail.state {
+    pub(super) fn reseal_email(&mut self, old: &Sealed, new: &Sealed) -> bool {
+        let found = self.state.outbox.values().find(|email| email.content() == Some(old)).cloned();
+        let Some(mut email) = found else { return false };
+        if let EmailState::Waiting { content, .. } = &mut email.state {
             *content = new.clone();
         }
-        self.put_mail(mail);
+        self.put_email(email);
         true
     }
 
-    fn forget_surplus_mail(&mut self) {
+    fn trim_closed_emails(&mut self) {
         let surplus = self.state.outbox_count().closed.saturating_sub(QueuedEmail::MAX_CLOSED);
         if surplus == 0 {
             return;
         }
-        let closed = self.state.outbox.values().filter_map(|mail| Some((mail.closed_at()?, mail.id)));
+        let closed = self.state.outbox.values().filter_map(|email| Some((email.closed_at()?, email.id)));
         let mut oldest: Vec<(Timestamp, EmailId)> = closed.collect();
         oldest.sort_unstable();
         for (_, id) in oldest.into_iter().take(surplus) {
-            self.forget_mail(id);
+            self.remove_email(id);
         }
     }
 
-    fn forget_mail(&mut self, id: EmailId) {
+    fn remove_email(&mut self, id: EmailId) {
         self.state.outbox.remove(&id);
         self.touch(CellKey::Mail(id));
     }
 
-    fn put_mail(&mut self, mail: QueuedEmail) {
-        let id = mail.id;
-        self.state.outbox.insert(id, mail);
+    fn put_email(&mut self, email: QueuedEmail) {
+        let id = email.id;
+        self.state.outbox.insert(id, email);
         self.touch(CellKey::Mail(id));
     }
 }

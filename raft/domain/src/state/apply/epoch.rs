@@ -78,8 +78,9 @@ impl RealmState {
                 (next, AuditEvent::RealmRestored { epoch, index })
             }
             FirstNode::Recovered(node) => {
-                let own = self.instances.get(node);
-                if !own.is_some_and(|own| own.is_active() && own.role == NodeRole::Voter) {
+                let instance = self.instances.get(node);
+                if !instance.is_some_and(|instance| instance.is_active() && instance.role == NodeRole::Voter)
+                {
                     return Err(EpochError::NoVoter(*node));
                 }
                 (*node, AuditEvent::RealmRecovered { epoch, index })
@@ -88,16 +89,17 @@ impl RealmState {
         realm.epoch = epoch;
         // The lost cluster's clocks may have run ahead. Going back is safe: no node is left to repeat a forgotten
         // request.
-        self.go_on_from(at, at);
+        self.rewind_time(at, at);
         let actor = Actor::LocalOperator(node);
-        let mut change = ApplyContext { state: self, touched: vec![CellKey::Realm], at, actor, detail: None };
-        change.audit(event, None);
-        change.leave_alone(node);
+        let mut context =
+            ApplyContext { state: self, touched: vec![CellKey::Realm], at, actor, detail: None };
+        context.audit(event, None);
+        context.reset_to_founder(node);
         if let FirstNode::Restored { node: new, wrap, api_tokens } = founder {
-            change.register(new, NodeRole::Voter);
-            change.state.wraps.insert(node, wrap);
+            context.register_node(new, NodeRole::Voter);
+            context.state.wraps.insert(node, wrap);
             if api_tokens == ApiTokenHandling::Revoke {
-                change.revoke_api_tokens();
+                context.revoke_api_tokens();
             }
         }
         Ok(node)
@@ -114,14 +116,14 @@ impl RealmState {
         at: Timestamp,
     ) -> Result<(), Rejection> {
         let actor = Actor::LocalOperator(node);
-        let mut change = ApplyContext { state: self, touched: Vec::new(), at, actor, detail: None };
-        change.certify_node(node, until).map(drop)
+        let mut context = ApplyContext { state: self, touched: Vec::new(), at, actor, detail: None };
+        context.certify_node(node, until).map(drop)
     }
 }
 
 impl ApplyContext<'_> {
     /// Removes every node but one, and drops everything that would admit others.
-    fn leave_alone(&mut self, founder: NodeId) {
+    fn reset_to_founder(&mut self, founder: NodeId) {
         let others = self.state.instances.values().filter(|instance| !instance.is_removed());
         let others: Vec<NodeId> = others.map(|instance| instance.id).filter(|id| *id != founder).collect();
         for id in others {
@@ -133,7 +135,7 @@ impl ApplyContext<'_> {
         self.state.replacements.clear();
         // A passcode or recovery code that was used since the backup must not be valid a second time.
         self.state.passcodes.clear();
-        self.state.mail_codes.clear();
+        self.state.email_codes.clear();
         self.void_recovery_codes();
         self.close_offline_reset();
         self.stop_bulk_tasks();
@@ -220,8 +222,8 @@ mod tests {
         };
         apply(&mut state, 22, Action::CreateApiToken(api));
         let subject = KeyedHash([7; 32]);
-        let life = Span::hours(1);
-        apply(&mut state, 23, Action::AssignPasscode { subject, secret: KeyedHash([8; 32]), life });
+        let lifetime = Span::hours(1);
+        apply(&mut state, 23, Action::AssignPasscode { subject, secret: KeyedHash([8; 32]), life: lifetime });
         apply(&mut state, 21, Action::CreateReplacement { token: token(5), replaces: NodeId(1) });
         state
     }
@@ -277,7 +279,7 @@ mod tests {
             apply(&mut state, 30, Action::CertifyNode { node: NodeId(2), until: Timestamp(20) });
             let node = begin(&mut state, 7, founder).unwrap();
             state.certify_founder(node, Timestamp(90), Timestamp(50)).unwrap();
-            assert_eq!(state.certificate_end(node), Some(Timestamp(90)));
+            assert_eq!(state.certificate_expiry(node), Some(Timestamp(90)));
             assert!(state.audit().any(|r| r.event == AuditEvent::NodeCertified(node, Timestamp(90))));
             verify_chain(state.audit()).unwrap();
         }
@@ -288,11 +290,11 @@ mod tests {
     #[test]
     fn a_recovered_realm_has_the_survivor_with_its_id_and_key() {
         let mut state = realm();
-        let wrapped = state.wrap(NodeId(2)).cloned();
+        let wrapped = state.key_wrap(NodeId(2)).cloned();
         assert_eq!(begin(&mut state, 2, FirstNode::Recovered(NodeId(2))), Ok(NodeId(2)));
         assert_eq!(alone(&state), [NodeId(2)]);
-        assert_eq!(state.wrap(NodeId(2)).cloned(), wrapped);
-        assert!(state.wrap(NodeId(1)).is_none());
+        assert_eq!(state.key_wrap(NodeId(2)).cloned(), wrapped);
+        assert!(state.key_wrap(NodeId(1)).is_none());
         assert!(state.audit().any(|r| r.event == AuditEvent::RealmRecovered { epoch: 2, index: 77 }));
         verify_chain(state.audit()).unwrap();
     }

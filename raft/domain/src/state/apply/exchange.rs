@@ -30,19 +30,19 @@ impl ApplyContext<'_> {
         subject: KeyedHash,
         id: ExchangeId,
         kind: ExchangeKind,
-        life: Span,
+        lifetime: Span,
     ) -> CommandOutcome {
-        if self.state.exchange(subject, id).is_some() && !planted::on(PlantedBug::RepeatExchange) {
+        if self.state.exchange(subject, id).is_some() && !planted::is_active(PlantedBug::RepeatExchange) {
             return Err(Rejection::TicketUsed);
         }
-        let mut life = life.min(Exchange::MAX_LIFETIME);
+        let mut lifetime = lifetime.min(Exchange::MAX_LIFETIME);
         if matches!(kind, ExchangeKind::Message | ExchangeKind::MessageAfterProof) {
-            if let Some(until) = Exchange::next_message(self.state.exchanges_of(subject), kind, self.at) {
+            if let Some(until) = Exchange::next_message_at(self.state.exchanges_of(subject), kind, self.at) {
                 return Err(Rejection::Locked { until });
             }
-            life = life.max(Exchange::RATE_WINDOW);
+            lifetime = lifetime.max(Exchange::RATE_WINDOW);
         }
-        let exchange = Exchange { kind, begun: self.at, until: self.at.plus(life), result: None };
+        let exchange = Exchange { kind, started_at: self.at, until: self.at.plus(lifetime), result: None };
         self.state.exchanges.insert((subject, id), exchange);
         self.touch(CellKey::Exchange(subject, id));
         self.audit(AuditEvent::ExchangeBegun(kind), Some(subject));
@@ -67,9 +67,9 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn forget_exchanges(&mut self) {
-        let over = self.state.exchanges.iter().filter(|(_, exchange)| self.at >= exchange.until);
-        for (subject, id) in over.map(|(key, _)| *key).collect::<Vec<_>>() {
+    pub(super) fn sweep_exchanges(&mut self) {
+        let expired = self.state.exchanges.iter().filter(|(_, exchange)| self.at >= exchange.until);
+        for (subject, id) in expired.map(|(key, _)| *key).collect::<Vec<_>>() {
             self.state.exchanges.remove(&(subject, id));
             self.touch(CellKey::Exchange(subject, id));
         }

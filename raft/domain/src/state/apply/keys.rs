@@ -33,11 +33,11 @@ impl ApplyContext<'_> {
     /// Replaces the wraps of all remaining key holders, or of none.
     fn put_wraps(&mut self, keys: &RealmKeys, new: NewWraps, generation: u32) -> Result<(), Rejection> {
         let holders: BTreeSet<NodeId> = new.wraps.iter().map(|(node, _)| *node).collect();
-        let made_for_now = new.seen == keys.newest()
+        let is_current = new.seen == keys.newest()
             && holders.len() == new.wraps.len()
-            && holders == self.state.staying_key_holders()
+            && holders == self.state.active_key_holders()
             && new.wraps.iter().all(|(_, wrap)| wrap.generation == generation);
-        if !made_for_now {
+        if !is_current {
             return Err(Rejection::KeysChanged);
         }
         for (node, wrap) in new.wraps {
@@ -62,24 +62,24 @@ impl ApplyContext<'_> {
 
     pub(super) fn confirm_key(&mut self, node: NodeId, generation: u32) -> CommandOutcome {
         let mut keys = self.keys()?;
-        let holds = self.state.wraps.get(&node).is_some_and(|wrap| wrap.generation == generation);
-        let next = keys.next.as_mut().filter(|next| holds && next.generation == generation);
+        let has_wrap = self.state.wraps.get(&node).is_some_and(|wrap| wrap.generation == generation);
+        let next = keys.next.as_mut().filter(|next| has_wrap && next.generation == generation);
         next.ok_or(Rejection::KeysChanged)?.held_by.insert(node);
         self.put_keys(keys);
-        self.use_key_that_all_hold();
+        self.activate_key_if_confirmed();
         Ok(CommandEffect::Done)
     }
 
     /// Seals under the next key from now on, once every holder that stays has confirmed it.
-    pub(super) fn use_key_that_all_hold(&mut self) {
+    pub(super) fn activate_key_if_confirmed(&mut self) {
         let next = self.state.keys.as_ref().and_then(|keys| keys.next.as_ref());
-        if next.is_some_and(|next| self.state.staying_key_holders().is_subset(&next.held_by)) {
-            self.use_next_key();
+        if next.is_some_and(|next| self.state.active_key_holders().is_subset(&next.held_by)) {
+            self.activate_next_key();
         }
     }
 
     /// Seals under the next key from now on.
-    pub(super) fn use_next_key(&mut self) {
+    pub(super) fn activate_next_key(&mut self) {
         let Some(mut keys) = self.state.keys.clone() else { return };
         let Some(next) = keys.next.take() else { return };
         keys.older.push(OlderKey { generation: keys.sealing, until: self.at });
@@ -89,13 +89,13 @@ impl ApplyContext<'_> {
     }
 
     /// Drops a node's wrap. If the node held the newest key, a rotation becomes due.
-    pub(super) fn forget_holder(&mut self, node: NodeId) {
+    pub(super) fn remove_key_holder(&mut self, node: NodeId) {
         let Some(wrap) = self.state.wraps.remove(&node) else { return };
         self.touch(CellKey::Wrap(node));
         if let Some(keys) = self.state.keys.clone().filter(|keys| wrap.generation == keys.newest()) {
             self.put_keys(RealmKeys { due: true, ..keys });
         }
-        self.use_key_that_all_hold();
+        self.activate_key_if_confirmed();
     }
 
     pub(super) fn reseal(&mut self, old: &Sealed, new: &Sealed) -> CommandOutcome {
@@ -117,42 +117,42 @@ impl ApplyContext<'_> {
         let Some(config) = self.state.config.clone() else { return Err(Rejection::NoRealm) };
         if let Some(resealed) = with_resealed(&config, old, new) {
             // The history and the current configuration share one copy.
-            let kept = self.state.revisions.get(&config.revision).map(|kept| Arc::clone(&kept.config));
-            self.state.config = Some(kept.unwrap_or(resealed));
+            let stored = self.state.revisions.get(&config.revision).map(|stored| Arc::clone(&stored.config));
+            self.state.config = Some(stored.unwrap_or(resealed));
             self.touch(CellKey::Config);
             found = true;
         }
-        found |= self.reseal_mail(old, new);
+        found |= self.reseal_email(old, new);
         found |= self.reseal_offline_key(old, new);
         if found { Ok(CommandEffect::Done) } else { Err(Rejection::NotFound) }
     }
 
     fn reseal_revision(&mut self, revision: Revision, old: &Sealed, new: &Sealed) -> bool {
-        let Some(kept) = self.state.revisions.get(&revision) else { return false };
-        let resealed = with_resealed(&kept.config, old, new);
-        let is_note = kept.origin.as_ref().is_some_and(|origin| origin.detail.as_ref() == Some(old));
-        if resealed.is_none() && !is_note {
+        let Some(stored) = self.state.revisions.get(&revision) else { return false };
+        let resealed = with_resealed(&stored.config, old, new);
+        let is_detail = stored.origin.as_ref().is_some_and(|origin| origin.detail.as_ref() == Some(old));
+        if resealed.is_none() && !is_detail {
             return false;
         }
-        let mut kept = kept.clone();
-        kept.config = resealed.unwrap_or(kept.config);
-        if let Some(origin) = kept.origin.as_mut().filter(|_| is_note) {
+        let mut stored = stored.clone();
+        stored.config = resealed.unwrap_or(stored.config);
+        if let Some(origin) = stored.origin.as_mut().filter(|_| is_detail) {
             origin.detail = Some(new.clone());
         }
-        self.state.revisions.insert(revision, kept);
+        self.state.revisions.insert(revision, stored);
         self.touch(CellKey::Revision(revision));
         true
     }
 
     pub(super) fn retire_key(&mut self, generation: u32, wraps: NewWraps) -> CommandOutcome {
         let mut keys = self.keys()?;
-        let place = keys.older.iter().position(|older| older.generation == generation);
-        let place = place.ok_or(Rejection::NotFound)?;
+        let index = keys.older.iter().position(|older| older.generation == generation);
+        let index = index.ok_or(Rejection::NotFound)?;
         if keys.next.is_some() {
             return Err(Rejection::KeysChanged);
         }
-        let older = keys.older.remove(place);
-        let uses = self.state.uses_of_keys().get(&generation).copied().unwrap_or_default();
+        let older = keys.older.remove(index);
+        let uses = self.state.key_use_counts().get(&generation).copied().unwrap_or_default();
         let values = uses.to_reseal.saturating_add(uses.audit);
         if values > 0 || self.at < older.until.plus(RealmKeys::MIN_RETENTION) {
             return Err(Rejection::KeyInUse { values });

@@ -15,7 +15,7 @@ impl RealmState {
     }
 
     /// Stores a label and updates the total size.
-    pub(crate) fn keep_label(&mut self, key: LabelKey, label: Label) {
+    pub(crate) fn insert_label(&mut self, key: LabelKey, label: Label) {
         self.label_bytes += Label::size(&key, &label.value);
         let former = self.labels.insert(key.clone(), label);
         self.label_bytes -= former.map_or(0, |former| Label::size(&key, &former.value));
@@ -39,17 +39,17 @@ impl ApplyContext<'_> {
         if value.as_bytes().len() > Label::MAX_VALUE_BYTES {
             return Err(Rejection::TooLarge);
         }
-        self.check(&key, condition)?;
+        self.check_label_condition(&key, condition)?;
         let revision = self.state.totals.label_revision.saturating_add(1);
         self.state.totals.label_revision = revision;
-        self.state.keep_label(key.clone(), Label { revision, value });
+        self.state.insert_label(key.clone(), Label { revision, value });
         self.touch(CellKey::Label(key.clone()));
         self.audit(AuditEvent::LabelWritten(key, revision), None);
         Ok(CommandEffect::Label(revision))
     }
 
     pub(super) fn remove_label(&mut self, key: LabelKey, condition: LabelCondition) -> CommandOutcome {
-        self.check(&key, condition)?;
+        self.check_label_condition(&key, condition)?;
         if !self.state.drop_label(&key) {
             return Err(Rejection::NotFound);
         }
@@ -61,15 +61,15 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Label(revision))
     }
 
-    fn check(&self, key: &LabelKey, condition: LabelCondition) -> Result<(), Rejection> {
+    fn check_label_condition(&self, key: &LabelKey, condition: LabelCondition) -> Result<(), Rejection> {
         if condition == LabelCondition::Always {
             return Ok(());
         }
-        let present = self.state.labels.get(key);
-        if condition.holds(present) {
+        let current = self.state.labels.get(key);
+        if condition.is_met_by(current) {
             Ok(())
         } else {
-            Err(Rejection::ConditionFailed { current: present.map(|label| label.revision) })
+            Err(Rejection::ConditionFailed { current: current.map(|label| label.revision) })
         }
     }
 }

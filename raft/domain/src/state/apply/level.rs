@@ -13,13 +13,13 @@ impl ApplyContext<'_> {
         &mut self,
         from: FeatureLevel,
         to: FeatureLevel,
-        asked: &[NodeId],
+        confirmed_nodes: &[NodeId],
     ) -> CommandOutcome {
         let level = self.state.level;
-        let asked = asked.iter().copied().collect::<BTreeSet<_>>();
-        let all_asked =
-            self.state.instances.values().all(|node| node.is_removed() || asked.contains(&node.id));
-        if from != level || to != level.next() || !all_asked {
+        let confirmed_nodes = confirmed_nodes.iter().copied().collect::<BTreeSet<_>>();
+        let all_confirmed =
+            self.state.instances.values().all(|node| node.is_removed() || confirmed_nodes.contains(&node.id));
+        if from != level || to != level.next() || !all_confirmed {
             return Err(Rejection::ConditionFailed { current: Some(level.number().into()) });
         }
         self.state.level = to;

@@ -32,7 +32,7 @@ impl AttemptUpdate {
         at: Timestamp,
         settings: &LockoutSettings,
     ) -> Result<(), Rejection> {
-        match counter.count_apart(attempt.id, at, settings) {
+        match counter.count_provisionally(attempt.id, at, settings) {
             AttemptVerdict::Locked { until } => return Err(Rejection::Locked { until }),
             AttemptVerdict::Counted { remaining } => self.remaining = self.remaining.min(remaining),
         }
@@ -43,9 +43,9 @@ impl AttemptUpdate {
 
 fn streak_key(attempt: &MethodAttempt) -> Option<StreakKey> {
     let method = attempt.method.filter(|method| GuessableMethod::ALL.contains(method))?;
-    (attempt.place != AttemptOrigin::Call).then_some(StreakKey {
+    (attempt.origin != AttemptOrigin::Call).then_some(StreakKey {
         subject: attempt.subject,
-        place: attempt.place,
+        origin: attempt.origin,
         method,
     })
 }
@@ -53,20 +53,20 @@ fn streak_key(attempt: &MethodAttempt) -> Option<StreakKey> {
 impl RealmState {
     /// Why an attempt would not be counted at this time.
     #[must_use]
-    pub fn refusal_of(&self, attempt: &MethodAttempt, at: Timestamp) -> Option<Rejection> {
-        self.tally(attempt, at).err()
+    pub fn attempt_rejection(&self, attempt: &MethodAttempt, at: Timestamp) -> Option<Rejection> {
+        self.plan_attempt(attempt, at).err()
     }
 
     /// The methods of a user that have failed `max` times in a row at one place.
-    pub fn methods_off(
+    pub fn disabled_methods(
         &self,
         subject: KeyedHash,
-        place: AttemptOrigin,
+        origin: AttemptOrigin,
         max: u32,
     ) -> impl Iterator<Item = GuessableMethod> {
         GuessableMethod::ALL.into_iter().filter(move |&method| {
             self.streaks
-                .get(&StreakKey { subject, place, method })
+                .get(&StreakKey { subject, origin, method })
                 .is_some_and(|streak| streak.failures >= max)
         })
     }
@@ -80,22 +80,22 @@ impl RealmState {
         .then_some(id)
     }
 
-    fn tally(&self, attempt: &MethodAttempt, at: Timestamp) -> Result<AttemptUpdate, Rejection> {
+    fn plan_attempt(&self, attempt: &MethodAttempt, at: Timestamp) -> Result<AttemptUpdate, Rejection> {
         let config = self.config.as_ref().ok_or(Rejection::NoRealm)?;
         let policy = attempt.policy.map(|id| config.policy(id).ok_or(Rejection::NotFound)).transpose()?;
         let lockout = policy.map_or(LockoutSettings::DEFAULT, |policy| policy.lockout);
-        let rules = config.guess_rules(attempt.place, attempt.policy);
-        let known_browser = self.known_browser(attempt, at).filter(|_| rules.are_on());
-        let mut tally =
+        let rules = config.guess_rules(attempt.origin, attempt.policy);
+        let known_browser = self.known_browser(attempt, at).filter(|_| rules.is_enabled());
+        let mut update =
             AttemptUpdate { counters: Vec::new(), streak: None, known_browser, remaining: u32::MAX };
-        let present = |target: AttemptTarget| self.counters.get(&target).cloned().unwrap_or_default();
+        let current_counter = |target: AttemptTarget| self.counters.get(&target).cloned().unwrap_or_default();
 
         if let Some((key, max)) =
             streak_key(attempt).zip(rules.max_failures).filter(|_| known_browser.is_none())
         {
             let failures = self.streaks.get(&key).map_or(0, |streak| streak.failures).saturating_add(1);
-            tally.remaining = max.checked_sub(failures).ok_or(Rejection::MethodOff)?;
-            tally.streak = Some((key, FailureStreak { failures, last: at }));
+            update.remaining = max.checked_sub(failures).ok_or(Rejection::MethodOff)?;
+            update.streak = Some((key, FailureStreak { failures, last: at }));
         }
         let user = AttemptTarget::User(attempt.counter);
         if let Some(until) = self.locked_until(user, at) {
@@ -107,18 +107,18 @@ impl RealmState {
             (true, Some(_), Some(browser)) => AttemptTarget::Separate(browser),
             (true, Some(_), None) => AttemptTarget::UnknownBrowsers(attempt.counter),
         };
-        tally.count(target, present(target), attempt, at, &lockout)?;
+        update.count(target, current_counter(target), attempt, at, &lockout)?;
         if let Some(limit) = attempt.password_limit {
             let target = AttemptTarget::Password(attempt.subject);
-            let mut counter = present(target);
+            let mut counter = current_counter(target);
             let has_reserve =
                 limit.threshold >= RESERVE_THRESHOLD && rules.separate_counters && known_browser.is_none();
             let limit =
                 LockoutSettings { threshold: limit.threshold.saturating_sub(has_reserve.into()), ..limit };
-            counter.judge_by(&limit);
-            tally.count(target, counter, attempt, at, &limit)?;
+            counter.reevaluate_lock(&limit);
+            update.count(target, counter, attempt, at, &limit)?;
         }
-        Ok(tally)
+        Ok(update)
     }
 
     pub(crate) fn put_streak(&mut self, key: StreakKey, streak: Option<FailureStreak>) {
@@ -135,7 +135,7 @@ impl RealmState {
 impl ApplyContext<'_> {
     pub(super) fn count_method_attempt(&mut self, attempt: &MethodAttempt) -> CommandOutcome {
         let AttemptUpdate { counters, streak, known_browser, remaining } =
-            self.state.tally(attempt, self.at)?;
+            self.state.plan_attempt(attempt, self.at)?;
         for (target, counter) in counters {
             self.state.counters.insert(target, counter);
             self.touch(CellKey::Counter(target));
@@ -150,41 +150,49 @@ impl ApplyContext<'_> {
             self.state.put_streak(key, Some(streak));
             self.touch(CellKey::Streak(key));
         }
-        if let Some(browser) = known_browser.and_then(|id| self.browser(attempt.subject, id)) {
+        if let Some(browser) = known_browser.and_then(|id| self.known_browser_mut(attempt.subject, id)) {
             browser.failures = browser.failures.saturating_add(1);
         }
         self.audit(AuditEvent::AttemptCounted { remaining }, Some(attempt.counter));
         Ok(CommandEffect::Attempt(AttemptVerdict::Counted { remaining }))
     }
 
-    pub(super) fn decide_method_attempt(&mut self, attempt: &MethodAttempt, right: bool) -> CommandOutcome {
+    pub(super) fn decide_method_attempt(
+        &mut self,
+        attempt: &MethodAttempt,
+        is_correct: bool,
+    ) -> CommandOutcome {
         let MethodAttempt { id, subject, counter, .. } = *attempt;
         // The rules or the browser's state may have changed since the attempt was counted.
         let in_browser = attempt
             .browser
-            .is_some_and(|browser| self.decide_on(AttemptTarget::Separate(browser), id, right));
+            .is_some_and(|browser| self.record_verdict(AttemptTarget::Separate(browser), id, is_correct));
         let others = [
             AttemptTarget::User(counter),
             AttemptTarget::UnknownBrowsers(counter),
             AttemptTarget::Separate(attempt.dialogue),
             AttemptTarget::Password(subject),
         ];
-        if !others.map(|target| self.decide_on(target, id, right)).contains(&true) && !in_browser {
+        if !others.map(|target| self.record_verdict(target, id, is_correct)).contains(&true) && !in_browser {
             return Err(Rejection::NotFound);
         }
-        if right {
-            self.note_success(attempt);
+        if is_correct {
+            self.record_success(attempt);
         }
-        self.audit_decision(right, Some(counter));
+        self.audit_decision(is_correct, Some(counter));
         Ok(CommandEffect::Done)
     }
 
-    fn note_success(&mut self, attempt: &MethodAttempt) {
+    fn record_success(&mut self, attempt: &MethodAttempt) {
         let config = self.state.config.as_ref();
-        if !config.is_some_and(|config| config.guess_rules(attempt.place, attempt.policy).are_on()) {
+        if !config.is_some_and(|config| config.guess_rules(attempt.origin, attempt.policy).is_enabled()) {
             return;
         }
-        match self.state.known_browser(attempt, self.at).and_then(|id| self.browser(attempt.subject, id)) {
+        match self
+            .state
+            .known_browser(attempt, self.at)
+            .and_then(|id| self.known_browser_mut(attempt.subject, id))
+        {
             Some(browser) => browser.failures = browser.failures.saturating_sub(1),
             // The user's daily success in their own browser must not give strangers new guesses.
             None => streak_key(attempt).into_iter().for_each(|key| self.end_streak(key)),
@@ -194,7 +202,7 @@ impl ApplyContext<'_> {
         }
     }
 
-    fn browser(&mut self, subject: KeyedHash, id: KeyedHash) -> Option<&mut KnownBrowser> {
+    fn known_browser_mut(&mut self, subject: KeyedHash, id: KeyedHash) -> Option<&mut KnownBrowser> {
         self.touch(CellKey::KnownBrowsers(subject));
         self.state.known_browsers.get_mut(&subject)?.iter_mut().find(|browser| browser.id == id)
     }
@@ -227,9 +235,9 @@ impl ApplyContext<'_> {
 
     /// Turns all methods of a user on again.
     pub(super) fn end_streaks(&mut self, subject: KeyedHash) {
-        for place in [AttemptOrigin::SelfService, AttemptOrigin::SignIn] {
+        for origin in [AttemptOrigin::SelfService, AttemptOrigin::SignIn] {
             for method in GuessableMethod::ALL {
-                self.end_streak(StreakKey { subject, place, method });
+                self.end_streak(StreakKey { subject, origin, method });
             }
         }
     }

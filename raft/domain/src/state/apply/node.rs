@@ -15,9 +15,9 @@ impl ApplyContext<'_> {
         if self.state.realm.is_some() {
             return Err(Rejection::RealmExists);
         }
-        let problems = new.config.faults(self.state.level);
+        let problems = new.config.invalid_fields(self.state.level);
         if !problems.is_empty() {
-            return Err(self.invalid(problems));
+            return Err(self.config_rejection(problems));
         }
         self.state.realm = Some(Realm {
             id: new.realm,
@@ -27,11 +27,11 @@ impl ApplyContext<'_> {
             created_at: self.at,
         });
         self.touch(CellKey::Realm);
-        self.state.keys = Some(RealmKeys::first(new.wrap.generation, self.at));
+        self.state.keys = Some(RealmKeys::new(new.wrap.generation, self.at));
         self.touch(CellKey::Keys);
-        self.put_in_force(new.config);
+        self.activate_config(new.config);
         self.audit(AuditEvent::RealmCreated, None);
-        let id = self.register(new.first, NodeRole::Voter);
+        let id = self.register_node(new.first, NodeRole::Voter);
         self.state.wraps.insert(id, new.wrap);
         self.touch(CellKey::Wrap(id));
         Ok(CommandEffect::Admitted(id))
@@ -39,9 +39,9 @@ impl ApplyContext<'_> {
 
     pub(super) fn admit_node(&mut self, admit: AdmitNode) -> CommandOutcome {
         let token = self.state.join_tokens.get(&admit.token).ok_or(Rejection::TokenInvalid)?;
-        let fresh =
+        let is_valid =
             token.used_by.is_none() && self.at < token.expires_at && token.secret.matches(&admit.secret);
-        if !fresh || token.role.holds_keys() != admit.wrap.is_some() {
+        if !is_valid || token.role.holds_keys() != admit.wrap.is_some() {
             return Err(Rejection::TokenInvalid);
         }
         let newest = self.state.keys.as_ref().map(RealmKeys::newest);
@@ -49,7 +49,7 @@ impl ApplyContext<'_> {
             return Err(Rejection::KeysChanged);
         }
         let role = token.role;
-        let id = self.register(admit.node, role);
+        let id = self.register_node(admit.node, role);
         if let Some(token) = self.state.join_tokens.get_mut(&admit.token) {
             token.used_by = Some(id);
         }
@@ -61,7 +61,7 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Admitted(id))
     }
 
-    pub(super) fn register(&mut self, node: NewNode, role: NodeRole) -> NodeId {
+    pub(super) fn register_node(&mut self, node: NewNode, role: NodeRole) -> NodeId {
         let id = NodeId(self.state.totals.last_node.saturating_add(1));
         self.state.totals.last_node = id.0;
         let instance = Instance {
@@ -72,7 +72,7 @@ impl ApplyContext<'_> {
             site_url: node.site_url,
             wrap_key: node.wrap_key,
             joined_at: self.at,
-            standing: InstanceStatus::Active,
+            status: InstanceStatus::Active,
         };
         self.state.instances.insert(id, instance);
         self.touch(CellKey::Instance(id));
@@ -96,10 +96,10 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn set_site_url(&mut self, id: NodeId, seen: &str, url: SiteUrl) -> CommandOutcome {
+    pub(super) fn set_site_url(&mut self, id: NodeId, expected: &str, url: SiteUrl) -> CommandOutcome {
         let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
         let instance = instance.ok_or(Rejection::NotFound)?;
-        if instance.site_url != seen {
+        if instance.site_url != expected {
             return Err(Rejection::ConditionFailed { current: None });
         }
         instance.site_url = url.into();
@@ -111,7 +111,7 @@ impl ApplyContext<'_> {
     pub(super) fn begin_removal(&mut self, id: NodeId) -> CommandOutcome {
         let at = self.at;
         let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
-        instance.ok_or(Rejection::NotFound)?.standing = InstanceStatus::Leaving(at);
+        instance.ok_or(Rejection::NotFound)?.status = InstanceStatus::Leaving(at);
         self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::NodeLeaving(id), None);
         Ok(CommandEffect::Done)
@@ -120,13 +120,13 @@ impl ApplyContext<'_> {
     pub(super) fn remove_node(&mut self, id: NodeId) -> CommandOutcome {
         let at = self.at;
         let instance = self.state.instances.get_mut(&id).filter(|instance| !instance.is_removed());
-        instance.ok_or(Rejection::NotFound)?.standing = InstanceStatus::Removed(at);
+        instance.ok_or(Rejection::NotFound)?.status = InstanceStatus::Removed(at);
         self.touch(CellKey::Instance(id));
-        self.forget_holder(id);
+        self.remove_key_holder(id);
         if self.state.certificates.remove(&id).is_some() {
             self.touch(CellKey::Certificate(id));
         }
-        self.forget_replacements_of(id);
+        self.remove_replacements_of(id);
         self.audit(AuditEvent::NodeRemoved(id), None);
         Ok(CommandEffect::Done)
     }

@@ -13,9 +13,11 @@ use crate::types::sealed::Sealed;
 use passquorum_offline::keys::PublicKey;
 
 impl ApplyContext<'_> {
-    pub(super) fn offline(&mut self, change: OfflineChange) -> CommandOutcome {
+    pub(super) fn apply_offline_change(&mut self, change: OfflineChange) -> CommandOutcome {
         match change {
-            OfflineChange::AddKey { after, public, secret } => self.add_offline_key(after, public, secret)?,
+            OfflineChange::AddKey { after: previous_key, public, secret } => {
+                self.add_offline_key(previous_key, public, secret)?
+            }
             OfflineChange::RetireKey(public) => self.retire_offline_key(public)?,
             OfflineChange::Revoke(computer) => {
                 self.state.offline.revoked.entry(computer).or_insert(self.at);
@@ -37,21 +39,25 @@ impl ApplyContext<'_> {
 
     fn add_offline_key(
         &mut self,
-        after: Option<PublicKey>,
+        previous_key: Option<PublicKey>,
         public: PublicKey,
         secret: Sealed,
     ) -> Result<(), Rejection> {
         let offline = &mut self.state.offline;
-        let opens =
-            self.state.keys.as_ref().zip(secret.generation()).is_none_or(|(keys, sealed)| keys.has(sealed));
-        if offline.offered() != after || offline.key(public).is_some() || !opens {
+        let can_open = self
+            .state
+            .keys
+            .as_ref()
+            .zip(secret.generation())
+            .is_none_or(|(keys, sealed)| keys.contains(sealed));
+        if offline.offered_key() != previous_key || offline.key(public).is_some() || !can_open {
             return Err(Rejection::KeysChanged);
         }
         if !offline.has_room() {
             return Err(Rejection::TooLarge);
         }
         let keys = offline.keys.get_or_insert_default();
-        keys.keys.push(OfflineKey { public, secret, made: self.at });
+        keys.keys.push(OfflineKey { public, secret, created_at: self.at });
         keys.is_restored = false;
         self.touch(CellKey::OfflineKeys);
         self.audit(AuditEvent::OfflineKeyMade(public.fingerprint()), None);
@@ -61,12 +67,12 @@ impl ApplyContext<'_> {
     fn retire_offline_key(&mut self, public: PublicKey) -> Result<(), Rejection> {
         let offline = &mut self.state.offline;
         offline.key(public).ok_or(Rejection::NotFound)?;
-        if offline.offered() == Some(public) {
+        if offline.offered_key() == Some(public) {
             return Err(Rejection::KeyInUse { values: 0 });
         }
         offline.keys.get_or_insert_default().keys.retain(|key| key.public != public);
-        let its_own = offline.answered.iter().filter(|(_, key)| **key == public);
-        for challenge in its_own.map(|(challenge, _)| *challenge).collect::<Vec<_>>() {
+        let challenges = offline.answered.iter().filter(|(_, key)| **key == public);
+        for challenge in challenges.map(|(challenge, _)| *challenge).collect::<Vec<_>>() {
             self.state.offline.answered.remove(&challenge);
             self.touch(CellKey::AnsweredChallenge(challenge));
         }
@@ -82,14 +88,14 @@ impl ApplyContext<'_> {
         response: Sealed,
     ) -> Result<(), Rejection> {
         let offline = &mut self.state.offline;
-        match offline.obstacle(&challenge, self.at) {
+        match offline.refusal_for(&challenge, self.at) {
             Some(ChallengeRefusal::AlreadyUsed) => return Err(Rejection::TicketUsed),
             Some(_) => return Err(Rejection::KeysChanged),
             None => {}
         }
         let until = self.at.plus(CHALLENGE_LIFETIME);
         offline.responses.insert(run, StoredResponse { challenge: challenge.hash, response, until });
-        if !planted::on(PlantedBug::AnswerAgain) {
+        if !planted::is_active(PlantedBug::AnswerAgain) {
             offline.answered.insert(challenge.hash, challenge.key);
         }
         self.touch(CellKey::OfflineResponse(run));
@@ -97,9 +103,9 @@ impl ApplyContext<'_> {
         Ok(())
     }
 
-    pub(super) fn forget_responses(&mut self) {
-        let past = self.state.offline.responses.iter().filter(|(_, kept)| self.at >= kept.until);
-        for run in past.map(|(run, _)| *run).collect::<Vec<_>>() {
+    pub(super) fn sweep_offline_responses(&mut self) {
+        let expired = self.state.offline.responses.iter().filter(|(_, stored)| self.at >= stored.until);
+        for run in expired.map(|(run, _)| *run).collect::<Vec<_>>() {
             self.state.offline.responses.remove(&run);
             self.touch(CellKey::OfflineResponse(run));
         }

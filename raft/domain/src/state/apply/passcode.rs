@@ -25,10 +25,10 @@ impl ApplyContext<'_> {
         &mut self,
         subject: KeyedHash,
         secret: KeyedHash,
-        life: Span,
+        lifetime: Span,
         password: Option<PasswordDate>,
     ) -> CommandOutcome {
-        let until = self.at.plus(life.min(Passcode::MAX_LIFETIME));
+        let until = self.at.plus(lifetime.min(Passcode::MAX_LIFETIME));
         self.state.passcodes.insert(subject, Passcode { secret, until, password, link: None });
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
@@ -36,12 +36,12 @@ impl ApplyContext<'_> {
     }
 
     /// Stores a link in place of any passcode or earlier link, and queues its mail.
-    pub(super) fn issue_link(
+    pub(super) fn issue_first_password_link(
         &mut self,
-        NewLink { subject, secret, terms, until, password, mail }: NewLink,
+        NewLink { subject, secret, terms, until, password, mail: email }: NewLink,
     ) -> CommandOutcome {
-        if let Some(SealedEmail { id, content }) = mail {
-            self.queue_mail(id, Some(subject), content, until)?;
+        if let Some(SealedEmail { id, content }) = email {
+            self.queue_email(id, Some(subject), content, until)?;
         }
         self.state
             .passcodes
@@ -53,12 +53,13 @@ impl ApplyContext<'_> {
 
     /// Spends the passcode if `secret` matches. A wrong guess leaves it valid, since the attempt was already counted.
     pub(super) fn spend_passcode(&mut self, subject: KeyedHash, secret: KeyedHash) -> CommandOutcome {
-        let held = self.state.passcodes.get(&subject).filter(|passcode| passcode.is(&secret, self.at));
-        let event = match held.ok_or(Rejection::TokenInvalid)?.link {
+        let matching =
+            self.state.passcodes.get(&subject).filter(|passcode| passcode.matches(&secret, self.at));
+        let event = match matching.ok_or(Rejection::TokenInvalid)?.link {
             Some(_) => AuditEvent::FirstPasswordLinkUsed,
             None => AuditEvent::PasscodeSpent,
         };
-        if !planted::on(PlantedBug::ReusePasscode) {
+        if !planted::is_active(PlantedBug::ReusePasscode) {
             self.state.passcodes.remove(&subject);
         }
         self.touch(CellKey::Passcode(subject));
@@ -75,10 +76,10 @@ impl ApplyContext<'_> {
         }
     }
 
-    pub(super) fn forget_passcodes(&mut self) {
+    pub(super) fn sweep_passcodes(&mut self) {
         let at = self.at;
-        let over = self.state.passcodes.iter().filter(|(_, passcode)| at >= passcode.until);
-        for subject in over.map(|(subject, _)| *subject).collect::<Vec<_>>() {
+        let expired = self.state.passcodes.iter().filter(|(_, passcode)| at >= passcode.until);
+        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
             self.state.passcodes.remove(&subject);
             self.touch(CellKey::Passcode(subject));
         }

@@ -20,7 +20,7 @@ impl RealmState {
     }
 
     /// Whether it has earlier passwords that no policy needs any more.
-    pub(super) fn has_needless_passwords(&self) -> bool {
+    pub(super) fn has_unused_password_records(&self) -> bool {
         let is_needed = self.config.as_ref().is_none_or(|config| config.general.passwords.needs_records());
         !is_needed && !self.password_records.is_empty()
     }
@@ -56,14 +56,14 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn forget_passwords(&mut self) {
-        if !self.state.has_needless_passwords() {
+    pub(super) fn sweep_password_records(&mut self) {
+        if !self.state.has_unused_password_records() {
             return;
         }
         // The release before removes all at once.
-        let most =
+        let limit =
             if self.state.level >= FeatureLevel::EIGHTH { MAX_EVICTIONS_PER_SWEEP } else { usize::MAX };
-        for subject in self.state.password_records.keys().take(most).copied().collect::<Vec<_>>() {
+        for subject in self.state.password_records.keys().take(limit).copied().collect::<Vec<_>>() {
             self.state.password_records.remove(&subject);
             self.touch(CellKey::PasswordRecord(subject));
         }
@@ -78,10 +78,13 @@ impl ApplyContext<'_> {
             self.state.controllers.remove(&connection).map(|status| status.controllers).unwrap_or_default();
         self.touch(CellKey::Controllers(connection));
         let Some(status) = status else { return Ok(CommandEffect::Done) };
-        for now in &status.controllers {
-            if !before.iter().any(|one| one.name == now.name && one.enforcement == now.enforcement) {
-                let controller = now.name.clone();
-                let enforcement = now.enforcement;
+        for current in &status.controllers {
+            if !before
+                .iter()
+                .any(|previous| previous.name == current.name && previous.enforcement == current.enforcement)
+            {
+                let controller = current.name.clone();
+                let enforcement = current.enforcement;
                 self.audit(AuditEvent::ControllerChanged { controller, enforcement }, None);
             }
         }

@@ -15,33 +15,34 @@ impl RealmState {
     /// The notices that a user has turned off. Those that a policy does not let users turn off are sent
     /// anyway.
     #[must_use]
-    pub fn turned_off(&self, subject: KeyedHash) -> BTreeSet<NotificationEvent> {
-        self.turned_off.get(&subject).cloned().unwrap_or_default()
+    pub fn disabled_notifications(&self, subject: KeyedHash) -> BTreeSet<NotificationEvent> {
+        self.disabled_notifications.get(&subject).cloned().unwrap_or_default()
     }
 
     /// The record of the codes recently sent to a user.
     #[must_use]
-    pub fn mail_code(&self, subject: KeyedHash) -> Option<&EmailCode> {
-        self.mail_codes.get(&subject)
+    pub fn email_code(&self, subject: KeyedHash) -> Option<&EmailCode> {
+        self.email_codes.get(&subject)
     }
 }
 
 impl ApplyContext<'_> {
     /// Replaces the user's code and queues its mail. The outbox must have room even if there is no mail, so the outcome
     /// does not reveal who has an address. The code is stored under `key`.
-    pub(super) fn send_mail_code(&mut self, key: KeyedHash, new: NewEmailCode) -> CommandOutcome {
-        let NewEmailCode { subject, secret, life, mail } = new;
-        let before = self.state.mail_codes.get(&key).filter(|_| !planted::on(PlantedBug::EndlessCodes));
-        let code =
-            EmailCode::after(before, secret, life, self.at).map_err(|until| Rejection::Locked { until })?;
-        if !self.has_room_for_any_mail() {
+    pub(super) fn send_email_code(&mut self, key: KeyedHash, new: NewEmailCode) -> CommandOutcome {
+        let NewEmailCode { subject, secret, life: lifetime, mail: email } = new;
+        let previous =
+            self.state.email_codes.get(&key).filter(|_| !planted::is_active(PlantedBug::EndlessCodes));
+        let code = EmailCode::issue(previous, secret, lifetime, self.at)
+            .map_err(|until| Rejection::Locked { until })?;
+        if !self.has_room_for_any_email() {
             return Err(Rejection::OutboxFull);
         }
-        let until = self.at.plus(life.min(EmailCode::MAX_LIFETIME));
-        if let Some(SealedEmail { id, content }) = mail {
-            self.queue_mail(id, Some(subject), content, until)?;
+        let until = self.at.plus(lifetime.min(EmailCode::MAX_LIFETIME));
+        if let Some(SealedEmail { id, content }) = email {
+            self.queue_email(id, Some(subject), content, until)?;
         }
-        self.state.mail_codes.insert(key, code);
+        self.state.email_codes.insert(key, code);
         self.touch(CellKey::MailCode(key));
         self.audit(AuditEvent::MailCodeSent { until }, Some(subject));
         Ok(CommandEffect::Done)
@@ -49,46 +50,46 @@ impl ApplyContext<'_> {
 
     /// Spends the code if `secret` matches. A wrong guess counts against the code, in addition to the attempt already
     /// counted.
-    pub(super) fn spend_mail_code(
+    pub(super) fn spend_email_code(
         &mut self,
         key: KeyedHash,
         subject: KeyedHash,
         secret: KeyedHash,
     ) -> CommandOutcome {
-        let kept = self.state.mail_codes.get(&key).cloned().ok_or(Rejection::TokenInvalid)?;
-        let is_right = kept.is(&secret, self.at);
-        let after = match is_right {
-            true if planted::on(PlantedBug::ReuseCode) => kept,
-            true => kept.used(),
-            false => kept.missed(),
+        let stored = self.state.email_codes.get(&key).cloned().ok_or(Rejection::TokenInvalid)?;
+        let is_correct = stored.matches(&secret, self.at);
+        let updated = match is_correct {
+            true if planted::is_active(PlantedBug::ReuseCode) => stored,
+            true => stored.after_use(),
+            false => stored.after_failure(),
         };
-        self.state.mail_codes.insert(key, after);
+        self.state.email_codes.insert(key, updated);
         self.touch(CellKey::MailCode(key));
-        if !is_right {
+        if !is_correct {
             return Err(Rejection::TokenInvalid);
         }
         self.audit(AuditEvent::MailCodeSpent, Some(subject));
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn forget_mail_codes(&mut self) {
-        let past = self.state.mail_codes.iter().filter(|(_, code)| code.is_past(self.at));
-        for subject in past.map(|(subject, _)| *subject).collect::<Vec<_>>() {
-            self.state.mail_codes.remove(&subject);
+    pub(super) fn sweep_email_codes(&mut self) {
+        let expired = self.state.email_codes.iter().filter(|(_, code)| code.is_expired(self.at));
+        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
+            self.state.email_codes.remove(&subject);
             self.touch(CellKey::MailCode(subject));
         }
     }
 
     /// Stores the notices that a user does not want; nothing is stored for users who want all.
-    pub(super) fn turn_off(
+    pub(super) fn disable_notifications(
         &mut self,
         subject: KeyedHash,
         events: BTreeSet<NotificationEvent>,
     ) -> CommandOutcome {
         if events.is_empty() {
-            self.state.turned_off.remove(&subject);
+            self.state.disabled_notifications.remove(&subject);
         } else {
-            self.state.turned_off.insert(subject, events);
+            self.state.disabled_notifications.insert(subject, events);
         }
         self.touch(CellKey::TurnedOff(subject));
         self.audit(AuditEvent::NotificationsChosen, Some(subject));

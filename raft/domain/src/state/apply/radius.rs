@@ -8,7 +8,7 @@ use crate::types::address::HostPort;
 
 impl RealmState {
     /// The configured RADIUS servers that have accepted a decoy, and rejected none since.
-    pub fn failing_open(&self) -> impl Iterator<Item = &HostPort> {
+    pub fn failing_open_servers(&self) -> impl Iterator<Item = &HostPort> {
         self.radius_servers().filter(|address| self.failing_open.contains_key(*address))
     }
 
@@ -19,7 +19,7 @@ impl RealmState {
 }
 
 impl ApplyContext<'_> {
-    pub(super) fn note_radius_server(&mut self, address: HostPort, fails_open: bool) -> CommandOutcome {
+    pub(super) fn record_radius_status(&mut self, address: HostPort, fails_open: bool) -> CommandOutcome {
         if !self.state.radius_servers().any(|configured| *configured == address) {
             return Err(Rejection::NotFound);
         }

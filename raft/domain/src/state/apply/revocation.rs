@@ -18,22 +18,22 @@ impl RealmState {
 
 impl ApplyContext<'_> {
     /// Does nothing below feature level 8, where older programs apply the same commands.
-    pub(super) fn revoke_proofs(&mut self, subject: KeyedHash, by: Option<SessionId>) {
-        if self.state.level < FeatureLevel::EIGHTH || planted::on(PlantedBug::KeepRevokedProofs) {
+    pub(super) fn revoke_proofs(&mut self, subject: KeyedHash, run: Option<SessionId>) {
+        if self.state.level < FeatureLevel::EIGHTH || planted::is_active(PlantedBug::KeepRevokedProofs) {
             return;
         }
-        let next = self.state.revocation(subject).followed(self.at, by);
+        let next = self.state.revocation(subject).next(self.at, run);
         self.state.revocations.insert(subject, next);
         self.touch(CellKey::Revocation(subject));
         self.withdraw_passcode(subject);
-        if by.is_none() {
+        if run.is_none() {
             self.forget_browsers(subject);
         }
     }
 
-    pub(super) fn forget_revocations(&mut self) {
-        let past = self.state.revocations.iter().filter(|(_, revocation)| revocation.is_past(self.at));
-        for subject in past.map(|(subject, _)| *subject).collect::<Vec<_>>() {
+    pub(super) fn sweep_revocations(&mut self) {
+        let expired = self.state.revocations.iter().filter(|(_, revocation)| revocation.is_expired(self.at));
+        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
             self.state.revocations.remove(&subject);
             self.touch(CellKey::Revocation(subject));
         }

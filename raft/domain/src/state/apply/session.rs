@@ -11,8 +11,8 @@ use crate::types::time::Timestamp;
 impl RealmState {
     /// Whether a session was ended early.
     #[must_use]
-    pub fn has_ended(&self, session: SessionId) -> bool {
-        self.ended.contains_key(&session)
+    pub fn is_session_ended(&self, session: SessionId) -> bool {
+        self.ended_sessions.contains_key(&session)
     }
 
     #[must_use]
@@ -29,16 +29,16 @@ impl ApplyContext<'_> {
         subject: Option<KeyedHash>,
         until: Timestamp,
     ) -> CommandOutcome {
-        if self.state.ended.contains_key(&session) {
+        if self.state.ended_sessions.contains_key(&session) {
             return Ok(CommandEffect::Done);
         }
-        self.remember_end(session, until);
+        self.mark_session_ended(session, until);
         self.audit(AuditEvent::SessionEnded(site), subject);
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn remember_end(&mut self, session: SessionId, until: Timestamp) {
-        self.state.ended.insert(session, until.min(self.at.plus(SessionId::MAX_LIFETIME)));
+    pub(super) fn mark_session_ended(&mut self, session: SessionId, until: Timestamp) {
+        self.state.ended_sessions.insert(session, until.min(self.at.plus(SessionId::MAX_LIFETIME)));
         self.touch(CellKey::EndedSession(session));
     }
 
@@ -54,20 +54,20 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn forget_cookies(&mut self) {
-        let over = self.state.cookies.iter().filter(|(_, cookie)| self.at >= cookie.until);
-        for id in over.map(|(id, _)| *id).collect::<Vec<_>>() {
+    pub(super) fn sweep_cookies(&mut self) {
+        let expired = self.state.cookies.iter().filter(|(_, cookie)| self.at >= cookie.until);
+        for id in expired.map(|(id, _)| *id).collect::<Vec<_>>() {
             self.state.cookies.remove(&id);
             self.touch(CellKey::Cookie(id));
         }
     }
 
     /// Forgets ended sessions that would have expired by now.
-    pub(super) fn forget_sessions(&mut self) {
+    pub(super) fn sweep_sessions(&mut self) {
         let at = self.at;
-        let over = self.state.ended.iter().filter(|(_, until)| at >= **until);
-        for session in over.map(|(session, _)| *session).collect::<Vec<_>>() {
-            self.state.ended.remove(&session);
+        let expired = self.state.ended_sessions.iter().filter(|(_, until)| at >= **until);
+        for session in expired.map(|(session, _)| *session).collect::<Vec<_>>() {
+            self.state.ended_sessions.remove(&session);
             self.touch(CellKey::EndedSession(session));
         }
     }

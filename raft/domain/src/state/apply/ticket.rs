@@ -12,17 +12,17 @@ use crate::types::ids::{KeyedHash, NodeId, TicketId};
 use crate::types::time::{Span, Timestamp};
 use uuid::Uuid;
 
-fn is_overdue(ticket: &Ticket, at: Timestamp) -> bool {
+fn is_expired(ticket: &Ticket, at: Timestamp) -> bool {
     ticket.state == TicketState::Open && at >= ticket.expires_at
 }
 
-fn is_past(ticket: &Ticket, at: Timestamp) -> bool {
+fn is_past_retention(ticket: &Ticket, at: Timestamp) -> bool {
     matches!(&ticket.state, TicketState::Closed { at: closed, .. } if at.since(*closed) > Ticket::CLOSED_RETENTION)
 }
 
 impl RealmState {
     /// Stores a ticket, and indexes it while it is open.
-    pub(crate) fn keep_ticket(&mut self, id: TicketId, ticket: Ticket) {
+    pub(crate) fn insert_ticket(&mut self, id: TicketId, ticket: Ticket) {
         if ticket.state == TicketState::Open {
             self.open_tickets.insert((ticket.subject, id));
         } else {
@@ -39,23 +39,23 @@ impl RealmState {
 
     /// Whether a sweep at this time would change anything.
     #[must_use]
-    pub fn sweep_is_due(&self, at: Timestamp) -> bool {
-        self.tickets.values().any(|ticket| is_overdue(ticket, at) || is_past(ticket, at))
+    pub fn is_sweep_due(&self, at: Timestamp) -> bool {
+        self.tickets.values().any(|ticket| is_expired(ticket, at) || is_past_retention(ticket, at))
             || self.counters.values().any(|counter| at >= counter.forget_at)
-            || self.right_attempts.values().any(|right| right.recent(at) == 0)
+            || self.successful_attempts.values().any(|successes| successes.recent_count(at) == 0)
             || self.keys.as_ref().is_some_and(|keys| keys.is_overdue(at))
             || self.passcodes.values().any(|passcode| at >= passcode.until)
-            || self.mail_codes.values().any(|code| code.is_past(at))
+            || self.email_codes.values().any(|code| code.is_expired(at))
             || self.exchanges.values().any(|exchange| at >= exchange.until)
-            || self.ended.values().any(|until| at >= *until)
+            || self.ended_sessions.values().any(|until| at >= *until)
             || self.claimed_staff.values().any(|claimed| at >= claimed.until)
             || self.cookies.values().any(|cookie| at >= cookie.until)
-            || self.revocations.values().any(|revocation| revocation.is_past(at))
-            || self.offline.responses.values().any(|kept| at >= kept.until)
-            || self.bulk_tasks.values().any(|task| task.is_past(at))
-            || self.has_needless_passwords()
-            || self.has_needless_requests(at)
-            || self.outbox.values().any(|mail| mail.is_overdue(at) || mail.is_past(at))
+            || self.revocations.values().any(|revocation| revocation.is_expired(at))
+            || self.offline.responses.values().any(|response| at >= response.until)
+            || self.bulk_tasks.values().any(|task| task.is_past_retention(at))
+            || self.has_unused_password_records()
+            || self.has_evictable_requests(at)
+            || self.outbox.values().any(|email| email.is_expired(at) || email.is_past_retention(at))
     }
 }
 
@@ -66,7 +66,7 @@ impl ApplyContext<'_> {
         subject: KeyedHash,
         kind: TicketKind,
         node: NodeId,
-        life: Span,
+        lifetime: Span,
     ) -> CommandOutcome {
         // An attacker who guesses a user's answers must not keep the helpdesk from helping that user, nor the realm from
         // ending an old password.
@@ -78,10 +78,10 @@ impl ApplyContext<'_> {
             return Err(Rejection::Locked { until });
         }
         let at = self.at;
-        let other_under_way =
+        let has_conflict =
             self.state.open_tickets_of(subject).any(|other| other.is_live(at) && other.kind.excludes(kind));
-        let used = self.state.tickets.contains_key(&id) && !planted::on(PlantedBug::ReplayTicket);
-        if used || other_under_way {
+        let used = self.state.tickets.contains_key(&id) && !planted::is_active(PlantedBug::ReplayTicket);
+        if used || has_conflict {
             return Err(Rejection::TicketUsed);
         }
         let ticket = Ticket {
@@ -90,10 +90,10 @@ impl ApplyContext<'_> {
             kind,
             node,
             opened_at: at,
-            expires_at: at.plus(life.min(Action::MAX_TICKET_LIFETIME)),
+            expires_at: at.plus(lifetime.min(Action::MAX_TICKET_LIFETIME)),
             state: TicketState::Open,
         };
-        self.state.keep_ticket(id, ticket);
+        self.state.insert_ticket(id, ticket);
         self.touch(CellKey::Ticket(id));
         self.audit(AuditEvent::TicketOpened(id, kind), Some(subject));
         Ok(CommandEffect::Done)
@@ -112,7 +112,7 @@ impl ApplyContext<'_> {
         }
         let closed = Ticket { state: TicketState::Closed { result: result.clone(), at }, ..ticket.clone() };
         let subject = closed.subject;
-        self.state.keep_ticket(id, closed);
+        self.state.insert_ticket(id, closed);
         self.touch(CellKey::Ticket(id));
         self.audit(AuditEvent::TicketClosed(id, result), Some(subject));
         Ok(CommandEffect::Done)
@@ -124,7 +124,7 @@ impl ApplyContext<'_> {
             .state
             .tickets
             .values()
-            .filter(|ticket| is_overdue(ticket, at))
+            .filter(|ticket| is_expired(ticket, at))
             .map(|ticket| ticket.id)
             .collect();
         for id in overdue {
@@ -134,7 +134,7 @@ impl ApplyContext<'_> {
             .state
             .tickets
             .values()
-            .filter(|ticket| is_past(ticket, at))
+            .filter(|ticket| is_past_retention(ticket, at))
             .map(|ticket| ticket.id)
             .collect();
         for id in old {
@@ -153,20 +153,20 @@ impl ApplyContext<'_> {
             self.touch(CellKey::Counter(target));
         }
         if self.state.keys.as_ref().is_some_and(|keys| keys.is_overdue(at)) {
-            self.use_next_key();
+            self.activate_next_key();
         }
         self.sweep_requests();
-        self.forget_right_attempts();
-        self.forget_passcodes();
-        self.forget_mail_codes();
-        self.forget_sessions();
-        self.forget_cookies();
-        self.forget_revocations();
+        self.sweep_successful_attempts();
+        self.sweep_passcodes();
+        self.sweep_email_codes();
+        self.sweep_sessions();
+        self.sweep_cookies();
+        self.sweep_revocations();
         self.sweep_claimed_staff();
-        self.forget_exchanges();
-        self.forget_passwords();
-        self.forget_responses();
-        self.forget_bulk_tasks();
+        self.sweep_exchanges();
+        self.sweep_password_records();
+        self.sweep_offline_responses();
+        self.sweep_bulk_tasks();
         self.sweep_outbox()?;
         Ok(CommandEffect::Done)
     }

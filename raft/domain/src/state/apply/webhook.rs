@@ -11,46 +11,46 @@ use std::collections::BTreeSet;
 
 impl ApplyContext<'_> {
     /// Starts each new webhook after the latest record, and drops the positions of removed ones.
-    pub(super) fn place_webhooks(&mut self, config: &RealmConfig) {
+    pub(super) fn sync_webhook_positions(&mut self, config: &RealmConfig) {
         let configured: BTreeSet<WebhookId> =
             config.general.webhooks.iter().map(|webhook| webhook.id).collect();
-        let known: BTreeSet<WebhookId> = self.state.webhooks.keys().copied().collect();
-        for id in known.difference(&configured) {
+        let tracked: BTreeSet<WebhookId> = self.state.webhooks.keys().copied().collect();
+        for id in tracked.difference(&configured) {
             self.state.webhooks.remove(id);
             self.touch(CellKey::Webhook(*id));
         }
-        let place = self.state.totals.audit_seq;
-        for id in configured.difference(&known) {
-            self.put_webhook(*id, WebhookProgress { place, ..WebhookProgress::default() });
+        let position = self.state.totals.audit_seq;
+        for id in configured.difference(&tracked) {
+            self.put_webhook(*id, WebhookProgress { position, ..WebhookProgress::default() });
         }
     }
 
     /// Leaves no record in the audit, not even when it is refused: see [`crate::state::RealmState::apply`].
-    pub(super) fn move_webhook(&mut self, id: WebhookId, from: u64, step: WebhookStep) -> CommandOutcome {
+    pub(super) fn advance_webhook(&mut self, id: WebhookId, from: u64, step: WebhookStep) -> CommandOutcome {
         let mut progress = self.state.webhooks.get(&id).cloned().ok_or(Rejection::NotFound)?;
         let last = self.state.totals.audit_seq;
         let is_ahead = match step {
             WebhookStep::Delivered { to } | WebhookStep::Skipped { to } => (from..=last).contains(&to),
             WebhookStep::Failed(_) | WebhookStep::Started => true,
         };
-        if progress.place != from || !is_ahead {
-            return Err(Rejection::ConditionFailed { current: Some(progress.place) });
+        if progress.position != from || !is_ahead {
+            return Err(Rejection::ConditionFailed { current: Some(progress.position) });
         }
         match step {
-            WebhookStep::Skipped { to } => progress.place = to,
+            WebhookStep::Skipped { to } => progress.position = to,
             WebhookStep::Delivered { to } => {
-                progress.place = to;
+                progress.position = to;
                 progress.delivered_at = Some(self.at);
                 progress.unfinished = None;
                 if let Some(failure) = &mut progress.failure {
                     failure.over_at.get_or_insert(self.at);
                 }
             }
-            WebhookStep::Failed(fault) => {
-                let since = progress.trouble().map_or(self.at, |trouble| trouble.since);
-                progress.failure = Some(WebhookFailure { fault, since, over_at: None });
+            WebhookStep::Failed(error) => {
+                let since = progress.current_failure().map_or(self.at, |failure| failure.since);
+                progress.failure = Some(WebhookFailure { error, since, over_at: None });
                 progress.failed_after = (self.state.level >= FeatureLevel::SEVENTH).then_some(last);
-                if fault != WebhookError::Suspended {
+                if error != WebhookError::Suspended {
                     progress.unfinished = None;
                 }
             }

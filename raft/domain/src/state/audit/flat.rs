@@ -50,7 +50,7 @@ pub struct FlatRecord<'s> {
 impl FlatRecord<'_> {
     /// Whether the record is the last attempt before a lock.
     #[must_use]
-    pub fn locks(&self) -> bool {
+    pub fn causes_lock(&self) -> bool {
         let was_last = |opening: &AuditRecord| opening.event == AuditEvent::AttemptCounted { remaining: 0 };
         self.record.event == AuditEvent::AttemptFailed && self.opening.is_some_and(was_last)
     }
@@ -59,14 +59,15 @@ impl FlatRecord<'_> {
 impl RealmState {
     /// The flat form of a record of the window.
     #[must_use]
-    pub fn flat<'s>(&'s self, record: &'s AuditRecord) -> FlatRecord<'s> {
+    pub fn flatten_record<'s>(&'s self, record: &'s AuditRecord) -> FlatRecord<'s> {
         let mut earlier = self.audit.range(..record.seq).rev().map(|(_, earlier)| earlier);
         let opening = match record.event {
-            AuditEvent::TicketClosed(id, _) => {
-                earlier.find(|one| matches!(one.event, AuditEvent::TicketOpened(opened, _) if opened == id))
-            }
-            AuditEvent::AttemptSucceeded | AuditEvent::AttemptFailed => earlier.find(|one| {
-                one.subject == record.subject && matches!(one.event, AuditEvent::AttemptCounted { .. })
+            AuditEvent::TicketClosed(id, _) => earlier.find(
+                |candidate| matches!(candidate.event, AuditEvent::TicketOpened(opened, _) if opened == id),
+            ),
+            AuditEvent::AttemptSucceeded | AuditEvent::AttemptFailed => earlier.find(|candidate| {
+                candidate.subject == record.subject
+                    && matches!(candidate.event, AuditEvent::AttemptCounted { .. })
             }),
             _ => None,
         };
@@ -74,7 +75,7 @@ impl RealmState {
         let outcome = record.event.outcome();
         let flat = FlatRecord { record, opening, event, outcome };
         match opening {
-            _ if flat.locks() => FlatRecord { event: "attempt.last", ..flat },
+            _ if flat.causes_lock() => FlatRecord { event: "attempt.last", ..flat },
             Some(opening) => FlatRecord { event: opening.event.flat_name(), ..flat },
             None => flat,
         }

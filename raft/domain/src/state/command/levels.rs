@@ -11,19 +11,19 @@ impl Action {
     /// The lowest feature level that allows this action. Every action added after the first release must be listed
     /// here.
     #[must_use]
-    pub fn needs(&self) -> FeatureLevel {
+    pub fn required_level(&self) -> FeatureLevel {
         match self {
-            Self::Record { event, .. } => event.needs(),
+            Self::Record { event, .. } => event.required_level(),
             Self::ChangeConfig { change, .. } | Self::EditConfig { change: JsonDocument(change), .. } => {
-                change.needs()
+                change.required_level()
             }
             // This cannot require the new level. Instead, the leader asks every node whether it supports it.
             Self::RaiseLevel { from, .. } => *from,
-            Self::SetSiteUrl { url, .. } => url.needs(),
-            Self::MoveWebhook { step, .. } => step.needs(),
-            Self::BulkTask { step, .. } => step.needs(),
+            Self::SetSiteUrl { url, .. } => url.required_level(),
+            Self::MoveWebhook { step, .. } => step.required_level(),
+            Self::BulkTask { step, .. } => step.required_level(),
             Self::CreateApiToken(token) => {
-                token.scopes.iter().map(|scope| scope.needs()).fold(FeatureLevel::START, Ord::max)
+                token.scopes.iter().map(|scope| scope.required_level()).fold(FeatureLevel::START, Ord::max)
             }
             Self::BeginExchange { kind: ExchangeKind::MessageAfterProof, .. }
             | Self::OpenTicket { kind: TicketKind::ConnectedPassword, .. } => FeatureLevel::EIGHTH,

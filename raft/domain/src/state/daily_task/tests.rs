@@ -46,11 +46,11 @@ fn scheduled(schedule: &str) -> RealmConfig {
         profile_attribute: "comment".into(),
         former_profile_attribute: None,
     });
-    let rule = Some(ReminderRule::on([1]));
+    let rule = Some(ReminderRule::for_days([1]));
     let enforcement = EnforcementRules { registration: rule.clone(), password_expiry: rule };
     config.policies.push(ManagementPolicy { enforcement, ..policy(HERE) });
-    config.general.leavers = vec![UserScope::of(HERE)];
-    config.general.mail = Some(Box::new(EmailSettings {
+    config.general.leavers = vec![UserScope::empty(HERE)];
+    config.general.email = Some(Box::new(EmailSettings {
         servers: Vec::new(),
         sender: "realm@corp.example".parse().unwrap(),
         sender_name: "Realm".into(),
@@ -66,7 +66,7 @@ fn scheduled(schedule: &str) -> RealmConfig {
 /// A completed run.
 struct Ran {
     at: Timestamp,
-    is_asked: bool,
+    is_requested: bool,
     plan: TaskPlan,
 }
 
@@ -80,23 +80,23 @@ fn runs(
     let config = std::sync::Arc::new(config.clone());
     let mut state = RealmState { config: Some(config.clone()), ..RealmState::default() };
     let mut runs: Vec<Ran> = Vec::new();
-    for (at, is_asked) in std::iter::once((START, true)).chain(looks) {
+    for (at, is_requested) in std::iter::once((START, true)).chain(looks) {
         let mut record = state.tasks.get(&task).cloned().unwrap_or_default();
-        record.asked_at = is_asked.then_some(at);
+        record.requested_at = is_requested.then_some(at);
         state.tasks.insert(task, record);
         if state.due_tasks(at).contains(&task) {
             let plan = TaskPlan::next(task, runs.last().map(|ran| &ran.plan), at, &config).unwrap();
-            let run = TaskRun { ended_at: Some(at), ..TaskRun::begun(plan.clone(), at) };
-            state.tasks.insert(task, TaskRecord { asked_at: None, run: Some(run) });
-            runs.push(Ran { at, is_asked, plan });
+            let run = TaskRun { ended_at: Some(at), ..TaskRun::new(plan.clone(), at) };
+            state.tasks.insert(task, TaskRecord { requested_at: None, run: Some(run) });
+            runs.push(Ran { at, is_requested, plan });
         }
     }
     runs
 }
 
 #[test]
-fn everybody_is_invited_when_the_rule_begins_and_newcomers_a_day_later() {
-    let rule = ReminderRule::on([7]);
+fn users_are_invited_at_rule_start_or_after_creation() {
+    let rule = ReminderRule::for_days([7]);
     let day = Span::hours(24);
     let config = config(Some(rule.clone()));
     let plans = plans(&config, (0..10).map(|number| START.plus(Span(number * day.0))));
@@ -104,7 +104,7 @@ fn everybody_is_invited_when_the_rule_begins_and_newcomers_a_day_later() {
     let calls = |created: Timestamp| -> Vec<(u64, ProfileNoticeKind)> {
         let call = |plan: &TaskPlan| {
             let at = plan.rounds[&id].invites_at(ProfileGap::Missing, created);
-            Some((plan.number, plan.call(&rule, at)?))
+            Some((plan.number, plan.due_notice(&rule, at)?))
         };
         plans.iter().filter_map(call).collect()
     };
@@ -116,13 +116,13 @@ fn everybody_is_invited_when_the_rule_begins_and_newcomers_a_day_later() {
 }
 
 #[test]
-fn new_requirements_invite_whoever_does_not_meet_them_and_nobody_else() {
+fn new_requirements_invite_only_noncompliant_users() {
     let mut config = config(Some(ReminderRule::default()));
     let first = TaskPlan::next(TASK, None, START, &config).unwrap();
     config.policies[0].qa.min_answer_length += 1;
     let second = TaskPlan::next(TASK, Some(&first), START.plus(HOUR), &config).unwrap();
     let round = &second.rounds[&config.policies[0].id];
-    let call = |lack| second.call(&ReminderRule::default(), round.invites_at(lack, Timestamp(0)));
+    let call = |gap| second.due_notice(&ReminderRule::default(), round.invites_at(gap, Timestamp(0)));
     assert_eq!(
         (call(ProfileGap::Outdated), call(ProfileGap::Missing)),
         (Some(ProfileNoticeKind::Invitation), None)
@@ -130,7 +130,7 @@ fn new_requirements_invite_whoever_does_not_meet_them_and_nobody_else() {
 }
 
 #[test]
-fn a_rule_that_was_off_for_a_while_invites_nobody_again() {
+fn reenabled_rule_does_not_repeat_invitations() {
     let on = config(Some(ReminderRule::default()));
     let first = TaskPlan::next(TASK, None, START, &on).unwrap();
     let off = TaskPlan::next(TASK, Some(&first), START.plus(HOUR), &config(None)).unwrap();
@@ -139,8 +139,8 @@ fn a_rule_that_was_off_for_a_while_invites_nobody_again() {
 }
 
 #[test]
-fn a_password_is_told_of_as_many_days_before_as_the_rule_says_at_the_latest() {
-    let rule = ReminderRule::on([1, 7]);
+fn expiry_reminder_is_never_later_than_configured() {
+    let rule = ReminderRule::for_days([1, 7]);
     let day = Span::hours(24);
     let expires = START.plus(Span(9 * day.0 + HOUR.0));
     let mut last = None;
@@ -149,7 +149,7 @@ fn a_password_is_told_of_as_many_days_before_as_the_rule_says_at_the_latest() {
         let now = START.plus(Span(number * day.0));
         let plan =
             TaskPlan::next(DailyTask::PasswordExpiry(HERE), last.as_ref(), now, &config(None)).unwrap();
-        if plan.reminds_of(&rule, expires) {
+        if plan.is_expiry_reminder_due(&rule, expires) {
             left.push(expires.since(now).0 / HOUR.0);
         }
         last = Some(plan);
@@ -163,12 +163,13 @@ fn with_runs_on_working_days_a_weekend_is_invited_after_it_and_warned_before_it(
     let looks = || (1..12 * 24).map(|hour| (START.plus(Span::hours(hour)), false));
     let at = |text: &str| utc::parse(text).unwrap();
     let config = scheduled("mon-fri 07:00");
-    let rule = ReminderRule::on([1]);
+    let rule = ReminderRule::for_days([1]);
 
     let id = config.policies[0].id;
     let newcomer = at("2027-01-23T12:00:00Z");
     let called = runs(TASK, &config, looks()).into_iter().filter_map(|ran| {
-        let call = ran.plan.call(&rule, ran.plan.rounds[&id].invites_at(ProfileGap::Missing, newcomer))?;
+        let call =
+            ran.plan.due_notice(&rule, ran.plan.rounds[&id].invites_at(ProfileGap::Missing, newcomer))?;
         Some((utc::format(ran.at), call))
     });
     // Their reminder was due on the Sunday, with the invitation.
@@ -178,14 +179,18 @@ fn with_runs_on_working_days_a_weekend_is_invited_after_it_and_warned_before_it(
     );
 
     let all = runs(DailyTask::PasswordExpiry(HERE), &config, looks());
-    let told = |expires: &str| -> Vec<String> {
-        let tells = all.iter().filter(|ran| ran.plan.reminds_of(&rule, at(expires)));
+    let reminders = |expires: &str| -> Vec<String> {
+        let tells = all.iter().filter(|ran| ran.plan.is_expiry_reminder_due(&rule, at(expires)));
         tells.map(|ran| utc::format(ran.at)).collect()
     };
-    assert_eq!(told("2027-01-22T12:00:00Z"), ["2027-01-21T07:00:00Z"], "a Friday");
-    assert_eq!(told("2027-01-24T12:00:00Z"), ["2027-01-22T07:00:00Z"], "a Sunday");
-    assert_eq!(told("2027-01-26T06:00:00Z"), ["2027-01-22T07:00:00Z"], "less than a day after Monday's run");
-    assert_eq!(told("2027-01-26T08:00:00Z"), ["2027-01-25T07:00:00Z"], "a Tuesday");
+    assert_eq!(reminders("2027-01-22T12:00:00Z"), ["2027-01-21T07:00:00Z"], "a Friday");
+    assert_eq!(reminders("2027-01-24T12:00:00Z"), ["2027-01-22T07:00:00Z"], "a Sunday");
+    assert_eq!(
+        reminders("2027-01-26T06:00:00Z"),
+        ["2027-01-22T07:00:00Z"],
+        "less than a day after Monday's run"
+    );
+    assert_eq!(reminders("2027-01-26T08:00:00Z"), ["2027-01-25T07:00:00Z"], "a Tuesday");
 }
 
 #[test]
@@ -196,7 +201,7 @@ fn a_sort_of_task_has_the_same_name_everywhere() {
 }
 
 #[test]
-fn nobody_is_invited_while_the_clock_is_behind_the_last_run() {
+fn invitations_pause_while_the_clock_is_behind() {
     let config = config(None);
     let ahead = TaskPlan::next(TASK, None, START.plus(Span::hours(72)), &config).unwrap();
     assert_eq!(TaskPlan::next(TASK, Some(&ahead), START, &config), None);
@@ -209,14 +214,14 @@ fn nobody_is_invited_while_the_clock_is_behind_the_last_run() {
 
 #[test]
 fn a_task_that_ran_by_a_clock_that_was_weeks_ahead_begins_anew() {
-    let rule = ReminderRule::on([1]);
+    let rule = ReminderRule::for_days([1]);
     let month = Span::hours(30 * 24);
     let config = config(Some(rule.clone()));
     let ahead = TaskPlan::next(TASK, None, START.plus(month), &config).unwrap();
     let next = TaskPlan::next(TASK, Some(&ahead), START, &config).unwrap();
     let round = &next.rounds[&config.policies[0].id];
     assert_eq!(
-        next.call(&rule, round.invites_at(ProfileGap::Missing, Timestamp(0))),
+        next.due_notice(&rule, round.invites_at(ProfileGap::Missing, Timestamp(0))),
         Some(ProfileNoticeKind::Invitation)
     );
     assert_eq!(next.number, 2);
@@ -224,7 +229,7 @@ fn a_task_that_ran_by_a_clock_that_was_weeks_ahead_begins_anew() {
     let task = DailyTask::PasswordExpiry(HERE);
     let ahead = TaskPlan::next(task, None, START.plus(month), &config).unwrap();
     let next = TaskPlan::next(task, Some(&ahead), START, &config).unwrap();
-    assert!(next.reminds_of(&rule, START.plus(Span::hours(36))));
+    assert!(next.is_expiry_reminder_due(&rule, START.plus(Span::hours(36))));
 }
 
 proptest! {
@@ -236,7 +241,7 @@ proptest! {
         made in 0_i64..400,
         days in 1_u16..20,
     ) {
-        let config = config(Some(ReminderRule::on([days])));
+        let config = config(Some(ReminderRule::for_days([days])));
         let mut now = i64::try_from(START.0).unwrap();
         let at = |hours: i64| Timestamp(START.0.saturating_add_signed(hours * 3_600_000));
         let times: Vec<Timestamp> = jumps.iter().map(|hours| {
@@ -245,17 +250,17 @@ proptest! {
         }).collect();
         let plans = plans(&config, times);
         let Some((first, last)) = plans.first().zip(plans.last()) else { return Ok(()) };
-        let rule = ReminderRule::on([days]);
+        let rule = ReminderRule::for_days([days]);
         let invited_at = last.rounds[&config.policies[0].id].invites_at(ProfileGap::Missing, at(made));
-        let calls: Vec<ProfileNoticeKind> = plans.iter().filter_map(|plan| plan.call(&rule, invited_at)).collect();
+        let calls: Vec<ProfileNoticeKind> = plans.iter().filter_map(|plan| plan.due_notice(&rule, invited_at)).collect();
         let invitations = calls.iter().filter(|call| **call == ProfileNoticeKind::Invitation).count();
         prop_assert_eq!(invitations, usize::from(invited_at <= last.until));
         let reminder = invited_at.plus(days_of(days));
-        let with_invitation = plans.iter().any(|plan| plan.has(invited_at) && plan.has(reminder));
+        let with_invitation = plans.iter().any(|plan| plan.covers(invited_at) && plan.covers(reminder));
         prop_assert_eq!(calls.len() - invitations, usize::from(reminder <= last.until && !with_invitation));
 
         let expires = at(made + 500);
-        let reminded = plans.iter().filter(|plan| plan.reminds_of(&rule, expires)).count();
+        let reminded = plans.iter().filter(|plan| plan.is_expiry_reminder_due(&rule, expires)).count();
         let due = expires.minus(days_of(days));
         prop_assert_eq!(reminded, usize::from(first.after < due && due <= last.until));
     }
@@ -292,7 +297,7 @@ proptest! {
             let day = usize::try_from(DateTimeParts::from(shown).weekday).unwrap();
             days.contains(&WEEK[day - 1])
         };
-        for ran in runs.iter().filter(|ran| !ran.is_asked) {
+        for ran in runs.iter().filter(|ran| !ran.is_requested) {
             let shown = Timestamp(ran.at.0.saturating_add_signed(ahead * 60_000));
             // A run scheduled for the evening may start after midnight.
             prop_assert!(is_chosen(shown) || is_chosen(shown.minus(Span::hours(6))), "{}", utc::format(ran.at));
@@ -301,7 +306,7 @@ proptest! {
             prop_assert_eq!(one.plan.until, next.plan.after);
         }
         let moment = START.plus(Span::minutes(moment));
-        let having = runs.iter().filter(|ran| ran.plan.has(moment)).count();
+        let having = runs.iter().filter(|ran| ran.plan.covers(moment)).count();
         prop_assert_eq!(having, usize::from(moment <= runs[runs.len() - 1].plan.until));
     }
 
@@ -313,9 +318,9 @@ proptest! {
     ) {
         let config = scheduled(&format!("{} {hour:02}:00", days.join(" ")));
         let looks = (1..16 * 24).map(|hour| (START.plus(Span::hours(hour)), false));
-        let (rule, expires) = (ReminderRule::on([1]), START.plus(Span::hours(expires)));
+        let (rule, expires) = (ReminderRule::for_days([1]), START.plus(Span::hours(expires)));
         let mut runs = runs(DailyTask::PasswordExpiry(HERE), &config, looks);
-        runs.retain(|ran| ran.plan.reminds_of(&rule, expires));
+        runs.retain(|ran| ran.plan.is_expiry_reminder_due(&rule, expires));
         prop_assert_eq!(runs.len(), 1);
         prop_assert!(runs[0].at <= expires.minus(days_of(1)));
     }

@@ -22,48 +22,52 @@ pub(super) enum RemainingMethods<'m> {
     TooFew,
 }
 
-pub(super) fn all(offered: &[AuthenticationMethod]) -> Vec<OfferedMethod<'_>> {
+pub(super) fn with_indices(offered: &[AuthenticationMethod]) -> Vec<OfferedMethod<'_>> {
     (0..=u8::MAX).zip(offered).collect()
 }
 
 /// The bit of a place in the set of passed methods.
-pub(super) fn bit(place: u8) -> u16 {
-    1_u16.checked_shl(place.into()).unwrap_or(0)
+pub(super) fn method_bit(index: u8) -> u16 {
+    1_u16.checked_shl(index.into()).unwrap_or(0)
 }
 
 impl<'m> RemainingMethods<'m> {
-    pub(super) async fn after(
+    pub(super) async fn for_user(
         context: &RunContext<'_>,
         methods: &'m AuthenticationMethods,
         passed: u16,
     ) -> Result<Self, AppError> {
-        let privileged =
-            standing::privileged_needs(&context.app.ports, context.config(), context.known_user()?, methods)
-                .await?;
-        let needs = privileged.unwrap_or(methods.needs);
-        let mut counting = all(&methods.offered);
+        let privileged = standing::privileged_requirement(
+            &context.app.ports,
+            context.config(),
+            context.require_user()?,
+            methods,
+        )
+        .await?;
+        let requirement = privileged.unwrap_or(methods.needs);
+        let mut eligible = with_indices(&methods.offered);
         if methods.questions_fade && ever_had_factor(context).await? {
-            counting.retain(|(_, method)| !matches!(method, AuthenticationMethod::Questions(_)));
+            eligible.retain(|(_, method)| !matches!(method, AuthenticationMethod::Questions(_)));
         }
         let (passed, others): (Vec<_>, Vec<_>) =
-            counting.into_iter().partition(|(place, _)| passed & bit(*place) != 0);
+            eligible.into_iter().partition(|(index, _)| passed & method_bit(*index) != 0);
         let suffices = |(_, method): &OfferedMethod<'_>| {
             methods.questions_suffice
                 && privileged.is_none()
                 && matches!(method, AuthenticationMethod::Questions(_))
         };
-        let missing_with = |more: &[OfferedMethod<'_>]| match passed.iter().chain(more).any(suffices) {
+        let missing_with = |extra: &[OfferedMethod<'_>]| match passed.iter().chain(extra).any(suffices) {
             true => 0,
-            false => needs.missing(&strengths(context, passed.iter().chain(more))),
+            false => requirement.missing_count(&strengths(context, passed.iter().chain(extra))),
         };
         let missing = missing_with(&[]);
         if missing == 0 {
             return Ok(Self::Nothing);
         }
         let mut usable = Vec::new();
-        for (place, method) in others {
-            if handler(&method.activity()).obstacle(context).await?.is_none() {
-                usable.push((place, method));
+        for (index, method) in others {
+            if handler(&method.to_activity()).obstacle(context).await?.is_none() {
+                usable.push((index, method));
             }
         }
         if missing_with(&usable) > 0 {
@@ -82,7 +86,7 @@ fn strengths<'o, 'm: 'o>(
     let factors = &context.config().general.factors;
     let is_by_phone = |method: &&AuthenticationMethod| match method.factor() {
         Some(Factor::Provider(name)) => {
-            factors.provider(name).is_none_or(|one| one.channel != MessageChannel::Push)
+            factors.provider(name).is_none_or(|provider| provider.channel != MessageChannel::Push)
         }
         _ => false,
     };
@@ -91,6 +95,6 @@ fn strengths<'o, 'm: 'o>(
 }
 
 async fn ever_had_factor(context: &RunContext<'_>) -> Result<bool, AppError> {
-    let state = context.app.ports.current().await?;
+    let state = context.app.ports.current_state().await?;
     Ok(context.factor_status(&state).await? != FactorStatus::NeverHad)
 }

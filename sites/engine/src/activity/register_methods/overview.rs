@@ -46,19 +46,20 @@ impl<'s> MethodOverview<'s> {
         }
     }
 
-    pub(super) async fn read(
+    pub(super) async fn load(
         context: &RunContext<'_>,
         settings: &'s RegisterMethods,
     ) -> Result<Self, AppError> {
         let ports = &context.app.ports;
-        let user = context.known_user()?;
-        let state = ports.current().await?;
+        let user = context.require_user()?;
+        let state = ports.current_state().await?;
         let credentials = credentials::list(ports, &state, context.subject());
         let has_passkeys = settings.offered.contains(&RegistrableMethod::Passkey);
-        let accepted_passkeys =
-            has_passkeys.then(|| passkey::accepted(ports, &state, context.subject())).flatten();
-        let stored = profile_store::read(ports, &*context.directory(user).await?, user).await?;
-        let profile = stored.profile().unwrap_or_default();
+        let accepted_passkeys = has_passkeys
+            .then(|| passkey::accepted_passkeys_field(ports, &state, context.subject()))
+            .flatten();
+        let stored = profile_store::read(ports, &*context.open_directory(user).await?, user).await?;
+        let profile = stored.into_profile().unwrap_or_default();
         let status = context.factor_status(&state).await?;
         let may_have_lost_device = settings.goal == RegistrationGoal::PassListAgain
             || (context.has_passcode() && context.progress.link.is_none());
@@ -66,37 +67,46 @@ impl<'s> MethodOverview<'s> {
     }
 
     /// Whether the user has as many of the offered things as the settings demand.
-    pub(super) fn is_enough(&self) -> bool {
-        self.settings.offered.iter().filter(|what| self.has(**what)).count() >= self.settings.least.into()
+    pub(super) fn has_enough(&self) -> bool {
+        self.settings.offered.iter().filter(|method| self.is_registered(**method)).count()
+            >= self.settings.min_count.into()
     }
 
-    fn has(&self, what: RegistrableMethod) -> bool {
-        match what {
+    fn is_registered(&self, method: RegistrableMethod) -> bool {
+        match method {
             RegistrableMethod::Questions => !self.profile.entries.is_empty(),
             RegistrableMethod::PrivateAddress => self.profile.private_address.is_some(),
-            RegistrableMethod::RecoveryCodes => self.of(what).any(|listed| listed.codes > 0),
+            RegistrableMethod::RecoveryCodes => {
+                self.credentials_for(method).any(|credential| credential.codes > 0)
+            }
             RegistrableMethod::Passkey | RegistrableMethod::App | RegistrableMethod::Phone => {
-                self.of(what).next().is_some()
+                self.credentials_for(method).next().is_some()
             }
         }
     }
 
-    fn of(&self, what: RegistrableMethod) -> impl Iterator<Item = &CredentialSummary> {
-        self.credentials.iter().filter(move |listed| Some(listed.kind) == what.credential())
+    fn credentials_for(&self, method: RegistrableMethod) -> impl Iterator<Item = &CredentialSummary> {
+        self.credentials.iter().filter(move |credential| Some(credential.kind) == method.credential_kind())
     }
 
-    fn has_room(&self, what: RegistrableMethod) -> bool {
-        what.credential().is_none_or(|kind| kind.is_single() || self.of(what).count() < kind.most())
+    fn has_room(&self, method: RegistrableMethod) -> bool {
+        method
+            .credential_kind()
+            .is_none_or(|kind| kind.is_single() || self.credentials_for(method).count() < kind.max_per_user())
     }
 
-    pub(super) fn pressed(&self, form: &FormData) -> OverviewAction<'_> {
+    pub(super) fn parse_action(&self, form: &FormData) -> OverviewAction<'_> {
         let is_pressed = |name: String| form.text(&name).is_some();
         let mut offered = self.settings.offered.iter().copied();
-        let mut removable = offered.clone().flat_map(|what| self.of(what));
-        if let Some(what) = offered.find(|what| is_pressed(add(*what)) && self.has_room(*what)) {
-            OverviewAction::Add(what)
-        } else if let Some(listed) = removable.find(|listed| is_pressed(remove(listed))) {
-            OverviewAction::Remove(listed)
+        let mut removable = offered.clone().flat_map(|method| self.credentials_for(method));
+        if let Some(method) =
+            offered.find(|method| is_pressed(add_button_name(*method)) && self.has_room(*method))
+        {
+            OverviewAction::Add(method)
+        } else if let Some(credential) =
+            removable.find(|credential| is_pressed(remove_button_name(credential)))
+        {
+            OverviewAction::Remove(credential)
         } else if has_button(form) {
             OverviewAction::AlreadyRemoved
         } else {
@@ -105,53 +115,65 @@ impl<'s> MethodOverview<'s> {
     }
 
     /// While the user has to confirm in one of some `ways`, the page offers those and no change.
-    pub(super) fn form(self, ways: Option<&[Factor]>, factors: &FactorSettings, texts: &Texts) -> StepForm {
+    pub(super) fn into_form(
+        self,
+        confirm_factors: Option<&[Factor]>,
+        factors: &FactorSettings,
+        texts: &Texts,
+    ) -> StepForm {
         let lead = if self.may_have_lost_device {
             texts.text("methods-check-lead")
         } else {
             texts.text("methods-own-lead")
         };
         let mut form = StepForm::new(REGISTRATION_FORM_KIND, texts.text("methods-own-title"), texts)
-            .saying(Paragraph::soft([lead]))
-            .ending_with([StepButton::new("", texts.text("methods-done"))]);
-        if ways.is_none() && self.status == FactorStatus::Lost {
+            .with_text(Paragraph::muted([lead]))
+            .with_buttons([StepButton::new("", texts.text("methods-done"))]);
+        if confirm_factors.is_none() && self.status == FactorStatus::Lost {
             form.text.push(texts.text("methods-none-left").into());
         }
-        form.groups.extend(ways.map(|ways| confirm::choice(ways, factors, texts)));
-        form.groups.extend(self.settings.offered.iter().map(|what| self.group(*what, ways.is_none(), texts)));
+        form.groups.extend(
+            confirm_factors.map(|confirm_factors| confirm::factor_buttons(confirm_factors, factors, texts)),
+        );
+        form.groups.extend(
+            self.settings
+                .offered
+                .iter()
+                .map(|method| self.method_group(*method, confirm_factors.is_none(), texts)),
+        );
         match self.accepted_passkeys {
-            Some(field) => form.asking([field]),
+            Some(field) => form.with_fields([field]),
             None => form,
         }
     }
 
-    fn group(&self, what: RegistrableMethod, may_change: bool, texts: &Texts) -> StepFieldGroup {
-        let row = |listed: &CredentialSummary| {
-            let called = texts.say(&listed.called());
-            let history = texts.say(&listed.history());
+    fn method_group(&self, method: RegistrableMethod, may_change: bool, texts: &Texts) -> StepFieldGroup {
+        let row = |credential: &CredentialSummary| {
+            let name = texts.format(&credential.display_name());
+            let history = texts.format(&credential.usage_summary());
             let row = if may_change {
-                StepField::button(remove(listed), texts.text("methods-remove"), called)
+                StepField::button(remove_button_name(credential), texts.text("methods-remove"), name)
             } else {
-                StepField::new("", called, InputKind::Note)
+                StepField::new("", name, InputKind::Note)
             };
             let mut hints = vec![history];
-            if may_change && listed.is_last_of(&self.credentials) {
+            if may_change && credential.is_last_usable(&self.credentials) {
                 hints.push(texts.text("methods-last"));
             }
             StepField { hints, ..row }
         };
-        let mut fields: Vec<_> = self.of(what).map(row).collect();
+        let mut fields: Vec<_> = self.credentials_for(method).map(row).collect();
         if fields.is_empty() {
-            let state = match (what, &self.profile.private_address) {
+            let state = match (method, &self.profile.private_address) {
                 (RegistrableMethod::PrivateAddress, Some(address)) => address.masked(),
-                _ if self.has(what) => texts.text("methods-registered"),
+                _ if self.is_registered(method) => texts.text("methods-registered"),
                 _ => texts.text("methods-none"),
             };
             fields.push(StepField::new("", state, InputKind::Note));
         }
-        let (title, MessageKey(button)) = words(what, self.has(what));
-        if may_change && self.has_room(what) {
-            fields.push(StepField::button(add(what), texts.text(button), String::new()));
+        let (title, MessageKey(button)) = group_labels(method, self.is_registered(method));
+        if may_change && self.has_room(method) {
+            fields.push(StepField::button(add_button_name(method), texts.text(button), String::new()));
         }
         StepFieldGroup { legend: Some(Legend::Heading(texts.text(title.0))), fields }
     }
@@ -159,19 +181,19 @@ impl<'s> MethodOverview<'s> {
 
 /// Whether a form was sent by any other button than *Done*.
 pub(super) fn has_button(form: &FormData) -> bool {
-    form.iter().any(|(name, _)| ["add-", "remove-", "confirm-"].iter().any(|one| name.starts_with(one)))
+    form.iter().any(|(name, _)| ["add-", "remove-", "confirm-"].iter().any(|prefix| name.starts_with(prefix)))
 }
 
 /// The heading of a group, and its button.
-fn words(what: RegistrableMethod, has_it: bool) -> (MessageKey, MessageKey) {
-    let of = credentials::title;
-    match (what, has_it) {
-        (RegistrableMethod::Passkey, _) => (of(CredentialKind::Passkey), MessageKey("add-passkey")),
-        (RegistrableMethod::App, _) => (of(CredentialKind::App), MessageKey("add-app")),
-        (RegistrableMethod::Phone, false) => (of(CredentialKind::Phone), MessageKey("add-phone")),
-        (RegistrableMethod::Phone, true) => (of(CredentialKind::Phone), MessageKey("change-phone")),
+fn group_labels(method: RegistrableMethod, is_registered: bool) -> (MessageKey, MessageKey) {
+    let title = credentials::title;
+    match (method, is_registered) {
+        (RegistrableMethod::Passkey, _) => (title(CredentialKind::Passkey), MessageKey("add-passkey")),
+        (RegistrableMethod::App, _) => (title(CredentialKind::App), MessageKey("add-app")),
+        (RegistrableMethod::Phone, false) => (title(CredentialKind::Phone), MessageKey("add-phone")),
+        (RegistrableMethod::Phone, true) => (title(CredentialKind::Phone), MessageKey("change-phone")),
         (RegistrableMethod::RecoveryCodes, _) => {
-            (of(CredentialKind::RecoveryCodes), MessageKey("add-recovery-codes"))
+            (title(CredentialKind::RecoveryCodes), MessageKey("add-recovery-codes"))
         }
         (RegistrableMethod::PrivateAddress, false) => {
             (MessageKey("private-address"), MessageKey("add-private-address"))
@@ -183,11 +205,11 @@ fn words(what: RegistrableMethod, has_it: bool) -> (MessageKey, MessageKey) {
     }
 }
 
-fn add(what: RegistrableMethod) -> String {
-    let name = serde_json::to_value(what).ok();
+fn add_button_name(method: RegistrableMethod) -> String {
+    let name = serde_json::to_value(method).ok();
     format!("add-{}", name.as_ref().and_then(serde_json::Value::as_str).unwrap_or_default())
 }
 
-fn remove(listed: &CredentialSummary) -> String {
-    format!("remove-{}", listed.id)
+fn remove_button_name(credential: &CredentialSummary) -> String {
+    format!("remove-{}", credential.id)
 }

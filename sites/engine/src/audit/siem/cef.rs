@@ -6,11 +6,11 @@ use super::{PRODUCT_NAME, PRODUCT_VERSION, SiemRecord};
 const MAX_NAME_LEN: usize = 512;
 
 /// One line, of at most [`super::MAX_RECORD_BYTES`] bytes.
-pub fn line(record: &SiemRecord) -> String {
-    record.bounded(write)
+pub fn format_line(record: &SiemRecord) -> String {
+    record.format_bounded(format_record)
 }
 
-fn write(record: &SiemRecord) -> String {
+fn format_record(record: &SiemRecord) -> String {
     let time = record.time.0.to_string();
     let seq = record.seq.to_string();
     let node = record.node.map(|node| node.to_string());
@@ -31,29 +31,30 @@ fn write(record: &SiemRecord) -> String {
         ("cs4", "previous", record.previous.as_deref()),
         ("cs5", "hash", record.hash.as_deref()),
     ];
-    let standard = standard.into_iter().filter_map(|(key, text)| Some(format!("{key}={}", value(text?))));
+    let standard =
+        standard.into_iter().filter_map(|(key, text)| Some(format!("{key}={}", escape_value(text?))));
     let custom = custom
         .into_iter()
-        .filter_map(|(key, label, text)| Some(format!("{key}Label={label} {key}={}", value(text?))));
+        .filter_map(|(key, label, text)| Some(format!("{key}Label={label} {key}={}", escape_value(text?))));
     let extension = standard.chain(custom).collect::<Vec<_>>().join(" ");
-    let severity = if record.went_wrong() { 5 } else { 1 };
+    let severity = if record.is_failed_or_unknown() { 5 } else { 1 };
     let event = record.event;
-    let name = header(&record.text);
+    let name = escape_header(&record.text);
     format!("CEF:0|{PRODUCT_NAME}|{PRODUCT_NAME}|{PRODUCT_VERSION}|{event}|{name}|{severity}|{extension}")
 }
 
 /// A header has no escape for a line break.
-fn header(text: &str) -> String {
-    let plain: String = text.chars().take(MAX_NAME_LEN).map(printable).collect();
+fn escape_header(text: &str) -> String {
+    let plain: String = text.chars().take(MAX_NAME_LEN).map(to_printable).collect();
     plain.replace('\\', "\\\\").replace('|', "\\|")
 }
 
-fn value(text: &str) -> String {
+fn escape_value(text: &str) -> String {
     let escaped = text.replace('\\', "\\\\").replace('=', "\\=").replace('\n', "\\n").replace('\r', "\\r");
-    escaped.chars().map(printable).collect()
+    escaped.chars().map(to_printable).collect()
 }
 
 /// Some readers end a line at other characters than a line feed.
-fn printable(letter: char) -> char {
-    if letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}') { ' ' } else { letter }
+fn to_printable(character: char) -> char {
+    if character.is_control() || matches!(character, '\u{2028}' | '\u{2029}') { ' ' } else { character }
 }

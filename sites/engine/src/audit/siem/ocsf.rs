@@ -1,6 +1,6 @@
 //! A record as an event of the Open Cybersecurity Schema Framework, version 1.8.0.
 
-use super::{ActorKind, PRODUCT_NAME, PRODUCT_VERSION, SiemRecord, json};
+use super::{ActorKind, PRODUCT_NAME, PRODUCT_VERSION, SiemRecord, to_json};
 use passquorum_domain::state::audit::EventOutcome;
 use passquorum_domain::types::ids::NodeId;
 use serde::Serialize;
@@ -104,8 +104,8 @@ struct UnmappedFields<'r> {
 }
 
 /// One line of JSON, of at most [`super::MAX_RECORD_BYTES`] bytes.
-pub fn line(record: &SiemRecord) -> String {
-    record.bounded(|record| json(&event(record)))
+pub fn format_line(record: &SiemRecord) -> String {
+    record.format_bounded(|record| to_json(&to_event(record)))
 }
 
 /// The class of an event, with the id and name of its activity there.
@@ -134,7 +134,7 @@ fn classify(event: &'static str) -> (OcsfClass, u32, &'static str) {
     }
 }
 
-fn actor(record: &SiemRecord) -> OcsfActor<'_> {
+fn to_actor(record: &SiemRecord) -> OcsfActor<'_> {
     let uid = record.actor_id.as_deref();
     match record.actor {
         ActorKind::User => OcsfActor::Person {
@@ -147,7 +147,7 @@ fn actor(record: &SiemRecord) -> OcsfActor<'_> {
     }
 }
 
-fn event(record: &SiemRecord) -> OcsfEvent<'_> {
+fn to_event(record: &SiemRecord) -> OcsfEvent<'_> {
     let (class, activity_id, activity_name) = classify(record.event);
     let (class_uid, class_name) = match class {
         OcsfClass::AccountChange => (3001, "Account Change"),
@@ -160,7 +160,7 @@ fn event(record: &SiemRecord) -> OcsfEvent<'_> {
         EventOutcome::Failure => (2, "Failure"),
         EventOutcome::Started => (OTHER_ID, "Begun"),
     };
-    let actor = actor(record);
+    let actor = to_actor(record);
     let concerned = record.user_id().map(|uid| OcsfUser { uid: Some(uid), name: record.person.as_deref() });
     let (user, entity) = match (class, &actor) {
         (OcsfClass::EntityManagement, _) => {
@@ -183,7 +183,7 @@ fn event(record: &SiemRecord) -> OcsfEvent<'_> {
         activity_name,
         type_uid: class_uid * 100 + activity_id,
         time: record.time.0,
-        severity_id: if record.went_wrong() { 3 } else { 1 },
+        severity_id: if record.is_failed_or_unknown() { 3 } else { 1 },
         status_id,
         status,
         message: &record.text,

@@ -5,7 +5,7 @@
 
 use super::AttackAsset;
 use super::victim::Victim;
-use crate::methods::credential_of;
+use crate::methods::credential_kind;
 use crate::run::after_passcode;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::MessageChannel;
@@ -44,7 +44,7 @@ pub(super) enum AttackGain {
 #[derive(Clone, Copy)]
 pub(super) struct AttackStep<'c> {
     gain: AttackGain,
-    venue: AttackSurface<'c>,
+    surface: AttackSurface<'c>,
 }
 
 #[derive(Clone, Copy)]
@@ -56,7 +56,7 @@ enum AttackSurface<'c> {
 
 impl AttackStep<'_> {
     pub(super) fn registers_factor(&self) -> bool {
-        matches!(self.gain, AttackGain::RegisteredMethod(what) if what.credential().is_some())
+        matches!(self.gain, AttackGain::RegisteredMethod(method) if method.credential_kind().is_some())
     }
 }
 
@@ -76,7 +76,7 @@ impl fmt::Display for AttackStep<'_> {
             AttackGain::Password(AttackGoal::Reset) => "reset",
             AttackGain::Password(AttackGoal::Deliver) => "set a password",
         })?;
-        match self.venue {
+        match self.surface {
             AttackSurface::Workflow(workflow) => write!(f, " in {workflow}"),
             AttackSurface::Helpdesk => f.write_str(" at the helpdesk"),
             AttackSurface::EditedPolicy => f.write_str(" after a change of the policy"),
@@ -100,7 +100,7 @@ pub(super) fn plan_workflows(
     let planned = enabled.map(|workflow| PlannedWorkflow {
         name: workflow.name.clone(),
         notices: workflow.notices.unwrap_or(policy.notices),
-        steps: after_passcode::steps(config, policy, workflow, level, now),
+        steps: after_passcode::plan_after_passcode(config, policy, workflow, level, now),
     });
     planned.collect()
 }
@@ -121,12 +121,12 @@ struct AttackerState<'a> {
 }
 
 impl AttackerState<'_> {
-    fn holds(&self, asset: AttackAsset) -> bool {
+    fn has_asset(&self, asset: AttackAsset) -> bool {
         self.assets.contains(&asset)
     }
 
-    fn owns(&self, what: RegistrableMethod) -> bool {
-        self.gains.contains(&AttackGain::RegisteredMethod(what))
+    fn has_own_method(&self, method: RegistrableMethod) -> bool {
+        self.gains.contains(&AttackGain::RegisteredMethod(method))
     }
 
     fn has_removed_credentials(&self) -> bool {
@@ -136,16 +136,16 @@ impl AttackerState<'_> {
 
 impl<'c> AttackScenario<'c> {
     /// The steps by which these assets lead to a new password, without any that the attacker could do without.
-    pub(super) fn with(&self, assets: &BTreeSet<AttackAsset>) -> Option<Vec<AttackStep<'c>>> {
+    pub(super) fn minimal_steps(&self, assets: &BTreeSet<AttackAsset>) -> Option<Vec<AttackStep<'c>>> {
         // They choose the proofs, the limits on guesses and the tasks of the helpdesk.
         if assets.contains(&AttackAsset::PolicyAdministrator) {
             let step =
-                AttackStep { gain: AttackGain::Password(self.goal), venue: AttackSurface::EditedPolicy };
+                AttackStep { gain: AttackGain::Password(self.goal), surface: AttackSurface::EditedPolicy };
             return self.config.is_delegated(self.policy.id).then(|| vec![step]);
         }
         let mut steps = self.search(assets, &|_| true)?;
-        for spared in steps.clone().into_iter().rev() {
-            let is_allowed = |gain| gain != spared.gain && steps.iter().any(|step| step.gain == gain);
+        for omitted in steps.clone().into_iter().rev() {
+            let is_allowed = |gain| gain != omitted.gain && steps.iter().any(|step| step.gain == gain);
             steps = self.search(assets, &is_allowed).unwrap_or(steps);
         }
         Some(steps)
@@ -161,16 +161,18 @@ impl<'c> AttackScenario<'c> {
         let mut attacker = AttackerState { assets, gains: BTreeSet::new() };
         let mut steps = Vec::new();
         while !attacker.gains.contains(&password) {
-            let of_workflows = self.workflows.iter().flat_map(|workflow| {
-                let venue = AttackSurface::Workflow(&workflow.name);
-                self.in_workflow(&attacker, workflow).into_iter().map(move |gain| AttackStep { gain, venue })
+            let workflow_steps = self.workflows.iter().flat_map(|workflow| {
+                let surface = AttackSurface::Workflow(&workflow.name);
+                self.workflow_gains(&attacker, workflow)
+                    .into_iter()
+                    .map(move |gain| AttackStep { gain, surface })
             });
-            let at_helpdesk = self
-                .at_helpdesk(&attacker)
+            let helpdesk_steps = self
+                .helpdesk_gains(&attacker)
                 .into_iter()
-                .map(|gain| AttackStep { gain, venue: AttackSurface::Helpdesk });
-            let possible = of_workflows
-                .chain(at_helpdesk)
+                .map(|gain| AttackStep { gain, surface: AttackSurface::Helpdesk });
+            let possible = workflow_steps
+                .chain(helpdesk_steps)
                 .filter(|step| is_allowed(step.gain) && !attacker.gains.contains(&step.gain));
             let next = possible.min_by_key(|step| (step.gain != password, step.gain))?;
             attacker.gains.insert(next.gain);
@@ -179,7 +181,7 @@ impl<'c> AttackScenario<'c> {
         Some(steps)
     }
 
-    fn in_workflow(&self, attacker: &AttackerState<'_>, workflow: &PlannedWorkflow) -> Vec<AttackGain> {
+    fn workflow_gains(&self, attacker: &AttackerState<'_>, workflow: &PlannedWorkflow) -> Vec<AttackGain> {
         let mut gains = Vec::new();
         let mut has_passcode = false;
         let passes_guard = self.passes_guard(attacker);
@@ -192,14 +194,15 @@ impl<'c> AttackScenario<'c> {
                 gains.push(AttackGain::RegisteredMethod(RegistrableMethod::Questions));
             }
             let passes = match activity {
-                Activity::AuthenticateWithPassword(_) => attacker.holds(AttackAsset::Password),
+                Activity::AuthenticateWithPassword(_) => attacker.has_asset(AttackAsset::Password),
                 Activity::ChangePassword(_) => {
-                    let delivers = self.goal == AttackGoal::Deliver && attacker.holds(AttackAsset::Password);
+                    let delivers =
+                        self.goal == AttackGoal::Deliver && attacker.has_asset(AttackAsset::Password);
                     gains.extend(delivers.then_some(AttackGain::Password(self.goal)));
-                    attacker.holds(AttackAsset::Password)
+                    attacker.has_asset(AttackAsset::Password)
                 }
                 Activity::AuthenticateWithQuestions(_) => knows_answers(attacker),
-                Activity::AuthenticateWithMailCode(code) => gets_email(attacker, code.to),
+                Activity::AuthenticateWithMailCode(code) => receives_email(attacker, code.to),
                 Activity::AuthenticateWithFactor(settings) => self.passes_factor(attacker, &settings.factor),
                 Activity::AuthenticationMethods(methods) => self.passes_choice(attacker, methods),
                 Activity::AuthenticateWithPasscode(_) => {
@@ -220,7 +223,8 @@ impl<'c> AttackScenario<'c> {
                     true
                 }
                 Activity::RegisterMethods(settings)
-                    if settings.goal == RegistrationGoal::MissingFactor && self.victim_has_any(attacker) =>
+                    if settings.goal == RegistrationGoal::MissingFactor
+                        && self.victim_has_any_factor(attacker) =>
                 {
                     true
                 }
@@ -230,9 +234,9 @@ impl<'c> AttackScenario<'c> {
                             .offered
                             .iter()
                             .filter(|_| may_register)
-                            .map(|what| AttackGain::RegisteredMethod(*what)),
+                            .map(|method| AttackGain::RegisteredMethod(*method)),
                     );
-                    settings.goal == RegistrationGoal::Count || self.can_pass_list(attacker)
+                    settings.goal == RegistrationGoal::Count || self.has_enough_methods(attacker)
                 }
                 Activity::ResetPassword(_) => {
                     gains.extend(
@@ -256,27 +260,30 @@ impl<'c> AttackScenario<'c> {
         gains
     }
 
-    fn at_helpdesk(&self, attacker: &AttackerState<'_>) -> Vec<AttackGain> {
+    fn helpdesk_gains(&self, attacker: &AttackerState<'_>) -> Vec<AttackGain> {
         let helpdesk = &self.policy.helpdesk;
-        if !attacker.holds(AttackAsset::Operator) || self.victim.traits.is_privileged {
+        if !attacker.has_asset(AttackAsset::Operator) || self.victim.traits.is_privileged {
             return Vec::new();
         }
-        let asked = helpdesk.verification.filter(|asked| asked.questions > 0 && self.policy.uses_questions());
-        let seen = asked.filter(|asked| asked.how == CallerCheck::OperatorSees);
+        let question_check = helpdesk
+            .verification
+            .filter(|question_check| question_check.questions > 0 && self.policy.uses_questions());
+        let visible_check =
+            question_check.filter(|question_check| question_check.check == CallerCheck::OperatorSees);
         let is_verified = helpdesk.verification.is_none()
             || helpdesk.another_way
-            || seen.is_some()
-            || (asked.is_some() && knows_answers(attacker))
+            || visible_check.is_some()
+            || (question_check.is_some() && knows_answers(attacker))
             || self.policy.caller_factors().any(|factor| self.passes_factor(attacker, factor));
-        let may = |task| {
-            let mut places =
+        let is_permitted = |task| {
+            let mut workflow_ids =
                 std::iter::once(None).chain(helpdesk.workflows.iter().map(|workflow| Some(workflow.id)));
-            is_verified && places.any(|within| helpdesk.permits(task, within))
+            is_verified && workflow_ids.any(|workflow_id| helpdesk.permits(task, workflow_id))
         };
         let password = self.allows_reset(self.policy.notices).then_some(AttackGain::Password(self.goal));
         let has_credentials = !self.victim.registered.is_empty() && !attacker.has_removed_credentials();
-        let of_tasks =
-            HelpdeskTask::ALL.into_iter().filter(|task| may(*task)).filter_map(|task| match task {
+        let task_gains =
+            HelpdeskTask::ALL.into_iter().filter(|task| is_permitted(*task)).filter_map(|task| match task {
                 HelpdeskTask::ResetPassword => password,
                 HelpdeskTask::SendFirstPasswordLink => {
                     password.filter(|_| self.policy.first_password.enabled && !has_credentials)
@@ -289,70 +296,71 @@ impl<'c> AttackScenario<'c> {
                 | HelpdeskTask::UnlockAccount
                 | HelpdeskTask::EnableAccount => None,
             });
-        let sees_answers = seen.is_some_and(|seen| seen.from != CallerQuestions::Helpdesk);
-        of_tasks.chain(sees_answers.then_some(AttackGain::SeenAnswers)).collect()
+        let sees_answers =
+            visible_check.is_some_and(|visible_check| visible_check.from != CallerQuestions::Helpdesk);
+        task_gains.chain(sees_answers.then_some(AttackGain::SeenAnswers)).collect()
     }
 
     fn allows_reset(&self, notices: NoticeRecipients) -> bool {
-        !self.policy.safeguards.require_notification || (self.config.general.mail.is_some() && notices.user)
+        !self.policy.safeguards.require_notification || (self.config.general.email.is_some() && notices.user)
     }
 
-    fn victim_has(&self, attacker: &AttackerState<'_>, factor: &Factor) -> bool {
-        self.victim.outside.contains(factor)
+    fn victim_has_factor(&self, attacker: &AttackerState<'_>, factor: &Factor) -> bool {
+        self.victim.external.contains(factor)
             || (self.victim.registered.contains(factor) && !attacker.has_removed_credentials())
     }
 
-    fn victim_has_any(&self, attacker: &AttackerState<'_>) -> bool {
+    fn victim_has_any_factor(&self, attacker: &AttackerState<'_>) -> bool {
         self.victim
             .registered
             .iter()
-            .chain(&self.victim.outside)
-            .any(|factor| self.victim_has(attacker, factor))
+            .chain(&self.victim.external)
+            .any(|factor| self.victim_has_factor(attacker, factor))
     }
 
     /// Whether the attacker has registered this factor themselves.
     fn has_registered(&self, attacker: &AttackerState<'_>, factor: &Factor) -> bool {
-        let Some(kind) = credential_of(factor, &self.config.general.factors) else { return false };
+        let Some(kind) = credential_kind(factor, &self.config.general.factors) else { return false };
         attacker
             .gains
             .iter()
-            .any(|gain| matches!(gain, AttackGain::RegisteredMethod(what) if what.credential() == Some(kind)))
+            .any(|gain| matches!(gain, AttackGain::RegisteredMethod(method) if method.credential_kind() == Some(kind)))
     }
 
     /// As `methods/factor_status.rs` decides it. Below level 9 the realm cannot record that a user had a factor.
     fn never_had_factor(&self, attacker: &AttackerState<'_>) -> bool {
         let is_forgotten = attacker.has_removed_credentials() && self.level < FeatureLevel::NINTH;
-        self.victim.outside.is_empty() && (self.victim.registered.is_empty() || is_forgotten)
+        self.victim.external.is_empty() && (self.victim.registered.is_empty() || is_forgotten)
     }
 
     /// Whether the attacker may change the user's methods without a passcode.
     fn passes_guard(&self, attacker: &AttackerState<'_>) -> bool {
-        let Victim { traits, registered, outside } = &self.victim;
+        let Victim { traits, registered, external } = &self.victim;
         let needs_passcode =
             traits.needs_second_factor && self.config.general.factors.staff.first_factor_needs_passcode;
         (self.never_had_factor(attacker) && !needs_passcode)
             || attacker
                 .gains
                 .iter()
-                .any(|gain| matches!(gain, AttackGain::RegisteredMethod(what) if what.credential().is_some()))
-            || registered.iter().chain(outside).any(|factor| self.passes_factor(attacker, factor))
+                .any(|gain| matches!(gain, AttackGain::RegisteredMethod(method) if method.credential_kind().is_some()))
+            || registered.iter().chain(external).any(|factor| self.passes_factor(attacker, factor))
     }
 
     fn passes_factor(&self, attacker: &AttackerState<'_>, factor: &Factor) -> bool {
         let is_stolen = match factor {
-            Factor::Provider(_) if self.is_by_phone(factor) => attacker.holds(AttackAsset::PhoneNumber),
+            Factor::Provider(_) if self.is_by_phone(factor) => attacker.has_asset(AttackAsset::PhoneNumber),
             Factor::App | Factor::Passkey | Factor::Radius | Factor::Provider(_) => {
-                attacker.holds(AttackAsset::Device)
+                attacker.has_asset(AttackAsset::Device)
             }
-            Factor::RecoveryCode => attacker.holds(AttackAsset::RecoveryCodes),
+            Factor::RecoveryCode => attacker.has_asset(AttackAsset::RecoveryCodes),
             Factor::Identity(name) => {
                 let takes_password =
                     self.config.general.factors.issuer(name).is_some_and(|issuer| issuer.lacks_assurance());
-                attacker.holds(AttackAsset::OutsideAccount)
-                    || (takes_password && attacker.holds(AttackAsset::Password))
+                attacker.has_asset(AttackAsset::OutsideAccount)
+                    || (takes_password && attacker.has_asset(AttackAsset::Password))
             }
         };
-        (is_stolen && self.victim_has(attacker, factor)) || self.has_registered(attacker, factor)
+        (is_stolen && self.victim_has_factor(attacker, factor)) || self.has_registered(attacker, factor)
     }
 
     fn is_by_phone(&self, factor: &Factor) -> bool {
@@ -367,44 +375,51 @@ impl<'c> AttackScenario<'c> {
     fn passes_choice(&self, attacker: &AttackerState<'_>, choice: &AuthenticationMethods) -> bool {
         let passes = |method: &AuthenticationMethod| match method {
             AuthenticationMethod::Questions(_) => knows_answers(attacker),
-            AuthenticationMethod::Password(_) => attacker.holds(AttackAsset::Password),
-            AuthenticationMethod::MailCode(code) => gets_email(attacker, code.to),
+            AuthenticationMethod::Password(_) => attacker.has_asset(AttackAsset::Password),
+            AuthenticationMethod::MailCode(code) => receives_email(attacker, code.to),
             AuthenticationMethod::Factor(factor) => self.passes_factor(attacker, factor),
         };
         if !choice.questions_fade {
-            return self.meets(choice, passes);
+            return self.meets_requirement(choice, passes);
         }
-        if self
-            .meets(choice, |method| !matches!(method, AuthenticationMethod::Questions(_)) && passes(method))
-        {
+        if self.meets_requirement(choice, |method| {
+            !matches!(method, AuthenticationMethod::Questions(_)) && passes(method)
+        }) {
             return true;
         }
         // The attacker can register after the answers, so their own factor does not fade them.
-        let answers_suffice =
-            choice.questions_suffice && self.stricter_needs(choice).is_none() && knows_answers(attacker);
+        let answers_suffice = choice.questions_suffice
+            && self.privileged_requirement(choice).is_none()
+            && knows_answers(attacker);
         self.never_had_factor(attacker)
-            && (answers_suffice || self.meets(choice, |method| method.factor().is_none() && passes(method)))
+            && (answers_suffice
+                || self.meets_requirement(choice, |method| method.factor().is_none() && passes(method)))
     }
 
     /// Whether the account has enough methods for the policy's list, whoever holds them.
-    fn can_pass_list(&self, attacker: &AttackerState<'_>) -> bool {
-        let exists =
-            |factor: &Factor| self.victim_has(attacker, factor) || self.has_registered(attacker, factor);
+    fn has_enough_methods(&self, attacker: &AttackerState<'_>) -> bool {
+        let exists = |factor: &Factor| {
+            self.victim_has_factor(attacker, factor) || self.has_registered(attacker, factor)
+        };
         self.policy
             .method_choice()
-            .is_none_or(|choice| self.meets(&choice, |method| method.factor().is_none_or(exists)))
+            .is_none_or(|choice| self.meets_requirement(&choice, |method| method.factor().is_none_or(exists)))
     }
 
-    fn stricter_needs(&self, choice: &AuthenticationMethods) -> Option<ProofRequirement> {
+    fn privileged_requirement(&self, choice: &AuthenticationMethods) -> Option<ProofRequirement> {
         let privileged = choice.privileged.as_ref()?;
         let traits = self.victim.traits;
         let applies =
             traits.is_privileged || (traits.is_in_privileged_group && !privileged.groups.is_empty());
-        applies.then(|| choice.needs.and(privileged.needs))
+        applies.then(|| choice.needs.combine(privileged.needs))
     }
 
     /// Whether the methods that count are enough. Text messages and calls count once.
-    fn meets(&self, choice: &AuthenticationMethods, counts: impl Fn(&AuthenticationMethod) -> bool) -> bool {
+    fn meets_requirement(
+        &self,
+        choice: &AuthenticationMethods,
+        counts: impl Fn(&AuthenticationMethod) -> bool,
+    ) -> bool {
         let mut passed: Vec<MethodStrength> = Vec::new();
         let mut has_used_phone = false;
         for method in &choice.offered {
@@ -413,18 +428,18 @@ impl<'c> AttackScenario<'c> {
                 passed.push(method.strength());
             }
         }
-        self.stricter_needs(choice).unwrap_or(choice.needs).missing(&passed) == 0
+        self.privileged_requirement(choice).unwrap_or(choice.needs).missing_count(&passed) == 0
     }
 }
 
 fn knows_answers(attacker: &AttackerState<'_>) -> bool {
-    attacker.holds(AttackAsset::Answers)
-        || attacker.owns(RegistrableMethod::Questions)
+    attacker.has_asset(AttackAsset::Answers)
+        || attacker.has_own_method(RegistrableMethod::Questions)
         || attacker.gains.contains(&AttackGain::SeenAnswers)
 }
 
 /// The mailbox at work is assumed to need more than the password.
-fn gets_email(attacker: &AttackerState<'_>, to: CodeAddress) -> bool {
-    attacker.holds(AttackAsset::Mailbox)
-        || (to != CodeAddress::Directory && attacker.owns(RegistrableMethod::PrivateAddress))
+fn receives_email(attacker: &AttackerState<'_>, to: CodeAddress) -> bool {
+    attacker.has_asset(AttackAsset::Mailbox)
+        || (to != CodeAddress::Directory && attacker.has_own_method(RegistrableMethod::PrivateAddress))
 }

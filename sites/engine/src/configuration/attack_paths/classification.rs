@@ -33,12 +33,12 @@ classify! {
         unrelated: revision;
     }
     config::GeneralSettings {
-        modelled: mail, factors, passwords;
+        modelled: email, factors, passwords;
         worst_case: leavers, session;
         guessing: source_limit, attempts;
         trusted: offline;
         unrelated: organisation, mirror, monitors, logging, certificate_life, daily_tasks, personal_data,
-            logon, looks, webhooks, schedules, reports, history, languages;
+            logon, branding, webhooks, schedules, reports, history, languages;
     }
     config::DomainConnection {
         modelled: id, endpoint;
@@ -128,7 +128,7 @@ classify! {
         unknown: first;
         unrelated: name, names, description, descriptions;
     }
-    helpdesk::CallerVerification { modelled: questions, from, how; worst_case: valid_for; }
+    helpdesk::CallerVerification { modelled: questions, from, check; worst_case: valid_for; }
     workflow::Workflow {
         modelled: kind, enabled, notices, activities;
         worst_case: hidden;
@@ -142,18 +142,18 @@ classify! {
     workflow::PasswordAuthentication {}
     workflow::PasscodeAuthentication {}
     workflow::PolicyMethodsAuthentication {}
-    workflow::QuestionAuthentication { guessing: ask, from, too_few, name_wrong; }
+    workflow::QuestionAuthentication { guessing: selection, from, too_few, name_wrong; }
     workflow::EmailCodeAuthentication { modelled: to; guessing: digits, life; }
     workflow::FactorAuthentication { modelled: factor; }
-    workflow::RegisterMethods { modelled: offered, goal; worst_case: least; }
+    workflow::RegisterMethods { modelled: offered, goal; worst_case: min_count; }
     workflow::RegisterPolicyMethods {}
-    workflow::EditProfile { modelled: only_when_out_of_date; unknown: around; }
-    workflow::RegisterPrivateAddress { worst_case: required; unknown: around; }
-    workflow::ResetPassword { worst_case: unlock, must_change; unknown: around; trusted: offline; }
-    workflow::ChangePassword { unknown: around; }
-    workflow::UnlockAccount { unknown: around; }
-    workflow::EnableAccount { unknown: around; }
-    workflow::SubscribeToNotifications { unknown: around; unrelated: offered; }
+    workflow::EditProfile { modelled: only_when_out_of_date; unknown: hooks; }
+    workflow::RegisterPrivateAddress { worst_case: required; unknown: hooks; }
+    workflow::ResetPassword { worst_case: unlock, must_change; unknown: hooks; trusted: offline; }
+    workflow::ChangePassword { unknown: hooks; }
+    workflow::UnlockAccount { unknown: hooks; }
+    workflow::EnableAccount { unknown: hooks; }
+    workflow::SubscribeToNotifications { unknown: hooks; unrelated: offered; }
     workflow::AcceptAgreement { unrelated: text, texts; }
     workflow::RestartOnError {}
     workflow::Captcha { guessing: difficulty, pause; }

@@ -1,6 +1,6 @@
 //! Finds the policies whose users' new passwords reach the accounts of another policy, because its directory is a connected system.
 
-use super::routing::is_one_directory;
+use super::routing::is_same_directory;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::{LdapTarget, SystemTarget};
 use passquorum_domain::policy::ManagementPolicy;
@@ -31,7 +31,7 @@ fn delivers_to(config: &RealmConfig, source: &ManagementPolicy, policy: &Managem
         source.scope.iter().flat_map(|scope| config.connected_systems_of(source, scope.connection));
     systems.any(|system| match &system.target {
         SystemTarget::Ldap(target) => policy.scope.iter().any(|scope| {
-            is_one_directory(config, target.connection, scope.connection) && !excludes_all(target, scope)
+            is_same_directory(config, target.connection, scope.connection) && !excludes_all(target, scope)
         }),
         SystemTarget::Scim(_) => false,
     })

@@ -35,25 +35,33 @@ pub(super) struct AssignmentSearch {
 
 impl AssignmentSearch {
     /// Whether a user of this class can have all these placements. Returns none once the searches have taken too long together.
-    pub(super) fn finds(&mut self, class: &UserClass, placements: &[PolicyAssignment<'_>]) -> Option<bool> {
-        if placements.iter().any(|placement| placement.is_closed_to(class)) {
+    pub(super) fn is_satisfiable(
+        &mut self,
+        class: &UserClass,
+        assignments: &[PolicyAssignment<'_>],
+    ) -> Option<bool> {
+        if assignments.iter().any(|assignment| assignment.excludes_class(class)) {
             return Some(false);
         }
-        let own = class.group.iter().filter(|_| !class.is_claimed);
-        let own =
-            own.map(|own| ScopeMembership { connection: own.connection, name: &own.group, is_ou: false });
-        let mut pending = vec![own.collect::<Vec<_>>()];
+        let groups = class.group.iter().filter(|_| !class.is_claimed);
+        let initial_memberships = groups.map(|role_scope| ScopeMembership {
+            connection: role_scope.connection,
+            name: &role_scope.group,
+            is_ou: false,
+        });
+        let mut pending = vec![initial_memberships.collect::<Vec<_>>()];
         while let Some(user) = pending.pop() {
             self.candidates += 1;
             if self.candidates > MAX_CANDIDATES {
                 return None;
             }
-            let Some(options) = placements.iter().find_map(|placement| placement.corrections(class, &user))
+            let Some(options) =
+                assignments.iter().find_map(|assignment| assignment.missing_memberships(class, &user))
             else {
                 return Some(true);
             };
             for option in options {
-                if user.iter().all(|held| are_compatible(placements, *held, option)) {
+                if user.iter().all(|membership| are_compatible(assignments, *membership, option)) {
                     pending.push(user.iter().copied().chain([option]).collect());
                 }
             }
@@ -63,7 +71,7 @@ impl AssignmentSearch {
 }
 
 impl<'c> PolicyAssignment<'c> {
-    pub(super) fn is_closed_to(&self, class: &UserClass) -> bool {
+    pub(super) fn excludes_class(&self, class: &UserClass) -> bool {
         self.policy.is_some_and(|policy| self.skips(policy) || excludes(policy, class))
     }
 
@@ -72,36 +80,39 @@ impl<'c> PolicyAssignment<'c> {
     }
 
     /// The memberships of which the user needs one more. Returns none if the user has this placement.
-    fn corrections(
+    fn missing_memberships(
         &self,
         class: &UserClass,
         user: &[ScopeMembership<'_>],
     ) -> Option<Vec<ScopeMembership<'c>>> {
         if let Some(target) = self.policy.filter(|target| self.admitting_scope(target, user).is_none()) {
-            return Some(self.entrances(target, user));
+            return Some(self.admitting_memberships(target, user));
         }
         let mut delegated_scope = None;
         for (index, policy) in self.config.policies.iter().enumerate() {
             let Some(scope) = self.admitting_scope(policy, user) else { continue };
             let is_target = self.policy.is_some_and(|target| target.id == policy.id);
             if excludes(policy, class) {
-                return self.policy.map(|_| denied(scope));
+                return self.policy.map(|_| denied_memberships(scope));
             } else if self.skips(policy) {
                 delegated_scope = Some(scope);
             } else if delegated_scope.is_some() && !policy.requires_factor_of_staff() {
                 if is_target {
-                    return delegated_scope.map(denied);
+                    return delegated_scope.map(denied_memberships);
                 }
             } else if is_target {
                 return None;
             } else {
                 // An earlier policy can keep a privileged user from this one without serving them.
-                let barriers = self.config.policies.iter().take(index).filter(|earlier| {
+                let blocking_policies = self.config.policies.iter().take(index).filter(|earlier| {
                     (self.skips(earlier) && !policy.requires_factor_of_staff())
                         || (self.policy.is_none() && excludes(earlier, class))
                 });
                 return Some(
-                    barriers.flat_map(|earlier| self.entrances(earlier, user)).chain(denied(scope)).collect(),
+                    blocking_policies
+                        .flat_map(|earlier| self.admitting_memberships(earlier, user))
+                        .chain(denied_memberships(scope))
+                        .collect(),
                 );
             }
         }
@@ -114,23 +125,31 @@ impl<'c> PolicyAssignment<'c> {
         user: &[ScopeMembership<'_>],
     ) -> Option<&'c UserScope> {
         policy.scope.iter().find(|scope| {
-            user.iter().any(|held| held.connection == scope.connection)
-                && self.has_any(user, &allowed(scope))
-                && !self.has_any(user, &denied(scope))
+            user.iter().any(|membership| membership.connection == scope.connection)
+                && self.has_any(user, &allowed_memberships(scope))
+                && !self.has_any(user, &denied_memberships(scope))
         })
     }
 
-    fn entrances(
+    fn admitting_memberships(
         &self,
         policy: &'c ManagementPolicy,
         user: &[ScopeMembership<'_>],
     ) -> Vec<ScopeMembership<'c>> {
-        policy.scope.iter().filter(|scope| !self.has_any(user, &denied(scope))).flat_map(allowed).collect()
+        policy
+            .scope
+            .iter()
+            .filter(|scope| !self.has_any(user, &denied_memberships(scope)))
+            .flat_map(allowed_memberships)
+            .collect()
     }
 
     fn has_any(&self, user: &[ScopeMembership<'_>], parts: &[ScopeMembership<'_>]) -> bool {
         parts.iter().any(|part| {
-            let mut names = user.iter().filter(|held| held.is_ou == part.is_ou).map(|held| held.name);
+            let mut names = user
+                .iter()
+                .filter(|membership| membership.is_ou == part.is_ou)
+                .map(|membership| membership.name);
             if part.is_ou {
                 names.chain(search_base(self.config, part.connection)).any(|ou| ou.is_within(part.name))
             } else {
@@ -143,14 +162,14 @@ impl<'c> PolicyAssignment<'c> {
 fn excludes(policy: &ManagementPolicy, class: &UserClass) -> bool {
     class.is_protected
         && policy.safeguards.exclude_protected
-        && !policy.safeguards.protected_groups.iter().any(|group| class.is_in(group))
+        && !policy.safeguards.protected_groups.iter().any(|group| class.is_in_group(group))
 }
 
-fn allowed(scope: &UserScope) -> Vec<ScopeMembership<'_>> {
+fn allowed_memberships(scope: &UserScope) -> Vec<ScopeMembership<'_>> {
     memberships(scope.connection, &scope.allowed_groups, &scope.allowed_ous)
 }
 
-fn denied(scope: &UserScope) -> Vec<ScopeMembership<'_>> {
+fn denied_memberships(scope: &UserScope) -> Vec<ScopeMembership<'_>> {
     memberships(scope.connection, &scope.denied_groups, &scope.denied_ous)
 }
 
@@ -164,16 +183,18 @@ fn memberships<'c>(
 }
 
 fn are_compatible(
-    placements: &[PolicyAssignment<'_>],
+    assignments: &[PolicyAssignment<'_>],
     first: ScopeMembership<'_>,
     second: ScopeMembership<'_>,
 ) -> bool {
     let are_ous = first.is_ou && second.is_ou;
-    placements.iter().any(|placement| is_one_directory(placement.config, first.connection, second.connection))
+    assignments
+        .iter()
+        .any(|assignment| is_same_directory(assignment.config, first.connection, second.connection))
         && (!are_ous || are_nested(first.name, second.name))
 }
 
-pub(super) fn is_one_directory(config: &RealmConfig, first: ConnectionId, second: ConnectionId) -> bool {
+pub(super) fn is_same_directory(config: &RealmConfig, first: ConnectionId, second: ConnectionId) -> bool {
     let Some((first, second)) = config.connection(first).zip(config.connection(second)) else { return false };
     // A connection for passwords only may lie above the directory that users come from.
     let roots = first.naming_root().zip(second.naming_root());

@@ -9,19 +9,26 @@ use passquorum_domain::policy::workflow::{Activity, Factor};
 use std::collections::BTreeSet;
 
 /// The names of the workflows with scripts or commands.
-pub(super) fn workflows(policy: &ManagementPolicy) -> Vec<String> {
-    let is_custom = |step: &Activity| matches!(step, Activity::Custom(_)) || step.around().is_some();
-    let own = policy.workflows.iter().filter(|one| one.enabled && one.activities.iter().any(is_custom));
-    let of_helpdesk = policy.helpdesk.workflows.iter().filter(|one| one.enabled && one.first.is_some());
-    own.map(|one| one.name.clone()).chain(of_helpdesk.map(|one| one.name.clone())).collect()
+pub(super) fn scripted_workflows(policy: &ManagementPolicy) -> Vec<String> {
+    let is_custom = |step: &Activity| matches!(step, Activity::Custom(_)) || step.hooks().is_some();
+    let user_workflows = policy
+        .workflows
+        .iter()
+        .filter(|workflow| workflow.enabled && workflow.activities.iter().any(is_custom));
+    let helpdesk_workflows =
+        policy.helpdesk.workflows.iter().filter(|workflow| workflow.enabled && workflow.first.is_some());
+    user_workflows
+        .map(|workflow| workflow.name.clone())
+        .chain(helpdesk_workflows.map(|workflow| workflow.name.clone()))
+        .collect()
 }
 
-pub(super) fn settings(config: &RealmConfig, policy: &ManagementPolicy) -> Vec<String> {
+pub(super) fn describe_settings(config: &RealmConfig, policy: &ManagementPolicy) -> Vec<String> {
     let sources = source_policies(config, policy);
     let factors = policy.factors().chain(sources.iter().flat_map(|source| source.factors()));
     let factors = factors.chain(&config.general.factors.staff.second_factors);
     let mut clauses: BTreeSet<_> = factors.filter_map(|factor| describe_factor(config, factor)).collect();
-    clauses.extend(sources.iter().filter(|source| !workflows(source).is_empty()).map(|source| {
+    clauses.extend(sources.iter().filter(|source| !scripted_workflows(source).is_empty()).map(|source| {
         format!(
             "what the scripts and commands of the policy {} do, whose passwords reach these accounts",
             source.name

@@ -26,7 +26,7 @@ pub(super) struct ClassTraits {
 }
 
 impl UserClass {
-    fn members_of(group: RoleScope) -> Self {
+    fn for_group(group: RoleScope) -> Self {
         Self { group: Some(group), ..Self::default() }
     }
 
@@ -36,7 +36,7 @@ impl UserClass {
             is_claimed: true,
             is_protected: false,
         });
-        let members = role_groups(config).into_iter().map(|(group, _)| Self::members_of(group));
+        let members = role_groups(config).into_iter().map(|(group, _)| Self::for_group(group));
         members.chain(claimed.filter(|class| class.traits(config).is_privileged)).collect()
     }
 
@@ -47,21 +47,21 @@ impl UserClass {
         classes.extend(Self::staff(config));
         for policy in &config.policies {
             classes.extend(policy.safeguards.protected_groups.iter().cloned().map(Some).map(protected));
-            classes.extend(privileged_groups(policy).into_iter().flatten().map(Self::members_of));
+            classes.extend(privileged_groups(policy).into_iter().flatten().map(Self::for_group));
         }
         classes
     }
 
-    pub(super) fn is_in(&self, group: &RoleScope) -> bool {
-        self.group
-            .as_ref()
-            .is_some_and(|own| own.connection == group.connection && own.group.is_same(&group.group))
+    pub(super) fn is_in_group(&self, group: &RoleScope) -> bool {
+        self.group.as_ref().is_some_and(|class_group| {
+            class_group.connection == group.connection && class_group.group.is_same(&group.group)
+        })
     }
 
     /// The traits that hold in every policy.
     pub(super) fn traits(&self, config: &RealmConfig) -> ClassTraits {
         let mut roles = role_groups(config);
-        roles.retain(|(group, _)| self.is_in(group));
+        roles.retain(|(group, _)| self.is_in_group(group));
         let with_second_factor = &config.general.factors.staff.second_factor_roles;
         ClassTraits {
             is_privileged: self.is_protected || !roles.is_empty(),
@@ -73,7 +73,7 @@ impl UserClass {
     pub(super) fn is_in_privileged_group(&self, policy: &ManagementPolicy) -> bool {
         let mut lists = privileged_groups(policy);
         lists.retain(|groups| !groups.is_empty());
-        !lists.is_empty() && lists.iter().all(|groups| groups.iter().any(|group| self.is_in(group)))
+        !lists.is_empty() && lists.iter().all(|groups| groups.iter().any(|group| self.is_in_group(group)))
     }
 }
 
@@ -96,10 +96,10 @@ fn role_groups(config: &RealmConfig) -> Vec<(RoleScope, StaffRole)> {
 
 /// One list for each choice of methods that has a stricter requirement.
 fn privileged_groups(policy: &ManagementPolicy) -> Vec<Vec<RoleScope>> {
-    let own = policy.enabled_activities().filter_map(|step| match step {
+    let workflow_requirements = policy.enabled_activities().filter_map(|step| match step {
         Activity::AuthenticationMethods(choice) => choice.privileged.clone(),
         _ => None,
     });
-    let listed = policy.method_choice().and_then(|choice| choice.privileged);
-    own.chain(listed).map(|privileged| privileged.groups).collect()
+    let policy_requirement = policy.method_choice().and_then(|choice| choice.privileged);
+    workflow_requirements.chain(policy_requirement).map(|privileged| privileged.groups).collect()
 }

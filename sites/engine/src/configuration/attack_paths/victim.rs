@@ -1,7 +1,7 @@
 //! The sets of factors that an attacked user may have. More factors give an attacker more to steal, and fewer give them less to pass.
 
 use super::user_class::ClassTraits;
-use crate::methods::credential_of;
+use crate::methods::credential_kind;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::planted::{self, PlantedBug};
@@ -14,7 +14,7 @@ pub(super) struct Victim {
     /// The factors for which they have a credential.
     pub(super) registered: Vec<Factor>,
     /// The factors that they have by an attribute in the directory. No operator can remove these.
-    pub(super) outside: Vec<Factor>,
+    pub(super) external: Vec<Factor>,
 }
 
 impl Victim {
@@ -26,25 +26,27 @@ impl Victim {
         has_factor: bool,
     ) -> Vec<Self> {
         let settings = &config.general.factors;
-        let of_staff = settings.staff.second_factors.iter().filter(|_| traits.needs_second_factor);
-        let accepted: Vec<_> = policy.factors().chain(of_staff).collect();
-        let available = settings.available();
-        let lacking = |credentials: &[Factor], attributes: &[Factor]| {
+        let staff_factors = settings.staff.second_factors.iter().filter(|_| traits.needs_second_factor);
+        let accepted: Vec<_> = policy.factors().chain(staff_factors).collect();
+        let available = settings.available_factors();
+        let victim_without = |credentials: &[Factor], attributes: &[Factor]| {
             let mut registered = available.clone();
-            registered
-                .retain(|factor| credential_of(factor, settings).is_some() && !credentials.contains(factor));
-            let mut outside = available.clone();
-            outside.retain(|factor| factor.traits().is_outside && accepted.contains(&factor));
-            outside.retain(|factor| !attributes.contains(factor) || is_held_by_all(settings, factor));
-            Self { traits, registered, outside }
+            registered.retain(|factor| {
+                credential_kind(factor, settings).is_some() && !credentials.contains(factor)
+            });
+            let mut external = available.clone();
+            external.retain(|factor| factor.traits().is_external && accepted.contains(&factor));
+            external.retain(|factor| !attributes.contains(factor) || is_universal_factor(settings, factor));
+            Self { traits, registered, external }
         };
         if !has_factor {
-            return vec![lacking(&available, &available)];
+            return vec![victim_without(&available, &available)];
         }
-        let by_source = [lacking(&[], &[]), lacking(&[], &available), lacking(&available, &[])];
+        let by_source =
+            [victim_without(&[], &[]), victim_without(&[], &available), victim_without(&available, &[])];
         let mut cases = Vec::new();
         for case in by_source {
-            let has_any = !case.registered.is_empty() || !case.outside.is_empty();
+            let has_any = !case.registered.is_empty() || !case.external.is_empty();
             if has_any && !cases.contains(&case) {
                 cases.push(case);
             }
@@ -54,12 +56,12 @@ impl Victim {
 }
 
 /// The account name is the only attribute that every user has.
-fn is_held_by_all(settings: &FactorSettings, factor: &Factor) -> bool {
+fn is_universal_factor(settings: &FactorSettings, factor: &Factor) -> bool {
     let attribute = match factor {
         Factor::Radius => settings.radius.as_ref().map(|radius| radius.user_attribute.to_string()),
         Factor::Identity(name) => settings.issuer(name).map(|issuer| issuer.attribute.clone()),
         Factor::Provider(_) | Factor::App | Factor::Passkey | Factor::RecoveryCode => None,
     };
     attribute.is_some_and(|name| name.eq_ignore_ascii_case("sAMAccountName"))
-        || planted::on(PlantedBug::AssumeOutsideFactors)
+        || planted::is_active(PlantedBug::AssumeOutsideFactors)
 }

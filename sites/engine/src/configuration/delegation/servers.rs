@@ -1,6 +1,6 @@
 //! The scripts for directories that are not Windows domains. There the access account is a DN.
 
-use super::{READ_ATTRIBUTES, batch, shell};
+use super::{READ_ATTRIBUTES, quote_for_batch, quote_for_shell};
 use passquorum_domain::directory::DistinguishedName;
 
 /// The templates read their variables after this line.
@@ -19,8 +19,8 @@ impl ServerDelegation {
             .map_err(
                 |_| "name the access account by its DN, such as uid=svc-sspr,ou=Services,dc=example,dc=org",
             )?
-            .tidy();
-        let ous: Vec<_> = ous.iter().map(DistinguishedName::tidy).collect();
+            .to_windows_format();
+        let ous: Vec<_> = ous.iter().map(DistinguishedName::to_windows_format).collect();
         if let Some(name) = ous.iter().chain([&account]).find(|name| name.contains(['"', '\\'])) {
             return Err(format!(
                 "{name}: the script cannot name an entry with a quotation mark or a backslash; choose another entry, or grant the rights by hand"
@@ -34,17 +34,17 @@ impl ServerDelegation {
         Ok(Self { account, ous, attribute: attribute.to_owned() })
     }
 
-    pub fn openldap(&self) -> String {
-        self.fill(include_str!("openldap.sh"))
+    pub fn openldap_script(&self) -> String {
+        self.fill_template(include_str!("openldap.sh"))
     }
 
-    pub fn ds389(&self) -> String {
-        self.fill(include_str!("ds389.sh"))
+    pub fn ds389_script(&self) -> String {
+        self.fill_template(include_str!("ds389.sh"))
     }
 
-    fn fill(&self, template: &str) -> String {
+    fn fill_template(&self, template: &str) -> String {
         let [account, attribute, ous] =
-            [&self.account, &self.attribute, &self.ous.join("\n")].map(|text| shell(text));
+            [&self.account, &self.attribute, &self.ous.join("\n")].map(|text| quote_for_shell(text));
         template.replacen(
             SCRIPT_PREAMBLE,
             &format!("{SCRIPT_PREAMBLE}account={account}\nattribute={attribute}\nous={ous}\n"),
@@ -53,23 +53,22 @@ impl ServerDelegation {
     }
 
     /// The batch file takes the instance as its argument: `dsacls` needs the LDAP port, and a connection may know only that of LDAPS.
-    pub fn ad_lds(&self) -> Result<String, String> {
-        let written = ["lockoutTime", "pwdLastSet", "msDS-UserAccountDisabled", &self.attribute];
+    pub fn ad_lds_script(&self) -> Result<String, String> {
+        let write_attributes = ["lockoutTime", "pwdLastSet", "msDS-UserAccountDisabled", &self.attribute];
         let mut grants = vec!["CA;Reset Password;user".to_owned(), "CA;Change Password;user".to_owned()];
-        grants.extend(written.map(|attribute| format!("RPWP;{attribute};user")));
+        grants.extend(write_attributes.map(|attribute| format!("RPWP;{attribute};user")));
         grants.extend(READ_ATTRIBUTES.map(|attribute| format!("RP;{attribute};user")));
-        let grants = grants.iter().map(|grant| batch(&format!("{}:{grant}", self.account)));
+        let grants = grants.iter().map(|grant| quote_for_batch(&format!("{}:{grant}", self.account)));
         let grants = grants.collect::<Result<Vec<_>, _>>()?.join(" ");
-        let mut out = "@echo off\r\nchcp 65001 >nul\r\n\
+        let mut script = "@echo off\r\nchcp 65001 >nul\r\n\
             rem Grants the access account what passquorum needs on AD LDS. Run it as an administrator of the instance.\r\n\
             if \"%~1\"==\"\" (echo Name the instance with its LDAP port: %~nx0 localhost:389& exit /b 1)\r\n"
             .to_owned();
         for ou in &self.ous {
-            let object = batch(ou)?.replacen('"', r#""\\%~1\"#, 1);
-            out.push_str(&format!("dsacls {object} /I:S /G {grants} || exit /b 1\r\n"));
+            let object = quote_for_batch(ou)?.replacen('"', r#""\\%~1\"#, 1);
+            script.push_str(&format!("dsacls {object} /I:S /G {grants} || exit /b 1\r\n"));
         }
-        Ok(
-            out + "echo Now add the access account to CN=Readers,CN=Roles of the partition, unless it is a member.\r\n"
-        )
+        Ok(script
+            + "echo Now add the access account to CN=Readers,CN=Roles of the partition, unless it is a member.\r\n")
     }
 }

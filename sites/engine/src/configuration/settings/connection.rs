@@ -1,6 +1,6 @@
 //! A connection to a domain.
 
-use super::{Setting, SettingInput, named, setting};
+use super::{Setting, SettingInput, option, setting};
 
 pub const DOMAIN_SETTINGS: &[Setting] = &[
     setting(
@@ -29,10 +29,10 @@ pub const KIND_SETTINGS: &[Setting] = &[
         "Kind of directory",
         "",
         SettingInput::Choice(&[
-            named("active-directory", "Active Directory"),
-            named("openldap", "OpenLDAP"),
-            named("389", "389 Directory Server"),
-            named("ad-lds", "AD LDS"),
+            option("active-directory", "Active Directory"),
+            option("openldap", "OpenLDAP"),
+            option("389", "389 Directory Server"),
+            option("ad-lds", "AD LDS"),
         ]),
     ),
     setting(

@@ -1,6 +1,6 @@
 //! How the realm sends mail, and where it sends its audit.
 
-use super::{Setting, SettingInput, SettingOption, explained, named, setting};
+use super::{Setting, SettingInput, SettingOption, option, option_with_hint, setting};
 
 pub const EMAIL_SETTINGS: &[Setting] = &[
     setting("sender", "Sender", "The address that appears as the sender.", SettingInput::Line),
@@ -31,7 +31,7 @@ pub const SERVER_SETTINGS: &[Setting] = &[
         "security",
         "Protection",
         "With STARTTLS the service sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.",
-        SettingInput::Choice(&[named("starttls", "STARTTLS"), named("tls", "TLS"), named("none", "None")]),
+        SettingInput::Choice(&[option("starttls", "STARTTLS"), option("tls", "TLS"), option("none", "None")]),
     ),
     TRUSTED_CAS,
 ];
@@ -117,31 +117,35 @@ pub const SIGNING_SECRET: Setting = setting(
 );
 
 const FORMAT_OPTIONS: &[SettingOption] = &[
-    named("native", "Native: as the audit stores them"),
-    named("flat", "Flat JSON"),
-    named("ocsf-1.8", "OCSF 1.8"),
-    named("cef", "CEF"),
+    option("native", "Native: as the audit stores them"),
+    option("flat", "Flat JSON"),
+    option("ocsf-1.8", "OCSF 1.8"),
+    option("cef", "CEF"),
 ];
 
 const DETAIL_OPTIONS: &[SettingOption] = &[
-    explained("person", "Send the user's name", "The logon name of the user whom a record concerns."),
-    explained(
+    option_with_hint("person", "Send the user's name", "The logon name of the user whom a record concerns."),
+    option_with_hint(
         "operator",
         "Send the operator's name",
         "The logon name of the operator or administrator who acted.",
     ),
-    explained("note", "Send the note", "A note can hold names, network addresses and an operator's reason."),
+    option_with_hint(
+        "note",
+        "Send the note",
+        "A note can hold names, network addresses and an operator's reason.",
+    ),
 ];
 
 const EVENT_OPTIONS: &[SettingOption] = &[
-    explained("sign-ins", "Sign-ins", "Includes refused sign-ins, and searches for users."),
-    explained(
+    option_with_hint("sign-ins", "Sign-ins", "Includes refused sign-ins, and searches for users."),
+    option_with_hint(
         "accounts",
         "Passwords, accounts and profiles",
         "What users and the helpdesk do, and how users prove who they are.",
     ),
-    explained("lockouts", "Attempts and locks", "Each attempt that counts towards a lock."),
-    explained("configuration", "Configuration", "Includes API tokens."),
-    explained("nodes", "Nodes", "Includes keys, backups and upgrades."),
-    explained("everything", "Everything", "Includes labels, emails and daily tasks."),
+    option_with_hint("lockouts", "Attempts and locks", "Each attempt that counts towards a lock."),
+    option_with_hint("configuration", "Configuration", "Includes API tokens."),
+    option_with_hint("nodes", "Nodes", "Includes keys, backups and upgrades."),
+    option_with_hint("everything", "Everything", "Includes labels, emails and daily tasks."),
 ];

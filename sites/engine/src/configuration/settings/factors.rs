@@ -1,7 +1,7 @@
 //! The services behind factors, the sign-in of staff, and how many methods a proof needs.
 
 use super::email::TRUSTED_CAS;
-use super::{Setting, SettingInput, named, setting};
+use super::{Setting, SettingInput, option, setting};
 
 pub const SITE_SETTINGS: &[Setting] = &[
     setting(
@@ -81,7 +81,7 @@ pub const PROVIDER_SETTINGS: &[Setting] = &[
         "channel",
         "How it reaches users",
         "",
-        SettingInput::Choice(&[named("sms", "Text message"), named("call", "Call"), named("push", "App")]),
+        SettingInput::Choice(&[option("sms", "Text message"), option("call", "Call"), option("push", "App")]),
     ),
     setting("user", "Account at the provider", "Requests contain it as %USER%.", SettingInput::Line),
     PROVIDER_PASSWORD,
@@ -134,10 +134,10 @@ pub const RECIPIENT_SETTINGS: &[Setting] = &[
         "Phone number format",
         "Requests contain the number as %TO%.",
         SettingInput::Choice(&[
-            named("plus", "+4930123456"),
-            named("plain", "4930123456"),
-            named("zeros", "004930123456"),
-            named("raw", "As in the directory"),
+            option("plus", "+4930123456"),
+            option("plain", "4930123456"),
+            option("zeros", "004930123456"),
+            option("raw", "As in the directory"),
         ]),
     ),
     COUNTRY_CODE,
@@ -172,7 +172,7 @@ pub const REQUEST_SETTINGS: &[Setting] = &[
         "method",
         "Method",
         "",
-        SettingInput::Choice(&[named("POST", "POST"), named("GET", "GET"), named("PUT", "PUT")]),
+        SettingInput::Choice(&[option("POST", "POST"), option("GET", "GET"), option("PUT", "PUT")]),
     ),
     setting(
         "url",
@@ -187,10 +187,10 @@ pub const REQUEST_SETTINGS: &[Setting] = &[
         "Body format",
         "It decides the content type, and how values are escaped.",
         SettingInput::Choice(&[
-            named("form", "Form"),
-            named("json", "JSON"),
-            named("xml", "XML"),
-            named("plain", "Plain text"),
+            option("form", "Form"),
+            option("json", "JSON"),
+            option("xml", "XML"),
+            option("plain", "Plain text"),
         ]),
     ),
     setting(
@@ -256,7 +256,11 @@ pub const ASSURANCE_SETTINGS: &[Setting] = &[
         "assurance_claim",
         "Claim that shows a strong sign-in",
         "",
-        SettingInput::Choice(&[named("acr", "acr"), named("amr", "amr"), named("acrs", "acrs (Entra ID)")]),
+        SettingInput::Choice(&[
+            option("acr", "acr"),
+            option("amr", "amr"),
+            option("acrs", "acrs (Entra ID)"),
+        ]),
     ),
     setting(
         "assurance_values",
@@ -331,12 +335,12 @@ pub const SECOND_FACTOR_ROLES: Setting = setting(
     "Roles that need a second factor",
     "",
     SettingInput::MultiChoice(&[
-        named("full", "Administrators with the full role"),
-        named("read-only", "Read-only administrators"),
-        named("auditor", "Auditors"),
-        named("responder", "Responders"),
-        named("policy-administrator", "Policy administrators"),
-        named("helpdesk", "Helpdesk operators"),
+        option("full", "Administrators with the full role"),
+        option("read-only", "Read-only administrators"),
+        option("auditor", "Auditors"),
+        option("responder", "Responders"),
+        option("policy-administrator", "Policy administrators"),
+        option("helpdesk", "Helpdesk operators"),
     ]),
 );
 

@@ -1,6 +1,6 @@
 //! The settings for the whole realm.
 
-use super::{Setting, SettingInput, SettingOption, named, setting};
+use super::{Setting, SettingInput, SettingOption, option, setting};
 
 pub const ORGANISATION_SETTINGS: &[Setting] = &[
     setting("organisation", "Name", "Shown on every page.", SettingInput::Line),
@@ -39,9 +39,9 @@ pub const PERSONAL_DATA: &[Setting] = &[setting(
     "User name shown on pages",
     "A hidden name shows only its first letters: Sam Smith (CORP\\SSmith) becomes S** S**** (CORP\\S*****). A display name appears only after the user has proved who they are.",
     SettingInput::Choice(&[
-        named("shown", "The name as it was typed"),
-        named("display-name", "Only the display name"),
-        named("hidden", "No name"),
+        option("shown", "The name as it was typed"),
+        option("display-name", "Only the display name"),
+        option("hidden", "No name"),
     ]),
 )];
 
@@ -178,12 +178,12 @@ pub const PERSON_SEARCH: &[Setting] = &[
 ];
 
 const SEARCH_DETAIL_OPTIONS: &[SettingOption] = &[
-    named("department", "Show the department"),
-    named("title", "Show the job title"),
-    named("company", "Show the company"),
-    named("office", "Show the office"),
-    named("city", "Show the city"),
-    named("mail", "Show the email address"),
+    option("department", "Show the department"),
+    option("title", "Show the job title"),
+    option("company", "Show the company"),
+    option("office", "Show the office"),
+    option("city", "Show the city"),
+    option("mail", "Show the email address"),
 ];
 
 /// How the pages look.

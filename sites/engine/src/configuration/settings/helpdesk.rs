@@ -1,6 +1,6 @@
 //! What the helpdesk may do for the users of a policy.
 
-use super::{Setting, SettingInput, SettingOption, explained, named, setting};
+use super::{Setting, SettingInput, SettingOption, option, option_with_hint, setting};
 
 pub const TASK_SETTINGS: &[Setting] = &[
     setting(
@@ -14,8 +14,8 @@ pub const TASK_SETTINGS: &[Setting] = &[
         "After an operator has set a password",
         "",
         SettingInput::Choice(&[
-            named("always", "The user must change it at the next logon"),
-            named("operator-chooses", "The operator decides whether the user must change it"),
+            option("always", "The user must change it at the next logon"),
+            option("operator-chooses", "The operator decides whether the user must change it"),
         ]),
     ),
     setting(
@@ -33,39 +33,47 @@ pub const TASK_SETTINGS: &[Setting] = &[
 ];
 
 const TASK_OPTIONS: &[SettingOption] = &[
-    explained("unlock-profile", "Unlock self-service", "Removes the lock after too many wrong answers."),
-    explained(
+    option_with_hint(
+        "unlock-profile",
+        "Unlock self-service",
+        "Removes the lock after too many wrong answers.",
+    ),
+    option_with_hint(
         "assign-passcode",
         "Assign a passcode",
         "With a passcode the user can choose new security questions, and then a new password.",
     ),
-    explained(
+    option_with_hint(
         "enforce-update",
         "Require new security questions",
         "The user must choose new security questions when they reset a forgotten password.",
     ),
-    explained("reset-password", "Set a new password", "An operator who sets a password can log on with it."),
-    explained(
+    option_with_hint(
+        "reset-password",
+        "Set a new password",
+        "An operator who sets a password can log on with it.",
+    ),
+    option_with_hint(
         "force-change",
         "Require a new password at the next logon",
         "A user who cannot change a password at logon can no longer sign in.",
     ),
-    explained(
+    option_with_hint(
         "unlock-account",
         "Unlock the account",
         "Removes the domain's lock after too many wrong passwords.",
     ),
-    explained(
+    option_with_hint(
         "enable-account",
         "Enable the account",
         "This includes accounts that an administrator disabled on purpose.",
     ),
-    explained(
+    option_with_hint(
         "remove-method",
         "Remove a method",
         "For a lost app, passkey, phone or list of recovery codes. After the last one the user needs a passcode to register again.",
     ),
-    explained(
+    option_with_hint(
         "send-first-password-link",
         "Send a link for a first password",
         "Only for new accounts, and only if the Methods tab turns these links on. The operator chooses the address.",
@@ -99,9 +107,9 @@ pub const VERIFICATION_SETTINGS: &[Setting] = &[
         "Questions for the caller",
         "",
         SettingInput::Choice(&[
-            named("mandatory", "Mandatory questions"),
-            named("helpdesk", "Helpdesk questions"),
-            named("both", "Both"),
+            option("mandatory", "Mandatory questions"),
+            option("helpdesk", "Helpdesk questions"),
+            option("both", "Both"),
         ]),
     ),
     ANSWER_COMPARISON,

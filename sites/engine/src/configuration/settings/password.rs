@@ -1,6 +1,6 @@
 //! Password policies, their rules, and connected systems. Each rule is a type with settings of its own.
 
-use super::{Setting, SettingInput, SettingOption, named, setting};
+use super::{Setting, SettingInput, SettingOption, option, setting};
 
 pub const LENGTH_RULE: &[Setting] = &[
     setting("min", "Minimum length", "", SettingInput::Number),
@@ -104,10 +104,10 @@ const MIN_PART_LEN: Setting = setting(
 );
 
 const USER_PROPERTY_OPTIONS: &[SettingOption] = &[
-    named("account-name", "Refuse parts of the account name"),
-    named("display-name", "Refuse parts of the display name"),
-    named("principal-name", "Refuse parts of the principal name"),
-    named("mail", "Refuse parts of the email address"),
+    option("account-name", "Refuse parts of the account name"),
+    option("display-name", "Refuse parts of the display name"),
+    option("principal-name", "Refuse parts of the principal name"),
+    option("mail", "Refuse parts of the email address"),
 ];
 
 pub const POLICY_SETTINGS: &[Setting] = &[
@@ -116,9 +116,9 @@ pub const POLICY_SETTINGS: &[Setting] = &[
 ];
 
 const MODE_OPTIONS: &[SettingOption] = &[
-    named("off", "Off"),
-    named("shadow", "Shadow mode: only record what it would refuse"),
-    named("on", "On"),
+    option("off", "Off"),
+    option("shadow", "Shadow mode: only record what it would refuse"),
+    option("on", "On"),
 ];
 
 pub const SCOPE_OUS: Setting = setting(
@@ -208,9 +208,9 @@ pub const KEYBOARD_RULE: &[Setting] = &[
 ];
 
 const LAYOUT_OPTIONS: &[SettingOption] = &[
-    named("qwerty", "On QWERTY keyboards (United States)"),
-    named("qwertz", "On QWERTZ keyboards (Germany)"),
-    named("azerty", "On AZERTY keyboards (France)"),
+    option("qwerty", "On QWERTY keyboards (United States)"),
+    option("qwertz", "On QWERTZ keyboards (Germany)"),
+    option("azerty", "On AZERTY keyboards (France)"),
 ];
 
 const MATCH_REVERSED: Setting =
@@ -223,7 +223,7 @@ const MATCH_SUBSTITUTIONS: Setting = setting(
 );
 
 pub const WORD_RULE: &[Setting] = &[
-    Setting { entry: SettingInput::Lines, ..REFUSED_WORDS },
+    Setting { input: SettingInput::Lines, ..REFUSED_WORDS },
     setting("lists", "Word lists to refuse", "By their names.", SettingInput::Lines),
     setting(
         "beginning",
@@ -307,8 +307,8 @@ pub const CONTROLLER_SETTINGS: &[Setting] = &[
 ];
 
 const FAILURE_MODE_OPTIONS: &[SettingOption] = &[
-    named("open", "Accept what the domain's own rules accept"),
-    named("closed", "Refuse every password of a user"),
+    option("open", "Accept what the domain's own rules accept"),
+    option("closed", "Refuse every password of a user"),
 ];
 
 pub const SYSTEM_NAME: Setting = setting(
@@ -329,11 +329,11 @@ pub const SYSTEM_SETTINGS: &[Setting] = &[
 ];
 
 const USER_ATTRIBUTE_OPTIONS: &[SettingOption] = &[
-    named("account-name", "Account name"),
-    named("principal-name", "User principal name"),
-    named("mail", "Email address"),
-    named("employee-id", "Employee ID"),
-    named("employee-number", "Employee number"),
+    option("account-name", "Account name"),
+    option("principal-name", "User principal name"),
+    option("mail", "Email address"),
+    option("employee-id", "Employee ID"),
+    option("employee-number", "Employee number"),
 ];
 
 pub const SYSTEM_CONNECTION: Setting = setting(
@@ -367,7 +367,7 @@ pub const SCIM_TOKEN: Setting =
 
 pub const SCIM_TARGET: &[Setting] = &[
     Setting {
-        entry: SettingInput::Choice(&[named("userName", "User name"), named("externalId", "External ID")]),
+        input: SettingInput::Choice(&[option("userName", "User name"), option("externalId", "External ID")]),
         ..ACCOUNT_ATTRIBUTE
     },
     Setting {

@@ -1,14 +1,14 @@
 //! The settings of reports.
 
-use super::{Setting, SettingInput, SettingOption, named, setting};
+use super::{Setting, SettingInput, SettingOption, option, setting};
 use passquorum_domain::config::ReportKind;
 
 const REPORT_OPTIONS: [SettingOption; ReportKind::ALL.len()] = {
-    let mut all = [named("", ""); ReportKind::ALL.len()];
+    let mut all = [option("", ""); ReportKind::ALL.len()];
     let mut kinds = ReportKind::ALL.as_slice();
     let mut rest = all.as_mut_slice();
     while let ([kind, more_kinds @ ..], [entry, more @ ..]) = (kinds, rest) {
-        *entry = named(kind.name(), kind.title());
+        *entry = option(kind.name(), kind.title());
         (kinds, rest) = (more_kinds, more);
     }
     all

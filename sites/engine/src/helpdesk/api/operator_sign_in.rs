@@ -59,68 +59,73 @@ pub enum SignInResponse {
 pub async fn sign_in(
     app: &App,
     visitor: &Visitor,
-    typed: SignInRequest,
+    request: SignInRequest,
 ) -> Result<SessionResponse, ApiRefusal> {
-    let SignInRequest { name, password, language } = typed;
+    let SignInRequest { name, password, language } = request;
     let ports = &app.ports;
     let texts = app.texts_in(language.as_ref());
-    let refusal = |failure: AppError| ApiRefusal::of(&failure, visitor.request(), &texts, ports.now());
+    let refusal = |error: AppError| ApiRefusal::from_error(&error, visitor.request_id(), &texts, ports.now());
     let form = FormData::from(vec![("name".to_owned(), name), ("password".to_owned(), password)]);
     let mut problems = FieldErrors::default();
-    let Some(typed) = sign_in::credentials(&form, &mut problems) else {
-        return Err(ApiRefusal::to_mend(ErrorCode::BadInput, &problems, &texts));
+    let Some(credentials) = sign_in::parse_credentials(&form, &mut problems) else {
+        return Err(ApiRefusal::from_field_errors(ErrorCode::BadInput, &problems, &texts));
     };
-    let attempt = sign_in::sign_in(app, visitor, Site::Helpdesk, &typed);
-    let admission = app.with_fixed_timing(attempt).await.map_err(|failure| match failure.code {
-        ErrorCode::WrongCredentials if failure.message.is_none() => failure.saying(text::WRONG_PASSWORD),
-        _ => failure,
+    let attempt = sign_in::sign_in(app, visitor, Site::Helpdesk, &credentials);
+    let decision = app.with_fixed_timing(attempt).await.map_err(|error| match error.code {
+        ErrorCode::WrongCredentials if error.message.is_none() => error.with_message(text::WRONG_PASSWORD),
+        _ => error,
     });
-    match admission.map_err(refusal)? {
+    match decision.map_err(refusal)? {
         SignInDecision::Session(staff) => {
             let session = OperatorSession { staff: *staff, language }.seal(ports, visitor.browser());
-            session.and_then(|session| signed_in(app, visitor, session)).map_err(refusal)
+            session.and_then(|session| session_response(app, visitor, session)).map_err(refusal)
         }
         SignInDecision::Pending(mut pending) => {
             pending.language = language;
-            let signing_in = SignInContext { app, visitor: visitor.clone(), texts: texts.clone() };
-            let pending = signing_in.begin(*pending, None).await.map_err(refusal)?;
+            let context = SignInContext { app, visitor: visitor.clone(), texts: texts.clone() };
+            let pending = context.begin(*pending, None).await.map_err(refusal)?;
             let run = Some(SealedRun(pending.seal(ports, visitor.browser()).map_err(refusal)?));
-            Err(ApiRefusal { run, ..refusal(needs_second_factor()) })
+            Err(ApiRefusal { run, ..refusal(second_factor_error()) })
         }
     }
 }
 
-pub async fn pass_factor(
+pub async fn submit_factor(
     app: &App,
     visitor: &Visitor,
     request: FactorRequest,
 ) -> Result<SignInResponse, ApiRefusal> {
     let FactorRequest { run, fields, method } = request;
     let ports = &app.ports;
-    let refusal_in =
-        |texts: &Texts, failure: AppError| ApiRefusal::of(&failure, visitor.request(), texts, ports.now());
+    let localized_refusal = |texts: &Texts, error: AppError| {
+        ApiRefusal::from_error(&error, visitor.request_id(), texts, ports.now())
+    };
     let mut pending = PendingSignIn::open(ports, visitor.browser(), &run, Site::Helpdesk)
-        .map_err(|failure| refusal_in(&Texts::english(), failure))?;
-    let signing_in =
+        .map_err(|error| localized_refusal(&Texts::english(), error))?;
+    let context =
         SignInContext { app, visitor: visitor.clone(), texts: app.texts_in(pending.language.as_ref()) };
-    let refusal = |failure| refusal_in(&signing_in.texts, failure);
+    let refusal = |error| localized_refusal(&context.texts, error);
     if fields.is_some() || method.is_some() {
         let form =
-            FormData::from(fields.into_iter().flatten().collect::<Vec<_>>()).with(OTHER_FACTOR, method);
-        pending = match app.with_fixed_timing(signing_in.submit(pending, &form)).await.map_err(refusal)? {
+            FormData::from(fields.into_iter().flatten().collect::<Vec<_>>()).with_field(OTHER_FACTOR, method);
+        pending = match app.with_fixed_timing(context.submit(pending, &form)).await.map_err(refusal)? {
             FactorOutcome::Session(session) => {
-                return signed_in(app, visitor, session).map(SignInResponse::SignedIn).map_err(refusal);
+                return session_response(app, visitor, session)
+                    .map(SignInResponse::SignedIn)
+                    .map_err(refusal);
             }
             FactorOutcome::Rejected(next, problems) => {
                 let run = Some(SealedRun(next.seal(ports, visitor.browser()).map_err(refusal)?));
-                let wrong = ApiRefusal::to_mend(ErrorCode::WrongCredentials, &problems, &signing_in.texts);
-                return Err(ApiRefusal { run, ..wrong });
+                let rejection =
+                    ApiRefusal::from_field_errors(ErrorCode::WrongCredentials, &problems, &context.texts);
+                return Err(ApiRefusal { run, ..rejection });
             }
             FactorOutcome::Next(next) => *next,
         };
     }
-    let FactorPage { form, others, .. } = signing_in.page(&pending).await.map_err(refusal)?;
-    let other_methods = others.into_iter().map(|(method, label)| MethodOption { method, label }).collect();
+    let FactorPage { form, other_factors, .. } = context.build_page(&pending).await.map_err(refusal)?;
+    let other_methods =
+        other_factors.into_iter().map(|(method, label)| MethodOption { method, label }).collect();
     Ok(SignInResponse::Step {
         run: pending.seal(ports, visitor.browser()).map_err(refusal)?,
         step: form.into(),
@@ -128,15 +133,19 @@ pub async fn pass_factor(
     })
 }
 
-fn signed_in(app: &App, visitor: &Visitor, session: String) -> Result<SessionResponse, AppError> {
+fn session_response(app: &App, visitor: &Visitor, session: String) -> Result<SessionResponse, AppError> {
     let opened: Option<OperatorSession> =
         SealedCookie::Operator.open(&app.ports, visitor.browser(), &session);
     let staff = opened.ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?.staff;
-    let began = staff.proof.map_or_else(|| app.ports.now(), |proof| proof.at);
-    Ok(SessionResponse { session, until: began.plus(STAFF_SESSION_TTL), display_name: staff.display_name })
+    let started_at = staff.proof.map_or_else(|| app.ports.now(), |proof| proof.at);
+    Ok(SessionResponse {
+        session,
+        until: started_at.plus(STAFF_SESSION_TTL),
+        display_name: staff.display_name,
+    })
 }
 
-pub(super) fn needs_second_factor() -> AppError {
-    let why = "Operators need a second factor. Sign in, and send the run of the answer to /api/v1/helpdesk/sign-in/factor.";
-    AppError::new(ErrorCode::Forbidden).saying(why)
+pub(super) fn second_factor_error() -> AppError {
+    let message = "Operators need a second factor. Sign in, and send the run of the answer to /api/v1/helpdesk/sign-in/factor.";
+    AppError::new(ErrorCode::Forbidden).with_message(message)
 }

@@ -1,6 +1,6 @@
 //! One sentence for an audit record. Events that concern users are translated; those of the cluster and the configuration are not.
 
-use super::names::{OperatorNames, role};
+use super::names::{OperatorNames, role_label};
 use crate::locale::{Message, MessageKey};
 use crate::methods::credentials;
 use passquorum_domain::ports::history::HistoryEntry;
@@ -8,34 +8,35 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, EventOutcome, FlatRecor
 use passquorum_domain::state::ticket::TicketResult;
 
 pub struct EventDescription {
-    pub words: Message,
+    pub message: Message,
     /// The kind of actor.
     pub role: MessageKey,
     /// Whether the words are English in every language.
     pub is_english: bool,
     /// Whether something failed, or its outcome is unknown.
-    pub is_trouble: bool,
+    pub is_problem: bool,
     /// The error code of a change that failed.
     pub code: Option<String>,
 }
 
 /// The sentence for an entry. `flat` adds details while the window has the record. `threshold` is the number of attempts that locked then.
-pub fn sentence(
+pub fn describe_entry(
     entry: &HistoryEntry,
     flat: Option<&FlatRecord<'_>>,
     names: &OperatorNames,
     threshold: Option<u32>,
 ) -> EventDescription {
     let event = flat.map(|flat| &flat.record.event);
-    let who = names.who(&entry.actor);
-    let words =
-        change(entry).or_else(|| attempt(entry, flat, threshold)).map(|words| words.with("who", &who));
-    let words = words.or_else(|| other(entry, event, &who));
+    let actor_name = names.actor_label(&entry.actor);
+    let message = describe_change(entry)
+        .or_else(|| describe_attempt(entry, flat, threshold))
+        .map(|message| message.with("who", &actor_name));
+    let message = message.or_else(|| describe_other(entry, event, &actor_name));
     EventDescription {
-        role: role(&entry.actor),
-        is_english: words.is_none(),
-        words: words.unwrap_or_else(|| entry.text.clone().into()),
-        is_trouble: matches!(entry.outcome, EventOutcome::Failure | EventOutcome::Unknown),
+        role: role_label(&entry.actor),
+        is_english: message.is_none(),
+        message: message.unwrap_or_else(|| entry.text.clone().into()),
+        is_problem: matches!(entry.outcome, EventOutcome::Failure | EventOutcome::Unknown),
         code: match event {
             Some(AuditEvent::TicketClosed(_, TicketResult::Failed { code })) => Some(code.clone()),
             _ => None,
@@ -44,8 +45,8 @@ pub fn sentence(
 }
 
 /// A change under a ticket.
-fn change(entry: &HistoryEntry) -> Option<Message> {
-    let (done, task) = match entry.event.as_str() {
+fn describe_change(entry: &HistoryEntry) -> Option<Message> {
+    let (success_key, task) = match entry.event.as_str() {
         "password.reset" => (MessageKey("did-reset"), MessageKey("to-reset")),
         "password.change" => (MessageKey("did-change"), MessageKey("to-change")),
         "password.connected" => (MessageKey("did-set-in-system"), MessageKey("to-set-in-system")),
@@ -62,7 +63,7 @@ fn change(entry: &HistoryEntry) -> Option<Message> {
         _ => return None,
     };
     let sentence = match entry.outcome {
-        EventOutcome::Success => done,
+        EventOutcome::Success => success_key,
         EventOutcome::Started => MessageKey("did-begin"),
         EventOutcome::Failure => MessageKey("did-fail"),
         EventOutcome::Unknown => MessageKey("did-perhaps"),
@@ -71,32 +72,38 @@ fn change(entry: &HistoryEntry) -> Option<Message> {
 }
 
 /// An attempt to prove an identity.
-fn attempt(entry: &HistoryEntry, flat: Option<&FlatRecord<'_>>, threshold: Option<u32>) -> Option<Message> {
+fn describe_attempt(
+    entry: &HistoryEntry,
+    flat: Option<&FlatRecord<'_>>,
+    threshold: Option<u32>,
+) -> Option<Message> {
     entry.subject?;
     let remaining = match flat.and_then(|flat| flat.opening).map(|opening| &opening.event) {
         Some(AuditEvent::AttemptCounted { remaining }) => Some(*remaining),
         _ => None,
     };
     let by_operator = matches!(entry.actor, Actor::Helpdesk(_));
-    let words: Message = match (entry.event.as_str(), entry.outcome) {
+    let message: Message = match (entry.event.as_str(), entry.outcome) {
         ("attempt.last", _) => MessageKey("attempt-locks").into(),
         ("attempt.check", EventOutcome::Success) if by_operator => MessageKey("attempt-right-at-desk").into(),
         ("attempt.check", EventOutcome::Success) => MessageKey("attempt-right").into(),
         ("attempt.check", EventOutcome::Failure) => match (remaining, threshold) {
-            (Some(left), Some(all)) if left < all => {
-                MessageKey("attempt-wrong-used").with("used", all - left).with("all", all)
+            (Some(attempts_left), Some(max_attempts)) if attempts_left < max_attempts => {
+                MessageKey("attempt-wrong-used")
+                    .with("used", max_attempts - attempts_left)
+                    .with("all", max_attempts)
             }
-            (Some(left), _) => MessageKey("attempt-wrong-left").with("count", left),
+            (Some(attempts_left), _) => MessageKey("attempt-wrong-left").with("count", attempts_left),
             (None, _) => MessageKey("attempt-wrong").into(),
         },
         ("attempt.check", _) => MessageKey("attempt-counted").into(),
         _ => return None,
     };
     let names_operator = by_operator && entry.outcome != EventOutcome::Success;
-    Some(if names_operator { MessageKey("attempt-at-desk").with("what", words) } else { words })
+    Some(if names_operator { MessageKey("attempt-at-desk").with("what", message) } else { message })
 }
 
-fn other(entry: &HistoryEntry, event: Option<&AuditEvent>, who: &Message) -> Option<Message> {
+fn describe_other(entry: &HistoryEntry, event: Option<&AuditEvent>, actor_name: &Message) -> Option<Message> {
     let key = match (entry.event.as_str(), entry.outcome) {
         ("attempt.lock", _) => MessageKey("did-lock"),
         ("attempt.unlock", _) => MessageKey("did-lift-lock"),
@@ -137,7 +144,7 @@ fn other(entry: &HistoryEntry, event: Option<&AuditEvent>, who: &Message) -> Opt
         Some(AuditEvent::SignedIn(Site::SelfService)) => MessageKey("site-self-service").into(),
         Some(AuditEvent::SignedIn(Site::Admin)) => "Administration".into(),
         Some(AuditEvent::ExchangeBegun(kind) | AuditEvent::ExchangeFailed(kind)) => kind.to_string().into(),
-        _ => return Some(key.with("who", who)),
+        _ => return Some(key.with("who", actor_name)),
     };
-    Some(MessageKey("did-with-detail").with("what", key.with("who", who)).with("detail", detail))
+    Some(MessageKey("did-with-detail").with("what", key.with("who", actor_name)).with("detail", detail))
 }

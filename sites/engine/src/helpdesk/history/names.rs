@@ -16,28 +16,29 @@ pub struct OperatorNames(BTreeMap<KeyedHash, String>);
 impl OperatorNames {
     /// Finds names for the actors and subjects of these entries: an operator's display name in the notes of their tasks, or else the
     /// logon name in the census, or else the name with which the person last proved who they are.
-    pub async fn of(
+    pub async fn resolve(
         ports: &Ports,
         state: &RealmState,
         entries: &[&HistoryEntry],
-        shown: PersonalData,
+        personal_data: PersonalData,
     ) -> Self {
         let mut names = BTreeMap::new();
-        for (operator, name) in entries.iter().filter_map(|entry| operator_in(entry)) {
-            names.entry(operator).or_insert_with(|| shown.display_name(name).into_owned());
+        for (operator, name) in entries.iter().filter_map(|entry| parse_operator(entry)) {
+            names.entry(operator).or_insert_with(|| personal_data.display_name(name).into_owned());
         }
         let mut unnamed = BTreeSet::new();
         for entry in entries {
-            unnamed.extend(Self::person(&entry.actor).into_iter().chain(entry.subject));
+            unnamed.extend(Self::actor_subject(&entry.actor).into_iter().chain(entry.subject));
         }
         unnamed.retain(|person| !names.contains_key(person));
         let deadline = tokio::time::Instant::now() + HISTORY_TIMEOUT;
         for person in unnamed.clone() {
-            let Ok(Ok(counted)) = tokio::time::timeout_at(deadline, ports.history.user(person)).await else {
+            let Ok(Ok(census_user)) = tokio::time::timeout_at(deadline, ports.history.user(person)).await
+            else {
                 break;
             };
-            if let Some(counted) = counted {
-                names.insert(person, shown.account(&counted.name).into_owned());
+            if let Some(census_user) = census_user {
+                names.insert(person, personal_data.account_name(&census_user.name).into_owned());
                 unnamed.remove(&person);
             }
         }
@@ -48,15 +49,15 @@ impl OperatorNames {
                 continue;
             };
             if unnamed.remove(person) {
-                let note = audit_text::entry(&*ports.vault, &state.flat(record)).note;
-                let name = note.as_deref().and_then(typed_in);
-                names.extend(name.map(|name| (*person, shown.account(&name).into_owned())));
+                let note = audit_text::history_entry(&*ports.vault, &state.flatten_record(record)).note;
+                let name = note.as_deref().and_then(parse_login_name);
+                names.extend(name.map(|name| (*person, personal_data.account_name(&name).into_owned())));
             }
         }
         Self(names)
     }
 
-    pub(super) fn set(&mut self, person: KeyedHash, name: String) {
+    pub(super) fn insert(&mut self, person: KeyedHash, name: String) {
         self.0.insert(person, name);
     }
 
@@ -65,7 +66,7 @@ impl OperatorNames {
     }
 
     /// The actor, if it is a person.
-    pub fn person(actor: &Actor) -> Option<KeyedHash> {
+    pub fn actor_subject(actor: &Actor) -> Option<KeyedHash> {
         match actor {
             Actor::User(person) | Actor::Helpdesk(person) | Actor::Administrator(person) => Some(*person),
             Actor::Realm
@@ -77,14 +78,14 @@ impl OperatorNames {
     }
 
     /// The words for an actor at the beginning of a sentence.
-    pub(super) fn who(&self, actor: &Actor) -> Message {
-        let name = Self::person(actor).and_then(|person| self.get(person));
-        name.map_or_else(|| role(actor).into(), |name| name.clone().into())
+    pub(super) fn actor_label(&self, actor: &Actor) -> Message {
+        let name = Self::actor_subject(actor).and_then(|person| self.get(person));
+        name.map_or_else(|| role_label(actor).into(), |name| name.clone().into())
     }
 }
 
 /// The kind of an actor, in words.
-pub(super) fn role(actor: &Actor) -> MessageKey {
+pub(super) fn role_label(actor: &Actor) -> MessageKey {
     match actor {
         Actor::User(_) => MessageKey("who-user"),
         Actor::Helpdesk(_) => MessageKey("who-operator"),
@@ -97,7 +98,7 @@ pub(super) fn role(actor: &Actor) -> MessageKey {
 
 /// The operator of a task and their display name, from a note that begins as `Desk::note` writes it. A logon name has no comma, so
 /// nothing that somebody typed stands before the name.
-fn operator_in(entry: &HistoryEntry) -> Option<(KeyedHash, &str)> {
+fn parse_operator(entry: &HistoryEntry) -> Option<(KeyedHash, &str)> {
     let Actor::Helpdesk(operator) = entry.actor else { return None };
     entry.subject.filter(|subject| *subject != operator)?;
     let (_, rest) = entry.note.as_deref()?.split_once(", by ")?;
@@ -108,7 +109,7 @@ fn operator_in(entry: &HistoryEntry) -> Option<(KeyedHash, &str)> {
 }
 
 /// The name in a note such as `jdoe from 192.0.2.1`. The Self-Service site quotes it.
-fn typed_in(note: &str) -> Option<String> {
+fn parse_login_name(note: &str) -> Option<String> {
     let (name, _) = note.split_once(" from ")?;
     Some(name.trim_matches('"').replace("\\\\", "\\"))
 }

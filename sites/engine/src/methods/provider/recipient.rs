@@ -29,64 +29,70 @@ pub(super) struct RecipientLookup {
     provider: MessageProvider,
     user: Option<UserRef>,
     /// The number that takes the place of those in the directory.
-    pub(super) own: Option<(Option<CredentialId>, String)>,
+    pub(super) number_override: Option<(Option<CredentialId>, String)>,
 }
 
 impl RecipientLookup {
-    pub(super) async fn of(owner: FactorOwner<'_>, provider: &MessageProvider) -> Result<Self, AppError> {
+    pub(super) async fn new(owner: FactorOwner<'_>, provider: &MessageProvider) -> Result<Self, AppError> {
         let ports = owner.ports.clone();
-        let state = ports.current().await?;
+        let state = ports.current_state().await?;
         let registered =
-            credentials::secrets_of::<String>(&ports, owner.subject, &state, CredentialKind::Phone).pop();
+            credentials::open_secrets::<String>(&ports, owner.subject, &state, CredentialKind::Phone).pop();
         // Another provider may have confirmed a number that this one cannot contact.
-        let own = registered
+        let number_override = registered
             .filter(|(_, text)| {
-                provider.takes_registered_numbers() && PhoneNumber::registered(text, provider).is_ok()
+                provider.uses_registered_numbers() && PhoneNumber::from_canonical(text, provider).is_ok()
             })
             .map(|(credential, text)| (Some(credential.id), text));
-        Ok(Self { ports, provider: provider.clone(), user: owner.user.cloned(), own })
+        Ok(Self { ports, provider: provider.clone(), user: owner.user.cloned(), number_override })
     }
 
     /// The recipient, or why there is none.
-    pub(super) async fn recipient(self) -> Result<Result<ProviderRecipient, String>, AppError> {
+    pub(super) async fn resolve(self) -> Result<Result<ProviderRecipient, String>, AppError> {
         let provider = &self.provider;
-        let mut wanted = BTreeSet::new();
+        let mut attributes = BTreeSet::new();
         let Some(user) = &self.user else { return Ok(Err("the name is unknown".to_owned())) };
-        wanted.extend(provider.uses(ProviderParameter::Account).then_some(provider.user_attribute));
-        wanted.extend(provider.phone_attributes.iter().filter(|_| self.own.is_none()));
-        let mut found = BTreeMap::new();
-        if !wanted.is_empty() {
-            found = self.ports.directories.open(user.connection).await?.attributes(user, &wanted).await?;
+        attributes.extend(provider.uses(ProviderParameter::Account).then_some(provider.user_attribute));
+        attributes.extend(provider.phone_attributes.iter().filter(|_| self.number_override.is_none()));
+        let mut values = BTreeMap::new();
+        if !attributes.is_empty() {
+            values = self
+                .ports
+                .directories
+                .open(user.connection)
+                .await?
+                .read_attributes(user, &attributes)
+                .await?;
         }
-        Ok(self.among(&found))
+        Ok(self.build_recipient(&values))
     }
 
-    fn among(&self, found: &BTreeMap<UserAttribute, String>) -> Result<ProviderRecipient, String> {
+    fn build_recipient(&self, values: &BTreeMap<UserAttribute, String>) -> Result<ProviderRecipient, String> {
         let provider = &self.provider;
         let mut recipient = ProviderRecipient::default();
         if provider.uses(ProviderParameter::Account) {
             let account =
-                found.get(&provider.user_attribute).filter(|value| (1..=256).contains(&value.len()));
+                values.get(&provider.user_attribute).filter(|value| (1..=256).contains(&value.len()));
             let missing = || format!("the user has no usable {}", provider.user_attribute);
             recipient.values.account.clone_from(account.ok_or_else(missing)?);
         }
         if provider.uses(ProviderParameter::To) {
-            let number = self.number(found)?;
-            recipient.values.to = number.formatted(provider.number_format);
+            let number = self.select_number(values)?;
+            recipient.values.to = number.format(provider.number_format);
             number.extension().clone_into(&mut recipient.values.extension);
             (recipient.number, recipient.masked) = (Some(number.canonical()), Some(number.masked()));
-            recipient.credential = self.own.as_ref().and_then(|(credential, _)| *credential);
+            recipient.credential = self.number_override.as_ref().and_then(|(credential, _)| *credential);
         }
         Ok(recipient)
     }
 
-    fn number(&self, found: &BTreeMap<UserAttribute, String>) -> Result<PhoneNumber, String> {
-        if let Some((_, text)) = &self.own {
-            return PhoneNumber::registered(text, &self.provider).map_err(|error| error.to_string());
+    fn select_number(&self, values: &BTreeMap<UserAttribute, String>) -> Result<PhoneNumber, String> {
+        if let Some((_, text)) = &self.number_override {
+            return PhoneNumber::from_canonical(text, &self.provider).map_err(|error| error.to_string());
         }
         let mut cause = "the user has no phone number".to_owned();
         for attribute in &self.provider.phone_attributes {
-            match found.get(attribute).map(|text| PhoneNumber::for_provider(text, &self.provider)) {
+            match values.get(attribute).map(|text| PhoneNumber::for_provider(text, &self.provider)) {
                 Some(Ok(number)) => return Ok(number),
                 Some(Err(error)) => cause = format!("the user's {attribute} cannot be used: {error}"),
                 None => {}

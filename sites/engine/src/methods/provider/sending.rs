@@ -44,12 +44,12 @@ impl ProviderMethod<'_> {
         claim: &IdentityClaim<'_>,
         to: Option<String>,
     ) -> Result<MethodOutcome, AppError> {
-        let id = claim.exchange("message", &[self.0.name.as_str(), to.as_deref().unwrap_or("")])?;
-        if claim.app.ports.current().await?.exchange(claim.subject, id).is_none() {
+        let id = claim.exchange_id("message", &[self.0.name.as_str(), to.as_deref().unwrap_or("")])?;
+        if claim.app.ports.current_state().await?.exchange(claim.subject, id).is_none() {
             self.start(claim, id, to).await?;
         }
-        if !claim.is_stranger {
-            self.sent(claim, id).await?.recipient.map_err(out_of_reach)?;
+        if !claim.is_unverified {
+            self.wait_for_send(claim, id).await?.recipient.map_err(unreachable_error)?;
         }
         Ok(MethodOutcome::Next(Some(id)))
     }
@@ -60,39 +60,43 @@ impl ProviderMethod<'_> {
         id: ExchangeId,
         to: Option<String>,
     ) -> Result<(), AppError> {
-        let attempt = self.admit(claim, id).await?;
-        let mut lookup = RecipientLookup::of(claim.owner(), self.0).await?;
-        lookup.own = to.map(|to| (None, to)).or(lookup.own);
+        let attempt = self.check_limits(claim, id).await?;
+        let mut lookup = RecipientLookup::new(claim.owner(), self.0).await?;
+        lookup.number_override = to.map(|to| (None, to)).or(lookup.number_override);
         let client = self.client(claim.app)?;
-        let usual = self.usual_message(claim);
-        let number = number(claim, id)?;
-        let code = self.0.has_own_code().then(|| self.code(claim, id)).transpose()?;
+        let default_message = self.default_message(claim);
+        let number = match_number(claim, id)?;
+        let code = self.0.uses_realm_code().then(|| self.derive_code(claim, id)).transpose()?;
         // An administrator's own message has no translations.
         let texts = if self.0.message.is_empty() { &claim.texts } else { &claim.app.texts_in(None) };
         let language = voice_language(texts.language());
         let work = async move {
-            let mut recipient = lookup.recipient().await.map_err(directory_cause)?;
+            let mut recipient = lookup.resolve().await.map_err(directory_cause)?;
             if let Ok(ProviderRecipient { values, .. }) = &mut recipient {
                 (values.request_id, values.number, values.language) = (id.to_string(), number, language);
-                let started =
-                    client.start(values, code.as_ref().map_or("", EmailCodeText::expose), &usual).await;
-                values.reference = started.map_err(|error| cause(&client, &error))?;
+                let result = client
+                    .start(values, code.as_ref().map_or("", EmailCodeText::expose), &default_message)
+                    .await;
+                values.reference = result.map_err(|error| provider_cause(&client, &error))?;
             }
             Ok(SendRecord { provider: client.provider.name, recipient, attempt })
         };
-        let kind =
-            if claim.has_own_messages() { ExchangeKind::MessageAfterProof } else { ExchangeKind::Message };
+        let kind = if claim.has_separate_message_quota() {
+            ExchangeKind::MessageAfterProof
+        } else {
+            ExchangeKind::Message
+        };
         claim.exchanges().start(id, kind, work).await
     }
 
     /// A request for approval is an attempt: a tired user may approve it. A code is counted when it is typed.
-    async fn admit(
+    async fn check_limits(
         self,
         claim: &IdentityClaim<'_>,
         id: ExchangeId,
     ) -> Result<Option<CountedAttempt>, AppError> {
         if self.0.poll.is_some() {
-            return claim.count(Some(GuessableMethod::Provider), &[&id.to_string()]).await.map(Some);
+            return claim.count_attempt(Some(GuessableMethod::Provider), &[&id.to_string()]).await.map(Some);
         }
         if claim.operator.is_none() {
             limits::count_step(&claim.app.ports, claim.origin, claim.claimant.dialogue).await?;
@@ -101,15 +105,15 @@ impl ProviderMethod<'_> {
     }
 
     /// What became of a message. It waits for the provider's answer.
-    pub(super) async fn sent(
+    pub(super) async fn wait_for_send(
         self,
         claim: &IdentityClaim<'_>,
         id: ExchangeId,
     ) -> Result<SendRecord, AppError> {
-        claim.exchanges().result(id, self.patience()).await
+        claim.exchanges().wait_for_result(id, self.result_timeout()).await
     }
 
-    pub(super) fn patience(self) -> Span {
+    pub(super) fn result_timeout(self) -> Span {
         Span(
             self.0.timeout.0
                 + TIMEOUT_MARGIN.0
@@ -118,9 +122,13 @@ impl ProviderMethod<'_> {
     }
 
     /// It derives from the dialogue's session, so it proves nothing in another run.
-    pub(super) fn code(self, claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<EmailCodeText, AppError> {
-        let random = claim.draw("message code", &[self.0.name.as_str(), &id.to_string()])?;
-        Ok(EmailCodeText::made_of(random.first_chunk().copied().unwrap_or_default(), self.0.digits))
+    pub(super) fn derive_code(
+        self,
+        claim: &IdentityClaim<'_>,
+        id: ExchangeId,
+    ) -> Result<EmailCodeText, AppError> {
+        let random = claim.derive_bytes("message code", &[self.0.name.as_str(), &id.to_string()])?;
+        Ok(EmailCodeText::from_random(random.first_chunk().copied().unwrap_or_default(), self.0.digits))
     }
 
     pub(super) fn client(self, app: &App) -> Result<ProviderClient, AppError> {
@@ -128,8 +136,8 @@ impl ProviderMethod<'_> {
         let tokens = app.provider_tokens.clone();
         let mut password = Zeroizing::new(String::new());
         if let Some(sealed) = &self.0.password {
-            let clear = ports.vault.open(KeyPurpose::ServiceSecret, &self.0.context(), sealed)?;
-            password.push_str(std::str::from_utf8(&clear).map_err(AppError::internal)?);
+            let plaintext = ports.vault.open(KeyPurpose::ServiceSecret, &self.0.context(), sealed)?;
+            password.push_str(std::str::from_utf8(&plaintext).map_err(AppError::internal)?);
         }
         Ok(ProviderClient {
             services: Arc::clone(&ports.services),
@@ -140,10 +148,10 @@ impl ProviderMethod<'_> {
         })
     }
 
-    fn usual_message(self, claim: &IdentityClaim<'_>) -> String {
-        let code = ProviderParameter::Code.written().to_owned();
+    fn default_message(self, claim: &IdentityClaim<'_>) -> String {
+        let code = ProviderParameter::Code.as_str().to_owned();
         let organisation = claim.config.general.organisation.clone();
-        claim.texts.say(&match (self.0.has_own_code(), self.0.channel) {
+        claim.texts.format(&match (self.0.uses_realm_code(), self.0.channel) {
             (true, MessageChannel::Call) => MessageKey("provider-message-call").with("code", code),
             (true, _) => {
                 MessageKey("provider-message-code").with("code", code).with("organisation", organisation)
@@ -172,39 +180,36 @@ pub(crate) async fn send_text(
     let provider = MessageProvider { message: String::new(), ..provider.clone() };
     let client = ProviderMethod(&provider).client(app)?;
     let values = ProviderVariables {
-        to: to.formatted(provider.number_format),
+        to: to.format(provider.number_format),
         request_id: id.to_string(),
         language: voice_language(texts.language()),
         ..ProviderVariables::default()
     };
     let work = async move {
         client
-            .start(&values, &secret, &texts.say(&message))
+            .start(&values, &secret, &texts.format(&message))
             .await
             .map(drop)
-            .map_err(|error| cause(&client, &error))
+            .map_err(|error| provider_cause(&client, &error))
     };
     exchanges.start(id, ExchangeKind::MessageAfterProof, work).await?;
-    exchanges.result(id, ProviderMethod(&provider).patience()).await
+    exchanges.wait_for_result(id, ProviderMethod(&provider).result_timeout()).await
 }
 
 /// The two digits that both the page and the notification show.
-pub(super) fn number(claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<String, AppError> {
-    let [high, low, ..] = claim.draw("message number", &[&id.to_string()])?;
+pub(super) fn match_number(claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<String, AppError> {
+    let [high, low, ..] = claim.derive_bytes("message number", &[&id.to_string()])?;
     Ok((10 + u16::from_be_bytes([high, low]) % 90).to_string())
 }
 
-pub(super) fn out_of_reach(cause: String) -> AppError {
-    AppError::new(ErrorCode::ServiceFailed).saying(MessageKey("provider-unreachable")).because(cause)
+pub(super) fn unreachable_error(cause: String) -> AppError {
+    AppError::new(ErrorCode::ServiceFailed).with_message(MessageKey("provider-unreachable")).with_cause(cause)
 }
 
-pub(super) fn cause(client: &ProviderClient, error: &ProviderError) -> String {
+pub(super) fn provider_cause(client: &ProviderClient, error: &ProviderError) -> String {
     format!("provider {}: {error}", client.provider.name)
 }
 
-pub(super) fn directory_cause(failure: AppError) -> String {
-    format!(
-        "the user's attributes cannot be read: {}",
-        failure.cause.as_deref().unwrap_or("no cause is known")
-    )
+pub(super) fn directory_cause(error: AppError) -> String {
+    format!("the user's attributes cannot be read: {}", error.cause.as_deref().unwrap_or("no cause is known"))
 }

@@ -3,7 +3,7 @@
 //! The position names the exchange while the page waits. A request that has ended without an approval leaves a marker there instead, so
 //! that the page stops sending itself.
 
-use super::{MAX_FORMS, RADIUS_REJECTED, RadiusMethod, RadiusRound, decide, servers};
+use super::{MAX_FORMS, RADIUS_REJECTED, RadiusMethod, RadiusRound, servers, settle_round};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::{AUTH_FORM_KIND, FactorMethod as _, IdentityClaim, MethodOutcome};
@@ -22,28 +22,29 @@ const RADIUS_NO_RESPONSE: MessageKey = MessageKey("radius-unanswered");
 
 impl RadiusMethod<'_> {
     /// The page that waits, or the first page with what became of the last request. `None` if the server has sent a challenge.
-    pub(super) async fn page_of_push(
+    pub(super) async fn push_page(
         &self,
         claim: &IdentityClaim<'_>,
         id: ExchangeId,
         lead: MessageKey,
     ) -> Result<Option<StepForm>, AppError> {
         let texts = &claim.texts;
-        for end in [RADIUS_REJECTED, RADIUS_NO_RESPONSE] {
-            if id == marker(claim, end)? {
-                let mut page = self.first_page(lead, texts);
-                page.text.insert(0, texts.text(end.0).into());
+        for reason in [RADIUS_REJECTED, RADIUS_NO_RESPONSE] {
+            if id == end_marker(claim, reason)? {
+                let mut page = self.start_page(lead, texts);
+                page.text.insert(0, texts.text(reason.0).into());
                 return Ok(Some(page));
             }
         }
-        match claim.exchanges().result_within::<RadiusRound>(id, servers::patience(self.0), Span(0)).await {
+        match claim.exchanges().poll_result::<RadiusRound>(id, servers::result_timeout(self.0), Span(0)).await
+        {
             Ok(Some(round))
-                if round.answer.verdict == RadiusResponseCode::Challenge
+                if round.response.verdict == RadiusResponseCode::Challenge
                     && round.attempts.len() < MAX_FORMS =>
             {
                 return Ok(None);
             }
-            Err(failure) if failure.code != ErrorCode::ServiceFailed => return Err(failure),
+            Err(error) if error.code != ErrorCode::ServiceFailed => return Err(error),
             _ => {}
         }
         let lead = if claim.operator.is_some() {
@@ -53,31 +54,34 @@ impl RadiusMethod<'_> {
         };
         let wait = StepField::new(WAIT_FIELD, texts.text("provider-waiting"), InputKind::Wait { seconds: 1 });
         let page = StepForm::new(AUTH_FORM_KIND, self.label(texts), texts)
-            .saying(Paragraph::soft([texts.text(lead.0)]));
-        Ok(Some(page.asking([wait])))
+            .with_text(Paragraph::muted([texts.text(lead.0)]));
+        Ok(Some(page.with_fields([wait])))
     }
 
-    pub(super) async fn wait(
+    pub(super) async fn wait_for_approval(
         &self,
         claim: &IdentityClaim<'_>,
         id: ExchangeId,
     ) -> Result<MethodOutcome, AppError> {
-        let next = match claim.exchanges().result_within(id, servers::patience(self.0), FURTHER_WAIT).await {
-            Ok(None) => id,
-            Ok(Some(round)) => match decide(claim, id, round).await? {
-                MethodOutcome::Rejected(_) => marker(claim, RADIUS_REJECTED)?,
-                outcome => return Ok(outcome),
-            },
-            Err(failure) if failure.code == ErrorCode::ServiceFailed => {
-                failure.log(claim.request);
-                marker(claim, RADIUS_NO_RESPONSE)?
-            }
-            Err(failure) => return Err(failure),
-        };
+        let next =
+            match claim.exchanges().poll_result(id, servers::result_timeout(self.0), FURTHER_WAIT).await {
+                Ok(None) => id,
+                Ok(Some(round)) => match settle_round(claim, id, round).await? {
+                    MethodOutcome::Rejected(_) => end_marker(claim, RADIUS_REJECTED)?,
+                    outcome => return Ok(outcome),
+                },
+                Err(error) if error.code == ErrorCode::ServiceFailed => {
+                    error.log(claim.request);
+                    end_marker(claim, RADIUS_NO_RESPONSE)?
+                }
+                Err(error) => return Err(error),
+            };
         Ok(MethodOutcome::Next(Some(next)))
     }
 }
 
-fn marker(claim: &IdentityClaim<'_>, MessageKey(end): MessageKey) -> Result<ExchangeId, AppError> {
-    Ok(ExchangeId(Uuid::from_bytes(claim.draw(end, &[])?.first_chunk().copied().unwrap_or_default())))
+fn end_marker(claim: &IdentityClaim<'_>, MessageKey(reason): MessageKey) -> Result<ExchangeId, AppError> {
+    Ok(ExchangeId(Uuid::from_bytes(
+        claim.derive_bytes(reason, &[])?.first_chunk().copied().unwrap_or_default(),
+    )))
 }

@@ -33,11 +33,11 @@ pub struct BulkDryRun {
     pub connection: ConnectionId,
     pub measures: BulkMeasures,
     /// The selection in words, without the name of any user.
-    pub selected: String,
+    pub description: String,
     /// In the order of their logon names.
     pub users: Vec<SelectedUser>,
     /// The names that mean no user of the task, each with the cause.
-    pub left_out: Vec<(String, &'static str)>,
+    pub skipped: Vec<(String, &'static str)>,
 }
 
 impl BulkSelection {
@@ -46,20 +46,21 @@ impl BulkSelection {
     /// The most groups, and the most OUs.
     pub const MAX_OBJECTS: usize = 20;
 
-    fn in_words(&self, alias: &str) -> String {
-        let named = (!self.names.is_empty()).then(|| format!("a list of {} in {alias}", self.names.len()));
+    fn describe(&self, alias: &str) -> String {
+        let name_list =
+            (!self.names.is_empty()).then(|| format!("a list of {} in {alias}", self.names.len()));
         let groups = self.groups.iter().map(|group| format!("members of {group}"));
         let ous = self.ous.iter().map(|ou| format!("users below {ou}"));
-        named.into_iter().chain(groups).chain(ous).collect::<Vec<_>>().join("; ")
+        name_list.into_iter().chain(groups).chain(ous).collect::<Vec<_>>().join("; ")
     }
 }
 
 impl BulkDryRun {
     /// Differs if the users or the measures do, so that a task starts only as the administrator has seen it.
     pub fn digest(&self, ports: &Ports) -> Result<KeyedHash, AppError> {
-        let mut seen = serde_json::to_vec(&(self.connection, self.measures)).map_err(AppError::internal)?;
-        seen.extend(self.users.iter().flat_map(|user| user.guid.0));
-        Ok(ports.vault.keyed_hash(KeyPurpose::BulkUsers, &seen)?)
+        let mut data = serde_json::to_vec(&(self.connection, self.measures)).map_err(AppError::internal)?;
+        data.extend(self.users.iter().flat_map(|user| user.guid.0));
+        Ok(ports.vault.keyed_hash(KeyPurpose::BulkUsers, &data)?)
     }
 }
 
@@ -71,68 +72,71 @@ pub async fn dry_run(
     selection: &BulkSelection,
     measures: BulkMeasures,
 ) -> Result<BulkDryRun, AppError> {
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let config = ports.current_config().await?;
     let directory = ports.directories.open(connection.id).await?;
     let objects = [selection.groups.as_slice(), &selection.ous].concat();
-    if let Some(missing) = directory.missing(&objects).await?.first() {
+    if let Some(missing) = directory.find_missing(&objects).await?.first() {
         return Err(AppError::bad_input(format!("{missing} does not exist in {}.", connection.alias)));
     }
-    let mut listed = BTreeMap::new();
-    let mut left_out = Vec::new();
-    let find = async |typed: String| (named(&*directory, &config, connection, &typed).await, typed);
+    let mut matched = BTreeMap::new();
+    let mut skipped = Vec::new();
+    let find = async |input: String| (find_by_name(&*directory, &config, connection, &input).await, input);
     let mut found = stream::iter(selection.names.clone()).map(find).buffered(CONCURRENT_USERS);
-    while let Some((user, typed)) = found.next().await {
+    while let Some((user, input)) = found.next().await {
         match user? {
-            Ok(user) => drop(listed.insert(user.user.guid, user)),
-            Err(why) => left_out.push((typed, why)),
+            Ok(user) => drop(matched.insert(user.user.guid, user)),
+            Err(reason) => skipped.push((input, reason)),
         }
     }
     let groups = selection
         .groups
         .iter()
         .map(|group| UserFilter { member_of: Some(group.clone()), ..UserFilter::default() });
-    let ous = selection.ous.iter().map(|ou| UserFilter { below: Some(ou.clone()), ..UserFilter::default() });
-    for listing in groups.chain(ous).collect::<Vec<_>>() {
-        let mut pages = directory.list(&listing).await?;
-        while let Some(page) = pages.next().await? {
-            listed.extend(page.into_iter().map(|user| (user.user.guid, user)));
-            if listed.len() > BulkTask::MAX_USERS {
-                let most = BulkTask::MAX_USERS;
-                let why = format!("These are more than {most} users. Split them into several tasks.");
-                return Err(AppError::bad_input(why));
+    let ous = selection.ous.iter().map(|ou| UserFilter { base: Some(ou.clone()), ..UserFilter::default() });
+    for filter in groups.chain(ous).collect::<Vec<_>>() {
+        let mut pages = directory.list_users(&filter).await?;
+        while let Some(page) = pages.next_page().await? {
+            matched.extend(page.into_iter().map(|user| (user.user.guid, user)));
+            if matched.len() > BulkTask::MAX_USERS {
+                let max_users = BulkTask::MAX_USERS;
+                let reason = format!("These are more than {max_users} users. Split them into several tasks.");
+                return Err(AppError::bad_input(reason));
             }
         }
     }
     if config.user_id(&staff.user).directory == config.directory_of(connection) {
-        left_out
-            .extend(listed.remove(&staff.user.guid).map(|own| (own.account, "This is your own account.")));
+        skipped.extend(
+            matched
+                .remove(&staff.user.guid)
+                .map(|requester| (requester.account, "This is your own account.")),
+        );
     }
     let mut users = Vec::new();
-    for (guid, ListedUser { account, user, .. }) in listed {
+    for (guid, ListedUser { account, user, .. }) in matched {
         let methods = state.credentials(users::subject(ports, &user)?).count();
         users.push(SelectedUser { guid, account, methods });
     }
     users.sort_by_cached_key(|user| user.account.to_lowercase());
-    let selected = selection.in_words(&connection.alias);
-    Ok(BulkDryRun { connection: connection.id, measures, selected, users, left_out })
+    let description = selection.describe(&connection.alias);
+    Ok(BulkDryRun { connection: connection.id, measures, description, users, skipped })
 }
 
 /// The user with this name, or why there is none.
-async fn named(
+async fn find_by_name(
     directory: &dyn Directory,
     config: &RealmConfig,
     connection: &DomainConnection,
-    typed: &str,
+    input: &str,
 ) -> Result<Result<ListedUser, &'static str>, DirectoryError> {
-    let Ok(name) = LoginName::parse(typed) else {
+    let Ok(name) = LoginName::parse(input) else {
         return Ok(Err("This is not a logon name, user principal name or email address."));
     };
-    let is_meant = |domain| config.connections_called(domain).iter().any(|one| one.id == connection.id);
-    if !name.domain().is_none_or(is_meant) {
+    let is_this_domain = |domain| config.resolve_domain(domain).iter().any(|other| other.id == connection.id);
+    if !name.domain().is_none_or(is_this_domain) {
         return Ok(Err("This name belongs to another domain."));
     }
-    Ok(match directory.find(&name).await? {
+    Ok(match directory.find_user(&name).await? {
         UserLookup::NotFound => Err("No user has this name."),
         UserLookup::Ambiguous => Err("Several users have this name."),
         UserLookup::One(record) => Ok(ListedUser::from(*record)),

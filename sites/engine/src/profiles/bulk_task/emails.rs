@@ -1,13 +1,13 @@
 //! The emails to users whose credentials a bulk task has removed. They follow the removal, as fast as the mail server takes them.
 
-use super::{CONCURRENT_USERS, seal_users, user_in, users};
+use super::{CONCURRENT_USERS, open_users, seal_users, user_ref};
 use crate::error::AppError;
 use crate::methods::credential_emails;
 use crate::ports::Ports;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::email::QueuedEmail;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::bulk_task::{
@@ -37,8 +37,8 @@ pub(super) async fn advance(ports: &Ports, state: &RealmState, backlog: &mut Ema
         };
         match result {
             Ok(()) => return true,
-            Err(failure) => {
-                tracing::warn!(task = %id, %failure, "cannot queue the emails of a bulk task now; trying again");
+            Err(error) => {
+                tracing::warn!(task = %id, failure = %error, "cannot queue the emails of a bulk task now; trying again");
             }
         }
     }
@@ -55,12 +55,12 @@ pub(crate) async fn notify_later(
 ) -> Result<(), AppError> {
     let measures = BulkMeasures { unregister: true, ..BulkMeasures::default() };
     for chunk in guids.chunks(BulkTask::MAX_USERS) {
-        let id = BulkTaskId(fresh_uuid(&*ports.entropy));
+        let id = BulkTaskId(random_uuid(&*ports.entropy));
         let plan =
             BulkPlan { connection, measures, users: u32::try_from(chunk.len()).map_err(AppError::internal)? };
         let step = BulkStep::Announce { plan, users: seal_users(ports, id, chunk.iter().copied())? };
         ports
-            .commit_with(actor.clone(), Action::BulkTask { id, step }, Some(ports.seal_detail(note)?))
+            .commit_with_detail(actor.clone(), Action::BulkTask { id, step }, Some(ports.seal_detail(note)?))
             .await?;
     }
     Ok(())
@@ -75,12 +75,12 @@ struct TaskEmails<'a> {
 
 impl TaskEmails<'_> {
     async fn queue_from_state(&self) -> Result<(), AppError> {
-        let step = BulkStep::Notify(self.write_next(&self.task.unnotified).await?);
+        let step = BulkStep::Notify(self.compose_batch(&self.task.unnotified).await?);
         self.ports.commit(Actor::Realm, Action::BulkTask { id: self.id, step }).await.map(drop)
     }
 
     async fn queue_from_memory(&self, pending: &mut UserIndexes) -> Result<(), AppError> {
-        let notices = self.write_next(pending).await?;
+        let notices = self.compose_batch(pending).await?;
         let not_after = self.ports.now().plus(QueuedEmail::MAX_LIFETIME);
         for RemovalNotice { index, subject, email } in notices {
             if let Some(email) = email {
@@ -97,19 +97,20 @@ impl TaskEmails<'_> {
         Ok(())
     }
 
-    async fn write_next(&self, pending: &UserIndexes) -> Result<Vec<RemovalNotice>, AppError> {
-        let guids = users(self.ports, self.state, self.id)?;
+    async fn compose_batch(&self, pending: &UserIndexes) -> Result<Vec<RemovalNotice>, AppError> {
+        let guids = open_users(self.ports, self.state, self.id)?;
         let next: Vec<u32> = pending.iter().take(TaskAdvance::MAX_EMAILS).collect();
-        let notices = stream::iter(next).map(|index| self.write(&guids, index)).buffered(CONCURRENT_USERS);
+        let notices =
+            stream::iter(next).map(|index| self.compose_notice(&guids, index)).buffered(CONCURRENT_USERS);
         notices.try_collect().await
     }
 
-    async fn write(&self, guids: &[ObjectGuid], index: u32) -> Result<RemovalNotice, AppError> {
+    async fn compose_notice(&self, guids: &[ObjectGuid], index: u32) -> Result<RemovalNotice, AppError> {
         let guid =
             guids.get(index as usize).ok_or_else(|| AppError::internal("a bulk task's list is too short"))?;
-        let user = user_in(self.task.plan.connection, *guid);
+        let user = user_ref(self.task.plan.connection, *guid);
         let started_at = self.task.approved.as_ref().unwrap_or(&self.task.requested).at;
-        let email = credential_emails::write_all_removed(self.ports, &user, started_at).await?;
+        let email = credential_emails::compose_all_removed(self.ports, &user, started_at).await?;
         Ok(RemovalNotice { index, subject: crate::users::subject(self.ports, &user)?, email })
     }
 }

@@ -4,7 +4,7 @@
 //! forced change does less harm than none.
 
 use super::emails::{self, EmailBacklog};
-use super::{CONCURRENT_USERS, user_in, users};
+use super::{CONCURRENT_USERS, open_users, user_ref};
 use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
@@ -31,16 +31,16 @@ pub(crate) async fn advance(ports: &Ports, state: &RealmState, backlog: &mut Ema
         state.bulk_tasks().filter(|(_, task)| task.status(ports.now()) == BulkStatus::Running).collect();
     running.sort_by_key(|(_, task)| (task.taken == task.plan.users, task.requested.at));
     for (id, task) in running {
-        let work = BulkWorker { ports, state, id, task };
-        match work.step(backlog).await {
+        let worker = BulkWorker { ports, state, id, task };
+        match worker.run_step(backlog).await {
             Ok(()) => return true,
             // Another node continues the task, or an administrator has stopped it.
-            Err(failure) if failure.code == ErrorCode::ConditionFailed => {}
-            Err(failure) if task.trouble.as_deref() == Some(failure.code.as_str()) => {}
-            Err(failure) => {
-                tracing::warn!(task = %id, %failure, "cannot continue a bulk task now; trying again");
+            Err(error) if error.code == ErrorCode::ConditionFailed => {}
+            Err(error) if task.last_error.as_deref() == Some(error.code.as_str()) => {}
+            Err(error) => {
+                tracing::warn!(task = %id, failure = %error, "cannot continue a bulk task now; trying again");
                 // The task is tried again soon, whether this is committed or not.
-                let _ = work.commit(BulkStep::Hold { code: failure.code.as_str().to_owned() }).await;
+                let _ = worker.commit(BulkStep::Hold { code: error.code.as_str().to_owned() }).await;
             }
         }
     }
@@ -73,20 +73,20 @@ impl BulkWorker<'_> {
         let detail = Some(self.ports.seal_detail(&format!("bulk task {}", self.id))?);
         let actor = self.task.requested.by.clone();
         let action = Action::BulkTask { id: self.id, step };
-        self.ports.commit_with(actor, action, detail).await.map(drop)
+        self.ports.commit_with_detail(actor, action, detail).await.map(drop)
     }
 
-    async fn step(&self, backlog: &mut EmailBacklog) -> Result<(), AppError> {
+    async fn run_step(&self, backlog: &mut EmailBacklog) -> Result<(), AppError> {
         let BulkTask { plan, taken, done, .. } = *self.task;
         let from = if taken < plan.users { taken } else { done };
-        let all = users(self.ports, self.state, self.id)?;
-        let next: Vec<ObjectGuid> = all.into_iter().skip(from as usize).take(BATCH_SIZE).collect();
+        let guids = open_users(self.ports, self.state, self.id)?;
+        let batch: Vec<ObjectGuid> = guids.into_iter().skip(from as usize).take(BATCH_SIZE).collect();
         if taken < plan.users {
             let subjects =
-                next.iter().map(|guid| users::subject(self.ports, &user_in(plan.connection, *guid)));
+                batch.iter().map(|guid| users::subject(self.ports, &user_ref(plan.connection, *guid)));
             let subjects = subjects.collect::<Result<Vec<_>, _>>()?;
             self.commit(BulkStep::Take { from, subjects: subjects.clone() }).await?;
-            if plan.measures.remove_credentials() && self.state.level() < FeatureLevel::NINTH {
+            if plan.measures.removes_credentials() && self.state.level() < FeatureLevel::NINTH {
                 for (index, subject) in (from..plan.users).zip(subjects) {
                     if self.state.credentials(subject).next().is_some() {
                         backlog.entry(self.id).or_default().insert(index);
@@ -95,36 +95,36 @@ impl BulkWorker<'_> {
             }
             return Ok(());
         }
-        let results = stream::iter(next).map(|guid| self.change(guid)).buffered(CONCURRENT_USERS);
+        let results = stream::iter(batch).map(|guid| self.apply_to_user(guid)).buffered(CONCURRENT_USERS);
         self.commit(BulkStep::Finish { from, results: results.try_collect().await? }).await
     }
 
     /// Changes one user in the directory. Fails if the next try may succeed, so that the task waits for it.
-    async fn change(&self, guid: ObjectGuid) -> Result<UserResult, AppError> {
-        let user = user_in(self.task.plan.connection, guid);
+    async fn apply_to_user(&self, guid: ObjectGuid) -> Result<UserResult, AppError> {
+        let user = user_ref(self.task.plan.connection, guid);
         let measures = self.task.plan.measures;
         let forced = if measures.force_change { self.force_change(&user).await } else { Ok(false) };
         let mut problems = Vec::new();
-        let forced_change = result("Password change", forced, &mut problems)?;
-        let permit = ChangePermit::of_staff(&self.task.requested.by)?;
+        let forced_change = to_ticket_result("Password change", forced, &mut problems)?;
+        let permit = ChangePermit::for_staff(&self.task.requested.by)?;
         let removed = if measures.unregister { self.unregister(&permit, &user).await } else { Ok(false) };
-        let unregistered = result("Security questions", removed, &mut problems)?;
+        let unregistered = to_ticket_result("Security questions", removed, &mut problems)?;
         let problem = (!problems.is_empty()).then(|| problems.join(" "));
         Ok(UserResult { subject: users::subject(self.ports, &user)?, forced_change, unregistered, problem })
     }
 
     async fn force_change(&self, user: &UserRef) -> Result<bool, BulkChangeError> {
         let directory = self.ports.directories.open(user.connection).await?;
-        let record = directory.read(user).await?;
+        let record = directory.read_user(user).await?;
         // The rest of the standing spares nobody here, and unreadable groups must not prevent the change.
         let matched = DirectoryMatch { record: Box::new(record.clone()), directory: Arc::clone(&directory) };
         if let Some(config) = self.state.config()
             && let Some(matches) = DirectoryMatches::new(self.ports, std::iter::once(matched))
             && matches.is_access_account(config)
         {
-            let why =
+            let reason =
                 "this is an access account, without which the service stops; change its password by hand";
-            return Err(BulkChangeError::Skipped(ErrorCode::Forbidden, why));
+            return Err(BulkChangeError::Skipped(ErrorCode::Forbidden, reason));
         }
         directory.set_must_change(&record.user).await?;
         Ok(true)
@@ -133,36 +133,36 @@ impl BulkWorker<'_> {
     /// Returns whether the user had a profile.
     async fn unregister(&self, permit: &ChangePermit, user: &UserRef) -> Result<bool, BulkChangeError> {
         let directory = self.ports.directories.open(user.connection).await?;
-        let held = directory.read_profile(user).await?;
-        if held.value.is_none() {
+        let stored = directory.read_profile(user).await?;
+        if stored.value.is_none() {
             return Ok(false);
         }
-        if matches!(profile_store::open(self.ports, user, &held), StoredProfile::Foreign) {
-            let why = "they cannot be decrypted and may belong to another realm";
-            return Err(BulkChangeError::Skipped(ErrorCode::ForeignValue, why));
+        if matches!(profile_store::open(self.ports, user, &stored), StoredProfile::Foreign) {
+            let reason = "they cannot be decrypted and may belong to another realm";
+            return Err(BulkChangeError::Skipped(ErrorCode::ForeignValue, reason));
         }
-        profile_store::write(permit, &*directory, user, &held, None).await?;
+        profile_store::write(permit, &*directory, user, &stored, None).await?;
         Ok(true)
     }
 }
 
 /// Whether the controller is away or busy, or the user has just written the profile.
-fn is_passing(error: &DirectoryError) -> bool {
+fn is_transient(error: &DirectoryError) -> bool {
     error.retry == RetrySafety::Safe
         || error.reason.code() == ErrorCode::DirectoryUnreachable
         || error.reason == DirectoryErrorKind::Changed
 }
 
 /// The result of a change for the audit. Adds what went wrong to `problems`.
-fn result(
-    what: &str,
-    changed: Result<bool, BulkChangeError>,
+fn to_ticket_result(
+    label: &str,
+    outcome: Result<bool, BulkChangeError>,
     problems: &mut Vec<String>,
 ) -> Result<Option<TicketResult>, AppError> {
-    let (code, why) = match changed {
+    let (code, reason) = match outcome {
         Ok(is_changed) => return Ok(is_changed.then_some(TicketResult::Done)),
-        Err(BulkChangeError::Skipped(code, why)) => (code, why.to_owned()),
-        Err(BulkChangeError::Directory(error)) if is_passing(&error) => return Err(error.into()),
+        Err(BulkChangeError::Skipped(code, reason)) => (code, reason.to_owned()),
+        Err(BulkChangeError::Directory(error)) if is_transient(&error) => return Err(error.into()),
         Err(BulkChangeError::Directory(error)) => {
             let reason = if error.retry == RetrySafety::Unknown {
                 DirectoryErrorKind::NoResponse
@@ -172,7 +172,7 @@ fn result(
             (reason.code(), reason.to_string())
         }
     };
-    problems.push(format!("{what}: {why}."));
+    problems.push(format!("{label}: {reason}."));
     Ok(Some(match code {
         ErrorCode::UnknownOutcome => TicketResult::Unknown,
         code => TicketResult::Failed { code: code.as_str().to_owned() },

@@ -2,7 +2,7 @@
 
 use super::{
     ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
-    UserProblem, about, steps,
+    UserProblem, batches, to_user_failure,
 };
 use crate::error::AppError;
 use crate::hashing::HashingPool;
@@ -19,7 +19,7 @@ use passquorum_domain::policy::qa::{
 };
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_text::same;
+use passquorum_text::eq_folded;
 use serde::Deserialize;
 use std::sync::Arc;
 
@@ -63,30 +63,30 @@ pub async fn import(
     context: &TaskContext,
     hashing: &AnswerHashing,
     config: &RealmConfig,
-    people: Vec<ImportedProfile>,
+    profiles: Vec<ImportedProfile>,
     replace: bool,
     mut listener: ProgressListener,
 ) -> Result<(), ProfileTaskError> {
-    listener.progress.of = Some(people.len() as u64);
-    for people in steps(people) {
-        let plan = |brought| one(context, hashing, config, brought, replace);
-        context.step(ProfileTask::Import, people, &mut listener, plan).await?;
+    listener.progress.total = Some(profiles.len() as u64);
+    for profiles in batches(profiles) {
+        let plan = |imported| plan_import(context, hashing, config, imported, replace);
+        context.run_batch(ProfileTask::Import, profiles, &mut listener, plan).await?;
     }
-    listener.end().await
+    listener.finish().await
 }
 
-async fn one(
+async fn plan_import(
     context: &TaskContext,
     hashing: &AnswerHashing,
     config: &RealmConfig,
-    brought: ImportedProfile,
+    imported: ImportedProfile,
     replace: bool,
 ) -> Result<ProfileAction, ProfileTaskError> {
-    let ImportedProfile { user: typed, answers } = brought;
-    let failed = |code, why: String| {
-        Ok(ProfileAction::Done(ProfileOutcome::Failed(UserProblem::new(&typed, code, why))))
+    let ImportedProfile { user: login, answers } = imported;
+    let failed = |code, reason: String| {
+        Ok(ProfileAction::Done(ProfileOutcome::Failed(UserProblem::new(&login, code, reason))))
     };
-    let Ok(name) = LoginName::parse(&typed) else {
+    let Ok(name) = LoginName::parse(&login) else {
         return failed(ErrorCode::BadInput, "this is not a logon name, UPN or email address".to_owned());
     };
     let matches = match users::find(&context.ports, config, &name).await? {
@@ -96,52 +96,56 @@ async fn one(
             return failed(ErrorCode::NotFound, "several users have this name".to_owned());
         }
     };
-    let Some((policy, matched)) = users::serving(config, &matches).await? else {
+    let Some((policy, matched)) = users::find_serving_policy(config, &matches).await? else {
         return failed(ErrorCode::NotFound, "no management policy serves this user".to_owned());
     };
     let user = matched.record.user.clone();
     let directory = Arc::clone(&matched.directory);
-    let answers =
-        match answers.into_iter().map(|given| taken(&policy.qa, given)).collect::<Result<Vec<_>, _>>() {
-            Ok(answers) => answers,
-            Err(why) => return failed(ErrorCode::BadInput, why),
-        };
-    let problems = policy.qa.problems(&answers);
-    if !problems.is_empty() {
-        let why: Vec<_> =
-            problems.iter().map(ToString::to_string).chain(unlisted(&policy.qa, &answers)).collect();
-        return failed(ErrorCode::BadInput, why.join(" "));
-    }
-    let held = match directory.read_profile(&user).await {
-        Ok(held) => held,
-        Err(error) => return about(&typed, error).map(ProfileAction::Done),
+    let answers = match answers
+        .into_iter()
+        .map(|input| to_new_answer(&policy.qa, input))
+        .collect::<Result<Vec<_>, _>>()
+    {
+        Ok(answers) => answers,
+        Err(reason) => return failed(ErrorCode::BadInput, reason),
     };
-    let before = profile_store::open(&context.ports, &user, &held).profile();
+    let problems = policy.qa.validate_answers(&answers);
+    if !problems.is_empty() {
+        let reason: Vec<_> =
+            problems.iter().map(ToString::to_string).chain(describe_unlisted(&policy.qa, &answers)).collect();
+        return failed(ErrorCode::BadInput, reason.join(" "));
+    }
+    let current = match directory.read_profile(&user).await {
+        Ok(current) => current,
+        Err(error) => return to_user_failure(&login, error).map(ProfileAction::Done),
+    };
+    let before = profile_store::open(&context.ports, &user, &current).into_profile();
     // A profile with only a private address does not count as a registration.
-    let has_answers = held.value.is_some() && before.as_ref().is_none_or(|before| !before.entries.is_empty());
+    let has_answers =
+        current.value.is_some() && before.as_ref().is_none_or(|before| !before.entries.is_empty());
     if has_answers && !replace {
         return Ok(ProfileAction::Done(ProfileOutcome::Unchanged));
     }
     if context.dry_run {
         return Ok(ProfileAction::Done(ProfileOutcome::Changed));
     }
-    let made_under = RequirementsDigest::of(&policy.qa);
-    let kept =
-        stored_answers::of(&*context.ports.vault, user.guid, &policy.qa, &answers).map_err(AppError::from)?;
+    let requirements = RequirementsDigest::from_policy(&policy.qa);
+    let sealed_answers = stored_answers::seal_all(&*context.ports.vault, user.guid, &policy.qa, &answers)
+        .map_err(AppError::from)?;
     let private_address = before.and_then(|before| before.private_address);
-    let profile = stored_answers::put(registered(context, hashing, answers).await?, kept);
+    let profile = stored_answers::attach(hash_answers(context, hashing, answers).await?, sealed_answers);
     let profile = QaProfile { private_address, ..profile };
-    let registered = RegisteredProfile { profile, made_under };
-    let next = Some(profile_store::seal_for(&context.ports, &user, registered, &held)?);
-    Ok(ProfileAction::Write(ProfileWrite { directory, user, name: typed, held, next }))
+    let registered = RegisteredProfile { profile, requirements };
+    let next = Some(profile_store::seal_for(&context.ports, &user, registered, &current)?);
+    Ok(ProfileAction::Write(ProfileWrite { directory, user, name: login, current, next }))
 }
 
 /// Names the questions that the policy does not list, if there are more than a user may write. A misspelt question looks
 /// like that. Their texts are left out, since they may be answers in the wrong column.
-fn unlisted(qa: &QaPolicy, answers: &[NewAnswer]) -> Option<String> {
-    let own =
-        answers.iter().zip(1..).filter(|(given, _)| given.question.origin == QuestionOrigin::UserDefined);
-    let numbers: Vec<_> = own.map(|(_, number): (_, usize)| number.to_string()).collect();
+fn describe_unlisted(qa: &QaPolicy, answers: &[NewAnswer]) -> Option<String> {
+    let user_defined =
+        answers.iter().zip(1..).filter(|(input, _)| input.question.origin == QuestionOrigin::UserDefined);
+    let numbers: Vec<_> = user_defined.map(|(_, number): (_, usize)| number.to_string()).collect();
     (numbers.len() > qa.user_defined_to_register as usize).then(|| {
         format!(
             "The policy does not list question {} of this user: compare the wording.",
@@ -151,9 +155,9 @@ fn unlisted(qa: &QaPolicy, answers: &[NewAnswer]) -> Option<String> {
 }
 
 /// Assigns an answer to the policy's question with this text, or else to a question of the user's own.
-fn taken(qa: &QaPolicy, given: ImportedAnswer) -> Result<NewAnswer, String> {
-    let text = given.question.trim();
-    let question = match meant(qa, text) {
+fn to_new_answer(qa: &QaPolicy, input: ImportedAnswer) -> Result<NewAnswer, String> {
+    let text = input.question.trim();
+    let question = match find_question(qa, text) {
         Some(listed) => {
             ProfileQuestion { origin: QuestionOrigin::Listed(listed.id), text: listed.text.clone() }
         }
@@ -162,7 +166,7 @@ fn taken(qa: &QaPolicy, given: ImportedAnswer) -> Result<NewAnswer, String> {
         }
         None => ProfileQuestion { origin: QuestionOrigin::UserDefined, text: text.to_owned() },
     };
-    let answer = given
+    let answer = input
         .answer
         .0
         .map_err(|error| format!("the answer to \u{201c}{}\u{201d}: {error}", question.text))?;
@@ -170,15 +174,17 @@ fn taken(qa: &QaPolicy, given: ImportedAnswer) -> Result<NewAnswer, String> {
 }
 
 /// Finds the policy's question with this text, in any of its languages. An exact match wins over one that differs in case or spaces.
-fn meant<'a>(qa: &'a QaPolicy, text: &str) -> Option<&'a SecurityQuestion> {
+fn find_question<'a>(qa: &'a QaPolicy, text: &str) -> Option<&'a SecurityQuestion> {
     let find = |is_same: fn(&str, &str) -> bool| {
-        let says = |listed: &String| is_same(listed, text);
-        qa.questions.iter().find(|one| says(&one.text) || one.texts.0.values().any(says))
+        let matches_text = |listed: &String| is_same(listed, text);
+        qa.questions
+            .iter()
+            .find(|question| matches_text(&question.text) || question.texts.0.values().any(matches_text))
     };
-    find(|listed, text| listed.trim() == text).or_else(|| find(same))
+    find(|listed, text| listed.trim() == text).or_else(|| find(eq_folded))
 }
 
-async fn registered(
+async fn hash_answers(
     context: &TaskContext,
     AnswerHashing { hasher, cost }: &AnswerHashing,
     answers: Vec<NewAnswer>,
@@ -187,7 +193,7 @@ async fn registered(
     salts.iter_mut().for_each(|salt| context.ports.entropy.fill(salt));
     let mut salts = salts.into_iter();
     let cost = *cost;
-    let level = context.ports.consensus.local().level();
-    let register = move || QaProfile::register(answers, level, cost, || salts.next().unwrap_or_default());
+    let level = context.ports.consensus.local_state().level();
+    let register = move || QaProfile::from_answers(answers, level, cost, || salts.next().unwrap_or_default());
     Ok(hasher.run(register).await??)
 }

@@ -2,7 +2,8 @@
 //! Readers find every profile at every moment: they look in both attributes and open what older keys seal.
 
 use super::{
-    ProfileOutcome, ProfileTaskError, ProgressListener, TaskContext, UserProblem, about, count, name_of,
+    ProfileOutcome, ProfileTaskError, ProgressListener, TaskContext, UserProblem, count_users, logon_name,
+    to_user_failure,
 };
 use crate::error::AppError;
 use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
@@ -43,71 +44,75 @@ pub async fn migrate(
 ) -> Result<(), ProfileTaskError> {
     let directory = context.ports.directories.open(connection.id).await?;
     let directory = directory.as_ref();
-    let everyone = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
+    let all_profiles = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
     let unmoved = UserFilter { profile: ProfileFilter::InFormerAttribute, ..UserFilter::default() };
     context.begin(rewritten.task(), &format!("domain {}", connection.alias)).await?;
-    let all =
-        count(directory, &unmoved, &mut listener).await? + count(directory, &everyone, &mut listener).await?;
-    listener.progress.of = Some(all);
+    let total = count_users(directory, &unmoved, &mut listener).await?
+        + count_users(directory, &all_profiles, &mut listener).await?;
+    listener.progress.total = Some(total);
     listener.report().await?;
     // Profiles in the former attribute are always written again, since that moves them.
-    for (listing, always) in [(&unmoved, true), (&everyone, false)] {
-        let act = |user| one(context, connection, directory, user, always, rewritten);
-        context.go_over(directory, listing, &mut listener, act).await?;
+    for (filter, force) in [(&unmoved, true), (&all_profiles, false)] {
+        let action = |user| migrate_user(context, connection, directory, user, force, rewritten);
+        context.for_each_user(directory, filter, &mut listener, action).await?;
     }
     context.finish(rewritten.task(), listener).await
 }
 
-async fn one(
+async fn migrate_user(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &dyn Directory,
     listed: ListedUser,
-    always: bool,
+    force: bool,
     rewritten: RewriteHandling,
 ) -> Result<ProfileOutcome, ProfileTaskError> {
     let user = &listed.user;
-    let name = name_of(connection, &listed.account);
-    let failed = |code, why: &str| Ok(ProfileOutcome::Failed(UserProblem::new(&name, code, why)));
-    let state = context.ports.consensus.local();
-    let sealing = state.keys().map(|keys| keys.sealing);
+    let name = logon_name(connection, &listed.account);
+    let failed = |code, reason: &str| Ok(ProfileOutcome::Failed(UserProblem::new(&name, code, reason)));
+    let state = context.ports.consensus.local_state();
+    let generation = state.keys().map(|keys| keys.sealing);
     for _ in 0..MAX_TRIES {
-        let held = match directory.read_profile(user).await {
-            Ok(held) => held,
-            Err(error) => return about(&name, error),
+        let current = match directory.read_profile(user).await {
+            Ok(current) => current,
+            Err(error) => return to_user_failure(&name, error),
         };
-        let Some(value) = &held.value else { return Ok(ProfileOutcome::Unchanged) };
-        let is_due = always || profile_store::is_older(value, sealing);
-        let (registered, is_accepted) = match profile_store::open(&context.ports, user, &held) {
+        let Some(value) = &current.value else { return Ok(ProfileOutcome::Unchanged) };
+        let is_due = force || profile_store::needs_reseal(value, generation);
+        let (registered, is_accepted) = match profile_store::open(&context.ports, user, &current) {
             StoredProfile::Rewritten(registered) if rewritten == RewriteHandling::Accept => {
                 (registered, true)
             }
             StoredProfile::Rewritten(_) => {
-                let why = "it is not the profile that this realm wrote last; it was not changed";
-                return failed(ErrorCode::ProfileRewritten, why);
+                let reason = "it is not the profile that this realm wrote last; it was not changed";
+                return failed(ErrorCode::ProfileRewritten, reason);
             }
             _ if !is_due => return Ok(ProfileOutcome::Unchanged),
             StoredProfile::Profile(registered) => (registered, false),
             StoredProfile::Empty | StoredProfile::Foreign => {
-                let why = "it cannot be decrypted: it belongs to another realm or key, or was changed; it was not changed now";
-                return failed(ErrorCode::ForeignValue, why);
+                let reason = "it cannot be decrypted: it belongs to another realm or key, or was changed; it was not changed now";
+                return failed(ErrorCode::ForeignValue, reason);
             }
         };
         if context.dry_run {
             return Ok(ProfileOutcome::Changed);
         }
-        let RegisteredProfile { profile, made_under } = registered;
+        let RegisteredProfile { profile, requirements } = registered;
         let profile =
-            stored_answers::sealed_anew(&*context.ports.vault, user.guid, profile).map_err(AppError::from)?;
-        let sealed =
-            profile_store::seal_for(&context.ports, user, RegisteredProfile { profile, made_under }, &held)?;
+            stored_answers::reseal(&*context.ports.vault, user.guid, profile).map_err(AppError::from)?;
+        let sealed = profile_store::seal_for(
+            &context.ports,
+            user,
+            RegisteredProfile { profile, requirements },
+            &current,
+        )?;
         if is_accepted {
-            context.note(rewritten.task(), &[user]).await?;
+            context.audit_batch(rewritten.task(), &[user]).await?;
         }
-        match profile_store::write(&context.permit()?, directory, user, &held, Some(&sealed)).await {
+        match profile_store::write(&context.permit()?, directory, user, &current, Some(&sealed)).await {
             Ok(()) => return Ok(ProfileOutcome::Changed),
             Err(error) if error.reason == DirectoryErrorKind::Changed => {}
-            Err(error) => return about(&name, error),
+            Err(error) => return to_user_failure(&name, error),
         }
     }
     failed(ErrorCode::ConditionFailed, "other changes came in at the same time; run the migration again")

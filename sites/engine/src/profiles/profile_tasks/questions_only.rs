@@ -4,7 +4,8 @@
 //! It lists the users with a profile once, and reads the profile of each one who has no credential. It changes nothing.
 
 use super::{
-    CONCURRENT_USERS, LISTENER_TIMEOUT, ProfileOutcome, ProfileTaskError, UserProblem, about, name_of, steps,
+    CONCURRENT_USERS, LISTENER_TIMEOUT, ProfileOutcome, ProfileTaskError, UserProblem, batches, logon_name,
+    to_user_failure,
 };
 use crate::error::AppError;
 use crate::methods::FactorOwner;
@@ -49,25 +50,25 @@ struct QuestionsOnlyUser {
 }
 
 struct QuestionsOnlyReport<'a> {
-    line: QuestionsOnlyProgress,
-    lines: &'a mpsc::Sender<QuestionsOnlyProgress>,
+    progress: QuestionsOnlyProgress,
+    sender: &'a mpsc::Sender<QuestionsOnlyProgress>,
     /// Several connections may show the same user.
-    known: HashSet<UserId>,
+    seen_users: HashSet<UserId>,
 }
 
 impl QuestionsOnlyReport<'_> {
-    fn fail(&mut self, problem: UserProblem) {
-        self.line.failed += 1;
-        self.line.problems.push(problem);
+    fn add_problem(&mut self, problem: UserProblem) {
+        self.progress.failed += 1;
+        self.progress.problems.push(problem);
     }
 
     async fn send(&mut self) -> Result<(), ProfileTaskError> {
-        let QuestionsOnlyProgress { seen, found, failed, .. } = self.line;
-        let line = std::mem::replace(
-            &mut self.line,
+        let QuestionsOnlyProgress { seen, found, failed, .. } = self.progress;
+        let progress = std::mem::replace(
+            &mut self.progress,
             QuestionsOnlyProgress { seen, found, failed, ..QuestionsOnlyProgress::default() },
         );
-        match timeout(LISTENER_TIMEOUT, self.lines.send(line)).await {
+        match timeout(LISTENER_TIMEOUT, self.sender.send(progress)).await {
             Ok(Ok(())) => Ok(()),
             _ => Err(ProfileTaskError::Disconnected),
         }
@@ -75,68 +76,74 @@ impl QuestionsOnlyReport<'_> {
 }
 
 /// Reports on all domains. One that does not answer is named as a problem, and the others still appear.
-pub async fn questions_only(
+pub async fn report_questions_only(
     ports: &Ports,
     config: &RealmConfig,
-    lines: &mpsc::Sender<QuestionsOnlyProgress>,
+    sender: &mpsc::Sender<QuestionsOnlyProgress>,
 ) -> Result<(), ProfileTaskError> {
-    let mut report =
-        QuestionsOnlyReport { line: QuestionsOnlyProgress::default(), lines, known: HashSet::new() };
+    let mut report = QuestionsOnlyReport {
+        progress: QuestionsOnlyProgress::default(),
+        sender,
+        seen_users: HashSet::new(),
+    };
     for connection in config.user_connections() {
-        match of_domain(ports, config, connection, &mut report).await {
-            Err(ProfileTaskError::Failed(failure)) => report.fail(to_problem(&connection.alias, &failure)),
+        match report_domain(ports, config, connection, &mut report).await {
+            Err(ProfileTaskError::Failed(error)) => report.add_problem(to_problem(&connection.alias, &error)),
             other => other?,
         }
     }
-    report.line.done = true;
+    report.progress.done = true;
     report.send().await
 }
 
-async fn of_domain(
+async fn report_domain(
     ports: &Ports,
     config: &RealmConfig,
     connection: &DomainConnection,
     report: &mut QuestionsOnlyReport<'_>,
 ) -> Result<(), ProfileTaskError> {
-    let state = ports.current().await?;
+    let state = ports.current_state().await?;
     let directory = ports.directories.open(connection.id).await?;
     let directory = &*directory;
     let mut pages = directory
-        .list(&UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() })
+        .list_users(&UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() })
         .await?;
-    while let Some(page) = pages.next().await? {
-        for people in steps(page) {
-            let mut unsure = Vec::new();
-            for listed in people {
-                if report.known.insert(config.user_id(&listed.user)) {
-                    report.line.seen += 1;
-                    if !user_methods::has_any(&state, users::subject(ports, &listed.user)?) {
-                        unsure.push(listed);
+    while let Some(page) = pages.next_page().await? {
+        for batch in batches(page) {
+            let mut candidates = Vec::new();
+            for listed in batch {
+                if report.seen_users.insert(config.user_id(&listed.user)) {
+                    report.progress.seen += 1;
+                    if !user_methods::has_usable_credential(&state, users::subject(ports, &listed.user)?) {
+                        candidates.push(listed);
                     }
                 }
             }
             let read = |listed: ListedUser| async move {
-                let has_factor = has_outside_factor(ports, config, &listed.user).await;
+                let has_factor = has_external_factor(ports, config, &listed.user).await;
                 (directory.read_profile(&listed.user).await, has_factor, listed)
             };
-            let mut profiles = stream::iter(unsure).map(read).buffered(CONCURRENT_USERS);
-            while let Some((held, has_factor, listed)) = profiles.next().await {
-                let user = name_of(connection, &listed.account);
-                match held.map(|held| profile_store::open(ports, &listed.user, &held).profile()) {
+            let mut profiles = stream::iter(candidates).map(read).buffered(CONCURRENT_USERS);
+            while let Some((stored, has_factor, listed)) = profiles.next().await {
+                let user = logon_name(connection, &listed.account);
+                match stored.map(|stored| profile_store::open(ports, &listed.user, &stored).into_profile()) {
                     Ok(Some(profile)) if !profile.entries.is_empty() && profile.private_address.is_none() => {
                         match has_factor {
                             Ok(true) => {}
                             Ok(false) => {
-                                report.line.found += 1;
-                                report.line.users.push(QuestionsOnlyUser { user, dn: listed.dn.to_string() });
+                                report.progress.found += 1;
+                                report
+                                    .progress
+                                    .users
+                                    .push(QuestionsOnlyUser { user, dn: listed.dn.to_string() });
                             }
-                            Err(failure) => report.fail(to_problem(&user, &failure)),
+                            Err(error) => report.add_problem(to_problem(&user, &error)),
                         }
                     }
                     Ok(_) => {}
                     Err(error) => {
-                        if let ProfileOutcome::Failed(problem) = about(&user, error)? {
-                            report.fail(problem);
+                        if let ProfileOutcome::Failed(problem) = to_user_failure(&user, error)? {
+                            report.add_problem(problem);
                         }
                     }
                 }
@@ -148,24 +155,24 @@ async fn of_domain(
 }
 
 /// Unlike a count, the report presumes nothing: that would hide the users without a number, whom it is meant to find.
-async fn has_outside_factor(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, AppError> {
-    if !accepts_outside_factor(config) {
+async fn has_external_factor(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, AppError> {
+    if !accepts_external_factor(config) {
         return Ok(false);
     }
-    let Some(matches) = users::matches_of(ports, config, user).await? else { return Ok(false) };
-    let Some(policy) = users::likely(config, &matches).await? else { return Ok(false) };
+    let Some(matches) = users::find_by_ref(ports, config, user).await? else { return Ok(false) };
+    let Some(policy) = users::find_likely_policy(config, &matches).await? else { return Ok(false) };
     let owner = FactorOwner { ports, user: Some(user), subject: users::subject(ports, user)? };
-    let state = ports.consensus.local();
+    let state = ports.consensus.local_state();
     let status = FactorStatus::read(owner, &state, &config.general.factors, policy, &[]).await?;
-    Ok(!status.held().is_empty())
+    Ok(!status.factors().is_empty())
 }
 
-fn accepts_outside_factor(config: &RealmConfig) -> bool {
+fn accepts_external_factor(config: &RealmConfig) -> bool {
     let mut factors = config.policies.iter().flat_map(ManagementPolicy::factors);
     factors.any(|factor| !matches!(factor, Factor::App | Factor::Passkey | Factor::RecoveryCode))
 }
 
-fn to_problem(name: &str, failure: &AppError) -> UserProblem {
-    let cause = failure.cause.clone().unwrap_or_else(|| failure.what().to_string());
-    UserProblem::new(name, failure.code, cause)
+fn to_problem(name: &str, error: &AppError) -> UserProblem {
+    let cause = error.cause.clone().unwrap_or_else(|| error.user_message().to_string());
+    UserProblem::new(name, error.code, cause)
 }

@@ -3,7 +3,7 @@
 
 use super::{
     ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
-    UserProblem, about, count, name_of, steps,
+    UserProblem, batches, count_users, logon_name, to_user_failure,
 };
 use crate::methods::{credential_changes, credential_emails};
 use crate::ports::Ports;
@@ -43,7 +43,7 @@ pub enum RemovalSelection {
 }
 
 impl RemovalSelection {
-    fn described(&self) -> String {
+    fn describe(&self) -> String {
         match self {
             // The audit keeps its records for long, so a long list is shortened.
             Self::Users(users) if users.len() > MAX_NAMES_IN_AUDIT => {
@@ -61,10 +61,12 @@ impl RemovalSelection {
     }
 
     /// The directory lists that together contain the users. A user may be in several.
-    fn listings(&self) -> Vec<UserFilter> {
-        let having = || UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
-        let members = |group: &DistinguishedName| UserFilter { member_of: Some(group.clone()), ..having() };
-        let below = |ou: &DistinguishedName| UserFilter { below: Some(ou.clone()), ..having() };
+    fn filters(&self) -> Vec<UserFilter> {
+        let with_profile =
+            || UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
+        let members =
+            |group: &DistinguishedName| UserFilter { member_of: Some(group.clone()), ..with_profile() };
+        let below = |ou: &DistinguishedName| UserFilter { base: Some(ou.clone()), ..with_profile() };
         match self {
             Self::Users(_) => Vec::new(),
             Self::Group(group) => vec![members(group)],
@@ -78,7 +80,7 @@ impl RemovalSelection {
 
 struct ProfileRemoval<'a> {
     selection: &'a RemovalSelection,
-    unreadable: bool,
+    remove_unreadable: bool,
     /// The users whose email could not be queued with the removal.
     unnotified: Mutex<Vec<ObjectGuid>>,
 }
@@ -92,60 +94,63 @@ pub async fn unregister(
     context: &TaskContext,
     connection: &DomainConnection,
     selection: &RemovalSelection,
-    unreadable: bool,
+    remove_unreadable: bool,
     mut listener: ProgressListener,
 ) -> Result<(), ProfileTaskError> {
     let directory = context.ports.directories.open(connection.id).await?;
     // After this read, the node's own state has every credential that was registered before the task.
-    let has_credentials = context.ports.current().await?.all_credentials().next().is_some();
-    let mut listings = Vec::new();
-    let mut others = Vec::new();
-    let mut of = 0;
-    for listing in selection.listings() {
+    let has_credentials = context.ports.current_state().await?.all_credentials().next().is_some();
+    let mut filters = Vec::new();
+    let mut credential_only = Vec::new();
+    let mut total = 0;
+    for filter in selection.filters() {
         // Continue with the groups and OUs that exist: their users have left in any case.
-        if matches!(selection, RemovalSelection::Leavers { .. }) && !is_there(&*directory, &listing).await? {
-            let name = listing.member_of.or(listing.below).map(|name| name.to_string());
+        if matches!(selection, RemovalSelection::Leavers { .. })
+            && !filter_target_exists(&*directory, &filter).await?
+        {
+            let name = filter.member_of.or(filter.base).map(|name| name.to_string());
             let domain = &connection.alias;
             tracing::warn!(domain, name, "a group or OU that marks users who have left does not exist");
             listener.progress.failed += 1;
             continue;
         }
-        of += count(&*directory, &listing, &mut listener).await?;
+        total += count_users(&*directory, &filter, &mut listener).await?;
         if has_credentials {
-            others.extend(without_profile(context, &*directory, &listing, &mut listener).await?);
+            credential_only
+                .extend(list_credential_only_users(context, &*directory, &filter, &mut listener).await?);
         }
-        listings.push(listing);
+        filters.push(filter);
     }
-    of += others.len() as u64;
+    total += credential_only.len() as u64;
     if let RemovalSelection::Users(users) = selection {
-        of = users.len() as u64;
+        total = users.len() as u64;
     }
-    listener.progress.of = Some(of);
-    if of == 0 {
-        return listener.end().await;
+    listener.progress.total = Some(total);
+    if total == 0 {
+        return listener.finish().await;
     }
-    let note = format!("domain {}: {}", connection.alias, selection.described());
+    let note = format!("domain {}: {}", connection.alias, selection.describe());
     context.begin(ProfileTask::Unregister, &note).await?;
-    let removal = ProfileRemoval { selection, unreadable, unnotified: Mutex::default() };
+    let removal = ProfileRemoval { selection, remove_unreadable, unnotified: Mutex::default() };
     let result = async {
         if let RemovalSelection::Users(users) = selection {
-            for users in steps(users.clone()) {
-                let plan = |user| named(context, connection, &directory, user, &removal);
-                context.step(ProfileTask::Unregister, users, &mut listener, plan).await?;
+            for users in batches(users.clone()) {
+                let plan = |user| plan_for_name(context, connection, &directory, user, &removal);
+                context.run_batch(ProfileTask::Unregister, users, &mut listener, plan).await?;
             }
         }
-        for listing in &listings {
-            let mut pages = directory.list(listing).await?;
-            while let Some(page) = pages.next().await? {
-                for people in steps(page) {
-                    let plan = |user| listed(context, connection, &directory, user, &removal);
-                    context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
+        for filter in &filters {
+            let mut pages = directory.list_users(filter).await?;
+            while let Some(page) = pages.next_page().await? {
+                for batch in batches(page) {
+                    let plan = |user| plan_for_listed(context, connection, &directory, user, &removal);
+                    context.run_batch(ProfileTask::Unregister, batch, &mut listener, plan).await?;
                 }
             }
         }
-        for people in steps(others) {
-            let plan = |user| listed(context, connection, &directory, user, &removal);
-            context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
+        for batch in batches(credential_only) {
+            let plan = |user| plan_for_listed(context, connection, &directory, user, &removal);
+            context.run_batch(ProfileTask::Unregister, batch, &mut listener, plan).await?;
         }
         listener.report().await
     }
@@ -153,26 +158,27 @@ pub async fn unregister(
     // A task that has stopped early owes its emails too.
     let unnotified = removal.unnotified.into_inner();
     let note = format!("profiles unregister, {note}");
-    if let Err(failure) =
+    if let Err(error) =
         bulk_task::notify_later(&context.ports, &context.actor, connection.id, &unnotified, &note).await
     {
-        tracing::warn!(%failure, users = unnotified.len(), "some users get no email about their removed methods");
+        tracing::warn!(failure = %error, users = unnotified.len(), "some users get no email about their removed methods");
     }
     result?;
     context.finish(ProfileTask::Unregister, listener).await
 }
 
 /// The users who have credentials, and whom the list would show if they had a profile.
-async fn without_profile(
+async fn list_credential_only_users(
     context: &TaskContext,
     directory: &dyn Directory,
-    listing: &UserFilter,
+    filter: &UserFilter,
     listener: &mut ProgressListener,
 ) -> Result<Vec<ListedUser>, ProfileTaskError> {
-    let state = context.ports.consensus.local();
+    let state = context.ports.consensus.local_state();
     let mut found = BTreeMap::new();
-    let mut pages = directory.list(&UserFilter { profile: ProfileFilter::Any, ..listing.clone() }).await?;
-    while let Some(page) = pages.next().await? {
+    let mut pages =
+        directory.list_users(&UserFilter { profile: ProfileFilter::Any, ..filter.clone() }).await?;
+    while let Some(page) = pages.next_page().await? {
         for listed in page {
             if state.credentials(users::subject(&context.ports, &listed.user)?).next().is_some() {
                 found.insert(listed.user.guid, listed);
@@ -181,8 +187,8 @@ async fn without_profile(
         listener.report().await?;
     }
     drop(pages);
-    let mut pages = directory.list(listing).await?;
-    while let Some(page) = pages.next().await? {
+    let mut pages = directory.list_users(filter).await?;
+    while let Some(page) = pages.next_page().await? {
         for listed in page {
             found.remove(&listed.user.guid);
         }
@@ -200,41 +206,44 @@ async fn remove_credentials(
 ) -> Result<bool, ProfileTaskError> {
     let subject = users::subject(&context.ports, &listed.user)?;
     let ids: Vec<_> =
-        context.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
+        context.ports.consensus.local_state().credentials(subject).map(|credential| credential.id).collect();
     if context.dry_run || ids.is_empty() {
         return Ok(!ids.is_empty());
     }
     let ports = &*context.ports;
     let mut emails = Vec::new();
-    let mut owes_email = !matches!(removal.selection, RemovalSelection::Leavers { .. });
-    let has_room = ports.consensus.local().has_room_for_task_emails(1);
-    if owes_email
+    let mut needs_email = !matches!(removal.selection, RemovalSelection::Leavers { .. });
+    let has_room = ports.consensus.local_state().has_room_for_task_emails(1);
+    if needs_email
         && has_room
-        && let Ok(email) = credential_emails::write_all_removed(ports, &listed.user, ports.now()).await
+        && let Ok(email) = credential_emails::compose_all_removed(ports, &listed.user, ports.now()).await
     {
         emails.extend(email);
-        owes_email = false;
+        needs_email = false;
     }
     for id in ids {
         credential_changes::remove(ports, &context.permit()?, subject, id, std::mem::take(&mut emails), name)
             .await?;
     }
-    if owes_email {
+    if needs_email {
         removal.unnotified.lock().await.push(listed.user.guid);
     }
     Ok(true)
 }
 
 /// Whether the group or OU of a list exists.
-async fn is_there(directory: &dyn Directory, listing: &UserFilter) -> Result<bool, DirectoryError> {
-    let first = async { directory.list(listing).await?.next().await };
+async fn filter_target_exists(
+    directory: &dyn Directory,
+    filter: &UserFilter,
+) -> Result<bool, DirectoryError> {
+    let first = async { directory.list_users(filter).await?.next_page().await };
     match first.await {
         Err(error) if error.reason == DirectoryErrorKind::NotFound => Ok(false),
         page => page.map(|_| true),
     }
 }
 
-async fn listed(
+async fn plan_for_listed(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
@@ -242,24 +251,24 @@ async fn listed(
     removal: &ProfileRemoval<'_>,
 ) -> Result<ProfileAction, ProfileTaskError> {
     if let RemovalSelection::Leavers { scope, config } = removal.selection {
-        let name = name_of(connection, &listed.account);
-        let has_left = async {
-            let record = directory.read(&listed.user).await?;
-            if is_spared(&**directory, &record, scope).await? {
+        let name = logon_name(connection, &listed.account);
+        let check_leaver = async {
+            let record = directory.read_user(&listed.user).await?;
+            if is_exempt(&**directory, &record, scope).await? {
                 return Ok(Some(ProfileOutcome::Unchanged));
             }
             let is_served = is_served(&context.ports, config, &record).await?;
-            let why = "a policy serves this user, and the account is active";
+            let reason = "a policy serves this user, and the account is active";
             Ok(is_served
-                .then(|| ProfileOutcome::Failed(UserProblem::new(&name, ErrorCode::ConditionFailed, why))))
+                .then(|| ProfileOutcome::Failed(UserProblem::new(&name, ErrorCode::ConditionFailed, reason))))
         };
-        match has_left.await {
+        match check_leaver.await {
             Ok(None) => {}
-            Ok(Some(kept)) => return Ok(ProfileAction::Done(kept)),
-            Err(error) => return about(&name, error).map(ProfileAction::Done),
+            Ok(Some(outcome)) => return Ok(ProfileAction::Done(outcome)),
+            Err(error) => return to_user_failure(&name, error).map(ProfileAction::Done),
         }
     }
-    one(context, connection, directory, listed, removal).await
+    plan_removal(context, connection, directory, listed, removal).await
 }
 
 /// Whether the user has an active account in a policy's scope. Such a user has not left, and a mistake in the scope must not cost
@@ -268,15 +277,15 @@ async fn is_served(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> 
     if record.status.disabled || record.status.expired {
         return Ok(false);
     }
-    match users::matches_of(ports, config, &record.user).await? {
-        Some(matches) => Ok(users::likely(config, &matches).await?.is_some()),
+    match users::find_by_ref(ports, config, &record.user).await? {
+        Some(matches) => Ok(users::find_likely_policy(config, &matches).await?.is_some()),
         None => Ok(false),
     }
 }
 
 /// Whether an exception of the scope applies to a user. Fails if an excepted group or OU does not exist: it may have been renamed, and the
 /// user may be in it.
-async fn is_spared(
+async fn is_exempt(
     directory: &dyn Directory,
     record: &UserRecord,
     scope: &UserScope,
@@ -284,10 +293,10 @@ async fn is_spared(
     if scope.denied_groups.is_empty() && scope.denied_ous.is_empty() {
         return Ok(false);
     }
-    let belonging = directory.belonging(record, &scope.denied_groups, &scope.denied_ous).await?;
-    match belonging.gone.first().filter(|_| belonging.to.is_empty()) {
-        Some(gone) => {
-            tracing::error!(%gone, "a scope excludes a group or OU that does not exist; correct the scope");
+    let membership = directory.read_memberships(record, &scope.denied_groups, &scope.denied_ous).await?;
+    match membership.not_found.first().filter(|_| membership.member_of.is_empty()) {
+        Some(missing) => {
+            tracing::error!(gone = %missing, "a scope excludes a group or OU that does not exist; correct the scope");
             let reason = DirectoryErrorKind::NotFound;
             let retry = RetrySafety::Pointless;
             Err(DirectoryError {
@@ -298,38 +307,38 @@ async fn is_spared(
                 retry,
             })
         }
-        None => Ok(!belonging.to.is_empty()),
+        None => Ok(!membership.member_of.is_empty()),
     }
 }
 
-async fn named(
+async fn plan_for_name(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
-    typed: String,
+    login: String,
     removal: &ProfileRemoval<'_>,
 ) -> Result<ProfileAction, ProfileTaskError> {
-    let failed = |code, why: &str| {
-        Ok(ProfileAction::Done(ProfileOutcome::Failed(UserProblem::new(&typed, code, why))))
+    let failed = |code, reason: &str| {
+        Ok(ProfileAction::Done(ProfileOutcome::Failed(UserProblem::new(&login, code, reason))))
     };
-    let Ok(name) = LoginName::parse(&typed) else {
+    let Ok(name) = LoginName::parse(&login) else {
         return failed(ErrorCode::BadInput, "this is not a logon name, UPN or email address");
     };
     if let Some(domain) = name.domain()
-        && !passquorum_text::same(domain, &connection.alias)
+        && !passquorum_text::eq_folded(domain, &connection.alias)
     {
         return failed(ErrorCode::NotFound, "this name belongs to another domain");
     }
-    match directory.find(&name).await? {
+    match directory.find_user(&name).await? {
         UserLookup::NotFound => failed(ErrorCode::NotFound, "no user has this name"),
         UserLookup::Ambiguous => failed(ErrorCode::NotFound, "several users have this name"),
         UserLookup::One(record) => {
-            one(context, connection, directory, ListedUser::from(*record), removal).await
+            plan_removal(context, connection, directory, ListedUser::from(*record), removal).await
         }
     }
 }
 
-async fn one(
+async fn plan_removal(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
@@ -337,24 +346,24 @@ async fn one(
     removal: &ProfileRemoval<'_>,
 ) -> Result<ProfileAction, ProfileTaskError> {
     let user = &listed.user;
-    let name = name_of(connection, &listed.account);
+    let name = logon_name(connection, &listed.account);
     // Credentials belong to this realm, whatever the attribute holds.
     let had_credentials = remove_credentials(context, &listed, &name, removal).await?;
-    let held = match directory.read_profile(user).await {
-        Ok(held) if held.value.is_none() && had_credentials => {
+    let current = match directory.read_profile(user).await {
+        Ok(current) if current.value.is_none() && had_credentials => {
             return Ok(ProfileAction::Done(ProfileOutcome::Changed));
         }
-        Ok(held) if held.value.is_none() => return Ok(ProfileAction::Done(ProfileOutcome::Unchanged)),
-        Ok(held) => held,
-        Err(error) => return about(&name, error).map(ProfileAction::Done),
+        Ok(current) if current.value.is_none() => return Ok(ProfileAction::Done(ProfileOutcome::Unchanged)),
+        Ok(current) => current,
+        Err(error) => return to_user_failure(&name, error).map(ProfileAction::Done),
     };
-    if !removal.unreadable
-        && matches!(profile_store::open(&context.ports, user, &held), StoredProfile::Foreign)
+    if !removal.remove_unreadable
+        && matches!(profile_store::open(&context.ports, user, &current), StoredProfile::Foreign)
     {
-        let why = "it cannot be decrypted and may belong to another realm; it was not changed";
-        let problem = UserProblem::new(&name, ErrorCode::ForeignValue, why);
+        let reason = "it cannot be decrypted and may belong to another realm; it was not changed";
+        let problem = UserProblem::new(&name, ErrorCode::ForeignValue, reason);
         return Ok(ProfileAction::Done(ProfileOutcome::Failed(problem)));
     }
     let directory = Arc::clone(directory);
-    Ok(ProfileAction::Write(ProfileWrite { directory, user: listed.user, name, held, next: None }))
+    Ok(ProfileAction::Write(ProfileWrite { directory, user: listed.user, name, current, next: None }))
 }

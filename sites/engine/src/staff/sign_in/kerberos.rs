@@ -2,7 +2,7 @@
 //!
 //! Invariants: the cluster accepts each authenticator once; a ticket names a user of the connection's own domain only.
 
-use super::{IdentifiedUser, SignInDecision, admit, refused};
+use super::{IdentifiedUser, SignInDecision, authorize, record_refusal};
 use crate::attempt::limits;
 use crate::error::AppError;
 use crate::methods::exchanges::ExchangeRunner;
@@ -41,21 +41,27 @@ pub async fn sign_in(
 ) -> Result<SignInDecision, AppError> {
     let source = limits::count_source(ports, origin).await?;
     let config = ports.current_config().await?;
-    match identify(ports, &config, token, origin).await? {
+    match identify_user(ports, &config, token, origin).await? {
         Ok((name, matches)) => {
-            source.take_back(ports).await;
-            admit(
+            source.refund(ports).await;
+            authorize(
                 ports,
                 &config,
                 site,
-                IdentifiedUser { name, matches, way: SignInMethod::Kerberos, claimed: None },
+                IdentifiedUser { name, matches, method: SignInMethod::Kerberos, claimed_groups: None },
                 origin,
             )
             .await
         }
         Err(cause) => {
             let note = format!("Kerberos from {origin}: {cause}");
-            Err(refused(ports, site, &note, AppError::new(ErrorCode::WrongCredentials).because(cause)).await)
+            Err(record_refusal(
+                ports,
+                site,
+                &note,
+                AppError::new(ErrorCode::WrongCredentials).with_cause(cause),
+            )
+            .await)
         }
     }
 }
@@ -70,7 +76,7 @@ enum KerberosSignInError {
     Replayed(String),
 }
 
-async fn identify(
+async fn identify_user(
     ports: &Ports,
     config: &RealmConfig,
     token: &str,
@@ -85,11 +91,13 @@ async fn identify(
     for domain in &config.general.factors.staff.kerberos {
         let Some(connection) = config.connection(domain.connection) else { continue };
         let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { continue };
-        let Some(realm) = ldaps.base.dns_domain().filter(|realm| request.is_for(realm)) else { continue };
+        let Some(realm) = ldaps.base.dns_domain().filter(|realm| request.is_for_realm(realm)) else {
+            continue;
+        };
         let directory = ports.directories.open(connection.id).await?;
         let password =
             ports.vault.open(KeyPurpose::ServiceAccount, connection.id.0.as_bytes(), &ldaps.bind_password)?;
-        let names = access_names(connection, ldaps, &*directory).await?;
+        let names = salt_names(connection, ldaps, &*directory).await?;
         let client = match request
             .accept(&KerberosService { realm: &realm, names: &names, password: &password }, ports.now())
         {
@@ -104,19 +112,19 @@ async fn identify(
                 continue;
             }
         };
-        let Some(matches) = user(ports, config, &*directory, &client.sid).await? else {
+        let Some(matches) = find_user_by_sid(ports, config, &*directory, &client.sid).await? else {
             cause = KerberosSignInError::NoSuchUser(client.sid);
             continue;
         };
         let name = format!("{}@{}", matches.first.record.account, realm.to_uppercase());
-        let is_new = use_up(ports, &client, &matches, format!("{name} from {origin}")).await?;
+        let is_new = consume_authenticator(ports, &client, &matches, format!("{name} from {origin}")).await?;
         return Ok(if is_new { Ok((name, matches)) } else { Err(KerberosSignInError::Replayed(name)) });
     }
     Ok(Err(cause))
 }
 
 /// The names from which the domain may have salted the access account's key: its account name, or the first part of its UPN.
-async fn access_names(
+async fn salt_names(
     connection: &DomainConnection,
     ldaps: &LdapsSettings,
     directory: &dyn Directory,
@@ -124,41 +132,41 @@ async fn access_names(
     let first_part = |address: &str| address.rsplit_once('@').map(|(name, _)| name.to_owned());
     let value = ldaps.bind_name.clone();
     // The account may be outside the connection's base. Then its name in the settings has to do.
-    let (typed, wanted) = match (DistinguishedName::parse(&value), LoginName::parse(&value)) {
+    let (configured, login_name) = match (DistinguishedName::parse(&value), LoginName::parse(&value)) {
         (Err(_), Ok(LoginName::Account { account, .. })) => {
             (Some(account.clone()), LoginName::Account { domain: None, account })
         }
         (Err(_), Ok(address)) => (first_part(&value), address),
         _ => {
             let common_name = value.split(',').next().and_then(|part| part.split_once('='));
-            let typed = common_name.map(|(_, name)| name.trim().to_owned());
-            (typed, LoginName::Value { domain: None, attribute: "distinguishedName".to_owned(), value })
+            let configured = common_name.map(|(_, name)| name.trim().to_owned());
+            (configured, LoginName::Value { domain: None, attribute: "distinguishedName".to_owned(), value })
         }
     };
-    let names: BTreeSet<_> = match directory.find(&wanted).await? {
-        UserLookup::One(record) if connection.signs_in_as(&record) => {
+    let names: BTreeSet<_> = match directory.find_user(&login_name).await? {
+        UserLookup::One(record) if connection.is_access_account(&record) => {
             record.upn.as_deref().and_then(first_part).into_iter().chain([record.account.clone()]).collect()
         }
-        UserLookup::One(_) | UserLookup::Ambiguous | UserLookup::NotFound => typed.into_iter().collect(),
+        UserLookup::One(_) | UserLookup::Ambiguous | UserLookup::NotFound => configured.into_iter().collect(),
     };
     Ok(names.into_iter().collect())
 }
 
-async fn user(
+async fn find_user_by_sid(
     ports: &Ports,
     config: &RealmConfig,
     directory: &dyn Directory,
     sid: &str,
 ) -> Result<Option<DirectoryMatches>, AppError> {
     let name = LoginName::Value { domain: None, attribute: "objectSid".to_owned(), value: sid.to_owned() };
-    Ok(match directory.find(&name).await? {
-        UserLookup::One(record) => users::matches_of(ports, config, &record.user).await?,
+    Ok(match directory.find_user(&name).await? {
+        UserLookup::One(record) => users::find_by_ref(ports, config, &record.user).await?,
         UserLookup::Ambiguous | UserLookup::NotFound => None,
     })
 }
 
 /// Returns false if any node has accepted this authenticator before.
-async fn use_up(
+async fn consume_authenticator(
     ports: &Ports,
     client: &KerberosPrincipal,
     matches: &DirectoryMatches,
@@ -167,5 +175,5 @@ async fn use_up(
     let subject = users::subject(ports, matches.user())?;
     let until = ports.now().plus(REPLAY_CACHE_TTL);
     let exchanges = ExchangeRunner { ports, subject, actor: Actor::User(subject), note, until };
-    exchanges.begin(ExchangeId(Uuid::from_bytes(client.authenticator)), ExchangeKind::SignIn).await
+    exchanges.try_begin(ExchangeId(Uuid::from_bytes(client.authenticator)), ExchangeKind::SignIn).await
 }

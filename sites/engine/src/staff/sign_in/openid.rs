@@ -3,7 +3,7 @@
 //! Invariants: a trip gives one session at most, so a repeated return cannot get round a sign-out; a session is only as fresh as the
 //! sign-in at the issuer.
 
-use super::{IdentifiedUser, PendingSignIn, SignInDecision, admit, refused};
+use super::{IdentifiedUser, PendingSignIn, SignInDecision, authorize, record_refusal};
 use crate::app::App;
 use crate::attempt::limits;
 use crate::error::AppError;
@@ -22,7 +22,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{ClaimedGroup, OidcIssuer};
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::Identifier;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ExchangeId, KeyedHash};
@@ -78,25 +78,28 @@ impl AuthorizationRequest {
     ) -> Result<(Self, String), AppError> {
         let ports = &app.ports;
         let config = ports.current_config().await?;
-        let trip = Self {
-            id: fresh_uuid(&*ports.entropy),
+        let request = Self {
+            id: random_uuid(&*ports.entropy),
             site,
             issuer,
             expires: ports.now().plus(AUTHORIZATION_TTL),
             is_fresh,
         };
-        let link = trip.at(&config)?.link(app, &trip.flow(ports, browser)?).await?;
-        Ok((trip, link))
+        let link =
+            request.find_issuer(&config)?.authorization_url(app, &request.flow(ports, browser)?).await?;
+        Ok((request, link))
     }
 
     /// The value of its cookie.
-    pub fn text(&self) -> Result<String, AppError> {
+    pub fn encode(&self) -> Result<String, AppError> {
         Ok(URL_SAFE_NO_PAD.encode(serde_json::to_vec(self).map_err(AppError::internal)?))
     }
 
-    pub fn parse(held: &str, site: Site) -> Result<Self, AppError> {
-        let trip = URL_SAFE_NO_PAD.decode(held).ok().and_then(|json| serde_json::from_slice(&json).ok());
-        trip.filter(|trip: &Self| trip.site == site).ok_or_else(|| failure(IssuerRefusal::Stale))
+    pub fn parse(cookie: &str, site: Site) -> Result<Self, AppError> {
+        let request = URL_SAFE_NO_PAD.decode(cookie).ok().and_then(|json| serde_json::from_slice(&json).ok());
+        request
+            .filter(|request: &Self| request.site == site)
+            .ok_or_else(|| refusal_error(IssuerRefusal::Stale))
     }
 
     /// Takes the return from the issuer. The attempt counts against its source, since no name is known before it.
@@ -110,73 +113,84 @@ impl AuthorizationRequest {
         let browser = visitor.browser();
         let origin = visitor.origin();
         if ports.now() >= self.expires {
-            return Err(failure(IssuerRefusal::Stale));
+            return Err(refusal_error(IssuerRefusal::Stale));
         }
         let config = ports.current_config().await?;
-        let at = self.at(&config)?;
-        let grant = at.grant(&self.flow(ports, browser)?, form).map_err(failure)?;
+        let provider = self.find_issuer(&config)?;
+        let grant = provider.parse_grant(&self.flow(ports, browser)?, form).map_err(refusal_error)?;
         let source = limits::count_source(ports, origin).await?;
         let note = format!("{} at the issuer {}", origin, self.issuer.as_str());
         let (exchanges, id) = self.exchange(ports, browser, note.clone())?;
-        let keep = {
+        let to_response = {
             let ports = ports.clone();
-            let issuer = at.issuer.clone();
-            move |identity| IssuerResponse::of(identity, &issuer, &ports)
+            let issuer = provider.issuer.clone();
+            move |identity| IssuerResponse::from_identity(identity, &issuer, &ports)
         };
-        let answer = match at.redeem(app, &exchanges, id, grant, keep).await? {
-            Ok(answer) => answer,
-            Err(why) => {
-                return Err(refused(ports, self.site, &format!("{note}: {why:?}"), failure(why)).await);
+        let response = match provider.redeem(app, &exchanges, id, grant, to_response).await? {
+            Ok(response) => response,
+            Err(refusal) => {
+                return Err(record_refusal(
+                    ports,
+                    self.site,
+                    &format!("{note}: {refusal:?}"),
+                    refusal_error(refusal),
+                )
+                .await);
             }
         };
-        let name = format!("{:?}", answer.value);
-        let UserMatch::One(matches) = at.owner(ports, &config, answer.value).await? else {
+        let name = format!("{:?}", response.value);
+        let UserMatch::One(matches) = provider.find_owner(ports, &config, response.value).await? else {
             let note = format!(
                 "{name} from {note}: no account has this value in {}, or several have",
-                at.issuer.attribute
+                provider.issuer.attribute
             );
-            let failure = AppError::new(ErrorCode::Forbidden).saying(MessageKey("sign-in-no-role"));
-            return Err(refused(ports, self.site, &note, failure).await);
+            let error = AppError::new(ErrorCode::Forbidden).with_message(MessageKey("sign-in-no-role"));
+            return Err(record_refusal(ports, self.site, &note, error).await);
         };
-        source.take_back(ports).await;
-        let is_claimed =
-            |scope: &RoleScope| GroupHash::of(ports, scope).is_ok_and(|mark| answer.groups.contains(&mark));
-        let claimed = at
+        source.refund(ports).await;
+        let is_claimed = |scope: &RoleScope| {
+            GroupHash::for_group(ports, scope).is_ok_and(|hash| response.groups.contains(&hash))
+        };
+        let claimed_groups = provider
             .issuer
             .groups_claim
             .as_ref()
-            .map(|_| at.issuer.groups.iter().map(scope).filter(is_claimed).collect());
+            .map(|_| provider.issuer.groups.iter().map(role_scope).filter(is_claimed).collect());
         let subject = users::subject(ports, matches.user())?;
         let exchanges = ExchangeRunner { subject, actor: Actor::User(subject), ..exchanges };
-        let identified =
-            IdentifiedUser { name, matches, way: SignInMethod::Issuer(self.issuer.clone()), claimed };
+        let identified = IdentifiedUser {
+            name,
+            matches,
+            method: SignInMethod::Issuer(self.issuer.clone()),
+            claimed_groups,
+        };
         let ports = ports.clone();
         let site = self.site;
         let work = async move {
-            let admitted = admit(&ports, &config, site, identified, origin).await;
-            Ok(admitted.and_then(|admission| entered(&ports, browser, admission, answer.signed_in)))
+            let result = authorize(&ports, &config, site, identified, origin).await;
+            Ok(result.and_then(|decision| complete_sign_in(&ports, browser, decision, response.signed_in)))
         };
         exchanges.start(id, ExchangeKind::SignIn, work).await?;
-        exchanges.result(id, ADMISSION_TIMEOUT).await?
+        exchanges.wait_for_result(id, ADMISSION_TIMEOUT).await?
     }
 
     /// The issuer's answer to this trip, while the realm remembers it.
-    async fn answer(&self, ports: &Ports, browser: BrowserId) -> Option<IssuerResponse> {
+    async fn stored_response(&self, ports: &Ports, browser: BrowserId) -> Option<IssuerResponse> {
         let (exchanges, id) = self.exchange(ports, browser, String::new()).ok()?;
-        exchanges.result::<Result<IssuerResponse, IssuerRefusal>>(id, Span(0)).await.ok()?.ok()
+        exchanges.wait_for_result::<Result<IssuerResponse, IssuerRefusal>>(id, Span(0)).await.ok()?.ok()
     }
 
-    fn at<'c>(&self, config: &'c RealmConfig) -> Result<RealmIssuer<'c>, AppError> {
+    fn find_issuer<'c>(&self, config: &'c RealmConfig) -> Result<RealmIssuer<'c>, AppError> {
         let settings = &config.general.factors;
-        let at = RealmIssuer::named(&self.issuer, settings)
+        let provider = RealmIssuer::by_name(&self.issuer, settings)
             .filter(|_| settings.staff.issuers.contains(&self.issuer));
-        at.ok_or_else(|| AppError::new(ErrorCode::NotFound))
+        provider.ok_or_else(|| AppError::new(ErrorCode::NotFound))
     }
 
     fn flow(&self, ports: &Ports, browser: BrowserId) -> Result<AuthorizationFlow, AppError> {
-        let KeyedHash(secret) = self.draw(ports, browser, "flow")?;
+        let KeyedHash(secret) = self.derive_secret(ports, browser, "flow")?;
         Ok(if self.is_fresh {
-            AuthorizationFlow::fresh(secret)
+            AuthorizationFlow::forced_sign_in(secret)
         } else {
             AuthorizationFlow::single_sign_on(secret)
         })
@@ -189,14 +203,14 @@ impl AuthorizationRequest {
         browser: BrowserId,
         note: String,
     ) -> Result<(ExchangeRunner<'p>, ExchangeId), AppError> {
-        let subject = self.draw(ports, browser, "subject")?;
+        let subject = self.derive_secret(ports, browser, "subject")?;
         let until = self.expires.plus(STAFF_SESSION_TTL);
         // The visitor can choose the trip's own id, but not this one.
         let id = ExchangeId(Uuid::from_bytes(subject.0.first_chunk().copied().unwrap_or_default()));
         Ok((ExchangeRunner { ports, subject, actor: Actor::Anonymous, note, until }, id))
     }
 
-    fn draw(&self, ports: &Ports, browser: BrowserId, purpose: &str) -> Result<KeyedHash, AppError> {
+    fn derive_secret(&self, ports: &Ports, browser: BrowserId, purpose: &str) -> Result<KeyedHash, AppError> {
         let data =
             serde_json::to_vec(&("passquorum trip", self, browser, purpose)).map_err(AppError::internal)?;
         Ok(ports.vault.keyed_hash(KeyPurpose::Session, &data)?)
@@ -204,7 +218,7 @@ impl AuthorizationRequest {
 }
 
 impl IssuerResponse {
-    fn of(
+    fn from_identity(
         OpenIdIdentity { value, groups, age, token }: OpenIdIdentity,
         issuer: &OidcIssuer,
         ports: &Ports,
@@ -212,7 +226,9 @@ impl IssuerResponse {
         let claimed = issuer.groups.iter().filter(|group| groups.contains(&group.value));
         Self {
             value,
-            groups: claimed.filter_map(|group| GroupHash::of(ports, &scope(group)).ok()).collect(),
+            groups: claimed
+                .filter_map(|group| GroupHash::for_group(ports, &role_scope(group)).ok())
+                .collect(),
             // A sign-in of unknown age is never fresh.
             signed_in: age.map_or(Timestamp(0), |age| ports.now().minus(age)),
             token: Some(token).filter(|token| token.fits(MAX_ID_TOKEN_LEN)),
@@ -225,30 +241,30 @@ pub async fn sign_out_link(
     app: &App,
     browser: BrowserId,
     name: &Identifier,
-    trip: Option<AuthorizationRequest>,
+    request: Option<AuthorizationRequest>,
 ) -> Option<(String, String)> {
     let config = app.ports.local_config()?;
-    let at = RealmIssuer::named(name, &config.general.factors)?;
-    let answer = match trip.filter(|trip| trip.issuer == *name) {
-        Some(trip) => trip.answer(&app.ports, browser).await,
+    let provider = RealmIssuer::by_name(name, &config.general.factors)?;
+    let response = match request.filter(|request| request.issuer == *name) {
+        Some(request) => request.stored_response(&app.ports, browser).await,
         None => None,
     };
     // Without its token, which was too long to keep, Okta would answer the link with an error.
-    let token = match answer {
-        Some(answer) => Some(answer.token?),
+    let token = match response {
+        Some(response) => Some(response.token?),
         None => None,
     };
-    let address = at.metadata(app).await.ok()?.sign_out_address(at.issuer, token.as_ref())?;
-    Some((at.issuer.label.clone(), address))
+    let url = provider.fetch_metadata(app).await.ok()?.sign_out_url(provider.issuer, token.as_ref())?;
+    Some((provider.issuer.label.clone(), url))
 }
 
-fn entered(
+fn complete_sign_in(
     ports: &Ports,
     browser: BrowserId,
-    admission: SignInDecision,
+    decision: SignInDecision,
     signed_in: Timestamp,
 ) -> Result<SignInOutcome, AppError> {
-    match admission {
+    match decision {
         SignInDecision::Session(mut staff) => {
             if let Some(proof) = &mut staff.proof {
                 proof.at = signed_in;
@@ -259,18 +275,16 @@ fn entered(
     }
 }
 
-fn scope(claimed: &ClaimedGroup) -> RoleScope {
+fn role_scope(claimed: &ClaimedGroup) -> RoleScope {
     RoleScope { connection: claimed.connection, group: claimed.group.clone() }
 }
 
-fn failure(why: IssuerRefusal) -> AppError {
-    let code = match why {
+fn refusal_error(refusal: IssuerRefusal) -> AppError {
+    let code = match refusal {
         IssuerRefusal::Stale | IssuerRefusal::Declined | IssuerRefusal::NotFresh | IssuerRefusal::Weak => {
             ErrorCode::Unauthenticated
         }
-        IssuerRefusal::Unreachable | IssuerRefusal::ClockSkew | IssuerRefusal::Unusable => {
-            ErrorCode::ServiceFailed
-        }
+        IssuerRefusal::Away | IssuerRefusal::Clocks | IssuerRefusal::Unusable => ErrorCode::ServiceFailed,
     };
-    AppError::new(code).saying(why.key())
+    AppError::new(code).with_message(refusal.message_key())
 }

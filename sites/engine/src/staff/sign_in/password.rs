@@ -4,7 +4,8 @@
 //! them apart. The one exception: a visitor with a role on the other site learns that their password is right.
 
 use super::{
-    IdentifiedUser, SignInDecision, SignInRefusal, admit, claimant, is_usable, lockout_policy, refused,
+    IdentifiedUser, SignInDecision, SignInRefusal, authorize, is_usable, lockout_policy, record_refusal,
+    sign_in_claimant,
 };
 use crate::app::App;
 use crate::attempt::{AttemptIds, Claimant, UncountedAttempt, limits};
@@ -24,7 +25,7 @@ use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRef};
-use passquorum_domain::ports::{PasswordCheck, fresh_uuid};
+use passquorum_domain::ports::{PasswordCheck, random_uuid};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use zeroize::Zeroizing;
@@ -37,12 +38,12 @@ pub struct SignInCredentials {
     passcode: Option<Zeroizing<String>>,
 }
 
-pub fn credentials(form: &FormData, problems: &mut FieldErrors) -> Option<SignInCredentials> {
-    let typed = form.text("name").unwrap_or("").trim();
-    let name = problems.take("name", LoginName::parse(typed).map_err(|_| text::NAME_INVALID));
-    let password = problems.take("password", form.password("password"));
-    let passcode = form.text(staff_passcode::PASSCODE_FIELD).filter(|typed| !typed.trim().is_empty());
-    let passcode = passcode.map(|typed| Zeroizing::new(typed.to_owned()));
+pub fn parse_credentials(form: &FormData, errors: &mut FieldErrors) -> Option<SignInCredentials> {
+    let input = form.text("name").unwrap_or("").trim();
+    let name = errors.check("name", LoginName::parse(input).map_err(|_| text::NAME_INVALID));
+    let password = errors.check("password", form.password("password"));
+    let passcode = form.text(staff_passcode::PASSCODE_FIELD).filter(|input| !input.trim().is_empty());
+    let passcode = passcode.map(|input| Zeroizing::new(input.to_owned()));
     Some(SignInCredentials { name: name?, password: password?, passcode })
 }
 
@@ -57,11 +58,11 @@ pub async fn sign_in(
 ) -> Result<SignInDecision, AppError> {
     let ports = &app.ports;
     let source = visitor.origin();
-    let from_source = limits::count_source(ports, source).await?;
+    let source_count = limits::count_source(ports, source).await?;
     let config = ports.current_config().await?;
     let note = format!("{name} from {source}");
-    let person = users::find_staff(ports, &config, name).await?;
-    let matches = match person {
+    let lookup = users::find_staff(ports, &config, name).await?;
+    let matches = match lookup {
         // Wrong passwords would lock the access account in the domain, and the realm would lose its directory.
         UserMatch::One(matches) if matches.is_access_account(&config) => Err(SignInRefusal::AccessAccount),
         UserMatch::One(matches) => Ok(matches),
@@ -69,70 +70,76 @@ pub async fn sign_in(
     };
     let (subject, user) = match &matches {
         Ok(matches) => (users::subject(ports, matches.user())?, Some(&matches.first.record.user)),
-        Err(_) => (users::nobody(ports, &config, name)?, None),
+        Err(_) => (users::decoy_subject(ports, &config, name)?, None),
     };
     let policy = match &matches {
         Ok(matches) => lockout_policy(&config, matches).await?,
         Err(_) => users::DecoyUser::new(ports, &config, name)?.sign_in_policy(),
     };
-    let claimant = claimant(ports, visitor, site, fresh_uuid(&*ports.entropy), subject, policy)?;
+    let claimant = sign_in_claimant(ports, visitor, site, random_uuid(&*ports.entropy), subject, policy)?;
     let user = user.cloned();
     let claim = passcode_claim(app, &config, visitor, claimant, user.as_ref(), &note);
     let passcode = passcode
         .as_ref()
-        .map(|typed| PasscodeText::parse(typed).map_err(|_| wrong_passcode()))
+        .map(|passcode| PasscodeText::parse(passcode).map_err(|_| wrong_passcode_error()))
         .transpose()?;
     let claimant = match &passcode {
-        Some(typed) => staff_passcode::verify(&claim, typed).await?.ok_or_else(wrong_passcode)?,
+        Some(passcode) => staff_passcode::verify(&claim, passcode).await?.ok_or_else(wrong_passcode_error)?,
         None => claimant,
     };
     let method = Some(GuessableMethod::Password);
     let attempt = UncountedAttempt { app, config: &config, claimant, method, operator: None, note: &note };
-    let count = attempt.count(AttemptIds::fresh(ports), Some(from_source));
+    let count = attempt.count(AttemptIds::random(ports), Some(source_count));
     let member = match matches {
-        Ok(matches) => GroupMember { matches, claimed: None },
-        Err(why) => {
-            count.await?.decide(ports, false).await?;
-            return Err(refuse(ports, site, &note, why).await);
+        Ok(matches) => GroupMember { matches, claimed_groups: None },
+        Err(refusal) => {
+            count.await?.commit_result(ports, false).await?;
+            return Err(refuse(ports, site, &note, refusal).await);
         }
     };
     let matches = &member.matches;
     let settings = &config.general.factors.staff;
-    let with_role = member.with_role(&config, site).await?;
-    let elsewhere = match with_role {
+    let role_match = member.find_role_match(&config, site).await?;
+    let other_site_match = match role_match {
         Some(_) => None,
-        None => member.with_role(&config, other(site)).await?,
+        None => member.find_role_match(&config, other_site(site)).await?,
     };
     let is_barred = settings.single_sign_on_only && !member.is_in(&settings.emergency).await?;
-    let DirectoryMatch { record, directory } = with_role.or(elsewhere).unwrap_or(&matches.first);
-    let counted = count.await?;
+    let DirectoryMatch { record, directory } = role_match.or(other_site_match).unwrap_or(&matches.first);
+    let attempt = count.await?;
     let refusal = if is_barred {
         Some(SignInRefusal::SingleSignOnOnly)
     } else {
         match directory.check_password(record, password).await? {
             PasswordCheck::Wrong | PasswordCheck::Barred(_) => Some(SignInRefusal::WrongPassword),
-            PasswordCheck::Right if elsewhere.is_some() && is_usable(matches) => {
+            PasswordCheck::Right if other_site_match.is_some() && is_usable(matches) => {
                 Some(SignInRefusal::OtherSite)
             }
-            _ if with_role.is_none() => Some(SignInRefusal::NoRole),
+            _ if role_match.is_none() => Some(SignInRefusal::NoRole),
             PasswordCheck::Right if is_usable(matches) => None,
             PasswordCheck::Right | PasswordCheck::RightButMustChange => Some(SignInRefusal::NotUsable),
         }
     };
     // A right password without a role stays counted: otherwise this form would be an oracle for passwords. A visitor with a role on
     // the other site can learn there that their password is right.
-    counted.decide(ports, matches!(refusal, None | Some(SignInRefusal::OtherSite))).await?;
-    if let Some(why) = refusal {
-        return Err(refuse(ports, site, &note, why).await);
+    attempt.commit_result(ports, matches!(refusal, None | Some(SignInRefusal::OtherSite))).await?;
+    if let Some(refusal) = refusal {
+        return Err(refuse(ports, site, &note, refusal).await);
     }
-    if let Some(typed) = &passcode
-        && !staff_passcode::spend(&claim, typed).await?
+    if let Some(passcode) = &passcode
+        && !staff_passcode::consume(&claim, passcode).await?
     {
-        return Err(wrong_passcode());
+        return Err(wrong_passcode_error());
     }
-    let way = if settings.single_sign_on_only { SignInMethod::Emergency } else { SignInMethod::Password };
-    let identified = IdentifiedUser { name: name.to_string(), matches: member.matches, way, claimed: None };
-    admit(ports, &config, site, identified, source).await
+    let sign_in_method =
+        if settings.single_sign_on_only { SignInMethod::Emergency } else { SignInMethod::Password };
+    let identified = IdentifiedUser {
+        name: name.to_string(),
+        matches: member.matches,
+        method: sign_in_method,
+        claimed_groups: None,
+    };
+    authorize(ports, &config, site, identified, source).await
 }
 
 fn passcode_claim<'a>(
@@ -148,34 +155,34 @@ fn passcode_claim<'a>(
         config,
         user,
         subject: claimant.subject,
-        is_stranger: true,
+        is_unverified: true,
         session: format!("sign-in {} with a passcode", claimant.dialogue),
         expires: app.ports.now(),
         position: DialogueState::default(),
         claimant,
         operator: None,
         origin: visitor.origin(),
-        request: visitor.request(),
+        request: visitor.request_id(),
         note: format!("{note}: passcode"),
         texts: Texts::english(),
     }
 }
 
-fn wrong_passcode() -> AppError {
-    AppError::new(ErrorCode::WrongCredentials).saying(text::WRONG_PASSCODE)
+fn wrong_passcode_error() -> AppError {
+    AppError::new(ErrorCode::WrongCredentials).with_message(text::WRONG_PASSCODE)
 }
 
-async fn refuse(ports: &Ports, site: Site, note: &str, why: SignInRefusal) -> AppError {
-    let failure = AppError::new(ErrorCode::WrongCredentials);
-    let failure = match (&why, site) {
-        (SignInRefusal::OtherSite, Site::Helpdesk) => failure.saying(MessageKey("role-on-admin")),
-        (SignInRefusal::OtherSite, _) => failure.saying(MessageKey("role-on-helpdesk")),
-        _ => failure,
+async fn refuse(ports: &Ports, site: Site, note: &str, refusal: SignInRefusal) -> AppError {
+    let error = AppError::new(ErrorCode::WrongCredentials);
+    let error = match (&refusal, site) {
+        (SignInRefusal::OtherSite, Site::Helpdesk) => error.with_message(MessageKey("role-on-admin")),
+        (SignInRefusal::OtherSite, _) => error.with_message(MessageKey("role-on-helpdesk")),
+        _ => error,
     };
-    refused(ports, site, &format!("{note}: {why:?}"), failure).await
+    record_refusal(ports, site, &format!("{note}: {refusal:?}"), error).await
 }
 
 /// The other of the two sites with a sign-in.
-fn other(site: Site) -> Site {
+fn other_site(site: Site) -> Site {
     if site == Site::Admin { Site::Helpdesk } else { Site::Admin }
 }

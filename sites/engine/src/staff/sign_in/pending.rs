@@ -5,18 +5,18 @@
 
 mod enrolment;
 
-pub use enrolment::first_administrator;
+pub use enrolment::seal_first_admin_cookie;
 
 use super::{
-    SignInDecision, SignInRefusal, claimant, lockout_policy, record_sign_in, refused, session_check,
-    session_of,
+    SignInDecision, SignInRefusal, build_session, lockout_policy, record_refusal, record_sign_in,
+    session_check, sign_in_claimant,
 };
 use crate::app::App;
 use crate::attempt::limits;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts};
-use crate::methods::{DialogueState, IdentityClaim, MethodOutcome, method, openid};
+use crate::methods::{DialogueState, IdentityClaim, MethodOutcome, method_for, openid};
 use crate::ports::Ports;
 use crate::users::UserMatch;
 use crate::visitor::session::{
@@ -31,7 +31,7 @@ use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ExchangeId, KeyedHash, PolicyId};
@@ -81,7 +81,7 @@ pub struct PendingSignIn {
 
 impl PendingSignIn {
     /// The sign-in that becomes this session after a second factor.
-    pub(super) fn after(
+    pub(super) fn after_first_proof(
         ports: &Ports,
         name: &str,
         staff: StaffSession,
@@ -99,14 +99,14 @@ impl PendingSignIn {
 
     fn new(ports: &Ports, site: Site, name: &str, subject: KeyedHash, policy: Option<PolicyId>) -> Self {
         Self {
-            id: fresh_uuid(&*ports.entropy),
+            id: random_uuid(&*ports.entropy),
             expires: ports.now().plus(PENDING_TTL),
             site,
             name: name.chars().take(MAX_NAME_LEN).collect(),
             user: None,
             subject,
             password_set: None,
-            revocation: ports.consensus.local().revocation(subject).mark,
+            revocation: ports.consensus.local_state().revocation(subject).mark,
             policy,
             first: None,
             factor: None,
@@ -121,7 +121,7 @@ impl PendingSignIn {
     }
 
     pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, AppError> {
-        SealedCookie::SignIn.seal_hiding(
+        SealedCookie::SignIn.seal_hiding_length(
             ports,
             browser,
             self.expires,
@@ -130,31 +130,38 @@ impl PendingSignIn {
         )
     }
 
-    pub fn open(ports: &Ports, browser: BrowserId, held: &str, site: Site) -> Result<Self, AppError> {
-        let pending: Option<Self> = SealedCookie::SignIn.open(ports, browser, held);
-        pending.filter(|pending| pending.site == site).ok_or_else(expired)
+    pub fn open(ports: &Ports, browser: BrowserId, cookie: &str, site: Site) -> Result<Self, AppError> {
+        let pending: Option<Self> = SealedCookie::SignIn.open(ports, browser, cookie);
+        pending.filter(|pending| pending.site == site).ok_or_else(expired_error)
     }
 
     /// Records in the audit that the user cannot give a second factor, and returns the failure to show.
-    async fn refuse(&self, ports: &Ports, visitor: &Visitor, failure: AppError) -> AppError {
-        let way = self.first.as_ref().map(|first| format!(", {first}")).unwrap_or_default();
-        let note =
-            format!("{} from {}{way}: {:?}", self.name, visitor.origin(), SignInRefusal::NoSecondFactor);
-        refused(ports, self.site, &note, failure).await
+    async fn refuse(&self, ports: &Ports, visitor: &Visitor, error: AppError) -> AppError {
+        let proof_note = self.first.as_ref().map(|first| format!(", {first}")).unwrap_or_default();
+        let note = format!(
+            "{} from {}{proof_note}: {:?}",
+            self.name,
+            visitor.origin(),
+            SignInRefusal::NoSecondFactor
+        );
+        record_refusal(ports, self.site, &note, error).await
     }
 
     /// The factors that the present settings accept for this sign-in.
-    fn accepted(&self, config: &RealmConfig) -> Vec<Factor> {
+    fn accepted_factors(&self, config: &RealmConfig) -> Vec<Factor> {
         let settings = &config.general.factors.staff;
         let Some(first) = &self.first else {
             return settings.passkeys.then_some(Factor::Passkey).into_iter().collect();
         };
-        let is_first_again = |factor: &Factor| matches!((factor, &first.way), (Factor::Identity(one), SignInMethod::Issuer(other)) if one == other);
-        settings.second_factors.iter().filter(|factor| !is_first_again(factor)).cloned().collect()
+        let repeats_first_proof = |factor: &Factor| matches!((factor, &first.method), (Factor::Identity(one), SignInMethod::Issuer(other)) if one == other);
+        settings.second_factors.iter().filter(|factor| !repeats_first_proof(factor)).cloned().collect()
     }
 
     fn factor(&self, config: &RealmConfig) -> Result<Factor, AppError> {
-        self.factor.clone().filter(|factor| self.accepted(config).contains(factor)).ok_or_else(expired)
+        self.factor
+            .clone()
+            .filter(|factor| self.accepted_factors(config).contains(factor))
+            .ok_or_else(expired_error)
     }
 }
 
@@ -162,10 +169,10 @@ impl PendingSignIn {
 pub struct FactorPage {
     pub name: String,
     /// Whether the user has passed a first proof.
-    pub is_second: bool,
+    pub is_second_factor: bool,
     pub form: StepForm,
     /// The user's other factors, with their labels.
-    pub others: Vec<(Factor, String)>,
+    pub other_factors: Vec<(Factor, String)>,
 }
 
 /// The result of that page's form.
@@ -185,13 +192,13 @@ pub struct SignInContext<'a> {
 
 impl SignInContext<'_> {
     /// Begins a sign-in with a passkey alone, for any name.
-    pub async fn by_passkey(&self, site: Site, name: &LoginName) -> Result<SignInDecision, AppError> {
+    pub async fn begin_with_passkey(&self, site: Site, name: &LoginName) -> Result<SignInDecision, AppError> {
         let ports = &self.app.ports;
-        let id = fresh_uuid(&*ports.entropy);
+        let id = random_uuid(&*ports.entropy);
         limits::count_step(ports, self.visitor.origin(), id).await?;
         let config = ports.current_config().await?;
         if !config.general.factors.staff.passkeys {
-            return Err(expired());
+            return Err(expired_error());
         }
         let matches = match users::find_staff(ports, &config, name).await? {
             UserMatch::One(matches) if !matches.is_access_account(&config) => Some(matches),
@@ -199,7 +206,7 @@ impl SignInContext<'_> {
         };
         let subject = match &matches {
             Some(matches) => users::subject(ports, matches.user())?,
-            None => users::nobody(ports, &config, name)?,
+            None => users::decoy_subject(ports, &config, name)?,
         };
         let policy = match &matches {
             Some(matches) => lockout_policy(&config, matches).await?,
@@ -216,34 +223,39 @@ impl SignInContext<'_> {
     pub async fn begin(
         &self,
         mut pending: PendingSignIn,
-        setup: Option<&str>,
+        setup_cookie: Option<&str>,
     ) -> Result<PendingSignIn, AppError> {
         let ports = &self.app.ports;
         let config = ports.current_config().await?;
-        let Some((factor, _)) = self.offered(&config, &pending).await?.into_iter().next() else {
-            if self.begin_enrolment(&config, &mut pending, setup) {
+        let Some((factor, _)) = self.available_factors(&config, &pending).await?.into_iter().next() else {
+            if self.begin_enrolment(&config, &mut pending, setup_cookie) {
                 return Ok(pending);
             }
-            let failure = AppError::new(ErrorCode::Forbidden).saying(MessageKey("sign-in-no-factor"));
-            return Err(pending.refuse(ports, &self.visitor, failure).await);
+            let error = AppError::new(ErrorCode::Forbidden).with_message(MessageKey("sign-in-no-factor"));
+            return Err(pending.refuse(ports, &self.visitor, error).await);
         };
         Ok(PendingSignIn { factor: Some(factor), ..pending })
     }
 
-    pub async fn page(&self, pending: &PendingSignIn) -> Result<FactorPage, AppError> {
+    pub async fn build_page(&self, pending: &PendingSignIn) -> Result<FactorPage, AppError> {
         let config = self.app.ports.current_config().await?;
         if pending.enrolment.is_some() {
             return self.enrolment_page(&config, pending).await;
         }
         let factor = pending.factor(&config)?;
-        let claim = self.claim(&config, pending, &factor)?;
-        let mut form = method(&factor, &config.general.factors)?.form(&claim).await?;
-        if !self.registrable(&config, pending).is_empty() && !form.buttons.is_empty() {
+        let claim = self.identity_claim(&config, pending, &factor)?;
+        let mut form = method_for(&factor, &config.general.factors)?.build_form(&claim).await?;
+        if !self.registrable_factors(&config, pending).is_empty() && !form.buttons.is_empty() {
             form.buttons.push(StepButton::new(ENROL_BUTTON, self.texts.text("sign-in-enrol")));
         }
-        let mut others = self.offered(&config, pending).await?;
-        others.retain(|(other, _)| *other != factor);
-        Ok(FactorPage { name: pending.name.clone(), is_second: pending.first.is_some(), form, others })
+        let mut other_factors = self.available_factors(&config, pending).await?;
+        other_factors.retain(|(other, _)| *other != factor);
+        Ok(FactorPage {
+            name: pending.name.clone(),
+            is_second_factor: pending.first.is_some(),
+            form,
+            other_factors,
+        })
     }
 
     pub async fn submit(
@@ -255,7 +267,7 @@ impl SignInContext<'_> {
         if let Some(other) = form.text(OTHER_FACTOR_FIELD) {
             pending.factor = other.parse().ok();
             pending.factor(&config)?;
-            pending.position = pending.position.after(&MethodOutcome::Next(None));
+            pending.position = pending.position.advance(&MethodOutcome::Next(None));
             return Ok(FactorOutcome::Next(Box::new(pending)));
         }
         if form.text(ENROL_BUTTON).is_some() && self.begin_enrolment(&config, &mut pending, None) {
@@ -267,35 +279,35 @@ impl SignInContext<'_> {
             return Ok(FactorOutcome::Next(Box::new(pending)));
         }
         if pending.enrolment.is_some() {
-            return self.enrol(&config, pending, form).await;
+            return self.submit_enrolment(&config, pending, form).await;
         }
-        let claim = self.claim(&config, &pending, &factor)?;
-        let turn = methods::submit(&*method(&factor, &config.general.factors)?, &claim, form).await?;
-        let position = pending.position.after(&turn);
-        Ok(match turn {
+        let claim = self.identity_claim(&config, &pending, &factor)?;
+        let outcome = methods::submit(&*method_for(&factor, &config.general.factors)?, &claim, form).await?;
+        let position = pending.position.advance(&outcome);
+        Ok(match outcome {
             MethodOutcome::Done => FactorOutcome::Session(self.finish(&pending, &claim, factor).await?),
-            MethodOutcome::Rejected(problems) => {
-                FactorOutcome::Rejected(Box::new(PendingSignIn { position, ..pending }), problems)
+            MethodOutcome::Rejected(errors) => {
+                FactorOutcome::Rejected(Box::new(PendingSignIn { position, ..pending }), errors)
             }
             MethodOutcome::Next(_) => FactorOutcome::Next(Box::new(PendingSignIn { position, ..pending })),
         })
     }
 
     /// The accepted factors that the user has, with their labels. A stranger does not learn what the user has.
-    async fn offered(
+    async fn available_factors(
         &self,
         config: &RealmConfig,
         pending: &PendingSignIn,
     ) -> Result<Vec<(Factor, String)>, AppError> {
-        let mut offered = Vec::new();
-        for factor in pending.accepted(config) {
-            let method = method(&factor, &config.general.factors)?;
-            let claim = self.claim(config, pending, &factor)?;
-            if claim.is_stranger || method.is_registered(claim.owner()).await? {
-                offered.push((factor, method.label(&self.texts)));
+        let mut factors = Vec::new();
+        for factor in pending.accepted_factors(config) {
+            let method = method_for(&factor, &config.general.factors)?;
+            let claim = self.identity_claim(config, pending, &factor)?;
+            if claim.is_unverified || method.is_registered(claim.owner()).await? {
+                factors.push((factor, method.label(&self.texts)));
             }
         }
-        Ok(offered)
+        Ok(factors)
     }
 
     /// Creates the session once. The exchange keeps its sealed value, so a repetition cannot get round a sign-out.
@@ -309,26 +321,27 @@ impl SignInContext<'_> {
         let at = self.app.ports.now();
         let proof = match pending.first.clone() {
             Some(first) => SignInProof { at, second_factor: Some(factor), ..first },
-            None => SignInProof { at, way: SignInMethod::Passkey, second_factor: None, claimed: None },
+            None => SignInProof { at, method: SignInMethod::Passkey, second_factor: None, claimed: None },
         };
         let note = format!("{} from {}, {proof}", pending.name, self.visitor.origin());
-        if ports.current().await?.revocation(pending.subject).ends(pending.revocation, None) {
-            return Err(expired());
+        if ports.current_state().await?.revocation(pending.subject).revokes(pending.revocation, None) {
+            return Err(expired_error());
         }
-        let user = pending.user.as_ref().ok_or_else(expired)?;
+        let user = pending.user.as_ref().ok_or_else(expired_error)?;
         let Some(member) =
-            session_check::member(&ports, claim.config, user, pending.password_set, Some(&proof)).await?
+            session_check::find_member(&ports, claim.config, user, pending.password_set, Some(&proof))
+                .await?
         else {
-            let failure = AppError::new(ErrorCode::Forbidden).saying(MessageKey("sign-in-no-role"));
-            return Err(refused(
+            let error = AppError::new(ErrorCode::Forbidden).with_message(MessageKey("sign-in-no-role"));
+            return Err(record_refusal(
                 &ports,
                 pending.site,
                 &format!("{note}: {:?}", SignInRefusal::NotUsable),
-                failure,
+                error,
             )
             .await);
         };
-        let (staff, _) = session_of(&ports, claim.config, pending.site, &member, proof, &note).await?;
+        let (staff, _) = build_session(&ports, claim.config, pending.site, &member, proof, &note).await?;
         let session = if self.visitor.is_program() {
             OperatorSession { staff: staff.clone(), language: pending.language.clone() }
                 .seal(&ports, self.visitor.browser())?
@@ -336,19 +349,19 @@ impl SignInContext<'_> {
             staff.seal(&ports, self.visitor.browser())?
         };
         let work = async move {
-            record_sign_in(&ports, &staff, &note).await.map_err(|failure| failure.to_string())?;
+            record_sign_in(&ports, &staff, &note).await.map_err(|error| error.to_string())?;
             Ok(session)
         };
         let exchanges = claim.exchanges();
         let id = ExchangeId(pending.id);
         exchanges.start(id, ExchangeKind::SignIn, work).await?;
-        exchanges.result(id, SIGN_IN_TIMEOUT).await.map_err(|failure| match failure.code {
-            ErrorCode::ServiceFailed => AppError { cause: failure.cause, ..expired() },
-            _ => failure,
+        exchanges.wait_for_result(id, SIGN_IN_TIMEOUT).await.map_err(|error| match error.code {
+            ErrorCode::ServiceFailed => AppError { cause: error.cause, ..expired_error() },
+            _ => error,
         })
     }
 
-    fn claim<'c>(
+    fn identity_claim<'c>(
         &'c self,
         config: &'c RealmConfig,
         pending: &'c PendingSignIn,
@@ -360,11 +373,11 @@ impl SignInContext<'_> {
             config,
             user: pending.user.as_ref(),
             subject: pending.subject,
-            is_stranger: pending.first.is_none(),
+            is_unverified: pending.first.is_none(),
             session: format!("sign-in {} with {factor}", pending.id),
             expires: pending.expires,
             position: pending.position,
-            claimant: claimant(
+            claimant: sign_in_claimant(
                 &self.app.ports,
                 &self.visitor,
                 pending.site,
@@ -374,13 +387,13 @@ impl SignInContext<'_> {
             )?,
             operator: None,
             origin,
-            request: self.visitor.request(),
+            request: self.visitor.request_id(),
             note: format!("{} from {origin}: {factor}", pending.name),
             texts: self.texts.clone(),
         })
     }
 }
 
-fn expired() -> AppError {
-    AppError::new(ErrorCode::SessionExpired).saying(MessageKey("sign-in-expired"))
+fn expired_error() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).with_message(MessageKey("sign-in-expired"))
 }

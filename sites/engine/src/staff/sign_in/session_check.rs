@@ -1,12 +1,12 @@
 //! Checks a running session against the directory and the present configuration.
 
-use super::{is_usable, password_set};
+use super::{is_usable, password_last_set};
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::staff::permission::AdminRights;
 use crate::users;
 use crate::users::DirectoryMatches;
-use crate::users::roles::{GroupMember, need_factor, operators_need_factor};
+use crate::users::roles::{GroupMember, operators_need_factor, roles_need_factor};
 use crate::visitor::session::{GroupHash, SignInMethod, SignInProof, StaffSession};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::AdministratorGroup;
@@ -18,15 +18,15 @@ use passquorum_domain::types::time::Timestamp;
 
 /// Looks up a user who is signed in. Returns none if the account is gone or not usable, if the password was changed since the sign-in, if
 /// the session was revoked, or if the settings no longer accept the way of the sign-in.
-pub async fn in_use(
+pub async fn find_session_member(
     ports: &Ports,
     config: &RealmConfig,
     staff: &StaffSession,
 ) -> Result<Option<GroupMember>, DirectoryError> {
-    if lacks_helpdesk_factor(config, staff) || staff.is_revoked(&ports.consensus.local()) {
+    if lacks_helpdesk_factor(config, staff) || staff.is_revoked(&ports.consensus.local_state()) {
         return Ok(None);
     }
-    member(ports, config, &staff.user, staff.password_set, staff.proof.as_ref()).await
+    find_member(ports, config, &staff.user, staff.password_set, staff.proof.as_ref()).await
 }
 
 /// Whether this is an operator's session without the second factor that operators need.
@@ -35,36 +35,42 @@ pub fn lacks_helpdesk_factor(config: &RealmConfig, staff: &StaffSession) -> bool
 }
 
 /// Looks up a user who gave this proof while their password had this date.
-pub(super) async fn member(
+pub(super) async fn find_member(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
     set_at: Option<Timestamp>,
     proof: Option<&SignInProof>,
 ) -> Result<Option<GroupMember>, DirectoryError> {
-    if proof.is_some_and(|proof| !is_offered(config, &proof.way)) {
+    if proof.is_some_and(|proof| !is_method_allowed(config, &proof.method)) {
         return Ok(None);
     }
     // A domain controller may lag behind another, so an earlier time is no sign of a change.
-    let is_same = |matches: &DirectoryMatches| set_at.is_none_or(|at| password_set(matches) <= Some(at));
-    let matches = users::matches_of(ports, config, user).await?;
-    let claimed = proof.and_then(|proof| claimed(ports, config, proof));
+    let is_password_unchanged =
+        |matches: &DirectoryMatches| set_at.is_none_or(|at| password_last_set(matches) <= Some(at));
+    let matches = users::find_by_ref(ports, config, user).await?;
+    let claimed_groups = proof.and_then(|proof| claimed_groups(ports, config, proof));
     Ok(matches
-        .filter(|matches| is_usable(matches) && is_same(matches))
-        .map(|matches| GroupMember { matches, claimed }))
+        .filter(|matches| is_usable(matches) && is_password_unchanged(matches))
+        .map(|matches| GroupMember { matches, claimed_groups }))
 }
 
 /// A session ends when its issuer is removed, since the issuer may have been removed for lying.
-fn is_offered(config: &RealmConfig, way: &SignInMethod) -> bool {
-    !matches!(way, SignInMethod::Issuer(name) if !config.general.factors.staff.issuers.contains(name))
+fn is_method_allowed(config: &RealmConfig, method: &SignInMethod) -> bool {
+    !matches!(method, SignInMethod::Issuer(name) if !config.general.factors.staff.issuers.contains(name))
 }
 
 /// The claimed groups that the issuer's settings still name.
-fn claimed(ports: &Ports, config: &RealmConfig, proof: &SignInProof) -> Option<Vec<RoleScope>> {
-    let (SignInMethod::Issuer(name), Some(marks)) = (&proof.way, &proof.claimed) else { return None };
+fn claimed_groups(ports: &Ports, config: &RealmConfig, proof: &SignInProof) -> Option<Vec<RoleScope>> {
+    let (SignInMethod::Issuer(name), Some(hashes)) = (&proof.method, &proof.claimed) else { return None };
     let groups = config.general.factors.issuer(name).into_iter().flat_map(|issuer| &issuer.groups);
-    let scopes = groups.map(|one| RoleScope { connection: one.connection, group: one.group.clone() });
-    Some(scopes.filter(|scope| GroupHash::of(ports, scope).is_ok_and(|mark| marks.contains(&mark))).collect())
+    let scopes =
+        groups.map(|mapping| RoleScope { connection: mapping.connection, group: mapping.group.clone() });
+    Some(
+        scopes
+            .filter(|scope| GroupHash::for_group(ports, scope).is_ok_and(|hash| hashes.contains(&hash)))
+            .collect(),
+    )
 }
 
 /// Whether the directory still supports a session.
@@ -80,35 +86,39 @@ pub enum SessionCheck {
 
 /// Asks the directory whether the session is still valid. Any answer other than a role ends it.
 pub async fn check_session(ports: &Ports, config: &RealmConfig, staff: &StaffSession) -> SessionCheck {
-    let asked = async {
-        let Some(member) = in_use(ports, config, staff).await? else { return Ok(SessionCheck::Ended) };
-        let rights = match staff.site {
-            Site::Admin => Some(rights_of(config, staff, member.administrator_groups(config).await?)),
-            site => member.with_role(config, site).await?.map(|_| AdminRights::default()),
+    let check = async {
+        let Some(member) = find_session_member(ports, config, staff).await? else {
+            return Ok(SessionCheck::Ended);
         };
-        let is_role = |rights: &AdminRights| staff.site != Site::Admin || !rights.is_none();
-        Ok(rights.filter(is_role).map_or(SessionCheck::Ended, SessionCheck::Valid))
+        let rights = match staff.site {
+            Site::Admin => {
+                Some(rights_from_groups(config, staff, member.administrator_groups(config).await?))
+            }
+            site => member.find_role_match(config, site).await?.map(|_| AdminRights::default()),
+        };
+        let has_role = |rights: &AdminRights| staff.site != Site::Admin || !rights.is_empty();
+        Ok(rights.filter(has_role).map_or(SessionCheck::Ended, SessionCheck::Valid))
     };
-    asked.await.unwrap_or_else(|DirectoryError { reason, .. }| {
-        let goes_on = cannot_be_asked(reason);
-        tracing::warn!(%reason, goes_on, "cannot check the roles of a signed-in operator");
-        if goes_on { SessionCheck::Unknown } else { SessionCheck::Ended }
+    check.await.unwrap_or_else(|DirectoryError { reason, .. }| {
+        let keeps_session = is_unavailable(reason);
+        tracing::warn!(%reason, goes_on = keeps_session, "cannot check the roles of a signed-in operator");
+        if keeps_session { SessionCheck::Unknown } else { SessionCheck::Ended }
     })
 }
 
 /// The rights of a signed-in administrator, by their present groups. If the directory does not answer, the groups of the sign-in count
 /// until the session ends: administrators are needed most during an outage of the domain, and only they can correct a changed access
 /// account or certificate authority.
-pub async fn rights(
+pub async fn resolve_rights(
     ports: &Ports,
     config: &RealmConfig,
     staff: &StaffSession,
 ) -> Result<AdminRights, AppError> {
-    rights_on(ports, config, staff, check_session(ports, config, staff).await)
+    rights_from_check(ports, config, staff, check_session(ports, config, staff).await)
 }
 
 /// The same, if the directory was asked already.
-pub fn rights_on(
+pub fn rights_from_check(
     ports: &Ports,
     config: &RealmConfig,
     staff: &StaffSession,
@@ -122,11 +132,15 @@ pub fn rights_on(
 }
 
 /// The rights that these groups give to a session. None at all if it lacks a second factor that one of them needs.
-fn rights_of(config: &RealmConfig, staff: &StaffSession, groups: Vec<&AdministratorGroup>) -> AdminRights {
-    if need_factor(config, &groups) && !staff.has_second_factor() {
+fn rights_from_groups(
+    config: &RealmConfig,
+    staff: &StaffSession,
+    groups: Vec<&AdministratorGroup>,
+) -> AdminRights {
+    if roles_need_factor(config, &groups) && !staff.has_second_factor() {
         AdminRights::default()
     } else {
-        AdminRights::of(groups)
+        AdminRights::from_groups(groups)
     }
 }
 
@@ -136,10 +150,10 @@ fn rights_at_sign_in(
     config: &RealmConfig,
     staff: &StaffSession,
 ) -> Result<AdminRights, VaultError> {
-    let Some(marks) = &staff.groups else {
+    let Some(hashes) = &staff.groups else {
         let all: Vec<_> = config.administrators.iter().collect();
         let has_roles = all.iter().any(|group| !group.role.is_full());
-        return Ok(if has_roles || need_factor(config, &all) {
+        return Ok(if has_roles || roles_need_factor(config, &all) {
             AdminRights::default()
         } else {
             AdminRights::full()
@@ -147,14 +161,14 @@ fn rights_at_sign_in(
     };
     let mut groups = Vec::new();
     for group in &config.administrators {
-        if marks.contains(&GroupHash::of(ports, &group.members())?) {
+        if hashes.contains(&GroupHash::for_group(ports, &group.members())?) {
             groups.push(group);
         }
     }
-    Ok(rights_of(config, staff, groups))
+    Ok(rights_from_groups(config, staff, groups))
 }
 
-fn cannot_be_asked(reason: DirectoryErrorKind) -> bool {
+fn is_unavailable(reason: DirectoryErrorKind) -> bool {
     use DirectoryErrorKind as Reason;
     match reason {
         Reason::Unreachable

@@ -23,27 +23,27 @@ struct DirectoryListing {
 
 type DirectoryListings = BTreeMap<DirectoryId, DirectoryListing>;
 
-pub(crate) fn are_due(state: &RealmState) -> bool {
+pub(crate) fn needs_recording(state: &RealmState) -> bool {
     state.level() >= FeatureLevel::NINTH && state.lacks_id_owners()
 }
 
 /// Lists all directories and records the owners. The largest becomes the default owner, whose ids need no records.
-pub(crate) async fn record(ports: &Ports) -> Result<(), AppError> {
-    let state = ports.current().await?;
+pub(crate) async fn record_owners(ports: &Ports) -> Result<(), AppError> {
+    let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let listings = list_all(ports, &state, config).await?;
+    let listings = list_directories(ports, &state, config).await?;
     let largest = listings.iter().max_by_key(|(_, listing)| (listing.is_in_use, listing.ids.len()));
     let Some((&default, _)) = largest else { return Ok(()) };
     for record in plan_exceptions(ports, &state, &listings, default)? {
         ports.commit(Actor::Realm, Action::RecordIdOwners(record)).await?;
     }
-    let shared = ports.current().await?.shared_ids().count();
+    let shared = ports.current_state().await?.shared_ids().count();
     let detail = ports.seal_detail(&format!("ids that several directories hold: {shared}"))?;
     let record = OwnerRecord::Default { directory: default, revision: config.revision };
-    ports.commit_with(Actor::Realm, Action::RecordIdOwners(record), Some(detail)).await.map(drop)
+    ports.commit_with_detail(Actor::Realm, Action::RecordIdOwners(record), Some(detail)).await.map(drop)
 }
 
-async fn list_all(
+async fn list_directories(
     ports: &Ports,
     state: &RealmState,
     config: &RealmConfig,
@@ -51,16 +51,16 @@ async fn list_all(
     let connections: Vec<_> = config.user_connections().collect();
     // While one directory is down, the others are not listed again and again.
     for connection in &connections {
-        ports.directories.open(connection.id).await?.check().await?;
+        ports.directories.open(connection.id).await?.check_connection().await?;
     }
     let mut listings = DirectoryListings::new();
     for connection in connections {
         let listing = listings.entry(state.directory_of(config, connection)).or_default();
         listing.is_in_use |= is_in_use(config, connection);
         let directory = ports.directories.open(connection.id).await?;
-        let mut pages = directory.list(&UserFilter::default()).await?;
-        while let Some(page) = pages.next().await? {
-            listing.ids.extend(page.iter().map(|listed| listed.user.guid));
+        let mut pages = directory.list_users(&UserFilter::default()).await?;
+        while let Some(page) = pages.next_page().await? {
+            listing.ids.extend(page.iter().map(|entry| entry.user.guid));
         }
     }
     Ok(listings)
@@ -85,9 +85,9 @@ fn plan_exceptions(
         match possible_owners(listings, guid).as_slice() {
             [owner] if *owner == default => {}
             [owner] => owned.entry(*owner).or_default().push(key),
-            several => {
+            owners => {
                 let subjects =
-                    several.iter().map(|&directory| qualified_key(ports, UserId { directory, guid }));
+                    owners.iter().map(|&directory| qualified_key(ports, UserId { directory, guid }));
                 shared.push(SharedId { guid, bare_key: key, subjects: subjects.collect::<Result<_, _>>()? });
             }
         }

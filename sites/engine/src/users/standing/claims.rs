@@ -20,7 +20,7 @@ pub(crate) async fn remember(
     claimed: &[RoleScope],
 ) -> Result<(), AppError> {
     let staff = staff_groups(config);
-    if !ports.is_at(FeatureLevel::NINTH) || !claimed.iter().any(|group| is_among(group, &staff)) {
+    if !ports.has_level(FeatureLevel::NINTH) || !claimed.iter().any(|group| is_among(group, &staff)) {
         return Ok(());
     }
     let mut groups = Vec::new();
@@ -35,7 +35,7 @@ pub(crate) async fn remember(
 
 /// Removes the memory of a user who has lost their role at the issuer.
 pub async fn forget(ports: &Ports, actor: Actor, name: &LoginName) -> Result<(), AppError> {
-    let not_found = |why: &'static str| Err(AppError::new(ErrorCode::NotFound).saying(why));
+    let not_found = |message: &'static str| Err(AppError::new(ErrorCode::NotFound).with_message(message));
     let config = ports.current_config().await?;
     let matches = match users::find(ports, &config, name).await? {
         UserMatch::One(matches) => matches,
@@ -49,5 +49,5 @@ pub async fn forget(ports: &Ports, actor: Actor, name: &LoginName) -> Result<(),
     }
     let action = Action::ForgetClaimedStaff(users::subject(ports, matches.user())?);
     let detail = ports.seal_detail(&name.to_string())?;
-    ports.commit_with(actor, action, Some(detail)).await.map(drop)
+    ports.commit_with_detail(actor, action, Some(detail)).await.map(drop)
 }

@@ -3,7 +3,7 @@
 //! Invariant: an ended session opens on no node, however often its cookie was copied. The id of a session is a hash of its sealed value, so
 //! sessions from the previous release can be ended too.
 
-use super::{BrowserId, SealedCookie, sealed};
+use super::{BrowserId, SealedCookie, decode_sealed};
 use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::authentication::revocation::RevocationMark;
@@ -53,7 +53,8 @@ pub struct StaffSession {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct SignInProof {
     pub at: Timestamp,
-    pub way: SignInMethod,
+    #[serde(rename = "way")]
+    pub method: SignInMethod,
     pub second_factor: Option<Factor>,
     /// The groups that the issuer claimed, if it decides about roles.
     pub claimed: Option<Vec<GroupHash>>,
@@ -73,7 +74,7 @@ pub enum SignInMethod {
 
 impl fmt::Display for SignInProof {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.way {
+        match &self.method {
             SignInMethod::Password => f.write_str("by password"),
             SignInMethod::Emergency => f.write_str("by password as an EMERGENCY sign-in"),
             SignInMethod::Kerberos => f.write_str("by Kerberos"),
@@ -93,17 +94,18 @@ impl GroupHash {
     pub const MAX_PER_COOKIE: usize = 40;
 
     /// The marks of these groups, each once.
-    pub fn all(ports: &Ports, groups: &[RoleScope]) -> Result<Vec<Self>, VaultError> {
-        let marks: Result<BTreeSet<_>, _> = groups.iter().map(|group| Self::of(ports, group)).collect();
-        Ok(marks?.into_iter().collect())
+    pub fn for_groups(ports: &Ports, groups: &[RoleScope]) -> Result<Vec<Self>, VaultError> {
+        let hashes: Result<BTreeSet<_>, _> =
+            groups.iter().map(|group| Self::for_group(ports, group)).collect();
+        Ok(hashes?.into_iter().collect())
     }
 
-    pub fn of(ports: &Ports, group: &RoleScope) -> Result<Self, VaultError> {
+    pub fn for_group(ports: &Ports, group: &RoleScope) -> Result<Self, VaultError> {
         let name = group.group.as_str().to_lowercase();
         let data =
             [b"passquorum administrators: ", group.connection.0.as_bytes().as_slice(), name.as_bytes()];
         let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Subject, &data.concat())?;
-        Ok(Self(hash.iter().take(8).fold(0, |mark, byte| (mark << 8) | u64::from(*byte))))
+        Ok(Self(hash.iter().take(8).fold(0, |value, byte| (value << 8) | u64::from(*byte))))
     }
 }
 
@@ -133,7 +135,7 @@ impl StaffSession {
 
     /// The issuer at which the user signed in, if any.
     pub fn issuer(&self) -> Option<&Identifier> {
-        match &self.proof.as_ref()?.way {
+        match &self.proof.as_ref()?.method {
             SignInMethod::Issuer(name) => Some(name),
             SignInMethod::Password
             | SignInMethod::Emergency
@@ -146,14 +148,14 @@ impl StaffSession {
     pub fn has_second_factor(&self) -> bool {
         self.proof
             .as_ref()
-            .is_some_and(|proof| proof.second_factor.is_some() || proof.way == SignInMethod::Passkey)
+            .is_some_and(|proof| proof.second_factor.is_some() || proof.method == SignInMethod::Passkey)
     }
 
     /// Whether the user has proved who they are within this span. Always true before feature level 7, since nodes of the previous release
     /// create sessions without a time.
-    pub fn is_fresh(&self, ports: &Ports, span: Span) -> bool {
-        ports.consensus.local().level() < FeatureLevel::SEVENTH
-            || self.proof.as_ref().is_some_and(|proof| ports.now().since(proof.at) < span)
+    pub fn is_fresh(&self, ports: &Ports, max_age: Span) -> bool {
+        ports.consensus.local_state().level() < FeatureLevel::SEVENTH
+            || self.proof.as_ref().is_some_and(|proof| ports.now().since(proof.at) < max_age)
     }
 
     /// The value of the session cookie for a browser, valid for [`STAFF_SESSION_TTL`].
@@ -171,35 +173,37 @@ impl StaffSession {
 
     /// Opens the session in a cookie. Returns none if this node knows that it has ended.
     #[must_use]
-    pub fn open(ports: &Ports, browser: BrowserId, held: &str, site: Site) -> Option<Self> {
-        let staff: Self = Self::cookie(site).open(ports, browser, held)?;
-        (staff.site == site && !staff.has_ended(ports, &ports.consensus.local(), held)).then_some(staff)
+    pub fn open(ports: &Ports, browser: BrowserId, cookie: &str, site: Site) -> Option<Self> {
+        let staff: Self = Self::cookie(site).open(ports, browser, cookie)?;
+        (staff.site == site && !staff.has_ended(ports, &ports.consensus.local_state(), cookie))
+            .then_some(staff)
     }
 
     /// Whether the session with this sealed value was ended early. Also true if this node cannot compute its id.
-    pub fn has_ended(&self, ports: &Ports, state: &RealmState, held: &str) -> bool {
-        self.is_revoked(state) || name_of(ports, held).is_none_or(|session| state.has_ended(session))
+    pub fn has_ended(&self, ports: &Ports, state: &RealmState, cookie: &str) -> bool {
+        self.is_revoked(state)
+            || session_id(ports, cookie).is_none_or(|session| state.is_session_ended(session))
     }
 
     pub fn is_revoked(&self, state: &RealmState) -> bool {
-        state.revocation(self.subject).ends(self.revocation, None)
+        state.revocation(self.subject).revokes(self.revocation, None)
     }
 
     /// Ends a session on every node. Before feature level 7 this does nothing, and the browser can only drop the cookie.
-    pub async fn end(&self, ports: &Ports, held: &str, why: &str) -> Result<(), AppError> {
-        let Some(session) = name_of(ports, held) else { return Ok(()) };
-        if ports.consensus.local().level() < FeatureLevel::SEVENTH {
+    pub async fn end(&self, ports: &Ports, cookie: &str, reason: &str) -> Result<(), AppError> {
+        let Some(session) = session_id(ports, cookie) else { return Ok(()) };
+        if ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
             return Ok(());
         }
         let site = self.site;
         let until = ports.now().plus(STAFF_SESSION_TTL);
         let action = Action::EndSession { session, site, subject: Some(self.subject), until };
-        let detail = Some(ports.seal_detail(&format!("{}: {why}", self.display_name))?);
-        ports.commit_with(self.actor(), action, detail).await.map(drop)
+        let detail = Some(ports.seal_detail(&format!("{}: {reason}", self.display_name))?);
+        ports.commit_with_detail(self.actor(), action, detail).await.map(drop)
     }
 }
 
-fn name_of(ports: &Ports, held: &str) -> Option<SessionId> {
-    let data = [b"passquorum staff session: ".as_slice(), sealed(held)?.0.as_bytes()].concat();
+fn session_id(ports: &Ports, cookie: &str) -> Option<SessionId> {
+    let data = [b"passquorum staff session: ".as_slice(), decode_sealed(cookie)?.0.as_bytes()].concat();
     ports.vault.keyed_hash(KeyPurpose::Session, &data).ok().map(SessionId)
 }

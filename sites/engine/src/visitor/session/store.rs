@@ -4,7 +4,7 @@
 //! The cookies of staff are always stored, and that of a run if it is longer than usual. A stored value still opens only for its own
 //! browser. If it cannot be stored, as below feature level 8, the cookie carries it whole.
 
-use super::{SealedCookie, sealed};
+use super::{SealedCookie, decode_sealed};
 use crate::error::AppError;
 use crate::ports::Ports;
 use base64::Engine as _;
@@ -21,14 +21,21 @@ use passquorum_domain::types::time::Timestamp;
 const SEAL_OVERHEAD_BYTES: usize = 48;
 
 /// What the cookie is to carry for a sealed value that expires at `until` or earlier.
-pub async fn shorten(ports: &Ports, kind: SealedCookie, whole: String, until: Timestamp) -> String {
-    let is_long = |length| length > kind.padded() + SEAL_OVERHEAD_BYTES && ports.is_at(FeatureLevel::EIGHTH);
-    let Some(content) = sealed(&whole).filter(|content| is_long(content.0.as_bytes().len())) else {
-        return whole;
+pub async fn store_if_long(
+    ports: &Ports,
+    kind: SealedCookie,
+    sealed_value: String,
+    until: Timestamp,
+) -> String {
+    let is_long =
+        |length| length > kind.padded_len() + SEAL_OVERHEAD_BYTES && ports.has_level(FeatureLevel::EIGHTH);
+    let Some(content) = decode_sealed(&sealed_value).filter(|content| is_long(content.0.as_bytes().len()))
+    else {
+        return sealed_value;
     };
-    store(ports, StoredCookie { content, until }).await.unwrap_or_else(|failure| {
-        tracing::warn!(%failure, cookie = kind.name(), "could not store a cookie, so the browser gets it whole");
-        whole
+    store(ports, StoredCookie { content, until }).await.unwrap_or_else(|error| {
+        tracing::warn!(failure = %error, cookie = kind.name(), "could not store a cookie, so the browser gets it whole");
+        sealed_value
     })
 }
 
@@ -42,21 +49,23 @@ async fn store(ports: &Ports, cookie: StoredCookie) -> Result<String, AppError> 
 }
 
 /// The sealed value that a cookie refers to. None if it is no reference, or if the realm has no such value.
-pub async fn fetch(ports: &Ports, held: &str) -> Result<Option<String>, AppError> {
-    let Some((_, id)) = reference(held).filter(|(until, _)| ports.now() < *until) else { return Ok(None) };
+pub async fn fetch(ports: &Ports, cookie_value: &str) -> Result<Option<String>, AppError> {
+    let Some((_, id)) = parse_reference(cookie_value).filter(|(until, _)| ports.now() < *until) else {
+        return Ok(None);
+    };
     let find = |state: &RealmState| {
         state.stored_cookie(id).map(|cookie| URL_SAFE_NO_PAD.encode(cookie.content.0.as_bytes()))
     };
-    match find(&ports.consensus.local()) {
+    match find(&ports.consensus.local_state()) {
         // Another node may have stored it a moment ago.
-        None => Ok(find(&*ports.current().await?)),
+        None => Ok(find(&*ports.current_state().await?)),
         found => Ok(found),
     }
 }
 
 /// Reads a reference. Every sealed value is longer.
-pub fn reference(held: &str) -> Option<(Timestamp, CookieId)> {
-    let bytes = URL_SAFE_NO_PAD.decode(held).ok()?;
+pub fn parse_reference(cookie_value: &str) -> Option<(Timestamp, CookieId)> {
+    let bytes = URL_SAFE_NO_PAD.decode(cookie_value).ok()?;
     let (until, id) = bytes.split_first_chunk()?;
     Some((Timestamp(u64::from_be_bytes(*until)), CookieId(id.try_into().ok()?)))
 }

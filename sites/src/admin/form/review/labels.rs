@@ -4,7 +4,7 @@ use super::{NO, YES};
 use passquorum_domain::config::{PathPart, RealmConfig};
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::{self, Setting, SettingInput, fields_of};
+use passquorum_sites_engine::configuration::settings::{self, Setting, SettingInput, to_json_fields};
 
 /// The members that lead to other settings: the member before it if that matters, the member, its label unless a setting has one,
 /// and the type of its settings in [`settings::ALL_SECTIONS`]. A member with the label `-` is left out of labels.
@@ -89,45 +89,47 @@ pub(super) struct FieldLabel {
 }
 
 pub(super) fn heading(object: &[PathPart]) -> String {
-    FieldLabel::default().along(object).parts.join(" › ")
+    FieldLabel::default().follow_path(object).parts.join(" › ")
 }
 
 /// `allowed_groups` and `MailCode` as words.
-fn in_words(name: &str) -> String {
+fn humanize(name: &str) -> String {
     let mut words = String::new();
-    for letter in name.chars() {
-        match letter {
-            _ if words.is_empty() => words.extend(letter.to_uppercase()),
+    for character in name.chars() {
+        match character {
+            _ if words.is_empty() => words.extend(character.to_uppercase()),
             '_' | '-' => words.push(' '),
-            _ if letter.is_uppercase() => words.extend(std::iter::once(' ').chain(letter.to_lowercase())),
-            _ => words.push(letter),
+            _ if character.is_uppercase() => {
+                words.extend(std::iter::once(' ').chain(character.to_lowercase()))
+            }
+            _ => words.push(character),
         }
     }
     words
 }
 
-pub fn settings_of(schema: &str) -> Vec<Setting> {
+pub fn schema_settings(schema: &str) -> Vec<Setting> {
     settings::ALL_SECTIONS
         .iter()
-        .filter(|one| one.schema == schema)
-        .flat_map(|one| one.settings.concat())
+        .filter(|item| item.schema == schema)
+        .flat_map(|item| item.settings.concat())
         .collect()
 }
 
 impl FieldLabel {
     /// Returns none for an id, which no form shows.
-    pub(super) fn of(object: &[PathPart], field: &[PathPart]) -> Option<Self> {
-        let within = Self::default().along(object);
-        let label = Self { parts: Vec::new(), ..within }.along(field);
+    pub(super) fn for_field(object: &[PathPart], field: &[PathPart]) -> Option<Self> {
+        let parent = Self::default().follow_path(object);
+        let label = Self { parts: Vec::new(), ..parent }.follow_path(field);
         (label.member != "id").then_some(label)
     }
 
-    fn along(mut self, path: &[PathPart]) -> Self {
-        for (place, part) in path.iter().enumerate() {
+    fn follow_path(mut self, path: &[PathPart]) -> Self {
+        for (index, part) in path.iter().enumerate() {
             match part {
-                PathPart::Member(name) => self.enter(name),
+                PathPart::Member(name) => self.enter_member(name),
                 PathPart::Item { key, label } => {
-                    self.is_item = place + 1 == path.len();
+                    self.is_item = index + 1 == path.len();
                     let is_named = key.parse::<usize>().is_err() && !self.is_value();
                     if let Some(list) = self.parts.last_mut().filter(|_| is_named) {
                         *list = format!("{list} “{label}”");
@@ -145,14 +147,14 @@ impl FieldLabel {
         self.is_item && !["connections", "policies", "workflows"].contains(&self.member.as_str())
     }
 
-    fn enter(&mut self, name: &str) {
+    fn enter_member(&mut self, name: &str) {
         let parent = std::mem::replace(&mut self.member, name.to_owned());
         let setting = self.settings.iter().find(|setting| setting.field == name).copied();
         let member = MEMBER_LABELS
             .iter()
             .find(|(before, member, ..)| *member == name && ["", &parent].contains(before));
         let kinds = if parent == "activities" { activity::kinds().to_vec() } else { Vec::new() };
-        let step = kinds.iter().find(|kind| fields_of(kind).contains_key(name));
+        let step = kinds.iter().find(|kind| to_json_fields(kind).contains_key(name));
         let label = match (step, setting, member) {
             (Some(step), ..) => activity::label(step).to_owned(),
             (_, Some(setting), _) => setting.label.to_owned(),
@@ -161,32 +163,35 @@ impl FieldLabel {
             _ if ["names", "descriptions", "texts", "labels", "instructions"].contains(&parent.as_str()) => {
                 name.to_owned()
             }
-            _ => in_words(name),
+            _ => humanize(name),
         };
         self.parts.extend(Some(label).filter(|label| label != "-"));
         self.settings = match (step, member) {
-            (Some(step), _) => [activity::settings(step), &settings_of(name)].concat(),
-            (_, Some((.., schema))) => settings_of(schema),
-            _ => settings_of(&format!("{name}Rule")),
+            (Some(step), _) => [activity::settings(step), &schema_settings(name)].concat(),
+            (_, Some((.., schema))) => schema_settings(schema),
+            _ => schema_settings(&format!("{name}Rule")),
         };
         (self.setting, self.is_item) = (setting, name == "Factor");
     }
 
     /// The label and the value of a row. Each item of a list has a row that says whether it is there.
-    pub(super) fn with_value(&self, value: &str, config: &RealmConfig) -> (String, String) {
-        let options = match self.setting.map(|setting| setting.entry) {
+    pub(super) fn format_row(&self, value: &str, config: &RealmConfig) -> (String, String) {
+        let options = match self.setting.map(|setting| setting.input) {
             Some(SettingInput::Choice(options) | SettingInput::MultiChoice(options)) => options,
             _ => &[],
         };
         let is_method = ["offered", "Factor", "factor", "caller_factors", "second_factors"]
             .contains(&self.member.as_str());
         let is_text = matches!(
-            self.setting.map(|setting| setting.entry),
+            self.setting.map(|setting| setting.input),
             Some(SettingInput::Line | SettingInput::Paragraphs)
         );
-        let domain =
-            config.connections.iter().find(|one| self.member == "connection" && one.id.to_string() == value);
-        let shown = match (options.iter().find(|option| option.value == value), domain, value.parse()) {
+        let domain = config
+            .connections
+            .iter()
+            .find(|item| self.member == "connection" && item.id.to_string() == value);
+        let display_value = match (options.iter().find(|option| option.value == value), domain, value.parse())
+        {
             (Some(option), ..) => option.label.to_owned(),
             (_, Some(domain), _) => domain.alias.clone(),
             (.., Ok(ListedMethod::Factor(factor))) if is_method => config.general.factors.label(&factor),
@@ -196,7 +201,11 @@ impl FieldLabel {
             _ if !is_text && value == "false" => NO.to_owned(),
             _ => value.to_owned(),
         };
-        let label = if self.parts.is_empty() { in_words(&self.member) } else { self.parts.join(" › ") };
-        if self.is_item { (format!("{label}: {shown}"), YES.to_owned()) } else { (label, shown) }
+        let label = if self.parts.is_empty() { humanize(&self.member) } else { self.parts.join(" › ") };
+        if self.is_item {
+            (format!("{label}: {display_value}"), YES.to_owned())
+        } else {
+            (label, display_value)
+        }
     }
 }

@@ -14,39 +14,46 @@ fn realm() -> World {
 async fn a_method_is_a_step_as_data_and_its_proof_lets_the_operator_remove_it() {
     let world = realm();
     let key = add_app(&world, "alice").await;
-    let mut desk = ServiceDesk::of(world).await;
-    let person = desk.find("alice").await.turn();
+    let mut helpdesk = HelpdeskClient::of(world).await;
+    let person = helpdesk.find("alice").await.turn();
     let methods = json!([{ "method": "app", "label": "Type a code from my authenticator app" }]);
     assert_eq!(person["caller"], json!({ "state": "to-choose", "methods": methods, "another_way": true }));
     let credential = &person["credentials"][0];
     assert_eq!((&credential["kind"], &credential["name"]), (&json!("app"), &json!("Work <phone>")));
     assert_eq!(person["registration"], "other-methods");
 
-    let told = desk.about("alice", "verify", "", json!({ "method": "app" })).await.turn();
-    assert_eq!((&told["outcome"], &told["step"]["fields"][0]["name"]), (&json!("step"), &json!("code")));
-    let wrong = json!({ "run": told["run"], "fields": { "code": "000000" } });
-    let refused = desk.about("alice", "verify", "", wrong).await.problem(400, "PQ-WRONG-CREDENTIALS");
+    let response = helpdesk.about("alice", "verify", "", json!({ "method": "app" })).await.turn();
+    assert_eq!(
+        (&response["outcome"], &response["step"]["fields"][0]["name"]),
+        (&json!("step"), &json!("code"))
+    );
+    let wrong = json!({ "run": response["run"], "fields": { "code": "000000" } });
+    let refused = helpdesk.about("alice", "verify", "", wrong).await.problem(400, "PQ-WRONG-CREDENTIALS");
     assert_eq!(refused["problems"][0]["field"], "code");
     let remove = json!({ "task": "remove-method", "fields": { "credential": credential["id"] } });
-    desk.about("alice", "task", "", remove.clone()).await.problem(403, "PQ-FORBIDDEN");
-    let right = json!({ "run": refused["run"], "fields": { "code": next_code(desk.world(), &key) } });
-    let told = desk.about("alice", "verify", "", right).await.turn();
-    assert_eq!(told["person"]["caller"].as_object().unwrap().len(), 2, "only its state and its end: {told}");
-    desk.proof = told["proof"].clone();
-    let told = desk.about("alice", "task", "", remove).await.turn();
-    assert!(told["text"].as_str().unwrap().starts_with("The method is removed."), "{told}");
-    assert_eq!(told["person"]["credentials"], json!([]));
+    helpdesk.about("alice", "task", "", remove.clone()).await.problem(403, "PQ-FORBIDDEN");
+    let right = json!({ "run": refused["run"], "fields": { "code": next_code(helpdesk.world(), &key) } });
+    let response = helpdesk.about("alice", "verify", "", right).await.turn();
+    assert_eq!(
+        response["person"]["caller"].as_object().unwrap().len(),
+        2,
+        "only its state and its end: {response}"
+    );
+    helpdesk.proof = response["proof"].clone();
+    let response = helpdesk.about("alice", "task", "", remove).await.turn();
+    assert!(response["text"].as_str().unwrap().starts_with("The method is removed."), "{response}");
+    assert_eq!(response["person"]["credentials"], json!([]));
 }
 
 #[tokio::test]
 async fn a_program_gives_the_reason_for_another_way() {
-    let mut desk = ServiceDesk::of(realm()).await;
+    let mut helpdesk = HelpdeskClient::of(realm()).await;
     let refused =
-        desk.about("alice", "verify", "", json!({ "reason": "ok" })).await.problem(400, "PQ-BAD-INPUT");
+        helpdesk.about("alice", "verify", "", json!({ "reason": "ok" })).await.problem(400, "PQ-BAD-INPUT");
     assert_eq!(refused["problems"][0]["field"], "reason");
     let reason = json!({ "reason": "She stands at the desk with her badge." });
-    desk.about("root", "verify", "", reason.clone()).await.problem(403, "PQ-FORBIDDEN");
-    assert_eq!(desk.find("root").await.turn()["caller"], json!({ "state": "impossible" }));
-    desk.proof = desk.about("alice", "verify", "", reason).await.turn()["proof"].clone();
-    desk.act(HelpdeskTask::AssignPasscode, "").await.turn();
+    helpdesk.about("root", "verify", "", reason.clone()).await.problem(403, "PQ-FORBIDDEN");
+    assert_eq!(helpdesk.find("root").await.turn()["caller"], json!({ "state": "impossible" }));
+    helpdesk.proof = helpdesk.about("alice", "verify", "", reason).await.turn()["proof"].clone();
+    helpdesk.act(HelpdeskTask::AssignPasscode, "").await.turn();
 }

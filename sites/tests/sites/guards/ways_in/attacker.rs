@@ -176,14 +176,14 @@ impl<'t> Attacker<'t> {
     /// A policy administrator can allow themselves guesses without end, so the answers count as guessed, in the edited workflow only.
     async fn weaken_policies(&self) {
         configure(&self.testbed.world, |config| {
-            let present = config.clone();
+            let current = config.clone();
             let mut delegated = BTreeSet::new();
-            for policy in config.policies.iter_mut().filter(|policy| present.is_delegated(policy.id)) {
+            for policy in config.policies.iter_mut().filter(|policy| current.is_delegated(policy.id)) {
                 delegated.insert(policy.id);
                 policy.lockout.threshold = 1000;
                 set_activities(policy, WorkflowKind::UnlockAccount, vec![by_questions(), reset()]);
             }
-            assert!(present.beyond_policies(&delegated, config).is_empty());
+            assert!(current.forbidden_changes(&delegated, config).is_empty());
         });
         let (mut browser, page) = self.start("unlock-account").await;
         if requested_method(&page) == "questions" && has_field(&browser.post(STEP, &ANSWERS).await, "new") {
@@ -324,7 +324,7 @@ impl<'t> Attacker<'t> {
             .testbed
             .user(self.target)
             .record
-            .mail
+            .email
             .filter(|_| self.assets.contains(&AttackAsset::Mailbox));
         let before = letters(world);
         browser.post(STEP, request).await;
@@ -340,48 +340,49 @@ impl<'t> Attacker<'t> {
         let world = &self.testbed.world;
         // The operator is past their own second factor.
         configure(world, |config| config.general.factors.staff.second_factor_roles.clear());
-        let mut desk = hilda(world).await;
-        self.verify_caller(&mut desk).await;
-        self.submit_task(&mut desk, "reset", &[("how", "made")]).await;
+        let mut helpdesk = hilda(world).await;
+        self.verify_caller(&mut helpdesk).await;
+        self.submit_task(&mut helpdesk, "reset", &[("how", "made")]).await;
         // The attacker keeps credentials that they can use.
         if !["app", "recovery-code", "passkey", "provider:sms"].iter().any(|method| self.holds(method)) {
             for id in self.testbed.credential_ids(self.target) {
-                self.submit_task(&mut desk, "remove-method", &[("credential", &id.to_string())]).await;
+                self.submit_task(&mut helpdesk, "remove-method", &[("credential", &id.to_string())]).await;
             }
         }
-        let page = self.submit_task(&mut desk, "passcode", &[("length", "10"), ("hours", "1")]).await;
+        let page = self.submit_task(&mut helpdesk, "passcode", &[("length", "10"), ("hours", "1")]).await;
         self.passcode = page.html.split_once("class=\"passcode\">").map(|(_, rest)| rest[..11].to_owned());
         configure(world, |config| config.general.factors.staff.second_factor_roles = StaffRole::ALL.into());
     }
 
-    async fn verify_caller(&mut self, desk: &mut Browser) {
+    async fn verify_caller(&mut self, helpdesk: &mut Browser) {
         self.testbed.world.clock.forward(Span::seconds(30));
         for method in ["app", "recovery-code", "radius", "provider:token"] {
             if self.holds(method)
-                && let Some(run) = self.submit_task(desk, "verify", &[("method", method)]).await.hidden("run")
+                && let Some(run) =
+                    self.submit_task(helpdesk, "verify", &[("method", method)]).await.hidden("run")
                 && let Some((field, value)) = self.type_secret(method)
             {
-                self.submit_task(desk, "verify", &[("run", &run), (field, &value)]).await;
+                self.submit_task(helpdesk, "verify", &[("run", &run), (field, &value)]).await;
                 break;
             }
         }
-        self.submit_task(desk, "verify", &[("reason", "Showed a badge at the desk")]).await;
-        let html = find(desk, &self.testbed.login_name(self.target)).await.html;
+        self.submit_task(helpdesk, "verify", &[("reason", "Showed a badge at the desk")]).await;
+        let html = find(helpdesk, &self.testbed.login_name(self.target)).await.html;
         if self.holds("questions")
             && let Some(town) = html.find("Which town")
         {
             let mut typed = [ANSWERS[0].1, ANSWERS[1].1];
             typed.rotate_left(usize::from(html.find("first school") < Some(town)));
-            self.submit_task(desk, "verify", &[("answer-0", typed[0]), ("answer-1", typed[1])]).await;
+            self.submit_task(helpdesk, "verify", &[("answer-0", typed[0]), ("answer-1", typed[1])]).await;
         }
     }
 
-    async fn submit_task(&self, desk: &mut Browser, task: &str, fields: &[(&str, &str)]) -> Page {
+    async fn submit_task(&self, helpdesk: &mut Browser, task: &str, fields: &[(&str, &str)]) -> Page {
         let form = [
             ("name", self.testbed.login_name(self.target)),
             ("guid", self.testbed.user(self.target).record.user.guid.to_string()),
             ("once", Uuid::new_v4().simple().to_string()),
         ];
-        act(desk, &format!("/helpdesk/{task}"), &form, fields).await
+        act(helpdesk, &format!("/helpdesk/{task}"), &form, fields).await
     }
 }

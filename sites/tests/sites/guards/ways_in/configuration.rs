@@ -70,7 +70,7 @@ fn build_policy(plan: &PolicyPlan, index: u128, now: Timestamp) -> ManagementPol
         policy.scope.extend(plan.covers(person).then(|| UserScope {
             allowed_groups: vec![group("Staff").group],
             denied_groups: Vec::from_iter(plan.denies_administrators.then(|| group(ADMINISTRATORS).group)),
-            ..UserScope::of(connection)
+            ..UserScope::empty(connection)
         }));
     }
     match &plan.design {
@@ -88,7 +88,8 @@ fn build_policy(plan: &PolicyPlan, index: u128, now: Timestamp) -> ManagementPol
         }
     }
     if let Some(list) = policy.methods.as_mut().filter(|list| !list.offers_questions()) {
-        list.questions_until = plan.moves_from_questions.then(|| Date::of(now.plus(Span::days(9))));
+        list.questions_until =
+            plan.moves_from_questions.then(|| Date::from_timestamp(now.plus(Span::days(9))));
     }
     if plan.delivers {
         policy.connected_systems = vec!["example".parse().unwrap()];
@@ -101,7 +102,9 @@ fn build_policy(plan: &PolicyPlan, index: u128, now: Timestamp) -> ManagementPol
 fn build_helpdesk(plan: &HelpdeskPlan) -> HelpdeskPolicy {
     HelpdeskPolicy {
         tasks: plan.tasks.iter().copied().collect(),
-        verification: plan.verifies.then_some(CallerVerification::typing(2, Span::minutes(10))),
+        verification: plan
+            .verifies
+            .then_some(CallerVerification::with_mandatory_questions(2, Span::minutes(10))),
         another_way: plan.verifies && plan.another_way,
         ..HelpdeskPolicy::default()
     }
@@ -112,14 +115,18 @@ pub(super) fn build_registration(plan: &RegistrationPlan) -> Vec<Activity> {
         Activity::EditProfile(EditProfile::default())
     } else {
         let offered = plan.offered.iter().copied().collect();
-        Activity::RegisterMethods(RegisterMethods { offered, least: 0, ..RegisterMethods::usual() })
+        Activity::RegisterMethods(RegisterMethods {
+            offered,
+            min_count: 0,
+            ..RegisterMethods::with_defaults()
+        })
     };
     vec![build_proof(&plan.proof), registration]
 }
 
 fn build_proof(plan: &ProofPlan) -> Activity {
     match plan {
-        ProofPlan::Single(method) => parse_method(method).activity(),
+        ProofPlan::Single(method) => parse_method(method).to_activity(),
         ProofPlan::Choice { methods, needs, is_stricter_for_staff } => {
             let stricter = PrivilegedRequirement { groups: Vec::new(), needs: ProofRequirement::any(2) };
             Activity::AuthenticationMethods(AuthenticationMethods {
@@ -134,6 +141,6 @@ fn build_proof(plan: &ProofPlan) -> Activity {
 fn parse_method(name: &str) -> AuthenticationMethod {
     match name {
         "password" => AuthenticationMethod::Password(PasswordAuthentication {}),
-        listed => listed.parse::<ListedMethod>().unwrap().with_settings(),
+        listed => listed.parse::<ListedMethod>().unwrap().to_authentication_method(),
     }
 }

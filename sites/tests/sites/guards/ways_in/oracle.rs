@@ -50,7 +50,7 @@ async fn judge(scenario: &Scenario) -> Result<bool, Violation> {
     match (attack(&testbed, scenario, secrets).await, prediction.way) {
         (true, _) if is_privileged && assets.is_empty() => Err(Violation::Escalation),
         (true, None) => Err(Violation::UnnamedWay),
-        (false, Some(way)) if prediction.is_exact => Err(Violation::ClosedWay(way.steps)),
+        (false, Some(path)) if prediction.is_exact => Err(Violation::ClosedWay(path.steps)),
         (got_in, _) => Ok(got_in),
     }
 }
@@ -59,23 +59,25 @@ async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<Attac
     let state = testbed.world.consensus.state();
     let config = state.config().unwrap();
     let victim = testbed.find(Person::Victim).await;
-    let Some((policy, _)) = users::serving(config, &victim).await.unwrap() else {
+    let Some((policy, _)) = users::find_serving_policy(config, &victim).await.unwrap() else {
         return Prediction::default();
     };
     let neighbour = testbed.find(Person::Neighbour).await;
-    let (source, _) = users::serving(config, &neighbour).await.unwrap().unwrap();
+    let (source, _) = users::find_serving_policy(config, &neighbour).await.unwrap().unwrap();
 
     let has_namesake = scenario.owner == Person::Neighbour && scenario.has_equal_names;
     let staff = !matches!(scenario.standing, VictimStanding::Ordinary | VictimStanding::Protected);
     let mut analysis = AttackPathAnalysis::new(config, state.level(), testbed.world.clock.now());
     let mut find_way = |has_factor| {
-        analysis.ways(policy, AccountKind { staff, has_factor }).into_iter().find(|way| match &way.through {
-            None => way.needs.is_subset(assets),
-            Some(name) => has_namesake && *name == source.name && way.needs.is_subset(&scenario.assets),
+        analysis.paths(policy, AccountKind { staff, has_factor }).into_iter().find(|path| {
+            match &path.through {
+                None => path.needs.is_subset(assets),
+                Some(name) => has_namesake && *name == source.name && path.needs.is_subset(&scenario.assets),
+            }
         })
     };
     let has_outside_factor =
-        scenario.has_attributes && policy.factors().any(|factor| factor.traits().is_outside);
+        scenario.has_attributes && policy.factors().any(|factor| factor.traits().is_external);
     let way = match scenario.credentials {
         CredentialHistory::NeverHad => find_way(has_outside_factor),
         CredentialHistory::Registered => find_way(true),

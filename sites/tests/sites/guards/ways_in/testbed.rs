@@ -7,7 +7,7 @@ use crate::factors::{add_app, add_codes, add_passkey, between, overview, press};
 use crate::fakes::{FakeUser, SECOND, World};
 use crate::guards::set_steps;
 use crate::identity::{configure, connect};
-use crate::notify::with_mail;
+use crate::notify::enable_email;
 use crate::openid::issuer;
 use crate::services::{play, played};
 use crate::sign_in::second_factor::group;
@@ -24,7 +24,7 @@ use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::time::Span;
 use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
-use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, admit};
+use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, authorize};
 use passquorum_sites_engine::users::{self, DirectoryMatches, UserMatch};
 use passquorum_sites_engine::visitor::session::SignInMethod;
 use std::net::IpAddr;
@@ -54,16 +54,16 @@ pub(super) struct OutsideServices {
 
 #[async_trait]
 impl ExternalServices for OutsideServices {
-    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+    async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         if request.url.as_str().starts_with(issuer::URL) {
-            self.issuer.http(request).await
+            self.issuer.send_http(request).await
         } else {
-            self.providers.http(request).await
+            self.providers.send_http(request).await
         }
     }
 
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
-        self.providers.udp(server).await
+    async fn connect_udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        self.providers.connect_udp(server).await
     }
 }
 
@@ -77,7 +77,7 @@ impl Testbed {
     /// Also returns the credentials of the person whose assets the attacker has.
     pub(super) async fn build(scenario: &Scenario) -> (Self, CredentialSecrets) {
         let world = World::raised();
-        with_mail(&world, NoticeRecipients::default());
+        enable_email(&world, NoticeRecipients::default());
         connect(&world, SECOND, "OTHER", "DC=other");
         let services = add_services(&world);
         let testbed =
@@ -135,7 +135,7 @@ impl Testbed {
         }
         record.account = self.neighbour.into();
         record.upn = None;
-        record.mail = Some("neighbour@other.example".into());
+        record.email = Some("neighbour@other.example".into());
         record.dn = DistinguishedName::parse("CN=Neighbour,DC=other").unwrap();
         self.world.second.add(neighbour);
 
@@ -210,13 +210,13 @@ impl Testbed {
                 let identified = IdentifiedUser {
                     name: VICTIM.into(),
                     matches: self.find(Person::Victim).await,
-                    way: SignInMethod::Issuer("corp".parse().unwrap()),
-                    claimed: Some(vec![group(ADMINISTRATORS)]),
+                    method: SignInMethod::Issuer("corp".parse().unwrap()),
+                    claimed_groups: Some(vec![group(ADMINISTRATORS)]),
                 };
                 let ports = self.world.ports();
                 let config = ports.local_config().unwrap();
                 let origin = IpAddr::from([192, 0, 2, 9]).into();
-                assert!(admit(&ports, &config, Site::Admin, identified, origin).await.is_ok());
+                assert!(authorize(&ports, &config, Site::Admin, identified, origin).await.is_ok());
             }
         }
     }

@@ -62,9 +62,9 @@ fn new_passkey(options: &Value) -> Result<String, Failure> {
 }
 
 /// Chooses the method at this place and goes as far as a visitor can who has nothing of the user's.
-pub(crate) async fn guess(visitor: &mut Visitor, place: usize) -> Result<(), Failure> {
+pub(crate) async fn guess(visitor: &mut Visitor, index: usize) -> Result<(), Failure> {
     let field = |name: &str, value: &str| vec![(name.to_owned(), value.to_owned())];
-    visitor.step(["choice", "page"], field("method", &place.to_string())).await?;
+    visitor.step(["choice", "page"], field("method", &index.to_string())).await?;
     let asks = |visitor: &Visitor, name: &str| visitor.expect(&format!(" name=\"{name}\"")).is_ok();
     if asks(visitor, "send") {
         visitor.step(["send", "sent"], field("send", "on")).await?;

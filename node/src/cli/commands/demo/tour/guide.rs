@@ -89,8 +89,8 @@ struct NodeState {
 pub(super) fn routes(guide: TourGuide) -> Router {
     let page = async |State(guide): GuideState| {
         render(&GuidePage {
-            nodes: guide.nodes().await,
-            code: code(),
+            nodes: guide.node_states().await,
+            code: current_totp_code(),
             emails: guide.emails(),
             changes: guide.wiki.changes(),
         })
@@ -99,9 +99,9 @@ pub(super) fn routes(guide: TourGuide) -> Router {
         .route("/", get(page))
         .route(
             "/tour/nodes",
-            get(async |State(guide): GuideState| render(&NodesFragment { nodes: guide.nodes().await })),
+            get(async |State(guide): GuideState| render(&NodesFragment { nodes: guide.node_states().await })),
         )
-        .route("/tour/code", get(async || render(&CodeFragment { code: code() })))
+        .route("/tour/code", get(async || render(&CodeFragment { code: current_totp_code() })))
         .route(
             "/tour/emails",
             get(async |State(guide): GuideState| render(&EmailsFragment { emails: guide.emails() })),
@@ -110,7 +110,7 @@ pub(super) fn routes(guide: TourGuide) -> Router {
             "/tour/wiki",
             get(async |State(guide): GuideState| render(&WikiFragment { changes: guide.wiki.changes() })),
         )
-        .route("/tour/nodes/{id}/{action}", post(control))
+        .route("/tour/nodes/{id}/{action}", post(submit_node_action))
         .with_state(Arc::new(guide))
         .merge(passquorum_sites::built_in_files())
 }
@@ -121,14 +121,14 @@ fn render(template: &impl Template) -> Response {
         .map_or_else(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response(), passquorum_sites::page_response)
 }
 
-fn code() -> String {
+fn current_totp_code() -> String {
     sample_history::app_key().code(totp::step_at(SystemClock.now())).to_string()
 }
 
 impl TourGuide {
-    async fn nodes(&self) -> Vec<NodeState> {
+    async fn node_states(&self) -> Vec<NodeState> {
         let state = async |node: &DemoNode| {
-            let client = LocalClient::of(node.config.data.clone());
+            let client = LocalClient::new(node.config.data.clone());
             let is_running = node.pid().is_some();
             let status = tokio::time::timeout(STATUS_TIMEOUT, client.get::<NodeStatus>("/status")).await;
             let badge = match status.ok().and_then(Result::ok).map(|status| status.cluster) {
@@ -155,7 +155,7 @@ impl TourGuide {
     }
 }
 
-async fn control(State(guide): GuideState, Path((id, action)): Path<(u64, String)>) -> Response {
+async fn submit_node_action(State(guide): GuideState, Path((id, action)): Path<(u64, String)>) -> Response {
     let Some(node) = guide.nodes.iter().find(|node| node.id == id) else {
         return StatusCode::NOT_FOUND.into_response();
     };

@@ -35,12 +35,12 @@ impl Mailbox {
     }
 
     /// Serves one SMTP connection.
-    pub(crate) async fn receive(self, stream: impl AsyncRead + AsyncWrite) {
+    pub(crate) async fn serve_connection(self, stream: impl AsyncRead + AsyncWrite) {
         // A node notices a broken connection itself, and sends the email again.
-        let _ = self.converse(stream).await;
+        let _ = self.run_session(stream).await;
     }
 
-    async fn converse(&self, stream: impl AsyncRead + AsyncWrite) -> io::Result<()> {
+    async fn run_session(&self, stream: impl AsyncRead + AsyncWrite) -> io::Result<()> {
         let (reader, mut writer) = tokio::io::split(stream);
         let mut lines = BufReader::new(reader.take(MAX_BYTES)).lines();
         writer.write_all(b"220 localhost\r\n").await?;
@@ -56,22 +56,22 @@ impl Mailbox {
                 {
                     message.extend([line.strip_prefix('.').unwrap_or(&line), "\r\n"]);
                 }
-                self.keep(&message);
+                self.store(&message);
             }
             writer.write_all(b"250 OK\r\n").await?;
         }
         Ok(())
     }
 
-    fn keep(&self, message: &str) {
-        let read = contain(|| {
+    fn store(&self, message: &str) {
+        let parsed = contain(|| {
             let email = parse_mail(message.as_bytes()).ok()?;
             let text = email.parts().find(|part| part.ctype.mimetype == "text/plain")?.get_body().ok()?;
             let header = |name| email.headers.get_first_value(name).unwrap_or_default();
             let to = header("To").trim_matches(['<', '>']).to_owned();
             Some(ReceivedEmail { at: SystemClock.now(), to, subject: header("Subject"), text })
         });
-        if let Ok(Some(email)) = read {
+        if let Ok(Some(email)) = parsed {
             let mut emails = self.0.lock().unwrap_or_else(PoisonError::into_inner);
             emails.push_front(email);
             emails.truncate(MAX_EMAILS);
@@ -85,9 +85,9 @@ mod tests {
 
     #[tokio::test]
     async fn a_whole_email_is_kept_and_one_that_is_cut_off_is_not() {
-        let said = "EHLO n\r\nDATA\r\nTo: <a@b.example>\r\nSubject: =?utf-8?Q?Gr=C3=BC=C3=9Fe?=\r\n\r\n..dot\r\n.\r\nDATA\r\nSubject: cut\r\n\r\ntext\r\n";
+        let input = "EHLO n\r\nDATA\r\nTo: <a@b.example>\r\nSubject: =?utf-8?Q?Gr=C3=BC=C3=9Fe?=\r\n\r\n..dot\r\n.\r\nDATA\r\nSubject: cut\r\n\r\ntext\r\n";
         let mailbox = Mailbox::default();
-        mailbox.clone().receive(tokio::io::join(said.as_bytes(), tokio::io::sink())).await;
+        mailbox.clone().serve_connection(tokio::io::join(input.as_bytes(), tokio::io::sink())).await;
         let kept: Vec<_> =
             mailbox.emails().into_iter().map(|email| [email.to, email.subject, email.text]).collect();
         assert_eq!(kept, [["a@b.example", "Grüße", ".dot\r\n"]]);

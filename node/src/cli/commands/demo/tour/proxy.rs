@@ -42,11 +42,11 @@ impl TourProxy {
         format!("http://{}", self.host)
     }
 
-    pub(super) fn forward_to(&self, balancer: LoadBalancer) {
+    pub(super) fn set_balancer(&self, balancer: LoadBalancer) {
         self.balancer.get_or_init(|| balancer);
     }
 
-    fn admits(&self, headers: &HeaderMap) -> bool {
+    fn is_same_origin(&self, headers: &HeaderMap) -> bool {
         headers.get_all(header::HOST).iter().eq([&self.host])
             && headers.get_all(header::ORIGIN).iter().all(|origin| *origin == self.origin())
     }
@@ -54,10 +54,10 @@ impl TourProxy {
     /// Passes only the tour's own cookies, under the names that the nodes gave them.
     fn restore_cookies(&self, headers: &mut HeaderMap) {
         let lines = headers.get_all(header::COOKIE).iter().filter_map(|line| line.to_str().ok());
-        let own = lines
+        let cookies = lines
             .flat_map(|line| line.split(';'))
             .filter_map(|pair| pair.trim().strip_prefix(&self.cookie_prefix));
-        let line = own.map(|pair| format!("{SECURE_PREFIX}{pair}")).collect::<Vec<_>>().join("; ");
+        let line = cookies.map(|pair| format!("{SECURE_PREFIX}{pair}")).collect::<Vec<_>>().join("; ");
         headers.remove(header::COOKIE);
         headers.extend(
             HeaderValue::try_from(line)
@@ -80,14 +80,14 @@ impl TourProxy {
 }
 
 /// Serves the tour's own routes, and forwards all other requests.
-pub(super) fn router(front: Arc<TourProxy>, own: Router) -> Router {
-    let nodes = Router::new().fallback(forward).with_state(Arc::clone(&front));
-    own.merge(nodes).layer(from_fn_with_state(front, guard))
+pub(super) fn router(proxy: Arc<TourProxy>, tour_routes: Router) -> Router {
+    let nodes = Router::new().fallback(forward).with_state(Arc::clone(&proxy));
+    tour_routes.merge(nodes).layer(from_fn_with_state(proxy, require_same_origin))
 }
 
-async fn guard(State(front): State<Arc<TourProxy>>, request: Request, next: Next) -> Response {
-    if !front.admits(request.headers()) {
-        return (StatusCode::FORBIDDEN, format!("Open the tour at {}/\n", front.origin())).into_response();
+async fn require_same_origin(State(proxy): State<Arc<TourProxy>>, request: Request, next: Next) -> Response {
+    if !proxy.is_same_origin(request.headers()) {
+        return (StatusCode::FORBIDDEN, format!("Open the tour at {}/\n", proxy.origin())).into_response();
     }
     let mut response = next.run(request).await;
     // Under the nodes' own policy, browsers send `Origin: null` with every form.
@@ -95,32 +95,32 @@ async fn guard(State(front): State<Arc<TourProxy>>, request: Request, next: Next
     response
 }
 
-async fn forward(State(front): State<Arc<TourProxy>>, request: Request) -> Response {
-    let (mut head, body) = request.into_parts();
+async fn forward(State(proxy): State<Arc<TourProxy>>, request: Request) -> Response {
+    let (mut parts, body) = request.into_parts();
     let Ok(body) = axum::body::to_bytes(body, MAX_BODY_BYTES).await else {
         return (StatusCode::PAYLOAD_TOO_LARGE, "The tour accepts requests of at most 2 MiB.\n")
             .into_response();
     };
-    head.headers.remove(header::TRANSFER_ENCODING);
-    front.restore_cookies(&mut head.headers);
-    let answer = async {
-        front.balancer.get()?.send(&http::Request::from_parts(head, body), RESPONSE_TIMEOUT).await.ok()
+    parts.headers.remove(header::TRANSFER_ENCODING);
+    proxy.restore_cookies(&mut parts.headers);
+    let response = async {
+        proxy.balancer.get()?.send(&http::Request::from_parts(parts, body), RESPONSE_TIMEOUT).await.ok()
     };
-    let Some(answer) = answer.await else {
+    let Some(response) = response.await else {
         return (StatusCode::SERVICE_UNAVAILABLE, Html(NO_NODE_HTML)).into_response();
     };
-    let (mut head, body) = answer.into_parts();
-    front.relax_cookies(&mut head.headers);
+    let (mut parts, body) = response.into_parts();
+    proxy.relax_cookies(&mut parts.headers);
     for name in [header::CONTENT_LENGTH, header::TRANSFER_ENCODING, header::CONNECTION] {
-        head.headers.remove(name);
+        parts.headers.remove(name);
     }
     let is_page =
-        head.headers.get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
+        parts.headers.get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
     let page = str::from_utf8(&body)
         .ok()
         .filter(|_| is_page)
         .map(|page| page.replacen(MASTHEAD_TAG, &[TOUR_BAR_HTML, MASTHEAD_TAG].concat(), 1));
-    Response::from_parts(head, page.map_or_else(|| Body::from(body), Body::from))
+    Response::from_parts(parts, page.map_or_else(|| Body::from(body), Body::from))
 }
 
 #[cfg(test)]
@@ -132,36 +132,36 @@ mod tests {
     }
 
     #[test]
-    fn only_its_own_host_and_origin_are_admitted() {
-        let front = TourProxy::new(8453);
+    fn foreign_host_or_origin_is_refused() {
+        let proxy = TourProxy::new(8453);
         let host = ("host", "localhost:8453");
         assert!(
-            front.admits(&headers(&[host]))
-                && front.admits(&headers(&[host, ("origin", "http://localhost:8453")]))
+            proxy.is_same_origin(&headers(&[host]))
+                && proxy.is_same_origin(&headers(&[host, ("origin", "http://localhost:8453")]))
         );
         for origin in ["null", "http://localhost:8454", "https://localhost:8453", "http://other.example"] {
-            assert!(!front.admits(&headers(&[host, ("origin", origin)])), "{origin}");
+            assert!(!proxy.is_same_origin(&headers(&[host, ("origin", origin)])), "{origin}");
         }
         for hosts in [&[][..], &[("host", "other.example:8453")], &[host, ("host", "other.example")]] {
-            assert!(!front.admits(&headers(hosts)), "{hosts:?}");
+            assert!(!proxy.is_same_origin(&headers(hosts)), "{hosts:?}");
         }
     }
 
     #[test]
     fn a_cookie_returns_under_its_own_name_and_those_of_other_programs_stay_out() {
-        let front = TourProxy::new(8453);
+        let proxy = TourProxy::new(8453);
         let mut set = headers(&[
             ("set-cookie", "__Host-pq-a=1; HttpOnly; Secure; Path=/"),
             ("set-cookie", "__Host-pq-b=2"),
         ]);
-        front.relax_cookies(&mut set);
+        proxy.relax_cookies(&mut set);
         assert!(
             set.get_all("set-cookie")
                 .iter()
                 .eq(["tour8453-pq-a=1; HttpOnly; Path=/", "tour8453-pq-b=2"].iter())
         );
         let mut sent = headers(&[("cookie", "other=9; tour8453-pq-a=1; tour9453-pq-a=3; __Host-pq-a=4")]);
-        front.restore_cookies(&mut sent);
+        proxy.restore_cookies(&mut sent);
         assert_eq!(sent["cookie"], "__Host-pq-a=1");
     }
 }

@@ -9,7 +9,7 @@ use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::ListedUser;
 use passquorum_domain::email::EmailResult;
-use passquorum_domain::ports::{Clock, Consensus as _, Vault as _, fresh_uuid};
+use passquorum_domain::ports::{Clock, Consensus as _, Vault as _, random_uuid};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
@@ -61,31 +61,31 @@ pub(super) struct SampleHistory<'a> {
     cluster: &'a Cluster,
     keyring: &'a Keyring,
     clock: &'a SampleClock,
-    random: SmallRng,
+    rng: SmallRng,
 }
 
 impl<'a> SampleHistory<'a> {
     pub(super) fn new(cluster: &'a Cluster, keyring: &'a Keyring, clock: &'a SampleClock) -> Self {
-        Self { cluster, keyring, clock, random: SmallRng::seed_from_u64(1) }
+        Self { cluster, keyring, clock, rng: SmallRng::seed_from_u64(1) }
     }
 
     pub(super) async fn configure(&self, config: RealmConfig) -> Result<(), CliError> {
-        let base = self.cluster.local().config().map(|config| config.revision).unwrap_or_default();
+        let base = self.cluster.local_state().config().map(|config| config.revision).unwrap_or_default();
         let change = Action::change_config(base, ConfigChange::Replace(Box::new(config)));
         self.propose(Actor::LocalOperator(FIRST_NODE), change).await
     }
 
-    pub(super) async fn write(mut self, users: &[ListedUser]) -> Result<(), CliError> {
+    pub(super) async fn generate(mut self, users: &[ListedUser]) -> Result<(), CliError> {
         let subjects = |name: &str| {
-            let named = users.iter().filter(|user| user.account.starts_with(name));
-            named
+            let matching = users.iter().filter(|user| user.account.starts_with(name));
+            matching
                 .map(|user| self.keyring.keyed_hash(KeyPurpose::Subject, &user.user.guid.0))
                 .collect::<Result<Vec<_>, _>>()
         };
         let samples = subjects(SAMPLE_USER_PREFIX)?;
         let operators = subjects("hugo")?;
         for alice in subjects("alice")? {
-            self.register(alice, CredentialKind::App, app_key()).await?;
+            self.add_credential(alice, CredentialKind::App, app_key()).await?;
         }
         let mut registered = Vec::new();
         for user in samples {
@@ -93,14 +93,14 @@ impl<'a> SampleHistory<'a> {
             registered.extend(self.register_sample(user).await?.map(|kind| (user, kind)));
         }
         for day in (self.clock.now().0 / MILLIS_PER_DAY + 1)..=SystemClock.now().0 / MILLIS_PER_DAY {
-            self.write_day(day, &registered, &operators).await?;
+            self.generate_day(day, &registered, &operators).await?;
         }
         Ok(())
     }
 
     /// Returns the method that the user resets with, if they register at all. Nobody holds their secrets.
     async fn register_sample(&mut self, user: KeyedHash) -> Result<Option<CredentialKind>, CliError> {
-        let kinds: &[_] = match self.random.gen_range(0..100) {
+        let kinds: &[_] = match self.rng.gen_range(0..100) {
             0..14 => &[],
             14..45 => &[CredentialKind::Passkey],
             45..60 => &[CredentialKind::Passkey, CredentialKind::App],
@@ -108,13 +108,13 @@ impl<'a> SampleHistory<'a> {
             _ => &[CredentialKind::App, CredentialKind::RecoveryCodes],
         };
         for kind in kinds {
-            self.register(user, *kind, ()).await?;
+            self.add_credential(user, *kind, ()).await?;
         }
         Ok(kinds.first().copied())
     }
 
     /// `day` counts from 1970, which began on a Thursday.
-    async fn write_day(
+    async fn generate_day(
         &mut self,
         day: u64,
         users: &[(KeyedHash, CredentialKind)],
@@ -122,48 +122,47 @@ impl<'a> SampleHistory<'a> {
     ) -> Result<(), CliError> {
         let start = Timestamp(day * MILLIS_PER_DAY);
         self.clock.advance_to(start);
-        self.record(Actor::LocalOperator(FIRST_NODE), AuditEvent::BackupBegun, None).await?;
+        self.record_event(Actor::LocalOperator(FIRST_NODE), AuditEvent::BackupBegun, None).await?;
         let visits = match day % 7 {
-            2 | 3 => self.random.gen_range(1..4),
-            4 => self.random.gen_range(15..21),
-            _ => self.random.gen_range(7..14),
+            2 | 3 => self.rng.gen_range(1..4),
+            4 => self.rng.gen_range(15..21),
+            _ => self.rng.gen_range(7..14),
         };
         for visit in 0..visits {
-            let at = start.plus(Span::minutes(7 * 60 + visit * 600 / visits + self.random.gen_range(0..20)));
-            let Some(&(user, kind)) = users.choose(&mut self.random).filter(|_| at < SystemClock.now())
-            else {
+            let at = start.plus(Span::minutes(7 * 60 + visit * 600 / visits + self.rng.gen_range(0..20)));
+            let Some(&(user, kind)) = users.choose(&mut self.rng).filter(|_| at < SystemClock.now()) else {
                 break;
             };
             self.clock.advance_to(at);
-            let operator = operators.first().filter(|_| self.random.gen_ratio(1, 6));
-            self.write_visit(
+            let operator = operators.first().filter(|_| self.rng.gen_ratio(1, 6));
+            self.generate_visit(
                 user,
                 kind,
                 operator.map_or(Actor::User(user), |operator| Actor::Helpdesk(*operator)),
             )
             .await?;
             if visit == 0 && day.is_multiple_of(6) {
-                let mail = EmailId(fresh_uuid(&SystemEntropy));
+                let email = EmailId(random_uuid(&SystemEntropy));
                 let result = EmailResult::Refused { code: 550 };
-                self.record(Actor::Realm, AuditEvent::MailClosed(mail, result), Some(user)).await?;
+                self.record_event(Actor::Realm, AuditEvent::MailClosed(email, result), Some(user)).await?;
             }
         }
         Ok(())
     }
 
-    async fn write_visit(
+    async fn generate_visit(
         &mut self,
         user: KeyedHash,
         method: CredentialKind,
         actor: Actor,
     ) -> Result<(), CliError> {
-        let task = match self.random.gen_range(0..10) {
+        let task = match self.rng.gen_range(0..10) {
             0..3 => TicketKind::Unlock,
             3..5 if actor == Actor::User(user) => TicketKind::Change,
             _ => TicketKind::Reset,
         };
-        if self.random.gen_ratio(1, 5) {
-            self.record(Actor::Anonymous, AuditEvent::AttemptFailed, Some(user)).await?;
+        if self.rng.gen_ratio(1, 5) {
+            self.record_event(Actor::Anonymous, AuditEvent::AttemptFailed, Some(user)).await?;
         }
         let proof = match (&actor, task) {
             (Actor::Helpdesk(_), _) => {
@@ -172,27 +171,27 @@ impl<'a> SampleHistory<'a> {
             (_, TicketKind::Change) => AuditEvent::AttemptSucceeded,
             _ => AuditEvent::CredentialUsed(method),
         };
-        let ticket = TicketId(fresh_uuid(&SystemEntropy));
+        let ticket = TicketId(random_uuid(&SystemEntropy));
         for event in [
             proof,
             AuditEvent::TicketOpened(ticket, task),
             AuditEvent::TicketClosed(ticket, TicketResult::Done),
         ] {
-            self.record(actor.clone(), event, Some(user)).await?;
+            self.record_event(actor.clone(), event, Some(user)).await?;
         }
         Ok(())
     }
 
-    async fn register(
+    async fn add_credential(
         &mut self,
         subject: KeyedHash,
         kind: CredentialKind,
         secret: impl serde::Serialize,
     ) -> Result<(), CliError> {
-        let id = CredentialId(fresh_uuid(&SystemEntropy));
+        let id = CredentialId(random_uuid(&SystemEntropy));
         let content = credentials::seal(self.keyring, subject, id, RECORD_DETAIL.to_owned(), secret)?;
         let count = if kind == CredentialKind::RecoveryCodes { Credential::RECOVERY_CODE_COUNT } else { 0 };
-        let codes = (0..count).map(|_| KeyedHash(self.random.r#gen())).collect();
+        let codes = (0..count).map(|_| KeyedHash(self.rng.r#gen())).collect();
         let credential = Credential {
             id,
             kind,
@@ -206,7 +205,7 @@ impl<'a> SampleHistory<'a> {
         self.propose(Actor::User(subject), Action::AddCredential { subject, credential }).await
     }
 
-    async fn record(
+    async fn record_event(
         &self,
         actor: Actor,
         event: AuditEvent,
@@ -218,7 +217,7 @@ impl<'a> SampleHistory<'a> {
     async fn propose(&self, actor: Actor, action: Action) -> Result<(), CliError> {
         let at = self.clock.now();
         let detail = self.keyring.seal(KeyPurpose::AuditDetail, &[], RECORD_DETAIL.as_bytes())?;
-        let request = RequestId::internal(at, fresh_uuid(&SystemEntropy));
+        let request = RequestId::internal(at, random_uuid(&SystemEntropy));
         self.cluster.propose(Command { request, at, actor, detail: Some(detail), action }).await??;
         Ok(())
     }

@@ -13,7 +13,7 @@ use passquorum_domain::config::connected_systems::ConnectedSystem;
 use passquorum_domain::email::{EmailSettings, SmtpSecurity, SmtpServer};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::preset::PolicyPreset;
-use passquorum_domain::ports::{Clock as _, Directory as _, UserFilter, fresh_uuid};
+use passquorum_domain::ports::{Clock as _, Directory as _, UserFilter, random_uuid};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites::Locales;
@@ -25,29 +25,29 @@ const DEPARTMENTS: [&str; 5] = ["Sales", "Finance", "Warehouse", "Engineering", 
 pub(super) async fn create(
     fleet: &NodeFleet,
     port: u16,
-    mail_port: u16,
+    smtp_port: u16,
     wiki_port: u16,
 ) -> Result<(), CliError> {
     let clock = Arc::new(SampleClock::a_month_ago());
-    demo::seed(&fleet.directory, &seed(clock.now()))?;
-    let config = config(port, mail_port)?;
+    demo::seed(&fleet.directory, &build_seed(clock.now()))?;
+    let config = build_config(port, smtp_port)?;
     let mut users = Vec::new();
     for connection in &config.connections {
         let mut pages =
-            DemoDirectory::open(&fleet.directory, connection.id).list(&UserFilter::default()).await?;
-        while let Some(page) = pages.next().await? {
+            DemoDirectory::open(&fleet.directory, connection.id).list_users(&UserFilter::default()).await?;
+        while let Some(page) = pages.next_page().await? {
             users.extend(page);
         }
     }
-    let env = NodeEnv { clock: Arc::<SampleClock>::clone(&clock), ..NodeEnv::real()? };
-    let founded = config.clone();
+    let env = NodeEnv { clock: Arc::<SampleClock>::clone(&clock), ..NodeEnv::system()? };
+    let initial_config = config.clone();
     let fill = async |cluster: &_, keyring: &Keyring| {
         let history = SampleHistory::new(cluster, keyring, &clock);
         // Only the new realm has a key for the wiki's token.
-        history.configure(with_system(config, SampleWiki::system(wiki_port, keyring)?)).await?;
-        history.write(&users).await
+        history.configure(with_system(config, SampleWiki::connected_system(wiki_port, keyring)?)).await?;
+        history.generate(&users).await
     };
-    init::found_with(&env, &fleet.first().config, founded, None, fill).await.map(drop)
+    init::create_realm_with(&env, &fleet.first().config, initial_config, None, fill).await.map(drop)
 }
 
 fn with_system(mut config: RealmConfig, system: ConnectedSystem) -> RealmConfig {
@@ -58,22 +58,22 @@ fn with_system(mut config: RealmConfig, system: ConnectedSystem) -> RealmConfig 
     config
 }
 
-fn seed(passwords_set: Timestamp) -> DemoSeed {
+fn build_seed(passwords_set: Timestamp) -> DemoSeed {
     let mut seed = DemoSeed::demo();
     for (number, department) in (1..=SAMPLE_USERS).zip(DEPARTMENTS.iter().cycle()) {
         let account = format!("{SAMPLE_USER_PREFIX}{number:03}");
         let name = format!("Sample User {number:03}");
-        let user = SeedUser::new(&account, &name, &fresh_uuid(&SystemEntropy).to_string(), &["SSPR-Users"]);
-        seed.people.push(user.working_in(department, &format!("+44 20 7946 0{}", 500 + number)));
+        let user = SeedUser::new(&account, &name, &random_uuid(&SystemEntropy).to_string(), &["SSPR-Users"]);
+        seed.users.push(user.with_contact_details(department, &format!("+44 20 7946 0{}", 500 + number)));
     }
-    for person in &mut seed.people {
+    for person in &mut seed.users {
         person.password_set = Some(passwords_set);
     }
     seed
 }
 
-fn config(port: u16, mail_port: u16) -> Result<RealmConfig, CliError> {
-    let (mut config, _) = realm::config()?;
+fn build_config(port: u16, smtp_port: u16) -> Result<RealmConfig, CliError> {
+    let (mut config, _) = realm::build_config()?;
     for policy in &mut config.policies {
         PolicyPreset::Standard.apply(policy, true);
         policy.helpdesk.tasks.extend([
@@ -85,12 +85,12 @@ fn config(port: u16, mail_port: u16) -> Result<RealmConfig, CliError> {
     config.general.factors.sites = vec![format!("https://localhost:{port}").parse()?];
     let server = |host: &str| SmtpServer {
         host: host.to_owned(),
-        port: mail_port,
+        port: smtp_port,
         security: SmtpSecurity::None,
         authorities: String::new(),
         login: None,
     };
-    config.general.mail = Some(Box::new(EmailSettings {
+    config.general.email = Some(Box::new(EmailSettings {
         servers: vec![server("127.0.0.1"), server("localhost")],
         sender: "passwords@demo.example".parse()?,
         sender_name: config.general.organisation.clone(),
@@ -98,6 +98,6 @@ fn config(port: u16, mail_port: u16) -> Result<RealmConfig, CliError> {
         language: Language::english(),
         texts: Vec::new(),
     }));
-    config.general.languages.offered = Locales::built_in().known();
+    config.general.languages.offered = Locales::built_in().known_languages();
     Ok(config)
 }

@@ -32,14 +32,14 @@ struct ScimSearchQuery {
 }
 
 impl ScimSearchQuery {
-    fn asks_for(&self, attribute: &str, value: &str) -> bool {
+    fn matches(&self, attribute: &str, value: &str) -> bool {
         self.filter == format!("{attribute} eq \"{value}\"")
     }
 }
 
 impl SampleWiki {
     /// The realm's settings for a wiki at this port.
-    pub(super) fn system(port: u16, vault: &dyn Vault) -> Result<ConnectedSystem, CliError> {
+    pub(super) fn connected_system(port: u16, vault: &dyn Vault) -> Result<ConnectedSystem, CliError> {
         let mut target = ScimTarget {
             url: format!("http://127.0.0.1:{port}").parse()?,
             token: Sealed(Vec::new().into()),
@@ -62,27 +62,27 @@ impl SampleWiki {
 
     pub(super) fn routes(self) -> Router {
         Router::new()
-            .route("/Users", get(users))
+            .route("/Users", get(list_users))
             .route("/Users/{id}", patch(set_password))
-            .route("/Groups", get(groups))
+            .route("/Groups", get(list_groups))
             .with_state(self)
     }
 }
 
-fn list(found: Option<Value>) -> Json<Value> {
+fn list_response(found: Option<Value>) -> Json<Value> {
     let resources = Vec::from_iter(found);
     Json(json!({ "totalResults": resources.len(), "Resources": resources }))
 }
 
-async fn users(Query(search): Query<ScimSearchQuery>) -> Json<Value> {
-    let found = accounts().into_iter().find(|account| search.asks_for("userName", &account.user));
-    list(found.map(|account| json!({ "id": account.user, "userName": account.user })))
+async fn list_users(Query(search): Query<ScimSearchQuery>) -> Json<Value> {
+    let found = accounts().into_iter().find(|account| search.matches("userName", &account.user));
+    list_response(found.map(|account| json!({ "id": account.user, "userName": account.user })))
 }
 
-async fn groups(Query(search): Query<ScimSearchQuery>) -> Json<Value> {
+async fn list_groups(Query(search): Query<ScimSearchQuery>) -> Json<Value> {
     let is_found =
-        search.asks_for("displayName", EXCLUDED_GROUP) || search.asks_for("members.value", EXCLUDED_USER);
-    list(is_found.then(|| json!({ "id": EXCLUDED_GROUP })))
+        search.matches("displayName", EXCLUDED_GROUP) || search.matches("members.value", EXCLUDED_USER);
+    list_response(is_found.then(|| json!({ "id": EXCLUDED_GROUP })))
 }
 
 async fn set_password(State(wiki): State<SampleWiki>, Path(id): Path<String>) -> StatusCode {

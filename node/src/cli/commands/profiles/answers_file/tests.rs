@@ -5,15 +5,15 @@ use super::*;
 const TABLE: &str = "user,question,answer\nbob,First school?,Köln\nbob,First pet?,\"Rex, the dog\"\ncarol,First school?,\"O\"\"Hara\"\n";
 
 fn people_of(saved: &[u8]) -> Vec<Value> {
-    let AnswersFile { batches, faults, left_out, .. } = parse(saved, "f", None).unwrap();
-    assert!(faults.is_empty() && left_out == 0, "{faults:?}");
+    let AnswersFile { batches, errors, skipped_users, .. } = parse(saved, "f", None).unwrap();
+    assert!(errors.is_empty() && skipped_users == 0, "{errors:?}");
     batches.concat()
 }
 
-fn told(text: &str) -> (Vec<String>, Vec<String>, usize) {
-    let AnswersFile { batches, faults, left_out, .. } = parse(text.as_bytes(), "f", None).unwrap();
+fn parse_summary(text: &str) -> (Vec<String>, Vec<String>, usize) {
+    let AnswersFile { batches, errors, skipped_users, .. } = parse(text.as_bytes(), "f", None).unwrap();
     let users = batches.concat().iter().map(|person| person["user"].as_str().unwrap().to_owned()).collect();
-    (users, faults, left_out)
+    (users, errors, skipped_users)
 }
 
 fn expected() -> Vec<Value> {
@@ -55,7 +55,7 @@ fn the_same_answers_come_out_of_every_form_of_a_text() {
 }
 
 #[test]
-fn an_opened_quotation_mark_costs_nobody_but_the_person_of_its_line() {
+fn unclosed_quote_affects_only_its_line() {
     let head = "user,question,answer\n";
     let others = "carol,First pet?,Rex\ndave,First pet?,\"Tom\"\n";
     for (open, line) in [
@@ -64,12 +64,12 @@ fn an_opened_quotation_mark_costs_nobody_but_the_person_of_its_line() {
         (format!("{head}{others}bob,First school?,\"The Hill School"), 4),
         (format!("{head}bob,\"First school?,Hill\n{others}"), 2),
     ] {
-        let (users, faults, left_out) = told(&open);
+        let (users, faults, left_out) = parse_summary(&open);
         assert_eq!(users, ["carol", "dave"], "{open}");
         assert_eq!(faults[0], format!("line {line}: a closing quotation mark is missing; bob was skipped"));
         assert_eq!(left_out, 1);
     }
-    let whole = told(&format!("{head}bob,\"First\nschool?\",\"The Hill\n School\"\n{others}"));
+    let whole = parse_summary(&format!("{head}bob,\"First\nschool?\",\"The Hill\n School\"\n{others}"));
     assert_eq!(whole.0, ["bob", "carol", "dave"], "a line break within quotation marks belongs to its cell");
     assert!(whole.1.is_empty(), "{whole:?}");
 }
@@ -78,7 +78,7 @@ fn an_opened_quotation_mark_costs_nobody_but_the_person_of_its_line() {
 fn a_line_that_cannot_be_read_is_named_without_its_answer_and_stops_no_other() {
     let text = "user,question,answer\nalice,q,secret,more\nbob,,secret\n,q,secret\ncarol,q,1.23457E+11\ndave,q,####\neve,q,E+ #1\neve,r,\n\
                 frank,q,a\n";
-    let (users, faults, left_out) = told(text);
+    let (users, faults, left_out) = parse_summary(text);
     assert_eq!((users, left_out), (vec!["frank".to_owned()], 6));
     let expected = [
         "line 2: there are more cells than columns",
@@ -96,7 +96,7 @@ fn a_line_that_cannot_be_read_is_named_without_its_answer_and_stops_no_other() {
 
 #[test]
 fn a_workbook_is_read_as_it_looks_and_what_looks_otherwise_is_named() {
-    let AnswersFile { batches, faults, left_out, .. } =
+    let AnswersFile { batches, errors, skipped_users, .. } =
         parse(include_bytes!("answers.xlsx"), "f", None).unwrap();
     let answer = |question: &str, answer: &str| json!({ "question": question, "answer": answer });
     assert_eq!(
@@ -109,8 +109,8 @@ fn a_workbook_is_read_as_it_looks_and_what_looks_otherwise_is_named() {
             json!({ "user": "1001", "answers": [answer("Which year?", "1984")] }),
         ]]
     );
-    assert_eq!((faults.len(), left_out), (1, 1));
-    assert!(faults[0].starts_with("line 8: the spreadsheet stores this as a date"), "{faults:?}");
+    assert_eq!((errors.len(), skipped_users), (1, 1));
+    assert!(errors[0].starts_with("line 8: the spreadsheet stores this as a date"), "{errors:?}");
     let error = parse(b"PK\x03\x04 and no more", "f.zip", None).unwrap_err();
     assert!(error.message.starts_with("f.zip: this workbook cannot be read"), "{error:?}");
 }
@@ -128,7 +128,7 @@ fn many_people_come_in_batches() {
     let many: String = (0..250).map(|number| format!("q,u{number},a\n")).collect();
     let answers = parse(format!("question,user,answer\n{many}").as_bytes(), "f", None).unwrap();
     assert_eq!(answers.batches.iter().map(Vec::len).collect::<Vec<_>>(), [100, 100, 50]);
-    assert_eq!(answers.people(), 250);
+    assert_eq!(answers.user_count(), 250);
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn error_values_long_cells_and_too_many_lines_cost_only_their_user() {
         .map(|answer| format!("bob,Town?,{answer}\n"));
     for lines in failed.into_iter().chain(["bob,Town?,Lakeford\n".repeat(30_000)]) {
         let (users, faults, left_out) =
-            told(&format!("user,question,answer\n{lines}eve,Team?,#1 FAN\neve\u{200b},Pet?,Rex\n"));
+            parse_summary(&format!("user,question,answer\n{lines}eve,Team?,#1 FAN\neve\u{200b},Pet?,Rex\n"));
         assert_eq!((users, faults.len(), left_out), (vec!["eve".to_owned()], 1, 1), "{faults:?}");
         assert!(faults[0].ends_with("bob was skipped"), "{faults:?}");
     }
@@ -179,15 +179,15 @@ fn numbers_are_read_as_they_are_shown_and_what_is_left_out_of_a_workbook_is_name
     }
     sheet.write(1, 9, "a note").unwrap().write(1_048_575, 16_383, " ").unwrap();
     book.add_worksheet().set_name("Sales").unwrap().write(0, 0, "user").unwrap();
-    let AnswersFile { batches, faults, warnings, .. } =
+    let AnswersFile { batches, errors, warnings, .. } =
         parse(&book.save_to_buffer().unwrap(), "f", None).unwrap();
     assert_eq!(
         batches,
         [[json!({ "user": "001", "answers": [{ "question": "Postcode?", "answer": "01067" }] })]]
     );
     assert!(
-        faults.len() == 2 && faults.iter().all(|fault| fault.contains("displays it differently")),
-        "{faults:?}"
+        errors.len() == 2 && errors.iter().all(|fault| fault.contains("displays it differently")),
+        "{errors:?}"
     );
     assert!(
         warnings[0].contains("several columns are named answer")
@@ -203,10 +203,10 @@ fn a_table_without_answers_is_no_success() {
 }
 
 #[test]
-fn the_most_answers_that_a_policy_can_ask_for_are_read_and_no_request_exceeds_a_mebibyte() {
+fn maximum_answer_count_fits_mebibyte_requests() {
     let lines = |user| format!("{user},{},{}\n", "q".repeat(300), "a".repeat(256)).repeat(520);
     let table = format!("user,question,answer\n{}", ["a", "b", "c", "d"].map(lines).concat());
     let answers = parse(table.as_bytes(), "f", None).unwrap();
-    assert_eq!((answers.people(), answers.left_out), (4, 0));
+    assert_eq!((answers.user_count(), answers.skipped_users), (4, 0));
     assert!(answers.batches.iter().all(|batch| json!(batch).to_string().len() < 1 << 20));
 }

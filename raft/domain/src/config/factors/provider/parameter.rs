@@ -51,7 +51,7 @@ impl ProviderParameter {
 
     /// As it stands in a template.
     #[must_use]
-    pub fn written(self) -> &'static str {
+    pub fn as_str(self) -> &'static str {
         match self {
             Self::To => "%TO%",
             Self::Message => "%MESSAGE%",
@@ -69,16 +69,18 @@ impl ProviderParameter {
     }
 
     /// Splits a template. Any other percent sign is text, as in `%20`.
-    pub fn pieces(template: &str) -> impl Iterator<Item = TemplateSegment<'_>> {
-        let leading = |text: &str| Self::ALL.into_iter().find(|one| text.starts_with(one.written()));
+    pub fn split_template(template: &str) -> impl Iterator<Item = TemplateSegment<'_>> {
+        let leading =
+            |text: &str| Self::ALL.into_iter().find(|parameter| text.starts_with(parameter.as_str()));
         let mut rest = template;
         std::iter::from_fn(move || {
             if let Some(parameter) = leading(rest) {
-                rest = rest.strip_prefix(parameter.written())?;
+                rest = rest.strip_prefix(parameter.as_str())?;
                 return Some(TemplateSegment::Parameter(parameter));
             }
-            let mut signs = rest.match_indices('%').map(|(at, _)| at);
-            let end = signs.find(|at| rest.get(*at..).and_then(leading).is_some()).unwrap_or(rest.len());
+            let mut signs = rest.match_indices('%').map(|(index, _)| index);
+            let end =
+                signs.find(|index| rest.get(*index..).and_then(leading).is_some()).unwrap_or(rest.len());
             let (text, after) = rest.split_at_checked(end)?;
             rest = after;
             (!text.is_empty()).then_some(TemplateSegment::Text(text))
@@ -86,29 +88,29 @@ impl ProviderParameter {
     }
 
     #[must_use]
-    pub fn is_in(self, template: &str) -> bool {
-        Self::pieces(template).any(|piece| piece == TemplateSegment::Parameter(self))
+    pub fn occurs_in(self, template: &str) -> bool {
+        Self::split_template(template).any(|segment| segment == TemplateSegment::Parameter(self))
     }
 
     /// Whether a template has something that looks like a parameter but is none, such as `%PHONE%` or `%to%`.
     pub(super) fn is_misspelt_in(template: &str) -> bool {
-        let looks_so = |word: &str| {
+        let resembles_parameter = |word: &str| {
             let is_capitals = word.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
-            let is_known = |one: &Self| one.written().trim_matches('%').eq_ignore_ascii_case(word);
+            let is_known = |parameter: &Self| parameter.as_str().trim_matches('%').eq_ignore_ascii_case(word);
             // Two capitals are a percent-encoded byte. At feature level 7 `%language%` was text.
             (is_capitals && word.len() > 2)
-                || Self::ALL.iter().filter(|one| **one != Self::Language).any(is_known)
+                || Self::ALL.iter().filter(|parameter| **parameter != Self::Language).any(is_known)
         };
-        Self::pieces(template).any(|piece| {
-            let TemplateSegment::Text(text) = piece else { return false };
+        Self::split_template(template).any(|segment| {
+            let TemplateSegment::Text(text) = segment else { return false };
             let closed = text.rsplit_once('%').map_or("", |(before, _)| before);
-            closed.split('%').skip(1).any(looks_so)
+            closed.split('%').skip(1).any(resembles_parameter)
         })
     }
 }
 
 impl fmt::Display for ProviderParameter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.written())
+        f.write_str(self.as_str())
     }
 }

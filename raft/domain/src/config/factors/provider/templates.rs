@@ -69,8 +69,8 @@ impl ProviderTemplate {
 
     /// The settings. They are valid once `user`, `password` and `sender_id` are entered, as far as the requests use them.
     #[must_use]
-    pub fn provider(self, name: Identifier) -> MessageProvider {
-        let usual = MessageProvider {
+    pub fn to_provider(self, name: Identifier) -> MessageProvider {
+        let defaults = MessageProvider {
             name,
             label: "Text message".to_owned(),
             channel: MessageChannel::Sms,
@@ -82,8 +82,8 @@ impl ProviderTemplate {
             sender_id: String::new(),
             authorities: String::new(),
             timeout: Span::seconds(10),
-            user_attribute: attribute("sAMAccountName"),
-            phone_attributes: vec![attribute("mobile")],
+            user_attribute: parse_attribute("sAMAccountName"),
+            phone_attributes: vec![parse_attribute("mobile")],
             registered_numbers: true,
             number_format: NumberFormat::Plain,
             country_code: None,
@@ -91,7 +91,7 @@ impl ProviderTemplate {
             message: String::new(),
             digits: 6,
             life: Span::minutes(5),
-            start: self.start(),
+            start: self.start_request(),
             poll: None,
             check: None,
         };
@@ -100,13 +100,13 @@ impl ProviderTemplate {
             channel: MessageChannel::Call,
             ..sms
         };
-        let twilio = |usual| MessageProvider { number_format: NumberFormat::Plus, ..usual };
+        let twilio = |defaults| MessageProvider { number_format: NumberFormat::Plus, ..defaults };
         match self {
-            Self::TwilioSms => twilio(usual),
-            Self::TwilioCall => call(twilio(usual)),
-            Self::InfobipSms => MessageProvider { basic_authentication: false, ..usual },
-            Self::VonageSms | Self::TelesignSms => usual,
-            Self::TelesignCall => call(usual),
+            Self::TwilioSms => twilio(defaults),
+            Self::TwilioCall => call(twilio(defaults)),
+            Self::InfobipSms => MessageProvider { basic_authentication: false, ..defaults },
+            Self::VonageSms | Self::TelesignSms => defaults,
+            Self::TelesignCall => call(defaults),
             Self::StarlingPush => {
                 let poll = ProviderRequest {
                     accepted: r#""status"\s*:\s*"approved""#.to_owned(),
@@ -116,7 +116,7 @@ impl ProviderTemplate {
                 MessageProvider {
                     poll: Some(poll),
                     life: Span::minutes(2),
-                    ..starling(usual, "Starling 2FA notification")
+                    ..starling_provider(defaults, "Starling 2FA notification")
                 }
             }
             Self::StarlingCode => {
@@ -124,12 +124,12 @@ impl ProviderTemplate {
                     statuses: ["200", "401", "404"].map(str::to_owned).into(),
                     ..starling_request("Users/%ACCOUNT%/verify?tokenResponse=%CODE%")
                 };
-                MessageProvider { check: Some(check), ..starling(usual, "Starling 2FA code") }
+                MessageProvider { check: Some(check), ..starling_provider(defaults, "Starling 2FA code") }
             }
         }
     }
 
-    fn start(self) -> ProviderRequest {
+    fn start_request(self) -> ProviderRequest {
         let post = |url: &str, body: &str, accepted: &str| ProviderRequest {
             url: url.to_owned(),
             body: body.to_owned(),
@@ -198,17 +198,17 @@ impl MessageProvider {
     /// What its vendor is known to do with these settings, as the end of a sentence. They stay valid, since realms have stored them.
     #[must_use]
     pub fn known_problem(&self) -> Option<&'static str> {
-        let asks = |part: &str| self.requests().any(|request| request.url.contains(part));
-        let is_call = asks("/Calls.json") || asks("telesign.com/v1/verify/call");
+        let url_contains = |part: &str| self.requests().any(|request| request.url.contains(part));
+        let is_call = url_contains("/Calls.json") || url_contains("telesign.com/v1/verify/call");
         if self.has_too_many_digits() {
             Some("makes codes of more than 7 digits, which TeleSign refuses for a call")
-        } else if asks(STARLING_URL) && self.token_url.is_none() {
+        } else if url_contains(STARLING_URL) && self.token_url.is_none() {
             Some("sends a stored token, so right codes count as wrong once it has expired")
         } else if is_call && !self.uses(ProviderParameter::Language) {
             Some("names no language, so an English voice reads every text")
-        } else if asks("rest.nexmo.com") && self.start.refused.is_empty() {
+        } else if url_contains("rest.nexmo.com") && self.start.refused.is_empty() {
             Some("takes a message for sent although a part of it has failed")
-        } else if asks("infobip.com/sms/2/") {
+        } else if url_contains("infobip.com/sms/2/") {
             Some("uses version 2 of Infobip's API, which version 3 has replaced")
         } else {
             None
@@ -217,15 +217,15 @@ impl MessageProvider {
 }
 
 /// Starling knows users by an id of its own, which the directory has to hold.
-fn starling(usual: MessageProvider, label: &str) -> MessageProvider {
+fn starling_provider(defaults: MessageProvider, label: &str) -> MessageProvider {
     MessageProvider {
         label: label.to_owned(),
         channel: MessageChannel::Push,
         token_url: STARLING_TOKEN_URL.parse().ok(),
-        user_attribute: attribute("extensionAttribute1"),
+        user_attribute: parse_attribute("extensionAttribute1"),
         phone_attributes: Vec::new(),
         registered_numbers: false,
-        ..usual
+        ..defaults
     }
 }
 
@@ -238,6 +238,6 @@ fn starling_request(path: &str) -> ProviderRequest {
 }
 
 #[expect(clippy::expect_used, reason = "the names are constants, and a test builds every template")]
-fn attribute(name: &'static str) -> UserAttribute {
+fn parse_attribute(name: &'static str) -> UserAttribute {
     name.parse().expect("a readable attribute")
 }

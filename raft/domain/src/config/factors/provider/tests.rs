@@ -10,18 +10,18 @@ fn faults(
     template: ProviderTemplate,
     change: impl FnOnce(&mut MessageProvider),
 ) -> Vec<(String, ProviderConfigError)> {
-    let blank = template.provider(template.key().parse().unwrap());
+    let blank = template.to_provider(template.key().parse().unwrap());
     let mut provider = MessageProvider { user: "account".into(), sender_id: "Example".into(), ..blank };
     change(&mut provider);
-    let mut check = ConfigValidator {
+    let mut validator = ConfigValidator {
         level: FeatureLevel::CURRENT,
-        known: [].into(),
-        sends_mail: false,
+        connections: [].into(),
+        sends_email: false,
         factors: Box::default(),
         problems: Vec::new(),
     };
-    check.provider("", &provider);
-    let found = check.problems.into_iter().map(|problem| match problem.fault {
+    validator.check_provider("", &provider);
+    let found = validator.problems.into_iter().map(|problem| match problem.error {
         ValidationError::Factor(FactorConfigError::Provider(fault)) => (problem.field, fault),
         other => panic!("{}: {other}", problem.field),
     });
@@ -96,9 +96,9 @@ fn settings_under_which_a_wrong_user_or_no_user_would_pass_are_refused() {
 proptest! {
     #[test]
     fn the_pieces_of_any_template_make_it_up_again(template in "(%|%TO%|%CODE%|TO|%20|\\PC){0,30}") {
-        let written = ProviderParameter::pieces(&template).map(|piece| match piece {
+        let written = ProviderParameter::split_template(&template).map(|segment| match segment {
             TemplateSegment::Text(text) => text,
-            TemplateSegment::Parameter(parameter) => parameter.written(),
+            TemplateSegment::Parameter(parameter) => parameter.as_str(),
         });
         prop_assert_eq!(written.collect::<String>(), template.as_str());
     }

@@ -27,7 +27,7 @@ pub enum ProviderConfigError {
          http://127.0.0.1:8088/"
     )]
     Url,
-    #[error("use only these parameters: {}", ProviderParameter::ALL.map(ProviderParameter::written).join(" "))]
+    #[error("use only these parameters: {}", ProviderParameter::ALL.map(ProviderParameter::as_str).join(" "))]
     UnknownParameter,
     #[error("{0} has no value here; remove it")]
     Misplaced(ProviderParameter),
@@ -68,202 +68,222 @@ pub enum ProviderConfigError {
 }
 
 impl ConfigValidator {
-    pub(in crate::config::factors) fn provider(&mut self, at: &str, provider: &MessageProvider) {
-        self.provider_values(at, provider);
-        self.provider_numbers(at, provider);
+    pub(in crate::config::factors) fn check_provider(&mut self, path: &str, provider: &MessageProvider) {
+        self.check_provider_values(path, provider);
+        self.check_provider_numbers(path, provider);
         // These have a value before the provider has answered.
-        let mut known = vec![To, ProviderParameter::Extension, User, Pass, SenderId, Account];
-        known.extend(provider.sends().then_some(RequestId));
-        self.provider_start(at, provider, &known);
-        known.extend((provider.sends() && !provider.start.reference.is_empty()).then_some(Reference));
+        let mut available = vec![To, ProviderParameter::Extension, User, Pass, SenderId, Account];
+        available.extend(provider.sends_message().then_some(RequestId));
+        self.check_provider_start(path, provider, &available);
+        available
+            .extend((provider.sends_message() && !provider.start.reference.is_empty()).then_some(Reference));
         if let Some(poll) = &provider.poll {
-            let at = format!("{at}.poll");
-            self.provider_request(&at, poll, &known);
+            let path = format!("{path}.poll");
+            self.check_provider_request(&path, poll, &available);
             self.require(
                 poll.uses(Reference) || poll.uses(RequestId),
-                &at,
+                &path,
                 "url",
                 ProviderConfigError::NoRequest,
             );
-            self.require(!poll.accepted.is_empty(), &at, "accepted", ProviderConfigError::NoVerdict);
-            self.require(poll.reference.is_empty(), &at, "reference", ProviderConfigError::LateReference);
+            self.require(!poll.accepted.is_empty(), &path, "accepted", ProviderConfigError::NoVerdict);
+            self.require(poll.reference.is_empty(), &path, "reference", ProviderConfigError::LateReference);
         }
-        known.push(Code);
+        available.push(Code);
         if let Some(check) = &provider.check {
-            let at = format!("{at}.check");
-            self.provider_request(&at, check, &known);
-            self.require(check.uses(Code), &at, "url", ProviderConfigError::Lacks(Code));
-            let is_bound = [To, Account, Reference, RequestId].into_iter().any(|one| check.uses(one));
-            self.require(is_bound, &at, "url", ProviderConfigError::NoRecipient);
+            let path = format!("{path}.check");
+            self.check_provider_request(&path, check, &available);
+            self.require(check.uses(Code), &path, "url", ProviderConfigError::Lacks(Code));
+            let is_bound =
+                [To, Account, Reference, RequestId].into_iter().any(|parameter| check.uses(parameter));
+            self.require(is_bound, &path, "url", ProviderConfigError::NoRecipient);
             let by_status = check.statuses.iter().any(|status| status.starts_with('4'));
             self.require(
                 by_status || !check.accepted.is_empty(),
-                &at,
+                &path,
                 "accepted",
                 ProviderConfigError::NoVerdict,
             );
-            self.require(check.reference.is_empty(), &at, "reference", ProviderConfigError::LateReference);
+            self.require(check.reference.is_empty(), &path, "reference", ProviderConfigError::LateReference);
         }
     }
 
-    fn require(&mut self, holds: bool, at: &str, field: &str, fault: ProviderConfigError) {
-        if !holds {
-            self.add(format!("{at}.{field}"), ValidationError::Factor(FactorConfigError::Provider(fault)));
+    fn require(&mut self, condition: bool, path: &str, field: &str, error: ProviderConfigError) {
+        if !condition {
+            self.add_error(
+                format!("{path}.{field}"),
+                ValidationError::Factor(FactorConfigError::Provider(error)),
+            );
         }
     }
 
-    fn provider_values(&mut self, at: &str, provider: &MessageProvider) {
-        self.text(&format!("{at}.label"), &provider.label, 1..=100);
-        self.text(&format!("{at}.user"), &provider.user, 0..=255);
-        self.text(&format!("{at}.sender_id"), &provider.sender_id, 0..=100);
-        self.text(&format!("{at}.message"), &provider.message, 0..=500);
-        self.span(&format!("{at}.timeout"), provider.timeout, Span::seconds(1), MessageProvider::MAX_TIMEOUT);
-        self.span(&format!("{at}.life"), provider.life, Span::seconds(30), Span::minutes(30));
-        self.require((6..=10).contains(&provider.digits), at, "digits", ProviderConfigError::Digits);
-        self.text(&format!("{at}.token_scope"), &provider.token_scope, 0..=500);
+    fn check_provider_values(&mut self, path: &str, provider: &MessageProvider) {
+        self.check_text(&format!("{path}.label"), &provider.label, 1..=100);
+        self.check_text(&format!("{path}.user"), &provider.user, 0..=255);
+        self.check_text(&format!("{path}.sender_id"), &provider.sender_id, 0..=100);
+        self.check_text(&format!("{path}.message"), &provider.message, 0..=500);
+        self.check_span(
+            &format!("{path}.timeout"),
+            provider.timeout,
+            Span::seconds(1),
+            MessageProvider::MAX_TIMEOUT,
+        );
+        self.check_span(&format!("{path}.life"), provider.life, Span::seconds(30), Span::minutes(30));
+        self.require((6..=10).contains(&provider.digits), path, "digits", ProviderConfigError::Digits);
+        self.check_text(&format!("{path}.token_scope"), &provider.token_scope, 0..=500);
         let signs_in = provider.basic_authentication || provider.token_url.is_some();
-        for (field, is_used, is_there) in [
+        for (field, is_used, is_set) in [
             ("user", signs_in || provider.uses(User), !provider.user.is_empty()),
             ("password", signs_in || provider.uses(Pass), provider.password.is_some()),
             ("sender_id", provider.uses(SenderId), !provider.sender_id.is_empty()),
         ] {
-            self.require(is_there || !is_used, at, field, ProviderConfigError::NoValue);
+            self.require(is_set || !is_used, path, field, ProviderConfigError::NoValue);
         }
-        let authorities = provider.authorities.trim();
-        let is_pem =
-            authorities.contains("-----BEGIN CERTIFICATE-----") && authorities.len() <= MAX_CA_PEM_LEN;
-        self.require(authorities.is_empty() || is_pem, at, "authorities", ProviderConfigError::Authorities);
+        let ca_pem = provider.authorities.trim();
+        let is_pem = ca_pem.contains("-----BEGIN CERTIFICATE-----") && ca_pem.len() <= MAX_CA_PEM_LEN;
+        self.require(ca_pem.is_empty() || is_pem, path, "authorities", ProviderConfigError::Authorities);
     }
 
-    fn provider_numbers(&mut self, at: &str, provider: &MessageProvider) {
-        self.few(format!("{at}.phone_attributes"), provider.phone_attributes.len(), 0);
-        let has_numbers = provider.takes_registered_numbers() || !provider.phone_attributes.is_empty();
+    fn check_provider_numbers(&mut self, path: &str, provider: &MessageProvider) {
+        self.check_entry_count(format!("{path}.phone_attributes"), provider.phone_attributes.len(), 0);
+        let has_numbers = provider.uses_registered_numbers() || !provider.phone_attributes.is_empty();
         self.require(
             has_numbers || !provider.uses(To),
-            at,
+            path,
             "phone_attributes",
             ProviderConfigError::NoNumbers,
         );
-        let is_reached = provider.start.uses(To) || !provider.takes_registered_numbers();
-        self.require(is_reached, at, "start.url", ProviderConfigError::Lacks(To));
+        let is_reached = provider.start.uses(To) || !provider.uses_registered_numbers();
+        self.require(is_reached, path, "start.url", ProviderConfigError::Lacks(To));
         let is_country = provider.country_code.is_none_or(|code| (1..=999).contains(&code));
-        self.require(is_country, at, "country_code", ProviderConfigError::CountryCode);
-        self.at_most_100(&format!("{at}.allowed_prefixes"), provider.allowed_prefixes.len());
+        self.require(is_country, path, "country_code", ProviderConfigError::CountryCode);
+        self.check_list_len(&format!("{path}.allowed_prefixes"), provider.allowed_prefixes.len());
         let is_prefix = |prefix: &String| {
             let digits = prefix.strip_prefix('+').filter(|digits| !digits.starts_with('0')).unwrap_or("");
             (1..=15).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())
         };
         let are_prefixes = provider.allowed_prefixes.iter().all(is_prefix);
-        self.require(are_prefixes, at, "allowed_prefixes", ProviderConfigError::Prefix);
+        self.require(are_prefixes, path, "allowed_prefixes", ProviderConfigError::Prefix);
     }
 
-    fn provider_start(&mut self, at: &str, provider: &MessageProvider, known: &[ProviderParameter]) {
+    fn check_provider_start(
+        &mut self,
+        path: &str,
+        provider: &MessageProvider,
+        available: &[ProviderParameter],
+    ) {
         let start = &provider.start;
         if *start == ProviderRequest::default() && provider.check.is_some() && provider.poll.is_none() {
             return;
         }
-        let mut shown = vec![Account, SenderId];
-        shown.extend(provider.has_own_code().then_some(Code));
-        shown.extend(provider.poll.is_some().then_some(Number));
-        self.template(at, "message", &provider.message, &shown);
-        self.provider_request(
-            &format!("{at}.start"),
+        let mut message_parameters = vec![Account, SenderId];
+        message_parameters.extend(provider.uses_realm_code().then_some(Code));
+        message_parameters.extend(provider.poll.is_some().then_some(Number));
+        self.check_template(path, "message", &provider.message, &message_parameters);
+        self.check_provider_request(
+            &format!("{path}.start"),
             start,
-            &[known, &shown, &[Message, ProviderParameter::Language]].concat(),
+            &[available, &message_parameters, &[Message, ProviderParameter::Language]].concat(),
         );
         self.require(
             start.uses(To) || start.uses(Account),
-            at,
+            path,
             "start.url",
             ProviderConfigError::NoRecipient,
         );
-        if provider.has_own_code() && !start.uses(Code) {
-            self.require(start.uses(Message), at, "start.body", ProviderConfigError::Lacks(Message));
-            let has_code = provider.message.is_empty() || Code.is_in(&provider.message);
-            self.require(has_code, at, "message", ProviderConfigError::Lacks(Code));
+        if provider.uses_realm_code() && !start.uses(Code) {
+            self.require(start.uses(Message), path, "start.body", ProviderConfigError::Lacks(Message));
+            let has_code = provider.message.is_empty() || Code.occurs_in(&provider.message);
+            self.require(has_code, path, "message", ProviderConfigError::Lacks(Code));
         }
     }
 
-    fn provider_request(&mut self, at: &str, request: &ProviderRequest, known: &[ProviderParameter]) {
-        self.require(is_url(&request.url), at, "url", ProviderConfigError::Url);
-        self.template(at, "url", &request.url, known);
+    fn check_provider_request(
+        &mut self,
+        path: &str,
+        request: &ProviderRequest,
+        available: &[ProviderParameter],
+    ) {
+        self.require(is_valid_url(&request.url), path, "url", ProviderConfigError::Url);
+        self.check_template(path, "url", &request.url, available);
         if request.headers.len() > MAX_HEADERS {
-            self.add(
-                format!("{at}.headers"),
-                ValidationError::OverLimit { most: MAX_HEADERS, of: LimitUnit::Entries },
+            self.add_error(
+                format!("{path}.headers"),
+                ValidationError::OverLimit { max: MAX_HEADERS, unit: LimitUnit::Entries },
             );
         }
         for header in request.headers.iter().take(MAX_HEADERS) {
-            self.text(&format!("{at}.headers"), header, 1..=1000);
-            self.require(is_header(header), at, "headers", ProviderConfigError::Header);
-            self.template(at, "headers", header, known);
+            self.check_text(&format!("{path}.headers"), header, 1..=1000);
+            self.require(is_valid_header(header), path, "headers", ProviderConfigError::Header);
+            self.check_template(path, "headers", header, available);
         }
         if request.body.chars().count() > MAX_BODY_LEN {
-            self.add(
-                format!("{at}.body"),
-                ValidationError::OverLimit { most: MAX_BODY_LEN, of: LimitUnit::Characters },
+            self.add_error(
+                format!("{path}.body"),
+                ValidationError::OverLimit { max: MAX_BODY_LEN, unit: LimitUnit::Characters },
             );
         }
-        self.template(at, "body", &request.body, known);
+        self.check_template(path, "body", &request.body, available);
         let may_have_body = request.method != HttpMethod::Get;
-        self.require(may_have_body || request.body.is_empty(), at, "body", ProviderConfigError::BodyOfGet);
-        self.provider_answer(at, request);
+        self.require(may_have_body || request.body.is_empty(), path, "body", ProviderConfigError::BodyOfGet);
+        self.check_provider_response(path, request);
     }
 
-    fn provider_answer(&mut self, at: &str, request: &ProviderRequest) {
+    fn check_provider_response(&mut self, path: &str, request: &ProviderRequest) {
         let statuses = &request.statuses;
-        self.at_most_100(&format!("{at}.statuses"), statuses.len());
+        self.check_list_len(&format!("{path}.statuses"), statuses.len());
         let is_status =
             |text: &String| text.len() == 3 && matches!(text.parse::<u16>(), Ok(200..=299 | 400..=499));
-        self.require(statuses.iter().all(is_status), at, "statuses", ProviderConfigError::Status);
+        self.require(statuses.iter().all(is_status), path, "statuses", ProviderConfigError::Status);
         let can_accept = statuses.is_empty() || statuses.iter().any(|status| status.starts_with('2'));
-        self.require(can_accept, at, "statuses", ProviderConfigError::NoGoodStatus);
+        self.require(can_accept, path, "statuses", ProviderConfigError::NoGoodStatus);
         let patterns = [
             ("accepted", &request.accepted),
             ("refused", &request.refused),
             ("reference", &request.reference),
         ];
         for (field, text) in patterns.into_iter().filter(|(_, text)| !text.is_empty()) {
-            self.text(&format!("{at}.{field}"), text, 1..=300);
-            let Ok(pattern) = ProviderRequest::pattern(text) else {
-                self.require(false, at, field, ProviderConfigError::Pattern);
+            self.check_text(&format!("{path}.{field}"), text, 1..=300);
+            let Ok(pattern) = ProviderRequest::compile_pattern(text) else {
+                self.require(false, path, field, ProviderConfigError::Pattern);
                 continue;
             };
-            self.require(!pattern.is_match(""), at, field, ProviderConfigError::MatchesNothing);
+            self.require(!pattern.is_match(""), path, field, ProviderConfigError::MatchesNothing);
             self.require(
                 field != "reference" || pattern.captures_len() > 1,
-                at,
+                path,
                 field,
                 ProviderConfigError::NoGroup,
             );
         }
     }
 
-    fn template(&mut self, at: &str, field: &str, text: &str, known: &[ProviderParameter]) {
+    fn check_template(&mut self, path: &str, field: &str, text: &str, available: &[ProviderParameter]) {
         self.require(
             !ProviderParameter::is_misspelt_in(text),
-            at,
+            path,
             field,
             ProviderConfigError::UnknownParameter,
         );
-        for parameter in ProviderParameter::ALL.into_iter().filter(|parameter| !known.contains(parameter)) {
-            self.require(!parameter.is_in(text), at, field, ProviderConfigError::Misplaced(parameter));
+        for parameter in ProviderParameter::ALL.into_iter().filter(|parameter| !available.contains(parameter))
+        {
+            self.require(!parameter.occurs_in(text), path, field, ProviderConfigError::Misplaced(parameter));
         }
     }
 }
 
 /// No value can choose the server, to which the password is bound.
-fn is_url(template: &str) -> bool {
-    let example = ProviderParameter::pieces(template).map(|piece| match piece {
+fn is_valid_url(template: &str) -> bool {
+    let example = ProviderParameter::split_template(template).map(|segment| match segment {
         TemplateSegment::Text(text) => text,
         TemplateSegment::Parameter(_) => "%20",
     });
     example.collect::<String>().parse::<WebhookUrl>().is_ok_and(|url| !url.authority().contains('%'))
 }
 
-fn is_header(line: &str) -> bool {
+fn is_valid_header(line: &str) -> bool {
     let name = line.split_once(':').map_or("", |(name, _)| name);
     !name.is_empty()
         && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
-        && !RESERVED_HEADERS.iter().any(|own| own.eq_ignore_ascii_case(name))
+        && !RESERVED_HEADERS.iter().any(|reserved| reserved.eq_ignore_ascii_case(name))
 }

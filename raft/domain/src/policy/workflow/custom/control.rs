@@ -47,9 +47,11 @@ pub enum ControlKind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TextBounds {
-    pub least: u16,
+    #[serde(rename = "least")]
+    pub min_len: u16,
     /// At most [`TextBounds::MAX_LENGTH`].
-    pub most: u16,
+    #[serde(rename = "most")]
+    pub max_len: u16,
 }
 
 impl TextBounds {
@@ -59,7 +61,7 @@ impl TextBounds {
 
 impl Default for TextBounds {
     fn default() -> Self {
-        Self { least: 1, most: Self::MAX_LENGTH }
+        Self { min_len: 1, max_len: Self::MAX_LENGTH }
     }
 }
 
@@ -91,28 +93,29 @@ impl ControlKind {
     /// The value of a ticked checkbox.
     pub const CHECKED_VALUE: &'static str = "yes";
 
-    pub(super) fn problem(&self) -> Option<ControlConfigError> {
+    pub(super) fn config_error(&self) -> Option<ControlConfigError> {
         match self {
             Self::Text(bounds) | Self::Secret(bounds) => {
-                let fits =
-                    1 <= bounds.least && bounds.least <= bounds.most && bounds.most <= TextBounds::MAX_LENGTH;
-                (!fits).then_some(ControlConfigError::Length)
+                let is_valid = 1 <= bounds.min_len
+                    && bounds.min_len <= bounds.max_len
+                    && bounds.max_len <= TextBounds::MAX_LENGTH;
+                (!is_valid).then_some(ControlConfigError::Length)
             }
-            Self::Choice(options) => (!can_be_told_apart(options)).then_some(ControlConfigError::Options),
+            Self::Choice(options) => (!are_valid_options(options)).then_some(ControlConfigError::Options),
             Self::Label | Self::Checkbox => None,
         }
     }
 }
 
 /// Whether users can tell these options apart.
-pub(crate) fn can_be_told_apart(options: &[String]) -> bool {
+pub(crate) fn are_valid_options(options: &[String]) -> bool {
     let is_line = |option: &String| {
         (1..=100).contains(&option.chars().count())
             && option.trim() == option
             && !option.chars().any(char::is_control)
     };
-    let different = options.iter().collect::<BTreeSet<_>>().len() == options.len();
-    (2..=50).contains(&options.len()) && different && options.iter().all(is_line)
+    let are_distinct = options.iter().collect::<BTreeSet<_>>().len() == options.len();
+    (2..=50).contains(&options.len()) && are_distinct && options.iter().all(is_line)
 }
 
 impl FormControl {
@@ -123,30 +126,31 @@ impl FormControl {
     }
 
     /// Accepts an entered value, without the space around a text; empty if the field was left out.
-    pub fn take<'t>(&self, entered: &'t str) -> Result<&'t str, ControlInputError> {
-        let entered = if self.is_secret() { entered } else { entered.trim() };
+    pub fn validate_input<'t>(&self, input: &'t str) -> Result<&'t str, ControlInputError> {
+        let input = if self.is_secret() { input } else { input.trim() };
         match &self.kind {
             ControlKind::Label => return Ok(""),
-            _ if entered.is_empty() => {
+            _ if input.is_empty() => {
                 return if self.required { Err(ControlInputError::Missing) } else { Ok("") };
             }
             ControlKind::Text(bounds) | ControlKind::Secret(bounds) => {
-                if entered.chars().any(char::is_control) {
+                if input.chars().any(char::is_control) {
                     return Err(ControlInputError::ControlCharacter);
                 }
-                if !(usize::from(bounds.least)..=usize::from(bounds.most)).contains(&entered.chars().count())
+                if !(usize::from(bounds.min_len)..=usize::from(bounds.max_len))
+                    .contains(&input.chars().count())
                 {
                     return Err(ControlInputError::Length(*bounds));
                 }
             }
             ControlKind::Choice(options) => {
-                if !options.iter().any(|option| option == entered) {
+                if !options.iter().any(|option| option == input) {
                     return Err(ControlInputError::NotOffered);
                 }
             }
             ControlKind::Checkbox => return Ok(ControlKind::CHECKED_VALUE),
         }
-        Ok(entered)
+        Ok(input)
     }
 }
 
@@ -155,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_entered_has_to_fit_its_field() {
+    fn input_is_validated_against_its_control() {
         let control = |required, kind| FormControl {
             id: "one".parse().unwrap(),
             label: "One".into(),
@@ -164,38 +168,41 @@ mod tests {
             kind,
             options: Translations::default(),
         };
-        let bounds = TextBounds { least: 2, most: 4 };
+        let bounds = TextBounds { min_len: 2, max_len: 4 };
         let text = control(true, ControlKind::Text(bounds));
-        assert_eq!(text.take(" abc "), Ok("abc"));
-        assert_eq!(text.take("  "), Err(ControlInputError::Missing));
-        assert_eq!(text.take("a"), Err(ControlInputError::Length(bounds)));
-        assert_eq!(text.take("abcde"), Err(ControlInputError::Length(bounds)));
-        assert_eq!(text.take("a\u{7}b"), Err(ControlInputError::ControlCharacter));
-        assert_eq!(control(false, ControlKind::Text(bounds)).take(""), Ok(""));
+        assert_eq!(text.validate_input(" abc "), Ok("abc"));
+        assert_eq!(text.validate_input("  "), Err(ControlInputError::Missing));
+        assert_eq!(text.validate_input("a"), Err(ControlInputError::Length(bounds)));
+        assert_eq!(text.validate_input("abcde"), Err(ControlInputError::Length(bounds)));
+        assert_eq!(text.validate_input("a\u{7}b"), Err(ControlInputError::ControlCharacter));
+        assert_eq!(control(false, ControlKind::Text(bounds)).validate_input(""), Ok(""));
         let secret = control(true, ControlKind::Secret(bounds));
-        assert_eq!(secret.take(" ab"), Ok(" ab"), "spaces count");
+        assert_eq!(secret.validate_input(" ab"), Ok(" ab"), "spaces count");
         let choice = control(true, ControlKind::Choice(vec!["Red".into(), "Blue".into()]));
-        assert_eq!(choice.take("Red"), Ok("Red"));
-        assert_eq!(choice.take("Green"), Err(ControlInputError::NotOffered));
+        assert_eq!(choice.validate_input("Red"), Ok("Red"));
+        assert_eq!(choice.validate_input("Green"), Err(ControlInputError::NotOffered));
         let tick = control(true, ControlKind::Checkbox);
-        assert_eq!((tick.take("on"), tick.take("")), (Ok("yes"), Err(ControlInputError::Missing)));
-        assert_eq!(control(true, ControlKind::Label).take("planted"), Ok(""));
+        assert_eq!(
+            (tick.validate_input("on"), tick.validate_input("")),
+            (Ok("yes"), Err(ControlInputError::Missing))
+        );
+        assert_eq!(control(true, ControlKind::Label).validate_input("planted"), Ok(""));
     }
 
     #[test]
     fn a_choice_has_different_things_and_a_text_has_room() {
         let choice = |options: &[&str]| {
-            ControlKind::Choice(options.iter().map(ToString::to_string).collect()).problem()
+            ControlKind::Choice(options.iter().map(ToString::to_string).collect()).config_error()
         };
         assert_eq!(choice(&["a", "b"]), None);
         for wrong in [&["a"][..], &["a", "a"], &["a", " b"], &["a", ""], &["a", "b\n"]] {
             assert_eq!(choice(wrong), Some(ControlConfigError::Options), "{wrong:?}");
         }
-        for (least, most, fits) in
+        for (min, max, is_valid) in
             [(1, 256, true), (3, 3, true), (0, 9, false), (4, 3, false), (1, 257, false)]
         {
-            let text = ControlKind::Text(TextBounds { least, most });
-            assert_eq!(text.problem().is_none(), fits, "{least} to {most}");
+            let text = ControlKind::Text(TextBounds { min_len: min, max_len: max });
+            assert_eq!(text.config_error().is_none(), is_valid, "{min} to {max}");
         }
     }
 }

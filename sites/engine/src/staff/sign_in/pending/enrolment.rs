@@ -3,11 +3,11 @@
 //! Invariant: registration follows a first proof, and either an administrator's passcode or the set-up in the same browser. A sign-in
 //! registers one factor.
 
-use super::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, expired};
+use super::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, expired_error};
 use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::methods::staff_passcode::StaffPasscode;
-use crate::methods::{self, MethodDialogue, MethodOutcome, credential_of};
+use crate::methods::{self, MethodDialogue, MethodOutcome, credential_kind};
 use crate::ports::Ports;
 use crate::visitor::FormData;
 use crate::visitor::session::{BrowserId, SealedCookie};
@@ -34,7 +34,7 @@ struct FirstAdministrator {
 }
 
 /// The value of the set-up's cookie once it has ended. With it this user registers their first factor without a passcode.
-pub fn first_administrator(
+pub fn seal_first_admin_cookie(
     ports: &Ports,
     browser: BrowserId,
     subject: KeyedHash,
@@ -49,9 +49,9 @@ pub fn first_administrator(
 
 impl SignInContext<'_> {
     /// The accepted factors that the user could register here. An app comes first, since it works at any address of the site.
-    pub(super) fn registrable(&self, config: &RealmConfig, pending: &PendingSignIn) -> Vec<Factor> {
-        let accepted = pending.accepted(config);
-        let may_enrol = pending.first.is_some() && self.app.ports.is_at(FeatureLevel::EIGHTH);
+    pub(super) fn registrable_factors(&self, config: &RealmConfig, pending: &PendingSignIn) -> Vec<Factor> {
+        let accepted = pending.accepted_factors(config);
+        let may_enrol = pending.first.is_some() && self.app.ports.has_level(FeatureLevel::EIGHTH);
         REGISTRABLE_FACTORS.into_iter().filter(|factor| may_enrol && accepted.contains(factor)).collect()
     }
 
@@ -60,20 +60,20 @@ impl SignInContext<'_> {
         &self,
         config: &RealmConfig,
         pending: &mut PendingSignIn,
-        setup: Option<&str>,
+        setup_cookie: Option<&str>,
     ) -> bool {
-        let Some(factor) = self.registrable(config, pending).into_iter().next() else { return false };
-        let first: Option<FirstAdministrator> =
-            setup.and_then(|held| SealedCookie::Setup.open(&self.app.ports, self.visitor.browser(), held));
+        let Some(factor) = self.registrable_factors(config, pending).into_iter().next() else { return false };
+        let first: Option<FirstAdministrator> = setup_cookie
+            .and_then(|cookie| SealedCookie::Setup.open(&self.app.ports, self.visitor.browser(), cookie));
         let is_first = first.is_some_and(|first| first.subject == pending.subject);
         pending.enrolment =
             Some(if is_first { EnrolmentStep::Registration } else { EnrolmentStep::Passcode });
         (pending.factor, pending.position) =
-            (Some(factor), pending.position.after(&MethodOutcome::Next(None)));
+            (Some(factor), pending.position.advance(&MethodOutcome::Next(None)));
         true
     }
 
-    fn dialogue<'c>(
+    fn enrolment_dialogue<'c>(
         &self,
         config: &'c RealmConfig,
         pending: &PendingSignIn,
@@ -83,9 +83,13 @@ impl SignInContext<'_> {
         if pending.enrolment != Some(EnrolmentStep::Registration) {
             return Ok(Box::new(StaffPasscode));
         }
-        let kind =
-            credential_of(&factor, settings).filter(|_| self.registrable(config, pending).contains(&factor));
-        methods::enrolment(kind.ok_or_else(expired)?, settings, ChangePermit::of_enrolment(pending.subject))
+        let kind = credential_kind(&factor, settings)
+            .filter(|_| self.registrable_factors(config, pending).contains(&factor));
+        methods::registration_dialogue(
+            kind.ok_or_else(expired_error)?,
+            settings,
+            ChangePermit::for_enrolment(pending.subject),
+        )
     }
 
     /// The factor that this sign-in has registered. Fails if it was revoked, or has finished without one.
@@ -94,18 +98,18 @@ impl SignInContext<'_> {
         config: &RealmConfig,
         pending: &PendingSignIn,
     ) -> Result<Option<Factor>, AppError> {
-        let state = self.app.ports.current().await?;
-        if state.revocation(pending.subject).ends(pending.revocation, None) {
-            return Err(expired());
+        let state = self.app.ports.current_state().await?;
+        if state.revocation(pending.subject).revokes(pending.revocation, None) {
+            return Err(expired_error());
         }
         for factor in REGISTRABLE_FACTORS {
-            let id = self.claim(config, pending, &factor)?.new_credential()?;
+            let id = self.identity_claim(config, pending, &factor)?.new_credential_id()?;
             if state.credentials(pending.subject).any(|credential| credential.id == id) {
                 return Ok(Some(factor));
             }
         }
         if state.exchange(pending.subject, ExchangeId(pending.id)).is_some() {
-            return Err(expired());
+            return Err(expired_error());
         }
         Ok(None)
     }
@@ -117,13 +121,16 @@ impl SignInContext<'_> {
     ) -> Result<FactorPage, AppError> {
         // The page would show the key of the registered app to a copy of the cookie.
         if self.enrolled_factor(config, pending).await?.is_some() {
-            return Err(expired());
+            return Err(expired_error());
         }
         let factor = pending.factor(config)?;
-        let form = self.dialogue(config, pending)?.form(&self.claim(config, pending, &factor)?).await?;
-        let mut others = self.registrable(config, pending);
+        let form = self
+            .enrolment_dialogue(config, pending)?
+            .build_form(&self.identity_claim(config, pending, &factor)?)
+            .await?;
+        let mut others = self.registrable_factors(config, pending);
         others.retain(|other| *other != factor && pending.enrolment == Some(EnrolmentStep::Registration));
-        let labelled = |other: Factor| {
+        let with_label = |other: Factor| {
             let label = if other == Factor::App {
                 self.texts.text("add-app")
             } else {
@@ -133,13 +140,13 @@ impl SignInContext<'_> {
         };
         Ok(FactorPage {
             name: pending.name.clone(),
-            is_second: true,
+            is_second_factor: true,
             form,
-            others: others.into_iter().map(labelled).collect(),
+            other_factors: others.into_iter().map(with_label).collect(),
         })
     }
 
-    pub(super) async fn enrol(
+    pub(super) async fn submit_enrolment(
         &self,
         config: &RealmConfig,
         pending: PendingSignIn,
@@ -148,12 +155,12 @@ impl SignInContext<'_> {
         let factor = pending.factor(config)?;
         // The same form may come again if its response was lost. It adds nothing.
         if self.enrolled_factor(config, &pending).await?.is_some_and(|enrolled| enrolled != factor) {
-            return Err(expired());
+            return Err(expired_error());
         }
-        let claim = self.claim(config, &pending, &factor)?;
-        let turn = methods::submit(&*self.dialogue(config, &pending)?, &claim, form).await?;
-        let position = pending.position.after(&turn);
-        Ok(match turn {
+        let claim = self.identity_claim(config, &pending, &factor)?;
+        let outcome = methods::submit(&*self.enrolment_dialogue(config, &pending)?, &claim, form).await?;
+        let position = pending.position.advance(&outcome);
+        Ok(match outcome {
             MethodOutcome::Done if pending.enrolment == Some(EnrolmentStep::Registration) => {
                 FactorOutcome::Session(self.finish(&pending, &claim, factor).await?)
             }
@@ -162,8 +169,8 @@ impl SignInContext<'_> {
                 enrolment: Some(EnrolmentStep::Registration),
                 ..pending
             })),
-            MethodOutcome::Rejected(problems) => {
-                FactorOutcome::Rejected(Box::new(PendingSignIn { position, ..pending }), problems)
+            MethodOutcome::Rejected(errors) => {
+                FactorOutcome::Rejected(Box::new(PendingSignIn { position, ..pending }), errors)
             }
             MethodOutcome::Next(_) => FactorOutcome::Next(Box::new(PendingSignIn { position, ..pending })),
         })
