@@ -19,7 +19,7 @@ use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::Arc;
 use tokio::runtime::Handle;
 
-/// The account that reads the domain, and the authorities that may sign a controller's certificate.
+/// The account that reads the domain, and the CAs that may sign a controller's certificate.
 pub struct BindSettings {
     resolver: Arc<DnsResolver>,
     tls: Arc<ClientConfig>,
@@ -27,7 +27,7 @@ pub struct BindSettings {
     password: SecretString,
 }
 
-/// The authorities cannot be used.
+/// The CAs cannot be used.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 pub struct BindSettingsError(String);
@@ -36,7 +36,7 @@ impl BindSettings {
     /// Sends nothing yet.
     ///
     /// # Errors
-    /// When the authorities are not PEM certificates.
+    /// When the CAs are not PEM certificates.
     pub fn new(
         resolver: Arc<DnsResolver>,
         ca_pem: &str,

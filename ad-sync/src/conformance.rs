@@ -45,13 +45,13 @@ pub struct DirectoryFixture {
     /// An ordinary user whom the suite locks out.
     pub lockable: FixtureUser,
     pub disabled: FixtureUser,
-    /// A user whose UPN is the mail address of this user and of another.
+    /// A user whose UPN is the email address of this user and of another.
     pub strict: FixtureUser,
     /// A member of `inner_group` only.
     pub nested: FixtureUser,
     /// A user whom the access account may only read, if there is one.
     pub protected: Option<FixtureUser>,
-    /// A mail address that two users have.
+    /// An email address that two users have.
     pub shared_email: String,
     /// The group that `ordinary` is a direct member of, and that `inner_group` is a member of.
     pub outer_group: DistinguishedName,

@@ -51,7 +51,7 @@ struct LdapsDirectory {
 /// Opens the directory of one domain connection. Sends nothing yet.
 ///
 /// # Errors
-/// `UntrustedCertificate` when the authorities are not PEM certificates; `Unreachable` when the name of a server has an
+/// `UntrustedCertificate` when the CAs are not PEM certificates; `Unreachable` when the name of a server has an
 /// unknown form.
 ///
 /// # Panics

@@ -40,7 +40,7 @@ use std::fmt;
 /// The file that makes a folder a tree.
 const TREE_FILE: &str = "tree.toml";
 
-/// The file of the mail settings, which is there only where mail is sent.
+/// The file of the email settings, which is there only where email is sent.
 const EMAIL_FILE: &str = "mail.toml";
 
 /// The file of the looks, which is there only where there are some.

@@ -1,4 +1,4 @@
-//! Keys and certificates: the first keys of a realm, its key ring, key rotation and authority; the node's own keys
+//! Keys and certificates: the first keys of a realm, its key ring, key rotation and CA; the node's own keys
 //! and the renewal of its certificates; tokens; and files that are sealed for a recipient.
 
 pub mod bootstrap;

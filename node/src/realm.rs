@@ -1,5 +1,5 @@
 //! The node's work for its realm: it admits nodes, connects to the realm's directories, signs workflows for other
-//! realms, and answers requests from nodes in the perimeter.
+//! realms, and answers requests from DMZ nodes.
 
 pub mod admission;
 pub mod bundles;

@@ -1,4 +1,4 @@
-//! Sends the steps of users from nodes in the perimeter to voters. A node in the perimeter sends a step to one voter,
+//! Sends the steps of users from DMZ nodes to voters. A DMZ node sends a step to one voter,
 //! over a connection that the voter has opened. The voter's [`Gateway`] carries it out.
 //!
 //! This module knows neither the contents of the steps nor of the answers. It limits the size of both. Each voter
@@ -39,10 +39,10 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(50);
 /// The largest size of the envelope around an answer.
 const MAX_ENVELOPE_BYTES: usize = 1024;
 
-/// Carries out the steps of users of nodes in the perimeter.
+/// Carries out the steps of users of DMZ nodes.
 #[async_trait]
 pub trait Gateway: Send + Sync {
-    /// Carries out a step that a node in the perimeter has forwarded. Returns `None` if this node cannot serve now;
+    /// Carries out a step that a DMZ node has forwarded. Returns `None` if this node cannot serve now;
     /// nothing was done then.
     async fn handle(&self, dmz_node: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>>;
 }
@@ -70,7 +70,7 @@ pub enum GatewayError {
     Lost,
 }
 
-/// Limits and runs the steps on a voter, and chooses the voter on a node in the perimeter.
+/// Limits and runs the steps on a voter, and chooses the voter on a DMZ node.
 pub(crate) struct GatewayDispatcher {
     gateway: OnceLock<Arc<dyn Gateway>>,
     /// Whether new steps are refused. Each running step holds a read lock.
@@ -133,7 +133,7 @@ impl GatewayDispatcher {
         voters
     }
 
-    /// Carries out a step of a node in the perimeter, unless that node has reached its limit.
+    /// Carries out a step of a DMZ node, unless that node has reached its limit.
     pub(crate) async fn dispatch(&self, from: NodeId, request: Zeroizing<Vec<u8>>) -> GatewayResponse {
         let Some(gateway) = self.gateway.get() else { return GatewayResponse::NotNow };
         let Some(_open) = self.closed.try_read().ok().filter(|closed| !**closed) else {

@@ -15,7 +15,7 @@
 //!   only when that is certain. Otherwise the outcome is "unknown". Repeating a command with the same request id has no
 //!   second effect.
 //! - A linearizable read sees everything that was acknowledged before it began.
-//! - A node in the perimeter opens no connections. It uses those that voters open to it, and sends only requests that
+//! - A DMZ node opens no connections. It uses those that voters open to it, and sends only requests that
 //!   its users need.
 //! - A node that was removed, or belongs to another realm or epoch, is refused at the handshake and at each request.
 //!

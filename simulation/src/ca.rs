@@ -1,4 +1,4 @@
-//! The realm's certificate authority, with fixed keys. The keys protect nothing: they let the production TLS handshakes run with the same
+//! The realm's CA, with fixed keys. The keys protect nothing: they let the production TLS handshakes run with the same
 //! certificates in every run of a seed.
 
 use crate::time::TrueTime;

@@ -60,7 +60,7 @@ pub type RunNumber = u32;
 /// A proof that can be used once.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum OneTimeProof {
-    /// A code by mail.
+    /// A code by email.
     Code(String),
     /// A passcode of the helpdesk.
     Passcode(String),
@@ -110,9 +110,9 @@ pub enum Fact {
     OutcomeReported(RunNumber, RequestedChange, UserOutcome),
     /// In a run, a node asked the cluster to count an attempt for this user. So the run belongs to this user.
     RunSubject(RunNumber, KeyedHash),
-    /// In a run, a node asked the cluster to store a code for this user. Has the code if it is sent by mail.
+    /// In a run, a node asked the cluster to store a code for this user. Has the code if it is sent by email.
     CodeGenerated(RunNumber, KeyedHash, Option<String>),
-    /// The cluster confirmed to a node that it stores a code for this user. Has the id of the mail, if there is one.
+    /// The cluster confirmed to a node that it stores a code for this user. Has the id of the email, if there is one.
     CodeStored(KeyedHash, Option<EmailId>),
     /// An operator assigned a passcode to this user and read it out.
     PasscodeIssued(ObjectGuid, String),
@@ -122,7 +122,7 @@ pub enum Fact {
     ProofRejected(RunNumber, OneTimeProof),
     /// An outside service got a request for this. The number is the same only for copies of one packet.
     ServiceCalled(String, u128),
-    /// The cluster accepted a code by mail of this user for the second time.
+    /// The cluster accepted a code by email of this user for the second time.
     CodeAcceptedAgain(KeyedHash),
     /// The cluster accepted a passcode of this user for the second time.
     PasscodeAcceptedAgain(KeyedHash),
@@ -130,17 +130,17 @@ pub enum Fact {
     RunEnded(KeyedHash),
     /// An attacker requested this change with a copy of an ended run.
     RequestedAfterEnd(RunNumber, RequestedChange),
-    /// A node asked the cluster to queue a mail. Has its id and its `Message-ID`.
+    /// A node asked the cluster to queue an email. Has its id and its `Message-ID`.
     EmailProposed(EmailId, String),
-    /// The cluster confirmed to a node that a mail is queued.
+    /// The cluster confirmed to a node that an email is queued.
     EmailQueued(EmailId),
-    /// The cluster gave a node the exclusive claim to send a mail, from this time on.
+    /// The cluster gave a node the exclusive claim to send an email, from this time on.
     EmailClaimed(EmailId, Timestamp, EmailClaim),
     /// A node said at this time that it no longer needs its prolonged claim.
     ClaimReleased(EmailId, Timestamp, EmailClaim),
-    /// A node offered a mail to a server. Has the server's name and the `Message-ID`.
+    /// A node offered an email to a server. Has the server's name and the `Message-ID`.
     DeliveryAttempted(String, String),
-    /// A mail server accepted the mail with this `Message-ID`.
+    /// A mail server accepted the email with this `Message-ID`.
     EmailDelivered(String),
     /// A run of this user began with a challenge of this computer.
     Challenged { run: RunNumber, user: ObjectGuid, laptop: EnrolledLaptop, challenge: Challenge },

@@ -91,13 +91,13 @@ pub enum SitesBug {
     CountAfterCheck,
     /// A reset changes the account that has the name now, not the object that was found.
     ResetByName,
-    /// A code by mail is valid in every run of its user.
+    /// A code by email is valid in every run of its user.
     CodeOfAnyRun,
     /// Any text is accepted as a code.
     AnyCode,
-    /// A mail that a server refused for now is reported as sent.
+    /// An email that a server refused for now is reported as sent.
     LoseEmail,
-    /// Mails are sent without a claim.
+    /// Emails are sent without a claim.
     SendUnclaimed,
     /// The realm does not remember that a run has ended.
     ForgetEndedRuns,

@@ -37,7 +37,7 @@ pub struct Scenario {
     pub plant: Option<InjectedBug>,
     /// The number of voters at the start: 3 or 5.
     pub voters: usize,
-    /// Whether a site learner joins, and whether a perimeter node does.
+    /// Whether a site learner joins, and whether a DMZ node does.
     pub learners: (bool, bool),
     /// The length of one simulation step.
     pub tick: Duration,

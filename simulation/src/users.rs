@@ -3,8 +3,8 @@
 //! in the directory swap their names, leave, and are replaced by others with the same name. In realms at the newest feature level some
 //! users leave a task early, and an attacker tries to continue it.
 //!
-//! Half of the runs with users have a realm at the first feature level. The other realms are at the newest one and send mail. There a
-//! code by mail or a passcode of the helpdesk can also prove who a user is. In further runs the users have [`factors`] instead,
+//! Half of the runs with users have a realm at the first feature level. The other realms are at the newest one and send email. There a
+//! code by email or a passcode of the helpdesk can also prove who a user is. In further runs the users have [`factors`] instead,
 //! [`offline_reset`] with laptops, or try their earlier passwords; or administrators respond to a [`breach`].
 //!
 //! The ledger records everything, and [`UserWorkload`]'s `judge` passes it to the invariants.
@@ -66,13 +66,13 @@ use workflow_driver::{UserBehaviour, WorkflowDriver};
 
 /// The longest pause between two actions of a user.
 const MAX_THINK_TIME: Duration = Duration::from_millis(600);
-/// In a realm that sends mail, the nodes' clocks run three times as fast as the simulation. So a run has time for the half minute
-/// between two codes and the minute between two attempts to send a mail. Spans that the code measures by its clock, such as the life
+/// In a realm that sends email, the nodes' clocks run three times as fast as the simulation. So a run has time for the half minute
+/// between two codes and the minute between two attempts to send an email. Spans that the code measures by its clock, such as the life
 /// of a ticket, are still much longer than the work within them.
 const CLOCK_DRIFT_PPM: i64 = 2_000_000;
 /// After this time a user may request another code, by these fast clocks.
 const CODE_RESEND_INTERVAL: Duration = Duration::from_secs(12);
-/// After the faults end, no mail waits longer than this, not even one with a claim by a node whose clock was minutes ahead.
+/// After the faults end, no email waits longer than this, not even one with a claim by a node whose clock was minutes ahead.
 const OUTBOX_TIMEOUT: Duration = Duration::from_secs(200);
 /// The tasks that attackers try.
 const ATTACKED_TASKS: [&str; 3] = ["forgot-password", "unlock-account", "change-password"];
@@ -108,7 +108,7 @@ impl UserWorkload {
             _ => FaultRates::HIGH,
         };
         let mut domain = realm::domain(rng.gen_range(3..7), &mut rng)?;
-        // This has its own generator, so that runs without mail do not depend on it.
+        // This has its own generator, so that runs without email do not depend on it.
         let mut lots = SmallRng::seed_from_u64(seed ^ 0x9057);
         if sends_mail {
             realm::enlarge(&mut domain, &mut lots)?;
@@ -136,7 +136,7 @@ impl UserWorkload {
     }
 }
 
-/// The guests of a seed. Every third seed has users, and half of these realms send mail. Of the other seeds, every fourth has users with
+/// The guests of a seed. Every third seed has users, and half of these realms send email. Of the other seeds, every fourth has users with
 /// factors, and every eighth each has laptops, a password policy, a breach or history stores. With a planted bug that only users can reveal, every seed has them.
 /// Where the safeguards are on and there are no users, they are tried with commands.
 #[must_use]
@@ -424,7 +424,7 @@ impl UserWorkloadContext {
         }
     }
 
-    /// Sometimes chooses a task that only exists in a realm that sends mail.
+    /// Sometimes chooses a task that only exists in a realm that sends email.
     fn newer_task(&self, rng: &mut SmallRng) -> Option<String> {
         self.sites.post.as_ref().filter(|_| rng.gen_bool(0.4))?;
         Some(if rng.gen_bool(0.7) {
@@ -459,14 +459,14 @@ impl UserWorkloadContext {
         .await;
     }
 
-    /// Waits until the outbox is empty, and checks the fate of each mail.
+    /// Waits until the outbox is empty, and checks the fate of each email.
     async fn empty_outbox(&self) -> Result<(), InvariantError> {
         let deadline = Instant::now() + OUTBOX_TIMEOUT;
         while Instant::now() < deadline {
             for node in self.stage.nodes() {
                 let known = self.ledger.facts().len();
                 let Some(Ok(state)) = clients::linearizable(&node).await else { continue };
-                // A mail that is set aside waits for an operator.
+                // An email that is set aside waits for an operator.
                 let rests = |email: &QueuedEmail| {
                     email.content().is_none() || email.tries.unfinished >= DeliveryAttempts::MAX_UNFINISHED
                 };

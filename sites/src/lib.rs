@@ -117,14 +117,14 @@ impl Sites {
         DailyTasks::new(self.ports.clone(), leadership, reads)
     }
 
-    /// The engine that carries out the requests of Self-Service pages on this node, also for perimeter nodes.
+    /// The engine that carries out the requests of Self-Service pages on this node, also for DMZ nodes.
     #[must_use]
     pub fn self_service(&self) -> Arc<dyn SelfService> {
         Arc::new(Engine(self.app.clone()))
     }
 }
 
-/// The operators' API of a perimeter node. It refuses every request and names the voters to use instead.
+/// The operators' API of a DMZ node. It refuses every request and names the voters to use instead.
 pub fn dmz_api_router(ports: &Ports) -> Router {
     let consensus = Arc::clone(&ports.consensus);
     Router::new().fallback(move || async move {

@@ -8,7 +8,7 @@ use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
 use rustls::pki_types::PrivateKeyDer;
 use std::net::{Ipv4Addr, TcpListener};
 
-/// Starts a TLS server with a certificate of the company's authority for this name. It speaks no LDAP.
+/// Starts a TLS server with a certificate of the company's CA for this name. It speaks no LDAP.
 fn host_with_a_certificate(listener: TcpListener, name: &str) -> String {
     let key = KeyPair::generate().unwrap();
     let mut authority = CertificateParams::new(Vec::new()).unwrap();

@@ -14,7 +14,7 @@ use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, RootCertStor
 use std::io;
 use std::sync::{Arc, OnceLock};
 
-/// Why the authorities cannot be used.
+/// Why the CAs cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum LdapTlsConfigError {
     /// The text is not PEM, or a certificate in it is damaged.

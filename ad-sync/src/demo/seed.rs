@@ -33,7 +33,7 @@ pub struct SeedUser {
     /// The sAMAccountName. The UPN is `<account>@demo.example`.
     pub account: String,
     pub display_name: String,
-    /// The mail address, if it differs from the UPN.
+    /// The email address, if it differs from the UPN.
     pub email: Option<String>,
     pub department: Option<String>,
     pub telephone: Option<String>,

@@ -1,4 +1,4 @@
-//! A fake domain controller. It speaks TLS with a certificate of its own authority, and answers any bytes that a test's
+//! A fake domain controller. It speaks TLS with a certificate of its own CA, and answers any bytes that a test's
 //! script returns. [`honest`] returns the correct answers.
 
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};

@@ -73,7 +73,7 @@ impl DomainController {
         format!("ldaps://{}", self.address)
     }
 
-    /// The PEM file of the authority that signed the controller's certificate.
+    /// The PEM file of the CA that signed the controller's certificate.
     pub(crate) fn ca_file(&self) -> PathBuf {
         self.directory().join("tls/ca.crt")
     }

@@ -94,7 +94,7 @@ impl AttributeName {
     const PRINCIPAL_NAME: &str = "userPrincipalName";
     const MAIL: &str = "mail";
 
-    /// Account name, display name, principal name and mail address: what users know as their names.
+    /// Account name, display name, principal name and email address: what users know as their names.
     #[must_use]
     pub fn name_attributes() -> [Self; 4] {
         [Self::ACCOUNT, Self::DISPLAY_NAME, Self::PRINCIPAL_NAME, Self::MAIL]

@@ -173,7 +173,7 @@ impl CertificateFile {
     }
 }
 
-/// Converts authorities to the form for the configuration: certificates in plain PEM without private keys. A text that
+/// Converts CAs to the form for the configuration: certificates in plain PEM without private keys. A text that
 /// already has this form stays unchanged, with its comments.
 ///
 /// # Errors

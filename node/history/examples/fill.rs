@@ -1,7 +1,7 @@
 //! Fills an empty embedded store with plausible entries of 390 days, copies it to PostgreSQL, and times reading both, and
 //! reports from both. Each line ends with the most memory that the process held meanwhile.
 //!
-//! `fill FILE ENTRIES [HOST:PORT DATABASE USER [AUTHORITY.pem]]`, with the password in `PGPASSWORD`. Without an authority
+//! `fill FILE ENTRIES [HOST:PORT DATABASE USER [AUTHORITY.pem]]`, with the password in `PGPASSWORD`. Without a CA
 //! it connects without TLS, which only a loopback address allows. The stores have a key of their own: no realm reads them.
 #![expect(
     clippy::print_stdout,

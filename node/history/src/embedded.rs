@@ -56,7 +56,7 @@ impl EmbeddedStore {
         .await
     }
 
-    /// Gives the store the format of feature level 8, which the release before does not open.
+    /// Gives the store the format of feature level 8, which a program of level 7 does not open.
     ///
     /// # Errors
     /// The store cannot be written.

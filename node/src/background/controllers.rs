@@ -49,7 +49,7 @@ pub struct ControllerMonitor {
     pub entropy: Arc<dyn Entropy>,
 }
 
-/// The realm's authority as the signer of rules.
+/// The realm's CA as the signer of rules.
 struct RealmSigner<'a> {
     certifier: &'a RealmCertifier,
     realm: &'a Realm,

@@ -1,16 +1,16 @@
-//! The leader's duty to send the mails of the outbox.
+//! The leader's duty to send the emails of the outbox.
 //!
-//! Only a leader that a quorum confirms sends a mail. It first commits a claim, and the next leader does not touch the mail
+//! Only a leader that a quorum confirms sends an email. It first commits a claim, and the next leader does not touch the email
 //! before that claim expires. An attempt continues when leadership is lost, since its outcome is worth knowing. The leader
-//! tries the servers in order until one accepts the mail; the mail counts as refused once every server that can be reached has
-//! refused it. A server that has the whole mail but does not answer may have accepted it, so no other server gets it, and that
+//! tries the servers in order until one accepts the email; the email counts as refused once every server that can be reached has
+//! refused it. A server that has the whole email but does not answer may have accepted it, so no other server gets it, and that
 //! one has ten minutes to answer (RFC 5321, 4.5.3.2). The leader commits the outcome of each attempt; after a failed attempt,
-//! the next one waits until the claim expires. An attempt without a recorded outcome may have crashed the node: such a mail is
+//! the next one waits until the claim expires. An attempt without a recorded outcome may have crashed the node: such an email is
 //! tried once more, with no other at the same time, and then set aside.
 //!
-//! So each mail is sent at least once if a server accepts it. It is sent again only if the sending node did not get the
+//! So each email is sent at least once if a server accepts it. It is sent again only if the sending node did not get the
 //! server's answer, or could not commit the outcome before its claim expired. This module keeps no state, and must not know
-//! what mails are about.
+//! what emails are about.
 
 mod bounded_stream;
 mod branding;
@@ -54,24 +54,24 @@ const DATA_TIMEOUT: Span = Span::minutes(10);
 /// How long the leader tries to commit an outcome.
 const COMMIT_TIMEOUT: Span = Span::minutes(10);
 
-/// The result of handing a mail to one server.
+/// The result of handing an email to one server.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SendOutcome {
     Accepted,
-    /// The server refused the mail for good, with this code.
+    /// The server refused the email for good, with this code.
     Refused(u16),
-    /// The server may accept the mail later, or another server may accept it now.
+    /// The server may accept the email later, or another server may accept it now.
     Deferred(TransientError),
-    /// The server has the whole mail, but has not said whether it accepts it.
+    /// The server has the whole email, but has not said whether it accepts it.
     NoResponse,
 }
 
-/// Whether a server already has the whole mail, so that only its answer is missing.
+/// Whether a server already has the whole email, so that only its answer is missing.
 #[derive(Debug, Default)]
 pub struct DataSentFlag(AtomicBool);
 
 impl DataSentFlag {
-    /// Call this when the last line of the mail is sent.
+    /// Call this when the last line of the email is sent.
     pub fn mark_sent(&self) {
         self.0.store(true, Ordering::Relaxed);
     }
@@ -81,7 +81,7 @@ impl DataSentFlag {
     }
 }
 
-/// Why a server did not accept a mail for now.
+/// Why a server did not accept an email for now.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TransientError {
     /// What every node learns.
@@ -111,7 +111,7 @@ pub struct SmtpAccount<'a> {
     pub oauth: Option<&'a OauthClient>,
 }
 
-/// Sends one mail to one server.
+/// Sends one email to one server.
 #[async_trait]
 pub trait EmailTransport: Send + Sync {
     /// May be cancelled at any point.
@@ -136,7 +136,7 @@ pub struct EmailSender {
     pub reads: Arc<dyn LeaderReads>,
     /// Commits claims and outcomes.
     pub consensus: Arc<dyn Consensus>,
-    /// Decrypts the mails.
+    /// Decrypts the emails.
     pub keyring: Arc<Keyring>,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
@@ -168,7 +168,7 @@ impl EmailSender {
         self.leadership.borrow().term_of(self.node).filter(|_| self.keyring.has_keys())
     }
 
-    /// The mail that has waited longest, if any is due and a server is configured.
+    /// The email that has waited longest, if any is due and a server is configured.
     fn next_due(&self, state: &RealmState) -> Option<EmailId> {
         state.config().and_then(|config| config.general.email.as_ref())?;
         let now = self.clock.now();
@@ -176,7 +176,7 @@ impl EmailSender {
         due.min_by_key(|email| (email.queued_at, email.id)).map(|email| email.id)
     }
 
-    /// Tries each mail that is due in a state that a quorum confirms.
+    /// Tries each email that is due in a state that a quorum confirms.
     async fn send_due(self: Arc<Self>, term: u64, semaphore: &Arc<Semaphore>) {
         let read = match self.reads.read_as_leader().await {
             Ok(read) if read.term == term => read,
@@ -187,9 +187,9 @@ impl EmailSender {
         let mut due: Vec<QueuedEmail> =
             read.state.outbox().filter(|email| email.is_due(now)).cloned().collect();
         due.sort_by_key(|email| (email.queued_at, email.id));
-        // Takes only as many mails as can start at once. Later mails then use the newest configuration and state.
+        // Takes only as many emails as can start at once. Later emails then use the newest configuration and state.
         for email in due.into_iter().take(semaphore.available_permits().max(1)) {
-            // An earlier attempt at this mail may have crashed the node. It runs alone, so that no other mail becomes
+            // An earlier attempt at this email may have crashed the node. It runs alone, so that no other email becomes
             // suspect if the node crashes again.
             let needed = if email.has_unfinished_attempt() { MAX_CONCURRENT_SENDS } else { 1 };
             let Ok(permit) = Arc::clone(semaphore).acquire_many_owned(needed).await else { return };
@@ -254,7 +254,7 @@ impl EmailSender {
         self.clock.now().plus(QueuedEmail::ATTEMPT_TIMEOUT).minus(COMMIT_MARGIN)
     }
 
-    /// Sends a mail to the first server that accepts it. Otherwise returns the refusal, if all servers that can be
+    /// Sends an email to the first server that accepts it. Otherwise returns the refusal, if all servers that can be
     /// reached refuse it, or the reason why the last server that may accept it later does not accept it now.
     async fn send_with_failover(
         &self,
@@ -320,7 +320,7 @@ impl EmailSender {
     }
 
     /// Keeps waiting for a server that no other can replace. First it extends the claim, so that no other node sends
-    /// the mail meanwhile. Other mails need not wait for this one.
+    /// the email meanwhile. Other emails need not wait for this one.
     async fn extend_claim_and_wait(
         &self,
         send_future: impl Future<Output = SendOutcome>,
@@ -384,7 +384,7 @@ impl EmailSender {
         }
     }
 
-    /// Commits the end of an attempt. It keeps trying for long, because without that record the mail would be sent
+    /// Commits the end of an attempt. It keeps trying for long, because without that record the email would be sent
     /// again or would be suspected of crashing nodes.
     async fn commit_with_retry(&self, action: Action) -> Result<(), OutboxCommitError> {
         let deadline = self.clock.now().plus(COMMIT_TIMEOUT);

@@ -27,7 +27,7 @@ use zeroize::Zeroizing;
 /// hangs. Half of the output is for what the script prints.
 const SCRIPT_LIMITS: ProcessLimits =
     ProcessLimits { timeout: Duration::from_secs(5), max_output_bytes: 128 * 1024 };
-/// The limits of a command. The deadline is shorter than the time that a node in the perimeter waits for an answer.
+/// The limits of a command. The deadline is shorter than the time that a DMZ node waits for an answer.
 const COMMAND_LIMITS: ProcessLimits =
     ProcessLimits { timeout: Duration::from_secs(30), max_output_bytes: 64 * 1024 };
 const MAX_CONCURRENT_SCRIPTS: usize = 8;

@@ -149,7 +149,7 @@ pub(crate) struct WebhookSender {
     pub(crate) timing: WebhookTiming,
 }
 
-/// A receiver, with the authorities that may sign its certificate.
+/// A receiver, with the CAs that may sign its certificate.
 enum WebhookTarget {
     /// A failure drops it with its token, so the next attempt gets a new one.
     Http {
@@ -285,7 +285,7 @@ impl WebhookSender {
                 NextSend::Retry(end, error) => {
                     failures = failures.saturating_add(1);
                     until = Some(end);
-                    // The host's trusted authorities may have changed by the next attempt.
+                    // The host's trusted CAs may have changed by the next attempt.
                     target = None;
                     wait_for_retry(
                         &mut states,

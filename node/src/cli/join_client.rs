@@ -1,7 +1,7 @@
 //! The client side of joining: connects to a voter over TLS, and verifies it with the pin in the token before it
 //! sends any secret.
 //!
-//! The server must present its certificate together with that of the realm authority. The token pins the authority's
+//! The server must present its certificate together with that of the realm CA. The token pins the CA's
 //! key, and this key must have signed the server's certificate. The certificate must name a voter of the realm, so
 //! that the host of a learner cannot collect tokens.
 

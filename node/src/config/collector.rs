@@ -10,7 +10,7 @@ use std::str::FromStr;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OtlpSettings {
     pub endpoint: CollectorUrl,
-    /// The authorities that may sign its certificate (PEM). Without a value, those of the host.
+    /// The CAs that may sign its certificate (PEM). Without a value, those of the host.
     pub ca: Option<PathBuf>,
     /// A file of mode 0600 with headers for each request, which may contain secrets.
     pub headers: Option<PathBuf>,

@@ -183,7 +183,7 @@ fn workflow() -> impl Strategy<Value = Workflow> {
         Just(Activity::UnlockAccount(UnlockAccount::default())),
         Just(Activity::EnableAccount(EnableAccount::default())),
     ];
-    // While a code goes by mail the realm needs a server for that, which this one may not have.
+    // While a code goes by email the realm needs a server for that, which this one may not have.
     let to = [CodeAddress::Directory, CodeAddress::Private, CodeAddress::PrivateOrDirectory];
     let to = prop::sample::select(to.to_vec());
     let email_code = (6_u8..=10, 1_u64..=30, to).prop_map(|(digits, minutes, to)| {

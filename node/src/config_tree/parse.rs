@@ -245,7 +245,7 @@ impl<'a> TreeParser<'a> {
         connections
     }
 
-    /// The mail settings, or that there are none; nothing when they cannot be read.
+    /// The email settings, or that there are none; nothing when they cannot be read.
     fn read_email(&mut self) -> Option<Option<EmailSettings>> {
         if !self.tree.0.contains_key(EMAIL_FILE) {
             return Some(None);

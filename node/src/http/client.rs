@@ -24,7 +24,7 @@ use tokio::net::{TcpStream, ToSocketAddrs, lookup_host};
 use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
 
-/// Why the authorities cannot be used.
+/// Why the CAs cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum TrustError {
     /// The text is not a list of certificates.
@@ -53,7 +53,7 @@ pub(crate) enum SendError {
     Panicked(#[from] PanicError),
 }
 
-/// The authorities in a file or a setting. There must be at least one.
+/// The CAs in a file or a setting. There must be at least one.
 pub(crate) fn parse_roots(bytes: &[u8]) -> Result<RootCertStore, TrustError> {
     contain(|| build_root_store(bytes)).map_err(|panicked| TrustError::Unusable(panicked.to_string()))?
 }
@@ -67,7 +67,7 @@ fn build_root_store(bytes: &[u8]) -> Result<RootCertStore, TrustError> {
     Ok(roots)
 }
 
-/// The authorities that the host trusts.
+/// The CAs that the host trusts.
 pub(crate) fn system_roots() -> Result<RootCertStore, TrustError> {
     let found = rustls_native_certs::load_native_certs();
     let mut roots = RootCertStore::empty();
@@ -90,7 +90,7 @@ pub(crate) struct HttpEndpoint {
 }
 
 impl HttpEndpoint {
-    /// A server. TLS is used if there are authorities that may sign its certificate.
+    /// A server. TLS is used if there are CAs that may sign its certificate.
     pub(crate) fn new(
         host: &str,
         port: u16,
@@ -183,7 +183,7 @@ async fn dial_any(server: impl ToSocketAddrs) -> io::Result<TcpStream> {
     Err(last_error)
 }
 
-/// Sets up TLS for a host whose certificate one of these authorities signed. Also names a protocol to the server, if
+/// Sets up TLS for a host whose certificate one of these CAs signed. Also names a protocol to the server, if
 /// there is one (ALPN).
 pub(crate) fn tls_connector(
     host: &str,
@@ -208,7 +208,7 @@ pub(crate) mod tests {
     use tokio_rustls::TlsAcceptor;
 
     /// The TLS of a server whose certificate is for this name, and that certificate (PEM), which is its own
-    /// authority.
+    /// CA.
     pub(crate) fn server_of(name: &str) -> (TlsAcceptor, String) {
         let own = rcgen::generate_simple_self_signed(vec![name.to_owned()]).unwrap();
         let key = PrivateKeyDer::try_from(own.signing_key.serialize_der()).unwrap();

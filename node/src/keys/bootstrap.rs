@@ -1,4 +1,4 @@
-//! Creates a realm: generates its id, its authority and its key, certifies the first node, and prepares the first
+//! Creates a realm: generates its id, its CA and its key, certifies the first node, and prepares the first
 //! command of the log. The realm key leaves this process only in the first node's wrap.
 
 use crate::keys::ca::{CaError, CertificateAuthority, NewCa, verify};
@@ -36,14 +36,14 @@ pub struct RealmBootstrap {
     pub certify: Command,
     /// The first node's certificate (PEM).
     pub certificate: String,
-    /// The authority's certificate (PEM).
+    /// The CA's certificate (PEM).
     pub ca_certificate: String,
     /// The realm key. `init` needs it to encrypt secrets before the node runs.
     pub keyring: Keyring,
 }
 
 impl RealmBootstrap {
-    /// Generates a realm for a first node with these keys. Also generates an authority, unless the operator provides
+    /// Generates a realm for a first node with these keys. Also generates a CA, unless the operator provides
     /// one.
     pub fn prepare(
         keys: &NewKeys,
@@ -67,7 +67,7 @@ impl RealmBootstrap {
         let subject =
             CertificateSubject { node: FIRST_NODE, role: NodeRole::Voter, cluster_address, site_url };
         let certificate = signer.sign(&csr, &identity, &subject.hosts(), serial, validity)?;
-        // Verified before the realm exists, because a realm with an unusable authority would have to be created
+        // Verified before the realm exists, because a realm with an unusable CA would have to be created
         // again.
         verify(&certificate, &ca.certificate, now)?;
         let create = CreateRealm {

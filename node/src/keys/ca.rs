@@ -1,7 +1,7 @@
-//! The realm's certificate authority. `init` creates it, and the replicated state stores it with its private key
+//! The realm's CA. `init` creates it, and the replicated state stores it with its private key
 //! encrypted.
 //!
-//! The authority signs only keys whose owner proves possession (PKCS#10). It takes nothing but the public key from a
+//! The CA signs only keys whose owner proves possession (PKCS#10). It takes nothing but the public key from a
 //! request, and decides about everything else in the certificate. A node uses one certificate for both ends of peer
 //! connections and for its sites.
 
@@ -34,7 +34,7 @@ const CA_LIFETIME: Span = Span::hours(24 * 365 * 20);
 /// The certificate is valid from this long before its creation. If the clock was ahead at that time, nothing could
 /// replace the certificate.
 const CA_BACKDATE: Span = Span::hours(24 * 365 * 10);
-/// An operator's own authority must stay valid for at least this long.
+/// An operator's own CA must stay valid for at least this long.
 const MIN_REMAINING_VALIDITY: Span = Span::hours(24 * 30);
 /// Certificates are valid from a tenth of their life before their creation, and from at least this long before. This
 /// helps hosts whose clocks are behind, and the time after a clock that was ahead is corrected.
@@ -66,15 +66,15 @@ pub enum CaError {
     Signing(#[from] rcgen::Error),
     #[error("the certificate of the realm's authority cannot be read")]
     Damaged,
-    /// The operator's certificate or key is not suitable for a realm's authority.
+    /// The operator's certificate or key is not suitable for a realm's CA.
     #[error("this cannot be the realm's authority: {0}")]
     Unsuitable(String),
-    /// A node in the perimeter has a host name that is reserved for internal nodes.
+    /// A DMZ node has a host name that is reserved for internal nodes.
     #[error(
         "{0} is reserved for nodes in the internal network, and this node is in the perimeter; give its host another name"
     )]
     ReservedName(String),
-    /// Clients that trust the authority refuse the certificates that it signs.
+    /// Clients that trust the CA refuse the certificates that it signs.
     #[error(
         "clients that trust this authority would refuse the certificate that it signed for this node ({0}); use \
          another authority"
@@ -82,7 +82,7 @@ pub enum CaError {
     Refused(String),
 }
 
-/// A new authority, as `init` creates it.
+/// A new CA, as `init` creates it.
 pub struct NewCa {
     pub certificate: String,
     /// The private key (PKCS#8 DER), which the caller must encrypt at once.
@@ -96,7 +96,7 @@ impl NewCa {
         Ok(Self { certificate, key: Zeroizing::new(key.serialize_der()) })
     }
 
-    /// Uses the operator's own authority, such as an intermediate one of a company. It takes the certificate and the
+    /// Uses the operator's own CA, such as an intermediate one of a company. It takes the certificate and the
     /// private key (PKCS#8), both PEM. Clients that trust the company's root then also trust the sites of the realm.
     pub fn import(certificate: &str, key: &str, now: Timestamp) -> Result<Self, CaError> {
         let unsuitable = |reason: &str| CaError::Unsuitable(reason.to_owned());
@@ -129,7 +129,7 @@ impl NewCa {
     }
 }
 
-/// The parameters of the realm's own authority certificate.
+/// The parameters of the realm's own CA certificate.
 fn realm_ca_params(realm: RealmId, now: Timestamp) -> CertificateParams {
     let validity = ValidityPeriod { from: now.minus(CA_BACKDATE), until: now.plus(CA_LIFETIME) };
     let mut params = base_params(&format!("passquorum realm {realm}"), validity);
@@ -138,11 +138,11 @@ fn realm_ca_params(realm: RealmId, now: Timestamp) -> CertificateParams {
     params
 }
 
-/// The authority with its decrypted key.
+/// The CA with its decrypted key.
 pub struct CertificateAuthority {
-    /// Has everything of the authority except its exact name.
+    /// Has everything of the CA except its exact name.
     issuer: Issuer<'static, KeyPair>,
-    /// The name as encoded in the authority's certificate.
+    /// The name as encoded in the CA's certificate.
     name: Vec<u8>,
     expires_at: Timestamp,
 }
@@ -170,8 +170,8 @@ impl CertificateAuthority {
         Ok(Self { issuer: Issuer::new(params, key), name, expires_at })
     }
 
-    /// Creates another certificate of the same authority, for the case that the present one is not valid yet. It can
-    /// replace the present one wherever that is trusted. This works only for an authority that the realm created
+    /// Creates another certificate of the same CA, for the case that the present one is not valid yet. It can
+    /// replace the present one wherever that is trusted. This works only for a CA that the realm created
     /// itself.
     pub fn reissue(&self, realm: RealmId, now: Timestamp, serial: [u8; 16]) -> Result<String, CaError> {
         let mut params = realm_ca_params(realm, now);
@@ -184,7 +184,7 @@ impl CertificateAuthority {
         Ok(certificate.pem())
     }
 
-    /// The validity of a certificate that is signed now for this life. It ends no later than the authority's own.
+    /// The validity of a certificate that is signed now for this life. It ends no later than the CA's own.
     #[must_use]
     pub fn validity(&self, now: Timestamp, lifetime: Span) -> ValidityPeriod {
         let backdate = Span(lifetime.0 / 10)
@@ -236,7 +236,7 @@ impl CertificateAuthority {
     }
 }
 
-/// The SHA-256 hash of a certificate's SubjectPublicKeyInfo. Join tokens contain this hash of the authority.
+/// The SHA-256 hash of a certificate's SubjectPublicKeyInfo. Join tokens contain this hash of the CA.
 pub fn pin_of(certificate: &CertificateDer<'_>) -> Result<[u8; 32], CaError> {
     let (_, parsed) = X509Certificate::from_der(certificate).map_err(|_| CaError::Damaged)?;
     Ok(Sha256::digest(parsed.public_key().raw).into())
@@ -314,7 +314,7 @@ fn dns_san(name: &str) -> Result<SanType, CaError> {
     name.to_owned().try_into().map(SanType::DnsName).map_err(|_| bad_name())
 }
 
-/// A signing request for a node's own key. Its subject is empty, since the authority decides about the names.
+/// A signing request for a node's own key. Its subject is empty, since the CA decides about the names.
 pub fn signing_request(key: &KeyPair) -> Result<String, CaError> {
     Ok(CertificateParams::default().serialize_request(key)?.pem()?)
 }
@@ -431,7 +431,7 @@ mod tests {
         }
     }
 
-    /// A company's root authority and an intermediate one with its key, all PEM.
+    /// A company's root CA and an intermediate one with its key, all PEM.
     fn company(usages: Vec<KeyUsagePurpose>) -> (String, String, String) {
         let root_key = KeyPair::generate().unwrap();
         let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256).unwrap();
@@ -459,7 +459,7 @@ mod tests {
         let node = authority.sign(&csr, &identity(), &hosts, [5; 16], VALID).unwrap();
         let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).unwrap();
         let now = rustls::pki_types::UnixTime::since_unix_epoch(std::time::Duration::from_millis(NOW.0));
-        // Browsers trust the root and receive both certificates. Peers trust only the realm's authority.
+        // Browsers trust the root and receive both certificates. Peers trust only the realm's CA.
         for anchor in [&root, &brought.certificate] {
             let mut roots = rustls::RootCertStore::empty();
             roots.add(der(anchor)).unwrap();

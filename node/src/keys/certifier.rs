@@ -1,4 +1,4 @@
-//! Signs node certificates with the realm's authority, on a node that has the realm's keys.
+//! Signs node certificates with the realm's CA, on a node that has the realm's keys.
 //!
 //! The names in a certificate come from the registry, and its life from the realm's configuration. A request
 //! contributes only its public key.
@@ -18,10 +18,10 @@ use std::sync::Arc;
 /// Why no certificate was signed.
 #[derive(Debug, thiserror::Error)]
 pub enum CertifyError {
-    /// This node does not have the realm's keys, or cannot decrypt the authority's key.
+    /// This node does not have the realm's keys, or cannot decrypt the CA's key.
     #[error(transparent)]
     Vault(#[from] VaultError),
-    /// The request, a name or the authority itself is not valid.
+    /// The request, a name or the CA itself is not valid.
     #[error(transparent)]
     Ca(#[from] CaError),
     /// A library panicked over the request, which comes from a host that is not a node yet.
@@ -58,14 +58,14 @@ impl<'a> From<&'a Instance> for CertificateSubject<'a> {
     }
 }
 
-/// The realm's authority, which works only while this node has the realm's keys.
+/// The realm's CA, which works only while this node has the realm's keys.
 pub struct RealmCertifier {
     pub keyring: Arc<Keyring>,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
 }
 
-/// The context that the authority's private key is encrypted for.
+/// The context that the CA's private key is encrypted for.
 #[must_use]
 pub fn ca_key_context(realm: RealmId) -> Vec<u8> {
     realm.0.as_bytes().to_vec()
@@ -96,7 +96,7 @@ impl RealmCertifier {
         Ok(self.open_ca(realm)?.sign_text(purpose, text)?)
     }
 
-    /// The authority's certificate with new dates, from [`CertificateAuthority::reissue`].
+    /// The CA's certificate with new dates, from [`CertificateAuthority::reissue`].
     fn reissue_ca(&self, realm: &Realm) -> Result<String, CertifyError> {
         let mut serial = [0; 16];
         self.entropy.fill(&mut serial);

@@ -1,4 +1,4 @@
-//! The files in `keys/` of a node's data directory: its own private keys, its certificate and the authority's.
+//! The files in `keys/` of a node's data directory: its own private keys, its certificate and the CA's.
 //!
 //! `node.key` contains the TLS key and its certificate in one file, so that a renewal replaces both at once. This
 //! file and `wrap.key` (X25519) have mode 0600, are encrypted if the host provides a secret for that, and never leave
@@ -55,7 +55,7 @@ pub struct TlsPair {
 
 pub struct NodeKeys {
     pub tls: TlsPair,
-    /// The authority's certificate (PEM).
+    /// The CA's certificate (PEM).
     pub ca_certificate: String,
     pub wrap: WrapKey,
 }
@@ -82,7 +82,7 @@ impl KeyFolder {
         self.path.join("authority.crt")
     }
 
-    /// Replaces the authority's certificate with another one of the same authority. The node uses it from its next
+    /// Replaces the CA's certificate with another one of the same CA. The node uses it from its next
     /// start on.
     pub fn save_ca(&self, certificate: &str) -> Result<(), KeysError> {
         Ok(secret_file::write(&self.ca_path(), certificate.as_bytes())?)
@@ -148,7 +148,7 @@ impl TlsPair {
         Ok(folder.protection.write(&folder.tls_pair_path(), pem.as_bytes())?)
     }
 
-    /// The node's certificate followed by the authority's (PEM).
+    /// The node's certificate followed by the CA's (PEM).
     #[must_use]
     pub fn chain(&self, ca_certificate: &str) -> String {
         format!("{}\n{ca_certificate}", self.certificate.trim_end())
@@ -180,7 +180,7 @@ fn matches_key(certificate: &CertificateDer<'_>, key: &KeyPair) -> bool {
         .is_ok_and(|(_, parsed)| parsed.public_key().raw == key.subject_public_key_info().as_slice())
 }
 
-/// Whether an authority signed a certificate. Both are PEM.
+/// Whether a CA signed a certificate. Both are PEM.
 fn is_signed_by(certificate: &str, ca_certificate: &str) -> bool {
     let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).ok();
     let Some((certificate, ca_certificate)) = der(certificate).zip(der(ca_certificate)) else { return false };

@@ -1,4 +1,4 @@
-//! Opens a PKCS#12 file (.pfx, .p12), in which Windows and many authorities hand out a certificate with its key.
+//! Opens a PKCS#12 file (.pfx, .p12), in which Windows and many CAs hand out a certificate with its key.
 
 use p12_keystore::Pkcs12Archive;
 use p12_keystore::error::Error;

@@ -13,11 +13,11 @@
 //! while a clock was ahead, which was corrected since. Nodes accept it from one another, but browsers and load balancers do
 //! not.
 //!
-//! The authority's own certificate may also not be valid yet, for the same reason. A node that has the realm's keys
-//! then creates another certificate of the same authority. Load balancers and browsers need it, because they check
+//! The CA's own certificate may also not be valid yet, for the same reason. A node that has the realm's keys
+//! then creates another certificate of the same CA. Load balancers and browsers need it, because they check
 //! these dates too.
 //!
-//! A certificate without the name that nodes share is also renewed at once. A leader of the previous release does not
+//! A certificate without the name that nodes share is also renewed at once. A leader of feature level 6 does not
 //! add that name, so each leader is asked only once.
 
 use crate::host::shutdown::ShutdownSignal;
@@ -50,7 +50,7 @@ pub trait CertificateSource: Send + Sync {
     /// Signs a certificate on this node itself, for the time without a leader. It is not recorded.
     fn sign_locally(&self, csr: &str) -> Result<String, MembershipError>;
 
-    /// Creates another certificate of the realm's authority that is valid now. It is not recorded.
+    /// Creates another certificate of the realm's CA that is valid now. It is not recorded.
     fn reissue_ca(&self) -> Result<String, MembershipError>;
 
     /// The current leader, which signs.
@@ -112,7 +112,7 @@ impl From<RenewalError> for KeyAdminError {
 /// Everything that a renewal needs.
 pub struct CertificateRenewer {
     pub folder: KeyFolder,
-    /// The authority's certificate (PEM).
+    /// The CA's certificate (PEM).
     pub ca_certificate: String,
     pub source: Arc<dyn CertificateSource>,
     /// The TLS settings of connections between nodes.
@@ -207,7 +207,7 @@ impl CertificateRenewer {
         }
     }
 
-    /// Whether the authority now has a certificate that is valid.
+    /// Whether the CA now has a certificate that is valid.
     fn reissue_ca(&self, valid_from: Timestamp) -> bool {
         let valid_from = utc::format(valid_from);
         let reissued = self.source.reissue_ca().map_err(RenewalError::from);

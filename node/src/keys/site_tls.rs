@@ -1,7 +1,7 @@
 //! The certificates of the HTTPS port. Each can be replaced while the node serves: the node's own after a renewal,
 //! and the site's when its files change. An open connection keeps its certificate.
 //!
-//! The node presents its own certificate together with the authority's, so that a joining node can verify the pin in
+//! The node presents its own certificate together with the CA's, so that a joining node can verify the pin in
 //! its token. If a site certificate is configured, all other clients get that one.
 
 use crate::config::SiteCertificate;

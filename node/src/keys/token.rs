@@ -1,7 +1,7 @@
 //! The text form of tokens, which operators copy and paste.
 //!
 //! A join token is `pq1.<id>.<secret>.<pin>`, an API token is `pqa1.<id>.<secret>`. The id is a UUID without hyphens.
-//! The secret has 32 random bytes, and the pin is the SHA-256 hash of the realm authority's SubjectPublicKeyInfo;
+//! The secret has 32 random bytes, and the pin is the SHA-256 hash of the realm CA's SubjectPublicKeyInfo;
 //! both are in unpadded base64url. The cluster stores only a keyed hash of the secret's text.
 
 use base64::Engine as _;
@@ -52,7 +52,7 @@ pub struct ParseTokenError;
 pub struct JoinTokenText {
     pub id: JoinTokenId,
     pub secret: TokenSecret,
-    /// The SHA-256 hash of the SubjectPublicKeyInfo of the realm's authority.
+    /// The SHA-256 hash of the SubjectPublicKeyInfo of the realm's CA.
     pub pin: [u8; 32],
 }
 

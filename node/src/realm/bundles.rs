@@ -1,5 +1,5 @@
 //! Workflows for another realm in one text: TOML as in a [tree](crate::config_tree), followed by a signature. The
-//! realm's authority signs every byte before the signature.
+//! realm's CA signs every byte before the signature.
 //!
 //! A bundle is parsed only after its signature was verified and its signer was found to be trusted. Trusted realms
 //! are not stored: the operator names the realm at each import.
@@ -56,9 +56,9 @@ struct BundleSignature {
 
 /// Signs and reads bundles for this node's realm.
 pub struct RealmBundles {
-    /// The state with the certificate of the realm's authority.
+    /// The state with the certificate of the realm's CA.
     pub consensus: Arc<dyn Consensus>,
-    /// Signs with the realm's authority.
+    /// Signs with the realm's CA.
     pub certifier: Arc<RealmCertifier>,
 }
 

@@ -210,7 +210,7 @@ impl RealmDirectories {
     }
 }
 
-/// The directories of a node in the perimeter: there are none.
+/// The directories of a DMZ node: there are none.
 pub struct NoDirectories;
 
 #[async_trait]

@@ -1,4 +1,4 @@
-//! Code that `restore` and `recover` share: the number of a new epoch, and the authority that certifies its first
+//! Code that `restore` and `recover` share: the number of a new epoch, and the CA that certifies its first
 //! node.
 
 use crate::host::env::NodeEnv;
@@ -13,7 +13,7 @@ pub(crate) fn next_number(previous: u32, now: Timestamp) -> u32 {
     u32::try_from(now.0 / 1000).unwrap_or(u32::MAX).max(previous.saturating_add(1))
 }
 
-/// The authority of a realm that is not running.
+/// The CA of a realm that is not running.
 pub(crate) fn certifier(keyring: Arc<Keyring>, env: &NodeEnv) -> RealmCertifier {
     RealmCertifier { keyring, clock: Arc::clone(&env.clock), entropy: Arc::clone(&env.entropy) }
 }

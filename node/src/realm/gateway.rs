@@ -1,10 +1,10 @@
-//! Both ends of the gateway: a node in the perimeter forwards its users' steps to a voter, and the voter carries them
+//! Both ends of the gateway: a DMZ node forwards its users' steps to a voter, and the voter carries them
 //! out.
 //!
 //! A voter without a quorum is avoided for a while. A step that is safe to repeat is then sent to another voter. Any
 //! other step is never repeated, since part of it may already be done.
 //!
-//! A voter trusts the client addresses that the node in the perimeter reports. It uses them for limits and for the
+//! A voter trusts the client addresses that the DMZ node reports. It uses them for limits and for the
 //! audit, which also names that node. Each address has a limit for concurrent steps and one for steps within a
 //! period, so that other users of the same node are not blocked.
 
@@ -33,7 +33,7 @@ const MAX_CONCURRENT_STEPS: usize = 32;
 const MAX_STEPS_PER_WINDOW: u32 = 600;
 const RATE_LIMIT_WINDOW: Span = Span::seconds(10);
 
-/// The voters that work for a node in the perimeter.
+/// The voters that work for a DMZ node.
 pub struct GatewayClient(pub Arc<Cluster>);
 
 #[async_trait]
@@ -82,7 +82,7 @@ fn is_voter_unavailable(response: &[u8]) -> bool {
     failure.is_some_and(|error| matches!(error.code, ErrorCode::NoQuorum | ErrorCode::ClockSkew))
 }
 
-/// Runs steps for users of nodes in the perimeter.
+/// Runs steps for users of DMZ nodes.
 pub struct GatewayServer {
     service: Arc<dyn SelfService>,
     can_serve: Box<dyn Fn() -> bool + Send + Sync>,

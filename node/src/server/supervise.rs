@@ -1,7 +1,7 @@
 //! Stops a node: in order after a signal, or with a clear error when a part fails.
 //!
 //! The order is: report not ready → keep serving until load balancers have noticed → let commands of workflows finish
-//! → answer the open requests of nodes in the perimeter → transfer leadership → close the listeners and let open
+//! → answer the open requests of DMZ nodes → transfer leadership → close the listeners and let open
 //! requests end → commit the outcomes of this node's tickets → stop Raft → release the storage.
 
 use crate::server::compose::Node;

@@ -1,7 +1,7 @@
 //! The health of a node, and what load balancers request: `/live` and `/ready`.
 //!
 //! A node is ready if it knows a leader with a quorum, has applied nearly all of the log, holds the realm key if its
-//! role needs it, and is not stopping. A node in the perimeter must also reach a voter. Being the leader is not
+//! role needs it, and is not stopping. A DMZ node must also reach a voter. Being the leader is not
 //! enough, because a leader that lost its quorum may take a while to notice.
 
 use crate::keys::ca::{signer_of_pem, validity_of_pem};
@@ -40,10 +40,10 @@ pub struct HealthChecker {
     points_status: watch::Receiver<MirrorStatus>,
     refusals: Arc<RefusalCounters>,
     site_tls: Arc<SiteTls>,
-    /// The list of breached passwords. Nodes in the perimeter have none, because they do not change passwords
+    /// The list of breached passwords. DMZ nodes have none, because they do not change passwords
     /// themselves.
     breaches: Option<Arc<dyn BreachList>>,
-    /// The voters that a node in the perimeter can reach. Other nodes have none.
+    /// The voters that a DMZ node can reach. Other nodes have none.
     connected_voters: Option<watch::Receiver<BTreeSet<NodeId>>>,
     draining: AtomicBool,
 }
@@ -55,7 +55,7 @@ pub struct NodeStatus {
     pub cluster: ClusterStatus,
     /// The state of the mirror in the directory.
     pub mirror: MirrorStatus,
-    /// The state of the service connection points. A node of the previous release does not report it.
+    /// The state of the service connection points. A node below feature level 6 may not report it.
     #[serde(default = "default_points")]
     pub points: MirrorStatus,
     /// When the certificate of each node expires.
@@ -69,18 +69,18 @@ pub struct NodeStatus {
     /// Whether the files of `site.certificate` hold another one, which is not valid now.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub site_certificate_unused: bool,
-    /// When the certificate of the realm's authority becomes valid.
+    /// When the certificate of the realm's CA becomes valid.
     #[serde(rename = "authority_begins", default, skip_serializing_if = "Option::is_none")]
     pub ca_valid_from: Option<Timestamp>,
-    /// The fingerprint by which other realms identify this one: the SHA-256 hash of its authority's certificate. A
-    /// node of the previous release does not report it.
+    /// The fingerprint by which other realms identify this one: the SHA-256 hash of its CA's certificate. A
+    /// node below feature level 6 may not report it.
     #[serde(rename = "authority", default, skip_serializing_if = "Option::is_none")]
     pub ca_fingerprint: Option<CaFingerprint>,
-    /// On a node in the perimeter: the connected voters.
+    /// On a DMZ node: the connected voters.
     #[serde(rename = "lenders", default, skip_serializing_if = "Option::is_none")]
     pub connected_voters: Option<BTreeSet<NodeId>>,
-    /// Whether this node can look up breached passwords. Missing on a node in the perimeter and on one of the
-    /// previous release.
+    /// Whether this node can look up breached passwords. Missing on a DMZ node and possibly on one below
+    /// feature level 6.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub breached_passwords: Option<BreachStatus>,
     /// The names of the policies that served no users at the last count.
@@ -151,7 +151,7 @@ impl HealthChecker {
         Self { breaches: Some(breaches), ..self }
     }
 
-    /// Makes this the health of a node in the perimeter, which is ready only while it reaches a voter.
+    /// Makes this the health of a DMZ node, which is ready only while it reaches a voter.
     #[must_use]
     pub fn with_connected_voters(self, voters: watch::Receiver<BTreeSet<NodeId>>) -> Self {
         Self { connected_voters: Some(voters), ..self }

@@ -1,4 +1,4 @@
-//! How the program treats a node's key files and an operator's own authority.
+//! How the program treats a node's key files and an operator's own CA.
 
 use crate::program::{Ran, command, free_address, ran, run};
 use rcgen::{
@@ -27,7 +27,7 @@ fn write_secret(path: PathBuf, text: &str) -> String {
     path.display().to_string()
 }
 
-/// An intermediate authority below a root, and its key (PEM).
+/// An intermediate CA below a root, and its key (PEM).
 fn intermediate() -> (String, String) {
     let root_key = KeyPair::generate().unwrap();
     let mut root = CertificateParams::default();

@@ -1,4 +1,4 @@
-//! A node in the perimeter as a real process. A user works with it while voters fail, and none of the user's secrets
+//! A DMZ node as a real process. A user works with it while voters fail, and none of the user's secrets
 //! remain on it.
 
 use crate::joined::Joined;
@@ -30,7 +30,7 @@ async fn leader(realm: &Realm) -> u64 {
     .await
 }
 
-/// The voters that are connected to a node in the perimeter, according to its status.
+/// The voters that are connected to a DMZ node, according to its status.
 fn lenders(status: &Value) -> Vec<u64> {
     status["lenders"].as_array().unwrap().iter().map(|lender| lender.as_u64().unwrap()).collect()
 }
@@ -55,7 +55,7 @@ fn answers() -> Vec<(String, String)> {
     questions.into_iter().zip(ANSWERS).map(|(q, a)| (q.to_owned(), a.to_owned())).collect()
 }
 
-/// Everything that a node in the perimeter must never have.
+/// Everything that a DMZ node must never have.
 fn secrets(realm: &Realm, bobs: &str) -> Vec<Needle> {
     let keys = |id: u64| PathBuf::from(realm.data_dir(id)).join("keys");
     let [hash, data] = realm_keys(&keys(2), &Path::new(&realm.data_dir(1)).join("store"));

@@ -314,7 +314,7 @@ pub struct UserRecord {
     pub upn: Option<String>,
     /// displayName, or the account name.
     pub display_name: String,
-    /// mail, when set.
+    /// email, when set.
     #[serde(rename = "mail")]
     pub email: Option<String>,
     /// What prevents a logon.

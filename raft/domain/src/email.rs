@@ -1,7 +1,7 @@
-//! Mail that the realm sends: its settings, the outbox in the log, and the texts.
+//! Email that the realm sends: its settings, the outbox in the log, and the texts.
 //!
-//! Invariants: the log has the recipient and the text of a mail only sealed. A mail is closed once, and the state
-//! has dropped its text by then. No name or text that is put into a mail can add a header line. Nothing here sends.
+//! Invariants: the log has the recipient and the text of an email only sealed. An email is closed once, and the state
+//! has dropped its text by then. No name or text that is put into an email can add a header line. Nothing here sends.
 
 mod address;
 mod outbox;

@@ -6,7 +6,7 @@
 //! - [`directory`]: names and records of Active Directory.
 //! - [`authentication`]: passwords, answers, one-time codes and passcodes, ended sessions, and the counters that
 //!   lock.
-//! - [`webhook`] and [`email`]: their settings, what a mail says, and the outbox.
+//! - [`webhook`] and [`email`]: their settings, what an email says, and the outbox.
 //! - [`policy`]: what a management policy offers its users, and by which rules.
 //! - [`config`]: everything that administrators configure, how it is checked, compared and undone.
 //! - [`state`]: what every node holds, the commands that change it, and the audit of them.

@@ -10,7 +10,7 @@ pub enum PlantedBug {
     NoRequestDedup,
     /// A closed ticket can be opened again.
     ReplayTicket,
-    /// A code that was sent by mail is still valid after it was used.
+    /// A code that was sent by email is still valid after it was used.
     ReuseCode,
     /// A passcode is still valid after it was used.
     ReusePasscode,

@@ -56,7 +56,7 @@ pub struct ManagementPolicy {
     pub password_rules: Vec<PasswordRule>,
     /// What users can do.
     pub workflows: Vec<Workflow>,
-    /// Who gets notices about the results by mail.
+    /// Who gets notices about the results by email.
     #[serde(default, with = "document::only", skip_serializing_if = "NoticeRecipients::is_default")]
     pub notices: NoticeRecipients,
     /// Who may help these users, and with what.

@@ -220,10 +220,10 @@ pub struct MemberStatus {
     pub name: String,
     /// Its current role in the cluster: a voter that is still catching up counts as a learner.
     pub role: MemberRole,
-    /// Its intended role; programs of the previous release do not report it.
+    /// Its intended role; programs of feature level 6 do not report it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub joined_as: Option<NodeRole>,
-    /// Where other nodes reach it; programs of the previous release do not report it.
+    /// Where other nodes reach it; programs of feature level 6 do not report it.
     #[serde(default)]
     pub cluster_address: String,
     pub leader: bool,
@@ -368,7 +368,7 @@ pub struct JoinGrant {
     pub role: NodeRole,
     /// Its certificate, PEM.
     pub certificate: String,
-    /// The realm authority's certificate, PEM.
+    /// The realm CA's certificate, PEM.
     pub authority: String,
 }
 

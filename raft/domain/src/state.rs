@@ -69,9 +69,9 @@ pub struct Realm {
     pub id: RealmId,
     /// Raised by a recovery after quorum loss, so that nodes of the old epoch are refused.
     pub epoch: u32,
-    /// PEM certificate of the realm's authority.
+    /// PEM certificate of the realm's CA.
     pub authority: String,
-    /// The authority's private key, sealed.
+    /// The CA's private key, sealed.
     pub authority_key: Sealed,
     pub created_at: Timestamp,
 }
@@ -128,9 +128,9 @@ pub struct RealmState {
     pub(crate) level: FeatureLevel,
     /// Passcodes that were not used yet, by subject.
     pub(crate) passcodes: OrdMap<KeyedHash, Passcode>,
-    /// The mails that wait, and those that were closed lately.
+    /// The emails that wait, and those that were closed lately.
     pub(crate) outbox: OrdMap<EmailId, QueuedEmail>,
-    /// Recently mailed codes, by subject.
+    /// Recently emailed codes, by subject.
     pub(crate) email_codes: OrdMap<KeyedHash, EmailCode>,
     /// The notices that users have turned off, by subject.
     pub(crate) disabled_notifications: OrdMap<KeyedHash, BTreeSet<NotificationEvent>>,

@@ -41,7 +41,7 @@ pub struct Webhook {
     pub secret: Sealed,
     /// The events that it receives.
     pub events: BTreeSet<EventGroup>,
-    /// PEM certificates of the authorities that may sign its certificate; when empty those that the node's host trusts.
+    /// PEM certificates of the CAs that may sign its certificate; when empty those that the node's host trusts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub authorities: String,
     #[serde(default, skip_serializing_if = "RecordFormat::is_native")]

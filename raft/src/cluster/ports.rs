@@ -1,4 +1,4 @@
-//! Implements the domain's interfaces for the cluster, and the gateway for nodes in the perimeter.
+//! Implements the domain's interfaces for the cluster, and the gateway for DMZ nodes.
 
 use crate::cluster::Cluster;
 use crate::gateway::{Gateway, GatewayError, ResendSafety};
@@ -89,12 +89,12 @@ impl UpgradeAdmin for Cluster {
 }
 
 impl Cluster {
-    /// From now on, if this node is a voter, it carries out requests from nodes in the perimeter.
+    /// From now on, if this node is a voter, it carries out requests from DMZ nodes.
     pub fn open_gateway(&self, gateway: Arc<dyn Gateway>) {
         self.member.dispatcher.open(gateway);
     }
 
-    /// Stops carrying out requests from nodes in the perimeter. Returns when the running ones have finished.
+    /// Stops carrying out requests from DMZ nodes. Returns when the running ones have finished.
     pub async fn close_gateway(&self) {
         self.member.dispatcher.close().await;
     }
@@ -131,17 +131,17 @@ impl Cluster {
         self.member.request_history(voter, request).await
     }
 
-    /// The voters that a node in the perimeter can reach.
+    /// The voters that a DMZ node can reach.
     #[must_use]
     pub fn connected_voters(&self) -> watch::Receiver<BTreeSet<NodeId>> {
         self.member.peers.connected_voters()
     }
 
-    /// Creates another certificate (PEM) of the realm's authority that is valid now. It is not recorded.
+    /// Creates another certificate (PEM) of the realm's CA that is valid now. It is not recorded.
     ///
     /// # Errors
     /// Returns [`MembershipError::Refused`], for example if this node does not have the realm's keys, or the realm
-    /// did not create its authority.
+    /// did not create its CA.
     pub fn reissue_ca_certificate(&self) -> Result<String, MembershipError> {
         let state = self.member.state();
         self.member.signer()?.reissue_ca_certificate(&state).map_err(MembershipError::Refused)

@@ -1,4 +1,4 @@
-//! Connections from voters to nodes in the perimeter. These nodes open no connections themselves, and a firewall
+//! Connections from voters to DMZ nodes. These nodes open no connections themselves, and a firewall
 //! blocks everything that comes from them. So each voter keeps one connection open to each of these nodes, and the
 //! node sends its requests over it.
 

@@ -49,7 +49,7 @@ impl PeerService for Member {
         match published.machine.view().instance(peer.node) {
             Some(instance) if !instance.is_removed() => Ok(effective_role(instance.role)),
             Some(_) => Err(PeerRefusal::Removed),
-            // This node may be new or behind. The authority signed the peer's certificate, so its role is accepted.
+            // This node may be new or behind. The CA signed the peer's certificate, so its role is accepted.
             None => Ok(effective_role(peer.role)),
         }
     }

@@ -18,7 +18,7 @@ pub trait CertificateSigner: Send + Sync {
     /// Returns the reason as a text for the operator.
     fn sign(&self, state: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String>;
 
-    /// Creates another certificate (PEM) of the same authority that is valid now, if the clock was ahead when the
+    /// Creates another certificate (PEM) of the same CA that is valid now, if the clock was ahead when the
     /// present one was created.
     ///
     /// # Errors

@@ -26,7 +26,7 @@ const MAX_SKEW: Span = Span::seconds(60);
 
 /// The commands that a role may commit. Only the leader itself changes the status of a node. A site learner may
 /// commit what users and the helpdesk need, but no tokens, nodes or configuration, which would give somebody rights.
-/// A node in the perimeter commits nothing: voters do the work for its users.
+/// A DMZ node commits nothing: voters do the work for its users.
 fn may_propose(role: NodeRole, action: &Action) -> bool {
     if action.is_leader_only() {
         return false;

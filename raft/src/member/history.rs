@@ -19,7 +19,7 @@ pub trait HistorySource: Send + Sync {
 }
 
 impl Member {
-    /// The other voters. Programs of the release before do not know the request, so there are none below level 7.
+    /// The other voters. Programs of feature level 6 do not know the request, so there are none below level 7.
     pub(crate) fn history_sources(&self) -> Vec<NodeId> {
         if self.state().level() < FeatureLevel::SEVENTH {
             return Vec::new();

@@ -97,7 +97,7 @@ impl Member {
     }
 
     async fn read_current(&self) -> Result<Arc<PublishedState<TypeConfig, Replica>>, ReadError> {
-        // A node in the perimeter sends whole steps to voters and never decides anything itself.
+        // A DMZ node sends whole steps to voters and never decides anything itself.
         if !self.integrity.is_serving() || !self.role().holds_keys() {
             return Err(ReadError::NoQuorum);
         }

@@ -39,7 +39,7 @@ pub(crate) fn has_room(state: &RealmState, action: &Action) -> bool {
 /// Whether a state of this encoded size is too large for what the action adds. Earlier passwords and counters are always accepted:
 /// without them a rule would be silently off.
 pub(crate) fn is_full(state: &RealmState, state_bytes: u64, action: &Action) -> bool {
-    // The release before does not know the refusal.
+    // Feature level 7 does not know the refusal.
     if state_bytes < MAX_STATE_BYTES || state.level() < FeatureLevel::EIGHTH {
         return false;
     }

@@ -42,7 +42,7 @@ pub(crate) fn local_support() -> LevelResponse {
     LevelResponse { level: FeatureLevel::CURRENT, version: env!("CARGO_PKG_VERSION").to_owned() }
 }
 
-/// Whether a text is a valid version. A node in the perimeter may be controlled by an attacker, so other texts are
+/// Whether a text is a valid version. A DMZ node may be controlled by an attacker, so other texts are
 /// not shown.
 fn is_version(text: &str) -> bool {
     (1..=64).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic())

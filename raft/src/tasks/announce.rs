@@ -1,7 +1,7 @@
 //! Reports a node's new address after it was changed in its settings, until the registry has it.
 //!
 //! The leader cannot reach the node at the old address, so the node sends the report to each voter in turn. A realm
-//! with a single voter has no other voter to report to. A node in the perimeter opens no connections, so an operator
+//! with a single voter has no other voter to report to. A DMZ node opens no connections, so an operator
 //! has to change its address.
 
 use crate::member::Member;

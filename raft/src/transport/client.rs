@@ -4,7 +4,7 @@
 //! interrupt a handshake. If a caller goes away, the connection stays usable: the answer is read and dropped. A
 //! connection that stays silent although a call is waiting is closed.
 //!
-//! A node in the perimeter opens no connections. Each voter opens one to it, and the node sends its requests over that. It
+//! A DMZ node opens no connections. Each voter opens one to it, and the node sends its requests over that. It
 //! cannot reach a voter without such a connection.
 
 use super::frame::{self, FrameTag, PeerRefusal};
@@ -149,7 +149,7 @@ impl PeerPool {
         }
     }
 
-    /// The voters that this node in the perimeter can reach.
+    /// The voters that this DMZ node can reach.
     pub(crate) fn connected_voters(&self) -> watch::Receiver<BTreeSet<NodeId>> {
         self.connected_voters.subscribe()
     }
@@ -196,7 +196,7 @@ impl PeerPool {
         PeerDialer { peer, address: address.to_owned(), net, tls }
     }
 
-    /// Opens a connection that a node in the perimeter will use for its requests.
+    /// Opens a connection that a DMZ node will use for its requests.
     pub(crate) async fn connect(&self, peer: NodeId, address: &str) -> Result<PeerConnection, CallError> {
         let dialed = timeout(CONNECT_TIMEOUT, self.dialer(peer, address).dial()).await;
         dialed.unwrap_or_else(|_| Err(CallError::NotSent("connecting took too long".into())))

@@ -1,8 +1,8 @@
 //! The identity of a peer in its certificate. It is the URI `pq://<realm>/<epoch>/node/<id>/<role>` in the subject's
 //! alternative names, together with the DNS name `node-<id>.passquorum`.
 //!
-//! Another DNS name is the same for all internal nodes, and a different one is the same for all nodes in the
-//! perimeter. Load balancers identify nodes by it, since a replacement node has a new id. A node in the perimeter
+//! Another DNS name is the same for all internal nodes, and a different one is the same for all DMZ
+//! nodes. Load balancers identify nodes by it, since a replacement node has a new id. A DMZ node
 //! never has the name of the internal nodes.
 
 use passquorum_domain::state::instance::NodeRole;
@@ -52,7 +52,7 @@ impl PeerIdentity {
         dns_name(self.node)
     }
 
-    /// The DNS name that it shares with the other nodes on its side of the perimeter.
+    /// The DNS name that it shares with the other nodes in its network (internal or DMZ).
     #[must_use]
     pub fn shared_name(role: NodeRole) -> &'static str {
         match role {
@@ -72,7 +72,7 @@ impl PeerIdentity {
         names.is_some_and(|names| names.value.general_names.contains(&expected))
     }
 
-    /// Whether the certificate may also contain this host name. A node in the perimeter reports its host name itself,
+    /// Whether the certificate may also contain this host name. A DMZ node reports its host name itself,
     /// and must not use one that belongs to an internal node.
     #[must_use]
     pub fn may_use_host(&self, host: &str) -> bool {

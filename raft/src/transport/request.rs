@@ -36,7 +36,7 @@ pub(crate) enum PeerRequestKind {
     Announce,
     /// Asks the leader for a new certificate for the sender.
     Renew,
-    /// Reverses the connection for a node in the perimeter, which opens none itself. From now on that node sends the
+    /// Reverses the connection for a DMZ node, which opens none itself. From now on that node sends the
     /// requests, and the voter that opened the connection answers.
     ReverseStream,
     /// Sends a step of a Self-Service user to a voter.
@@ -77,8 +77,8 @@ impl AllowedRoles {
     }
 }
 
-/// Whether a node may connect to another. No node may connect from the perimeter to the inside, and only voters may
-/// connect into the perimeter.
+/// Whether a node may connect to another. No node may connect from the DMZ to the inside, and only voters may
+/// connect into the DMZ.
 pub(crate) fn may_dial(from: NodeRole, to: NodeRole) -> bool {
     match (from, to) {
         (NodeRole::DmzLearner, _) => false,

@@ -34,7 +34,7 @@ const MAX_IN_FLIGHT_BYTES: usize = 16 * 1024 * 1024;
 const MAX_CONNECTIONS_PER_PEER: usize = 8;
 /// A connection without a request for this long is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(90);
-/// The same limit for a connection into the perimeter. The node there sends a request every few seconds, so a broken
+/// The same limit for a connection into the DMZ. The node there sends a request every few seconds, so a broken
 /// connection is soon replaced.
 const REVERSE_IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 /// The time limit for a write, and for the rest of a frame once it has started.

@@ -1,4 +1,4 @@
-//! TLS between members: only version 1.3, certificates of the realm's authority on both sides, no resumption.
+//! TLS between members: only version 1.3, certificates of the realm's CA on both sides, no resumption.
 //!
 //! rustls verifies the signatures, the validity, and that the server is the requested node. After that, the caller
 //! reads realm, epoch and role from the certificate and compares them with the registry.
@@ -26,7 +26,7 @@ use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
 /// The name and version of the protocol in the handshake (ALPN).
 const ALPN_PROTOCOL: &[u8] = b"passquorum-peer/1";
 
-/// This node's certificate and key, and the authority that it trusts.
+/// This node's certificate and key, and the CA that it trusts.
 pub struct PeerTls {
     identity: PeerIdentity,
     roots: Arc<RootCertStore>,
@@ -54,7 +54,7 @@ pub enum PeerTlsError {
     /// The certificate belongs to another realm, epoch or node.
     #[error("the certificate names {found}, but this node needs one for {needed}")]
     OtherIdentity { found: PeerIdentity, needed: String },
-    /// rustls refuses the certificate, the key or the authority.
+    /// rustls refuses the certificate, the key or the CA.
     #[error("the certificate, its key or the authority cannot be used: {0}")]
     Unusable(String),
 }
@@ -64,7 +64,7 @@ fn unusable_error(error: impl fmt::Display) -> PeerTlsError {
 }
 
 impl PeerTls {
-    /// Takes a certificate chain (this node's certificate first), its key and the authority's certificate, all in
+    /// Takes a certificate chain (this node's certificate first), its key and the CA's certificate, all in
     /// PEM.
     ///
     /// # Errors
@@ -109,7 +109,7 @@ impl PeerTls {
     /// Checks a renewed certificate chain and its key (PEM), and that peers will accept them.
     ///
     /// # Errors
-    /// They cannot be used, the authority did not sign the certificate, it is not valid now, or it names another
+    /// They cannot be used, the CA did not sign the certificate, it is not valid now, or it names another
     /// node.
     pub fn prepare_renewal(&self, chain: &str, key: &str) -> Result<RenewedCertificate, PeerTlsError> {
         let (found, configs) = build_configs(chain, key, &self.roots, &self.provider, &self.time)?;
@@ -133,7 +133,7 @@ impl PeerTls {
         self.configs.store(configs);
     }
 
-    /// Verifies a certificate of the realm's authority by the rule between nodes: at the current time or, if it is
+    /// Verifies a certificate of the realm's CA by the rule between nodes: at the current time or, if it is
     /// not valid yet, at the start of its validity.
     ///
     /// # Errors

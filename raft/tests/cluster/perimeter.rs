@@ -1,4 +1,4 @@
-//! Perimeter nodes. They open no stream, but send requests over the reverse streams that voters open. They may request
+//! DMZ nodes. They open no stream, but send requests over the reverse streams that voters open. They may request
 //! only what visitors need.
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, identity, label, put, tuning};
@@ -23,7 +23,7 @@ use zeroize::Zeroizing;
 const LEND: u8 = 18;
 const GATEWAY: u8 = 19;
 const PING: u8 = 11;
-/// The requests that a perimeter node may send to a voter: report, ping, digests, recognition, certificate, and a
+/// The requests that a DMZ node may send to a voter: report, ping, digests, recognition, certificate, and a
 /// visitor's step.
 const ALLOWED: [u8; 6] = [10, PING, 12, 13, 17, GATEWAY];
 /// How many steps of one node a voter handles at a time. `FLOOD` is more than three voters handle.
@@ -81,7 +81,7 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
     let mut rig = Rig::three().await;
     let voters: Vec<_> = rig.nodes.keys().copied().collect();
     let echoes = open_gateways(&rig);
-    // The rig does not let perimeter nodes dial.
+    // The rig does not let DMZ nodes dial.
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
     until_lent_by(&node, &voters).await;

@@ -1,5 +1,5 @@
 //! Runs several members in one process, with real TLS over loopback sockets or [wires](crate::wires). Also provides a
-//! temporary certificate authority, and waits for conditions with a deadline.
+//! temporary CA, and waits for conditions with a deadline.
 
 use crate::wires::Wires;
 use async_trait::async_trait;
@@ -43,7 +43,7 @@ pub(crate) fn realm() -> RealmId {
     RealmId(Uuid::from_u128(0x7ea1))
 }
 
-/// A certificate authority for the members.
+/// A CA for the members.
 pub(crate) struct TestCa {
     issuer: Issuer<'static, KeyPair>,
     pub(crate) pem: String,
@@ -80,7 +80,7 @@ pub(crate) fn identity(node: NodeId, role: NodeRole) -> PeerIdentity {
     PeerIdentity { realm: realm(), epoch: EPOCH, node, role }
 }
 
-/// Provides a socket that is already bound, so that its port is known and reserved. A perimeter node cannot dial.
+/// Provides a socket that is already bound, so that its port is known and reserved. A DMZ node cannot dial.
 struct Bound {
     socket: Mutex<Option<TcpListener>>,
     node: NodeId,

@@ -103,7 +103,7 @@ fn edits() -> Vec<Action> {
     (7..).zip(changes).map(|(base, change)| edit(base, change)).collect()
 }
 
-/// A run of each task. One has mails, is held and ends; one counts; one is left unfinished.
+/// A run of each task. One has emails, is held and ends; one counts; one is left unfinished.
 fn tasks() -> Vec<Action> {
     let registration = DailyTask::Registration(CONNECTION);
     let plan = |number, rounds: &[(PolicyId, InvitationRound)]| {

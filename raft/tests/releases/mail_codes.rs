@@ -1,4 +1,4 @@
-//! Mail codes, stored answers and users' notification choices.
+//! Email codes, stored answers and users' notification choices.
 
 use super::commands::{SECRET, START, sealed};
 use super::mails::{edit, id};
@@ -22,7 +22,7 @@ const EVENTS: [NotificationEvent; 6] = [
     NotificationEvent::Helpdesk,
 ];
 
-/// Workflows with a mail code, a choice of methods and a captcha.
+/// Workflows with an email code, a choice of methods and a captcha.
 fn workflows() -> Value {
     let questions = json!({ "ask": "All" });
     let code = json!({ "digits": 8, "life": 600_000 });

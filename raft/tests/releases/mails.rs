@@ -1,4 +1,4 @@
-//! Passcodes, mails, helpdesk tickets and their configuration. The configuration is written as JSON, since its types
+//! Passcodes, emails, helpdesk tickets and their configuration. The configuration is written as JSON, since its types
 //! gain fields.
 
 use super::commands::{SECRET, START, put, sealed};

@@ -177,7 +177,7 @@ fn offline_reset() -> Vec<Step> {
     changes.map(|(change, accepted)| (json!({ "Offline": change }), accepted)).to_vec()
 }
 
-/// Mails, webhooks, daily tasks and controllers.
+/// Emails, webhooks, daily tasks and controllers.
 fn work_of_the_leader() -> Vec<Step> {
     let claim = |until| json!({ "term": 1, "until": START + until });
     // A webhook begins at the audit record of the edit that added it.

@@ -12,7 +12,7 @@ pub struct SimulatedAccount {
     /// sAMAccountName.
     pub account: String,
     pub dn: DistinguishedName,
-    /// mail.
+    /// email.
     pub email: String,
     pub primary_group: DistinguishedName,
     /// The passwords. The present one comes first.

@@ -1,4 +1,4 @@
-//! Invariant: a code by mail is accepted only once, and only in the run that requested it. In that run the same form may arrive twice
+//! Invariant: a code by email is accepted only once, and only in the run that requested it. In that run the same form may arrive twice
 //! and get the same answer.
 
 use super::InvariantError;

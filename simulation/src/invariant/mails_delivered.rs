@@ -1,6 +1,6 @@
-//! Invariant: each queued mail reaches a server at least once, or the state says that it did not. All copies of a mail have the same
-//! `Message-ID`. A node commits a claim before it offers a mail to the servers, so no server is offered a mail more often than there were
-//! claims. The claims of a mail do not overlap.
+//! Invariant: each queued email reaches a server at least once, or the state says that it did not. All copies of an email have the same
+//! `Message-ID`. A node commits a claim before it offers an email to the servers, so no server is offered an email more often than there were
+//! claims. The claims of an email do not overlap.
 
 use super::InvariantError;
 use crate::fact_log::Fact;
@@ -10,7 +10,7 @@ use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Checks a state without waiting mails. The first `known` facts are older than the state.
+/// Checks a state without waiting emails. The first `known` facts are older than the state.
 pub fn check(facts: &[Fact], known: usize, state: &RealmState) -> Result<(), InvariantError> {
     let broken = |what: String| Err(InvariantError::new("mails-delivered", what));
     let mut posted = BTreeMap::new();
@@ -61,7 +61,7 @@ pub fn check(facts: &[Fact], known: usize, state: &RealmState) -> Result<(), Inv
     Ok(())
 }
 
-/// Adds a claim to those of its mail. One that prolongs a claim of the same leader replaces it, and allows no further offer.
+/// Adds a claim to those of its email. One that prolongs a claim of the same leader replaces it, and allows no further offer.
 fn add(claims: &mut Vec<(Timestamp, EmailClaim)>, from: Timestamp, claim: EmailClaim) {
     let is_prolonged = |held: &EmailClaim| {
         held.term == claim.term && from < held.until && claim.until >= held.until.plus(Span::minutes(5))

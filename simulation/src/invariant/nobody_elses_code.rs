@@ -1,4 +1,4 @@
-//! Invariant: a code by mail or a passcode gives access only to the user for whom it was created, even if users have swapped their
+//! Invariant: a code by email or a passcode gives access only to the user for whom it was created, even if users have swapped their
 //! names since.
 
 use super::InvariantError;

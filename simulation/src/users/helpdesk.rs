@@ -12,7 +12,7 @@ use std::sync::Arc;
 use tokio::time::sleep;
 
 impl UserWorkloadContext {
-    /// Helps one caller after another. Only realms that send mail have a helpdesk.
+    /// Helps one caller after another. Only realms that send email have a helpdesk.
     pub(super) async fn help_callers(self: Arc<Self>) {
         if self.sites.post.is_none() {
             return;

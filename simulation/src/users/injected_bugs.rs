@@ -17,7 +17,7 @@ use std::time::Duration;
 use tokio::time::sleep;
 use zeroize::Zeroizing;
 
-/// Whether a bug can only show in a realm that sends mail.
+/// Whether a bug can only show in a realm that sends email.
 pub(super) fn needs_email(plant: InjectedBug) -> bool {
     match plant {
         InjectedBug::Sites(plant) => match plant {
@@ -125,7 +125,7 @@ impl Consensus for BuggyConsensus {
     }
 }
 
-/// A vault that ignores the run when it hashes a code by mail, or when it derives a passkey's challenge.
+/// A vault that ignores the run when it hashes a code by email, or when it derives a passkey's challenge.
 pub(super) struct BuggyVault(pub(super) Arc<dyn Vault>, pub(super) SitesBug);
 
 impl Vault for BuggyVault {

@@ -1,5 +1,5 @@
-//! The mail servers of a run. The seed decides whether they accept a mail, refuse it for now, or accept it and lose the answer. After
-//! the faults they accept every mail. Users find their codes in their mailboxes.
+//! The mail servers of a run. The seed decides whether they accept an email, refuse it for now, or accept it and lose the answer. After
+//! the faults they accept every email. Users find their codes in their mailboxes.
 
 use super::realm;
 use crate::fact_log::{Fact, FactLog};
@@ -33,7 +33,7 @@ struct SimulatedMailerState {
     codes: Vec<(ObjectGuid, String)>,
 }
 
-/// The fate of one mail at one server.
+/// The fate of one email at one server.
 struct DeliveryFaults {
     after: Duration,
     is_taken: bool,
@@ -50,7 +50,7 @@ impl SimulatedMailer {
         }
     }
 
-    /// From now on the servers accept every mail and no answer is lost.
+    /// From now on the servers accept every email and no answer is lost.
     pub(super) fn calm(&self) {
         self.inner().calm = true;
     }
@@ -78,7 +78,7 @@ impl SimulatedMailer {
     }
 }
 
-/// The code in a mail, if there is one. No other number in a mail has as many digits.
+/// The code in an email, if there is one. No other number in an email has as many digits.
 pub(super) fn code_in(email: &EmailMessage) -> Option<String> {
     let mut numbers = email.text.split(|letter: char| !letter.is_ascii_digit());
     numbers.find(|number| number.len() == usize::from(realm::CODE_DIGITS)).map(str::to_owned)

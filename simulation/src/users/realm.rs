@@ -30,7 +30,7 @@ use uuid::Uuid;
 pub(super) const CONNECTION_ID: ConnectionId = ConnectionId(Uuid::from_u128(0xc0));
 /// The policy that serves all users.
 pub(super) const POLICY_ID: PolicyId = PolicyId(Uuid::from_u128(0xb0));
-/// The task that a user proves by a code from a mail.
+/// The task that a user proves by a code from an email.
 pub(super) const EMAIL_CODE_WORKFLOW: WorkflowId = WorkflowId(Uuid::from_u128(0xc0de));
 /// The account of the helpdesk's operator.
 pub(super) const OPERATOR_ACCOUNT: &str = "operator";
@@ -101,7 +101,7 @@ pub(super) fn with_history() -> PasswordPolicy {
     PasswordPolicy { scope, ..PasswordPolicy::from_rules(id, "History", [history]) }
 }
 
-/// The mail settings.
+/// The email settings.
 pub(super) fn email_settings() -> Result<EmailSettings, ParseEmailAddressError> {
     let server = |host: &str| SmtpServer {
         host: host.to_owned(),
@@ -135,7 +135,7 @@ pub(super) fn task(id: WorkflowId, kind: WorkflowKind, name: &str, activities: V
     }
 }
 
-/// The additional tasks of a realm that sends mail. One needs a code by mail, the other a passcode.
+/// The additional tasks of a realm that sends email. One needs a code by email, the other a passcode.
 pub(super) fn tasks_with_codes() -> [Workflow; 2] {
     let code = EmailCodeAuthentication { digits: CODE_DIGITS, ..EmailCodeAuthentication::default() };
     let by_code = vec![
@@ -197,12 +197,12 @@ pub(super) fn add(
     Ok(guid)
 }
 
-/// The mail address of a user. It does not change with the name.
+/// The email address of a user. It does not change with the name.
 fn mailbox(user: ObjectGuid) -> String {
     format!("{user}@sim.example")
 }
 
-/// The user with a mail address.
+/// The user with an email address.
 pub(super) fn owner(mailbox: &str) -> Option<ObjectGuid> {
     named(mailbox.split_once('@')?.0)
 }
@@ -212,7 +212,7 @@ pub(super) fn named(guid: &str) -> Option<ObjectGuid> {
     Uuid::parse_str(guid).ok().map(|guid| ObjectGuid(guid.to_bytes_le()))
 }
 
-/// Adds the operator and more users for a realm that sends mail, since each user may only get a few codes.
+/// Adds the operator and more users for a realm that sends email, since each user may only get a few codes.
 pub(super) fn enlarge(domain: &mut SimulatedDomain, rng: &mut SmallRng) -> Result<(), NameError> {
     for number in 0..5 {
         add(domain, &format!("colleague-{number}"), rng)?;

@@ -1,4 +1,4 @@
-//! Wraps a node's consensus port and records in the ledger what the sites and the mail sender request, and the cluster's answers.
+//! Wraps a node's consensus port and records in the ledger what the sites and the email sender request, and the cluster's answers.
 
 use super::mailer::code_in;
 use crate::fact_log::{Fact, FactLog, RunNumber};
@@ -22,12 +22,12 @@ tokio::task_local! {
 pub(super) struct RecordingConsensus {
     pub(super) inner: Arc<dyn Consensus>,
     pub(super) ledger: Arc<FactLog>,
-    /// Opens the queued mails.
+    /// Opens the queued emails.
     pub(super) vault: Arc<dyn Vault>,
 }
 
 impl RecordingConsensus {
-    /// Records a mail that a node wants to queue, and returns it.
+    /// Records an email that a node wants to queue, and returns it.
     fn unseal(&self, id: EmailId, content: &Sealed) -> Option<EmailMessage> {
         let plaintext = self.vault.open(KeyPurpose::Mail, id.0.as_bytes(), content).ok()?;
         let email: EmailMessage = serde_json::from_slice(&plaintext).ok()?;

@@ -1,4 +1,4 @@
-//! Builds the sites of each node from real ports, as the node's program does, and the mail sender if the realm sends mail. Requests
+//! Builds the sites of each node from real ports, as the node's program does, and the email sender if the realm sends email. Requests
 //! run as jobs on the node and end with its process.
 
 use super::injected_bugs::{BuggyVault, with_bug};
@@ -34,7 +34,7 @@ pub(super) struct SimulatedSites {
     pub(super) controller: Arc<SimulatedController>,
     pub(super) ledger: Arc<FactLog>,
     pub(super) keys: SimulatedKeys,
-    /// The mail servers, if the realm sends mail.
+    /// The mail servers, if the realm sends email.
     pub(super) post: Option<Arc<SimulatedMailer>>,
     pub(super) services: SimulatedServices,
     pub(super) plant: Option<SitesBug>,
@@ -81,7 +81,7 @@ impl SimulatedSites {
         Some(router.get_or_insert_with(|| sites.router()).clone())
     }
 
-    /// Opens the sites of a new process, and returns its mail sender and its tasks. Without the realm key there is none of these.
+    /// Opens the sites of a new process, and returns its email sender and its tasks. Without the realm key there is none of these.
     pub(super) fn open(&self, ports: &node::SimPorts) -> (Option<EmailSender>, Option<DailyTasks>) {
         let (sites, postman) = self.build(ports).ok().unzip();
         let leadership = ports.cluster.leadership();

@@ -34,7 +34,7 @@ pub(super) enum UserBehaviour {
     Honest,
     /// Guesses the secrets.
     Guessing,
-    /// Requests as many codes by mail as possible and types none.
+    /// Requests as many codes by email as possible and types none.
     Flooding,
     /// Types the newest code from the mailbox, but much later.
     Late,

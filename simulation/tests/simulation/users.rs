@@ -31,7 +31,7 @@ fn a_reset_that_goes_by_the_name_is_caught() {
     assert_eq!(caught("reset-by-name", 91..210).as_deref(), Some("reset-of-the-proved"));
 }
 
-/// Planted bugs with codes, passcodes and mails, each with the invariant that must notice it and the first seed to try.
+/// Planted bugs with codes, passcodes and emails, each with the invariant that must notice it and the first seed to try.
 const EMAIL_BUGS: [(&str, &str, u64); 6] = [
     ("reuse-code", "code-in-its-run", 0),
     ("code-of-any-run", "code-in-its-run", 39),

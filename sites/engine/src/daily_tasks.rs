@@ -1,7 +1,7 @@
-//! The daily tasks, which the leader runs: invite and remind users, count them, mail reports, expire old passwords, and remove the profiles of users who have left.
+//! The daily tasks, which the leader runs: invite and remind users, count them, email reports, expire old passwords, and remove the profiles of users who have left.
 //!
-//! The state of a run is in the log. The command that queues the mails of a run also moves its place forward. So a new leader continues
-//! where the last one stopped, and a node that only believes that it leads is refused. Each user is read again right before a mail to
+//! The state of a run is in the log. The command that queues the emails of a run also moves its place forward. So a new leader continues
+//! where the last one stopped, and a node that only believes that it leads is refused. Each user is read again right before an email to
 //! them is queued, so a user who has registered in the meantime gets none. If a domain does not answer, only its own tasks wait, and
 //! their runs show the reason.
 
@@ -48,7 +48,7 @@ const BULK_STEP_DELAY: Duration = Duration::from_millis(250);
 const OUTBOX_INTERVAL: Duration = Duration::from_secs(1);
 /// Users that are read at the same time: a domain controller limits the requests of one client.
 const CONCURRENT_USERS: usize = 8;
-/// After this many users without a mail the place of the run is committed.
+/// After this many users without an email the place of the run is committed.
 const MAX_UNCOMMITTED_USERS: usize = 1_000;
 
 pub struct DailyTasks {

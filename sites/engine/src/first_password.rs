@@ -1,7 +1,7 @@
 //! Links with which new employees choose their first password: which accounts may get one, and its use. [`sending`] sends it.
 //!
 //! Invariants: the account is checked when a link is sent, when it is opened and before each try of a password; only the new password uses
-//! the link up; no one but the recipient sees it, and the log has only its keyed hash and the sealed mail.
+//! the link up; no one but the recipient sees it, and the log has only its keyed hash and the sealed email.
 
 pub mod sending;
 

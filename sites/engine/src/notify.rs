@@ -1,7 +1,7 @@
-//! Notifies users and administrators by mail: writes the mails, seals them and puts them into the realm's outbox.
+//! Notifies users and administrators by email: writes the emails, seals them and puts them into the realm's outbox.
 //!
-//! Invariants: a mail is only about a user who proved who they are, their namesake, or one whom the helpdesk or a daily task selected,
-//! so that neither a mail nor the time to queue it reveals who has an account; a task never fails because a mail could not be written.
+//! Invariants: an email is only about a user who proved who they are, their namesake, or one whom the helpdesk or a daily task selected,
+//! so that neither an email nor the time to queue it reveals who has an account; a task never fails because an email could not be written.
 
 use crate::error::AppError;
 use crate::locale::MessageKey;
@@ -34,9 +34,9 @@ use std::time::Duration;
 use tokio::time::timeout;
 use zeroize::Zeroizing;
 
-/// After this time a test mail is no longer sent.
+/// After this time a test email is no longer sent.
 const TEST_EMAIL_TTL: Span = Span::hours(1);
-/// How long a user's task waits for the directory to return their mail address.
+/// How long a user's task waits for the directory to return their email address.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// A notification about the end of a task, before the task runs.
@@ -52,7 +52,7 @@ pub struct TaskNotification {
     event: NotificationEvent,
     /// The kinds that users may turn off.
     optional: BTreeSet<NotificationEvent>,
-    /// The mail to the user about a failure. None if an operator sees the failure instead.
+    /// The email to the user about a failure. None if an operator sees the failure instead.
     failure_template: Option<EmailTemplate>,
     language: Option<Language>,
     /// The private address that the task removes.
@@ -63,7 +63,7 @@ pub struct TaskNotification {
 /// The task that a notification is about.
 pub struct NotifiedTask<'a> {
     pub policy: &'a ManagementPolicy,
-    /// Who gets a mail.
+    /// Who gets an email.
     pub notices: NoticeRecipients,
     /// The change in the directory.
     pub action: TicketKind,
@@ -87,7 +87,7 @@ pub fn ensure_notifiable(
 }
 
 impl TaskNotification {
-    /// Prepares the notification about a user's own task. Returns none if nobody gets a mail about it.
+    /// Prepares the notification about a user's own task. Returns none if nobody gets an email about it.
     pub fn for_user_task(
         config: &Arc<RealmConfig>,
         user: &UserRef,
@@ -136,7 +136,7 @@ impl TaskNotification {
         })
     }
 
-    /// Prepares the notification about a task of the helpdesk. Returns none if nobody gets a mail about it.
+    /// Prepares the notification about a task of the helpdesk. Returns none if nobody gets an email about it.
     pub fn for_helpdesk_task(
         config: &Arc<RealmConfig>,
         policy: &ManagementPolicy,
@@ -176,14 +176,14 @@ impl TaskNotification {
         Self { record, ..self }
     }
 
-    /// Says that connected systems, which `task` names, may not have the new password. The mail about the password itself goes as always.
+    /// Says that connected systems, which `task` names, may not have the new password. The email about the password itself goes as always.
     pub(crate) async fn report_failed_systems(self, ports: &Ports, task: String) {
         if let Some(prepared) = (Self { task, ..self }).prepare(ports).await {
             prepared.queue(ports, Err(ErrorCode::ServiceFailed)).await;
         }
     }
 
-    /// Reads the user's mail address. This happens before the task, so that after it only the log is needed.
+    /// Reads the user's email address. This happens before the task, so that after it only the log is needed.
     pub async fn prepare(mut self, ports: &Ports) -> Option<PreparedNotification> {
         let record = match self.record.take() {
             Some(record) => record,
@@ -193,7 +193,7 @@ impl TaskNotification {
     }
 }
 
-/// Reads the account that a mail is about. Errors are only logged.
+/// Reads the account that an email is about. Errors are only logged.
 async fn read_account(ports: &Ports, user: &UserRef) -> Option<UserRecord> {
     let read = async { ports.directories.open(user.connection).await?.read_user(user).await };
     match timeout(LOOKUP_TIMEOUT, read).await {
@@ -216,7 +216,7 @@ pub struct PreparedNotification {
 }
 
 impl PreparedNotification {
-    /// Queues the mails about the outcome of the task. Errors are only logged.
+    /// Queues the emails about the outcome of the task. Errors are only logged.
     pub async fn queue(self, ports: &Ports, result: Result<(), ErrorCode>) {
         let Self { notice: notification, record } = &self;
         let (to_user, to_administrators, reason) = match result {
@@ -335,7 +335,7 @@ pub async fn preferred_language(matched: &DirectoryMatch) -> Result<Option<Langu
     Ok(found.and_then(|list| list.split([',', ';']).next()?.replace('_', "-").parse().ok()))
 }
 
-/// Writes the mail that brings a user's code to an address.
+/// Writes the email that brings a user's code to an address.
 pub fn compose_code_email(
     ports: &Ports,
     settings: &EmailSettings,
@@ -351,7 +351,7 @@ pub fn compose_code_email(
     Ok(SealedEmail { id, content })
 }
 
-/// Writes a mail that tests the mail servers.
+/// Writes an email that tests the mail servers.
 pub fn compose_test_email(
     ports: &Ports,
     settings: &EmailSettings,
@@ -362,7 +362,7 @@ pub fn compose_test_email(
     compose(ports, settings, to, None, draft, TEST_EMAIL_TTL)
 }
 
-/// The mail address of a user, if the directory has a valid one.
+/// The email address of a user, if the directory has a valid one.
 pub fn email_address(record: &UserRecord) -> Option<EmailAddress> {
     let email = record.email.as_deref()?;
     let address = email.parse().ok();
@@ -413,7 +413,7 @@ async fn queue_or_log(
     }
 }
 
-/// Writes and seals a mail, for the outbox.
+/// Writes and seals an email, for the outbox.
 fn compose(
     ports: &Ports,
     settings: &EmailSettings,

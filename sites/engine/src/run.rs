@@ -91,7 +91,7 @@ pub struct RunConfig {
     pub(crate) activities: Vec<Activity>,
     /// The workflow's name in other languages.
     pub(crate) names: Translations,
-    /// Who gets a mail about the outcome, if the workflow does not leave that to the policy.
+    /// Who gets an email about the outcome, if the workflow does not leave that to the policy.
     pub(crate) recipients: Option<NoticeRecipients>,
     /// The language of the page, if it is known.
     pub(crate) language: Option<Language>,
@@ -471,7 +471,7 @@ impl<'a> RunContext<'a> {
         )
     }
 
-    /// Prepares the mails about the outcome of an action.
+    /// Prepares the emails about the outcome of an action.
     fn prepare_notification(&self, action: TicketKind) -> Option<TaskNotification> {
         let progress = self.progress;
         let policy = self.run_config.config.policy(progress.policy)?;

@@ -1,7 +1,7 @@
 //! The requests of the Self-Service site, and the port that carries them out: everything that an anonymous visitor may do, and nothing
 //! else.
 //!
-//! A node with the realm key does the work itself ([`Engine`](crate::self_service::engine::Engine)). A perimeter node draws the pages and
+//! A node with the realm key does the work itself ([`Engine`](crate::self_service::engine::Engine)). A DMZ node draws the pages and
 //! forwards the requests to a voter. It cannot open the values that the browser carries, and it stores no input of visitors.
 
 mod admission;
@@ -240,7 +240,7 @@ impl RunSummary {
 fn strip_details(activity: &Activity) -> Activity {
     match activity {
         Activity::AcceptAgreement(_) => Activity::AcceptAgreement(AcceptAgreement::new(String::new())),
-        // Scripts and commands must not reach the perimeter.
+        // Scripts and commands must not reach the DMZ.
         Activity::Custom(_) => Activity::Custom(Box::default()),
         other => {
             let mut other = other.clone();

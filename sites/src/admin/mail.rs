@@ -1,4 +1,4 @@
-//! The realm's mail settings: the servers, the sender, and a test mail.
+//! The realm's email settings: the servers, the sender, and a test email.
 
 pub(super) mod email_texts;
 pub(super) mod queue;
@@ -26,7 +26,7 @@ pub(super) const PAGE_PATH: &str = "/admin/mail";
 const EMPTY_SECTIONS: usize = 1;
 
 const FIELD_PREFIX: &str = "general.mail";
-/// The box that asks for a test mail after the save. It is no setting.
+/// The box that asks for a test email after the save. It is no setting.
 const SEND_TEST_FIELD: &str = "test";
 
 /// The path of a server in the configuration.
@@ -114,7 +114,7 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
     sections
 }
 
-/// The form's defaults for a realm that sends no mail yet.
+/// The form's defaults for a realm that sends no email yet.
 #[derive(Serialize)]
 struct EmailFormDefaults<'a> {
     sender_name: &'a str,
@@ -208,7 +208,7 @@ fn read_server(
     Ok(Some(SmtpServer { login, ..server }))
 }
 
-/// Reads the settings from the form. Without a server it returns `None`, which turns mail off.
+/// Reads the settings from the form. Without a server it returns `None`, which turns email off.
 fn read_settings(
     context: &AdminContext,
     fields: &mut FormReader,
@@ -277,7 +277,7 @@ pub(super) async fn submit_test(context: AdminContext, _: CsrfCheckedForm) -> Re
     send_test(&context, "").await
 }
 
-/// Sends a test mail to each administrator, and shows what became of them after the words `first`.
+/// Sends a test email to each administrator, and shows what became of them after the words `first`.
 async fn send_test(context: &AdminContext, notice_prefix: &str) -> Result<Response, PageError> {
     let config = context.config().await?;
     let settings = config.general.email.as_ref();

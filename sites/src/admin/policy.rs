@@ -39,7 +39,7 @@ pub(super) const PAGE_PATH: &str = "/admin/policies";
 
 /// The box that puts a new policy before the others.
 const INSERT_FIRST_FIELD: &str = "first";
-/// A field that the form for a new policy lacks. The form of the previous release has it.
+/// A field that the form for a new policy lacks. The form of feature level 6 has it.
 const FULL_FORM_FIELD: &str = "lockout.threshold";
 
 pub(super) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {

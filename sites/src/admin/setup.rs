@@ -189,7 +189,7 @@ impl SetupContext {
     }
 }
 
-/// Opening the link uses nothing up, since mail scanners and chat programs open links too.
+/// Opening the link uses nothing up, since email scanners and chat programs open links too.
 pub(super) async fn show_step(
     State(app): State<App>,
     request: RequestContext,

@@ -1,5 +1,5 @@
-//! The mail settings, a test mail, and the outbox. Passwords come in clear, and this node seals them before it proposes the change. No
-//! answer contains a password, a recipient or the text of a mail. A caller can have a waiting mail tried at once.
+//! The email settings, a test email, and the outbox. Passwords come in clear, and this node seals them before it proposes the change. No
+//! answer contains a password, a recipient or the text of an email. A caller can have a waiting email tried at once.
 
 use super::ApiState;
 use super::auth::ApiCaller;
@@ -28,7 +28,7 @@ use passquorum_sites_engine::notify;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The settings as a caller sends them. Mail texts that administrators wrote stay as they are.
+/// The settings as a caller sends them. Email texts that administrators wrote stay as they are.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct NewEmailSettings {
@@ -135,7 +135,7 @@ pub(super) struct EmailQueuedResponse {
     mail: EmailId,
 }
 
-/// `POST /api/v1/mail/test`: queues a test mail. The queue shows whether it was sent.
+/// `POST /api/v1/mail/test`: queues a test email. The queue shows whether it was sent.
 pub(super) async fn send_test(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
@@ -157,7 +157,7 @@ pub(super) struct OutboxResponse {
     mails: Vec<OutboxEntryView>,
 }
 
-/// The details of a mail that every reader of the realm's state may see.
+/// The details of an email that every reader of the realm's state may see.
 #[derive(Serialize)]
 struct OutboxEntryView {
     id: EmailId,
@@ -176,7 +176,7 @@ enum EmailStatusView {
         /// Why the last attempt failed.
         #[serde(rename = "trouble")]
         last_error: Option<EmailDeliveryError>,
-        /// Whether the mail waits for an administrator to release it.
+        /// Whether the email waits for an administrator to release it.
         #[serde(rename = "set_aside")]
         is_quarantined: bool,
     },
@@ -218,7 +218,7 @@ pub(super) async fn list_queue(
     Ok(Json(OutboxResponse { count: state.outbox_count(), mails: emails }))
 }
 
-/// `POST /api/v1/mail/queue/{id}/retry`: tries a waiting mail at once.
+/// `POST /api/v1/mail/queue/{id}/retry`: tries a waiting email at once.
 pub(super) async fn retry_email(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,

@@ -57,7 +57,7 @@ pub(super) async fn preview_change(
 #[derive(Serialize)]
 pub(super) struct ControllersResponse {
     realm: RealmId,
-    /// The certificate of the authority that signs the rules.
+    /// The certificate of the CA that signs the rules.
     authority: String,
     domains: Vec<DomainControllers>,
 }

@@ -49,7 +49,7 @@ pub(super) async fn export_workflows(
 struct ImportWorkflowsRequest {
     policy: PolicyId,
     bundle: String,
-    /// The fingerprint of the other realm's certificate authority, if the bundle is not from this realm.
+    /// The fingerprint of the other realm's CA, if the bundle is not from this realm.
     #[serde(default)]
     trust: Option<CaFingerprint>,
 }

@@ -40,7 +40,7 @@ pub(crate) fn browser_id(headers: &HeaderMap) -> Option<BrowserId> {
     BrowserId::parse(get(headers, BROWSER_COOKIE)?)
 }
 
-/// Sets the browser's id. `SameSite=Lax`, so that a link from a mail arrives with the same id. It outlives the browser's session only if
+/// Sets the browser's id. `SameSite=Lax`, so that a link from an email arrives with the same id. It outlives the browser's session only if
 /// the realm remembers browsers.
 pub(crate) fn set_browser(ports: &Ports, browser: BrowserId) -> HeaderValue {
     let mut cookie = build(BROWSER_COOKIE, browser.encode(), SameSite::Lax);

@@ -214,7 +214,7 @@ pub(super) async fn run_workflow(
     }
 }
 
-/// The address of a user's page. Nodes of the release before have no such page, so there is none until the upgrade is finished.
+/// The address of a user's page. Nodes of feature level 6 have no such page, so there is none until the upgrade is finished.
 pub(super) fn user_url(context: &OperatorRequest, user: &UserRef) -> Option<String> {
     let is_supported = context.app.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
     is_supported.then(|| format!("{HOME_PATH}user/{}", user_path::encode(user)))

@@ -58,7 +58,7 @@ pub(super) async fn show_search(context: OperatorRequest) -> Result<Response, Pa
     render_with_status(StatusCode::OK, &HelpdeskSearchPage::new(&context, "", None)?)
 }
 
-/// A whole logon name or mail address leads to the user. Anything else gives a list, also of one user: the operator chooses.
+/// A whole logon name or email address leads to the user. Anything else gives a list, also of one user: the operator chooses.
 pub(super) async fn submit_search(
     context: OperatorRequest,
     CsrfCheckedForm(form): CsrfCheckedForm,

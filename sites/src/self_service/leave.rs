@@ -46,7 +46,7 @@ fn is_prefetch(headers: &HeaderMap) -> bool {
 
 impl SiteContext {
     async fn end_run(&self, request_context: &RequestContext, run: SealedRun) {
-        // Before feature level 7 the realm cannot remember it, and a voter of the previous release does not know this request.
+        // Before feature level 7 the realm cannot remember it, and a voter of feature level 6 does not know this request.
         if self.app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
             return;
         }

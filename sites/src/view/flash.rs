@@ -91,7 +91,7 @@ impl FlashMessage {
     }
 
     /// Redirects to the form's page with the result in the cookie. Returns `None` if the result is too long, or before
-    /// feature level 7: a node of the previous release may serve the page, and does not know the cookie.
+    /// feature level 7: a node of feature level 6 may serve the page, and does not know the cookie.
     fn into_redirect(
         self,
         app: &App,

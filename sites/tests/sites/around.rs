@@ -81,7 +81,7 @@ async fn script_keeps_values_across_its_phases() {
     let (mut browser, page) = proved(&world).await;
     assert_eq!(page.heading(), "Choose a new password");
     assert!(page.html.contains("<p>Office &#60;hours&#62; only.</p>"), "{}", page.html);
-    // The run continues at a perimeter node, which passes its steps to another node.
+    // The run continues at a DMZ node, which passes its steps to another node.
     browser.node = world.dmz_router(Wire::to(&world));
     assert!(browser.get(STEP).await.html.contains("<p>Office &#60;hours&#62; only.</p>"));
     world.extensions.take_inputs();

@@ -97,7 +97,7 @@ async fn a_form_is_shown_filled_in_and_given_to_script_and_command() {
     ] {
         assert!(page.html.contains(text), "{text} is missing in {}", page.html);
     }
-    // The run continues at a perimeter node, which passes its steps to another node.
+    // The run continues at a DMZ node, which passes its steps to another node.
     browser.node = world.dmz_router(Wire::to(&world));
     let page = browser.post(STEP, &[("own-badge", "12"), FILLED[1]]).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);

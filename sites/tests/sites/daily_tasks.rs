@@ -37,7 +37,7 @@ use tokio::sync::watch;
 const DAY: Span = Span::hours(24);
 const REGISTRATION: DailyTask = DailyTask::Registration(CONNECTION);
 
-/// A realm with these rules in its one policy, and with mail.
+/// A realm with these rules in its one policy, and with email.
 fn world(enforcement: EnforcementRules) -> World {
     let world = World::new();
     enable_email(&world, NoticeRecipients::default());
@@ -58,7 +58,7 @@ fn inviting(days: &[u16]) -> EnforcementRules {
     }
 }
 
-/// Adds users with mail addresses whom the policy serves.
+/// Adds users with email addresses whom the policy serves.
 pub(crate) fn hire(world: &World, names: impl IntoIterator<Item = String>) {
     for name in names {
         let mut user = world.directory.user("bob");
@@ -101,7 +101,7 @@ fn email_counts(world: &World) -> BTreeMap<(String, String), usize> {
     sent
 }
 
-/// Marks every waiting mail as sent.
+/// Marks every waiting email as sent.
 pub(crate) fn send_all(world: &World) -> usize {
     let state = world.consensus.state();
     let waiting: Vec<_> =

@@ -209,7 +209,7 @@ impl World {
         Sites::new(self.ports(), settings(name, requests_per_source))
     }
 
-    /// The site of a perimeter node that passes its steps to this port.
+    /// The site of a DMZ node that passes its steps to this port.
     pub(crate) fn dmz_router(&self, work: Arc<dyn SelfService>) -> axum::Router {
         let ports = Ports { vault: Arc::new(NoVault), ..self.ports() };
         passquorum_sites::dmz_router(ports, settings("perimeter", 512), work)

@@ -461,7 +461,7 @@ async fn helpdesk_actions_send_notifications_according_to_policy() {
     ];
     for (done, (path, expected)) in (1..).zip(forms) {
         act(&mut browser, path, &named(&world, "alice", path), &more).await;
-        // The mails are queued after the answer: let that task run.
+        // The emails are queued after the answer: let that task run.
         for _ in 0..1000 {
             if queued_emails(&world).len() >= 2 * done {
                 break;

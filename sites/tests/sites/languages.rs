@@ -1,4 +1,4 @@
-//! How a visitor's language is chosen, and that every page, message and mail uses it.
+//! How a visitor's language is chosen, and that every page, message and email uses it.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 

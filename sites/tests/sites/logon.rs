@@ -75,7 +75,7 @@ async fn logon_screen_reset_works_on_a_dmz_node() {
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
 }
 
-/// Follows the pages from the first URL to the lookup, both on a voter and through a perimeter node.
+/// Follows the pages from the first URL to the lookup, both on a voter and through a DMZ node.
 #[tokio::test]
 async fn lookup_receives_the_client_computers_controller() {
     let world = World::new();

@@ -1,4 +1,4 @@
-//! Codes by mail, and the choice between authentication methods.
+//! Codes by email, and the choice between authentication methods.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -20,7 +20,7 @@ fn reset() -> Activity {
     Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks: None })
 }
 
-/// A realm with mail but without notifications.
+/// A realm with email but without notifications.
 fn world(proof: Activity) -> World {
     let world = World::raised();
     enable_email(&world, NoticeRecipients { user: false, administrators: false });
@@ -48,7 +48,7 @@ async fn begin(world: &World, name: &str) -> (Browser, Page) {
     (browser, page)
 }
 
-/// The codes in the mails that wait.
+/// The codes in the emails that wait.
 fn codes(world: &World) -> Vec<String> {
     let code = |text: &str| {
         let after = text.split_once("our code is ").unwrap().1;
@@ -242,7 +242,7 @@ async fn a_way_is_chosen_and_another_one_gives_no_new_guesses() {
     // The page of an earlier method still works, and its attempts count towards the same limit.
     let mut left = stale;
     assert!(left.post(STEP, &wrong).await.html.contains("You have 1 attempt left."));
-    // After the user chooses mail again, the page still asks for the code that was already sent.
+    // After the user chooses email again, the page still asks for the code that was already sent.
     browser.post(STEP, &[("other", "on")]).await;
     assert_eq!(browser.post(STEP, &[("method", "0")]).await.heading(), "Enter the code from your email");
     assert_eq!(browser.post(STEP, &[("code", &code)]).await.heading(), PASSED);

@@ -1,4 +1,4 @@
-//! Mail texts on the Admin site: viewing, previewing with example values, replacing the built-in text, and restoring
+//! Email texts on the Admin site: viewing, previewing with example values, replacing the built-in text, and restoring
 //! it.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]

@@ -1,4 +1,4 @@
-//! Notifications by mail: who gets them, what they say, and that they never make a task fail.
+//! Notifications by email: who gets them, what they say, and that they never make a task fail.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -50,7 +50,7 @@ pub(crate) fn configure_email(world: &World, notices: NoticeRecipients) {
     world.directory.edit("alice", |user| user.record.email = Some("alice@corp.example".into()));
 }
 
-/// The mails that wait, as they will be sent.
+/// The emails that wait, as they will be sent.
 pub(crate) fn letters(world: &World) -> Vec<EmailMessage> {
     let state = world.consensus.state();
     let open = |email: &QueuedEmail| {
@@ -60,7 +60,7 @@ pub(crate) fn letters(world: &World) -> Vec<EmailMessage> {
     state.outbox().filter_map(open).collect()
 }
 
-/// The recipient, language and subject of each waiting mail.
+/// The recipient, language and subject of each waiting email.
 pub(crate) fn queued_emails(world: &World) -> Vec<(String, String, String)> {
     let about = |email: EmailMessage| (email.to.to_string(), email.language.to_string(), email.subject);
     let mut mails: Vec<_> = letters(world).into_iter().map(about).collect();

@@ -1,4 +1,4 @@
-//! The Self-Service site of a node in the perimeter: its pages, and what it hands to a voter.
+//! The Self-Service site of a DMZ node: its pages, and what it hands to a voter.
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
@@ -65,7 +65,7 @@ async fn a_visitor_registers_and_resets_through_a_node_that_holds_no_key() {
     let mut browser = Browser::new(perimeter.clone());
     let page = start(&mut browser, "forgot-password", "alice").await;
     assert!(page.html.contains("Which town were you born in?"), "{}", page.html);
-    // A run can move between a perimeter node and a voter in both directions.
+    // A run can move between a DMZ node and a voter in both directions.
     browser.node = world.node("inside");
     let page = browser.post(STEP, &ANSWERS).await;
     assert_eq!(page.heading(), "Choose a new password", "{}", page.html);

@@ -1,4 +1,4 @@
-//! A private mail address: confirmed with a code, stored beside the questions, and used to regain access.
+//! A private email address: confirmed with a code, stored beside the questions, and used to regain access.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -66,7 +66,7 @@ async fn forgotten(world: &World, name: &str) -> (Browser, Page) {
     (browser, page)
 }
 
-/// The codes for a task in the queued mails to an address.
+/// The codes for a task in the queued emails to an address.
 fn codes(world: &World, to: &str, task: &str) -> Vec<String> {
     let mails = letters(world).into_iter();
     let meant = mails.filter(|email| email.to.as_str() == to && email.subject.contains(task));

@@ -29,7 +29,7 @@ fn attempts(world: &World) -> u32 {
     counters.map(|counter| counter.failures).sum()
 }
 
-/// The sites of a node with the realm key and of a perimeter node.
+/// The sites of a node with the realm key and of a DMZ node.
 fn nodes(world: &World) -> [Router; 2] {
     [world.node("n1"), world.dmz_router(Wire::to(world))]
 }

@@ -1,4 +1,4 @@
-//! Certificates and signing requests, as the authority and a joining node read them.
+//! Certificates and signing requests, as the CA and a joining node read them.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|data: &[u8]| passquorum_node::fuzzing::certificates(data));

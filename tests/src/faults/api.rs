@@ -38,10 +38,10 @@ pub struct Api {
 }
 
 impl Api {
-    /// A client with a bearer token, which trusts nodes with a certificate of the authority.
+    /// A client with a bearer token, which trusts nodes with a certificate of the CA.
     ///
     /// # Errors
-    /// [`RigError::Io`] when the authority cannot be read.
+    /// [`RigError::Io`] when the CA cannot be read.
     pub fn new(authority: &Path, token: String) -> Result<Self, RigError> {
         let pem = std::fs::read(authority).map_err(RigError::io(authority.display().to_string()))?;
         Ok(Self { client: https::client(Trust::Ca(&pem))?, token })

@@ -74,7 +74,7 @@ impl HaProxy {
         format!("https://127.0.0.1:{}", self.port)
     }
 
-    /// The authority of its certificate, in PEM.
+    /// The CA of its certificate, in PEM.
     ///
     /// # Errors
     /// [`RigError::Io`] when the file cannot be read.

@@ -7,7 +7,7 @@ use crate::rig::RigError;
 /// Whose certificates a client accepts.
 #[derive(Debug, Clone, Copy)]
 pub enum Trust<'a> {
-    /// Only servers with a certificate of this authority, in PEM.
+    /// Only servers with a certificate of this CA, in PEM.
     Ca(&'a [u8]),
     /// Any server: for asking whether a node is ready, not for sending secrets.
     Anyone,
@@ -16,7 +16,7 @@ pub enum Trust<'a> {
 /// A client that keeps connections and cookies, follows no redirect, and gives up after ten seconds.
 ///
 /// # Errors
-/// [`RigError::Http`] when the authority is not PEM.
+/// [`RigError::Http`] when the CA is not PEM.
 pub fn client(trust: Trust<'_>) -> Result<reqwest::Client, RigError> {
     let builder = builder(trust)?.cookie_store(true).redirect(reqwest::redirect::Policy::none());
     Ok(builder.timeout(Duration::from_secs(10)).build()?)

@@ -1,11 +1,11 @@
-//! An SMTP server that stores the mails it accepts (`ops/rig/mail.sh`).
+//! An SMTP server that stores the emails it accepts (`ops/rig/mail.sh`).
 
 use std::path::{Path, PathBuf};
 
 use super::RigError;
 use super::script::Script;
 
-/// How the server treats the next mails.
+/// How the server treats the next emails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SmtpReply {
     /// Accepts them.
@@ -45,7 +45,7 @@ impl SmtpServer {
         self.script.run("up").await
     }
 
-    /// Stops it; its mails stay.
+    /// Stops it; its emails stay.
     ///
     /// # Errors
     /// [`RigError::Failed`] when a process is left.
@@ -58,12 +58,12 @@ impl SmtpServer {
         format!("127.0.0.1:{}", self.port)
     }
 
-    /// The authority of its certificate, a PEM file.
+    /// The CA of its certificate, a PEM file.
     pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("ca.crt")
     }
 
-    /// Sets what it does with the next mails.
+    /// Sets what it does with the next emails.
     ///
     /// # Errors
     /// The file cannot be written.
@@ -85,10 +85,10 @@ impl SmtpServer {
         notes.map_or(0, |notes| notes.lines().count())
     }
 
-    /// The accepted mails, unmodified and oldest first.
+    /// The accepted emails, unmodified and oldest first.
     ///
     /// # Errors
-    /// The stored mails cannot be read.
+    /// The stored emails cannot be read.
     pub fn emails(&self) -> Result<Vec<String>, RigError> {
         let folder = self.script.dir().join("mails");
         let failed = || RigError::io(folder.display().to_string());
@@ -99,16 +99,16 @@ impl SmtpServer {
     }
 }
 
-/// The value of a header of a mail, in one line.
+/// The value of a header of an email, in one line.
 pub fn header<'a>(mail: &'a str, name: &str) -> Option<&'a str> {
     let (head, _) = mail.split_once("\r\n\r\n")?;
     head.split("\r\n").find_map(|line| line.strip_prefix(name)?.strip_prefix(": "))
 }
 
-/// The decoded plain-text body of a mail.
+/// The decoded plain-text body of an email.
 ///
 /// # Errors
-/// [`RigError::Contract`] when the mail cannot be parsed.
+/// [`RigError::Contract`] when the email cannot be parsed.
 pub fn text(mail: &str) -> Result<String, RigError> {
     let plain = |mail: mailparse::ParsedMail<'_>| mail.subparts.first().unwrap_or(&mail).get_body();
     let read = mailparse::parse_mail(mail.as_bytes()).and_then(plain);

@@ -46,7 +46,7 @@ impl IdentityProvider {
         format!("https://{}", self.address)
     }
 
-    /// The authority of its certificate, a PEM file.
+    /// The CA of its certificate, a PEM file.
     pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("ca.crt")
     }

@@ -40,7 +40,7 @@ impl PostgresServer {
         &self.address
     }
 
-    /// The certificate of the authority that signed the server's.
+    /// The certificate of the CA that signed the server's.
     pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("ca.crt")
     }

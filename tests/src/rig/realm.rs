@@ -19,7 +19,7 @@ use crate::{ports, wait};
 
 const VOTES: Duration = Duration::from_secs(60);
 const ALIAS: &str = "CORP";
-/// The place (the slot for ports and a directory) of the perimeter node.
+/// The place (the slot for ports and a directory) of the DMZ node.
 const DMZ_NODE: u64 = 4;
 
 /// The questions of the realm's policy: all are mandatory.
@@ -110,7 +110,7 @@ impl Realm {
         (revisions.len() == 1).then_some(())
     }
 
-    /// The certificate of the realm's authority, a PEM file.
+    /// The certificate of the realm's CA, a PEM file.
     pub fn ca_file(&self) -> PathBuf {
         self.keys(1).join("authority.crt")
     }
@@ -186,7 +186,7 @@ impl Realm {
         id.ok_or_else(|| RigError::Contract { who: "passquorum status", answer: status.to_string() })
     }
 
-    /// Adds a perimeter node and waits until it is ready. Returns its id.
+    /// Adds a DMZ node and waits until it is ready. Returns its id.
     ///
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.

@@ -121,7 +121,7 @@ impl Samba {
         format!("ldaps://{}", self.address)
     }
 
-    /// The PEM file of the authority that issued the domain controller's certificate.
+    /// The PEM file of the CA that issued the domain controller's certificate.
     pub fn ca_file(&self) -> PathBuf {
         self.script.dir().join("tls/ca.crt")
     }

@@ -1,5 +1,5 @@
 //! Runs every activity in turn, in English, German and right-to-left Arabic. The test uses HAProxy, a real domain,
-//! custom branding, codes from real mail and passcodes from the helpdesk. Nodes die between randomly chosen steps.
+//! custom branding, codes from real email and passcodes from the helpdesk. Nodes die between randomly chosen steps.
 //! Axe-core checks each page, and no English line may appear in another language. Finally a user resets a forgotten
 //! password through the private address that they registered on the way.
 
@@ -213,7 +213,7 @@ impl Walk<'_> {
         self.operator.texts("code.passcode").await.unwrap().remove(0)
     }
 
-    /// The latest code that was mailed to the user's address in their language.
+    /// The latest code that was emailed to the user's address in their language.
     async fn code(&self) -> String {
         let digits = |mail: &String| {
             let body = text(mail).unwrap();

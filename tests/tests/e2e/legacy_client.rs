@@ -35,7 +35,7 @@ impl Found {
     }
 }
 
-/// A client's machine: an account of the domain, and the authorities that it trusts.
+/// A client's machine: an account of the domain, and the CAs that it trusts.
 pub(crate) struct Machine {
     pub(crate) server: String,
     pub(crate) account: &'static str,
@@ -177,7 +177,7 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
     machine.diagnose(&["--affinity", other]).await.expect(1, &["realm-unknown", "no-url"], &[]);
     world.withdraw("theirs").await;
 
-    // Authorities that the machine does not trust: the balancer's, then the controller's.
+    // CAs that the machine does not trust: the balancer's, then the controller's.
     let narrow = Machine {
         authorities: world.domain.ca_file(),
         server: machine.server.clone(),

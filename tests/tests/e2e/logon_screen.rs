@@ -1,5 +1,5 @@
 //! A user at the logon screen, in the small window of a legacy client, in Chromium. They register at one node and reset
-//! their password through a perimeter node. No page offers a way out of the window.
+//! their password through a DMZ node. No page offers a way out of the window.
 
 use crate::World;
 use crate::journey::{FORGOTTEN, choose_password, give_answers, save_screenshot, screenshots};

@@ -1,4 +1,4 @@
-//! Mail with three nodes and a real SMTP server that fails in every way. A user gets mail in their own language.
+//! Email with three nodes and a real SMTP server that fails in every way. A user gets email in their own language.
 
 use crate::turn::Turn;
 use passquorum_tests::rig::cluster::Cluster;
@@ -42,7 +42,7 @@ impl World {
         world
     }
 
-    /// The first server is unreachable, so the second one gets every mail.
+    /// The first server is unreachable, so the second one gets every email.
     async fn set_servers(&self) {
         let unreachable_server = json!({ "host": "127.0.0.1", "port": ports::block(1).unwrap() });
         self.set(json!([unreachable_server, self.good()])).await;
@@ -89,7 +89,7 @@ impl World {
         wait::until("a mail is queued", SOON, queued).await.unwrap()
     }
 
-    /// The mail as the outbox shows it.
+    /// The email as the outbox shows it.
     async fn entry(&self, node: u64, id: &str) -> Option<Value> {
         let outbox = self.get(node, "/mail/queue").await?;
         outbox["mails"].as_array()?.iter().find(|mail| mail["id"] == id).cloned()
@@ -114,7 +114,7 @@ impl World {
         }
     }
 
-    /// The recipients of invitations to register, each with the ids of their mails.
+    /// The recipients of invitations to register, each with the ids of their emails.
     fn invited(&self) -> BTreeMap<String, BTreeSet<String>> {
         let mut invited: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for mail in self.server.emails().unwrap() {
@@ -126,7 +126,7 @@ impl World {
         invited
     }
 
-    /// How often each mail came, by its `Message-ID`.
+    /// How often each email came, by its `Message-ID`.
     fn came(&self) -> BTreeMap<String, usize> {
         let mut came = BTreeMap::new();
         for mail in self.server.emails().unwrap() {
@@ -191,7 +191,7 @@ async fn bad_smtp_responses_neither_crash_nodes_nor_block_delivery() {
     }
     assert!(odd.iter().all(|odd| odd.connections.load(Ordering::Relaxed) >= 3), "each was asked first");
 
-    // Without a working server the mail waits, and every node reports why. A retry request sends it at once.
+    // Without a working server the email waits, and every node reports why. A retry request sends it at once.
     world.set(json!(alone)).await;
     let mail = world.queue(1, "alice@corp.example").await;
     for node in 1..=3 {
@@ -226,13 +226,13 @@ async fn emails_survive_failures_with_a_stable_message_id() {
     let sent = world.becomes(1, &grey, json!("sent")).await;
     assert!(sent["attempts"].as_u64().unwrap() >= 2, "{sent}");
 
-    // After a permanent refusal the mail is not tried again.
+    // After a permanent refusal the email is not tried again.
     world.server.answer(SmtpReply::Never).unwrap();
     let refused = world.queue(2, "nobody@corp.example").await;
     let refused = world.becomes(2, &refused, json!({ "refused": { "code": 550 } })).await;
     assert_eq!(refused["attempts"], 1);
 
-    // The server is down while mails are queued, and the leader that tried to send them dies.
+    // The server is down while emails are queued, and the leader that tried to send them dies.
     world.server.answer(SmtpReply::Take).unwrap();
     world.server.stop().await.unwrap();
     let leader = world.leader(1).await;
@@ -250,7 +250,7 @@ async fn emails_survive_failures_with_a_stable_message_id() {
         world.becomes(other, id, json!("sent")).await;
     }
 
-    // The server accepts a mail, but its confirmation is lost. The mail is sent again with the same id.
+    // The server accepts an email, but its confirmation is lost. The email is sent again with the same id.
     world.server.answer(SmtpReply::Lose).unwrap();
     let twice = world.queue(other, "twice@corp.example").await;
     let came = || async { world.came().contains_key(&message_id(&twice)).then_some(()) };
@@ -296,7 +296,7 @@ async fn reset_email_uses_the_browsers_language() {
     let page = get(start.clone()).await.unwrap().text().await.unwrap();
     let form = [("name", "alice".to_owned()), ("csrf", hidden(&page, "csrf"))];
     browser.post(&start).header("accept-language", german).form(&form).send().await.unwrap();
-    // The mail uses the language in which the user began, German, even if later pages use another.
+    // The email uses the language in which the user began, German, even if later pages use another.
     let read = |path: String| browser.get(path).send();
     let step = format!("{base}/self-service/step");
     let page = read(step.clone()).await.unwrap().text().await.unwrap();

@@ -1,5 +1,5 @@
 //! *Forgot My Password* in Chromium, through HAProxy, on a real domain: a captcha, a choice of methods and a code by
-//! real mail. A node dies between every two steps.
+//! real email. A node dies between every two steps.
 
 use crate::World;
 use crate::helpdesk::next_death;
@@ -17,7 +17,7 @@ use std::time::Duration;
 const SOON: Duration = Duration::from_secs(60);
 const CHOICE: &str = "How do you want to prove who you are?";
 
-/// Configures *Forgot My Password* with a captcha, and a choice between questions and a mail code.
+/// Configures *Forgot My Password* with a captcha, and a choice between questions and an email code.
 async fn configure(world: &World, server: &SmtpServer) {
     let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();
@@ -43,7 +43,7 @@ async fn configure(world: &World, server: &SmtpServer) {
         .await;
 }
 
-/// Waits for the mail after the first `before` mails, and returns its code.
+/// Waits for the email after the first `before` emails, and returns its code.
 async fn code(server: &SmtpServer, before: usize) -> String {
     let came = || async { server.emails().unwrap().into_iter().nth(before) };
     let mail = wait::until("the mail came", SOON, came).await.unwrap();

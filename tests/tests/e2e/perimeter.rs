@@ -1,5 +1,5 @@
-//! A reset from outside, through Chromium, HAProxy, a perimeter node, a voter and a real domain. The leader dies on the
-//! way. At the end all voters die, and then the perimeter node.
+//! A reset from outside, through Chromium, HAProxy, a DMZ node, a voter and a real domain. The leader dies on the
+//! way. At the end all voters die, and then the DMZ node.
 
 use crate::World;
 use crate::journey::{
@@ -17,7 +17,7 @@ use std::time::Duration;
 /// How long the realm may take to recover. This is only a timeout, not a performance target.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The shipped configuration lists three nodes. Here all three are the perimeter node.
+/// The shipped configuration lists three nodes. Here all three are the DMZ node.
 async fn balance(world: &World, node: u64) -> HaProxy {
     let address = world.base(node).trim_start_matches("https://").to_owned();
     let nodes = [(); 3].map(|()| (node, address.clone()));
@@ -25,7 +25,7 @@ async fn balance(world: &World, node: u64) -> HaProxy {
     HaProxy::start(&dir, ports::block(2).unwrap(), &nodes, &world.realm.ca_file()).await.unwrap()
 }
 
-/// Waits until the perimeter node knows a new leader and has no reverse stream from `gone`. Then waits until a ready
+/// Waits until the DMZ node knows a new leader and has no reverse stream from `gone`. Then waits until a ready
 /// node answers through the balancer.
 async fn led_by_another_than(gone: u64, world: &World, node: u64, client: &Client, balancer: &HaProxy) {
     wait::until("another voter leads, and the node knows it", RECOVERY_TIMEOUT, || async {
@@ -98,7 +98,7 @@ async fn reset_through_the_dmz_survives_leader_failure() {
     browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap(), "the new password binds");
 
-    // With all voters dead, the perimeter node reports the outage, also through the balancer.
+    // With all voters dead, the DMZ node reports the outage, also through the balancer.
     for voter in (1..=3).filter(|voter| *voter != leader) {
         world.realm.cluster.kill9(voter).await.unwrap();
     }
@@ -116,7 +116,7 @@ async fn reset_through_the_dmz_survives_leader_failure() {
         "it needs nobody"
     );
 
-    // With the perimeter node dead too, the balancer reports the outage.
+    // With the DMZ node dead too, the balancer reports the outage.
     world.realm.cluster.kill9(node).await.unwrap();
     assert_unavailable(&browser, &start, "PQ-NO-NODE", "18-no-node").await;
     assert_eq!(fetch_page(&client, &start).await, (StatusCode::SERVICE_UNAVAILABLE, "5".to_owned()));

@@ -40,7 +40,7 @@ async fn demo(folder: &Path) -> Cluster {
     Cluster::demo(folder, ports::block(103).unwrap()).await.unwrap()
 }
 
-/// The certificate of a demonstration realm's authority.
+/// The certificate of a demonstration realm's CA.
 fn ca_file(folder: &Path) -> PathBuf {
     folder.join("demo/node-1/keys/authority.crt")
 }

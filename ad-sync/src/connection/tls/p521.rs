@@ -1,5 +1,5 @@
 //! Verifies ECDSA signatures over the curve P-521. The cryptography library below TLS does not, but some companies'
-//! authorities and controllers' certificates use that curve.
+//! CAs and controllers' certificates use that curve.
 
 use p521::ecdsa::signature::hazmat::PrehashVerifier as _;
 use p521::ecdsa::{Signature, VerifyingKey};
@@ -90,7 +90,7 @@ mod tests {
     use std::sync::Arc;
     use std::time::Duration;
 
-    /// An authority, and a controller's certificate for each hash, all with P-521 keys.
+    /// A CA, and a controller's certificate for each hash, all with P-521 keys.
     const CERTIFICATES: &[u8] = include_bytes!("p521.pem");
 
     #[test]

@@ -20,7 +20,7 @@ fn rig() -> Command {
     Command::new(workspace().join("ops/rig/greeter.sh"))
 }
 
-/// A folder with a new certificate authority, and a certificate of it for localhost.
+/// A folder with a new CA, and a certificate of it for localhost.
 pub(crate) fn create_ca() -> TempDir {
     let dir = tempfile::tempdir().unwrap();
     assert!(rig().arg("certificate").arg(dir.path()).status().unwrap().success());
@@ -33,7 +33,7 @@ pub(crate) struct Screen {
 }
 
 impl Screen {
-    /// Starts a screen that trusts the authority in `trusted`.
+    /// Starts a screen that trusts the CA in `trusted`.
     pub(crate) fn start(trusted: &TempDir, url: &str, settings: &[(&str, &str)]) -> Self {
         let dir = tempfile::tempdir().unwrap();
         fs::copy(trusted.path().join("ca.crt"), dir.path().join("ca.crt")).unwrap();

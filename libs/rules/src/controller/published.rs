@@ -1,4 +1,4 @@
-//! The rules of one domain as the leader writes them to the directory, signed by the realm's authority.
+//! The rules of one domain as the leader writes them to the directory, signed by the realm's CA.
 //!
 //! The document is text: `pq-rules-1 ISSUED SIGNATURE`, a line break, and a [`RuleSet`] as JSON. The signature covers
 //! the time and the JSON. An agent takes no document that was issued before the one that it has, so an old document
@@ -15,7 +15,7 @@ use std::{fmt, io};
 
 const FORMAT_TAG: &str = "pq-rules-1";
 
-/// The purpose under which the realm's authority signs these documents.
+/// The purpose under which the realm's CA signs these documents.
 pub const SIGNATURE_PURPOSE: &str = "password rules";
 
 /// Everything that a controller needs to judge the passwords of its domain.
@@ -179,7 +179,7 @@ impl PublishedRules {
     }
 }
 
-/// The bytes that the realm's authority signs for a text: ECDSA on P-256 with SHA-256, in DER.
+/// The bytes that the realm's CA signs for a text: ECDSA on P-256 with SHA-256, in DER.
 #[must_use]
 pub fn signed_bytes(purpose: &str, text: &str) -> Vec<u8> {
     // The purpose ends with a NUL byte, which no purpose contains. No certificate begins like this.

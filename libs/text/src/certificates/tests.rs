@@ -4,7 +4,7 @@ use super::*;
 use proptest::prelude::*;
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair, PublicKeyData as _};
 
-/// A site's certificate, that of its authority, and the site's key.
+/// A site's certificate, that of its CA, and the site's key.
 struct Issued {
     site: Vec<u8>,
     ca_certificate: Vec<u8>,

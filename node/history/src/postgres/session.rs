@@ -25,7 +25,7 @@ pub(super) const BEGIN_SQL: &str =
 /// A database, and what it takes to connect to it.
 pub struct PostgresConnector {
     pub database: HistoryDatabase,
-    /// The authorities that may sign the server's certificate.
+    /// The CAs that may sign the server's certificate.
     pub roots: RootCertStore,
     /// It opens the password for each new connection.
     pub vault: Arc<dyn Vault>,

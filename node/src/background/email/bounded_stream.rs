@@ -1,4 +1,4 @@
-//! A connection with a limit on how much is read from it. The mail library reads a whole line before it checks its length, so a
+//! A connection with a limit on how much is read from it. The email library reads a whole line before it checks its length, so a
 //! server that never ends a line would fill the node's memory. It also parses all lines of an answer again for each new line,
 //! so a server that sends very many would keep a processor busy for minutes.
 
@@ -10,7 +10,7 @@ use std::task::{Context, Poll, ready};
 use std::{fmt, io};
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 
-/// Many times what a server sends for one mail, including its TLS certificates.
+/// Many times what a server sends for one email, including its TLS certificates.
 const MAX_BYTES: usize = 32 << 10;
 /// Many times the lines of one answer. In the allowed number of bytes, encrypted data has fewer accidental line ends
 /// than this.

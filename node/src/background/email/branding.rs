@@ -1,8 +1,8 @@
-//! The organisation's branding around the text of a mail: its logo, its colour and its footer.
+//! The organisation's branding around the text of an email: its logo, its colour and its footer.
 //!
-//! It is added when a mail is sent, so that the realm's outbox stores only the text. Mail programs support neither
+//! It is added when an email is sent, so that the realm's outbox stores only the text. Email programs support neither
 //! style sheets nor SVG. So styles are attributes of their elements, and an SVG logo is left out. The logo is part of
-//! the mail, and nothing is fetched when the mail is read.
+//! the email, and nothing is fetched when the email is read.
 
 use mail_builder::mime::MimePart;
 use passquorum_domain::config::{AccentColours, Branding, ImageFormat};
@@ -11,7 +11,7 @@ use passquorum_domain::email::{EmailMessage, escape_html};
 /// The id by which the HTML refers to the attached logo.
 const LOGO_CONTENT_ID: &str = "logo";
 
-/// The body of a mail, as plain text and as HTML with the logo.
+/// The body of an email, as plain text and as HTML with the logo.
 pub(super) fn render_body(email: &EmailMessage, branding: &Branding) -> MimePart<'static> {
     let logo = logo_part(branding);
     let plain = MimePart::new("text/plain", render_text(email, branding));

@@ -1,4 +1,4 @@
-//! Fuzzes the mail client: a mail goes to a server that answers with arbitrary bytes. Built only for tests and under
+//! Fuzzes the email client: an email goes to a server that answers with arbitrary bytes. Built only for tests and under
 //! `cfg(fuzzing)`.
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]

@@ -1,4 +1,4 @@
-//! Sends one mail to one server over a new connection. Only this file uses the mail library.
+//! Sends one email to one server over a new connection. Only this file uses the email library.
 
 use super::bounded_stream::BoundedStream;
 use super::{DataSentFlag, EmailTransport, SendOutcome, SmtpAccount, TransientError, branding};
@@ -90,7 +90,7 @@ impl EmailTransport for SmtpTransport {
     }
 }
 
-/// Translates an error of the library that does not decide about the mail. The server's text may contain the
+/// Translates an error of the library that does not decide about the email. The server's text may contain the
 /// account's name or the recipient's address, so only its code is reported.
 fn to_transient_error(error: &Error) -> TransientError {
     match error.status().map(u16::from) {
@@ -106,14 +106,14 @@ fn to_transient_error(error: &Error) -> TransientError {
     }
 }
 
-/// Whether a refusal is about the sending node and not about the mail (RFC 3463). 5.7.x means security and policy,
+/// Whether a refusal is about the sending node and not about the email (RFC 3463). 5.7.x means security and policy,
 /// and Exchange Online answers 5.4.1 to nodes for which it does not relay. Another node may be allowed to send.
 fn is_relay_denied(error: &Error) -> bool {
     let reply = error.source().map(ToString::to_string).unwrap_or_default();
     reply.starts_with("5.7.") || reply.starts_with("5.4.1 ")
 }
 
-/// Whether an error decides about the mail. A problem with this node or its account does not.
+/// Whether an error decides about the email. A problem with this node or its account does not.
 fn classify_error(error: &Error) -> SendOutcome {
     let code =
         error.status().map(u16::from).filter(|code| error.is_permanent() && !AUTH_ERROR_CODES.contains(code));
@@ -158,7 +158,7 @@ impl SmtpTransport {
         self.handshake(open_stream(server).await?, starttls, account).await
     }
 
-    /// Everything before the first mail.
+    /// Everything before the first email.
     pub(super) async fn handshake(
         &self,
         stream: BoundedStream,
@@ -278,7 +278,7 @@ fn implicit_tls_connector(server: &SmtpServer) -> Result<(TlsConnector, ServerNa
 fn starttls_parameters(server: &SmtpServer) -> Result<TlsParameters, String> {
     let mut builder = TlsParameters::builder(server.host.clone());
     if !server.authorities.trim().is_empty() {
-        // Only the configured authorities are trusted.
+        // Only the configured CAs are trusted.
         builder = builder.certificate_store(CertificateStore::None);
         let unreadable =
             |error: &dyn std::fmt::Display| format!("its certificate authorities cannot be read: {error}");
@@ -290,7 +290,7 @@ fn starttls_parameters(server: &SmtpServer) -> Result<TlsParameters, String> {
     builder.build_rustls().map_err(|error| error.to_string())
 }
 
-/// A mail in the form that is sent.
+/// An email in the form that is sent.
 pub(super) struct EncodedEmail {
     sender: Address,
     recipient: Address,
@@ -302,7 +302,7 @@ fn sanitize_header(text: &str) -> String {
     text.chars().map(|character| if character.is_control() { ' ' } else { character }).collect()
 }
 
-/// Writes a mail. The library encodes text that is not ASCII.
+/// Writes an email. The library encodes text that is not ASCII.
 pub(super) fn encode_email(
     settings: &EmailSettings,
     branding: &Branding,

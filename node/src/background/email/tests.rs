@@ -1,4 +1,4 @@
-//! Tests of the mail duty with simulated servers: which ones are tried, when a mail is tried again, and what is
+//! Tests of the email duty with simulated servers: which ones are tried, when an email is tried again, and what is
 //! committed.
 
 use super::*;
@@ -40,7 +40,7 @@ impl LeaderReads for Reads {
 #[derive(Default)]
 struct Servers {
     answers: BTreeMap<&'static str, SendOutcome>,
-    /// The servers that answer late, and whether they have the whole mail by then.
+    /// The servers that answer late, and whether they have the whole email by then.
     slow: Mutex<Vec<(&'static str, Duration, bool)>>,
     clock: Arc<Watch>,
     attempts: Mutex<Vec<(String, String)>>,
@@ -145,7 +145,7 @@ impl World {
         id
     }
 
-    /// One attempt at a mail in its current state.
+    /// One attempt at an email in its current state.
     async fn attempt(&self, id: EmailId) {
         let state = self.cluster.local_state();
         let permit = Arc::new(Semaphore::new(1)).acquire_owned().await.unwrap();
@@ -163,7 +163,7 @@ impl World {
         self.servers.slow.lock().unwrap().push((host, by, has_mail));
     }
 
-    /// Moves the clock on until the mail is due, and returns how many seconds that took.
+    /// Moves the clock on until the email is due, and returns how many seconds that took.
     fn wait_for(&self, id: EmailId) -> u64 {
         let state = self.cluster.local_state();
         let now = self.clock.now().0;
@@ -280,7 +280,7 @@ async fn slowly_deferred_email_is_retried_after_normal_backoff() {
 #[tokio::test(start_paused = true)]
 async fn slow_deferral_leaves_other_servers_their_timeout() {
     let answers = [("a", later()), ("b", SendOutcome::Accepted), ("c", SendOutcome::Accepted)];
-    // The second server is quick; or it is slow too, and has the whole mail.
+    // The second server is quick; or it is slow too, and has the whole email.
     for (seconds, has_mail) in [(1, false), (2 * 60, true)] {
         let world = World::with(&answers).await;
         world.slow_down("a", Duration::from_secs(2 * 60), true);

@@ -35,7 +35,7 @@ pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
     print_line("at any time, this names the next step: passquorum status")
 }
 
-/// Reads the files of the operator's own authority.
+/// Reads the files of the operator's own CA.
 fn load_ca(certificate: &Path, key: &Path) -> Result<NewCa, CliError> {
     let certificate = input_file::read_ca_certificates(certificate)?;
     let key = passquorum_text::normalize_pem(&secret_file::read(key)?)

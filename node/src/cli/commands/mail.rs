@@ -1,4 +1,4 @@
-//! `mail`: the mail servers, a test mail, and the outbox. A password is read from standard input and sent only over
+//! `mail`: the mail servers, a test email, and the outbox. A password is read from standard input and sent only over
 //! the node's local socket. The node encrypts it before it proposes the change.
 
 use super::{CliError, data_dir, input_file, print_line, secret_input};
@@ -91,7 +91,7 @@ async fn set_servers(args: &SetMailArgs) -> Result<(), CliError> {
         Some(user) => {
             let password = secret_input::read_line("The account's password, then Enter (it is not shown):")?;
             let mut login = json!({ "user": user, "password": password.expose_secret() });
-            // Nodes of the previous release refuse this field, so it is sent only when it is set.
+            // Nodes of feature level 6 refuse this field, so it is sent only when it is set.
             if let (Some(client), Value::Object(fields)) = (oauth_client(args), &mut login) {
                 fields.insert("oauth".to_owned(), serde_json::to_value(client)?);
             }

@@ -143,7 +143,7 @@ struct PolicyUserCounts {
     name: String,
     users: u64,
     registered: u64,
-    /// A node of the release before does not say.
+    /// A node of feature level 7 does not say.
     can_reset: Option<u64>,
     #[serde(default)]
     must_update: u64,

@@ -36,7 +36,7 @@ pub(super) async fn run(args: &StatusArgs) -> Result<CliExitCode, CliError> {
     let status = NodeStatus { notices: fetch_notices(&client).await, ..status };
     print_line(&if args.output.json { render_json(&status)? } else { render(&status) })?;
     if !args.output.json {
-        // A node in the perimeter, or one that has just joined, has no configuration to show.
+        // A DMZ node, or one that has just joined, has no configuration to show.
         let config = client.get(first_steps::LOCAL_CONFIG_PATH).await.ok();
         if let Some(step) = config.as_ref().and_then(first_steps::next_step) {
             print_line(&step.to_string())?;
@@ -167,7 +167,7 @@ pub(super) fn early_certificate_findings(
     })
 }
 
-/// One role on each side of the perimeter.
+/// One internal role and one DMZ role.
 const ROLE_PER_ZONE: [NodeRole; 2] = [NodeRole::Voter, NodeRole::DmzLearner];
 
 fn severity_label(severity: Severity) -> &'static str {
@@ -264,7 +264,7 @@ fn render(node_status: &NodeStatus) -> String {
 }
 
 /// The address that identifies a member: its site URL, or its host if all members share the URL of a load balancer.
-/// Nodes of the previous release report only the URL.
+/// Nodes of feature level 6 report only the URL.
 fn member_address<'a>(member: &'a MemberStatus, members: &[MemberStatus]) -> &'a str {
     let shared = members.iter().filter(|other| other.site_url == member.site_url).count() > 1;
     if shared && !member.cluster_address.is_empty() { &member.cluster_address } else { &member.site_url }

@@ -52,7 +52,7 @@ struct PolicyTotals {
     name: String,
     users: u64,
     registered: u64,
-    /// A node of the release before does not say.
+    /// A node of feature level 7 does not say.
     can_reset: Option<u64>,
     must_update: u64,
     locked: u64,

@@ -45,13 +45,13 @@ fn connect_error(stage: DiagnosisStage, fault: Fault, detail: impl Into<String>)
 trait AsyncStream: AsyncRead + AsyncWrite + Unpin + Send {}
 impl<T: AsyncRead + AsyncWrite + Unpin + Send> AsyncStream for T {}
 
-/// Verifies servers with the authorities that the client trusts.
+/// Verifies servers with the CAs that the client trusts.
 pub(super) struct DiagnosisClient {
     verifier: Arc<WebPkiServerVerifier>,
 }
 
 impl DiagnosisClient {
-    /// Takes the authorities that the client's machine trusts, as PEM.
+    /// Takes the CAs that the client's machine trusts, as PEM.
     pub(super) fn new(ca_pem: &str) -> Result<Self, String> {
         let mut roots = RootCertStore::empty();
         let certificates = CertificateFile::parse(ca_pem.as_bytes()).map_err(|error| error.to_string())?;
@@ -237,7 +237,7 @@ fn classify_tls_error(error: &io::Error) -> (Fault, String) {
             CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
                 Fault::CertificateWrongName
             }
-            // A bad signature means that the client trusts a different authority of the same name.
+            // A bad signature means that the client trusts a different CA of the same name.
             CertificateError::UnknownIssuer | CertificateError::BadSignature => {
                 Fault::CertificateUnknownAuthority
             }

@@ -22,7 +22,7 @@ pub struct DiagnosisInput {
     pub settings: ClientSettings,
     /// The domain to read, if any.
     pub domain: Option<DomainAccess>,
-    /// The authorities that the client's machine trusts, as PEM.
+    /// The CAs that the client's machine trusts, as PEM.
     pub ca_pem: String,
     /// Older points are ignored [default: a day]
     pub max_age: Option<Span>,
@@ -47,7 +47,7 @@ pub struct DiagnosisCaError(String);
 /// Runs all steps and returns the report.
 ///
 /// # Errors
-/// The authorities cannot be used. Every other problem is in the report.
+/// The CAs cannot be used. Every other problem is in the report.
 pub async fn diagnose(input: DiagnosisInput) -> Result<DiagnosisReport, DiagnosisCaError> {
     let DiagnosisInput { settings, domain, ca_pem, max_age, now } = input;
     let client = DiagnosisClient::new(&ca_pem).map_err(DiagnosisCaError)?;

@@ -1,4 +1,4 @@
-//! Mail settings, looks, webhooks and schedules.
+//! Email settings, looks, webhooks and schedules.
 
 use super::{text, uuid};
 use passquorum_domain::config::languages::LanguageSettings;

@@ -60,7 +60,7 @@ fn limiter(limits: SiteConnectionLimits) -> ConnectionLimiter {
     )
 }
 
-/// The answer to `GET /` for a client that trusts one authority, or `None` if the handshake fails.
+/// The answer to `GET /` for a client that trusts one CA, or `None` if the handshake fails.
 async fn get_from(address: std::net::SocketAddr, name: &'static str, authority: &str) -> Option<String> {
     get_over(TcpStream::connect(address).await.unwrap(), name, authority).await
 }

@@ -1,9 +1,9 @@
-//! The link between a certificate and its authority, as peers, browsers and load balancers verify it. They compare
-//! the issuer in a certificate byte for byte with the authority's own name.
+//! The link between a certificate and its CA, as peers, browsers and load balancers verify it. They compare
+//! the issuer in a certificate byte for byte with the CA's own name.
 //!
 //! The library rcgen stores a name as a map. It loses repeated parts, such as one `DC` of `DC=corp,DC=example` in the
-//! names of AD authorities, and supports no part with several values. So rcgen gets no issuer name. This file
-//! replaces the issuer in its output with the name from the authority's certificate, and signs the result.
+//! names of AD CAs, and supports no part with several values. So rcgen gets no issuer name. This file
+//! replaces the issuer in its output with the name from the CA's certificate, and signs the result.
 
 use super::CaError;
 use passquorum_domain::types::time::Timestamp;
@@ -83,7 +83,7 @@ fn split_first_element(der: &[u8]) -> Result<(&[u8], &[u8]), CaError> {
     der.split_at_checked(der.len().saturating_sub(rest.len())).ok_or(CaError::Damaged)
 }
 
-/// Verifies that clients which trust the authority accept the certificate for this node. Both are PEM.
+/// Verifies that clients which trust the CA accept the certificate for this node. Both are PEM.
 pub fn verify(certificate: &str, ca: &str, now: Timestamp) -> Result<(), CaError> {
     let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).map_err(|_| CaError::Damaged);
     let certificate = der(certificate)?;
@@ -129,7 +129,7 @@ mod tests {
         element(0x31, &attributes.iter().flat_map(attribute).collect::<Vec<u8>>())
     }
 
-    /// Changes the name in an authority's certificate. Clients do not verify the signature of a certificate that they
+    /// Changes the name in a CA's certificate. Clients do not verify the signature of a certificate that they
     /// trust directly.
     fn renamed(ca: &str, name: &[u8]) -> String {
         let der = CertificateDer::from_pem_slice(ca.as_bytes()).unwrap();
@@ -137,7 +137,7 @@ mod tests {
         let old = parsed.subject().as_raw();
         let fields = decode_sequence(&der).unwrap();
         let signed = decode_sequence(parsed.tbs_certificate.as_ref()).unwrap();
-        // The authority is its own issuer, and the issuer precedes the subject.
+        // The CA is its own issuer, and the issuer precedes the subject.
         let at = signed.windows(old.len()).rposition(|bytes| bytes == old).unwrap();
         let signed = encode_sequence([&signed[..at], name, &signed[at + old.len()..]].concat()).unwrap();
         let (_, rest) = split_first_element(&fields).unwrap();

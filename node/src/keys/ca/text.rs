@@ -1,4 +1,4 @@
-//! Signs texts with the realm's authority. Each signature is for one purpose, which the verifier must name too. The
+//! Signs texts with the realm's CA. Each signature is for one purpose, which the verifier must name too. The
 //! signed bytes begin differently from every certificate, so a signature is valid only for its own text.
 
 use super::{CaError, CertificateAuthority};
@@ -20,7 +20,7 @@ impl CertificateAuthority {
     }
 }
 
-/// Whether the authority of a certificate signed a text for a purpose.
+/// Whether the CA of a certificate signed a text for a purpose.
 #[must_use]
 pub fn has_signed(certificate: &CertificateDer<'_>, purpose: &str, text: &str, signature: &[u8]) -> bool {
     let Ok((_, parsed)) = X509Certificate::from_der(certificate) else { return false };

@@ -1,4 +1,4 @@
-//! A node's renewals in a simulated realm: an authority and a few switches.
+//! A node's renewals in a simulated realm: a CA and a few switches.
 
 use super::*;
 use crate::host::env::{SystemClock, SystemEntropy};

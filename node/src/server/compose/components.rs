@@ -204,7 +204,7 @@ impl NodeComponents<'_> {
         (NodeRouters { health, public, local: all.merge(local) }, leader_tasks)
     }
 
-    /// For a node in the perimeter: the Self-Service site, whose work the voters do, and the health checks. Only the
+    /// For a DMZ node: the Self-Service site, whose work the voters do, and the health checks. Only the
     /// host's operator can read its status and metrics.
     pub(super) fn build_dmz(&self, health: Arc<HealthChecker>) -> NodeRouters {
         let ports = self.ports(Arc::new(NoDirectories), Arc::new(NoExtensions), Arc::new(NoHistory));

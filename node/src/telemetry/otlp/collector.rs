@@ -38,7 +38,7 @@ pub enum CollectorError {
     },
     #[error("otlp.ca: {path}: {reason}")]
     CaFile { path: PathBuf, reason: String },
-    /// The host has no certificate authorities.
+    /// The host has no CAs.
     #[error(
         "otlp.endpoint: this host has no certificate authorities to check the server's certificate ({0}); name a file in otlp.ca"
     )]
@@ -179,7 +179,7 @@ fn parse_header(line: &[u8]) -> Result<(HeaderName, HeaderValue), &'static str> 
     Ok((name, value))
 }
 
-/// The authorities that may sign the collector's certificate.
+/// The CAs that may sign the collector's certificate.
 fn load_roots(settings: &OtlpSettings) -> Result<RootCertStore, CollectorError> {
     let Some(path) = &settings.ca else {
         return client::system_roots().map_err(|error| match error {

@@ -56,7 +56,7 @@ fn written(config: &RealmConfig) -> BTreeSet<String> {
     lines
 }
 
-/// Writes the files of a new release. A new authority signs the rules that the agent's test reads.
+/// Writes the files of a new release. A new CA signs the rules that the agent's test reads.
 fn record(folder: &Path, config: &RealmConfig) {
     let new = NewCa::create(REALM, Timestamp(1_800_000_000_000)).unwrap();
     let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();

@@ -12,7 +12,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
 use tokio_rustls::TlsAcceptor;
 
-/// An authority and the certificates that it signs.
+/// A CA and the certificates that it signs.
 pub(super) struct World {
     folder: TempDir,
     issuer: Issuer<'static, KeyPair>,

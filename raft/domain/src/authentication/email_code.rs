@@ -1,4 +1,4 @@
-//! One-time codes by mail, with which a user proves their identity. Each is valid once, in the run that asked for
+//! One-time codes by email, with which a user proves their identity. Each is valid once, in the run that asked for
 //! it.
 //!
 //! The digits never enter the log. It has their keyed hash, which covers the run too. Attempts are counted as for
@@ -22,11 +22,11 @@ pub struct NewEmailCode {
     pub secret: KeyedHash,
     /// How long it is valid; at most [`EmailCode::MAX_LIFETIME`].
     pub life: Span,
-    /// The mail; `None` if there is no address to send it to.
+    /// The email; `None` if there is no address to send it to.
     pub mail: Option<SealedEmail>,
 }
 
-/// A mail that a command queues beside its own work.
+/// An email that a command queues beside its own work.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SealedEmail {
     pub id: EmailId,
@@ -160,7 +160,7 @@ impl EmailCodeText {
         (text.len() == usize::from(digits)).then(|| Self(SecretString::from(text.as_str())))
     }
 
-    /// The digits, for the mail and for hashing only.
+    /// The digits, for the email and for hashing only.
     #[must_use]
     pub fn expose(&self) -> &str {
         self.0.expose_secret()

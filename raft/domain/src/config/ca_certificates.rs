@@ -1,4 +1,4 @@
-//! Checks the certificate authorities that a change adds: they must be certificates that can verify servers, and
+//! Checks the CAs that a change adds: they must be certificates that can verify servers, and
 //! never a private key.
 //!
 //! This runs before a change is proposed and is no rule of the replicated state, so what a realm has stored already
@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 const PEM_BEGIN: &str = "-----BEGIN CERTIFICATE-----";
 
 impl RealmConfig {
-    /// Converts the change's new lists of authorities to plain PEM. Also returns whether private keys were removed.
+    /// Converts the change's new lists of CAs to plain PEM. Also returns whether private keys were removed.
     ///
     /// # Errors
     /// One problem for each new list that has an incomplete certificate.
@@ -65,7 +65,7 @@ impl RealmConfig {
         if problems.is_empty() { Ok(had_key) } else { Err(problems) }
     }
 
-    /// Returns a copy without any private keys that were saved among the authorities.
+    /// Returns a copy without any private keys that were saved among the CAs.
     #[must_use]
     pub fn without_private_keys(&self) -> Self {
         let mut redacted = self.clone();
@@ -163,7 +163,7 @@ mod tests {
         RealmConfig { connections: vec![connection(authorities)], ..RealmConfig::empty() }
     }
 
-    /// What is stored when an administrator saves the authorities `next` over `present`.
+    /// What is stored when an administrator saves the CAs `next` over `present`.
     fn saved(current: &str, next: &str) -> Result<String, Vec<ConfigProblem>> {
         let change = ConfigChange::PutConnection(Box::new(connection(next)));
         match holding(current).normalize_change_cas(change)? {

@@ -51,7 +51,7 @@ pub struct ScimTarget {
     pub url: WebhookUrl,
     /// The bearer token, sealed with [`ScimTarget::context`].
     pub token: Sealed,
-    /// PEM certificates of the authorities that may sign its certificate; when empty those that the node's host trusts.
+    /// PEM certificates of the CAs that may sign its certificate; when empty those that the node's host trusts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub authorities: String,
     #[serde(default)]

@@ -48,7 +48,7 @@ pub struct LdapsSettings {
     pub servers: Vec<String>,
     /// Where users are searched.
     pub base: DistinguishedName,
-    /// PEM certificates of the authorities that may sign the controllers' certificates.
+    /// PEM certificates of the CAs that may sign the controllers' certificates.
     pub authorities: String,
     /// The access account: DN, UPN or `DOMAIN\name`.
     pub bind_name: String,

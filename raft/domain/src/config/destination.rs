@@ -1,4 +1,4 @@
-//! Where a connection's password is sent: to which controllers, for which account, and which authorities vouch for
+//! Where a connection's password is sent: to which controllers, for which account, and which CAs vouch for
 //! them. An administrator who can edit the configuration without knowing the password must not be able to send it
 //! to another destination.
 

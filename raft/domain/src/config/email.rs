@@ -1,10 +1,10 @@
-//! Checks the settings for mail.
+//! Checks the settings for email.
 
 use super::{ConfigValidator, LimitUnit, ValidationError};
 use crate::email::{EmailSettings, EmailText, SmtpSecurity, SmtpServer, check_template};
 use std::collections::BTreeSet;
 
-/// The most characters of a mail's own text.
+/// The most characters of an email's own text.
 const MAX_BODY_LEN: usize = 4_000;
 
 impl ConfigValidator {

@@ -49,7 +49,7 @@ pub struct GeneralSettings {
     /// How long the certificates of nodes are valid. Each node renews its own at about two thirds of that.
     #[serde(default = "default_certificate_life")]
     pub certificate_life: Span,
-    /// How the realm sends mail; not at all by default.
+    /// How the realm sends email; not at all by default.
     #[serde(rename = "mail", default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub email: Option<Box<EmailSettings>>,
     /// When the leader runs the daily tasks, unless `schedules` overrides it.
@@ -87,7 +87,7 @@ pub struct GeneralSettings {
     /// Which computers may take a new password while they are away from the network.
     #[serde(default, with = "document::only", skip_serializing_if = "OfflineSettings::is_default")]
     pub offline: Box<OfflineSettings>,
-    /// Which reports are mailed, and the allowance of users.
+    /// Which reports are emailed, and the allowance of users.
     #[serde(default, with = "document::only", skip_serializing_if = "ReportSettings::is_default")]
     pub reports: Box<ReportSettings>,
     /// How long the history keeps its entries, and the company's database for it.

@@ -24,7 +24,7 @@ pub struct HistoryDatabase {
     pub user: String,
     /// Sealed under [`crate::types::sealed::KeyPurpose::ServiceSecret`] with [`HistoryDatabase::context`].
     pub password: Sealed,
-    /// PEM certificates of the authorities that may sign the server's certificate. Without any, those of the host.
+    /// PEM certificates of the CAs that may sign the server's certificate. Without any, those of the host.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub authorities: String,
     /// Connect without TLS. Only a loopback address allows it.

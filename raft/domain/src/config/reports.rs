@@ -1,4 +1,4 @@
-//! The realm's settings for reports: which ones it mails, and how many users it expects to serve.
+//! The realm's settings for reports: which ones it emails, and how many users it expects to serve.
 
 use super::{ConfigValidator, LimitUnit, ValidationError};
 use crate::email::EmailAddress;
@@ -141,12 +141,12 @@ impl ReportKind {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ReportSettings {
-    /// The reports that the daily task `reports` mails.
+    /// The reports that the daily task `reports` emails.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub mailed: BTreeSet<ReportKind>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub recipients: Vec<EmailAddress>,
-    /// The length of a mailed report's period.
+    /// The length of an emailed report's period.
     pub days: u16,
     /// With more served users than this the Admin site warns. Nothing is blocked.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -160,7 +160,7 @@ impl Default for ReportSettings {
 }
 
 impl ReportSettings {
-    /// With every report mailed, this many recipients fill a small part of the outbox.
+    /// With every report emailed, this many recipients fill a small part of the outbox.
     const MAX_RECIPIENTS: usize = 10;
 
     #[must_use]

@@ -30,7 +30,7 @@ pub enum TaskKind {
     Leavers,
     /// Passwords that are older than a password policy allows.
     PasswordAge,
-    /// Reports by mail.
+    /// Reports by email.
     Reports,
 }
 

@@ -162,10 +162,10 @@ pub enum ValidationError {
     /// The former attribute is the present one.
     #[error("name the attribute that held profiles before this one, or none")]
     FormerAttribute,
-    /// No certificate of an authority.
+    /// No certificate of a CA.
     #[error("give at least one PEM certificate of an authority")]
     NoAuthority,
-    /// An optional list of authorities is neither empty nor PEM.
+    /// An optional list of CAs is neither empty nor PEM.
     #[error("give PEM certificates of authorities, or leave it empty")]
     NotAnAuthority,
     /// No domain controller.
@@ -210,7 +210,7 @@ pub enum ValidationError {
     /// A built-in workflow occurs twice.
     #[error("the policy has this workflow already")]
     RepeatedWorkflow,
-    /// A code by mail without a mail server.
+    /// A code by email without a mail server.
     #[error("a code goes by mail, but no mail server is configured; do that first")]
     NoMailServer,
     /// A custom activity is invalid.
@@ -291,10 +291,10 @@ pub enum ValidationError {
     /// A password without TLS.
     #[error("a password is never sent in clear; use starttls or tls, or no account")]
     PasswordInClear,
-    /// Two texts for one mail.
+    /// Two texts for one email.
     #[error("there is another text for this mail in this language")]
     RepeatedText,
-    /// A mail text has an unknown parameter or an unmatched brace.
+    /// An email text has an unknown parameter or an unmatched brace.
     #[error(transparent)]
     Template(EmailTemplateError),
     /// A webhook that selects no events.

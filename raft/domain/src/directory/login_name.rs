@@ -13,7 +13,7 @@ pub enum LoginName {
         /// sAMAccountName.
         account: String,
     },
-    /// `alice@example.com`: a userPrincipalName or a mail address.
+    /// `alice@example.com`: a userPrincipalName or an email address.
     Address(String),
     /// The user who has this value in an attribute, if the realm identifies users by one.
     Value {
@@ -77,7 +77,7 @@ impl LoginName {
     }
 
     /// Narrows the accounts found for an address. A match by UPN wins over a match by [`implicit_upn`], which wins over
-    /// a match by mail address.
+    /// a match by email address.
     #[must_use]
     pub fn best_matches<T>(
         &self,

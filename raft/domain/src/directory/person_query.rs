@@ -7,7 +7,7 @@ use passquorum_text::{fold_accents, strip_invisible};
 /// A search for users.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PersonQuery {
-    /// The user with this mail address.
+    /// The user with this email address.
     Email(String),
     /// Users whose names start with these words.
     Names(Vec<String>),
@@ -41,7 +41,7 @@ impl PersonQuery {
     pub const PHONE_ATTRIBUTES: [&'static str; 2] = ["telephoneNumber", "mobile"];
     pub const SCAN_TIMEOUT: Span = Span(6000);
 
-    /// Accepts a mail address or names, with at least two letters or digits in all. Keeps the first five words.
+    /// Accepts an email address or names, with at least two letters or digits in all. Keeps the first five words.
     ///
     /// # Errors
     /// The text is too short, too long, or has a control character.

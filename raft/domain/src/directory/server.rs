@@ -118,7 +118,7 @@ pub struct ControllerAddress {
     host: String,
     port: u16,
     /// The name that the certificate must have. It comes from the configuration, never from DNS (RFC 4513, 3.1.3): any
-    /// host of the company may have a certificate for its own name from the same authority.
+    /// host of the company may have a certificate for its own name from the same CA.
     certificate_name: String,
     starts_tls: bool,
 }

@@ -1,10 +1,10 @@
-//! A mail address in the form that servers accept: without a display name, and without anything that needs quoting.
+//! An email address in the form that servers accept: without a display name, and without anything that needs quoting.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// A mail address, such as `alice@corp.example`.
+/// An email address, such as `alice@corp.example`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct EmailAddress(String);

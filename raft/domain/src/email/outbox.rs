@@ -1,7 +1,7 @@
-//! The outbox: mails that wait in the log until the leader sends them.
+//! The outbox: emails that wait in the log until the leader sends them.
 //!
-//! A mail is queued sealed and closed once. In between, the leader claims it for each attempt. The claim is
-//! committed before the server is contacted, and no other node tries before it ends. So a mail is sent twice only
+//! An email is queued sealed and closed once. In between, the leader claims it for each attempt. The claim is
+//! committed before the server is contacted, and no other node tries before it ends. So an email is sent twice only
 //! when the node that sent it did not learn that the server accepted it, or could not commit that before its claim
 //! ended. All copies have the same `Message-ID`.
 
@@ -13,8 +13,8 @@ use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 
-/// The text and the recipient of a mail. Both are sealed under [`crate::types::sealed::KeyPurpose::Mail`] with
-/// the mail's id before the mail is proposed.
+/// The text and the recipient of an email. Both are sealed under [`crate::types::sealed::KeyPurpose::Mail`] with
+/// the email's id before the email is proposed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EmailMessage {
     pub to: EmailAddress,
@@ -29,7 +29,7 @@ pub struct EmailMessage {
     pub html: String,
 }
 
-/// A mail in the outbox.
+/// An email in the outbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QueuedEmail {
     pub id: EmailId,
@@ -46,7 +46,7 @@ pub struct QueuedEmail {
     pub tries: DeliveryAttempts,
 }
 
-/// The results of the attempts to deliver a waiting mail.
+/// The results of the attempts to deliver a waiting email.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct DeliveryAttempts {
     /// Attempts since the last one with a known result: each was claimed, and no node reported its result.
@@ -58,7 +58,7 @@ pub struct DeliveryAttempts {
 }
 
 impl DeliveryAttempts {
-    /// After this many attempts without a result the mail is set aside, since it may be crashing the sending node.
+    /// After this many attempts without a result the email is set aside, since it may be crashing the sending node.
     pub const MAX_UNFINISHED: u32 = 2;
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -66,7 +66,7 @@ impl DeliveryAttempts {
     }
 }
 
-/// Why no server accepted a mail. The server's words are not kept, since they may name users.
+/// Why no server accepted an email. The server's words are not kept, since they may name users.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum EmailDeliveryError {
@@ -83,16 +83,16 @@ pub enum EmailDeliveryError {
     /// The server closed the connection or does not speak SMTP.
     #[error("the mail server closed the connection, or is not an SMTP server")]
     Broken,
-    /// The server may accept the mail later.
+    /// The server may accept the email later.
     #[error("the mail server deferred it with {0}")]
     #[serde(rename = "put-off")]
     Deferred(u16),
-    /// The server refuses this node or its mail, not the recipient.
+    /// The server refuses this node or its email, not the recipient.
     #[error(
         "the mail server does not relay this email for the leader ({0}); allow every node's address there"
     )]
     Relay(u16),
-    /// The server received the whole mail but never replied.
+    /// The server received the whole email but never replied.
     #[error("the mail server received the email but did not respond, so it may have been delivered")]
     Unanswered,
     /// No server was contacted.
@@ -104,12 +104,12 @@ pub enum EmailDeliveryError {
     /// The account's OAuth client gets no token.
     #[error("no token was issued for the mail account; check its token URL, client ID and secret")]
     NoToken,
-    /// The mail cannot be unsealed, or SMTP cannot carry it.
+    /// The email cannot be unsealed, or SMTP cannot carry it.
     #[error("the leader cannot read or compose the email")]
     Unsendable,
 }
 
-/// The state of a mail.
+/// The state of an email.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EmailState {
     /// It waits to be sent.
@@ -123,7 +123,7 @@ pub enum EmailState {
     Closed { result: EmailResult, at: Timestamp },
 }
 
-/// The right to send one mail.
+/// The right to send one email.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EmailClaim {
     /// The term of the leader that has it.
@@ -132,46 +132,46 @@ pub struct EmailClaim {
     pub until: Timestamp,
 }
 
-/// How a mail ended.
+/// How an email ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum EmailResult {
-    /// A server accepted the mail.
+    /// A server accepted the email.
     Sent,
     /// A server refused it for good, with this code. The server's words may name users, so they are not kept.
     Refused {
         /// The SMTP code.
         code: u16,
     },
-    /// No server accepted the mail in time.
+    /// No server accepted the email in time.
     Expired,
 }
 
 /// How full the outbox is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct OutboxCount {
-    /// Mails that wait.
+    /// Emails that wait.
     pub waiting: usize,
-    /// The total size of the waiting mails.
+    /// The total size of the waiting emails.
     pub bytes: usize,
-    /// Mails that are closed and not yet forgotten.
+    /// Emails that are closed and not yet forgotten.
     pub closed: usize,
 }
 
 impl QueuedEmail {
     /// After this time a notice is no longer sent.
     pub const NOTICE_LIFETIME: Span = Span::hours(24);
-    /// The maximum number of waiting mails.
+    /// The maximum number of waiting emails.
     pub const MAX_WAITING: usize = 2_000;
-    /// The maximum total size of the waiting mails.
+    /// The maximum total size of the waiting emails.
     pub const MAX_TOTAL_BYTES: usize = 16 * 1024 * 1024;
-    /// The maximum size of one mail, in bytes.
+    /// The maximum size of one email, in bytes.
     pub const MAX_CONTENT_BYTES: usize = 32 * 1024;
-    /// The maximum number of closed mails that the state remembers.
+    /// The maximum number of closed emails that the state remembers.
     pub const MAX_CLOSED: usize = 1_000;
-    /// How long the state remembers a closed mail.
+    /// How long the state remembers a closed email.
     pub const CLOSED_RETENTION: Span = Span::hours(24);
-    /// The longest that a mail may wait.
+    /// The longest that an email may wait.
     pub const MAX_LIFETIME: Span = Span::hours(24 * 7);
     /// The time limit of one attempt across all servers. Also the first retry delay.
     pub const ATTEMPT_TIMEOUT: Span = Span::minutes(1);
@@ -194,13 +194,13 @@ impl QueuedEmail {
         self.is_unclaimed(at) && self.tries.unfinished >= DeliveryAttempts::MAX_UNFINISHED
     }
 
-    /// Whether an attempt had no result: the mail may have crashed the node that made it.
+    /// Whether an attempt had no result: the email may have crashed the node that made it.
     #[must_use]
     pub fn has_unfinished_attempt(&self) -> bool {
         self.tries.unfinished > 0
     }
 
-    /// Whether `longer` extends the claim of the leader that is sending the mail. A duplicate claim by that leader
+    /// Whether `longer` extends the claim of the leader that is sending the email. A duplicate claim by that leader
     /// would end at about the same time as the first, so it does not count.
     pub(crate) fn is_claim_extension(&self, new_claim: EmailClaim, at: Timestamp) -> bool {
         let is_extended = |claim: &EmailClaim| {
@@ -226,7 +226,7 @@ impl QueuedEmail {
         matches!(&self.state, EmailState::Waiting { claim, .. } if claim.is_none_or(|claim| at >= claim.until))
     }
 
-    /// Whether it has expired. A mail that is being sent expires only after that attempt has ended.
+    /// Whether it has expired. An email that is being sent expires only after that attempt has ended.
     pub(crate) fn is_expired(&self, at: Timestamp) -> bool {
         at >= self.not_after && self.is_unclaimed(at)
     }

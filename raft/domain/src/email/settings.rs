@@ -1,4 +1,4 @@
-//! How the realm sends mail.
+//! How the realm sends email.
 
 use super::address::EmailAddress;
 use super::template::EmailTemplate;
@@ -12,10 +12,10 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EmailSettings {
-    /// The SMTP servers in order: the first that accepts a mail sends it.
+    /// The SMTP servers in order: the first that accepts an email sends it.
     #[serde(default)]
     pub servers: Vec<SmtpServer>,
-    /// The sender of all mails.
+    /// The sender of all emails.
     pub sender: EmailAddress,
     /// The sender's name; at most 100 characters.
     pub sender_name: String,
@@ -50,7 +50,7 @@ pub struct SmtpServer {
     pub port: u16,
     #[serde(default)]
     pub security: SmtpSecurity,
-    /// PEM certificates of the authorities that may sign its certificate; when empty those that the node's host trusts.
+    /// PEM certificates of the CAs that may sign its certificate; when empty those that the node's host trusts.
     #[serde(default)]
     pub authorities: String,
     /// The account that may send, if the server requires one.
@@ -92,7 +92,7 @@ impl OauthClient {
     }
 }
 
-/// How mail is protected on its way to the server.
+/// How email is protected on its way to the server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum SmtpSecurity {

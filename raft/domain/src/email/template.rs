@@ -1,4 +1,4 @@
-//! The kinds of mail, the parameters of each, and how a text with parameters becomes a mail.
+//! The kinds of email, the parameters of each, and how a text with parameters becomes an email.
 //!
 //! Invariants: a value is inserted once and literally, so one that looks like a parameter is not expanded. No value
 //! has a line break. In HTML everything that is not our own markup is escaped.
@@ -31,7 +31,7 @@ macro_rules! named {
 }
 
 named! {
-    /// One of the mails that the realm sends.
+    /// One of the emails that the realm sends.
     EmailTemplate {
         /// To a user whose password was reset.
         PasswordReset = "password-reset",
@@ -81,7 +81,7 @@ named! {
         PasswordExpiry = "password-expiry",
         /// To an address that a user wants to register.
         AddressCode = "address-code",
-        /// To a user whose private mail address was registered, changed or removed.
+        /// To a user whose private email address was registered, changed or removed.
         PrivateAddressChanged = "private-address-changed",
         /// To a user for whom a credential was registered.
         MethodAdded = "method-added",
@@ -149,7 +149,7 @@ impl EmailTemplate {
                 &[UserName, Account, Task, Time, Organisation, Site, Reason]
             }
             Self::OneTimeCode => &[UserName, Account, Task, Time, Organisation, Site, Code],
-            // The address may belong to anybody by mistake, so this mail names no user.
+            // The address may belong to anybody by mistake, so this email names no user.
             Self::AddressCode => &[Task, Time, Organisation, Site, Code],
             Self::Test => &[Time, Organisation, Site],
             Self::RegistrationInvitation
@@ -191,7 +191,7 @@ impl EmailParameters {
         self
     }
 
-    /// Adds an instant. It has no value before [`Self::with_formatted_times`], since it is written in the language of the mail.
+    /// Adds an instant. It has no value before [`Self::with_formatted_times`], since it is written in the language of the email.
     #[must_use]
     pub fn with_time(mut self, parameter: EmailParameter, at: Timestamp) -> Self {
         self.1.push((parameter, at));
@@ -229,12 +229,12 @@ fn is_control_or_break(c: char) -> bool {
 /// What is wrong with a text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum EmailTemplateError {
-    /// A parameter that is unknown, or not available in this mail.
+    /// A parameter that is unknown, or not available in this email.
     #[error("there is no {{{found}}} in this mail; it has {known}")]
     Unknown {
         /// The parameter in the text.
         found: String,
-        /// The parameters that this mail allows.
+        /// The parameters that this email allows.
         known: String,
     },
     /// An unmatched brace.
@@ -242,7 +242,7 @@ pub enum EmailTemplateError {
     LoneBrace,
 }
 
-/// Checks that a text has only parameters that its mail knows.
+/// Checks that a text has only parameters that its email knows.
 ///
 /// # Errors
 /// The first thing that is wrong.

@@ -1,9 +1,9 @@
-//! Fills in the text of a mail.
+//! Fills in the text of an email.
 
 use super::template::{EmailParameters, fill_template, to_html, to_single_line};
 use crate::types::language::Language;
 
-/// A rendered mail.
+/// A rendered email.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RenderedEmail {
     pub language: Language,

@@ -59,7 +59,7 @@ pub enum UserProperty {
     DisplayName,
     /// userPrincipalName, without its domain.
     PrincipalName,
-    /// mail, without its domain.
+    /// email, without its domain.
     Mail,
 }
 

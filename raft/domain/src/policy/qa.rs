@@ -356,7 +356,7 @@ impl QaPolicy {
 pub struct QaProfile {
     /// Questions with their answers' hashes; empty if the user has registered only an address.
     pub entries: Vec<ProfileEntry>,
-    /// The user's private mail address, confirmed by a code. Codes that prove the user's identity can go
+    /// The user's private email address, confirmed by a code. Codes that prove the user's identity can go
     /// there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub private_address: Option<EmailAddress>,

@@ -43,7 +43,7 @@ pub enum WorkflowKind {
     Custom,
     /// Register a new Q&A profile with a passcode of the helpdesk.
     UsePasscode,
-    /// Choose notifications by mail.
+    /// Choose notifications by email.
     Notifications,
 }
 
@@ -68,7 +68,7 @@ pub struct Workflow {
     /// Keep it off the front page. Anyone who has its address can still start it.
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
     pub hidden: bool,
-    /// Who gets a notice about the result by mail. By default the policy decides.
+    /// Who gets a notice about the result by email. By default the policy decides.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub notices: Option<NoticeRecipients>,
     pub activities: Vec<Activity>,

@@ -1,4 +1,4 @@
-//! Workflows that go from one realm to another. The authority of the first realm signs the text, so that the second
+//! Workflows that go from one realm to another. The CA of the first realm signs the text, so that the second
 //! knows its origin.
 
 use crate::config::BundledWorkflows;
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// SHA-256 of a realm authority's certificate, by which administrators identify realms.
+/// SHA-256 of a realm CA's certificate, by which administrators identify realms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct CaFingerprint(pub [u8; 32]);
@@ -46,7 +46,7 @@ impl From<CaFingerprint> for String {
     }
 }
 
-/// The realm whose authority signed a bundle.
+/// The realm whose CA signed a bundle.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BundleSigner {
     /// The name in the certificate. It proves nothing, since the signer chooses it.
@@ -89,17 +89,17 @@ pub enum BundleError {
     /// What was signed cannot be read here.
     #[error("{0}")]
     Unreadable(String),
-    /// The realm's authority cannot sign here.
+    /// The realm's CA cannot sign here.
     #[error("the workflows were not signed: {0}")]
     SigningFailed(String),
 }
 
-/// Signs bundles with the realm's authority, and reads those of others.
+/// Signs bundles with the realm's CA, and reads those of others.
 pub trait BundleService: Send + Sync {
     /// Writes workflows as a text with a signature.
     fn sign(&self, contents: &BundledWorkflows) -> Result<String, BundleError>;
 
-    /// Reads a text that was signed by this realm, or by the one whose authority is trusted. The signature is
+    /// Reads a text that was signed by this realm, or by the one whose CA is trusted. The signature is
     /// checked first.
     fn verify(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError>;
 }

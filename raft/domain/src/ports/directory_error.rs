@@ -42,7 +42,7 @@ pub enum DirectoryErrorKind {
          with this product unless their certificate is ECDSA"
     )]
     NoTls,
-    /// Its certificate is not signed by a configured authority.
+    /// Its certificate is not signed by a configured CA.
     #[error("its certificate is not trusted: none of the connection's CAs has signed it")]
     UntrustedCertificate,
     /// Its certificate names another host.

@@ -32,7 +32,7 @@ pub struct HttpRequest {
     pub url: WebhookUrl,
     pub headers: Vec<(String, Zeroizing<String>)>,
     pub body: Zeroizing<Vec<u8>>,
-    /// PEM certificates of the authorities that may sign the server's certificate; when empty those of the host.
+    /// PEM certificates of the CAs that may sign the server's certificate; when empty those of the host.
     pub ca_pem: String,
     /// The time for the whole request and response.
     pub timeout: Span,

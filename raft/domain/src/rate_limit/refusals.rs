@@ -28,7 +28,7 @@ pub enum LimitKind {
     SourceRequests,
     /// Wrong tokens of one source.
     WrongTokens,
-    /// Requests from visitors of a node in the perimeter.
+    /// Requests from visitors of a DMZ node.
     Gateway,
 }
 

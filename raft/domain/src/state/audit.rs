@@ -176,9 +176,9 @@ pub enum AuditEvent {
     },
     /// A user's profile was not accepted, since another program had written it.
     ProfileRewritten,
-    /// A mail was put into the outbox.
+    /// An email was put into the outbox.
     MailQueued(EmailId),
-    /// A mail was closed.
+    /// An email was closed.
     MailClosed(EmailId, EmailResult),
     /// An operator has verified a caller.
     CallerVerified {
@@ -189,14 +189,14 @@ pub enum AuditEvent {
     AnswersShown {
         answers: u32,
     },
-    /// A code was created, and sent by mail if the visitor is a user.
+    /// A code was created, and sent by email if the visitor is a user.
     MailCodeSent {
         /// When it expires.
         until: Timestamp,
     },
-    /// A user used a code that was sent by mail.
+    /// A user used a code that was sent by email.
     MailCodeSpent,
-    /// A user chose their notifications by mail.
+    /// A user chose their notifications by email.
     NotificationsChosen,
     /// An administrator tried a workflow of this policy for a user, without changing anything.
     WorkflowRehearsed(PolicyId),
@@ -204,7 +204,7 @@ pub enum AuditEvent {
     AccessRefused(Site),
     /// An operator requested an immediate run of a daily task.
     DailyTaskAsked(DailyTask),
-    /// A daily task mailed these users. There is one record per step.
+    /// A daily task emailed these users. There is one record per step.
     PeopleReminded {
         task: DailyTask,
         people: Vec<KeyedHash>,
@@ -212,7 +212,7 @@ pub enum AuditEvent {
     /// A daily task ended.
     DailyTaskEnded {
         task: DailyTask,
-        /// How many users it mailed or counted.
+        /// How many users it emailed or counted.
         people: u64,
     },
     /// A visitor searched for users by name.
@@ -223,7 +223,7 @@ pub enum AuditEvent {
     SessionEnded(Site),
     /// A join token was revoked.
     JoinTokenRevoked(JoinTokenId),
-    /// A mail that was set aside is to be tried again.
+    /// An email that was set aside is to be tried again.
     MailReleased(EmailId),
     /// A user registered a credential.
     CredentialAdded(CredentialKind),
@@ -257,7 +257,7 @@ pub enum AuditEvent {
     ChallengeAnswered,
     /// A user or an operator got no response; the detail says why.
     ChallengeRefused,
-    /// An administrator read or exported a report with names, or the realm mailed one; the detail names it.
+    /// An administrator read or exported a report with names, or the realm emailed one; the detail names it.
     ReportRead,
     /// An administrator erased a user's personal data from the history. Each store does so when it gets this record.
     PersonErased,

@@ -21,7 +21,7 @@ pub struct BulkMeasures {
     /// The user must change the password at the next logon.
     pub force_change: bool,
     pub lock: Option<LockChange>,
-    /// Removes the user's credentials, and voids a passcode or a mailed code.
+    /// Removes the user's credentials, and voids a passcode or an emailed code.
     pub end_methods: bool,
     /// Does that too, and removes the user's profile.
     pub unregister: bool,

@@ -176,7 +176,7 @@ pub enum StateCell {
     EndedSession(Timestamp),
     /// The origin of a token.
     TokenRecord(JsonDocument<TokenRecord>),
-    /// A mail with fields that the compact form lacks.
+    /// An email with fields that the compact form lacks.
     MailDocument(JsonDocument<QueuedEmail>),
     Credential(Credential),
     Exchange(Exchange),
@@ -497,7 +497,7 @@ impl RealmState {
     }
 }
 
-/// Uses the compact form, which programs of every level read, unless the mail has results of attempts.
+/// Uses the compact form, which programs of every level read, unless the email has results of attempts.
 fn email_cell(email: QueuedEmail) -> StateCell {
     if email.tries.is_empty() { StateCell::Mail(email) } else { StateCell::MailDocument(JsonDocument(email)) }
 }

@@ -215,7 +215,7 @@ pub enum Action {
         /// Keyed hash of the user and the typed text.
         secret: KeyedHash,
     },
-    /// Puts a mail into the outbox; refused if that is full.
+    /// Puts an email into the outbox; refused if that is full.
     QueueMail {
         /// Fresh id.
         id: EmailId,
@@ -226,18 +226,18 @@ pub enum Action {
         /// When it expires; at most [`crate::email::QueuedEmail::MAX_LIFETIME`] from now.
         not_after: Timestamp,
     },
-    /// Claims a mail, before a server is contacted; refused while another node has claimed it.
+    /// Claims an email, before a server is contacted; refused while another node has claimed it.
     ClaimMail {
         id: EmailId,
         /// The leader's term and the end of the claim.
         claim: EmailClaim,
     },
-    /// Commits how a mail ended.
+    /// Commits how an email ended.
     CloseMail {
         id: EmailId,
         result: EmailResult,
     },
-    /// Replaces any code of the user by a new one, and sends it by mail; refused if there were too many
+    /// Replaces any code of the user by a new one, and sends it by email; refused if there were too many
     /// lately.
     SendMailCode(Box<NewEmailCode>),
     /// Spends a user's code if `secret` matches.
@@ -247,7 +247,7 @@ pub enum Action {
         /// Keyed hash of the run, the user and the typed digits.
         secret: KeyedHash,
     },
-    /// Stores which notices by mail a user does not want.
+    /// Stores which notices by email a user does not want.
     TurnOffNotifications {
         /// The user.
         subject: KeyedHash,
@@ -289,7 +289,7 @@ pub enum Action {
         #[serde(default)]
         prolonged: Option<EmailClaim>,
     },
-    /// Releases a mail that was set aside, or whose next attempt is far off.
+    /// Releases an email that was set aside, or whose next attempt is far off.
     ReleaseMail(EmailId),
     /// Registers a credential; refused if the user has too many of its kind.
     AddCredential {
@@ -348,7 +348,7 @@ pub enum Action {
         /// The run that set it, which continues.
         by: Option<SessionId>,
     },
-    /// Adds or removes a credential, and queues the mails about that.
+    /// Adds or removes a credential, and queues the emails about that.
     ChangeCredential {
         subject: KeyedHash,
         /// The user's own run. It continues, although a removal revokes proofs.
@@ -404,7 +404,7 @@ pub enum Action {
         subject: KeyedHash,
         secret: KeyedHash,
     },
-    /// Stores a link for a first password, and queues its mail. [`Action::SpendPasscode`] uses it.
+    /// Stores a link for a first password, and queues its email. [`Action::SpendPasscode`] uses it.
     IssueFirstPasswordLink(Box<NewLink>),
     RecordIdOwners(OwnerRecord),
     /// Replaces the groups that an issuer has claimed for a user. The sign-in has the audit record.

@@ -1,10 +1,10 @@
 //! Tasks that the leader runs for many users, daily or on chosen days: their kinds, what a run covers, and its
 //! progress.
 //!
-//! Invariants: when a user is due for a mail follows from the directory and the rule alone. The runs of a task
+//! Invariants: when a user is due for an email follows from the directory and the rule alone. The runs of a task
 //! follow one another without a gap, and each covers the time from the end of the last run to its own end. So a
 //! missed day is made up for, and the state remembers nothing about single users. Within a run users are processed
-//! in the order of their keyed hashes. The command that advances a run past some users also queues their mails, so
+//! in the order of their keyed hashes. The command that advances a run past some users also queues their emails, so
 //! it does no harm if another node believes that it leads. What the state holds for a task does not grow with the
 //! number of users.
 
@@ -36,7 +36,7 @@ pub enum DailyTask {
     Leavers(ConnectionId),
     /// Makes users of a domain change passwords that are too old for their password policy.
     PasswordAge(ConnectionId),
-    /// Mails reports.
+    /// Emails reports.
     Reports,
 }
 
@@ -111,7 +111,7 @@ impl DailyTask {
         tasks
     }
 
-    /// The id of the mail to one user in one run.
+    /// The id of the email to one user in one run.
     #[must_use]
     pub fn email_id(self, run: u64, subject: KeyedHash) -> EmailId {
         let mut hasher = Sha256::new();
@@ -208,7 +208,7 @@ pub enum ProfileGap {
     Outdated,
 }
 
-/// The mail that a user gets about a missing or outdated profile.
+/// The email that a user gets about a missing or outdated profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProfileNoticeKind {
     Invitation,
@@ -220,7 +220,7 @@ pub enum ProfileNoticeKind {
 pub struct TaskCount {
     /// Users who were written to, or counted.
     pub people: u64,
-    /// Users who have no mail address.
+    /// Users who have no email address.
     pub without_address: u64,
     /// Users who could not be processed.
     pub failed: u64,
@@ -306,7 +306,7 @@ impl TaskPlan {
         self.after < at && at <= self.until
     }
 
-    /// The mail for a user who is invited at this moment. If several are due, the invitation comes first, and
+    /// The email for a user who is invited at this moment. If several are due, the invitation comes first, and
     /// missed reminders become one.
     #[must_use]
     pub fn due_notice(&self, rule: &ReminderRule, invited_at: Timestamp) -> Option<ProfileNoticeKind> {
@@ -361,19 +361,19 @@ pub struct TaskAdvance {
     pub to: KeyedHash,
     /// The results for the users in between.
     pub counted: TaskCount,
-    /// The mails to them, [`TaskAdvance::MAX_EMAILS`] at most.
+    /// The emails to them, [`TaskAdvance::MAX_EMAILS`] at most.
     #[serde(rename = "mails")]
     pub emails: Vec<TaskEmail>,
 }
 
 impl TaskAdvance {
-    /// The maximum number of mails in one step.
+    /// The maximum number of emails in one step.
     pub const MAX_EMAILS: usize = 16;
-    /// A task may fill the outbox up to this many waiting mails. The rest is reserved for interactive use.
+    /// A task may fill the outbox up to this many waiting emails. The rest is reserved for interactive use.
     pub const OUTBOX_QUOTA: usize = 400;
 }
 
-/// A mail to a user in a run.
+/// An email to a user in a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TaskEmail {
     /// The user.

@@ -14,7 +14,7 @@ pub enum NodeRole {
     Voter,
     /// Read-only, holds keys: for remote sites.
     SiteLearner,
-    /// Read-only, holds no keys: for the perimeter network.
+    /// Read-only, holds no keys: for the DMZ.
     DmzLearner,
 }
 

@@ -26,7 +26,7 @@ pub enum TicketKind {
     RunCommand,
     /// Do several tasks of the helpdesk in one go, each under a ticket of its own.
     HelpdeskWorkflow,
-    /// Write the private mail address into the Q&A profile, or remove it.
+    /// Write the private email address into the Q&A profile, or remove it.
     WritePrivateAddress,
     /// Set the new password in one connected system.
     ConnectedPassword,

@@ -95,7 +95,7 @@ pub enum WebhookError {
     #[error("it answers {0}{gone}", gone = if *.0 == STATUS_GONE { ": it is gone for good, so remove this webhook" } else { "" })]
     #[serde(rename = "answered")]
     HttpStatus(u16),
-    /// Its secret cannot be opened, or its authorities cannot be used.
+    /// Its secret cannot be opened, or its CAs cannot be used.
     #[error("its secret or its CA certificates cannot be used; enter them again")]
     Unusable,
     /// Nodes crash while they send to it.

@@ -24,7 +24,7 @@ impl FeatureLevel {
     pub const START: Self = Self(1);
     /// The lowest level that a realm runs at: that of the first release, 94daba4.
     pub const SIXTH: Self = Self(6);
-    /// The level of release 13072faf. Adds sessions that end early, token records, results of failed mail attempts,
+    /// The level of release 13072faf. Adds sessions that end early, token records, results of failed email attempts,
     /// refusals stored as codes, and factors.
     pub const SEVENTH: Self = Self(7);
     /// The level of release 8474ecdc. Adds revocations, stored cookies, what issuers must assure, RADIUS servers that fail

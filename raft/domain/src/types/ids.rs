@@ -47,7 +47,7 @@ uuid_id! {
     JoinTokenId;
     /// An API token.
     ApiTokenId;
-    /// A mail in the outbox.
+    /// An email in the outbox.
     EmailId;
     /// A webhook.
     WebhookId;
@@ -60,7 +60,7 @@ uuid_id! {
 }
 
 impl EmailId {
-    /// The id of a daily task's mail: a version 8 UUID with these bytes. Other mails have random ids.
+    /// The id of a daily task's email: a version 8 UUID with these bytes. Other emails have random ids.
     #[must_use]
     pub fn for_task(bytes: [u8; 16]) -> Self {
         Self(uuid::Builder::from_custom_bytes(bytes).into_uuid())

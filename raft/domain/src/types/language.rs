@@ -1,4 +1,4 @@
-//! The language of a page or a mail.
+//! The language of a page or an email.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;

@@ -44,7 +44,7 @@ pub enum KeyPurpose {
     Profile,
     /// Access accounts' passwords; context: connection id.
     ServiceAccount,
-    /// The realm authority's private key.
+    /// The realm CA's private key.
     AuthorityKey,
     /// Session cookies; context: the browser's id.
     Session,
@@ -60,13 +60,13 @@ pub enum KeyPurpose {
     Idempotency,
     /// Keyed hash of a passcode and its user.
     Passcode,
-    /// Mails that wait to be sent; context: the mail's id.
+    /// Emails that wait to be sent; context: the email's id.
     Mail,
     /// Passwords of accounts at mail servers; context: host and account.
     MailAccount,
     /// Answers that the helpdesk may be shown, inside a profile; context: `objectGUID` and the question's id.
     KeptAnswer,
-    /// Keyed hash of a code that is sent by mail, its run, and its user.
+    /// Keyed hash of a code that is sent by email, its run, and its user.
     MailCode,
     /// Keys that messages to webhooks are signed with; context: the webhook's id and host.
     Webhook,

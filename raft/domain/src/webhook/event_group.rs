@@ -16,7 +16,7 @@ pub enum EventGroup {
     Configuration,
     /// Nodes, the realm's keys, backups and upgrades.
     Nodes,
-    /// All of these, and what belongs to none of them: labels, mails, daily tasks, refused commands.
+    /// All of these, and what belongs to none of them: labels, emails, daily tasks, refused commands.
     Everything,
 }
 

@@ -1,4 +1,4 @@
-//! Daily tasks in the replicated state: one run at a time, and one mail per user, whichever node proposes the steps.
+//! Daily tasks in the replicated state: one run at a time, and one email per user, whichever node proposes the steps.
 
 use crate::commands::{START, command, create_realm, user};
 use passquorum_domain::config::{
@@ -53,7 +53,7 @@ impl World {
         self.step(TaskStep::Begin(JsonDocument(plan)))
     }
 
-    /// Advances the run past the users in `to`, with a mail to each.
+    /// Advances the run past the users in `to`, with an email to each.
     fn pass(&mut self, run: u64, from: Option<u8>, to: &[u8]) -> CommandOutcome {
         let mail = |number: &u8| TaskEmail {
             subject: user(*number),

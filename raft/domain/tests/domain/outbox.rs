@@ -1,4 +1,4 @@
-//! The outbox: which mails it accepts, which node may send, how a mail is closed, and the effect of key rotation.
+//! The outbox: which emails it accepts, which node may send, how an email is closed, and the effect of key rotation.
 
 use crate::commands::{START, command, create_realm, user};
 use passquorum_domain::email::{
@@ -61,7 +61,7 @@ impl World {
         self
     }
 
-    /// A leader claims a mail and crashes.
+    /// A leader claims an email and crashes.
     fn die_over(&mut self, number: u128) {
         self.claim(number, 20).unwrap();
         self.at += Span::seconds(20).0;

@@ -126,7 +126,7 @@ mod tests {
         UnixTime::since_unix_epoch(Duration::from_secs(seconds))
     }
 
-    /// An authority, and a certificate that it issued for `node`.
+    /// A CA, and a certificate that it issued for `node`.
     fn signed() -> (Arc<RootCertStore>, CertificateDer<'static>) {
         let mut authority = CertificateParams::default();
         authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);

@@ -1,4 +1,4 @@
-//! The pages for codes by mail and passcodes. A user usually types the one for the present run. Sometimes it is an old one, that of
+//! The pages for codes by email and passcodes. A user usually types the one for the present run. Sometimes it is an old one, that of
 //! another run or user, or the same one in two windows at once.
 
 use super::{NEW_PASSWORD_HEADING, PROFILE_HEADING, UserBehaviour, WorkflowDriver};
@@ -96,7 +96,7 @@ impl WorkflowDriver {
             if input == PageInput::Passcode {
                 return self.own(input).pop().map(|newest| (Some(guid), newest));
             }
-            // The mail may still be on its way.
+            // The email may still be on its way.
             for _ in 0..MAILBOX_CHECKS {
                 if let Some(newest) = self.own(input).into_iter().skip(self.old_codes).next_back() {
                     return Some((Some(guid), newest));

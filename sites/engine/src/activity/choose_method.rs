@@ -82,7 +82,7 @@ impl ActivityHandler for AuthenticationMethods {
             return select_method(context, self, form).await;
         };
         if form.text(OTHER_METHOD_BUTTON).is_some() {
-            // The run still remembers that a code was sent by mail.
+            // The run still remembers that a code was sent by email.
             let state =
                 ActivityState { method: None, pending: None, ..context.progress.activity_state.clone() };
             return Ok(StepResult::stay(state));

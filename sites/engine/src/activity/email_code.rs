@@ -1,9 +1,9 @@
-//! *Authenticate with a code by mail*. On the user's request a code goes to their address in the directory or to their
+//! *Authenticate with a code by email*. On the user's request a code goes to their address in the directory or to their
 //! private one. It works once, and only in the run that requested it.
 //!
 //! Users without such an address and unknown names get the same page, and their code is generated but not sent. The
 //! page shows the directory's address masked. It shows nothing of a private one, since that would reveal who has one.
-//! This module sends and checks every mailed code, so the limits per user and per source hold across all purposes and
+//! This module sends and checks every emailed code, so the limits per user and per source hold across all purposes and
 //! addresses.
 
 use super::answer_questions::{audit_rewritten_profile, load_profile};

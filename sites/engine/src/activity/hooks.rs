@@ -2,7 +2,7 @@
 //! shown. Script and command run before the activity does its work.
 //!
 //! Invariants: the activity does nothing until script and command have answered and neither has refused. The one
-//! exception is a code that it mails along the way: that only needs the script's consent to the page. If script or
+//! exception is a code that it emails along the way: that only needs the script's consent to the page. If script or
 //! command fails, the step ends. Once the command has started, the step runs to its end even if the browser goes away.
 //! Neither receives the input of a built-in form.
 //!

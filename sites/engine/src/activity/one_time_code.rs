@@ -1,4 +1,4 @@
-//! Codes that work once: a passcode of the helpdesk, or a code that came by mail. The attempt is counted first, like every other. A code
+//! Codes that work once: a passcode of the helpdesk, or a code that came by email. The attempt is counted first, like every other. A code
 //! that was made for an unknown user name can be spent too, and proves nothing.
 //!
 //! A browser may send the form with the right code twice, after a reload or because the node died. Then the same run continues at the same

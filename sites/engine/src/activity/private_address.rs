@@ -1,4 +1,4 @@
-//! *Register private mail address*: an address that reaches users who have forgotten the password of their mailbox at
+//! *Register private email address*: an address that reaches users who have forgotten the password of their mailbox at
 //! work. It is stored in their sealed profile, whose questions stay unchanged. A profile may also hold only the
 //! address.
 //!
@@ -97,7 +97,7 @@ impl ActivityHandler for RegisterPrivateAddress {
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        // A user whom the script refused the page can still send its form. Check that now, since a code is mailed
+        // A user whom the script refused the page can still send its form. Check that now, since a code is emailed
         // before the script's other phases and the command run.
         hooks::pre_load(context, self.hooks.as_deref()).await?;
         if form.text(KEEP_BUTTON).is_some() && may_keep(context, self).await? {
@@ -231,8 +231,8 @@ async fn finish_unchanged(context: &RunContext<'_>) -> Result<StepResult, AppErr
     hooks::execute(context, Box::pin(async { Ok(StepResult::changed()) })).await
 }
 
-/// Parses the typed address. Refuses the organisation's own mail domains: a user who has forgotten their password
-/// probably cannot read mail there.
+/// Parses the typed address. Refuses the organisation's own email domains: a user who has forgotten their password
+/// probably cannot read email there.
 fn parse_private_address(
     context: &RunContext<'_>,
     record: &UserRecord,

@@ -72,7 +72,7 @@ pub enum StepView {
     },
     /// The page of the chosen method. The user may choose another one.
     Chosen(Box<Self>),
-    /// A code that is sent by mail.
+    /// A code that is sent by email.
     MailCode {
         /// The masked address, or a description of it.
         to: Message,
@@ -83,7 +83,7 @@ pub enum StepView {
         /// How long it is valid, in minutes.
         minutes: u64,
     },
-    /// The user's choice of mail notifications.
+    /// The user's choice of email notifications.
     Notifications {
         /// The kinds that the user may turn off, and whether each is on.
         offered: Vec<(NotificationEvent, bool)>,
@@ -104,7 +104,7 @@ pub enum StepView {
     /// is empty if the labels equal the submitted values.
     #[serde(rename = "Called")]
     WithLabels(Vec<Vec<String>>, Box<Self>),
-    /// A private mail address, and then the code that was sent to it.
+    /// A private email address, and then the code that was sent to it.
     PrivateAddress {
         /// The present address, masked.
         present: Option<String>,

@@ -1,5 +1,5 @@
-//! *Subscribe to notifications*: the user chooses which of the policy's notifications they get by mail. The choice is a
-//! small record in the realm's state, not in the directory: every mail needs it, also for users without a profile.
+//! *Subscribe to notifications*: the user chooses which of the policy's notifications they get by email. The choice is a
+//! small record in the realm's state, not in the directory: every email needs it, also for users without a profile.
 
 use super::{ActivityHandler, PreviewContext, hooks};
 use crate::configuration::settings::{
@@ -19,7 +19,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use std::collections::BTreeSet;
 
-/// The hint of mails that warn the owner of an account.
+/// The hint of emails that warn the owner of an account.
 const SECURITY_ALERT_HINT: &str = "An attacker who has taken over an account would turn this off first.";
 
 const NOTIFICATION_OPTIONS: &[SettingOption] = &[

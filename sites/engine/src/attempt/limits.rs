@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
 use uuid::Uuid;
 
-/// The key of an origin's counter. Addresses that a perimeter node or a program reports have counters of their own. So an attacker who took
+/// The key of an origin's counter. Addresses that a DMZ node or a program reports have counters of their own. So an attacker who took
 /// one over cannot lock out visitors who come another way.
 pub fn source_hash(ports: &Ports, origin: VisitorOrigin) -> Result<KeyedHash, VaultError> {
     let mut bytes = match origin.address {

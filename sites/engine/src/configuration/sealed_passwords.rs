@@ -80,7 +80,7 @@ pub fn find_undecryptable(ports: &Ports, change: &ConfigChange) -> Vec<ConfigPro
         .collect()
 }
 
-/// Finds access account passwords that the change would use with other servers, certificate authorities or accounts
+/// Finds access account passwords that the change would use with other servers, CAs or accounts
 /// than the realm knows for them. Skips the connections in `entered`, whose passwords were entered with this change.
 pub fn find_misdirected(
     state: &RealmState,

@@ -48,7 +48,7 @@ pub struct RunView {
     #[serde(rename = "begun_at")]
     pub started_at: Timestamp,
     pub ended_at: Option<Timestamp>,
-    /// The users who got a mail or were counted, and those for whom that failed.
+    /// The users who got an email or were counted, and those for whom that failed.
     #[serde(flatten)]
     pub counts: TaskCount,
     /// The code of the error that stops the run now.

@@ -1,4 +1,4 @@
-//! Finds the users whom a run has to invite or remind, and writes the mail to each.
+//! Finds the users whom a run has to invite or remind, and writes the email to each.
 //!
 //! The list of a domain only shows by its dates which users may be due. Each of them is then looked up as on the Self-Service site: which
 //! policy serves them, whether a group excludes them, and what their profile lacks.
@@ -26,7 +26,7 @@ use passquorum_domain::types::time::Timestamp;
 
 const NEVER: Timestamp = Timestamp(u64::MAX);
 
-/// A user who may be due for a mail.
+/// A user who may be due for an email.
 pub(super) struct ReminderCandidate {
     pub(super) subject: KeyedHash,
     guid: ObjectGuid,
@@ -40,7 +40,7 @@ pub(super) struct ReminderCandidate {
 pub(super) enum ReminderOutcome {
     /// The user is not due.
     NotDue,
-    /// The user is due, but has no mail address.
+    /// The user is due, but has no email address.
     NoAddress,
     /// The directory gave no usable answer about this user.
     Failed,
@@ -95,7 +95,7 @@ pub(super) async fn list_candidates(
     Ok(candidates)
 }
 
-/// Whether any policy could send a mail now to a user with this date.
+/// Whether any policy could send an email now to a user with this date.
 fn may_be_due(config: &RealmConfig, task: DailyTask, plan: &TaskPlan, at: Timestamp) -> bool {
     config.policies.iter().any(|policy| {
         let Some(rule) = reminder_rule(task, policy) else { return false };
@@ -109,7 +109,7 @@ fn may_be_due(config: &RealmConfig, task: DailyTask, plan: &TaskPlan, at: Timest
     })
 }
 
-/// Checks one user, and writes the mail if it is due.
+/// Checks one user, and writes the email if it is due.
 pub(super) async fn check_user(
     ports: &Ports,
     task: DailyTask,

@@ -1,4 +1,4 @@
-//! Mails the chosen reports. A mail has the first rows of its report, and a link to the rest.
+//! Emails the chosen reports. An email has the first rows of its report, and a link to the rest.
 
 use crate::error::AppError;
 use crate::ports::Ports;
@@ -17,11 +17,11 @@ use passquorum_reports::{Calendar, ReportData, ReportQuery, RowRange};
 use zeroize::Zeroizing;
 
 const EMAIL_ROWS: RowRange = RowRange { skip: 0, limit: 50 };
-/// The most bytes of rows in a mail, as text and as HTML. JSON can double them, and the outbox takes 32 KiB.
+/// The most bytes of rows in an email, as text and as HTML. JSON can double them, and the outbox takes 32 KiB.
 const MAX_TABLE_BYTES: usize = 14_000;
 const EMAIL_TTL: Span = Span::days(1);
 
-/// Queues each report for each recipient. The ids of the mails follow from the run, so a new leader queues only those that are missing.
+/// Queues each report for each recipient. The ids of the emails follow from the run, so a new leader queues only those that are missing.
 pub(super) async fn queue_emails(ports: &Ports, run: &TaskRun) -> Result<TaskCount, AppError> {
     let config = ports.current_config().await?;
     let (report_settings, Some(settings)) = (&config.general.reports, &config.general.email) else {

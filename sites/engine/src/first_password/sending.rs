@@ -130,7 +130,7 @@ pub async fn send_link(
     notify::ensure_notifiable(config, policy, policy.notices, record)?;
     let (from, until) = validity_period(config, &account, options.first_day, ports.now())?;
 
-    // A repeated request gets the same link, and the same ids for its mail or message.
+    // A repeated request gets the same link, and the same ids for its email or message.
     let hash_input = ("passquorum link", sender.request, subject, options.address(), options.first_day);
     let hash_input = serde_json::to_vec(&hash_input).map_err(AppError::internal)?;
     let derived = Zeroizing::new(ports.vault.keyed_hash(KeyPurpose::Passcode, &hash_input)?.0);

@@ -1,5 +1,5 @@
 //! The helpdesk for programs, such as a service desk, through which operators work. They use the same code as the pages, so permissions,
-//! counted attempts, audit records and mails are the same.
+//! counted attempts, audit records and emails are the same.
 //!
 //! Invariants: a token alone allows nothing: the operator signs in as at the site, and the program keeps the session. Session and proofs
 //! about callers are sealed, expire, and are worthless with another token. No cookies are used here, so forms need no CSRF token.

@@ -1,4 +1,4 @@
-//! The list of users who match a part of a name, mail address, telephone number or department.
+//! The list of users who match a part of a name, email address, telephone number or department.
 //!
 //! Invariants: the list has only users whom the operator may help; the slow search runs only if the quick one lists nobody, or on request;
 //! a domain with an address book is asked only on request;

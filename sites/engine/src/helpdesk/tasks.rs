@@ -33,7 +33,7 @@ pub(crate) struct TaskSubmission<'a> {
     pub form_id: &'a str,
 }
 
-/// How the log, the administrators' mail and the user's mail name a task.
+/// How the log, the administrators' email and the user's email name a task.
 pub(crate) struct TaskDescriptor {
     pub kind: TicketKind,
     pub task: &'static str,
@@ -201,7 +201,7 @@ impl TaskSubmission<'_> {
         Ok(RequestId::Client(self.ticket_id()?.0))
     }
 
-    /// A change under the ticket of the form that sends no mail.
+    /// A change under the ticket of the form that sends no email.
     pub(crate) fn ticketed_change(&self, kind: TicketKind, note: String) -> Result<TicketedChange, AppError> {
         let actor = self.context.staff.actor();
         let subject = self.user.subject;

@@ -1,4 +1,4 @@
-//! Chooses the text of a mail: by language, and an administrator's before the program's.
+//! Chooses the text of an email: by language, and an administrator's before the program's.
 
 use super::Locales;
 use passquorum_domain::config::GeneralSettings;
@@ -22,7 +22,7 @@ fn custom_text(
     Some((text.subject.clone(), text.body.clone()))
 }
 
-/// The subject and body of a mail in one language, with placeholders.
+/// The subject and body of an email in one language, with placeholders.
 pub fn template_text(
     settings: &EmailSettings,
     template: EmailTemplate,
@@ -31,7 +31,7 @@ pub fn template_text(
     custom_text(settings, template, language).or_else(|| built_in_text(template, language))
 }
 
-/// A mail in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
+/// An email in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
 /// languages that the realm offers.
 pub fn render_email(
     general: &GeneralSettings,

@@ -84,7 +84,7 @@ pub fn too_many_codes(remaining: Option<Span>) -> Message {
     MessageKey("too-many-codes").with("span", describe_span(remaining.unwrap_or_default()))
 }
 
-/// The name of a kind of mail notification.
+/// The name of a kind of email notification.
 pub fn notification_label(event: NotificationEvent) -> MessageKey {
     match event {
         NotificationEvent::Password => MessageKey("notification-password"),

@@ -73,7 +73,7 @@ pub(super) async fn add<T: Serialize>(
     Ok(MethodOutcome::Done)
 }
 
-/// Removes a credential and queues these mails. Returns false if it is gone already.
+/// Removes a credential and queues these emails. Returns false if it is gone already.
 pub async fn remove(
     ports: &Ports,
     permit: &ChangePermit,

@@ -1,7 +1,7 @@
-//! The mails about a credential that was added or removed.
+//! The emails about a credential that was added or removed.
 //!
-//! Invariants: users cannot turn these mails off, since an attacker would do that first; the id of a mail derives from the credential,
-//! so a repeated form queues no second one; no mail contains the name that a user gave to a credential.
+//! Invariants: users cannot turn these emails off, since an attacker would do that first; the id of an email derives from the credential,
+//! so a repeated form queues no second one; no email contains the name that a user gave to a credential.
 
 use super::credentials;
 use crate::error::AppError;
@@ -26,13 +26,13 @@ use passquorum_domain::types::time::Timestamp;
 pub struct CredentialOwner<'a> {
     pub user: &'a UserRef,
     pub subject: KeyedHash,
-    /// Says who gets mails. Staff may have none; then only they get one.
+    /// Says who gets emails. Staff may have none; then only they get one.
     pub policy: Option<&'a ManagementPolicy>,
     /// Known only if the user makes the change.
     pub language: Option<&'a Language>,
 }
 
-/// The mails about a change that is not committed yet. `task` names it for administrators. Fails if the user's account cannot be read.
+/// The emails about a change that is not committed yet. `task` names it for administrators. Fails if the user's account cannot be read.
 pub(super) async fn compose(
     ports: &Ports,
     owner: &CredentialOwner<'_>,
@@ -110,7 +110,7 @@ pub(crate) async fn compose_all_removed(
     Ok(Some(SealedEmail { id, content }))
 }
 
-/// Queues the mails after their change, as realms below feature level 8 must. Errors are only logged.
+/// Queues the emails after their change, as realms below feature level 8 must. Errors are only logged.
 pub(super) async fn queue(ports: &Ports, actor: &Actor, subject: KeyedHash, emails: Vec<SealedEmail>) {
     for SealedEmail { id, content } in emails {
         let not_after = ports.now().plus(QueuedEmail::NOTICE_LIFETIME);

@@ -69,12 +69,12 @@ impl StoredProfile {
         }
     }
 
-    /// Whether it is a valid profile with a private mail address.
+    /// Whether it is a valid profile with a private email address.
     pub fn has_private_address(&self) -> bool {
         matches!(self, Self::Profile(registered) if registered.profile.private_address.is_some())
     }
 
-    /// The private mail address in the valid profile.
+    /// The private email address in the valid profile.
     pub fn into_private_address(self) -> Option<EmailAddress> {
         self.into_profile()?.private_address
     }

@@ -22,7 +22,7 @@ pub(crate) fn plan_after_passcode(
     now: Timestamp,
 ) -> Vec<Activity> {
     let mut steps = plan_steps(&config.expand_activities(policy, workflow, now));
-    // Nodes of the previous release do not know the added step.
+    // Nodes of feature level 6 do not know the added step.
     if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::SEVENTH {
         steps.extend(new_password_step(policy, &workflow.activities));
     }

@@ -16,7 +16,7 @@ pub async fn count_attempt<'t>(
     let app = context.app;
     let claimant = context.claimant();
     let ports = &app.ports;
-    // In the previous release all forms of a step have the same id.
+    // At feature level 6 all forms of a step have the same id.
     let ids = if ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
         AttemptIds::random(ports)
     } else {

@@ -39,7 +39,7 @@ pub(crate) struct PasswordDelivery {
     pub(crate) subject: KeyedHash,
     pub(crate) standing: UserStanding,
     pub(crate) note: String,
-    /// The mails about systems that fail.
+    /// The emails about systems that fail.
     pub(crate) notification: Option<(TaskNotification, Texts)>,
 }
 

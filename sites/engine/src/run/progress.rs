@@ -38,7 +38,7 @@ pub enum RunSubject {
         user: UserRef,
         /// The key of the user's counters and tickets.
         hash: KeyedHash,
-        /// None if a node of the previous release wrote the cookie.
+        /// None if a node of feature level 7 wrote the cookie.
         #[serde(default)]
         basis: Option<ProofBasis>,
     },
@@ -90,7 +90,7 @@ pub struct RunProgress {
     /// Set when the run is over.
     #[serde(rename = "ending")]
     pub outcome: Option<RunOutcome>,
-    /// The user's preferred language. Mails are written in it.
+    /// The user's preferred language. Emails are written in it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
     /// Whether the user must choose new security questions before any other change.
@@ -128,7 +128,7 @@ pub struct ActivityState {
     /// The index of the chosen method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub method: Option<u8>,
-    /// Whether a code was sent by mail.
+    /// Whether a code was sent by email.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub code_sent: bool,
     /// The address to which the code went, if the code is to confirm it.
@@ -255,7 +255,7 @@ impl RunProgress {
         }
     }
 
-    /// The id under which the realm remembers that the run is finished. Under [`Self::session_id`], nodes of the previous release would
+    /// The id under which the realm remembers that the run is finished. Under [`Self::session_id`], nodes of feature level 7 would
     /// refuse its last page too.
     pub(super) fn finish_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
         Ok(SessionId(KeyedHash(self.derive_bytes(ports, "finish", 0)?)))

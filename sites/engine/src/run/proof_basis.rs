@@ -33,7 +33,7 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
         return Err(revoked_error());
     }
     let current = ProofBasis::new(initial_mark, &context.read_account().await?);
-    // A node of the previous release has dropped the basis.
+    // A node of feature level 7 has dropped the basis.
     let initial = basis.unwrap_or(current);
     if current.is_disabled && !initial.is_disabled {
         // The proofs stay void when the account is enabled again.

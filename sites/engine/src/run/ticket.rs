@@ -108,7 +108,7 @@ pub struct TicketedChange {
     pub kind: TicketKind,
     /// The note for the audit.
     pub note: String,
-    /// The mails about the outcome.
+    /// The emails about the outcome.
     pub notification: Option<TaskNotification>,
     /// The user's own run, which outlives a password that it sets.
     pub run: Option<SessionId>,
@@ -127,7 +127,7 @@ pub async fn prepare_change<T: Send + 'static, E: HasErrorCode>(
     prepare_email_removal(context, None, kind, work).await
 }
 
-/// The same for work that removes a private mail address. That address is notified too.
+/// The same for work that removes a private email address. That address is notified too.
 pub async fn prepare_email_removal<T: Send + 'static, E: HasErrorCode>(
     context: &RunContext<'_>,
     removed_email: Option<EmailAddress>,
@@ -142,7 +142,7 @@ pub async fn prepare_email_removal<T: Send + 'static, E: HasErrorCode>(
     Ok(ticket_future(context, change, work))
 }
 
-/// Removes a private mail address beside a step's own work. It has a new ticket each time, so the step can be sent again after a failure.
+/// Removes a private email address beside a step's own work. It has a new ticket each time, so the step can be sent again after a failure.
 pub async fn remove_email_separately(
     context: &RunContext<'_>,
     removed_email: EmailAddress,
@@ -161,7 +161,7 @@ pub async fn remove_email_separately(
     ticket_future(context, change, work).await?.into_result()
 }
 
-/// Runs a command before the step's own work. It has a ticket of its own and sends no mail.
+/// Runs a command before the step's own work. It has a ticket of its own and sends no email.
 pub async fn prepare_pre_execute<T: Send + 'static>(
     context: &RunContext<'_>,
     work: impl Future<Output = Result<T, ExtensionError>> + Send + 'static,
@@ -182,7 +182,7 @@ fn ticket_future<T: Send + 'static, E: HasErrorCode>(
     Box::pin(async move { execute_with_ticket(&ports, change, work).await })
 }
 
-/// A change for the run's user that sends no mail.
+/// A change for the run's user that sends no email.
 async fn change_for_run(
     context: &RunContext<'_>,
     kind: TicketKind,
@@ -245,7 +245,7 @@ async fn open_and_execute<T, E: HasErrorCode>(
     }
     let outcome = result.as_ref().map(drop).map_err(HasErrorCode::code);
     if let Some(email) = email {
-        // The answer to the user does not wait for the mail. A node that stops waits only for open tickets, so the mail is started before
+        // The answer to the user does not wait for the email. A node that stops waits only for open tickets, so the email is started before
         // this one is closed.
         let ports = ports.clone();
         tokio::spawn(async move { email.queue(&ports, outcome).await });

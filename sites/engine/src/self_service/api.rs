@@ -34,7 +34,7 @@ pub struct StartRunRequest {
     /// The domain, if the site has a list of domains.
     #[serde(default)]
     domain: Option<String>,
-    /// The language of all texts for the user, including mails.
+    /// The language of all texts for the user, including emails.
     #[serde(default)]
     language: Option<Language>,
     /// What the user's computer shows, for an offline reset.

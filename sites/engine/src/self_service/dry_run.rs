@@ -99,7 +99,7 @@ pub async fn simulate_run(
             progress.position = progress.position.saturating_add(1);
             continue;
         }
-        // These calls only read. Attempts, mails and changes happen only when a step is submitted.
+        // These calls only read. Attempts, emails and changes happen only when a step is submitted.
         let view = match &activity {
             Activity::RestartOnError(_) => None,
             other => Some(activity::show(&context, other, None, texts).await),

@@ -275,7 +275,7 @@ impl Engine {
     ) -> Result<SubmitResponse, AppError> {
         self.check_csrf(visitor, form)?;
         let mut progress = self.open_run(visitor, run).await?;
-        // A mail has the language of the page that caused it.
+        // An email has the language of the page that caused it.
         progress.language = parse_language(form, LANGUAGE_FIELD).or(progress.language);
         // These errors belong to the form before.
         progress.activity_state.rejected_form = None;
@@ -314,7 +314,7 @@ impl Engine {
                 SubmitResponse::Continue(self.seal_run(visitor, Some(&run_config), &updated).await?)
             }
             NextStep::Retry(problems) => {
-                // In the previous release all forms of a step have the same id, and errors are shown in the answer to the form.
+                // At feature level 6 all forms of a step have the same id, and errors are shown in the answer to the form.
                 let counts_tries = self.0.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
                 let updated = if counts_tries { updated.with_next_try() } else { updated };
                 let with_errors = if counts_tries && !visitor.is_program() {

@@ -8,7 +8,7 @@ use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::WorkflowId;
 
-/// The form fields with the visitor's languages, for mails and for pages. They are form fields because voters of every release can
+/// The form fields with the visitor's languages, for emails and for pages. They are form fields because voters of every release can
 /// read forms.
 pub const LANGUAGE_FIELD: &str = "language";
 pub const PAGE_LANGUAGE_FIELD: &str = "page-language";

@@ -172,7 +172,7 @@ pub async fn record_refusal(ports: &Ports, site: Site, note: &str, error: AppErr
 /// The key under which wrong passwords and factors of a user at a site are counted. It differs from that of Self-Service, where any
 /// stranger could lock staff out by wrong answers. This lock only ends by time: the helpdesk cannot end it while its own sign-in is locked.
 fn counter_key(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, VaultError> {
-    // Programs of the previous release count both sites together, under the Admin site's key.
+    // Programs of feature level 6 count both sites together, under the Admin site's key.
     let has_own_counter =
         site == Site::Helpdesk && ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
     let prefix: &[u8] =

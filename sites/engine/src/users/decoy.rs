@@ -1,4 +1,4 @@
-//! Invented questions and mail addresses for names that have none, so that a visitor cannot tell unknown names from registered users. They
+//! Invented questions and email addresses for names that have none, so that a visitor cannot tell unknown names from registered users. They
 //! derive from a keyed hash, so the same name always gets the same ones.
 
 use super::DecoyUser;
@@ -60,7 +60,7 @@ pub fn questions(
 }
 
 /// An invented, masked address in a domain of the realm. Most users' addresses begin with the same letter as their account, so most of
-/// these do too. If the visitor typed a mail address, it is that one.
+/// these do too. If the visitor typed an email address, it is that one.
 pub fn masked_address(
     ports: &Ports,
     config: &RealmConfig,

@@ -4,7 +4,7 @@ use passquorum_domain::types::ids::{ApiTokenId, NodeId};
 use std::fmt;
 use std::net::IpAddr;
 
-/// The address of a visitor: as this node saw it, or as a perimeter node or a program reported it.
+/// The address of a visitor: as this node saw it, or as a DMZ node or a program reported it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct VisitorOrigin {
     pub address: IpAddr,
@@ -14,7 +14,7 @@ pub struct VisitorOrigin {
 /// Who reported the address of a visitor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Intermediary {
-    /// A node in the perimeter.
+    /// A DMZ node.
     Node(NodeId),
     /// A program that users talk to, by its API token.
     Program(ApiTokenId),

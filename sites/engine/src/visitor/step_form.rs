@@ -233,7 +233,7 @@ pub enum TextInputKind {
     Password,
     NewPassword,
     MailAddress,
-    /// Digits from a mail.
+    /// Digits from an email.
     Code,
     /// Letters and digits from the helpdesk.
     Passcode,

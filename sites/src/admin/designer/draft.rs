@@ -170,7 +170,7 @@ const fn recipients(user: bool, administrators: bool) -> Option<NoticeRecipients
     Some(NoticeRecipients { user, administrators })
 }
 
-/// The options for who gets a mail when a workflow ends.
+/// The options for who gets an email when a workflow ends.
 const RECIPIENT_OPTIONS: [(&str, Option<NoticeRecipients>, &str); 5] = [
     ("", None, "As set in the policy"),
     ("user", recipients(true, false), "The user"),

@@ -270,7 +270,7 @@ fn summarize_form(form: StepForm) -> Vec<String> {
     std::iter::once(form.title).chain(text).chain(fields.filter_map(field)).collect()
 }
 
-/// Describes who would get a mail about the result.
+/// Describes who would get an email about the result.
 fn describe_emails(
     config: &RealmConfig,
     policy: &ManagementPolicy,

@@ -37,7 +37,7 @@ pub(crate) fn privileged_inputs(
     .collect()
 }
 
-/// A form of the previous release has no such inputs.
+/// A form of feature level 6 has no such inputs.
 pub(crate) fn read_requirement(fields: &mut FormReader, prefix: &str) -> ProofRequirement {
     let default = ProofRequirement::default();
     let is_missing = fields.fields_with_prefix(&format!("{prefix}.")).is_empty();

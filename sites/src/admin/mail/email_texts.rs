@@ -1,4 +1,4 @@
-//! The texts of mails, by template and language. Administrators can replace a built-in text with their own, and preview
+//! The texts of emails, by template and language. Administrators can replace a built-in text with their own, and preview
 //! it with example values.
 
 use super::PAGE_PATH;
@@ -29,7 +29,7 @@ use std::collections::BTreeSet;
 
 const LIST_PATH: &str = "/admin/mail/texts";
 
-/// What a mail is for.
+/// What an email is for.
 fn template_label(template: EmailTemplate) -> &'static str {
     match template {
         EmailTemplate::PasswordReset => "Password reset (to the user)",
@@ -63,7 +63,7 @@ fn template_label(template: EmailTemplate) -> &'static str {
     }
 }
 
-/// The mails as settings, for the search.
+/// The emails as settings, for the search.
 pub(crate) fn edit_form() -> EditForm {
     let input = |template: &EmailTemplate| {
         EditInput::line(
@@ -102,7 +102,7 @@ struct EmailTextRow {
     languages: Vec<(Language, bool)>,
 }
 
-/// Lists every mail in the languages of the pages and of custom texts, and the one in `?language=`.
+/// Lists every email in the languages of the pages and of custom texts, and the one in `?language=`.
 pub(crate) async fn list_texts(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,

@@ -1,5 +1,5 @@
-//! Lists the waiting mails: since when and why each waits, and when it is tried again. An administrator can retry a
-//! mail at once if it is set aside or its next attempt is far off. Recipients are not shown.
+//! Lists the waiting emails: since when and why each waits, and when it is tried again. An administrator can retry an
+//! email at once if it is set aside or its next attempt is far off. Recipients are not shown.
 
 use super::PAGE_PATH;
 use crate::admin::context::AdminContext;
@@ -21,7 +21,7 @@ use serde::Deserialize;
 
 pub(in crate::admin) const QUEUE_PATH: &str = "/admin/mail/queue";
 
-/// The maximum number of mails on the page. `passquorum mail queue` lists all.
+/// The maximum number of emails on the page. `passquorum mail queue` lists all.
 const MAX_ROWS: usize = 100;
 
 #[derive(Template)]
@@ -69,7 +69,7 @@ pub(in crate::admin) struct RetryQuery {
     retried: Option<String>,
 }
 
-/// Lists the mails that are set aside, then the others, each oldest first.
+/// Lists the emails that are set aside, then the others, each oldest first.
 pub(in crate::admin) async fn show_queue(
     context: AdminContext,
     Query(query): Query<RetryQuery>,
@@ -96,7 +96,7 @@ pub(in crate::admin) async fn show_queue(
     })
 }
 
-/// Releases a waiting mail, so that the leader tries it at once.
+/// Releases a waiting email, so that the leader tries it at once.
 pub(in crate::admin) async fn submit_retry(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,

@@ -1,4 +1,4 @@
-//! Sends test mails and waits for the leader's first attempt, so that the page can show the result.
+//! Sends test emails and waits for the leader's first attempt, so that the page can show the result.
 
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::PageNotice;
@@ -14,7 +14,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 const PENDING_MESSAGE: &str = "No result yet. The list of waiting emails shows why it has not been sent.";
 
-/// A sentence about the mail: `Ok` if a server accepted it. `None` before the first attempt has ended.
+/// A sentence about the email: `Ok` if a server accepted it. `None` before the first attempt has ended.
 fn delivery_result(email: &QueuedEmail) -> Option<Result<String, String>> {
     match &email.state {
         EmailState::Closed { result: EmailResult::Sent, .. } => {

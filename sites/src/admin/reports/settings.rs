@@ -1,4 +1,4 @@
-//! The form for mailed reports and for the allowance of users.
+//! The form for emailed reports and for the allowance of users.
 
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};

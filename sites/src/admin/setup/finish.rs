@@ -1,4 +1,4 @@
-//! The last step of the set-up, for an administrator who is signed in: mail, and a test with one user.
+//! The last step of the set-up, for an administrator who is signed in: email, and a test with one user.
 
 use super::SetupStep;
 use super::findings::{self, SetupFinding};

@@ -1,4 +1,4 @@
-//! Lost methods: operators see and remove credentials, and users get a mail about each one that is added or removed.
+//! Lost methods: operators see and remove credentials, and users get an email about each one that is added or removed.
 
 use super::by_method::{
     add_app, at_methods, by_factors, edit_policy, next_code, shown, subject, take_methods,

@@ -50,7 +50,7 @@ pub(crate) fn query(url: &str) -> FormData {
 }
 
 impl Played {
-    /// Adds the issuer `corp` to a realm, and gives its users mail addresses.
+    /// Adds the issuer `corp` to a realm, and gives its users email addresses.
     pub(crate) fn serving(world: &World) -> Arc<Self> {
         let issuer = json!({ "name": "corp", "label": "Corp <ID>", "url": URL, "client": "pq", "claim": "email", "attribute": "mail" });
         let mut issuer: OidcIssuer = serde_json::from_value(issuer).unwrap();

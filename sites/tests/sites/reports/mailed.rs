@@ -1,4 +1,4 @@
-//! Reports by mail.
+//! Reports by email.
 
 use super::{configure, reset_at};
 use crate::daily_tasks::leader;
@@ -68,7 +68,7 @@ async fn resumed_run_emails_only_the_remaining_reports() {
     world.consensus.apply(Action::DailyTask { task, step: TaskStep::Begin(JsonDocument(plan)) }).unwrap();
     let initial_state = world.consensus.state();
     leader(&world, 1).0.tick().await;
-    // The first leader died after its first mail.
+    // The first leader died after its first email.
     let first = world.consensus.state().outbox().next().unwrap().clone();
     *world.consensus.state.lock().unwrap() = initial_state;
     let content = first.content().unwrap().clone();

@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 const STEP: &str = "/self-service/step";
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The site's address and its certificate authority.
+/// The site's address and its CA.
 #[derive(Clone)]
 pub(crate) struct Site {
     address: String,

@@ -103,7 +103,7 @@ async fn a_server_with_tls_from_the_first_byte_is_spoken_to_if_its_certificate_i
     }
 }
 
-/// The mail library once crashed the node at the second of these answers, and the next leader sent the same mail
+/// The email library once crashed the node at the second of these answers, and the next leader sent the same email
 /// again.
 #[tokio::test]
 async fn no_answer_of_a_server_ends_the_node() {
@@ -138,7 +138,7 @@ async fn no_answer_of_a_server_ends_the_node() {
     }
 }
 
-/// A relay on this host that accepts a mail, except that it gives this answer to one command.
+/// A relay on this host that accepts an email, except that it gives this answer to one command.
 async fn refusing(command: &'static str, answer: &'static str) -> SendOutcome {
     let serve = move |stream: TcpStream| async move {
         let mut stream = BufReader::new(stream);

@@ -31,7 +31,7 @@ pub(super) async fn export(local: &DataDirArgs, dir: &Path) -> Result<(), CliErr
     let client = LocalClient::new(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
-    // A node of the previous release would take a hidden path for a different one.
+    // A node of feature level 6 would take a hidden path for a different one.
     let hide_paths = level >= FeatureLevel::SEVENTH;
     let config = if hide_paths { config.without_webhook_paths() } else { config };
     let tree = ConfigTree::from_config(&config.without_private_keys())?;

@@ -13,7 +13,7 @@ pub(super) struct DemoReport {
     nodes: Vec<NodeReport>,
     accounts: Vec<DemoAccount>,
     api_token: String,
-    /// The certificate of the realm authority, for clients that verify the nodes.
+    /// The certificate of the realm CA, for clients that verify the nodes.
     authority: PathBuf,
     /// The address of the tour.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -39,7 +39,7 @@ pub(super) async fn run(data: &DataDir) -> DoctorReport {
     let mut checks = check_realm(&node_status);
     checks.extend([host::check_clock(&node_status.cluster), host::check_disk(data)]);
     checks.extend(host::check_certificates(data, &node_status, now));
-    // A node in the perimeter uses no directory and no mail server, and makes no backup.
+    // A DMZ node uses no directory and no mail server, and makes no backup.
     if node_status.connected_voters.is_none() {
         checks.extend(node_status.controllers.iter().flat_map(check_controllers));
         let (services, backup) =
@@ -60,7 +60,7 @@ async fn check_services(client: &LocalClient, cluster: &ClusterStatus, now: Time
         }
     };
     let local_member = cluster.members.iter().find(|member| member.id == cluster.node);
-    // Only a voter can become the leader, which sends the mails.
+    // Only a voter can become the leader, which sends the emails.
     let sender =
         local_member.filter(|local_member| local_member.joined_as.is_none_or(|role| role == NodeRole::Voter));
     let domains = config.connections.iter().map(|connection| directory::check(client, &config, connection));

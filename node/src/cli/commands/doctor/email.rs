@@ -1,4 +1,4 @@
-//! The checks of mail: whether each server greets this host, and whether the outbox moves. No mail is sent, and no
+//! The checks of email: whether each server greets this host, and whether the outbox moves. No email is sent, and no
 //! account signs in.
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
@@ -17,10 +17,10 @@ use std::time::Duration;
 use tokio::time::timeout;
 
 const GREETING_TIMEOUT: Duration = Duration::from_secs(15);
-/// A mail that has waited longer is stuck.
+/// An email that has waited longer is stuck.
 const STUCK_AFTER: Span = Span::minutes(15);
 
-/// `sender` is this node, if it may have to send mails.
+/// `sender` is this node, if it may have to send emails.
 pub(super) async fn check(
     client: &LocalClient,
     config: &RealmConfig,
@@ -55,7 +55,7 @@ async fn check_servers(servers: &[SmtpServer], local_host: &str) -> Vec<DoctorCh
     const REMEDY: &str = "Check that this host can reach it, and compare its port, encryption and CA certificates: passquorum mail servers";
     let smtp = SmtpTransport::new(local_host.to_owned(), NetworkServices::default());
     let greetings = join_all(servers.iter().map(|server| probe_server(&smtp, server))).await;
-    // One server is enough to send the mails.
+    // One server is enough to send the emails.
     let failure =
         if greetings.iter().any(Result::is_ok) { CheckVerdict::Warning } else { CheckVerdict::Wrong };
     let check = |(server, greeting): (&SmtpServer, Result<(), String>)| match greeting {

@@ -13,7 +13,7 @@ const MIB: u64 = 1024 * 1024;
 /// With less room, the next snapshot may not fit.
 const MIN_FREE_BYTES: u64 = 100 * MIB;
 const CERTIFICATE_WARNING_PERIOD: Span = Span::days(14);
-/// A new authority means a new realm, which needs planning.
+/// A new CA means a new realm, which needs planning.
 const CA_WARNING_PERIOD: Span = Span::days(180);
 
 pub(super) fn check_clock(cluster: &ClusterStatus) -> DoctorCheck {

@@ -131,7 +131,7 @@ pub(super) async fn partition(cluster: &mut DrillCluster) -> Result<(), CliError
     Ok(())
 }
 
-/// Places a node in the perimeter, where the voters reach it through a relay.
+/// Places a DMZ node, where the voters reach it through a relay.
 async fn insert_relay(cluster: &mut DrillCluster, node_id: u64) -> Result<TcpRelay, CliError> {
     let listen_address = cluster.node(node_id)?.config.cluster_address;
     let relay = TcpRelay::start(listen_address.as_str().parse()?).await?;

@@ -1,4 +1,4 @@
-//! A relay between the voters and a node in the perimeter that a drill can cut. While it is cut, it passes nothing
+//! A relay between the voters and a DMZ node that a drill can cut. While it is cut, it passes nothing
 //! and reports no error, like a firewall that drops packets.
 
 use std::io;

@@ -1,4 +1,4 @@
-//! A client of a node's HTTPS sites, as on another host. It accepts only certificates of the realm's authority.
+//! A client of a node's HTTPS sites, as on another host. It accepts only certificates of the realm's CA.
 
 use crate::cli::commands::CliError;
 use crate::config::{NodeConfig, SiteUrl};

@@ -30,7 +30,7 @@ pub struct OidcIssuer {
     pub claim: String,
     /// The directory attribute that must have the claim's value.
     pub attribute: String,
-    /// PEM certificates of the authorities that may sign its certificate; when empty those that the node's host trusts.
+    /// PEM certificates of the CAs that may sign its certificate; when empty those that the node's host trusts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub authorities: String,
     /// The claim that lists the groups of a member of staff. Without it the directory decides about roles.

@@ -43,7 +43,7 @@ pub struct MessageProvider {
     /// `%SENDERID%`.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub sender_id: String,
-    /// PEM certificates of the authorities that may sign its certificate; when empty those that the node's host trusts.
+    /// PEM certificates of the CAs that may sign its certificate; when empty those that the node's host trusts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub authorities: String,
     /// The time for each request.

@@ -40,7 +40,7 @@ pub struct AnswerHash {
 }
 
 impl AnswerHash {
-    /// Hashes an answer. It uses the normalisation of the feature level, since nodes of the previous release must
+    /// Hashes an answer. It uses the normalisation of the feature level, since nodes of that level must
     /// be able to verify it.
     pub fn new(
         answer: &SecurityAnswer,

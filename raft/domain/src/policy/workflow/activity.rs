@@ -46,13 +46,13 @@ pub enum Activity {
     Captcha(Captcha),
     /// Prove the user's identity in one of several ways, which the user chooses.
     AuthenticationMethods(AuthenticationMethods),
-    /// Prove the user's identity with a code that is sent by mail.
+    /// Prove the user's identity with a code that is sent by email.
     AuthenticateWithMailCode(EmailCodeAuthentication),
-    /// Choose notifications by mail.
+    /// Choose notifications by email.
     SubscribeToNotifications(SubscribeToNotifications),
     /// A step that an administrator made.
     Custom(Box<CustomActivity>),
-    /// Register a private mail address, confirmed by a code sent to it.
+    /// Register a private email address, confirmed by a code sent to it.
     RegisterPrivateAddress(RegisterPrivateAddress),
     /// Prove the user's identity with one factor.
     AuthenticateWithFactor(FactorAuthentication),
@@ -76,7 +76,7 @@ pub struct EditProfile {
     pub hooks: Option<Box<ActivityHooks>>,
 }
 
-/// Settings of *Register private mail address*. The address is kept in the Q&A profile, and codes can go
+/// Settings of *Register private email address*. The address is kept in the Q&A profile, and codes can go
 /// there.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -110,7 +110,7 @@ impl CodeAddress {
     }
 }
 
-/// Settings of *Authenticate with a code by mail*.
+/// Settings of *Authenticate with a code by email*.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EmailCodeAuthentication {
@@ -172,7 +172,7 @@ pub enum AuthenticationMethod {
     Questions(QuestionAuthentication),
     /// With the current directory password.
     Password(PasswordAuthentication),
-    /// With a code that is sent by mail.
+    /// With a code that is sent by email.
     MailCode(EmailCodeAuthentication),
     /// With something that the user has.
     Factor(Factor),

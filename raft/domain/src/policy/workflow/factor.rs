@@ -109,7 +109,7 @@ pub struct FactorAuthentication {
 /// How well a method resists an attacker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MethodStrength {
-    /// Questions, the password and a code by mail.
+    /// Questions, the password and a code by email.
     Basic,
     /// A factor.
     Strong,

@@ -1,4 +1,4 @@
-//! The events of which users can choose to be notified by mail.
+//! The events of which users can choose to be notified by email.
 
 use super::hooks::ActivityHooks;
 use crate::types::document;

@@ -1,5 +1,5 @@
 //! Corrects times recorded by fast clocks, once the clocks are right again. Otherwise a lock, the pause between two
-//! mailed codes, or an unclosed ticket could last for years.
+//! emailed codes, or an unclosed ticket could last for years.
 
 use crate::state::command::Action;
 use crate::state::ticket::{Ticket, TicketState};

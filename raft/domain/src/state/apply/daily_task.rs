@@ -1,4 +1,4 @@
-//! Applies the steps of daily tasks: request, start, advance and end. An advance also queues the users' mails.
+//! Applies the steps of daily tasks: request, start, advance and end. An advance also queues the users' emails.
 
 use super::ApplyContext;
 use crate::config::RealmConfig;
@@ -33,7 +33,7 @@ impl RealmState {
         self.tasks.iter().map(|(task, record)| (*task, record))
     }
 
-    /// The tasks that need work now. Without a mail server no mails are written, and what becomes due in the
+    /// The tasks that need work now. Without a mail server no emails are written, and what becomes due in the
     /// meantime waits.
     #[must_use]
     pub fn due_tasks(&self, now: Timestamp) -> BTreeSet<DailyTask> {
@@ -132,7 +132,7 @@ impl ApplyContext<'_> {
         if run.cursor != advance.from || Some(advance.to) <= run.cursor {
             return Err(CONDITION_FAILED);
         }
-        // Queue all of the step's mails or none.
+        // Queue all of the step's emails or none.
         self.check_outbox_capacity(&advance.emails)?;
         let mut people: Vec<KeyedHash> = Vec::with_capacity(advance.emails.len());
         for TaskEmail { subject, content, not_after } in advance.emails {

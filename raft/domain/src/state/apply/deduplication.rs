@@ -82,13 +82,13 @@ impl RealmState {
     }
 
     /// When the span of an internal request begins. A form that may be repeated until its run ends has that end in its
-    /// id. The release before ignores this, so every node must until the upgrade is finished.
+    /// id. Feature level 6 ignores this, so every node must until the upgrade is finished.
     fn retention_start(&self, request: RequestId, at: Timestamp) -> Timestamp {
         let id_time = request.time().filter(|_| self.level >= FeatureLevel::SEVENTH);
         id_time.map_or(at, |id_time| id_time.max(at))
     }
 
-    /// Whether a sweep at this time would evict requests. The release before does not, so no node may until the upgrade is finished.
+    /// Whether a sweep at this time would evict requests. Feature level 6 does not, so no node may until the upgrade is finished.
     pub(super) fn has_evictable_requests(&self, at: Timestamp) -> bool {
         self.level >= FeatureLevel::SEVENTH
             && self.requests.len().saturating_sub(self.client_requests.len()) > SWEEP_THRESHOLD

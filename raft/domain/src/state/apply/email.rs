@@ -1,4 +1,4 @@
-//! The outbox: mails are queued, claimed for each attempt, and closed once.
+//! The outbox: emails are queued, claimed for each attempt, and closed once.
 
 use super::ApplyContext;
 use crate::email::{
@@ -14,7 +14,7 @@ use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
 
 impl RealmState {
-    /// The mails that wait, and those that were closed lately.
+    /// The emails that wait, and those that were closed lately.
     pub fn outbox(&self) -> impl Iterator<Item = &QueuedEmail> {
         self.outbox.values()
     }
@@ -59,7 +59,7 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    /// Whether the outbox accepts a mail with this content if there is room.
+    /// Whether the outbox accepts an email with this content if there is room.
     pub(super) fn check_email_content(&self, content: &Sealed) -> Result<(), Rejection> {
         if content.0.as_bytes().len() > QueuedEmail::MAX_CONTENT_BYTES {
             return Err(Rejection::TooLarge);
@@ -71,7 +71,7 @@ impl ApplyContext<'_> {
         Ok(())
     }
 
-    /// Queues a mail without an audit record.
+    /// Queues an email without an audit record.
     pub(super) fn queue_email_unaudited(
         &mut self,
         id: EmailId,
@@ -101,7 +101,7 @@ impl ApplyContext<'_> {
         Ok(())
     }
 
-    /// Whether the outbox has room for one more mail of any size.
+    /// Whether the outbox has room for one more email of any size.
     pub(super) fn has_room_for_any_email(&self) -> bool {
         let count = self.state.outbox_count();
         count.waiting < QueuedEmail::MAX_WAITING
@@ -142,7 +142,7 @@ impl ApplyContext<'_> {
         if email.content().is_none() {
             return Err(Rejection::ConditionFailed { current: None });
         }
-        // An attempt without an answer has an unknown result: each repetition may send the mail again.
+        // An attempt without an answer has an unknown result: each repetition may send the email again.
         let unfinished = if error == EmailDeliveryError::Unanswered { email.tries.unfinished } else { 0 };
         email.tries = DeliveryAttempts { unfinished, last_error: Some(error) };
         if let Some(extended_claim) = extended_claim.filter(|_| error != EmailDeliveryError::Unanswered) {
@@ -152,7 +152,7 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    /// Makes a waiting mail due at once. Refused while a node is sending it.
+    /// Makes a waiting email due at once. Refused while a node is sending it.
     pub(super) fn release_email(&mut self, id: EmailId) -> CommandOutcome {
         let mut email = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
         let is_sending = email.tries.unfinished > 0 && !email.is_quarantined(self.at);
@@ -187,7 +187,7 @@ impl ApplyContext<'_> {
         email.tries = DeliveryAttempts::default();
         let subject = email.subject;
         self.put_email(email);
-        // A daily task may mail more users than the audit window holds, so one record covers many of its mails.
+        // A daily task may email more users than the audit window holds, so one record covers many of its emails.
         if !(id.is_from_task() && result == EmailResult::Sent) {
             self.audit(AuditEvent::MailClosed(id, result), subject);
         }
@@ -195,7 +195,7 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    /// Closes mails that no server accepted in time, and forgets those that were closed long ago.
+    /// Closes emails that no server accepted in time, and forgets those that were closed long ago.
     pub(super) fn sweep_outbox(&mut self) -> Result<(), Rejection> {
         let at = self.at;
         let ids = |state: &RealmState, predicate: fn(&QueuedEmail, Timestamp) -> bool| -> Vec<EmailId> {

@@ -35,7 +35,7 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    /// Stores a link in place of any passcode or earlier link, and queues its mail.
+    /// Stores a link in place of any passcode or earlier link, and queues its email.
     pub(super) fn issue_first_password_link(
         &mut self,
         NewLink { subject, secret, terms, until, password, mail: email }: NewLink,

@@ -60,7 +60,7 @@ impl ApplyContext<'_> {
         if !self.state.has_unused_password_records() {
             return;
         }
-        // The release before removes all at once.
+        // Feature level 7 removes all at once.
         let limit =
             if self.state.level >= FeatureLevel::EIGHTH { MAX_EVICTIONS_PER_SWEEP } else { usize::MAX };
         for subject in self.state.password_records.keys().take(limit).copied().collect::<Vec<_>>() {

@@ -1,4 +1,4 @@
-//! What the state keeps for single users besides their counters: codes that were mailed to them, and notifications
+//! What the state keeps for single users besides their counters: codes that were emailed to them, and notifications
 //! that they turned off.
 
 use super::ApplyContext;
@@ -27,7 +27,7 @@ impl RealmState {
 }
 
 impl ApplyContext<'_> {
-    /// Replaces the user's code and queues its mail. The outbox must have room even if there is no mail, so the outcome
+    /// Replaces the user's code and queues its email. The outbox must have room even if there is no email, so the outcome
     /// does not reveal who has an address. The code is stored under `key`.
     pub(super) fn send_email_code(&mut self, key: KeyedHash, new: NewEmailCode) -> CommandOutcome {
         let NewEmailCode { subject, secret, life: lifetime, mail: email } = new;

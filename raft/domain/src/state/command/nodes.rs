@@ -19,9 +19,9 @@ pub struct NewWraps {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateRealm {
     pub realm: RealmId,
-    /// PEM certificate of the realm's authority.
+    /// PEM certificate of the realm's CA.
     pub authority: String,
-    /// The authority's private key (PKCS#8 DER), sealed under [`crate::types::sealed::KeyPurpose::AuthorityKey`].
+    /// The CA's private key (PKCS#8 DER), sealed under [`crate::types::sealed::KeyPurpose::AuthorityKey`].
     pub authority_key: Sealed,
     /// The first node; its id is 1.
     pub first: NewNode,

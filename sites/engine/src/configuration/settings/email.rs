@@ -1,4 +1,4 @@
-//! How the realm sends mail, and where it sends its audit.
+//! How the realm sends email, and where it sends its audit.
 
 use super::{Setting, SettingInput, SettingOption, option, option_with_hint, setting};
 
@@ -36,7 +36,7 @@ pub const SERVER_SETTINGS: &[Setting] = &[
     TRUSTED_CAS,
 ];
 
-/// The trusted certificate authorities, for a server that the nodes call.
+/// The trusted CAs, for a server that the nodes call.
 pub(super) const TRUSTED_CAS: Setting = setting(
     "authorities",
     "Trusted CAs",

@@ -91,7 +91,7 @@ pub const FIRST_PASSWORD: &[Setting] = &[
     ),
 ];
 
-/// Who gets a mail when a task has ended.
+/// Who gets an email when a task has ended.
 pub const NOTIFICATION_SETTINGS: &[Setting] = &[
     setting("user", "Notify the user", "At the email address in the directory.", SettingInput::Checkbox),
     setting(

@@ -1,4 +1,4 @@
-//! The report of users who have security questions and nothing else: no factor and no private mail address. They lose
+//! The report of users who have security questions and nothing else: no factor and no private email address. They lose
 //! self-service when a policy stops accepting questions.
 //!
 //! It lists the users with a profile once, and reads the profile of each one who has no credential. It changes nothing.

@@ -108,7 +108,7 @@ pub async fn check_session(ports: &Ports, config: &RealmConfig, staff: &StaffSes
 
 /// The rights of a signed-in administrator, by their present groups. If the directory does not answer, the groups of the sign-in count
 /// until the session ends: administrators are needed most during an outage of the domain, and only they can correct a changed access
-/// account or certificate authority.
+/// account or CA.
 pub async fn resolve_rights(
     ports: &Ports,
     config: &RealmConfig,

@@ -1,7 +1,7 @@
 //! The sessions of administrators and operators on the Admin and Helpdesk sites.
 //!
 //! Invariant: an ended session opens on no node, however often its cookie was copied. The id of a session is a hash of its sealed value, so
-//! sessions from the previous release can be ended too.
+//! sessions from feature level 6 can be ended too.
 
 use super::{BrowserId, SealedCookie, decode_sealed};
 use crate::error::AppError;
@@ -41,7 +41,7 @@ pub struct StaffSession {
     /// When the password was last set, as the directory reported at the sign-in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub password_set: Option<Timestamp>,
-    /// None if the previous release created the session.
+    /// None if a node of feature level 6 created the session.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub proof: Option<SignInProof>,
     /// The user's last revocation at the sign-in. A later one ends the session.
@@ -151,7 +151,7 @@ impl StaffSession {
             .is_some_and(|proof| proof.second_factor.is_some() || proof.method == SignInMethod::Passkey)
     }
 
-    /// Whether the user has proved who they are within this span. Always true before feature level 7, since nodes of the previous release
+    /// Whether the user has proved who they are within this span. Always true before feature level 7, since nodes of feature level 6
     /// create sessions without a time.
     pub fn is_fresh(&self, ports: &Ports, max_age: Span) -> bool {
         ports.consensus.local_state().level() < FeatureLevel::SEVENTH
