@@ -3,24 +3,24 @@
 
 pub mod controllers;
 mod push;
+mod setup;
+mod user_pages;
 
-use crate::connection::dns::DnsResolver;
-use crate::error::{self, LdapRequestError};
-use crate::kinds::{self, active_directory::computers};
+use crate::error::LdapRequestError;
+use crate::kinds::active_directory::computers;
 use crate::ldaps::push::{ChangePusher, PushKind};
-use crate::pool::{self, ControllerLease, ControllerPreference, LdapPool, ReadOnlyControllers};
+use crate::pool::{ControllerLease, ControllerPreference, LdapPool};
 use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
 use crate::users::list::UserCursor;
 use crate::users::profile::ProfileAttributes;
 use crate::users::{find, objects, profile, scope, versions};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::directory::{AccountUse, DomainLockout};
 use passquorum_domain::directory::{
     AdSite, ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainPasswordAges,
-    DomainPasswordRules, ListedUser, LoginName, PersonQuery, ServerEntry, UserRecord, UserRef,
+    DomainPasswordRules, LoginName, PersonQuery, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
@@ -33,9 +33,11 @@ use passquorum_domain::ports::{
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_rules::context::AttributeName;
-use secrecy::SecretString;
+pub(crate) use setup::from_pool;
+pub use setup::open;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use user_pages::LdapsUserPages;
 
 struct LdapsDirectory {
     dialect: &'static dyn LdapDialect,
@@ -46,99 +48,6 @@ struct LdapsDirectory {
     protected_groups: Vec<DistinguishedName>,
     push_sites: Vec<AdSite>,
     pusher: Option<Arc<ChangePusher>>,
-}
-
-/// Opens the directory of one domain connection. Sends nothing yet.
-///
-/// # Errors
-/// `UntrustedCertificate` when the CAs are not PEM certificates; `Unreachable` when the name of a server has an
-/// unknown form.
-///
-/// # Panics
-/// When called outside a tokio runtime.
-pub fn open(
-    connection: ConnectionId,
-    settings: &LdapsSettings,
-    resolver: Arc<DnsResolver>,
-    bind_password: SecretString,
-    attributes: ProfileAttributes,
-) -> Result<Arc<dyn Directory>, DirectoryError> {
-    let dialect = kinds::dialect_for(settings.kind);
-    let open = |servers, read_only| {
-        pool::open(
-            connection,
-            settings,
-            dialect.schema(),
-            servers,
-            read_only,
-            Arc::clone(&resolver),
-            bind_password.clone(),
-        )
-    };
-    let main_pool = open(pool::parse_servers(connection, settings)?, ReadOnlyControllers::Skip)?;
-    let pusher = match (settings.push_sites.as_slice(), settings.base.dns_domain()) {
-        ([], _) | (_, None) => None,
-        (sites, Some(domain)) => {
-            let site_entry =
-                |site: &AdSite| ServerEntry::InSite { domain: domain.clone(), site: site.clone() };
-            let targets = open(sites.iter().map(site_entry).collect(), ReadOnlyControllers::Include)?;
-            Some(ChangePusher::new(Arc::clone(&main_pool), targets))
-        }
-    };
-    let base = settings.base.clone();
-    let push_sites = settings.push_sites.clone();
-    let protected_groups = settings.protected_groups.clone();
-    Ok(Arc::new(LdapsDirectory {
-        dialect,
-        connection,
-        base,
-        protected_groups,
-        attributes,
-        pool: main_pool,
-        push_sites,
-        pusher,
-    }))
-}
-
-/// The directory on the controllers of this pool, without pushes.
-pub(crate) fn from_pool(
-    connection: ConnectionId,
-    settings: &LdapsSettings,
-    attributes: ProfileAttributes,
-    pool: Arc<LdapPool>,
-) -> impl Directory + use<> {
-    let dialect = kinds::dialect_for(settings.kind);
-    let base = settings.base.clone();
-    let protected_groups = settings.protected_groups.clone();
-    LdapsDirectory {
-        dialect,
-        connection,
-        base,
-        protected_groups,
-        attributes,
-        pool,
-        push_sites: Vec::new(),
-        pusher: None,
-    }
-}
-
-/// A list of users. All its pages come over the connection on which it began.
-struct LdapsUserPages {
-    connection: ConnectionId,
-    dc: String,
-    cursor: UserCursor,
-    first_page: Option<Vec<ListedUser>>,
-}
-
-#[async_trait]
-impl UserPages for LdapsUserPages {
-    async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
-        if let Some(first) = self.first_page.take() {
-            return Ok(Some(first));
-        }
-        let page = self.cursor.next_page(self.connection, &self.dc).await;
-        page.map_err(|error| error::from_request_error(&self.dc, "list users", error))
-    }
 }
 
 impl LdapsDirectory {
@@ -541,5 +450,9 @@ impl Directory for LdapsDirectory {
     }
 }
 
+#[cfg(test)]
+use crate::{connection::dns::DnsResolver, kinds, pool::ReadOnlyControllers};
+#[cfg(test)]
+use passquorum_domain::directory::ServerEntry;
 #[cfg(test)]
 mod tests;

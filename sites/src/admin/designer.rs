@@ -11,10 +11,10 @@ mod methods;
 mod preview;
 mod question_settings;
 mod shared_activities;
+mod submit;
 
 use super::context::AdminContext;
-use super::form::confirm;
-use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved, review_change};
+use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use super::form::fields::{FormReader, refill};
 use super::form::inputs::{EditInput, FormSection, attach_problems, element_id};
 use super::form::translations::TranslationLanguages;
@@ -30,7 +30,6 @@ use axum::response::Response;
 use draft::{ButtonEffect, DesignerAction, WorkflowDraft};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
-use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
 use passquorum_domain::ports::random_uuid;
@@ -39,9 +38,9 @@ use passquorum_domain::types::ids::{Revision, WorkflowId};
 use passquorum_domain::types::translations::Translations;
 use passquorum_sites_engine::activity::{self, ActivityDescriptor};
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::locale::{Message, text};
 use shared_activities::{SharedActivity, SharedActivityIndex};
 use std::sync::Arc;
+use submit::{save_workflow, start_dry_run};
 use uuid::Uuid;
 
 #[derive(Template)]
@@ -417,100 +416,4 @@ fn hidden_fields(fields: &FormReader) -> Vec<(String, String)> {
     let mut pairs = fields.to_pairs();
     pairs.retain(|(name, _)| name != "do");
     pairs
-}
-
-/// Starts a dry run of the draft, if it is valid.
-async fn start_dry_run(
-    context: &AdminContext,
-    designer: &DesignerContext,
-    draft: &WorkflowDraft,
-    index: usize,
-    edit: SubmittedEdit,
-    fields: FormReader,
-) -> Result<Response, PageError> {
-    let with_draft = designer.config.with_change(edit.change);
-    let mut problems = draft::validate(&draft.workflow);
-    let test_user = LoginName::parse(&fields.text(dry_run::TEST_USER_FIELD));
-    if test_user.is_err() {
-        let message = Message::from(text::NAME_INVALID).to_string();
-        problems.push(ConfigProblem { field: dry_run::TEST_USER_FIELD.to_owned(), message });
-    }
-    match (with_draft, test_user) {
-        (Ok(config), Ok(name)) if problems.is_empty() => {
-            context.authorize_edit(&designer.config, &config).await?;
-            dry_run::render_page(context, designer, &draft.workflow, &fields, config, name).await
-        }
-        (with_draft, _) => {
-            problems.extend(draft::locate_problems(with_draft.err().unwrap_or_default(), index));
-            let state = DesignerPageState {
-                status: StatusCode::UNPROCESSABLE_ENTITY,
-                revision: edit.base,
-                problems: &problems,
-                submitted: Some(&fields),
-                ..DesignerPageState::default()
-            };
-            render_page(context, designer, draft, state)
-        }
-    }
-}
-
-async fn save_workflow(
-    context: &AdminContext,
-    designer: &DesignerContext,
-    draft: &WorkflowDraft,
-    index: usize,
-    mut edit: SubmittedEdit,
-    fields: FormReader,
-) -> Result<Response, PageError> {
-    let note = format!("Workflow {} of {}", draft.workflow.name, designer.policy.name);
-    let propagation = SharedActivityIndex::new(designer, &context.rights).propagate(draft, &mut edit);
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(&designer.path(), revision)),
-        EditOutcome::Back => render_page(
-            context,
-            designer,
-            draft,
-            DesignerPageState { revision: edit.base, ..DesignerPageState::default() },
-        ),
-        EditOutcome::Unconfirmed(mut preview) => {
-            preview.warnings.extend(propagation.warnings);
-            confirm::render_page(
-                context,
-                PAGE_PATH,
-                &designer.path(),
-                &note,
-                edit.base,
-                preview,
-                fields.to_pairs(),
-            )
-        }
-        EditOutcome::Invalid(mut problems) => {
-            problems.retain(|problem| !propagation.is_duplicate(problem));
-            let problems = draft::locate_problems(problems, index);
-            let state = DesignerPageState {
-                status: StatusCode::UNPROCESSABLE_ENTITY,
-                revision: edit.base,
-                problems: &problems,
-                submitted: Some(&fields),
-                ..DesignerPageState::default()
-            };
-            render_page(context, designer, draft, state)
-        }
-        EditOutcome::Stale(current) => {
-            let (policy, _) = designer.policy_with_draft(&draft.workflow);
-            let (differences, mut problems) =
-                review_change(&current, ConfigChange::PutPolicy(Box::new(policy)));
-            problems.extend(edit.problems);
-            let problems = draft::locate_problems(problems, index);
-            let state = DesignerPageState {
-                status: StatusCode::CONFLICT,
-                revision: current.revision,
-                problems: &problems,
-                conflict: Some(differences),
-                submitted: Some(&fields),
-                ..DesignerPageState::default()
-            };
-            render_page(context, designer, draft, state)
-        }
-    }
 }

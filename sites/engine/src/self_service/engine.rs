@@ -1,45 +1,32 @@
 //! Carries out the requests of the Self-Service site on a node with the realm key.
 
-use super::admission::check_start_limit;
+mod start;
+
 use super::outcome::RetryForm;
 use super::run_page::{PageContent, ProofKind};
-use super::tasks::{
-    CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask, find_offering_policy,
-};
+use super::tasks::{CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask};
 use super::{
     CurrentStep, RunSummary, SearchOutcome, SelfService, StepState, SubmitResponse, search, steps, systems,
 };
 use crate::app::App;
 use crate::error::AppError;
 use crate::error::field_errors::{FieldErrors, RejectedForm};
-use crate::first_password::{self, NewAccount};
-use crate::locale::{Texts, text};
+use crate::first_password;
+use crate::locale::Texts;
 use crate::offline::spelling::SpelledResponse;
-use crate::run::{
-    self, NextStep, ProofBasis, RunConfig, RunContext, RunProgress, RunSubject, WorkflowRevision, after_link,
-    plan_steps,
-};
-use crate::users::UserMatch;
-use crate::users::standing::{self, ServingPolicy};
-use crate::visitor::origin::VisitorOrigin;
+use crate::run::{self, NextStep, RunConfig, RunContext, RunProgress, RunSubject};
 use crate::visitor::session::{SealedCookie, SealedRun, store};
 use crate::visitor::{FormData, Visitor, csrf};
-use crate::{activity, offline, users};
+use crate::{activity, offline};
 use async_trait::async_trait;
-use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::config::{PersonalData, RealmConfig};
-use passquorum_domain::directory::{ClientController, LoginName, UserRef};
-use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
-use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
-use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::config::PersonalData;
+use passquorum_domain::directory::ClientController;
+use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::language::Language;
 use passquorum_offline::code::ResponseCode;
-use uuid::Uuid;
+use start::{RequestedUser, begin_run, begin_run_from_link};
 
 #[derive(Clone)]
 pub struct Engine(pub App);
@@ -394,151 +381,4 @@ async fn display_name(app: &App, run_config: &RunConfig, progress: &RunProgress)
 
 fn parse_language(form: &FormData, field: &str) -> Option<Language> {
     form.text(field).and_then(|tag| tag.parse().ok())
-}
-
-/// The user for whom a visitor starts a run.
-struct RequestedUser<'a> {
-    login_name: &'a str,
-    /// The user whom the visitor chose from a search.
-    search_result: Option<UserRef>,
-    /// The domain that the visitor chose from the list.
-    domain: Option<&'a str>,
-    /// The domain controller that the visitor's computer uses.
-    client_dc: Option<ClientController>,
-}
-
-/// Starts a run: finds the user, the policy and the workflow by a linearizable read.
-async fn begin_run(
-    app: &App,
-    origin: VisitorOrigin,
-    task: RequestedTask,
-    requested: &RequestedUser<'_>,
-) -> Result<RunProgress, AppError> {
-    let RequestedUser { login_name, domain, .. } = requested;
-    let ports = &app.ports;
-    let state = ports.current_state().await?;
-    let config = state.config().ok_or(Rejection::NoRealm)?;
-    let name = &config
-        .general
-        .logon
-        .parse_login_name(login_name, *domain)
-        .map_err(|_| AppError::bad_input(text::NAME_INVALID))?;
-    let now = ports.now();
-    check_start_limit(app, &state, config, origin)?;
-    let (policy, workflow, subject) = match resolve_user(app, &state, config, task, name, requested).await? {
-        Ok(resolved) => resolved,
-        Err(reason) => {
-            audit_not_served(app, origin, name, reason).await?;
-            let decoy = users::DecoyUser::new(ports, config, name)?;
-            let decoy_workflow =
-                decoy.policies().find_map(|policy| Some((policy, task.find_workflow(policy)?)));
-            let (policy, workflow) = decoy_workflow.map_or_else(|| find_offering_policy(config, task), Ok)?;
-            (policy, workflow, RunSubject::Decoy { hash: decoy.subject })
-        }
-    };
-    if let Some(until) = state.locked_until(AttemptTarget::User(subject.hash()), now) {
-        return Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) });
-    }
-    let activities = plan_steps(&workflow.activities);
-    let login_name = name.to_string();
-    let plan = WorkflowRevision { revision: config.revision, workflow: workflow.id };
-    Ok(RunProgress {
-        kind: workflow.kind,
-        name: workflow.name.clone(),
-        position: run::first_step_from(&activities, 0),
-        plan: Some(plan),
-        ..RunProgress::new(ports, config, policy.id, subject, &login_name)
-    })
-}
-
-/// Starts the run of a link for a first password.
-async fn begin_run_from_link(
-    app: &App,
-    origin: VisitorOrigin,
-    code: &str,
-    texts: &Texts,
-) -> Result<RunProgress, AppError> {
-    let ports = &app.ports;
-    let state = app.ports.current_state().await?;
-    let config = state.config().ok_or(Rejection::NoRealm)?;
-    let (NewAccount { policy, record, subject: hash, .. }, link) =
-        first_password::verify_link(ports, &state, origin, code).await?;
-    let basis =
-        Some(ProofBasis { is_ordinary: true, ..ProofBasis::new(state.revocation(hash).mark, &record) });
-    let plan = WorkflowRevision { revision: config.revision, workflow: WorkflowId(Uuid::nil()) };
-    Ok(RunProgress {
-        kind: WorkflowKind::UsePasscode,
-        name: texts.text("link-title"),
-        position: after_link::START_INDEX,
-        skipped: (0..after_link::START_INDEX).collect(),
-        link: Some(link),
-        plan: Some(plan),
-        ..RunProgress::new(
-            ports,
-            config,
-            policy.id,
-            RunSubject::User { user: record.user, hash, basis },
-            &record.account,
-        )
-    })
-}
-
-/// Why a name gets a run that never passes a proof. Only the audit shows it.
-#[derive(Debug, Clone, Copy)]
-enum NotServedReason {
-    NoSuchUser,
-    Ambiguous,
-    AccessAccount,
-    PrivilegedInDelegatedPolicy,
-    AdministratorGroupMissing,
-    OutsideEveryScope,
-    TaskNotOffered,
-}
-
-type ResolvedUser<'c> = (&'c ManagementPolicy, &'c Workflow, RunSubject);
-
-async fn resolve_user<'c>(
-    app: &App,
-    state: &RealmState,
-    config: &'c RealmConfig,
-    task: RequestedTask,
-    name: &LoginName,
-    requested: &RequestedUser<'_>,
-) -> Result<Result<ResolvedUser<'c>, NotServedReason>, AppError> {
-    let found = match &requested.search_result {
-        Some(user) => users::find_by_ref(&app.ports, config, user)
-            .await
-            .map(|matches| matches.map_or(UserMatch::NotFound, UserMatch::One)),
-        None => users::find_near(&app.ports, config, name, requested.client_dc.as_ref()).await,
-    };
-    let matches = match found.map_err(|error| users::lookup_error(error, config, name))? {
-        UserMatch::One(matches) => matches,
-        UserMatch::NotFound => return Ok(Err(NotServedReason::NoSuchUser)),
-        UserMatch::Ambiguous => return Ok(Err(NotServedReason::Ambiguous)),
-    };
-    let assessment = standing::assess(config, &matches).await?;
-    let Some(ServingPolicy { policy, matched, .. }) = assessment.serving_policy()? else {
-        return Ok(Err(match assessment.skip_reason() {
-            _ if assessment.standing.is_access_account() => NotServedReason::AccessAccount,
-            Some(_) if assessment.standing.is_unknown() => NotServedReason::AdministratorGroupMissing,
-            Some(_) => NotServedReason::PrivilegedInDelegatedPolicy,
-            None => NotServedReason::OutsideEveryScope,
-        }));
-    };
-    let Some(workflow) = task.find_workflow(policy) else { return Ok(Err(NotServedReason::TaskNotOffered)) };
-    let hash = users::subject(&app.ports, matches.user())?;
-    let is_ordinary = !assessment.standing.is_privileged();
-    let basis =
-        Some(ProofBasis { is_ordinary, ..ProofBasis::new(state.revocation(hash).mark, &matched.record) });
-    Ok(Ok((policy, workflow, RunSubject::User { user: matched.record.user.clone(), hash, basis })))
-}
-
-async fn audit_not_served(
-    app: &App,
-    origin: VisitorOrigin,
-    name: &LoginName,
-    reason: NotServedReason,
-) -> Result<(), AppError> {
-    let note = format!("{name} from {origin}: {reason:?}");
-    app.ports.record_audit(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), None, &note).await
 }

@@ -1,0 +1,27 @@
+//! Reads a list of users page by page.
+
+use crate::error;
+use crate::users::list::UserCursor;
+use async_trait::async_trait;
+use passquorum_domain::directory::ListedUser;
+use passquorum_domain::ports::{DirectoryError, UserPages};
+use passquorum_domain::types::ids::ConnectionId;
+
+/// A list of users. All its pages come over the connection on which it began.
+pub(super) struct LdapsUserPages {
+    pub(super) connection: ConnectionId,
+    pub(super) dc: String,
+    pub(super) cursor: UserCursor,
+    pub(super) first_page: Option<Vec<ListedUser>>,
+}
+
+#[async_trait]
+impl UserPages for LdapsUserPages {
+    async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
+        if let Some(first) = self.first_page.take() {
+            return Ok(Some(first));
+        }
+        let page = self.cursor.next_page(self.connection, &self.dc).await;
+        page.map_err(|error| error::from_request_error(&self.dc, "list users", error))
+    }
+}

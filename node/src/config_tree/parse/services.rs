@@ -1,0 +1,96 @@
+//! Reads the files for email, webhooks and factors, and adds the secrets that the realm stores for them.
+
+use super::TreeParser;
+use crate::config_tree::files::WebhooksFile;
+use crate::config_tree::notation;
+use crate::config_tree::{EMAIL_FILE, FACTORS_FILE, WEBHOOKS_FILE};
+use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::email::{EmailSettings, SmtpServer};
+use passquorum_domain::webhook::Webhook;
+use passquorum_sites_engine::configuration::service_secrets::owners;
+
+impl TreeParser<'_> {
+    /// The email settings, or that there are none; nothing when they cannot be read.
+    pub(super) fn read_email(&mut self) -> Option<Option<EmailSettings>> {
+        if !self.tree.0.contains_key(EMAIL_FILE) {
+            return Some(None);
+        }
+        let mut email: EmailSettings =
+            self.read_file(EMAIL_FILE, "it is there", &notation::EMAIL_NOTATION)?;
+        let stored =
+            self.current.general.email.as_ref().map(|stored| stored.servers.as_slice()).unwrap_or_default();
+        for (index, server) in email.servers.iter_mut().enumerate() {
+            let Some(login) = &mut server.login else { continue };
+            match SmtpServer::stored_password(stored, &server.host, &login.user, login.oauth.as_ref()) {
+                Some(password) => login.password = password.clone(),
+                None => {
+                    let field = format!("servers[{index}].login.password");
+                    let message = format!(
+                        "{field}: the realm keeps no password for the account {} at {}; enter it with \
+                         `passquorum mail set`, then export again",
+                        login.user, server.host
+                    );
+                    self.add_problem(EMAIL_FILE, self.field_line(EMAIL_FILE, &field), message);
+                }
+            }
+        }
+        Some(Some(email))
+    }
+
+    /// The webhooks; nothing when they cannot be read.
+    pub(super) fn read_webhooks(&mut self) -> Option<Vec<Webhook>> {
+        if !self.tree.0.contains_key(WEBHOOKS_FILE) {
+            return Some(Vec::new());
+        }
+        let WebhooksFile { webhooks: files } =
+            self.read_file(WEBHOOKS_FILE, "it is there", &notation::WEBHOOKS_NOTATION)?;
+        let mut webhooks = Vec::with_capacity(files.len());
+        for (index, file) in files.into_iter().enumerate() {
+            let id = file.id;
+            let stored = &self.current.general.webhooks;
+            let Some(url) = Webhook::resolve_redacted_url(stored, id, &file.url) else {
+                let field = format!("webhooks[{index}].url");
+                let message = format!("{field}: {}", Webhook::NO_STORED_URL_MESSAGE);
+                self.add_problem(WEBHOOKS_FILE, self.field_line(WEBHOOKS_FILE, &field), message);
+                continue;
+            };
+            let mut webhook = Webhook { url, ..file };
+            if !webhook.adopt_secrets(stored) {
+                let Webhook { name, url, .. } = &webhook;
+                let missing =
+                    if Webhook::stored_secret(stored, id, url).is_none() { "secret" } else { "credential" };
+                let field = format!("webhooks[{index}].{missing}");
+                let message = format!(
+                    "{field}: the realm keeps no {missing} for the webhook {name} at {}; enter it on the Admin site or by \
+                     PUT /api/v1/webhooks/{id}, then export again",
+                    url.host()
+                );
+                self.add_problem(WEBHOOKS_FILE, self.field_line(WEBHOOKS_FILE, &field), message);
+                continue;
+            }
+            webhooks.push(webhook);
+        }
+        Some(webhooks)
+    }
+
+    /// The settings for factors; nothing when they cannot be read.
+    pub(super) fn read_factors(&mut self) -> Option<FactorSettings> {
+        if !self.tree.0.contains_key(FACTORS_FILE) {
+            return Some(FactorSettings::default());
+        }
+        let mut factors = self.read_file(FACTORS_FILE, "it is there", &notation::FACTORS_NOTATION)?;
+        for (field, mut owner) in owners(&mut factors).filter(|(_, owner)| owner.secret().is_some()) {
+            let stored = owner.stored_secret(&self.current.general.factors);
+            if stored.is_none() {
+                let message = format!(
+                    "{field}: the realm keeps no secret for this server; enter it with `passquorum factors set-secret {} \
+                     --from {FACTORS_FILE}`, then export again",
+                    owner.name()
+                );
+                self.add_problem(FACTORS_FILE, self.field_line(FACTORS_FILE, &field), message);
+            }
+            owner.set_secret(stored);
+        }
+        Some(factors)
+    }
+}

@@ -1,0 +1,173 @@
+//! Counts the users of one domain connection.
+
+use super::{CountedUserMap, PendingUser, UserCount, UserListMode, UserStatus, send_count};
+use crate::passwords::age;
+use crate::ports::Ports;
+use crate::profiles::profile_tasks::ProfileTaskError;
+use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
+use crate::profiles::user_methods;
+use crate::users;
+use crate::users::standing;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
+use passquorum_domain::policy::profile::RequirementsDigest;
+use passquorum_domain::policy::scope::{ScopeMemberships, UserScope};
+use passquorum_domain::ports::history::CensusUser;
+use passquorum_domain::ports::{Directory, ProfileFilter, UserFilter};
+use passquorum_domain::types::ids::ConnectionId;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use tokio::sync::mpsc;
+
+pub(super) async fn count_connection(
+    counts: &mut UserCount,
+    tally: &mut CountedUserMap,
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: &DomainConnection,
+    list_mode: UserListMode,
+    sender: &mpsc::Sender<UserCount>,
+) -> Result<(), ProfileTaskError> {
+    let directory = ports.directories.open(connection.id).await?;
+    let directory = directory.as_ref();
+    let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
+    let scopes: Vec<_> = scopes.filter(|scope| scope.connection == connection.id).collect();
+    // A census also needs each user's password policy, if one of them ends passwords.
+    let has_ages =
+        list_mode == UserListMode::All && age::possible_expiries(config, ports.now()).next().is_some();
+    let password_scopes =
+        || config.password_scopes(connection.id).filter(|_| has_ages).map(|(_, scope)| scope);
+    // Only a delegated policy treats staff differently.
+    let has_delegated = config.policies.iter().any(|policy| config.is_delegated(policy.id));
+    let staff = if has_delegated { standing::staff_groups(config) } else { Vec::new() };
+    let local_staff: Vec<_> =
+        staff.iter().filter(|role| role.connection == connection.id).map(|role| &role.group).collect();
+    let groups = scopes.iter().flat_map(|scope| scope.groups()).chain(local_staff.iter().copied());
+    let groups: BTreeSet<_> = groups.chain(password_scopes().flat_map(|scope| &scope.groups)).collect();
+    let ous = scopes.iter().flat_map(|scope| scope.ous());
+    let ous: BTreeSet<_> = ous.chain(password_scopes().flat_map(|scope| &scope.ous)).collect();
+    let referenced: BTreeSet<_> = groups.union(&ous).copied().collect();
+    let missing = directory.find_missing(&referenced.into_iter().cloned().collect::<Vec<_>>()).await?;
+    record_missing(counts, config, connection.id, &missing);
+    let mut members: BTreeMap<&DistinguishedName, HashSet<ObjectGuid>> = BTreeMap::new();
+    for group in groups.into_iter().filter(|group| !missing.contains(group)) {
+        let filter = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
+        members.insert(group, list_guids(directory, &filter, sender, counts).await?);
+    }
+    let with_profile = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
+    let registered = list_guids(directory, &with_profile, sender, counts).await?;
+    let requirements: Vec<_> =
+        config.policies.iter().map(|policy| RequirementsDigest::from_policy(&policy.qa)).collect();
+    let mut outdated: BTreeMap<RequirementsDigest, HashSet<ObjectGuid>> = BTreeMap::new();
+    for requirements in &requirements {
+        if !outdated.contains_key(requirements) {
+            let profile = ProfileFilter::DigestOtherThan(*requirements);
+            let filter = UserFilter { profile, ..UserFilter::default() };
+            outdated.insert(*requirements, list_guids(directory, &filter, sender, counts).await?);
+        }
+    }
+    let outdated_for = |index: usize| requirements.get(index).and_then(|digest| outdated.get(digest));
+    let state = ports.consensus.local_state();
+    let now = ports.now();
+    let proofs: Vec<_> = config.policies.iter().map(|policy| ResetProofs::new(config, policy)).collect();
+
+    let mut pages = directory
+        .list_users(&UserFilter { with_expiry: list_mode == UserListMode::All, ..UserFilter::default() })
+        .await?;
+    while let Some(page) = pages.next_page().await? {
+        for listed in page {
+            let guid = listed.user.guid;
+            let user_groups = members.iter().filter(|(_, members)| members.contains(&guid));
+            let user_ous = ous.iter().filter(|ou| listed.dn.is_within(ou));
+            let member_of = user_groups.map(|(group, _)| *group).chain(user_ous.copied()).cloned().collect();
+            let membership =
+                ScopeMemberships { member_of, not_found: missing.clone(), ..ScopeMemberships::default() };
+            let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&membership);
+            let subject = users::subject(ports, &listed.user)?;
+            let is_staff = membership.member_of.iter().any(|group| local_staff.contains(&group))
+                || state.claimed_groups(subject, now).iter().any(|group| standing::is_among(group, &staff));
+            let index =
+                standing::find_policy_index(config, is_staff, |policy| policy.scope.iter().any(serves));
+            let policy = index.and_then(|index| config.policies.get(index));
+            // A list does not show private addresses.
+            let has_enough =
+                policy.is_some_and(|policy| user_methods::has_enough_methods(policy, &state, subject, false));
+            let has_profile = registered.contains(&guid);
+            let answers_count =
+                policy.is_none_or(|policy| user_methods::are_answers_sufficient(policy, &state, subject));
+            let is_registered = (has_profile && answers_count) || has_enough;
+            let user = UserRegistration { subject, is_registered, has_answers: has_profile };
+            let reset = index.and_then(|index| proofs.get(index));
+            let status = UserStatus {
+                registered: is_registered,
+                can_reset: reset.map_or(is_registered, |proofs| proofs.is_satisfied_by(&state, user)),
+                has_profile,
+                profile_only: has_profile
+                    && reset.is_some_and(|proofs| !proofs.presumes_factor(&state, subject)),
+                must_update: !has_enough
+                    && answers_count
+                    && index.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
+                locked: state.latest_lock_end(subject, now).is_some(),
+            };
+            let is_counted = tally.record(counts, config.user_id(&listed.user), index, status);
+            let name = || format!("{}\\{}", connection.alias, listed.account);
+            if list_mode == UserListMode::All && is_counted {
+                counts.census_users.push(CensusUser {
+                    subject,
+                    connection: connection.id,
+                    name: name(),
+                    unit: listed.dn.parent(),
+                    policy: policy.map(|policy| policy.id),
+                    registration: status.registration(),
+                    password_expires: age::listed_user_expiry(
+                        ports,
+                        config,
+                        &listed,
+                        subject,
+                        &membership.member_of,
+                    ),
+                    seen: now,
+                });
+            }
+            if list_mode == UserListMode::Pending
+                && is_counted
+                && let Some(policy) = policy
+                && let Some(action) = status.required_action()
+            {
+                counts.people.push(PendingUser { user: name(), policy: policy.id, must: action });
+            }
+        }
+        send_count(sender, counts).await?;
+        counts.people.clear();
+        counts.census_users.clear();
+    }
+    Ok(())
+}
+
+/// Notes missing groups and OUs with their policies. They do not stop the count.
+fn record_missing(
+    counts: &mut UserCount,
+    config: &RealmConfig,
+    connection: ConnectionId,
+    missing: &[DistinguishedName],
+) {
+    for (policy, policy_count) in config.policies.iter().zip(&mut counts.policies) {
+        let scopes = policy.scope.iter().filter(|scope| scope.connection == connection);
+        let referenced = scopes.flat_map(|scope| scope.groups().chain(scope.ous()));
+        policy_count.gone.extend(referenced.filter(|name| missing.contains(name)).cloned());
+    }
+}
+
+async fn list_guids(
+    directory: &dyn Directory,
+    filter: &UserFilter,
+    sender: &mpsc::Sender<UserCount>,
+    counts: &UserCount,
+) -> Result<HashSet<ObjectGuid>, ProfileTaskError> {
+    let mut pages = directory.list_users(filter).await?;
+    let mut found = HashSet::new();
+    while let Some(page) = pages.next_page().await? {
+        found.extend(page.into_iter().map(|listed| listed.user.guid));
+        send_count(sender, counts).await?;
+    }
+    Ok(found)
+}

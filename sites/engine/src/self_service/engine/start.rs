@@ -1,0 +1,171 @@
+//! Starts a run for a login name or from a link.
+
+use crate::app::App;
+use crate::error::AppError;
+use crate::first_password::{self, NewAccount};
+use crate::locale::{Texts, text};
+use crate::run::{self, ProofBasis, RunProgress, RunSubject, WorkflowRevision, after_link, plan_steps};
+use crate::self_service::admission::check_start_limit;
+use crate::self_service::tasks::{RequestedTask, find_offering_policy};
+use crate::users;
+use crate::users::UserMatch;
+use crate::users::standing::{self, ServingPolicy};
+use crate::visitor::origin::VisitorOrigin;
+use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{ClientController, LoginName, UserRef};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::WorkflowId;
+use uuid::Uuid;
+
+/// The user for whom a visitor starts a run.
+pub(super) struct RequestedUser<'a> {
+    pub(super) login_name: &'a str,
+    /// The user whom the visitor chose from a search.
+    pub(super) search_result: Option<UserRef>,
+    /// The domain that the visitor chose from the list.
+    pub(super) domain: Option<&'a str>,
+    /// The domain controller that the visitor's computer uses.
+    pub(super) client_dc: Option<ClientController>,
+}
+
+/// Starts a run: finds the user, the policy and the workflow by a linearizable read.
+pub(super) async fn begin_run(
+    app: &App,
+    origin: VisitorOrigin,
+    task: RequestedTask,
+    requested: &RequestedUser<'_>,
+) -> Result<RunProgress, AppError> {
+    let RequestedUser { login_name, domain, .. } = requested;
+    let ports = &app.ports;
+    let state = ports.current_state().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let name = &config
+        .general
+        .logon
+        .parse_login_name(login_name, *domain)
+        .map_err(|_| AppError::bad_input(text::NAME_INVALID))?;
+    let now = ports.now();
+    check_start_limit(app, &state, config, origin)?;
+    let (policy, workflow, subject) = match resolve_user(app, &state, config, task, name, requested).await? {
+        Ok(resolved) => resolved,
+        Err(reason) => {
+            audit_not_served(app, origin, name, reason).await?;
+            let decoy = users::DecoyUser::new(ports, config, name)?;
+            let decoy_workflow =
+                decoy.policies().find_map(|policy| Some((policy, task.find_workflow(policy)?)));
+            let (policy, workflow) = decoy_workflow.map_or_else(|| find_offering_policy(config, task), Ok)?;
+            (policy, workflow, RunSubject::Decoy { hash: decoy.subject })
+        }
+    };
+    if let Some(until) = state.locked_until(AttemptTarget::User(subject.hash()), now) {
+        return Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) });
+    }
+    let activities = plan_steps(&workflow.activities);
+    let login_name = name.to_string();
+    let plan = WorkflowRevision { revision: config.revision, workflow: workflow.id };
+    Ok(RunProgress {
+        kind: workflow.kind,
+        name: workflow.name.clone(),
+        position: run::first_step_from(&activities, 0),
+        plan: Some(plan),
+        ..RunProgress::new(ports, config, policy.id, subject, &login_name)
+    })
+}
+
+/// Starts the run of a link for a first password.
+pub(super) async fn begin_run_from_link(
+    app: &App,
+    origin: VisitorOrigin,
+    code: &str,
+    texts: &Texts,
+) -> Result<RunProgress, AppError> {
+    let ports = &app.ports;
+    let state = app.ports.current_state().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let (NewAccount { policy, record, subject: hash, .. }, link) =
+        first_password::verify_link(ports, &state, origin, code).await?;
+    let basis =
+        Some(ProofBasis { is_ordinary: true, ..ProofBasis::new(state.revocation(hash).mark, &record) });
+    let plan = WorkflowRevision { revision: config.revision, workflow: WorkflowId(Uuid::nil()) };
+    Ok(RunProgress {
+        kind: WorkflowKind::UsePasscode,
+        name: texts.text("link-title"),
+        position: after_link::START_INDEX,
+        skipped: (0..after_link::START_INDEX).collect(),
+        link: Some(link),
+        plan: Some(plan),
+        ..RunProgress::new(
+            ports,
+            config,
+            policy.id,
+            RunSubject::User { user: record.user, hash, basis },
+            &record.account,
+        )
+    })
+}
+
+/// Why a name gets a run that never passes a proof. Only the audit shows it.
+#[derive(Debug, Clone, Copy)]
+enum NotServedReason {
+    NoSuchUser,
+    Ambiguous,
+    AccessAccount,
+    PrivilegedInDelegatedPolicy,
+    AdministratorGroupMissing,
+    OutsideEveryScope,
+    TaskNotOffered,
+}
+
+type ResolvedUser<'c> = (&'c ManagementPolicy, &'c Workflow, RunSubject);
+
+async fn resolve_user<'c>(
+    app: &App,
+    state: &RealmState,
+    config: &'c RealmConfig,
+    task: RequestedTask,
+    name: &LoginName,
+    requested: &RequestedUser<'_>,
+) -> Result<Result<ResolvedUser<'c>, NotServedReason>, AppError> {
+    let found = match &requested.search_result {
+        Some(user) => users::find_by_ref(&app.ports, config, user)
+            .await
+            .map(|matches| matches.map_or(UserMatch::NotFound, UserMatch::One)),
+        None => users::find_near(&app.ports, config, name, requested.client_dc.as_ref()).await,
+    };
+    let matches = match found.map_err(|error| users::lookup_error(error, config, name))? {
+        UserMatch::One(matches) => matches,
+        UserMatch::NotFound => return Ok(Err(NotServedReason::NoSuchUser)),
+        UserMatch::Ambiguous => return Ok(Err(NotServedReason::Ambiguous)),
+    };
+    let assessment = standing::assess(config, &matches).await?;
+    let Some(ServingPolicy { policy, matched, .. }) = assessment.serving_policy()? else {
+        return Ok(Err(match assessment.skip_reason() {
+            _ if assessment.standing.is_access_account() => NotServedReason::AccessAccount,
+            Some(_) if assessment.standing.is_unknown() => NotServedReason::AdministratorGroupMissing,
+            Some(_) => NotServedReason::PrivilegedInDelegatedPolicy,
+            None => NotServedReason::OutsideEveryScope,
+        }));
+    };
+    let Some(workflow) = task.find_workflow(policy) else { return Ok(Err(NotServedReason::TaskNotOffered)) };
+    let hash = users::subject(&app.ports, matches.user())?;
+    let is_ordinary = !assessment.standing.is_privileged();
+    let basis =
+        Some(ProofBasis { is_ordinary, ..ProofBasis::new(state.revocation(hash).mark, &matched.record) });
+    Ok(Ok((policy, workflow, RunSubject::User { user: matched.record.user.clone(), hash, basis })))
+}
+
+async fn audit_not_served(
+    app: &App,
+    origin: VisitorOrigin,
+    name: &LoginName,
+    reason: NotServedReason,
+) -> Result<(), AppError> {
+    let note = format!("{name} from {origin}: {reason:?}");
+    app.ports.record_audit(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), None, &note).await
+}

@@ -1,0 +1,112 @@
+//! Saves a submitted draft, or starts its dry run.
+
+use super::draft::WorkflowDraft;
+use super::shared_activities::SharedActivityIndex;
+use super::{DesignerContext, DesignerPageState, draft, dry_run, render_page};
+use crate::admin::context::AdminContext;
+use crate::admin::form::confirm;
+use crate::admin::form::edit::{EditOutcome, SubmittedEdit, redirect_saved, review_change};
+use crate::admin::form::fields::FormReader;
+use crate::admin::policy::PAGE_PATH;
+use crate::page_error::PageError;
+use axum::response::Response;
+use http::StatusCode;
+use passquorum_domain::config::{ConfigChange, ConfigProblem};
+use passquorum_domain::directory::LoginName;
+use passquorum_sites_engine::locale::{Message, text};
+
+/// Starts a dry run of the draft, if it is valid.
+pub(super) async fn start_dry_run(
+    context: &AdminContext,
+    designer: &DesignerContext,
+    draft: &WorkflowDraft,
+    index: usize,
+    edit: SubmittedEdit,
+    fields: FormReader,
+) -> Result<Response, PageError> {
+    let with_draft = designer.config.with_change(edit.change);
+    let mut problems = draft::validate(&draft.workflow);
+    let test_user = LoginName::parse(&fields.text(dry_run::TEST_USER_FIELD));
+    if test_user.is_err() {
+        let message = Message::from(text::NAME_INVALID).to_string();
+        problems.push(ConfigProblem { field: dry_run::TEST_USER_FIELD.to_owned(), message });
+    }
+    match (with_draft, test_user) {
+        (Ok(config), Ok(name)) if problems.is_empty() => {
+            context.authorize_edit(&designer.config, &config).await?;
+            dry_run::render_page(context, designer, &draft.workflow, &fields, config, name).await
+        }
+        (with_draft, _) => {
+            problems.extend(draft::locate_problems(with_draft.err().unwrap_or_default(), index));
+            let state = DesignerPageState {
+                status: StatusCode::UNPROCESSABLE_ENTITY,
+                revision: edit.base,
+                problems: &problems,
+                submitted: Some(&fields),
+                ..DesignerPageState::default()
+            };
+            render_page(context, designer, draft, state)
+        }
+    }
+}
+
+pub(super) async fn save_workflow(
+    context: &AdminContext,
+    designer: &DesignerContext,
+    draft: &WorkflowDraft,
+    index: usize,
+    mut edit: SubmittedEdit,
+    fields: FormReader,
+) -> Result<Response, PageError> {
+    let note = format!("Workflow {} of {}", draft.workflow.name, designer.policy.name);
+    let propagation = SharedActivityIndex::new(designer, &context.rights).propagate(draft, &mut edit);
+    match context.propose_edit(&edit, &note).await? {
+        EditOutcome::Saved(revision) => Ok(redirect_saved(&designer.path(), revision)),
+        EditOutcome::Back => render_page(
+            context,
+            designer,
+            draft,
+            DesignerPageState { revision: edit.base, ..DesignerPageState::default() },
+        ),
+        EditOutcome::Unconfirmed(mut preview) => {
+            preview.warnings.extend(propagation.warnings);
+            confirm::render_page(
+                context,
+                PAGE_PATH,
+                &designer.path(),
+                &note,
+                edit.base,
+                preview,
+                fields.to_pairs(),
+            )
+        }
+        EditOutcome::Invalid(mut problems) => {
+            problems.retain(|problem| !propagation.is_duplicate(problem));
+            let problems = draft::locate_problems(problems, index);
+            let state = DesignerPageState {
+                status: StatusCode::UNPROCESSABLE_ENTITY,
+                revision: edit.base,
+                problems: &problems,
+                submitted: Some(&fields),
+                ..DesignerPageState::default()
+            };
+            render_page(context, designer, draft, state)
+        }
+        EditOutcome::Stale(current) => {
+            let (policy, _) = designer.policy_with_draft(&draft.workflow);
+            let (differences, mut problems) =
+                review_change(&current, ConfigChange::PutPolicy(Box::new(policy)));
+            problems.extend(edit.problems);
+            let problems = draft::locate_problems(problems, index);
+            let state = DesignerPageState {
+                status: StatusCode::CONFLICT,
+                revision: current.revision,
+                problems: &problems,
+                conflict: Some(differences),
+                submitted: Some(&fields),
+                ..DesignerPageState::default()
+            };
+            render_page(context, designer, draft, state)
+        }
+    }
+}
