@@ -53,7 +53,7 @@ pub(super) fn selected_texts(context: &AdminContext, fields: &FormReader) -> Opt
 }
 
 #[derive(Template)]
-#[template(path = "admin/rehearsal.html")]
+#[template(path = "admin/dry_run.html")]
 struct WorkflowDryRunPage {
     page: PageLayout,
     menu_path: &'static str,

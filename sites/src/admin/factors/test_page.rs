@@ -27,7 +27,7 @@ const NAME_FIELD: &str = "name";
 const TEST_STATE_FIELD: &str = "trial";
 
 #[derive(Template)]
-#[template(path = "admin/factor_trial.html")]
+#[template(path = "admin/factor_test.html")]
 struct FactorTestPage {
     page: PageLayout,
     menu_path: &'static str,
