@@ -2,7 +2,7 @@
 //!
 //! Each point has its fence in `adminDescription`, as the container does. One modification replaces a point: it deletes
 //! the fence that the writer has read and adds the new one. A new point is created with all attributes.
-//! `passquorum_domain::projections::points` decides the content of each node's point.
+//! `passquorum_domain::projections::connection_points` decides the content of each node's point.
 //!
 //! Rights of the access account: create and delete `serviceConnectionPoint` objects in `CN=One Identity,CN=System`, and
 //! create that container if it is missing. The account that creates an object owns it.

@@ -451,8 +451,4 @@ impl Directory for LdapsDirectory {
 }
 
 #[cfg(test)]
-use crate::{connection::dns::DnsResolver, kinds, pool::ReadOnlyControllers};
-#[cfg(test)]
-use passquorum_domain::directory::ServerEntry;
-#[cfg(test)]
 mod tests;

@@ -229,7 +229,7 @@ impl Default for LogSettings {
     }
 }
 
-/// Where the log is written, and its size limit: `most_bytes` in each of `keep + 1` files.
+/// Where the log is written, and its size limit: `max_bytes` in each of `keep + 1` files.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LogFileSettings {
     /// The current file. Older ones have `.1`, `.2`, … after their name.

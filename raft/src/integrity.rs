@@ -1,7 +1,7 @@
 //! Tracks whether this member still has the correct state and everything that it confirmed to others.
 //!
 //! This module stores what a member knows about itself, and [`verdict`] decides by majority which member is wrong.
-//! `duties` asks the other members. A member that finds itself wrong records this durably, keeps the evidence and
+//! `tasks` asks the other members. A member that finds itself wrong records this durably, keeps the evidence and
 //! leaves for good. Nothing here repairs a state or knows rules of the domain.
 
 pub(crate) mod clock;

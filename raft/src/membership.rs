@@ -1,7 +1,7 @@
 //! Changes of the cluster's membership. Any node accepts a request, and the leader carries out one change at a time.
 //!
 //! The registry contains the decisions, and Raft's membership follows it. A decision about a node is committed first,
-//! and each step after that can be repeated, so the next leader finishes an interrupted change (`duties`). In a
+//! and each step after that can be repeated, so the next leader finishes an interrupted change (`tasks`). In a
 //! removal, the node is first marked as *leaving*. Then it loses its vote, then its place in the registry, so that
 //! its certificate is refused, and finally its place in Raft's membership. A promotion is recorded before the node
 //! gets its vote.

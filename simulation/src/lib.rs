@@ -2,11 +2,11 @@
 //! randomness. Clients use it during faults, and invariants are checked on the way and at the end.
 //!
 //! ```text
-//!   plan ── what the seed decides          fault ── starts and ends faults in the loop of world
+//!   scenario ── what the seed decides      fault ── starts and ends faults in the loop of simulator
 //!     │                                      │
-//!   world ── steps turmoil ── stage ── nodes (production code) ── watch ── invariant/*
-//!     │                         │
-//!   script ── bootstrap, clients, recovery ── history ── linearizable, revisions (model)
+//!   simulator ── steps turmoil ── context ── nodes (production code) ── monitor ── invariant/*
+//!     │                             │
+//!   phases ── bootstrap, clients, recovery ── history ── linearizable, revisions (model)
 //! ```
 //! The same seed gives the same run, byte for byte. So this crate reads no real clock and uses no other randomness, and each run has its own
 //! process and thread. [`domain_run`] is a cheaper simulation of the replicated state alone.

@@ -2,7 +2,7 @@
 //!
 //! Invariant: a site's router is built only from its route table, and every route that is not open has the guard. A
 //! guarded handler finds the [`StaffSession`] in the request's extensions, and on the Admin site also their rights. A session
-//! ends when its account becomes unusable or loses its role: see `watch`.
+//! ends when its account becomes unusable or loses its role: see `session_cache`.
 
 pub(crate) mod factor;
 pub(crate) mod kerberos;
@@ -135,7 +135,7 @@ impl StaffRoute {
             || rights.allows(self.permission.unwrap_or(Permission::Administer), policy)
     }
 
-    /// The names and values of the path parameters in `address`. `None` if it does not match this route.
+    /// The names and values of the path parameters in `url`. `None` if it does not match this route.
     fn match_path<'a>(&self, url: &'a str) -> Option<Vec<(&'static str, &'a str)>> {
         let pattern = self.path.split('/');
         let actual = url.split('/');

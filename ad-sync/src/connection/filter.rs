@@ -134,7 +134,7 @@ pub(crate) fn without_prefix(attribute: &str, texts: &[&str]) -> String {
     format!("({attribute}=*)(!{})", with_prefix(attribute, texts))
 }
 
-/// Objects whose value begins with `text`, but not with `longer`.
+/// Objects whose value begins with `text`, but not with `excluded`.
 pub(crate) fn with_prefix_except(attribute: &str, text: &str, excluded: &str) -> String {
     let prefix_filter = |text: &str| format!("({attribute}={}*)", escape(text));
     format!("(&{}(!{}))", prefix_filter(text), prefix_filter(excluded))

@@ -9,7 +9,7 @@ use ldap3::LdapError;
 
 use tokio::io::DuplexStream;
 
-/// A bound connection to a controller that sends the next of `answers` for each request, and then closes it.
+/// A bound connection to a controller that sends the next of `responses` for each request, and then closes it.
 pub(crate) async fn scripted_connection(
     domain: &str,
     schema: &'static LdapSchema,

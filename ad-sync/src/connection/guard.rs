@@ -167,7 +167,7 @@ mod tests {
         vec![0x30, 12, 2, 1, id, operation, 7, 10, 1, 0, 4, 0, 4, 0]
     }
 
-    /// Sends `asked` as the library and `sent` as the controller. Returns the bytes that reach the library before the
+    /// Sends `request` as the library and `sent` as the controller. Returns the bytes that reach the library before the
     /// connection ends.
     async fn exchange(request: &[u8], sent: &[u8]) -> Vec<u8> {
         let (controller, mut far) = tokio::io::duplex(1024);

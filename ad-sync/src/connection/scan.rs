@@ -12,7 +12,7 @@ const OPERATIONS_ERROR: u32 = 1;
 const TIME_LIMIT_EXCEEDED: u32 = 3;
 
 impl LdapConnection {
-    /// Up to `most` entries below `base` that match the filter and are wanted. After `limit` it returns those that it has.
+    /// Up to `max_entries` entries below `base` that match the filter and are wanted. After `time_limit` it returns those that it has.
     pub(crate) async fn scan(
         &self,
         base: &str,

@@ -25,7 +25,7 @@ impl DemoStore {
         Self { path }
     }
 
-    /// Runs `act` on the domain under the lock, and saves the changes if it succeeds.
+    /// Runs `action` on the domain under the lock, and saves the changes if it succeeds.
     pub(super) fn transact<T>(
         &self,
         action: impl FnOnce(&mut DemoDomain) -> Result<T, DirectoryErrorKind>,

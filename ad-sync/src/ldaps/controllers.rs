@@ -77,7 +77,7 @@ impl LdapsControllers {
         Ok(Self { pool, resolver, tls, bind_name: settings.bind_name.clone(), bind_password })
     }
 
-    /// Looks at each writable controller. With `asked`, each gets the questions about that version of the rules.
+    /// Looks at each writable controller. With `probe_version`, each gets the questions about that version of the rules.
     ///
     /// # Errors
     /// The controllers cannot be listed.

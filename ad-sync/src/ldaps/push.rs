@@ -108,7 +108,7 @@ impl ChangePusher {
         Arc::new(Self { source, targets, slots, password_slots, state: Mutex::default() })
     }
 
-    /// Starts to push a change that the controller `taken_by` made, if a slot is free.
+    /// Starts to push a change that the controller `source_dc` made, if a slot is free.
     pub(crate) fn start_push(self: &Arc<Self>, user: ObjectGuid, kind: PushKind, source_dc: String) {
         let slot = self.try_acquire_slot(kind);
         let mut state = self.lock_state();

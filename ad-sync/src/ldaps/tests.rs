@@ -2,10 +2,12 @@
 //! answer.
 
 use super::*;
+use crate::connection::dns::DnsResolver;
 use crate::connection::tls;
-use crate::pool::BindAccount;
+use crate::kinds;
+use crate::pool::{BindAccount, ReadOnlyControllers};
 use fake_controller::{Act, FakeController, LdapRequest, MODIFY, SEARCH, entry, honest, result};
-use passquorum_domain::directory::ObjectGuid;
+use passquorum_domain::directory::{ObjectGuid, ServerEntry};
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::types::blob::Blob;
 use std::sync::Mutex;

@@ -20,7 +20,7 @@ use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::time::Instant;
 
-/// The time limit for a request on one controller (`REQUEST` of the pool), and one second more for the error to arrive.
+/// The time limit for a request on one controller (`REQUEST_TIMEOUT` of the pool), and one second more for the error to arrive.
 const DEADLINE: Duration = Duration::from_secs(21);
 const PLAIN: ResetOptions = ResetOptions { unlock: false, must_change: false };
 
@@ -53,7 +53,7 @@ fn alice() -> LoginName {
     LoginName::parse("alice").unwrap()
 }
 
-/// Expects that this controller is reported as unreachable in time, that no more than `most` bytes of it are read, and
+/// Expects that this controller is reported as unreachable in time, that no more than `max_bytes` bytes of it are read, and
 /// that the next controller serves.
 async fn is_skipped(name: &str, controller: FakeController, max_bytes: usize) {
     let started_at = Instant::now();

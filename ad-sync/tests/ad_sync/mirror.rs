@@ -1,5 +1,5 @@
 //! Tests the mirror loop with a fake cluster and a fake container. The tests about service connection points are in
-//! `points`.
+//! `connection_points`.
 
 mod points;
 

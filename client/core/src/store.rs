@@ -63,7 +63,7 @@ pub(crate) struct LockedStore<'s> {
 }
 
 impl ClientStore {
-    /// `folder` holds the keys. On Windows the caller must create it so that only the system can use it. `public` is
+    /// `folder` holds the keys. On Windows the caller must create it so that only the system can use it. `site_cache_path` is
     /// the file of [`SiteCache`], in another folder. Touches no file yet.
     pub fn new(folder: impl Into<PathBuf>, site_cache_path: impl Into<PathBuf>) -> Self {
         Self { folder: folder.into(), site_cache_path: site_cache_path.into() }

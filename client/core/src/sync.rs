@@ -172,7 +172,7 @@ impl SyncContext<'_> {
 }
 
 impl ClientContext<'_> {
-    /// `account` is the name of the computer's account, with or without `$`. `program` is such as `linux 0.1.0`.
+    /// `account` is the name of the computer's account, with or without `$`. `client_version` is such as `linux 0.1.0`.
     ///
     /// # Errors
     /// When the directory or the disk fails. What worked before still works. The error is logged.

@@ -44,7 +44,7 @@ impl PamHost for PamHandle {
 
     fn item(&self, item: PamItem) -> Option<&CStr> {
         let mut value = ptr::null();
-        // SAFETY: the handle is valid during the call, and each `Item` is a text.
+        // SAFETY: the handle is valid during the call, and each `PamItem` is a text.
         let found = unsafe { pam_get_item(self.0, item as c_int, &raw mut value) } == PAM_SUCCESS;
         // SAFETY: PAM keeps the text until the item is set, which takes `&mut self`.
         (found && !value.is_null()).then(|| unsafe { CStr::from_ptr(value) })

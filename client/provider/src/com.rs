@@ -20,7 +20,7 @@ pub(crate) fn catch_panic<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
 /// Writes a result.
 ///
 /// # Safety
-/// `place` is null or writable.
+/// `out` is null or writable.
 pub(crate) unsafe fn write_out<T>(out: *mut T, value: T) -> Result<()> {
     // SAFETY: as the caller promises.
     unsafe { NonNull::new(out).ok_or(E_POINTER)?.write(value) };

@@ -93,7 +93,7 @@ pub fn domain() -> io::Result<String> {
 }
 
 /// The DNS name of a writable controller of this domain, or of the computer's. Windows remembers its choice unless it
-/// is told to look `again`.
+/// is told to look `rediscover`.
 pub fn find_controller(domain_name: Option<&str>, rediscover: bool) -> io::Result<String> {
     let required =
         domain::DS_DIRECTORY_SERVICE_REQUIRED | domain::DS_WRITABLE_REQUIRED | domain::DS_RETURN_DNS_NAME;

@@ -106,7 +106,7 @@ impl Drop for GdiObject {
 }
 
 impl WindowFrame {
-    /// `place` is left, top, width and height.
+    /// `bounds` is left, top, width and height.
     fn add_control(
         &self,
         class: &str,
@@ -157,7 +157,7 @@ fn force_ltr(control: HWND) {
 }
 
 impl DialogForm {
-    /// What the user typed. `None` if the user cancels, or does nothing for `idle`.
+    /// What the user typed. `None` if the user cancels, or does nothing for `idle_timeout`.
     pub fn show_modal(&self, idle_timeout: Duration) -> io::Result<Option<Zeroizing<String>>> {
         let [plain, bold] =
             [gdi::FW_NORMAL, gdi::FW_BOLD].map(|weight| GdiObject::font("Segoe UI", 16, weight));

@@ -158,7 +158,7 @@ impl WindowFrame {
         area
     }
 
-    /// Passes messages on, except those that `takes`. The window counts as closed after `idle` without a key or a click.
+    /// Passes messages on, except those that `intercept`. The window counts as closed after `idle_timeout` without a key or a click.
     pub(crate) fn run_message_loop(
         &self,
         idle_timeout: Duration,

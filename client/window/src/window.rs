@@ -114,7 +114,7 @@ fn keep_keyboard_focus(frame: &ObjectRef) {
     });
 }
 
-/// Closes the window after `idle` without input, so that the next person does not find a task half done.
+/// Closes the window after `idle_timeout` without input, so that the next person does not find a task half done.
 fn exit_when_idle(frame: &ObjectRef, view: &ObjectRef, idle_timeout: Duration) {
     let last_input = Rc::new(Cell::new(Instant::now()));
     for (widget, signal) in

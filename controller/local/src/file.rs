@@ -57,7 +57,7 @@ pub struct AccountRecord {
 }
 
 impl AccountRecord {
-    /// A user who belongs to exactly the groups and OUs for which `belongs` is true.
+    /// A user who belongs to exactly the groups and OUs for which `is_member` is true.
     pub fn from_membership(policies: &[PublishedPolicy], is_member: impl Fn(&String) -> bool) -> Self {
         let matching = policies.iter().enumerate().filter(|(_, policy)| policy.scope.includes(&is_member));
         let is_shadow = |index: &usize| policies.get(*index).is_some_and(|policy| policy.shadow);

@@ -37,7 +37,7 @@ struct LdapPtr<T>(*mut T, unsafe extern "C" fn(*mut T) -> u32);
 impl<T> Drop for LdapPtr<T> {
     fn drop(&mut self) {
         if !self.0.is_null() {
-            // SAFETY: each `Owned` is made with the function that belongs to its pointer, and is its only owner.
+            // SAFETY: each `LdapPtr` is made with the function that belongs to its pointer, and is its only owner.
             unsafe { self.1(self.0) };
         }
     }

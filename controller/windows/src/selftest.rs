@@ -23,7 +23,7 @@ impl WindowsCheckOutcome {
         Self::Skipped(reason.to_string())
     }
 
-    /// For our own errors, which end with a semicolon and what to do. Any other gets the fix `otherwise`.
+    /// For our own errors, which end with a semicolon and what to do. Any other gets the fix `default_fix`.
     pub fn from_error(error: impl Display, default_fix: &str) -> Self {
         let error = error.to_string();
         let (detail, fix) = error.rsplit_once("; ").unwrap_or((&error, default_fix));

@@ -241,7 +241,7 @@ pub struct AgeRule {
     /// The user must change an older password.
     #[serde(rename = "most_days")]
     pub max_days: Option<u32>,
-    /// Longer passwords may be kept longer than `most_days`.
+    /// Longer passwords may be kept longer than `max_days`.
     pub by_length: Vec<AgeByLength>,
 }
 

@@ -15,7 +15,7 @@ pub enum PolicyScope<N = String> {
 }
 
 impl<N> PolicyScope<N> {
-    /// Whether it includes a user who belongs to exactly the groups and OUs for which `belongs` is true.
+    /// Whether it includes a user who belongs to exactly the groups and OUs for which `is_member` is true.
     pub fn includes(&self, is_member: impl Fn(&N) -> bool) -> bool {
         let any = |names: &[N]| names.iter().any(&is_member);
         match self {

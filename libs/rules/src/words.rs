@@ -157,7 +157,7 @@ impl SortedLines {
         suffixes.any(|rest| self.matches_from(&mut prefix, rest, options))
     }
 
-    /// Whether `read`, the start of a word, goes on in `rest` far enough to count.
+    /// Whether `prefix`, the start of a word, goes on in `rest` far enough to count.
     fn matches_from(&self, prefix: &mut String, rest: &[char], options: MatchOptions) -> bool {
         let Some((&next, rest)) = rest.split_first() else { return false };
         let chars = if options.substitutions { leet_substitutions(next) } else { "" };

@@ -1,7 +1,7 @@
 //! Finds characters that look like a space or a quotation mark. Web pages and word processors put them into copied
 //! text, and a parser's own error then describes a line that looks right.
 
-/// Adds to a syntax error at the byte `at` which such character its line contains, if any.
+/// Adds to a syntax error at the byte `offset` which such character its line contains, if any.
 #[must_use]
 pub fn add_lookalike_hint(error: &str, text: &str, offset: usize) -> String {
     let start = text.get(..offset).and_then(|before| before.rfind('\n')).map_or(0, |end| end + 1);

@@ -188,7 +188,7 @@ fn trusted_roots(webhook: &Webhook) -> Result<RootCertStore, TrustError> {
     }
 }
 
-/// Waits for a pause to end. An edit of the webhook ends it at once, and so does a test after the record `seen`.
+/// Waits for a pause to end. An edit of the webhook ends it at once, and so does a test after the record `last_seq`.
 async fn wait_for_retry(
     states: &mut watch::Receiver<Arc<RealmState>>,
     webhook: &Webhook,

@@ -92,7 +92,7 @@ impl BuildError {
     }
 }
 
-/// Builds the file `to` from a list. `tell` is called with the number of bytes read so far and the total.
+/// Builds the file `output` from a list. `on_progress` is called with the number of bytes read so far and the total.
 ///
 /// # Errors
 /// Returns a [`BuildError`]. An existing file then stays unchanged.

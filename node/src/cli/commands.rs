@@ -224,7 +224,7 @@ fn print_line(line: &str) -> Result<(), CliError> {
     writeln!(out, "{line}").and_then(|()| out.flush()).map_err(CliError::from)
 }
 
-/// Prints the node's answer as JSON, or in the lines that `in_words` makes of it.
+/// Prints the node's answer as JSON, or in the lines that `render` makes of it.
 fn print_response<T: DeserializeOwned>(
     output: &OutputArgs,
     response: Value,

@@ -177,7 +177,7 @@ impl FileNotation {
         }
     }
 
-    /// The text of a file with the values as the configuration's own document has them. `meant` returns the id of the connection that
+    /// The text of a file with the values as the configuration's own document has them. `resolve_alias` returns the id of the connection that
     /// a field names. The lines stay as they are, so that later errors name the right ones.
     pub(super) fn decode(
         &self,
@@ -228,7 +228,7 @@ impl FileNotation {
     }
 }
 
-/// Calls `act` with each table that may hold the last field of a path, and that field.
+/// Calls `visit` with each table that may hold the last field of a path, and that field.
 fn visit_parents(table: &mut Table, path: &str, visit: &mut dyn FnMut(&mut Table, &str)) {
     let Some((first, rest)) = path.split_once('.') else { return visit(table, path) };
     match table.get_mut(first) {
@@ -241,7 +241,7 @@ fn visit_parents(table: &mut Table, path: &str, visit: &mut dyn FnMut(&mut Table
     }
 }
 
-/// Calls `act` with each value at a path, and with its field such as `groups[0].connection`.
+/// Calls `visit` with each value at a path, and with its field such as `groups[0].connection`.
 fn visit_values(
     table: &DeTable<'_>,
     path: &str,

@@ -142,7 +142,7 @@ impl Write for NewSecretFile {
 
 impl Drop for NewSecretFile {
     fn drop(&mut self) {
-        // After `keep`, the temporary name no longer exists.
+        // After `persist`, the temporary name no longer exists.
         drop(std::fs::remove_file(&self.temp_path));
     }
 }

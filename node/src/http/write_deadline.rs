@@ -17,7 +17,7 @@ pub(crate) struct WriteDeadline<S> {
 }
 
 impl<S> WriteDeadline<S> {
-    /// Fails a write that makes no progress for `limit`.
+    /// Fails a write that makes no progress for `timeout`.
     pub(crate) fn new(stream: S, timeout: Duration) -> Self {
         Self { stream, timeout, stall_timer: None }
     }

@@ -179,7 +179,7 @@ impl<R: Read> SealedFile<R> {
     /// Opens the file with the key of [`SealedFile::private_key`].
     ///
     /// # Errors
-    /// The file is cut short or damaged, or has other contents than `wanted`.
+    /// The file is cut short or damaged, or has other contents than `expected`.
     pub fn open(
         mut self,
         key: &WrapKey,
@@ -196,7 +196,7 @@ impl<R: Read> SealedFile<R> {
     }
 }
 
-/// Fills the buffer. An earlier end of the input gives the error `short`.
+/// Fills the buffer. An earlier end of the input gives the error `eof_error`.
 fn read_exact_or(
     input: &mut impl Read,
     buffer: &mut [u8],

@@ -93,7 +93,7 @@ pub struct GatewayServer {
 }
 
 impl GatewayServer {
-    /// Runs their steps with `work` while this node can.
+    /// Runs their steps with `service` while this node can.
     pub fn new(
         service: Arc<dyn SelfService>,
         can_serve: impl Fn() -> bool + Send + Sync + 'static,

@@ -1,4 +1,4 @@
-//! Deliberate bugs that the simulation has to catch. Only the simulation enables the feature. Without it, `on` is false
+//! Deliberate bugs that the simulation has to catch. Only the simulation enables the feature. Without it, `is_active` is false
 //! at compile time.
 
 /// A deliberate bug.

@@ -67,7 +67,7 @@ pub async fn recover_state(directory: &Path) -> Result<RecoveredState, ClusterSt
     Ok(RecoveredState { state, log_end })
 }
 
-/// Writes the storage of a node that forms a cluster by itself, from a state with a new epoch. `reached` is the end
+/// Writes the storage of a node that forms a cluster by itself, from a state with a new epoch. `log_end` is the end
 /// of the log before.
 ///
 /// # Errors

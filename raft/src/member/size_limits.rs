@@ -70,7 +70,7 @@ fn config_has_room(state: &RealmState, change: &ConfigChange) -> bool {
 pub struct ConfigTooLargeError(usize);
 
 /// # Errors
-/// The leader would refuse to replace `present` by `next`.
+/// The leader would refuse to replace `current` by `next`.
 pub fn check_config_size(current: &RealmConfig, next: RealmConfig) -> Result<(), ConfigTooLargeError> {
     let size = |config| cell_size(&StateCell::ConfigDocument(JsonDocument(Arc::new(config))));
     match size(next) {

@@ -98,7 +98,7 @@ impl PeerPool {
         }
     }
 
-    /// Sends a request to a peer and waits for the answer for at most `within`. May be cancelled at any time.
+    /// Sends a request to a peer and waits for the answer for at most `time_limit`. May be cancelled at any time.
     pub(crate) async fn call(
         &self,
         peer: NodeId,

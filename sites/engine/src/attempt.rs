@@ -57,7 +57,7 @@ impl AttemptIds {
         Self { request, attempt: AttemptId(random_uuid(&*ports.entropy)) }
     }
 
-    /// Ids that derive from a hash. The cluster remembers them until `then`.
+    /// Ids that derive from a hash. The cluster remembers them until `until`.
     pub fn from_hash_until(until: Timestamp, hash: [u8; 32]) -> Result<Self, AppError> {
         let (request, attempt) = split_into_uuids(hash)?;
         Ok(Self { request: RequestId::internal(until, request), attempt: AttemptId(attempt) })

@@ -109,7 +109,7 @@ impl SystemAccount {
         }
     }
 
-    /// Sets the password that the user's own directory has taken. `may_have_it` says that an earlier try got no answer.
+    /// Sets the password that the user's own directory has taken. `may_be_set` says that an earlier try got no answer.
     pub(crate) async fn set_password(
         self,
         ports: &Ports,

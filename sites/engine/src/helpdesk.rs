@@ -1,9 +1,9 @@
 //! The helpdesk: an operator looks a user up, verifies the caller where the policy demands it, and does for them what the policy allows.
 //!
 //! Reading order: `person_status` holds what an operator may see and do; `lookup` has the search and the one check before every task;
-//! `caller` says whether a caller is verified, which that check demands; `verify` does that by questions, `by_method` by a factor and
-//! `another_way` on the operator's word; `prepared_task` is one task, run alone or within a `workflow`, which may begin with an
-//! `intake_form`; `api` serves API clients. `results` lists the users who match a search, `address` identifies a user's page, and
+//! `caller` says whether a caller is verified, which that check demands; `question_verification` does that by questions, `factor_verification` by a factor and
+//! `manual_verification` on the operator's word; `prepared_task` is one task, run alone or within a `workflow`, which may begin with an
+//! `intake_form`; `api` serves API clients. `search` lists the users who match a search, `user_path` identifies a user's page, and
 //! `history` says what happened to them. The other modules do the tasks.
 //!
 //! Invariants: an operator sees and helps only users whom a policy serves and whom this operator may help; a task is bound to the

@@ -165,7 +165,7 @@ impl UserRules {
     }
 
     /// Adds a problem for each rule that the password breaks. Returns nothing unless the whole form is free of
-    /// problems. `present` is the password that the user has proved to know. The rule on history is left to
+    /// problems. `current_password` is the password that the user has proved to know. The rule on history is left to
     /// [`AcceptedPassword::set_with`].
     pub async fn validate(
         &self,

@@ -41,7 +41,7 @@ pub async fn build_report(
     Ok(passquorum_reports::build_report(sources, config, query, rows).await?)
 }
 
-/// Records in the audit that a report was read. `how` is its form and its reader, such as `as csv, by NAME`.
+/// Records in the audit that a report was read. `detail` is its form and its reader, such as `as csv, by NAME`.
 pub async fn audit_read(
     ports: &Ports,
     actor: Actor,

@@ -430,7 +430,7 @@ impl<'a> RunContext<'a> {
         self.app.texts_in(self.language())
     }
 
-    /// The user's claim at this step, for a dialogue about the method or credential that `about` names.
+    /// The user's claim at this step, for a dialogue about the method or credential that `method` names.
     pub fn identity_claim(&self, method: &dyn std::fmt::Display) -> IdentityClaim<'_> {
         let RunProgress { run, position, tickets_used, activity_state, .. } = self.progress;
         IdentityClaim {

@@ -55,7 +55,7 @@ pub trait SelfService: Send + Sync {
         run: SealedRun,
     ) -> Result<Box<CurrentStep>, AppError>;
 
-    /// Submits the present step. With `only`, a step of another task is refused.
+    /// Submits the present step. With `only_task`, a step of another task is refused.
     async fn submit_step(
         &self,
         visitor: &Visitor,

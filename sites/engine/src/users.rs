@@ -250,7 +250,7 @@ pub async fn find_by_ref(
     find_by_ref_cached(ports, config, user, None).await
 }
 
-/// The same. A `known` record, which this request has just read, is not read again.
+/// The same. A `cached` record, which this request has just read, is not read again.
 pub(crate) async fn find_by_ref_cached(
     ports: &Ports,
     config: &RealmConfig,

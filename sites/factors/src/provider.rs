@@ -77,7 +77,7 @@ struct ProviderResponse {
 }
 
 impl ProviderClient {
-    /// Sends the message, and returns the provider's reference. `usual` applies if the provider has no message of its own.
+    /// Sends the message, and returns the provider's reference. `default_message` applies if the provider has no message of its own.
     pub async fn start(
         &self,
         values: &ProviderVariables,

@@ -71,7 +71,7 @@ pub(crate) async fn rank_locked_users(
     rank(history, users, table, "User", LOCKOUT_COLUMNS, failed).await
 }
 
-/// Counts each entry for the person whom `whose` returns.
+/// Counts each entry for the person whom `person_of` returns.
 async fn rank<const N: usize>(
     history: &dyn History,
     users: &UserList<'_>,

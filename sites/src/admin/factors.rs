@@ -51,7 +51,7 @@ struct FactorFormReader {
 }
 
 impl FactorFormReader {
-    /// Reads the secret of the server, provider or issuer at `path`, whose inputs begin with `at`.
+    /// Reads the secret of the server, provider or issuer at `path`, whose inputs begin with `prefix`.
     fn read_secret(&mut self, path: String, prefix: &str, setting: &Setting) {
         let input = format!("{prefix}.{}", setting.field);
         let field = format!("{path}.{}", setting.field);

@@ -277,7 +277,7 @@ pub(super) async fn submit_test(context: AdminContext, _: CsrfCheckedForm) -> Re
     send_test(&context, "").await
 }
 
-/// Sends a test email to each administrator, and shows what became of them after the words `first`.
+/// Sends a test email to each administrator, and shows what became of them after the words `notice_prefix`.
 async fn send_test(context: &AdminContext, notice_prefix: &str) -> Result<Response, PageError> {
     let config = context.config().await?;
     let settings = config.general.email.as_ref();

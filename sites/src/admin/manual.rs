@@ -47,7 +47,7 @@ fn resolve_link(manual: &[ManualPage], link: &str) -> Option<String> {
     Some(format!("/admin/manual?on={}#{heading}", topic.name))
 }
 
-/// Shows the page with the name in `on`, or the page about that part of the site.
+/// Shows the page with the name in `topic_name`, or the page about that part of the site.
 pub(super) async fn show_page(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,

@@ -5,7 +5,7 @@ use super::request::{base_revision, parse_if_match, parse_if_none_match};
 use http::header::{AUTHORIZATION, IF_MATCH, IF_NONE_MATCH};
 use http::{HeaderMap, HeaderName};
 
-/// Parses each header that `with` creates.
+/// Parses each header that `make_headers` creates.
 pub(crate) fn headers(make_headers: &dyn Fn(HeaderName) -> HeaderMap) {
     let conditions = make_headers(IF_MATCH);
     drop(parse_if_match(&conditions));

@@ -109,7 +109,7 @@ impl FlashMessage {
     }
 }
 
-/// Redirects with a failure, if both the form and the failure qualify for it. The response is to set `other_cookies` bytes
+/// Redirects with a failure, if both the form and the failure qualify for it. The response is to set `other_cookies_len` bytes
 /// besides.
 pub(crate) fn redirect_with_error(
     app: &App,

@@ -26,7 +26,7 @@ const COPY_BATCH_SIZE: usize = 256;
 pub(crate) struct DiskEngine {
     /// An error if a move failed after its rename may have happened. Only a new start can tell.
     active: RwLock<Result<Box<dyn KvEngine>, String>>,
-    /// Beside `present`, so that a status does not wait for a move.
+    /// Beside `active`, so that a status does not wait for a move.
     is_sled: AtomicBool,
     preferred: EngineKind,
     directory: PathBuf,

@@ -33,7 +33,7 @@ pub(crate) enum LogOperation<C: RaftConfig> {
         last: Option<LogId<u64>>,
         callback: Option<LogFlushed<C>>,
     },
-    /// `before` is the last remaining entry.
+    /// `new_last` is the last remaining entry.
     Truncate {
         from: u64,
         new_last: Option<LogId<u64>>,

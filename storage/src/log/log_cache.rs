@@ -109,7 +109,7 @@ impl<C: RaftConfig> SharedLog<C> {
         });
     }
 
-    /// The existing entries in `start..end`, up to `budget` encoded bytes.
+    /// The existing entries in `start..end`, up to `max_bytes` encoded bytes.
     pub(crate) fn read(&self, start: u64, end: u64, max_bytes: usize) -> Result<Vec<Entry<C>>, StoreError> {
         let mut entries: Vec<Entry<C>> = Vec::new();
         let mut used_bytes = 0;
@@ -220,7 +220,7 @@ impl<C: RaftConfig> LogCache<C> {
         }
     }
 
-    /// Removes the entries from `index` on. `before` is the id of the entry before it.
+    /// Removes the entries from `index` on. `new_last` is the id of the entry before it.
     pub(crate) fn truncate(&mut self, index: u64, new_last: Option<LogId<u64>>) {
         while let Some((entry, size)) = self.entries.pop_back() {
             if entry.log_id.index < index {

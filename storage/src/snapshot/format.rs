@@ -62,7 +62,7 @@ pub(crate) struct SnapshotContents<C: RaftConfig, T> {
     pub(crate) digest: Option<CellsDigest>,
 }
 
-/// Passes the cells to `make` one by one, so that they are never all in memory. Returns the result only if the whole
+/// Passes the cells to `build` one by one, so that they are never all in memory. Returns the result only if the whole
 /// snapshot is intact.
 pub(crate) fn read<C: RaftConfig, T>(
     body: &SnapshotBody,

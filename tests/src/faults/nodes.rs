@@ -61,7 +61,7 @@ impl Nodes {
         String::from_utf8_lossy(text.get(from..).unwrap_or_default()).into_owned()
     }
 
-    /// Removes the node at `place` with a command on the node at `by`, deletes its disk, and starts a node with a new
+    /// Removes the node at `slot` with a command on the node at `by`, deletes its disk, and starts a node with a new
     /// id there. The old process must have ended.
     ///
     /// # Errors
@@ -76,7 +76,7 @@ impl Nodes {
         self.cluster.launch(slot)
     }
 
-    /// Removes the node at `place` if it is still a member. Returns `None` if the realm refused for now, or the outcome
+    /// Removes the node at `slot` if it is still a member. Returns `None` if the realm refused for now, or the outcome
     /// is unknown.
     async fn remove(&self, slot: u64, by: u64) -> Option<Result<(), RigError>> {
         let removed = async {

@@ -23,7 +23,7 @@ pub(crate) async fn read(
     read_for_user(connection, &user, read_for_domain(connection)).await
 }
 
-/// The rules of a user who was read with [`RESULTANT_PSO`]. `of_domain` is awaited only if no PSO decides.
+/// The rules of a user who was read with [`RESULTANT_PSO`]. `domain_rules` is awaited only if no PSO decides.
 pub(super) async fn read_for_user(
     connection: &LdapConnection,
     user: &LdapEntry,

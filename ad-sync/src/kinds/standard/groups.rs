@@ -98,7 +98,7 @@ async fn owns_uid(
     Ok(connection.search(connection.domain(), Scope::Subtree, &filter, &["1.1"], 2).await?.len() == 1)
 }
 
-/// Adds the groups that match one of these filter terms to `known`, and the groups that hold them.
+/// Adds the groups that match one of these filter terms to `groups`, and the groups that hold them.
 async fn search_groups(
     connection: &LdapConnection,
     mut terms: Vec<String>,

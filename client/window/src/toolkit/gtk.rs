@@ -96,7 +96,7 @@ pub(crate) fn set_right_to_left(is_right_to_left: bool) {
 
 pub(crate) fn set_interval<F: Fn() + 'static>(period: Duration, callback: F) {
     unsafe extern "C" fn call<F: Fn()>(callback: Pointer) -> c_int {
-        // SAFETY: this is the pointer that `every` made from an `F`.
+        // SAFETY: this is the pointer that `set_interval` made from an `F`.
         unsafe { (*callback.cast::<F>())() };
         1
     }
@@ -109,7 +109,7 @@ pub(crate) fn set_interval<F: Fn() + 'static>(period: Duration, callback: F) {
 pub(crate) struct UiLayout(Pointer);
 
 impl UiLayout {
-    /// The file can name the objects in `given`.
+    /// The file can name the objects in `objects`.
     pub(crate) fn build(xml: &str, objects: &[(&CStr, &ObjectRef)]) -> Result<Self, String> {
         let builder = gtk_builder_new();
         let mut error = null_mut();
@@ -205,7 +205,7 @@ impl KeyboardFocus {
     pub(crate) fn current() -> Self {
         let mut window = 0;
         let mut revert = 0;
-        // SAFETY: `start` has opened the display.
+        // SAFETY: `init` has opened the display.
         unsafe { XGetInputFocus(gdk_x11_get_default_xdisplay(), &mut window, &mut revert) };
         Self(window)
     }
@@ -213,7 +213,7 @@ impl KeyboardFocus {
     pub(crate) fn restore(&self) {
         // The window may be gone, and an X error outside a trap would end the process.
         gdk_error_trap_push();
-        // SAFETY: `start` has opened the display.
+        // SAFETY: `init` has opened the display.
         unsafe { XSetInputFocus(gdk_x11_get_default_xdisplay(), self.0, REVERT_TO_PARENT, 0) };
         gdk_error_trap_pop();
     }

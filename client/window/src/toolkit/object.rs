@@ -140,7 +140,7 @@ unsafe extern "C" fn marshal<F: Fn(&SignalValues<'_>) -> bool>(
     _hint: Pointer,
     _data: Pointer,
 ) {
-    // SAFETY: GLib passes the closure that `on` made, at least one value, and null or an initialised result.
+    // SAFETY: GLib passes the closure that `connect` made, at least one value, and null or an initialised result.
     unsafe {
         let handler = &*(*closure).data.cast::<F>();
         let handled = handler(&SignalValues(std::slice::from_raw_parts(values, count as usize)));

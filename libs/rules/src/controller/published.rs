@@ -159,7 +159,7 @@ fn signed_text(issued: u64, json: &str) -> String {
 }
 
 impl PublishedRules {
-    /// Reads a document. `is_signed` gets the signed text and its signature for [`SIGNATURE_PURPOSE`]. The JSON is parsed only
+    /// Reads a document. `verify_signature` gets the signed text and its signature for [`SIGNATURE_PURPOSE`]. The JSON is parsed only
     /// after that.
     pub fn verify_and_parse(
         document: &[u8],

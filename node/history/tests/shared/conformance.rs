@@ -16,7 +16,7 @@ use std::sync::Arc;
 pub(crate) trait Bench {
     /// An empty store. It takes the place of the one before.
     fn empty(&self) -> Box<dyn HistoryStore>;
-    /// Runs SQL behind the store's back. `ENTRIES` stands for the table.
+    /// Runs SQL behind the store's back. `ENTRY_BATCH_SIZE` stands for the table.
     fn tamper(&self, sql: &str);
 }
 

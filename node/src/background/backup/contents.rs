@@ -170,7 +170,7 @@ fn read_record<R: Read>(file: &mut PlaintextReader<R>) -> Result<Vec<u8>, Sealed
 }
 
 impl Backup {
-    /// Reads a backup to its end with the key of [`SealedFile::private_key`].
+    /// Reads a backup to its end with the key of [`SealedFile::parse_private_key`].
     ///
     /// # Errors
     /// The backup is damaged, comes from another release, or does not match its manifest.

@@ -3,7 +3,7 @@
 use super::{CliError, eprint_line, escape_controls};
 use std::io::IsTerminal as _;
 
-/// Returns when the operator has typed the name at a terminal. `what` describes the name. `flag` is the option that
+/// Returns when the operator has typed the name at a terminal. `description` describes the name. `flag` is the option that
 /// confirms for a script.
 pub(super) fn require_name(description: &str, name: &str, flag: &str) -> Result<(), CliError> {
     let unconfirmed_error = || {

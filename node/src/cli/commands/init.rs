@@ -54,7 +54,7 @@ pub(super) async fn create_realm(
     create_realm_with(&NodeEnv::system()?, config, realm, ca, async |_, _| Ok(())).await
 }
 
-/// The same in this environment. `fill` may propose further commands before the cluster stops.
+/// The same in this environment. `populate` may propose further commands before the cluster stops.
 pub(super) async fn create_realm_with(
     env: &NodeEnv,
     config: &NodeConfig,

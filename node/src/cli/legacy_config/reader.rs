@@ -55,7 +55,7 @@ pub(super) fn parse_elements(bytes: &[u8]) -> Result<Vec<XmlElement>, XmlReadErr
     let document = Document::parse_with_options(&text, options)
         .map_err(|error| XmlReadError::NotXml(error.to_string().escape_debug().to_string()))?;
     let mut elements = Vec::new();
-    // One entry for each open element: the node, its index in `found`, and a count of its children by tag.
+    // One entry for each open element: the node, its index in `elements`, and a count of its children by tag.
     let mut open: Vec<(Node<'_, '_>, usize, BTreeMap<&str, usize>)> = Vec::new();
     for node in document.descendants().filter(Node::is_element) {
         while open.last().is_some_and(|(ancestor, ..)| node.parent() != Some(*ancestor)) {

@@ -114,7 +114,7 @@ impl<R: Read> PlaintextReader<R> {
     /// Reads everything up to the end of the file.
     ///
     /// # Errors
-    /// The file is damaged, or has more than `limit` bytes left.
+    /// The file is damaged, or has more than `max_len` bytes left.
     pub fn read_all(mut self, max_len: usize) -> Result<Zeroizing<Vec<u8>>, SealedFileError> {
         let mut plaintext = Zeroizing::new(Vec::new());
         loop {

@@ -22,7 +22,7 @@ pub struct Revocation {
 }
 
 impl Revocation {
-    /// The revocation after this one. `by` is the run that causes it.
+    /// The revocation after this one. `causing_run` is the run that causes it.
     pub(crate) fn next(self, at: Timestamp, causing_run: Option<SessionId>) -> Self {
         let mark = RevocationMark(at.0.max(self.mark.0.saturating_add(1)));
         Self { mark, spared: causing_run.map(|run| (run, self.mark_for(causing_run))) }

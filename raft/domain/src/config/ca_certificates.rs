@@ -163,7 +163,7 @@ mod tests {
         RealmConfig { connections: vec![connection(authorities)], ..RealmConfig::empty() }
     }
 
-    /// What is stored when an administrator saves the CAs `next` over `present`.
+    /// What is stored when an administrator saves the CAs `next` over `current`.
     fn saved(current: &str, next: &str) -> Result<String, Vec<ConfigProblem>> {
         let change = ConfigChange::PutConnection(Box::new(connection(next)));
         match holding(current).normalize_change_cas(change)? {

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 const PEM_END: &str = "-----END CERTIFICATE-----";
 
 impl LdapsSettings {
-    /// The fields that would send the password to a destination that `known` does not have. A field that only removes
+    /// The fields that would send the password to a destination that `current` does not have. A field that only removes
     /// destinations is not returned.
     #[must_use]
     pub fn new_destinations(&self, current: &Self) -> Vec<&'static str> {

@@ -16,7 +16,7 @@ pub enum UndoError {
     StillRequired(String),
 }
 
-/// Returns `present` with the change from `before` to `after` reverted.
+/// Returns `current` with the change from `before` to `after` reverted.
 ///
 /// # Errors
 /// [`UndoError::ChangedSince`] lists the fields that were changed again. [`UndoError::StillRequired`] means that the result

@@ -200,7 +200,7 @@ impl QueuedEmail {
         self.tries.unfinished > 0
     }
 
-    /// Whether `longer` extends the claim of the leader that is sending the email. A duplicate claim by that leader
+    /// Whether `new_claim` extends the claim of the leader that is sending the email. A duplicate claim by that leader
     /// would end at about the same time as the first, so it does not count.
     pub(crate) fn is_claim_extension(&self, new_claim: EmailClaim, at: Timestamp) -> bool {
         let is_extended = |claim: &EmailClaim| {

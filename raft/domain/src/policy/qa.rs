@@ -387,7 +387,7 @@ impl QaProfile {
         Ok(Self { entries: entries.collect::<Result<_, HashError>>()?, private_address: None })
     }
 
-    /// Whether each of the answers to the entries at `asked` is right. All are checked, whatever the result
+    /// Whether each of the answers to the entries at `indices` is right. All are checked, whatever the result
     /// of the others, so the time does not reveal which was wrong.
     pub fn verify(&self, indices: &[usize], answers: &[SecurityAnswer]) -> Result<Vec<bool>, HashError> {
         let check = |(index, answer): (&usize, &SecurityAnswer)| match self.entries.get(*index) {

@@ -136,8 +136,8 @@ pub trait StorageContainer: Send + Sync {
     /// container is no failure.
     async fn remove(&self) -> Result<(), ContainerError>;
 
-    /// Replaces the content if it is still under the fence that was `seen`, and creates the container if it
-    /// does not exist. Refuses a `fence` below `seen` without sending anything.
+    /// Replaces the content if it is still under the fence that was `expected`, and creates the container if it
+    /// does not exist. Refuses a `fence` below `expected` without sending anything.
     async fn compare_and_swap(
         &self,
         expected: Option<Fence>,

@@ -165,7 +165,7 @@ pub trait Directory: Send + Sync {
         self.find_user(name).await
     }
 
-    /// Returns up to `most` matching users, with the values of the `shown` attributes.
+    /// Returns up to `limit` matching users, with the values of `attributes`.
     async fn search_users(
         &self,
         query: &PersonQuery,
@@ -229,7 +229,7 @@ pub trait Directory: Send + Sync {
         Ok(Vec::new())
     }
 
-    /// Returns up to `most` matching groups or OUs of the whole domain. The default implementation knows none.
+    /// Returns up to `limit` matching groups or OUs of the whole domain. The default implementation knows none.
     async fn search_objects(
         &self,
         _: &ObjectQuery,

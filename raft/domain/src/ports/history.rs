@@ -78,7 +78,7 @@ pub struct HistoryError(pub String);
 /// The history of the realm, as this node reaches it.
 #[async_trait]
 pub trait History: Send + Sync {
-    /// Returns up to `most` entries from before a place, latest first. It first stores what this node has applied, so
+    /// Returns up to `limit` entries from before a place, latest first. It first stores what this node has applied, so
     /// the entries include the window.
     async fn read_entries(
         &self,

@@ -22,7 +22,7 @@ pub struct ObjectQuery {
 }
 
 impl ObjectQuery {
-    /// Returns up to `most` matching objects, for directories that have no search of their own. Such a directory
+    /// Returns up to `limit` matching objects, for directories that have no search of their own. Such a directory
     /// passes its groups and its users. Its OUs are the parents of these.
     #[must_use]
     pub fn find_matches<'a>(

@@ -19,7 +19,7 @@ pub struct SourcePermit<S: Ord = NetworkSource> {
 }
 
 impl<S: Ord + Copy> SourceSemaphore<S> {
-    /// Allows each source `most` slots.
+    /// Allows each source `max_per_source` slots.
     #[must_use]
     pub fn new(max_per_source: usize) -> Arc<Self> {
         Arc::new(Self { max_per_source, counts: Mutex::new(BTreeMap::new()) })

@@ -24,7 +24,7 @@ struct FailureCount {
 }
 
 impl<S: Ord + Copy> WindowLimiter<S> {
-    /// Allows each source `most` failures within `length`.
+    /// Allows each source `max_failures` failures within `window`.
     #[must_use]
     pub const fn new(max_failures: u32, window: Span) -> Self {
         Self { max_failures, window, counts: Mutex::new(BTreeMap::new()) }

@@ -184,7 +184,7 @@ pub enum Action {
         /// The keys that are left.
         wraps: NewWraps,
     },
-    /// Raises the realm to the next feature level. The proposing node has queried the nodes in `asked`, and
+    /// Raises the realm to the next feature level. The proposing node has queried the nodes in `confirmed_nodes`, and
     /// each supports the level. Refused if the realm has others.
     RaiseLevel {
         from: FeatureLevel,

@@ -235,7 +235,7 @@ fn verify_dummy(answers: &[SecurityAnswer], cost: HashCost) -> Result<Vec<bool>,
     answers.iter().map(|answer| AnswerHash::verify_dummy(answer, cost).map(|()| false)).collect()
 }
 
-/// Draws `wanted` questions, each with its position. The draw is fixed for the user, the step and the day on which the
+/// Draws `limit` questions, each with its position. The draw is fixed for the user, the step and the day on which the
 /// run expires. So an attacker cannot restart the task until easier questions come up.
 fn draw_questions(
     context: &RunContext<'_>,

@@ -70,7 +70,7 @@ impl ActivityHandler for FactorAuthentication {
     }
 }
 
-/// What a turn of a dialogue means for the run. At its end the user has shown a factor of this strength, and `done` applies.
+/// What a turn of a dialogue means for the run. At its end the user has shown a factor of this strength, and `on_done` applies.
 pub(super) fn step_result(
     context: &RunContext<'_>,
     outcome: MethodOutcome,

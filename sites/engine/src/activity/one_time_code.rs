@@ -15,8 +15,8 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 
-/// Spends the code with the hash `code`. `by` builds the action from the user's key and that hash. If the code is not
-/// valid, `field` gets the message `wrong`.
+/// Spends the code with the hash `code`. `to_action` builds the action from the user's key and that hash. If the code is not
+/// valid, `field` gets the message `error_message`.
 pub(super) async fn spend_code(
     context: &RunContext<'_>,
     field: &'static str,

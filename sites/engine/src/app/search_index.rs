@@ -99,7 +99,7 @@ impl SearchIndex {
         Ok(Some(Self { connection, built_at: ports.now(), entries }))
     }
 
-    /// The first `most` users who have each word in a searched value, or the digits in a telephone number.
+    /// The first `limit` users who have each word in a searched value, or the digits in a telephone number.
     pub fn search(&self, words: &[String], digits: Option<&str>, limit: usize) -> Vec<SearchHit> {
         let words: Vec<_> = words.iter().map(|word| fold_accents(word)).collect();
         let mut prefix_hits = Vec::new();

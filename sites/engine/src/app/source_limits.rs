@@ -80,7 +80,7 @@ impl SourceLimits {
     }
 
     /// Counts a started task, whatever name was typed: otherwise the limit would reveal which names belong to users. An origin may
-    /// start `most` tasks within five minutes. After that this fails with the time to wait.
+    /// start `limit` tasks within five minutes. After that this fails with the time to wait.
     pub fn count_task_start(&self, origin: VisitorOrigin, limit: u32, now: Timestamp) -> Result<(), Span> {
         let source = (NetworkSource::from(origin.address), origin.via);
         match self.0.task_starts.retry_after_with_limit(limit, source, now) {

@@ -22,7 +22,7 @@ struct ReferencedEntry {
     used_by: String,
 }
 
-/// A warning for each name that the domain lacks, in whole sentences. Names that are in `known` too are not looked up.
+/// A warning for each name that the domain lacks, in whole sentences. Names that are in `previous` too are not looked up.
 pub async fn describe_missing(
     ports: &Ports,
     config: &RealmConfig,

@@ -34,7 +34,7 @@ pub struct RevisionSummary {
     pub changes: Option<Vec<ObjectDifference>>,
 }
 
-/// Up to `most` revisions that are newer than `after`, the latest first.
+/// Up to `limit` revisions that are newer than `after`, the latest first.
 pub fn list_revisions(
     ports: &Ports,
     state: &RealmState,

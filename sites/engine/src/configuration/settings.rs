@@ -14,7 +14,7 @@ use serde::Serialize;
 use serde_json::{Map, Value};
 
 /// One field of a configuration type. Its label and hint must also suit files and the API. A form derives what only it
-/// needs, such as the unit of a number, from `entry`.
+/// needs, such as the unit of a number, from `input`.
 #[derive(Debug, Clone, Copy)]
 pub struct Setting {
     pub field: &'static str,
@@ -443,7 +443,7 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
 ];
 
 impl SettingsSection {
-    /// The paths of the tables that hold this type in one file of a tree, from `place`: `FILE`, `FILE, [TABLE]` or
+    /// The paths of the tables that hold this type in one file of a tree, from `location`: `FILE`, `FILE, [TABLE]` or
     /// `FILE, FIELD of [TABLE]`. A path that is not empty ends with a dot.
     fn table_paths(&self, file: &str) -> impl Iterator<Item = String> {
         self.location.split("; ").filter_map(move |location| {

@@ -30,7 +30,7 @@ pub fn is_open(config: &RealmConfig) -> bool {
     config.administrators.is_empty()
 }
 
-/// `made` is the number of the audit record about the link. The link of `init` has none.
+/// `link_seq` is the number of the audit record about the link. The link of `init` has none.
 fn link_mac(
     vault: &dyn Vault,
     revision: Revision,

@@ -87,7 +87,7 @@ impl SystemReport {
 }
 
 impl SystemTries {
-    /// `main` is the ticket under which the user's own directory took the password. All others derive from it.
+    /// `main_ticket` is the ticket under which the user's own directory took the password. All others derive from it.
     pub(crate) fn load(
         ports: &Ports,
         state: &RealmState,

@@ -228,7 +228,7 @@ pub async fn verify_caller(
     outcome_json(&context, question_verification::verify(&context, &form).await)
 }
 
-/// Does a task. A repeated request with the same `once` does not do it again.
+/// Does a task. A repeated request with the same `idempotency_key` does not do it again.
 pub async fn run_task(
     app: &App,
     visitor: &Visitor,
@@ -247,7 +247,7 @@ pub async fn run_task(
     outcome_json(&context, prepared_task::run_task(&context, &form, task).await)
 }
 
-/// Runs a workflow. A repeated request with the same `once` does not run it again.
+/// Runs a workflow. A repeated request with the same `idempotency_key` does not run it again.
 pub async fn run_workflow(
     app: &App,
     visitor: &Visitor,

@@ -75,7 +75,7 @@ pub struct HistorySubject<'a> {
     pub threshold: Option<u32>,
 }
 
-/// Up to `most` things that happened to a user: from the audit window, then from the history store.
+/// Up to `limit` things that happened to a user: from the audit window, then from the history store.
 pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize) -> UserHistory {
     let state = ports.consensus.local_state();
     let mut deduplicator = RecordDeduplicator::default();

@@ -93,7 +93,7 @@ pub async fn find_user(context: &OperatorContext, query: UserQuery<'_>) -> Resul
     Ok(LookupOutcome::Served(Box::new(status)))
 }
 
-/// Whether an operator may help the users of a policy. `helps_all` says that they are an operator of the realm.
+/// Whether an operator may help the users of a policy. `is_realm_operator` says that they are an operator of the realm.
 pub(super) async fn may_help(
     operator: &GroupMember,
     is_realm_operator: bool,

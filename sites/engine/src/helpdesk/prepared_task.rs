@@ -57,7 +57,7 @@ impl PreparedTask {
         }))
     }
 
-    /// Does the task and returns the text for the operator. Secrets for the operator go into `shown`, even if the task fails.
+    /// Does the task and returns the text for the operator. Secrets for the operator go into `secrets`, even if the task fails.
     pub(crate) async fn execute(
         self,
         submission: &TaskSubmission<'_>,

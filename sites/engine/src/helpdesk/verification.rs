@@ -16,7 +16,7 @@ pub(super) fn nothing_to_verify() -> AppError {
     AppError::bad_input(MessageKey("verify-nothing"))
 }
 
-/// Records a verification and gives the operator its proof. `how` is added to the note for the audit.
+/// Records a verification and gives the operator its proof. `detail` is added to the note for the audit.
 pub(super) async fn mark_verified(
     context: &OperatorContext,
     form: &FormData,

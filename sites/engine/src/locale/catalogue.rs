@@ -81,7 +81,7 @@ impl Catalogue {
         Self(bundle)
     }
 
-    /// Returns none if the text or one of its parameters is missing. `inner` formats messages within the message.
+    /// Returns none if the text or one of its parameters is missing. `format_nested` formats messages within the message.
     pub(super) fn format_message(
         &self,
         key: &str,

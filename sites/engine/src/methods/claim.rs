@@ -200,8 +200,8 @@ impl<'a> IdentityClaim<'a> {
         Ok(MethodOutcome::rejected(field, attempt.attempts_left_message_for(message, lockout, ports)?))
     }
 
-    /// Proves the claim with a credential. `find` says which use `typed` is, if any, and the cluster accepts each use once.
-    /// `moment` names whatever else the result of `find` depends on.
+    /// Proves the claim with a credential. `find` says which use `input` is, if any, and the cluster accepts each use once.
+    /// `context` names whatever else the result of `find` depends on.
     pub(super) async fn consume_credential(
         &self,
         method: Option<GuessableMethod>,

@@ -71,7 +71,7 @@ impl ExchangeRunner<'_> {
         Ok(())
     }
 
-    /// The result, for which it waits until `patience` has passed since the beginning. Fails with [`ErrorCode::ServiceFailed`] if
+    /// The result, for which it waits until `timeout` has passed since the beginning. Fails with [`ErrorCode::ServiceFailed`] if
     /// the work failed, or if its node died.
     pub async fn wait_for_result<T: DeserializeOwned>(
         &self,

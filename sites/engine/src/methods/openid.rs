@@ -149,7 +149,7 @@ impl<'s> RealmIssuer<'s> {
         })
     }
 
-    /// Redeems the code, unless an earlier request has. Every request gets what `keep` has made of the identity.
+    /// Redeems the code, unless an earlier request has. Every request gets what `extract` has made of the identity.
     pub(crate) async fn redeem<T: Serialize + DeserializeOwned + Send + 'static>(
         self,
         app: &App,

@@ -146,7 +146,7 @@ impl ProviderMethod<'_> {
         .with_buttons([StepButton::new(SEND_BUTTON, self.send_label(texts))])
     }
 
-    /// The page after a message. `shown` is how much of the number the reader may see.
+    /// The page after a message. `visible_number` is how much of the number the reader may see.
     pub(super) async fn confirmation_page(
         self,
         claim: &IdentityClaim<'_>,

@@ -1,6 +1,6 @@
 //! Bulk tasks, as after a breach: an administrator selects users in a dry run, and the leader takes the measures for exactly those.
 //!
-//! Reading order: `dry_run` finds the users; this file requests, approves and stops a task; `work` and `emails` are the leader's part.
+//! Reading order: `dry_run` finds the users; this file requests, approves and stops a task; `worker` and `emails` are the leader's part.
 
 mod dry_run;
 mod emails;

@@ -26,7 +26,7 @@ async fn is_newer_than(ports: &Ports, max_age: Span) -> Result<bool, AppError> {
         .is_some_and(|counted_at| ports.now().since(counted_at) < max_age))
 }
 
-/// Takes a census, unless the history has one that is younger than `age`.
+/// Takes a census, unless the history has one that is younger than `max_age`.
 pub async fn refresh(ports: &Ports, max_age: Span) -> Result<(), AppError> {
     if is_newer_than(ports, max_age).await? {
         return Ok(());

@@ -25,7 +25,7 @@ pub async fn check_orphaned(
     problems
 }
 
-/// The same for one connection that takes the place of another. `place` is its index in the configuration.
+/// The same for one connection that takes the place of another. `index` is its index in the configuration.
 pub async fn check_connection(
     ports: &Ports,
     before: &DomainConnection,

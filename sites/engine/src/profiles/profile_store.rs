@@ -84,7 +84,7 @@ fn seal_context(id: &[u8]) -> Vec<u8> {
     [id, &[FORMAT_VERSION]].concat()
 }
 
-/// Seals a profile that is to replace the value in `held`. Fails if this node does not hold the realm key.
+/// Seals a profile that is to replace the value in `current`. Fails if this node does not hold the realm key.
 pub(crate) fn seal_for(
     ports: &Ports,
     user: &UserRef,
@@ -128,7 +128,7 @@ fn seal_bound(
     })
 }
 
-/// Replaces or clears the value in `held`, unless it has changed since it was read.
+/// Replaces or clears the value in `current`, unless it has changed since it was read.
 pub(crate) async fn write(
     _: &ChangePermit,
     directory: &dyn Directory,

@@ -241,7 +241,7 @@ impl TaskContext {
         Ok(())
     }
 
-    /// Runs `act` for each user of a list.
+    /// Runs `action` for each user of a list.
     async fn for_each_user<F, Fut>(
         &self,
         directory: &dyn Directory,

@@ -193,7 +193,7 @@ pub async fn take_census(
     Ok((counts, users))
 }
 
-/// Counts, and passes each report to `take`.
+/// Counts, and passes each report to `on_progress`.
 async fn count_with_callback(
     ports: &Ports,
     config: &RealmConfig,

@@ -61,7 +61,7 @@ pub struct ProgressSegment {
     pub is_current: bool,
 }
 
-/// The progress bar for these activities. `here` is 0 at the page that asks for the name.
+/// The progress bar for these activities. `current` is 0 at the page that asks for the name.
 pub fn progress_bar(activities: &[Activity], current: usize, texts: &Texts) -> Vec<ProgressSegment> {
     let fixed_label = |MessageKey(key)| std::iter::once(Some(texts.text(key)));
     let steps =

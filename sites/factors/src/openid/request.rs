@@ -34,7 +34,7 @@ impl AuthorizationFlow {
         Self { secret: secret.into(), forces_sign_in: false }
     }
 
-    /// The address at which the user signs in. The issuer then sends the browser to `back`.
+    /// The address at which the user signs in. The issuer then sends the browser to `redirect_uri`.
     #[must_use]
     pub fn authorization_url(
         &self,
@@ -62,7 +62,7 @@ impl AuthorizationFlow {
         }
         let assurance = assurance_parameter(issuer);
         fields.extend(assurance.as_ref().map(|(name, value)| (*name, value.as_str())));
-        // `returning_to` relies on this end.
+        // `with_redirect_uri` relies on this end.
         fields.extend([("redirect_uri", redirect_uri), ("state", &state)]);
         with_query(metadata.authorization_endpoint.as_str(), &fields)
     }
@@ -106,7 +106,7 @@ fn assurance_parameter(issuer: &OidcIssuer) -> Option<(&'static str, String)> {
     Some(("claims", json!({ "id_token": { issuer.assurance_claim.name(): claim_request } }).to_string()))
 }
 
-/// Changes a link of [`AuthorizationFlow::authorization_url`], so that the browser returns to `back` and brings `note` along. This needs no secret.
+/// Changes a link of [`AuthorizationFlow::authorization_url`], so that the browser returns to `redirect_uri` and brings `note` along. This needs no secret.
 /// Returns none for any other link.
 #[must_use]
 pub fn with_redirect_uri(link: &str, redirect_uri: &str, note: &str) -> Option<String> {

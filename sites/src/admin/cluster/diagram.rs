@@ -32,7 +32,7 @@ pub struct MemberBox {
     pub name: String,
     pub(crate) role: String,
     pub(crate) health: String,
-    /// A symbol that means the same as `look`, for colour-blind readers.
+    /// A symbol that means the same as `css_class`, for colour-blind readers.
     pub symbol: &'static str,
     pub css_class: &'static str,
 }

@@ -21,7 +21,7 @@ fn to_json_fields(activity: &Activity) -> (String, Map<String, Value>) {
     }
 }
 
-/// An activity's own settings as inputs whose names begin with `at`.
+/// An activity's own settings as inputs whose names begin with `prefix`.
 pub fn inputs(
     prefix: &str,
     activity: &Activity,

@@ -217,7 +217,7 @@ impl<'s> SharedActivityIndex<'s> {
         ))
     }
 
-    /// Whether the administrator may replace the activity at `place` with `activity`.
+    /// Whether the administrator may replace the activity at `usage` with `activity`.
     fn may_replace(&self, usage: &ActivityUse<'_>, activity: &Activity) -> bool {
         self.rights.allows_activity(activity, usage.policy, usage.workflow)
     }

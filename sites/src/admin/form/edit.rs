@@ -355,7 +355,7 @@ impl AdminContext {
         })
     }
 
-    /// The differences and warnings that replacing `present` with `next` would cause.
+    /// The differences and warnings that replacing `current` with `next` would cause.
     pub(crate) async fn preview_edit(
         &self,
         current: &RealmConfig,

@@ -150,7 +150,7 @@ impl FormReader {
         })
     }
 
-    /// Parses one value per line with `read`.
+    /// Parses one value per line with `parse`.
     pub(crate) fn parse_lines_with<T>(
         &mut self,
         name: &str,

@@ -6,7 +6,7 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::ConnectionId;
 
-/// The inputs below the path `at`. The labels are for allowed groups, allowed OUs, denied groups and denied OUs.
+/// The inputs below the path `prefix`. The labels are for allowed groups, allowed OUs, denied groups and denied OUs.
 pub(crate) fn inputs(
     prefix: &str,
     connection: ConnectionId,

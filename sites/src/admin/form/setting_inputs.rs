@@ -16,7 +16,7 @@ fn input_name(prefix: &str, field: &str) -> String {
     if prefix.is_empty() { field.to_owned() } else { format!("{prefix}.{field}") }
 }
 
-/// The inputs for the settings of the object at the path `at`. Skips settings for which the form has its own control.
+/// The inputs for the settings of the object at the path `prefix`. Skips settings for which the form has its own control.
 pub fn inputs(prefix: &str, settings: &[Setting], object: &impl Serialize) -> Vec<EditInput> {
     let values = to_json_fields(object);
     settings

@@ -2,7 +2,7 @@
 
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
-/// The page after its title. `address` turns the target of a link or a picture into a URL; one without a URL becomes text.
+/// The page after its title. `resolve_link` turns the target of a link or a picture into a URL; one without a URL becomes text.
 pub fn to_html(page: &str, resolve_link: &dyn Fn(&str) -> Option<String>) -> String {
     let text = page.split_once('\n').map_or("", |(_, text)| text);
     let mut events = Vec::new();

@@ -78,7 +78,7 @@ fn a_time_is_written_as_the_language_does_on_the_realms_clock() {
 fn used_keys_match_the_catalogue_keys() {
     let mut used = BTreeSet::from(["language-name".to_owned()]);
     for path in below("templates", "html") {
-        used.extend(quoted_behind(&std::fs::read_to_string(path).unwrap(), &["page.t(", "page.with("]));
+        used.extend(quoted_behind(&std::fs::read_to_string(path).unwrap(), &["page.t(", "page.t_with("]));
     }
     for path in below(".", "rs").into_iter().filter(|path| !path.ends_with("unit/locale.rs")) {
         used.extend(quoted_behind(

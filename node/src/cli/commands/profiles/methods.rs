@@ -102,7 +102,7 @@ struct CredentialListEntry {
     codes_left: Option<u64>,
 }
 
-/// Prints the credentials that the node answers with. `what` says what is true of them.
+/// Prints the credentials that the node answers with. `outcome` says what is true of them.
 async fn post_and_print_credentials(
     output: &OutputArgs,
     path: &str,

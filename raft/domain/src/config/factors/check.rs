@@ -32,7 +32,7 @@ impl ConfigValidator {
         self.check_staff_sign_in(&format!("{path}.staff"), &settings.staff);
     }
 
-    /// Refuses a list with fewer than `least` entries, or too many.
+    /// Refuses a list with fewer than `min` entries, or too many.
     pub(super) fn check_entry_count(&mut self, field: String, count: usize, min: usize) {
         if !(min..=FactorSettings::MAX_ENTRIES).contains(&count) {
             self.add_error(

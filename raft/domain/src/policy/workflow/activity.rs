@@ -355,7 +355,7 @@ impl Activity {
         custom_reads.into_iter().chain(self.hooks().map(|hooks| &hooks.reads)).flatten().copied()
     }
 
-    /// The `around` field; `None` if this kind of activity has none.
+    /// The `hooks` field; `None` if this kind of activity has none.
     pub fn hooks_mut(&mut self) -> Option<&mut Option<Box<ActivityHooks>>> {
         match self {
             Self::EditProfile(EditProfile { hooks, .. })

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Workflow {
-    /// The default workflows, with ids from `fresh`.
+    /// The default workflows, with ids from `new_id`.
     pub fn defaults(mut new_id: impl FnMut() -> WorkflowId) -> Vec<Self> {
         let password = || Activity::AuthenticateWithPassword(PasswordAuthentication {});
         let questions = || {

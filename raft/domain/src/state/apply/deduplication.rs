@@ -54,7 +54,7 @@ impl RetentionClass {
 }
 
 impl RealmState {
-    /// The oldest expired requests of one kind. Examines at most `most`, so a command's cost does not
+    /// The oldest expired requests of one kind. Examines at most `limit`, so a command's cost does not
     /// depend on how many are remembered.
     ///
     /// Internal request ids begin with their time, so the oldest sort first. A request whose id has an earlier time

@@ -114,7 +114,7 @@ impl<'s> MethodOverview<'s> {
         }
     }
 
-    /// While the user has to confirm in one of some `ways`, the page offers those and no change.
+    /// While the user has to confirm in one of some `confirm_factors`, the page offers those and no change.
     pub(super) fn into_form(
         self,
         confirm_factors: Option<&[Factor]>,

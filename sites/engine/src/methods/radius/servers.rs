@@ -90,7 +90,7 @@ pub(super) async fn send_with_failover(
     Err(causes.join(". "))
 }
 
-/// Fails if the server's Accept is worth nothing. The decoy should have the time until `wanted`, and has it until `last` at most.
+/// Fails if the server's Accept is worth nothing. The decoy should have the time until `decoy_deadline`, and has it until `hard_deadline` at most.
 async fn probe_with_decoy(
     app: &App,
     server: &RadiusEndpoint,

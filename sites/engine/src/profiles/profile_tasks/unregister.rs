@@ -88,7 +88,7 @@ struct ProfileRemoval<'a> {
 /// The most users that the audit record names.
 const MAX_NAMES_IN_AUDIT: usize = 20;
 
-/// Removes the profiles. A profile that cannot be decrypted may belong to another realm, so it stays unless `unreadable` is set. A
+/// Removes the profiles. A profile that cannot be decrypted may belong to another realm, so it stays unless `remove_unreadable` is set. A
 /// selection without users leaves no audit record.
 pub async fn unregister(
     context: &TaskContext,

@@ -219,7 +219,7 @@ impl SignInContext<'_> {
     }
 
     /// Chooses the first factor that the user has, or lets them register one. Fails with [`ErrorCode::Forbidden`] if they can do
-    /// neither. `setup` is the browser's cookie of the set-up.
+    /// neither. `setup_cookie` is the browser's cookie of the set-up.
     pub async fn begin(
         &self,
         mut pending: PendingSignIn,

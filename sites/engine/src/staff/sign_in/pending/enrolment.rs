@@ -55,7 +55,7 @@ impl SignInContext<'_> {
         REGISTRABLE_FACTORS.into_iter().filter(|factor| may_enrol && accepted.contains(factor)).collect()
     }
 
-    /// Begins the enrolment, if there is anything to register. `setup` is the browser's cookie of the set-up.
+    /// Begins the enrolment, if there is anything to register. `setup_cookie` is the browser's cookie of the set-up.
     pub(super) fn begin_enrolment(
         &self,
         config: &RealmConfig,
