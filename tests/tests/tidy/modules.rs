@@ -6,7 +6,7 @@ use crate::workspace::{FOLDERS, Module, modules, root, sources};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// This enum has a variant for the faults of each part of the configuration, and each part reports through it.
-const EXEMPT: [&str; 3] = ["raft/domain", "config", "fault"];
+const EXEMPT: [&str; 3] = ["raft/domain", "config", "validation_error"];
 
 /// Crates with no more top-level modules than this need no row in ARCHITECTURE.md.
 const FEW: usize = 5;
