@@ -208,6 +208,7 @@ impl Cluster {
             reads,
             proposals: queued,
             refusals,
+            board: Arc::default(),
             last_report: watch::Sender::new(None),
             snapshot_receiver: Default::default(),
             is_transferring: AtomicBool::new(false),

@@ -3,6 +3,7 @@
 
 pub(crate) mod certificate_signer;
 mod forward;
+mod health;
 pub(crate) mod history;
 pub(crate) mod internal;
 pub(crate) mod leader_contact;
@@ -34,6 +35,7 @@ use passquorum_domain::ports::{Clock, Leadership};
 use passquorum_domain::rate_limit::RefusalCounters;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_storage::{DurabilityWatch, EngineKind, EngineProbe, PublishedState};
@@ -71,6 +73,7 @@ pub(crate) struct Member {
     pub(crate) proposals: ProposalQueue,
     /// Counts what this node refused because of a limit.
     pub(crate) refusals: Arc<RefusalCounters>,
+    pub(crate) board: Arc<FindingBoard>,
     pub(crate) last_report: watch::Sender<Option<ReceivedReport>>,
     pub(crate) snapshot_receiver: snapshot_stream::SnapshotReceiver,
     /// Set while leadership is being transferred. This leader then accepts no proposals and no reads.

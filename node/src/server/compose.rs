@@ -217,6 +217,13 @@ impl Node {
         ));
         tasks.spawn(named_task("the local socket", admin_socket::serve(socket, local, stop.clone())));
         tasks.spawn(named_task("the metrics", run_metrics_upkeep(metrics, stop.clone())));
+        let collector = Arc::clone(&health).run_collector();
+        tasks.spawn(named_task("the findings", run_until_stopped(collector, stop.clone())));
+        let exchange = {
+            let cluster = Arc::clone(&cluster);
+            async move { cluster.exchange_health().await }
+        };
+        tasks.spawn(named_task("the exchange of findings", run_until_stopped(exchange, stop.clone())));
         if let Some(path) = config.local_storage {
             let consensus = Arc::clone(&cluster) as _;
             let writer = local_storage::keep_updated(path, config.name.clone(), consensus, stop.clone());

@@ -4,6 +4,9 @@
 //! role needs it, and is not stopping. A DMZ node must also reach a voter. Being the leader is not
 //! enough, because a leader that lost its quorum may take a while to notice.
 
+mod collector;
+
+use crate::host::env::SystemClock;
 use crate::keys::ca::{signer_of_pem, validity_of_pem};
 use crate::keys::keyring::Keyring;
 use crate::keys::site_tls::SiteTls;
@@ -11,12 +14,14 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use axum::{Json, Router};
+use collector::FindingCollector;
 use http::StatusCode;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::{BreachList, CaFingerprint, ClusterStatus, Consensus};
+use passquorum_domain::ports::{BreachList, CaFingerprint, Clock as _, ClusterStatus, Consensus};
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::projections::{self, findings::Finding};
+use passquorum_domain::projections::factors;
+use passquorum_domain::projections::findings::{self, Finding, FindingCode};
 use passquorum_domain::rate_limit::RefusalCounters;
 use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::ids::NodeId;
@@ -24,12 +29,15 @@ use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 use tokio::sync::watch;
+use tokio::time::sleep;
 
 /// A node that is further behind is not ready.
 const MAX_READY_LAG: u64 = 1000;
+const COLLECT_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The sources from which the health of the node is determined.
 pub struct HealthChecker {
@@ -46,6 +54,7 @@ pub struct HealthChecker {
     /// The voters that a DMZ node can reach. Other nodes have none.
     connected_voters: Option<watch::Receiver<BTreeSet<NodeId>>>,
     draining: AtomicBool,
+    collector: Mutex<FindingCollector>,
 }
 
 /// The answer of `/status` and of `passquorum status --json`.
@@ -92,6 +101,12 @@ pub struct NodeStatus {
     /// RADIUS servers and identity providers that prove less than they should.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub factors: Vec<Finding>,
+    /// The findings of the whole realm, the worst first.
+    #[serde(default)]
+    pub findings: Vec<Finding>,
+    /// Whether users can reset. Programs below feature level 9 report neither this nor findings.
+    #[serde(default)]
+    pub verdict: String,
     /// The command line adds these from the API, since `/status` must not wait for a directory.
     #[serde(skip)]
     pub notices: Vec<Finding>,
@@ -117,6 +132,8 @@ fn default_points() -> MirrorStatus {
 pub struct Readiness {
     ready: bool,
     reasons: Vec<&'static str>,
+    #[serde(skip)]
+    codes: Vec<FindingCode>,
 }
 
 impl HealthChecker {
@@ -142,6 +159,7 @@ impl HealthChecker {
             breaches: None,
             connected_voters: None,
             draining,
+            collector: Mutex::new(FindingCollector::new()),
         }
     }
 
@@ -178,8 +196,30 @@ impl HealthChecker {
         evaluate_readiness(&status, holds_key, draining, is_isolated)
     }
 
+    /// The status, after the board was brought up to date.
     #[must_use]
     pub fn status(&self) -> NodeStatus {
+        let status = self.collect_findings();
+        let findings = findings::current(self.consensus.as_ref());
+        NodeStatus { verdict: findings::verdict(&findings, &status.cluster).to_owned(), findings, ..status }
+    }
+
+    /// Keeps the board up to date, until it is dropped.
+    pub(crate) async fn run_collector(self: Arc<Self>) {
+        loop {
+            self.collect_findings();
+            sleep(COLLECT_INTERVAL).await;
+        }
+    }
+
+    fn collect_findings(&self) -> NodeStatus {
+        let status = self.status_without_findings();
+        let mut collector = self.collector.lock().unwrap_or_else(PoisonError::into_inner);
+        collector.collect(self.consensus.as_ref(), &status, &self.readiness(), SystemClock.now());
+        status
+    }
+
+    fn status_without_findings(&self) -> NodeStatus {
         let state = self.consensus.local_state();
         let expiry = |instance: &Instance| Some((instance.id, state.certificate_expiry(instance.id)?));
         let ca = state.realm().map(|realm| realm.authority.as_str());
@@ -187,7 +227,9 @@ impl HealthChecker {
         NodeStatus {
             idle_policies: idle.into_iter().map(|policy| policy.name.clone()).collect(),
             controllers: DomainControllers::from_state(&state),
-            factors: projections::factors::findings(&state),
+            factors: factors::findings(&state),
+            findings: Vec::new(),
+            verdict: String::new(),
             notices: Vec::new(),
             cluster: self.consensus.status(),
             mirror: self.mirror_status.borrow().clone(),
@@ -241,19 +283,23 @@ fn evaluate_readiness(
         status.members.iter().find(|member| member.id == status.node).map(|member| member.lag.unwrap_or(0));
     // Monitoring systems compare these texts, so they keep their words.
     let checks = [
-        (draining, "the node is stopping"),
-        (is_isolated, "no voter can be reached (PQ-NO-VOTER)"),
-        (status.leader.is_none(), "no leader is known"),
-        (!status.quorum, "no quorum stands behind the leader"),
-        (lag.is_none(), "the node is not a member of the realm"),
-        (lag.is_some_and(|lag| lag > MAX_READY_LAG), "the node is behind the log"),
-        (!holds_key, "the realm key has not arrived"),
-        (!status.takes_part, "the voters have not welcomed the node yet"),
-        (!status.clock_fit, "the clock is too far from the majority's (PQ-CLOCK-SKEW)"),
+        (draining, FindingCode::NodeStopping, "the node is stopping"),
+        (is_isolated, FindingCode::NoVoter, "no voter can be reached (PQ-NO-VOTER)"),
+        (status.leader.is_none(), FindingCode::NoQuorum, "no leader is known"),
+        (!status.quorum, FindingCode::NoQuorum, "no quorum stands behind the leader"),
+        (lag.is_none(), FindingCode::NotMember, "the node is not a member of the realm"),
+        (lag.is_some_and(|lag| lag > MAX_READY_LAG), FindingCode::NodeBehind, "the node is behind the log"),
+        (!holds_key, FindingCode::KeysUnavailable, "the realm key has not arrived"),
+        (!status.takes_part, FindingCode::NotWelcomed, "the voters have not welcomed the node yet"),
+        (
+            !status.clock_fit,
+            FindingCode::ClockSkew,
+            "the clock is too far from the majority's (PQ-CLOCK-SKEW)",
+        ),
     ];
-    let reasons: Vec<_> =
-        checks.into_iter().filter(|(failed, _)| *failed).map(|(_, reason)| reason).collect();
-    Readiness { ready: reasons.is_empty(), reasons }
+    let (codes, reasons): (Vec<_>, Vec<_>) =
+        checks.into_iter().filter(|(failed, ..)| *failed).map(|(_, code, reason)| (code, reason)).unzip();
+    Readiness { ready: reasons.is_empty(), reasons, codes }
 }
 
 /// The health checks for load balancers. They are open to everyone and reveal nothing about the realm.
@@ -277,7 +323,7 @@ mod tests {
     use passquorum_domain::types::feature_level::FeatureLevel;
     use passquorum_domain::types::ids::NodeId;
 
-    fn status() -> ClusterStatus {
+    pub(super) fn status() -> ClusterStatus {
         let member = MemberStatus {
             id: NodeId(1),
             name: "one".to_owned(),

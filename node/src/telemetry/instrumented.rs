@@ -27,6 +27,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::state::ticket::TicketResult;
+use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::{ConnectionId, NodeId, TicketId};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_rules::context::AttributeName;
@@ -128,6 +129,10 @@ impl Consensus for InstrumentedConsensus {
 
     fn status(&self) -> ClusterStatus {
         self.inner.status()
+    }
+
+    fn board(&self) -> Arc<FindingBoard> {
+        self.inner.board()
     }
 }
 

@@ -55,6 +55,7 @@ use crate::state::outcome::CommandOutcome;
 use crate::types::address::HostPort;
 use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
+use crate::types::finding_board::FindingBoard;
 use crate::types::ids::NodeId;
 use crate::types::storage_engine::StorageEngine;
 use crate::types::time::Timestamp;
@@ -159,6 +160,11 @@ pub trait Consensus: Send + Sync {
 
     /// The cluster as this node sees it.
     fn status(&self) -> ClusterStatus;
+
+    /// This node's findings, and those that the other nodes have reported. The default keeps nothing.
+    fn board(&self) -> Arc<FindingBoard> {
+        Arc::default()
+    }
 }
 
 /// The cluster as one node sees it. Serialised, this is `passquorum status --json`.

@@ -1,6 +1,7 @@
 //! What legacy clients and operators are shown: the realm in Active Directory, and findings about the cluster.
 
 pub mod controllers;
+pub mod expiries;
 pub mod factors;
 pub mod findings;
 pub mod mirror;

@@ -1,10 +1,14 @@
-//! Plain types that all other modules use: ids, times, addresses, bytes, sealed values, languages and error codes.
+//! Plain types that all other modules use: ids, times, addresses, bytes, sealed values, languages, error codes and findings.
 
 pub mod address;
 pub mod blob;
 pub mod document;
 pub mod error_code;
 pub mod feature_level;
+pub mod finding;
+pub mod finding_board;
+pub mod finding_code;
+pub mod health_report;
 pub mod ids;
 pub mod language;
 pub mod sealed;

@@ -15,6 +15,7 @@ use passquorum_domain::state::command::Command;
 use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -44,6 +45,10 @@ impl Consensus for Cluster {
 
     fn status(&self) -> ClusterStatus {
         self.member.status()
+    }
+
+    fn board(&self) -> Arc<FindingBoard> {
+        Arc::clone(&self.member.board)
     }
 }
 
@@ -129,6 +134,11 @@ impl Cluster {
     /// Returns `None` if the voter does not answer in time, or cannot read its history now.
     pub async fn request_history(&self, voter: NodeId, request: Vec<u8>) -> Option<Vec<u8>> {
         self.member.request_history(voter, request).await
+    }
+
+    /// Exchanges findings with the other members, until it is dropped.
+    pub async fn exchange_health(&self) {
+        self.member.exchange_health().await;
     }
 
     /// The voters that a DMZ node can reach.

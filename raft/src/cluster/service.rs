@@ -163,6 +163,7 @@ impl PeerService for Member {
             PeerRequestKind::Report => self.leader_report().into_response(),
             PeerRequestKind::Level => upgrade::local_support().into_response(),
             PeerRequestKind::History => self.serve_history(&payload).await,
+            PeerRequestKind::Health => self.serve_health(peer.node, &payload),
             PeerRequestKind::Renew => {
                 let request = RenewalRequest::decode_request(&payload)?;
                 self.renew_as_leader(peer.node, &request).await.into_response()

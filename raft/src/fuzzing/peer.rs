@@ -19,6 +19,7 @@ use openraft::raft::{
 use openraft::{Entry, LogId, SnapshotMeta, StoredMembership, Vote};
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::{CellKey, StateCell};
+use passquorum_domain::types::health_report::HealthMessage;
 use passquorum_storage::codec::{self, PayloadKind};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -58,6 +59,7 @@ fn decode_request(request: PeerRequestKind, payload: &[u8]) {
         PeerRequestKind::Introduce => drop(IntroductionRequest::decode_request(payload)),
         PeerRequestKind::Announce => drop(AddressAnnouncement::decode_request(payload)),
         PeerRequestKind::Renew => drop(RenewalRequest::decode_request(payload)),
+        PeerRequestKind::Health => drop(HealthMessage::decode(payload)),
         PeerRequestKind::Elect
         | PeerRequestKind::ReadIndex
         | PeerRequestKind::Report
@@ -66,6 +68,7 @@ fn decode_request(request: PeerRequestKind, payload: &[u8]) {
         | PeerRequestKind::Ping
         | PeerRequestKind::ReverseStream
         | PeerRequestKind::Gateway
+        | PeerRequestKind::ForwardStep
         | PeerRequestKind::History
         | PeerRequestKind::Level => {}
     }

@@ -1,6 +1,7 @@
 //! The table of the peer protocol: every kind of request, which roles may send and receive it, and its largest size.
 
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::health_report::HealthMessage;
 
 /// A request to a peer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,6 +46,10 @@ pub(crate) enum PeerRequestKind {
     Level,
     /// Asks a voter for a part of its history.
     History,
+    /// Exchanges findings. Programs below feature level 9 do not know it.
+    Health,
+    /// Sends a user's step to a node that reaches the directory. Programs below feature level 9 do not know it.
+    ForwardStep,
 }
 
 /// The connection for a request. Large requests use a different one, so that they do not delay urgent ones.
@@ -101,7 +106,7 @@ pub(crate) const MAX_RESPONSE_BYTES: usize = 1024 * KIB;
 impl PeerRequestKind {
     /// The columns are: request, number on the wire, class, roles of the sender, roles of the receiver, largest
     /// payload in bytes.
-    const TABLE: [(Self, u8, ConnectionClass, AllowedRoles, AllowedRoles, usize); 21] = {
+    const TABLE: [(Self, u8, ConnectionClass, AllowedRoles, AllowedRoles, usize); 23] = {
         use AllowedRoles::{Dmz, Everyone, KeyHolders, Voters};
         use ConnectionClass::{Forward, Raft, Snapshot};
         [
@@ -126,6 +131,8 @@ impl PeerRequestKind {
             (Self::Gateway, 19, Forward, Dmz, Voters, MAX_STEP_BYTES),
             (Self::Level, 20, Forward, Voters, Everyone, 0),
             (Self::History, 21, Forward, KeyHolders, Voters, KIB),
+            (Self::Health, 22, Forward, Voters, Everyone, HealthMessage::MAX_BYTES),
+            (Self::ForwardStep, 23, Forward, KeyHolders, KeyHolders, MAX_STEP_BYTES),
         ]
     };
 
@@ -189,6 +196,8 @@ mod tests {
             PeerRequestKind::Gateway,
             PeerRequestKind::Level,
             PeerRequestKind::History,
+            PeerRequestKind::Health,
+            PeerRequestKind::ForwardStep,
         ];
         assert_eq!(variants.len(), PeerRequestKind::TABLE.len());
         for request in variants {
@@ -209,14 +218,26 @@ mod tests {
     #[test]
     fn a_learner_may_neither_lead_nor_change_the_membership() {
         use PeerRequestKind::*;
-        let of_site_learners =
-            BTreeSet::from([Propose, ReadIndex, Report, Ping, Digests, Introduce, Announce, Renew, History]);
+        let of_site_learners = BTreeSet::from([
+            Propose,
+            ReadIndex,
+            Report,
+            Ping,
+            Digests,
+            Introduce,
+            Announce,
+            Renew,
+            History,
+            ForwardStep,
+        ]);
         assert_eq!(allowed(NodeRole::SiteLearner, NodeRole::Voter), of_site_learners);
         let of_the_perimeter = BTreeSet::from([Report, Ping, Digests, Introduce, Renew, Gateway]);
         assert_eq!(allowed(NodeRole::DmzLearner, NodeRole::Voter), of_the_perimeter);
         for learner in [NodeRole::SiteLearner, NodeRole::DmzLearner] {
             for other in [NodeRole::SiteLearner, NodeRole::DmzLearner] {
-                assert_eq!(allowed(learner, other), BTreeSet::from([Ping]), "{learner} of {other}");
+                let mut expected = BTreeSet::from([Ping]);
+                expected.extend((learner.holds_keys() && other.holds_keys()).then_some(ForwardStep));
+                assert_eq!(allowed(learner, other), expected, "{learner} of {other}");
             }
         }
     }
@@ -224,9 +245,19 @@ mod tests {
     #[test]
     fn voter_requests_are_restricted_by_target_role() {
         use PeerRequestKind::*;
-        let mut follow =
-            BTreeSet::from([Append, SnapshotBegin, SnapshotChunk, SnapshotInstall, Ping, Expel, Level]);
+        let mut follow = BTreeSet::from([
+            Append,
+            SnapshotBegin,
+            SnapshotChunk,
+            SnapshotInstall,
+            Ping,
+            Expel,
+            Level,
+            Health,
+            ForwardStep,
+        ]);
         assert_eq!(allowed(NodeRole::Voter, NodeRole::SiteLearner), follow);
+        follow.remove(&ForwardStep);
         follow.insert(ReverseStream);
         assert_eq!(allowed(NodeRole::Voter, NodeRole::DmzLearner), follow);
         let of_voters = allowed(NodeRole::Voter, NodeRole::Voter);

@@ -2193,7 +2193,20 @@ components:
     ClusterStatus:
       allOf: [{$ref: '#/components/schemas/ClusterView'}]
       unevaluatedProperties: false
-    RealmNotice: {type: object, additionalProperties: false, required: [severity, what, remedy], properties: {severity: {const: note}, what: {type: string}, remedy: {type: string}}}
+    RealmFinding:
+      type: object
+      additionalProperties: false
+      required: [severity, what, remedy]
+      properties:
+        code: {type: string, pattern: '^[a-z-]+$', description: The kind of problem. Later releases add codes.}
+        severity: {enum: [bad, warning, note]}
+        node: {$ref: '#/components/schemas/NodeIdOrNone', description: 'The affected node, or null for the realm.'}
+        subject: {type: string, description: Distinguishes findings with the same code and node.}
+        what: {type: string}
+        impact: {type: string, description: What users notice.}
+        remedy: {type: string}
+        diagnostic: {type: string, description: The words of the server that failed.}
+    RealmNotice: {$ref: '#/components/schemas/RealmFinding', description: A finding with the severity note.}
     NodeStatus:
       allOf: [{$ref: '#/components/schemas/ClusterView'}]
       unevaluatedProperties: false
@@ -2210,7 +2223,9 @@ components:
         lenders: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
         idle_policies: {type: array, items: {type: string}, description: 'The names of the policies that served no users at the last count.'}
         controllers: {type: array, items: {$ref: '#/components/schemas/DomainControllers'}}
-        factors: {type: array, description: 'RADIUS servers and identity providers that prove less than they should.', items: {type: object, additionalProperties: false, required: [severity, what, remedy], properties: {severity: {enum: [bad, warning, note]}, what: {type: string}, remedy: {type: string}}}}
+        factors: {type: array, description: 'RADIUS servers and identity providers that prove less than they should.', items: {$ref: '#/components/schemas/RealmFinding'}}
+        findings: {type: array, description: 'The findings of the whole realm, the worst first.', items: {$ref: '#/components/schemas/RealmFinding'}}
+        verdict: {type: string, description: 'Whether users can reset, in one line.'}
         breached_passwords: {type: object, additionalProperties: false, minProperties: 1, maxProperties: 1, properties: {known: {type: integer}, not-needed: {type: string}, missing: {type: string}}, description: 'How many the node knows, or why it knows none; missing when a policy refuses them.'}
     LogPositions:
       type: object

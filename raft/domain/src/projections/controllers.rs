@@ -1,6 +1,6 @@
 //! The domain controllers as the Admin site, `status` and the API show them, and their problems with remedies.
 
-use super::findings::{Finding, Severity};
+use super::findings::{Finding, FindingCode, Severity};
 use crate::state::RealmState;
 use crate::state::controllers::{ControllerStatus, DomainStatus, EnforcementStatus};
 use serde::{Deserialize, Serialize};
@@ -28,7 +28,7 @@ impl DomainControllers {
         let publish_errors = self.status.last_error.iter().map(|reason| {
             let message =
                 format!("The controllers of {} do not get the current password rules.", self.domain);
-            Finding::new(Severity::Warning, message, reason)
+            Finding::new(FindingCode::ControllerRules, message, reason).about(&self.domain)
         });
         publish_errors.chain(self.status.controllers.iter().flat_map(controller_findings))
     }
@@ -56,16 +56,28 @@ fn controller_findings(controller: &ControllerStatus) -> impl Iterator<Item = Fi
         )),
     };
     let state = advice.map(|(severity, remedy)| {
-        Finding::new(severity, format!("The domain controller {name} {enforcement}."), remedy)
+        Finding::new(
+            FindingCode::ControllerRules,
+            format!("The domain controller {name} {enforcement}."),
+            remedy,
+        )
+        .with_severity(severity)
+        .about(name)
     });
     let agent = (!agent_runs && *enforcement != EnforcementStatus::DoesNotEnforce).then(|| {
         let message = format!(
             "The agent on {name} does not run, so changes of rules and groups do not reach that controller."
         );
-        Finding::new(Severity::Warning, message, "Start the service passquorum-agent there.")
+        Finding::new(FindingCode::ControllerRules, message, "Start the service passquorum-agent there.")
+            .about(format!("{name}, agent"))
     });
-    let problems = problems.iter().map(move |problem| {
-        Finding::new(Severity::Warning, format!("The domain controller {name} has a problem."), problem)
+    let problems = problems.iter().enumerate().map(move |(index, problem)| {
+        Finding::new(
+            FindingCode::ControllerRules,
+            format!("The domain controller {name} has a problem."),
+            problem,
+        )
+        .about(format!("{name}, problem {}", index + 1))
     });
     state.into_iter().chain(agent).chain(problems)
 }

@@ -1,6 +1,6 @@
 //! Outside services that prove less than they should or may fail, and their remedies.
 
-use super::findings::{Finding, Severity};
+use super::findings::{Finding, FindingCode, Severity};
 use crate::config::factors::{MessageProvider, OidcIssuer};
 use crate::state::RealmState;
 use crate::types::address::HostPort;
@@ -16,33 +16,41 @@ pub fn findings(state: &RealmState) -> Vec<Finding> {
 /// A note, so that an upgrade changes no exit code.
 #[must_use]
 pub fn outdated_provider_finding(provider: &MessageProvider) -> Option<Finding> {
-    Some(Finding::new(
-        Severity::Note,
-        format!("The provider {} {}.", provider.name, provider.known_problem()?),
-        "On the Factors page, give it the settings of today's template: passquorum factors templates",
-    ))
+    Some(
+        Finding::new(
+            FindingCode::WeakFactor,
+            format!("The provider {} {}.", provider.name, provider.known_problem()?),
+            "On the Factors page, give it the settings of today's template: passquorum factors templates",
+        )
+        .with_severity(Severity::Note)
+        .about(format!("provider {}", provider.name)),
+    )
 }
 
 fn failing_open_finding(server: &HostPort) -> Finding {
     Finding::new(
-        Severity::Bad,
+        FindingCode::WeakFactor,
         format!(
             "The RADIUS server {server} is failing open: it accepted a user who does not exist. No proof passes there."
         ),
         "Make it reject unknown users, also while its own services are down: failmode=secure for Duo's proxy, \
          REQUIRE_USER_MATCH for NPS. Then pass Try a factor on the Factors page.",
     )
+    .with_severity(Severity::Bad)
+    .about(server.to_string())
 }
 
 /// A note, so that an upgrade changes no exit code.
 #[must_use]
 pub fn unassured_issuer_finding(issuer: &OidcIssuer) -> Finding {
     Finding::new(
-        Severity::Note,
+        FindingCode::WeakFactor,
         format!(
             "The identity provider {} counts as a factor, but the domain password alone may sign users in there.",
             issuer.name
         ),
         "On the Factors page, require values of acr, amr or acrs, or state that it is independent of the domain password.",
     )
+    .with_severity(Severity::Note)
+    .about(format!("issuer {}", issuer.name))
 }

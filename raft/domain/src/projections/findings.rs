@@ -1,13 +1,18 @@
 //! Problems of a cluster as one node sees it, and their remedies. The Admin site and the command line show the same
 //! words.
 //!
-//! Everything follows from a [`ClusterStatus`]; nothing is queried here.
+//! [`findings()`] follows from a [`ClusterStatus`] alone. [`current`] adds what the nodes have found.
+
+mod summary;
+
+pub use crate::types::finding::{Finding, FindingCode, Severity};
+pub use summary::{current, verdict};
 
 use crate::ports::{ClusterStatus, MemberRole, MemberStatus};
 use crate::state::instance::NodeRole;
 use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
-use serde::{Deserialize, Serialize};
+use crate::types::ids::NodeId;
 
 /// A member counts as behind once it lacks this many of the leader's entries.
 pub const LAG_THRESHOLD: u64 = 100;
@@ -56,34 +61,6 @@ impl MemberHealth {
     }
 }
 
-/// How bad a finding is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Severity {
-    /// Something does not work now.
-    Bad,
-    /// Something will not work after one more failure, or does not work on one node.
-    Warning,
-    /// Something could be better.
-    Note,
-}
-
-/// One problem.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Finding {
-    pub severity: Severity,
-    /// What is wrong.
-    pub what: String,
-    /// What to do.
-    pub remedy: String,
-}
-
-impl Finding {
-    pub(super) fn new(severity: Severity, message: impl Into<String>, remedy: impl Into<String>) -> Self {
-        Self { severity, what: message.into(), remedy: remedy.into() }
-    }
-}
-
 /// Whether every node's certificate includes the shared name, which load balancers can use to verify nodes.
 #[must_use]
 pub fn has_shared_names(status: &ClusterStatus) -> bool {
@@ -94,32 +71,17 @@ pub fn has_shared_names(status: &ClusterStatus) -> bool {
 const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair the network between them. Only when the disks of a majority are lost \
      for good: stop the nodes that are left, and run passquorum recover on one of them, as ops/runbooks/lose-quorum.md says.";
 
-/// All problems, the worst first.
+/// All problems of the cluster, the worst first.
 #[must_use]
 pub fn findings(status: &ClusterStatus) -> Vec<Finding> {
     let mut found = Vec::new();
-    if !status.quorum {
-        let message = match status.leader {
-            None => "No leader is known, so changes and password resets are not possible.",
-            Some(_) => "The leader has no majority, so changes and password resets are not possible.",
-        };
-        found.push(Finding::new(Severity::Bad, message, NO_QUORUM_REMEDY));
-    }
-    if !status.clock_fit {
-        let seconds = status.clock_ahead_ms.unwrap_or(0) / 1000;
-        let message = format!(
-            "The clock of node {} is {seconds} s ahead of the others' ({}).",
-            status.node,
-            ErrorCode::ClockSkew
-        );
-        found.push(Finding::new(Severity::Bad, message, ErrorCode::ClockSkew.remedy()));
-    }
+    found.extend((!status.quorum).then(|| quorum_finding(status)));
+    found.extend((!status.clock_fit).then(|| clock_finding(status)));
     found.extend(status.members.iter().filter_map(|member| member_finding(member, status)));
     found.extend(fault_tolerance_finding(status));
     if !has_shared_names(status) {
         found.push(Finding::new(
-            Severity::Note,
-            "Load balancers identify each node by its number (node-ID.passquorum), and refuse a node that replaces another.",
+            FindingCode::UpgradeUnfinished, "Load balancers identify each node by its number (node-ID.passquorum), and refuse a node that replaces another.",
             "When every node runs this program, run passquorum upgrade finalise. Then you can use ops/haproxy/haproxy.cfg of this release, which needs no numbers.",
         ));
     }
@@ -127,12 +89,56 @@ pub fn findings(status: &ClusterStatus) -> Vec<Finding> {
     found
 }
 
+/// A node's name and number, for texts.
+#[must_use]
+pub fn node_label(status: &ClusterStatus, node: NodeId) -> String {
+    let member = status.members.iter().find(|member| member.id == node);
+    member.map_or_else(|| format!("Node {node}"), |member| format!("{} (node {node})", member.name))
+}
+
+fn quorum_finding(status: &ClusterStatus) -> Finding {
+    let voters = status.members.iter().filter(|member| member.role == MemberRole::Voter);
+    let responsive = voters.clone().filter(|voter| voter.is_responsive != Some(false)).count();
+    let may_have_majority = responsive > voters.count() / 2;
+    let message = match status.leader {
+        Some(leader) if leader != status.node && may_have_majority => {
+            return leader_unreachable_finding(status);
+        }
+        Some(_) => "The leader has no majority, so changes and password resets are not possible.",
+        None => "No leader is known, so changes and password resets are not possible.",
+    };
+    Finding::new(FindingCode::NoQuorum, message, NO_QUORUM_REMEDY)
+}
+
+/// For a node that has no quorum, while the others may have one.
+#[must_use]
+pub fn leader_unreachable_finding(status: &ClusterStatus) -> Finding {
+    let leader = status.members.iter().find(|member| member.leader && member.id != status.node);
+    let target = leader.map_or("the cluster ports of the voters", |leader| leader.cluster_address.as_str());
+    let message = format!("{} cannot reach the leader.", node_label(status, status.node));
+    let remedy = format!(
+        "If this lasts longer than an election, check the network and the firewalls between that node and {target}."
+    );
+    Finding::new(FindingCode::LeaderUnreachable, message, remedy).on(status.node)
+}
+
+/// For a node whose clock is too far from the majority's.
+#[must_use]
+pub fn clock_finding(status: &ClusterStatus) -> Finding {
+    let seconds = status.clock_ahead_ms.unwrap_or(0) / 1000;
+    let code = ErrorCode::ClockSkew;
+    let message = format!("The clock of node {} is {seconds} s ahead of the others' ({code}).", status.node);
+    Finding::new(FindingCode::ClockSkew, message, code.remedy()).on(status.node)
+}
+
 fn member_finding(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
-    let label = format!("{} (node {})", member.name, member.id);
-    let warn = |message, remedy: String| Some(Finding::new(Severity::Warning, message, remedy));
+    let label = node_label(status, member.id);
+    let warn =
+        |code, message: String, remedy: String| Some(Finding::new(code, message, remedy).on(member.id));
     match MemberHealth::for_member(member, status) {
         MemberHealth::Unresponsive | MemberHealth::Unknown if status.quorum && was_never_reached(member) => {
             warn(
+                FindingCode::NodeNotReached,
                 format!("{label} has joined, but the leader has not reached it yet."),
                 format!(
                     "Start it on its host. If it runs there, read its log, and check that the voters can reach it at {}: it may listen on \
@@ -142,10 +148,13 @@ fn member_finding(member: &MemberStatus, status: &ClusterStatus) -> Option<Findi
             )
         }
         // Only a majority can put another node in its place.
-        MemberHealth::Unresponsive if !status.quorum => {
-            warn(format!("{label} does not answer."), "Start it, or check its network connection.".to_owned())
-        }
+        MemberHealth::Unresponsive if !status.quorum => warn(
+            FindingCode::NodeUnresponsive,
+            format!("{label} does not answer."),
+            "Start it, or check its network connection.".to_owned(),
+        ),
         MemberHealth::Unresponsive => warn(
+            FindingCode::NodeUnresponsive,
             format!("{label} does not answer."),
             format!(
                 "Start it, or check its network connection. If its host is lost for good: passquorum replace {}",
@@ -153,16 +162,20 @@ fn member_finding(member: &MemberStatus, status: &ClusterStatus) -> Option<Findi
             ),
         ),
         MemberHealth::Lagging(lag) => warn(
+            FindingCode::NodeBehind,
             format!("{label} is {lag} entries behind."),
             "It catches up by itself. If the number grows, look at its disk, its network and its log."
                 .to_owned(),
         ),
         // This happens just after a change of leader, for example.
-        MemberHealth::Unknown if status.quorum => Some(Finding::new(
-            Severity::Note,
-            format!("The state of {label} is not known yet."),
-            "Look again in a few seconds.",
-        )),
+        MemberHealth::Unknown if status.quorum => Some(
+            Finding::new(
+                FindingCode::NodeUnknown,
+                format!("The state of {label} is not known yet."),
+                "Look again in a few seconds.",
+            )
+            .on(member.id),
+        ),
         MemberHealth::Leader
         | MemberHealth::LeaderWithoutQuorum
         | MemberHealth::InSync
@@ -187,7 +200,7 @@ fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
     if unresponsive > 0 && count - unresponsive <= majority {
         let message = "If one more voter fails, the realm stops.";
         let remedy = "Start the voters that do not answer before you stop anything else.";
-        return Some(Finding::new(Severity::Warning, message, remedy));
+        return Some(Finding::new(FindingCode::NoSpareVoter, message, remedy));
     }
     let message = match count {
         1 => "There is only one voter. If it fails, the realm stops.".to_owned(),
@@ -203,14 +216,13 @@ fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
         even if even % 2 == 0 => "Let one more node join: passquorum token create --role voter",
         _ => "Enough nodes have joined: each gets its vote once it runs and keeps up.",
     };
-    Some(Finding::new(Severity::Note, message, remedy))
+    Some(Finding::new(FindingCode::VoterCount, message, remedy))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::ports::LogPositions;
-    use crate::types::ids::NodeId;
 
     fn member(id: u64) -> MemberStatus {
         MemberStatus {
@@ -228,7 +240,7 @@ mod tests {
         }
     }
 
-    fn status(voters: u64) -> ClusterStatus {
+    pub(super) fn status(voters: u64) -> ClusterStatus {
         ClusterStatus {
             node: NodeId(1),
             leader: Some(NodeId(1)),
@@ -308,6 +320,17 @@ mod tests {
         let found = findings(&status);
         assert_eq!((found.len(), found[0].severity), (1, Severity::Note));
         assert!(found[0].what.contains("node-ID.passquorum") && found[0].remedy.contains("upgrade finalise"));
+    }
+
+    #[test]
+    fn a_follower_blames_the_majority_only_if_it_is_silent() {
+        let mut status = ClusterStatus { node: NodeId(2), quorum: false, ..status(3) };
+        status.members[0].is_responsive = Some(false);
+        let finding = findings(&status).remove(0);
+        assert_eq!((finding.code, finding.node), (FindingCode::LeaderUnreachable, Some(NodeId(2))));
+        assert!(finding.remedy.contains("n1.corp.example:7400"), "{finding:?}");
+        status.members[2].is_responsive = Some(false);
+        assert_eq!(findings(&status)[0].code, FindingCode::NoQuorum);
     }
 
     #[test]

@@ -7,14 +7,18 @@ use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
-use passquorum_domain::projections::findings::{Finding, Severity};
+use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use std::time::Duration;
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
+const BOARD_SOURCE: &str = "notices";
+const REFRESH_INTERVAL: Duration = Duration::from_secs(60);
+/// The leader looks for new notices once in this many intervals.
+const INTERVALS_PER_SEARCH: u32 = 5;
 
-/// All notices, from this node's own state. It needs no quorum.
+/// All notices, from this node's own state. It needs no quorum, and writes them to the board.
 pub async fn list(ports: &Ports) -> Vec<Finding> {
     let state = ports.consensus.local_state();
     let Some(config) = state.config() else { return Vec::new() };
@@ -25,11 +29,32 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
     let mut notices = ids.unwrap_or_else(|_| {
         let message =
             "It is not known whether two directories hold the same id, because one did not respond in time.";
-        vec![note(message.to_owned(), "Run passquorum doctor --check to see which directory is slow.")]
+        vec![Finding::new(
+            FindingCode::SharedId,
+            message,
+            "Run passquorum doctor --check to see which directory is slow.",
+        )]
     });
     notices.extend(groups.into_iter().flatten());
     notices.extend(check_config(ports, config));
+    ports.consensus.board().set(BOARD_SOURCE, notices.clone());
     notices
+}
+
+/// Keeps the notices on the board current while nobody asks for them. Runs until it is dropped.
+pub async fn keep_updated(ports: Ports) {
+    let board = ports.consensus.board();
+    for round in (0..INTERVALS_PER_SEARCH).cycle() {
+        let revision = ports.consensus.status().revision;
+        sleep(REFRESH_INTERVAL).await;
+        let status = ports.consensus.status();
+        let is_due = board.has_findings(BOARD_SOURCE) || (round == 0 && status.leader == Some(status.node));
+        // A lookup may bind, so it must not use a password that is refused or that no probe has tried yet.
+        let is_refused = board.list().iter().any(|finding| finding.code == FindingCode::BindRefused);
+        if is_due && !is_refused && status.revision == revision {
+            list(&ports).await;
+        }
+    }
 }
 
 /// The notices that a change would add, in whole sentences.
@@ -45,7 +70,12 @@ pub(super) fn list_added(ports: &Ports, current: &RealmConfig, next: &RealmConfi
 async fn check_groups(ports: &Ports, config: &RealmConfig, connection: &DomainConnection) -> Vec<Finding> {
     let result = timeout(DIRECTORY_TIMEOUT, missing_groups::find(ports, config, connection)).await;
     let Ok(Ok(groups)) = result else { return Vec::new() };
-    groups.iter().map(|group| note(group.describe(), group.remedy())).collect()
+    groups
+        .iter()
+        .map(|group| {
+            Finding::new(FindingCode::MissingGroup, group.describe(), group.remedy()).about(group.subject())
+        })
+        .collect()
 }
 
 fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {
@@ -56,6 +86,9 @@ fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {
 
 fn describe_claims(ports: &Ports, issuer: &OidcIssuer) -> Finding {
     let cause = format!("The identity provider {} gives roles by a claim.", issuer.name);
+    let note = |message: String, remedy: &str| {
+        Finding::new(FindingCode::StaffUnprotected, message, remedy).about(format!("issuer {}", issuer.name))
+    };
     if !ports.has_level(FeatureLevel::NINTH) {
         return note(
             format!(
@@ -76,13 +109,15 @@ fn describe_claims(ports: &Ports, issuer: &OidcIssuer) -> Finding {
 }
 
 fn describe_delegated(policy: &ManagementPolicy) -> Finding {
-    note(
+    Finding::new(
+        FindingCode::StaffUnprotected,
         format!(
             "The policy {} has administrators of its own, so it serves no staff. Staff in its scope may be left without a policy.",
             policy.name
         ),
         "Name the groups of staff in a policy that requires a factor and has no administrators of its own. To check a user, run passquorum policy explain USER.",
     )
+    .about(format!("policy {}", policy.name))
 }
 
 /// Goes by the names in the scopes, without the directory, so it assumes that any group of staff has members in the scope.
@@ -111,8 +146,4 @@ fn covers(outer: &UserScope, inner: &UserScope, role: &RoleScope) -> bool {
     (allows_role || allows_all)
         && outer.denied_groups.iter().all(|group| inner.denied_groups.contains(group))
         && outer.denied_ous.iter().all(|ou| inner.denied_ous.contains(ou))
-}
-
-fn note(message: String, remedy: &str) -> Finding {
-    Finding { severity: Severity::Note, what: message, remedy: remedy.to_owned() }
 }

@@ -11,7 +11,7 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{NamingRoot, ObjectGuid, UserId, UserRecord, UserRef};
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, VaultError};
-use passquorum_domain::projections::findings::{Finding, Severity};
+use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
@@ -221,11 +221,7 @@ pub async fn notices(ports: &Ports, state: &RealmState) -> Vec<Finding> {
         };
         let message = "The realm has not recorded which directory owns each user's id. Until then, accounts with equal ids are not \
                     served, and registering a method needs all directories.";
-        notices.push(Finding {
-            severity: Severity::Note,
-            what: message.to_owned(),
-            remedy: remedy.to_owned(),
-        });
+        notices.push(Finding::new(FindingCode::SharedId, message, remedy).about("owners"));
     }
     notices
 }
@@ -243,12 +239,11 @@ async fn shared_ids_notice(ports: &Ports, state: &RealmState) -> Option<Finding>
     let more = state.shared_ids().count() - accounts.len();
     pairs.extend((more > 0 && !pairs.is_empty()).then(|| format!("the accounts of up to {more} more ids")));
     let remedy = "Find out why the ids are equal, and delete any account that is a copy. Give the others a passcode to register again.";
-    (!pairs.is_empty()).then(|| Finding {
-        severity: Severity::Note,
-        what: format!(
+    (!pairs.is_empty()).then(|| {
+        let message = format!(
             "These accounts have equal ids, so their earlier methods work for neither: {}.",
             pairs.join("; ")
-        ),
-        remedy: remedy.to_owned(),
+        );
+        Finding::new(FindingCode::SharedId, message, remedy).about("accounts")
     })
 }

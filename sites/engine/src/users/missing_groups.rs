@@ -38,6 +38,16 @@ impl MissingGroup {
         }
     }
 
+    /// Distinguishes its finding from those of other groups and purposes.
+    pub(crate) fn subject(&self) -> String {
+        let purpose = match self.purpose {
+            GroupPurpose::Administrators => "administrators",
+            GroupPurpose::Operators => "operators",
+            GroupPurpose::Protected => "protected",
+        };
+        format!("{}, {purpose}: {}", self.alias, self.name)
+    }
+
     pub(crate) fn remedy(&self) -> &'static str {
         match self.purpose {
             GroupPurpose::Administrators => {

@@ -1,0 +1,158 @@
+//! The one list of findings that every display shows, and its verdict.
+
+use super::{Finding, FindingCode, Severity, findings};
+use crate::ports::{ClusterStatus, Consensus, MemberStatus};
+use crate::types::finding::merge_findings;
+use crate::types::finding_board::FindingBoard;
+
+/// The impact of a failed directory beside others. It tells [`verdict`] that not all users are affected.
+const PARTIAL_IMPACT: &str = "Only the users of this directory cannot reset or sign in.";
+
+/// The findings of the whole realm as this node knows them, the worst first. It needs no quorum.
+#[must_use]
+pub fn current(consensus: &dyn Consensus) -> Vec<Finding> {
+    let mut all = combine(consensus.status(), &consensus.board());
+    let state = consensus.local_state();
+    if let Some(config) = state.config() {
+        let aliases: Vec<_> = config.user_connections().map(|connection| connection.alias.as_str()).collect();
+        mark_partial_outage(&mut all, &aliases);
+    }
+    all
+}
+
+fn combine(mut status: ClusterStatus, board: &FindingBoard) -> Vec<Finding> {
+    // A learner calls no other learner, so it relies on the leader.
+    let leader_report = status.leader.and_then(|leader| board.peers().remove(&leader)).unwrap_or_default();
+    for member in &mut status.members {
+        if member.id != status.node && leader_report.unanswered.contains(&member.id) {
+            member.is_responsive.get_or_insert(false);
+        }
+    }
+    let mut local = findings(&status);
+    let mut listed = board.list();
+    let is_isolation =
+        |finding: &&mut Finding| finding.code == FindingCode::NoVoter && finding.node == Some(status.node);
+    if let Some(isolation) = listed.iter_mut().find(is_isolation).filter(|_| !status.quorum) {
+        // A DMZ node without voters knows nothing about them.
+        isolation.severity = Severity::Bad;
+        local.retain(|finding| finding.code == FindingCode::ClockSkew);
+    }
+    if local.iter().any(|finding| finding.code == FindingCode::NoQuorum) {
+        listed.retain(|finding| finding.code != FindingCode::LeaderUnreachable);
+    }
+    local.extend(listed);
+    let all = merge_findings(local);
+    all.iter().map(|finding| with_remedy_of_cause(finding, &all)).collect()
+}
+
+fn with_remedy_of_cause(symptom: &Finding, all: &[Finding]) -> Finding {
+    let explains = |code: FindingCode| match symptom.code {
+        FindingCode::NodeUnresponsive | FindingCode::NodeNotReached => code.explains_silence(),
+        FindingCode::NoVoter | FindingCode::NotWelcomed => code == FindingCode::NodeCertificateExpired,
+        _ => false,
+    };
+    let cause = all.iter().find(|cause| cause.node == symptom.node && explains(cause.code));
+    Finding { remedy: cause.unwrap_or(symptom).remedy.clone(), ..symptom.clone() }
+}
+
+fn mark_partial_outage(all: &mut [Finding], aliases: &[&str]) {
+    let is_outage = |finding: &Finding| {
+        finding.severity == Severity::Bad
+            && matches!(finding.code, FindingCode::DirectoryDown | FindingCode::BindRefused)
+    };
+    let has_failed = |alias: &&str| all.iter().any(|finding| is_outage(finding) && finding.subject == *alias);
+    if !aliases.iter().all(has_failed) {
+        for finding in all.iter_mut().filter(|finding| is_outage(finding)) {
+            finding.impact = PARTIAL_IMPACT.to_owned();
+        }
+    }
+}
+
+/// Whether users can reset, in one line, by the findings of [`current`].
+#[must_use]
+pub fn verdict(findings: &[Finding], status: &ClusterStatus) -> &'static str {
+    let is_failure = |finding: &&Finding| finding.severity == Severity::Bad && finding.code.stops_resets();
+    let failures: Vec<_> = findings.iter().filter(is_failure).collect();
+    let fails_for_all =
+        |node| failures.iter().any(|failure| failure.node == node && failure.impact != PARTIAL_IMPACT);
+    let may_serve = |member: &MemberStatus| {
+        member.joined_as.is_none_or(|role| role.holds_keys()) && !fails_for_all(Some(member.id))
+    };
+    // These are notes because nothing has failed, but no reset works either.
+    let serves_nobody =
+        |finding: &Finding| matches!(finding.code, FindingCode::SetupUnfinished | FindingCode::TestCopy);
+    if findings.iter().any(serves_nobody) || fails_for_all(None) || !status.members.iter().any(may_serve) {
+        "Users cannot reset"
+    } else if failures.is_empty() {
+        "Users can reset"
+    } else {
+        "Some users cannot reset"
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::projections::findings::tests::status;
+    use crate::types::ids::NodeId;
+
+    fn finding(code: FindingCode) -> Finding {
+        Finding::new(code, "what", code.as_str())
+    }
+
+    fn combine_with(status: ClusterStatus, findings: Vec<Finding>) -> Vec<Finding> {
+        let board = FindingBoard::default();
+        board.set("test", findings);
+        combine(status, &board)
+    }
+
+    #[test]
+    fn the_verdict_follows_how_many_nodes_fail() {
+        let verdict_with = |count: u64| {
+            let all: Vec<_> =
+                (1..=count).map(|id| finding(FindingCode::KeysUnavailable).on(NodeId(id))).collect();
+            verdict(&all, &status(3))
+        };
+        assert_eq!(
+            [0, 2, 3].map(verdict_with),
+            ["Users can reset", "Some users cannot reset", "Users cannot reset"]
+        );
+    }
+
+    #[test]
+    fn one_failed_directory_of_two_affects_some_users() {
+        let verdict_with = |aliases: &[&str]| {
+            let mut all = [finding(FindingCode::BindRefused).about("CORP")];
+            mark_partial_outage(&mut all, aliases);
+            verdict(&all, &status(3))
+        };
+        assert_eq!(verdict_with(&["CORP"]), "Users cannot reset");
+        assert_eq!(verdict_with(&["CORP", "LAB"]), "Some users cannot reset");
+    }
+
+    #[test]
+    fn a_realm_without_a_policy_promises_no_reset() {
+        assert_eq!(verdict(&[finding(FindingCode::SetupUnfinished)], &status(3)), "Users cannot reset");
+    }
+
+    #[test]
+    fn a_silent_node_gets_the_remedy_of_its_cause() {
+        let mut status = status(5);
+        status.members[3].is_responsive = Some(false);
+        status.members[4].is_responsive = Some(false);
+        let all = combine_with(status, vec![finding(FindingCode::OldDisk).on(NodeId(5))]);
+        assert!(all[0].remedy.starts_with("Start it"), "{all:?}");
+        assert_eq!((all[1].code, all[1].remedy.as_str()), (FindingCode::NodeUnresponsive, "old-disk"));
+    }
+
+    #[test]
+    fn a_dmz_node_with_an_expired_certificate_blames_nothing_else() {
+        let mut status = ClusterStatus { node: NodeId(4), quorum: false, ..status(3) };
+        status.members.iter_mut().for_each(|member| member.is_responsive = Some(false));
+        let own = [FindingCode::NoVoter, FindingCode::NodeCertificateExpired]
+            .map(|code| finding(code).on(NodeId(4)));
+        let remedies: Vec<_> =
+            combine_with(status, own.into()).into_iter().map(|finding| finding.remedy).collect();
+        assert_eq!(remedies, ["node-certificate-expired"; 2]);
+    }
+}

@@ -1,0 +1,360 @@
+//! The findings that one node holds in memory: those of its components, and the reports of the other nodes.
+//!
+//! The board is not replicated, so it works without a quorum. It reads no clock: [`FindingBoard::advance`] ages it.
+
+use super::finding::{Finding, FindingKey, merge_findings};
+use super::health_report::{BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport};
+use super::ids::{ConnectionId, NodeId};
+use super::time::{Span, Timestamp};
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+const MAX_REPORT_AGE: Span = Span::seconds(15);
+/// Ages are not exact, so a relayed report replaces only one that is older by more than this.
+const AGE_TOLERANCE: Span = Span::seconds(2);
+const CLOCK_TOLERANCE: Span = Span::seconds(5);
+const MAX_BINDS: usize = 256;
+const MAX_EVENTS: usize = 256;
+
+/// What this node knows about the health of the realm.
+#[derive(Debug, Default)]
+pub struct FindingBoard(Mutex<BoardState>);
+
+#[derive(Debug, Default)]
+struct BoardState {
+    is_ready: bool,
+    findings: BTreeMap<String, Vec<Finding>>,
+    derived: Vec<Finding>,
+    events: BTreeMap<FindingKey, TimedFinding>,
+    expiries: BTreeMap<String, Vec<Expiry>>,
+    reach: BTreeMap<ConnectionId, bool>,
+    unanswered: BTreeSet<NodeId>,
+    /// Those of all nodes. They outlast reports, since a pause must hold after its node has stopped.
+    binds: BTreeMap<[u8; 32], BindObservation>,
+    peers: BTreeMap<NodeId, PeerReport>,
+    has_changed: bool,
+}
+
+#[derive(Debug)]
+struct TimedFinding {
+    finding: Finding,
+    time_left: Span,
+}
+
+#[derive(Debug)]
+struct PeerReport {
+    report: HealthReport,
+    age: Span,
+    is_relayed: bool,
+}
+
+impl FindingBoard {
+    fn lock(&self) -> MutexGuard<'_, BoardState> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Replaces this source's findings. An empty list clears them.
+    pub fn set(&self, source: &str, findings: Vec<Finding>) {
+        let mut state = self.lock();
+        let previous = state.findings.remove(source).unwrap_or_default();
+        state.has_changed |= previous != findings;
+        if !findings.is_empty() {
+            state.findings.insert(source.to_owned(), findings);
+        }
+    }
+
+    #[must_use]
+    pub fn has_findings(&self, source: &str) -> bool {
+        self.lock().findings.contains_key(source)
+    }
+
+    /// Replaces the findings that each node derives for itself. They are listed, but not reported to other nodes.
+    pub fn set_derived(&self, findings: Vec<Finding>) {
+        self.lock().derived = findings;
+    }
+
+    /// For events: the finding ends after `life`, unless it is raised again.
+    pub fn raise_for(&self, finding: Finding, life: Span) {
+        let mut state = self.lock();
+        let is_new = state.events.insert(finding.key(), TimedFinding { finding, time_left: life }).is_none();
+        state.has_changed |= is_new;
+        if state.events.len() > MAX_EVENTS {
+            let mildest =
+                state.events.values().map(|event| &event.finding).max_by_key(|finding| finding.severity);
+            if let Some(key) = mildest.map(Finding::key) {
+                state.events.remove(&key);
+            }
+        }
+    }
+
+    /// Replaces this source's dates.
+    pub fn set_expiries(&self, source: &str, expiries: Vec<Expiry>) {
+        self.lock().expiries.insert(source.to_owned(), expiries);
+    }
+
+    /// Records whether this node can use a connection. `None` forgets the connection.
+    pub fn set_reach(&self, connection: ConnectionId, works: Option<bool>) {
+        let mut state = self.lock();
+        let previous = match works {
+            Some(works) => state.reach.insert(connection, works),
+            None => state.reach.remove(&connection),
+        };
+        state.has_changed |= previous != works;
+    }
+
+    pub fn set_ready(&self, is_ready: bool) {
+        let mut state = self.lock();
+        let was_ready = mem::replace(&mut state.is_ready, is_ready);
+        state.has_changed |= was_ready != is_ready;
+    }
+
+    /// Records whether a node answered this node's call.
+    pub fn set_answered(&self, node: NodeId, has_answered: bool) {
+        let mut state = self.lock();
+        if has_answered {
+            state.unanswered.remove(&node);
+        } else {
+            state.unanswered.insert(node);
+        }
+    }
+
+    /// Forgets a node that was removed.
+    pub fn remove_peer(&self, node: NodeId) {
+        let mut state = self.lock();
+        state.peers.remove(&node);
+        state.unanswered.remove(&node);
+    }
+
+    /// Has no effect if a newer bind with the credential is known.
+    pub fn record_bind(&self, bind: BindObservation) {
+        self.lock().record_bind(bind);
+    }
+
+    /// The newest bind of any node.
+    #[must_use]
+    pub fn last_bind(&self, credential: &[u8; 32]) -> Option<BindObservation> {
+        self.lock().binds.get(credential).cloned()
+    }
+
+    /// This node's report.
+    #[must_use]
+    pub fn own(&self) -> HealthReport {
+        let state = self.lock();
+        HealthReport {
+            ready: state.is_ready,
+            findings: merge_findings(state.own_findings().cloned().collect()),
+            expiries: state.expiries.values().flatten().cloned().collect(),
+            reach: state.reach.clone(),
+            unanswered: state.unanswered.clone(),
+            binds: state.binds.values().cloned().collect(),
+        }
+    }
+
+    /// The fresh reports of the other nodes, without binds. A node that did not answer this one is not ready.
+    #[must_use]
+    pub fn peers(&self) -> BTreeMap<NodeId, HealthReport> {
+        let state = self.lock();
+        let reports = state.peers.iter().map(|(node, peer)| {
+            let ready = peer.report.ready && !state.unanswered.contains(node);
+            (*node, HealthReport { ready, ..peer.report.clone() })
+        });
+        reports.collect()
+    }
+
+    /// The findings of the whole realm, the worst first.
+    #[must_use]
+    pub fn list(&self) -> Vec<Finding> {
+        let state = self.lock();
+        let reported = state.peers.values().flat_map(|peer| &peer.report.findings);
+        merge_findings(state.own_findings().chain(&state.derived).chain(reported).cloned().collect())
+    }
+
+    /// Lets time pass, which ends events and old reports.
+    pub fn advance(&self, elapsed: Span) {
+        let mut state = self.lock();
+        state.events.retain(|_, event| {
+            event.time_left = Span(event.time_left.0.saturating_sub(elapsed.0));
+            event.time_left.0 > 0
+        });
+        state.peers.retain(|_, peer| {
+            peer.age = Span(peer.age.0.saturating_add(elapsed.0));
+            peer.age < MAX_REPORT_AGE
+        });
+    }
+
+    /// Whether something has happened since the last call that the other nodes should learn at once.
+    #[must_use]
+    pub fn take_changed(&self) -> bool {
+        mem::take(&mut self.lock().has_changed)
+    }
+
+    fn shared_report(&self) -> HealthReport {
+        let mut report = self.own();
+        report.expiries.retain(|expiry| !expiry.kind.is_replicated());
+        report
+    }
+
+    /// What a voter sends to a node.
+    #[must_use]
+    pub fn request_for(&self, receiver: NodeId) -> HealthMessage {
+        let relayed = self
+            .lock()
+            .peers
+            .iter()
+            .filter(|(node, peer)| **node != receiver && !peer.is_relayed)
+            .map(|(node, peer)| RelayedReport { node: *node, age: peer.age, report: peer.report.clone() })
+            .collect();
+        HealthMessage::new(self.shared_report(), relayed)
+    }
+
+    /// What this node answers to a voter.
+    #[must_use]
+    pub fn response(&self) -> HealthMessage {
+        HealthMessage::new(self.shared_report(), Vec::new())
+    }
+
+    /// Takes in a request or a response.
+    pub fn receive(&self, sender: NodeId, message: HealthMessage, now: Timestamp) {
+        let HealthMessage { mut report, relayed } = message;
+        report.sanitize();
+        let mut state = self.lock();
+        for bind in mem::take(&mut report.binds) {
+            // A success that is dated ahead would hide later refusals, and the checks would lock the account.
+            if bind.is_refused() || bind.at <= now.plus(CLOCK_TOLERANCE) {
+                state.record_bind(bind);
+            }
+        }
+        state.peers.insert(sender, PeerReport { report, age: Span(0), is_relayed: false });
+        for RelayedReport { node, age, report } in relayed {
+            let is_newer = |held: &PeerReport| held.age.0.saturating_sub(age.0) > AGE_TOLERANCE.0;
+            if age < MAX_REPORT_AGE && state.peers.get(&node).is_none_or(is_newer) {
+                state.peers.insert(node, PeerReport { report, age, is_relayed: true });
+            }
+        }
+    }
+}
+
+impl BoardState {
+    fn own_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.values().flatten().chain(self.events.values().map(|event| &event.finding))
+    }
+
+    fn record_bind(&mut self, bind: BindObservation) {
+        let rank = |bind: &BindObservation| (bind.at, bind.is_refused(), bind.paused_until);
+        let previous = self.binds.get(&bind.credential);
+        if previous.is_some_and(|previous| rank(previous) >= rank(&bind)) {
+            return;
+        }
+        let changes_pause = bind.is_refused() || previous.is_some_and(BindObservation::is_refused);
+        self.has_changed |= changes_pause;
+        self.binds.insert(bind.credential, bind);
+        if self.binds.len() > MAX_BINDS {
+            let oldest = self.binds.values().min_by_key(|bind| bind.relevant_until());
+            if let Some(credential) = oldest.map(|bind| bind.credential) {
+                self.binds.remove(&credential);
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::types::finding::{FindingCode, Severity};
+    use crate::types::health_report::MAX_REPORT_BYTES;
+
+    const NOW: Timestamp = Timestamp(1000);
+    const CREDENTIAL: [u8; 32] = [7; 32];
+
+    fn finding(code: FindingCode) -> Finding {
+        Finding::new(code, "what", "remedy")
+    }
+
+    fn board_with(findings: Vec<Finding>) -> FindingBoard {
+        let board = FindingBoard::default();
+        board.set("test", findings);
+        board
+    }
+
+    fn accepted_bind(at: Timestamp) -> BindObservation {
+        BindObservation { credential: CREDENTIAL, at, paused_until: None, refusal: None }
+    }
+
+    fn refused_bind() -> BindObservation {
+        BindObservation { paused_until: Some(NOW.plus(Span::minutes(31))), ..accepted_bind(NOW) }
+    }
+
+    #[test]
+    fn equal_findings_are_listed_once_at_their_worst() {
+        let board = board_with(vec![finding(FindingCode::DiskLow).with_severity(Severity::Note)]);
+        board.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response(), NOW);
+        assert_eq!(board.list(), [finding(FindingCode::DiskLow)]);
+    }
+
+    #[test]
+    fn an_event_ends_unless_it_is_raised_again() {
+        let board = FindingBoard::default();
+        for _ in 0..2 {
+            board.raise_for(finding(FindingCode::Repaired), Span(10));
+            board.advance(Span(9));
+            assert_eq!(board.list().len(), 1);
+        }
+        board.advance(Span(1));
+        assert_eq!(board.list(), []);
+    }
+
+    #[test]
+    fn relaying_does_not_prolong_a_report() {
+        let voter = FindingBoard::default();
+        voter.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response(), NOW);
+        voter.advance(Span::seconds(10));
+        let learner = FindingBoard::default();
+        learner.receive(NodeId(1), voter.request_for(NodeId(3)), NOW);
+        assert_eq!(learner.list().len(), 1);
+        learner.advance(Span::seconds(5));
+        assert_eq!(learner.list(), []);
+    }
+
+    #[test]
+    fn a_relayed_report_does_not_bring_back_a_cleared_finding() {
+        let voter = FindingBoard::default();
+        voter.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response(), NOW);
+        let board = FindingBoard::default();
+        board.receive(NodeId(2), HealthMessage::default(), NOW);
+        board.advance(Span::seconds(1));
+        board.receive(NodeId(1), voter.request_for(NodeId(3)), NOW);
+        assert_eq!(board.list(), []);
+    }
+
+    #[test]
+    fn a_pause_outlasts_the_report_of_its_node() {
+        let peer = FindingBoard::default();
+        peer.record_bind(refused_bind());
+        let board = FindingBoard::default();
+        board.receive(NodeId(2), peer.response(), NOW);
+        assert!(board.take_changed());
+        board.advance(MAX_REPORT_AGE);
+        assert_eq!(board.last_bind(&CREDENTIAL), Some(refused_bind()));
+    }
+
+    #[test]
+    fn only_a_later_success_with_a_sound_clock_ends_a_pause() {
+        for (at, is_paused) in [(999, true), (1000, true), (1001, false), (3_600_000, true)] {
+            let peer = FindingBoard::default();
+            peer.record_bind(accepted_bind(Timestamp(at)));
+            let board = FindingBoard::default();
+            board.record_bind(refused_bind());
+            board.receive(NodeId(2), peer.response(), NOW);
+            assert_eq!(board.last_bind(&CREDENTIAL).unwrap().is_refused(), is_paused, "{at}");
+        }
+    }
+
+    #[test]
+    fn a_large_report_keeps_the_worst_findings() {
+        let notes = (0..1000).map(|index| finding(FindingCode::IdlePolicy).about(index.to_string()));
+        let report = board_with(notes.chain([finding(FindingCode::DiskFailed)]).collect()).response().report;
+        assert_eq!(report.findings[0].code, FindingCode::DiskFailed);
+        assert!(serde_json::to_vec(&report).unwrap().len() <= MAX_REPORT_BYTES);
+    }
+}

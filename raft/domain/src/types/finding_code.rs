@@ -1,0 +1,189 @@
+//! The table of findings: the code of each, how bad it usually is, and what users notice.
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use std::fmt;
+
+/// How bad a finding is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Severity {
+    /// Something does not work now.
+    Bad,
+    /// Something will not work after one more failure, or does not work on one node.
+    Warning,
+    /// Something could be better.
+    Note,
+}
+
+const NO_IMPACT: &str = "Users notice nothing.";
+const NODE_IMPACT: &str = "Users who are sent to this node may be unable to reset.";
+const DIRECTORY_IMPACT: &str = "Users of this directory cannot reset or sign in.";
+const FORWARDED_IMPACT: &str = "Users notice nothing while another node reaches the directory.";
+const CERTIFICATE_IMPACT: &str = "Users get a certificate warning, or do not reach this node.";
+
+macro_rules! finding_codes {
+    ($($(#[$attribute:meta])* $variant:ident, $name:literal, $severity:ident, $impact:expr;)*) => {
+        /// The kind of a finding. Monitoring systems compare the names, so they never change.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+        pub enum FindingCode {
+            $($(#[$attribute])* $variant,)*
+        }
+
+        impl FindingCode {
+            pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
+
+            #[must_use]
+            pub fn as_str(self) -> &'static str {
+                match self {
+                    $(Self::$variant => $name,)*
+                }
+            }
+
+            /// The severity of a finding that sets no other.
+            #[must_use]
+            pub fn severity(self) -> Severity {
+                match self {
+                    $(Self::$variant => Severity::$severity,)*
+                }
+            }
+
+            /// What users notice.
+            #[must_use]
+            pub fn impact(self) -> &'static str {
+                match self {
+                    $(Self::$variant => $impact,)*
+                }
+            }
+        }
+    };
+}
+
+finding_codes! {
+    NoQuorum, "no-quorum", Bad, "Users cannot reset on nodes that reach no majority.";
+    LeaderUnreachable, "leader-unreachable", Bad, NODE_IMPACT;
+    NoVoter, "no-voter", Bad, NODE_IMPACT;
+    NotMember, "not-member", Bad, NODE_IMPACT;
+    NotWelcomed, "not-welcomed", Bad, NODE_IMPACT;
+    ClockSkew, "clock-skew", Bad, NODE_IMPACT;
+    NodeUnresponsive, "node-unresponsive", Warning, NODE_IMPACT;
+    NodeNotReached, "node-not-reached", Warning, NODE_IMPACT;
+    NodeBehind, "node-behind", Warning, "Users may wait longer on this node.";
+    NoSpareVoter, "no-spare-voter", Warning, NO_IMPACT;
+    NodeStopping, "node-stopping", Note, "Load balancers send users to the other nodes.";
+    NodeUnknown, "node-unknown", Note, "It is not known what users notice on this node.";
+    NodeNotReporting, "node-not-reporting", Note, "It is not known what users notice on this node.";
+    VoterCount, "voter-count", Note, NO_IMPACT;
+    UpgradeUnfinished, "upgrade-unfinished", Note, NO_IMPACT;
+    SetupUnfinished, "setup-unfinished", Note, "No user is served yet.";
+    KeysUnavailable, "keys-unavailable", Bad, NODE_IMPACT;
+    BreachListMissing, "breach-list-missing", Bad, "New passwords under that policy are refused on this node.";
+    CertificateExpired, "certificate-expired", Warning, CERTIFICATE_IMPACT;
+    CertificateNotYetValid, "certificate-not-yet-valid", Warning, CERTIFICATE_IMPACT;
+    CertificateUnused, "certificate-unused", Warning, "Users notice nothing until the node restarts.";
+    NodeCertificateExpired, "node-certificate-expired", Warning, NODE_IMPACT;
+    MirrorFailing, "mirror-failing", Warning, "Legacy clients keep outdated settings.";
+    PointsFailing, "points-failing", Warning, "Sign-in screens may not find the site.";
+    ControllerRules, "controller-rules", Warning, "Other password rules may apply when users change a password in Windows.";
+    WeakFactor, "weak-factor", Warning, "This factor may fail for users, or protect them less than it should.";
+    Expiring, "expiring", Note, "Users notice nothing before that date.";
+    IdlePolicy, "idle-policy", Note, "The users for whom the policy is meant may not be served.";
+    MissingGroup, "missing-group", Note, "Some users may not be served, and some staff may lack their role.";
+    SharedId, "shared-id", Note, "Users with equal ids cannot use their methods.";
+    StaffUnprotected, "staff-unprotected", Note, "Ordinary users notice nothing.";
+    DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT;
+    BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT;
+    DirectoryUnreachable, "directory-unreachable", Warning, FORWARDED_IMPACT;
+    DirectoryTls, "directory-tls", Warning, FORWARDED_IMPACT;
+    DirectoryLookup, "directory-lookup", Warning, FORWARDED_IMPACT;
+    ControllerDown, "controller-down", Note, "Users notice nothing while another controller answers.";
+    Superseded, "superseded", Bad, NODE_IMPACT;
+    NewerEpochSeen, "newer-epoch-seen", Bad, "Resets may fail halfway, and removed methods may work again.";
+    RolledBack, "rolled-back", Bad, "New registrations are gone, and removed methods and used codes work again.";
+    OldClusterRunning, "old-cluster-running", Warning, "Resets may fail if a load balancer still uses the old nodes.";
+    OldDisk, "old-disk", Warning, NODE_IMPACT;
+    Diverged, "diverged", Warning, NODE_IMPACT;
+    TestCopy, "test-copy", Note, "This copy changes no password and sends no message.";
+    Repaired, "repaired", Note, "Clients may have used the changed values until the repair.";
+    FileDamaged, "file-damaged", Bad, "Users lose this node once it needs the file, at its next start at the latest.";
+    DiskFailed, "disk-failed", Bad, NODE_IMPACT;
+    DiskLow, "disk-low", Warning, "Users notice nothing until the disk is full.";
+    InboundBlocked, "inbound-blocked", Warning, NODE_IMPACT;
+    HistoryDamaged, "history-damaged", Warning, "Users notice nothing. Reports may be wrong.";
+    SnapshotRewritten, "snapshot-rewritten", Note, NO_IMPACT;
+    MailFailing, "mail-failing", Warning, "Users get no codes and no notifications by email.";
+    ProviderFailing, "provider-failing", Warning, "Users cannot use the factors of this provider.";
+    ConnectedSystemFailing, "connected-system-failing", Warning, "New passwords do not reach this system.";
+    WebhookFailing, "webhook-failing", Warning, NO_IMPACT;
+    /// Also stands for the codes of newer programs.
+    #[default]
+    Other, "other", Note, "It is not known what users notice.";
+}
+
+impl FindingCode {
+    /// Whether resets fail where this finding is [`Severity::Bad`].
+    #[must_use]
+    pub fn stops_resets(self) -> bool {
+        matches!(
+            self,
+            Self::NoQuorum
+                | Self::LeaderUnreachable
+                | Self::NoVoter
+                | Self::KeysUnavailable
+                | Self::BreachListMissing
+                | Self::DirectoryDown
+                | Self::BindRefused
+                | Self::Superseded
+        )
+    }
+
+    /// Whether it says why a node does not answer.
+    pub(crate) fn explains_silence(self) -> bool {
+        matches!(
+            self,
+            Self::OldDisk
+                | Self::Diverged
+                | Self::DiskFailed
+                | Self::FileDamaged
+                | Self::InboundBlocked
+                | Self::NodeCertificateExpired
+                | Self::NodeStopping
+        )
+    }
+}
+
+impl fmt::Display for FindingCode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.as_str())
+    }
+}
+
+impl Serialize for FindingCode {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.as_str())
+    }
+}
+
+impl<'de> Deserialize<'de> for FindingCode {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let name = String::deserialize(deserializer)?;
+        Ok(Self::ALL.iter().copied().find(|code| code.as_str() == name).unwrap_or_default())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::{from_value, json};
+
+    #[test]
+    fn each_code_reads_back() {
+        for code in FindingCode::ALL {
+            assert_eq!(from_value::<FindingCode>(json!(code)).unwrap(), *code);
+        }
+    }
+
+    #[test]
+    fn a_code_of_a_newer_program_reads_as_other() {
+        assert_eq!(from_value::<FindingCode>(json!("fan-stopped")).unwrap(), FindingCode::Other);
+    }
+}
