@@ -56,7 +56,7 @@ impl Member {
         self.board.set_answered(node, !matches!(result, Err(CallError::NotSent(_) | CallError::Lost)));
         if let Ok(Some(response)) = result {
             let response = if role.holds_keys() { response } else { response.restrict_to_dmz_node(node) };
-            self.board.receive(node, response, self.clock.now());
+            self.board.receive(node, response);
         }
     }
 
@@ -87,7 +87,7 @@ impl Member {
 
     pub(crate) fn serve_health(&self, voter: NodeId, payload: &[u8]) -> Result<Vec<u8>, PeerRefusal> {
         let request = HealthMessage::decode(payload).ok_or(PeerRefusal::Malformed)?;
-        self.board.receive(voter, request, self.clock.now());
+        self.board.receive(voter, request);
         Ok(self.board.response().encode())
     }
 }

@@ -169,6 +169,7 @@ impl NodeComponents<'_> {
         let ports = self.ports(directories, Arc::clone(self.extensions) as _, Arc::clone(&history));
         let local = crate::realm::controller_check::router(Arc::clone(&ports.directories));
         let webhook_sender = self.webhook_sender(&ports);
+        let notice_ports = ports.clone();
         let sites = Sites::new(ports, self.site_settings());
         let keyring = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
@@ -196,6 +197,7 @@ impl NodeComponents<'_> {
         let leader_tasks = LeaderTasks {
             mirror,
             daily,
+            notice_ports,
             email_sender: self.email_sender(),
             webhook_sender,
             controllers,

@@ -9,12 +9,15 @@ use crate::background::webhooks::WebhookSender;
 use crate::host::shutdown::ShutdownSignal;
 use passquorum_ad_sync::mirror::MirrorTask;
 use passquorum_sites::DailyTasks;
+use passquorum_sites_engine::configuration::notices;
+use passquorum_sites_engine::ports::Ports;
 use std::sync::Arc;
 use tokio::task::JoinSet;
 
 pub(super) struct LeaderTasks {
     pub(super) mirror: MirrorTask,
     pub(super) daily: DailyTasks,
+    pub(super) notice_ports: Ports,
     pub(super) email_sender: EmailSender,
     pub(super) webhook_sender: WebhookSender,
     pub(super) controllers: ControllerMonitor,
@@ -25,9 +28,11 @@ pub(super) struct LeaderTasks {
 impl LeaderTasks {
     /// Runs the duties until the signal to stop.
     pub(super) fn spawn(self, tasks: &mut JoinSet<&'static str>, stop: &ShutdownSignal) {
-        let Self { mirror, daily, email_sender, webhook_sender, controllers, history } = self;
+        let Self { mirror, daily, notice_ports, email_sender, webhook_sender, controllers, history } = self;
         tasks.spawn(named_task("the mirror", run_until_stopped(mirror.run(), stop.clone())));
         tasks.spawn(named_task("the daily tasks", run_until_stopped(daily.run(), stop.clone())));
+        let notices = notices::keep_updated(notice_ports);
+        tasks.spawn(named_task("the notices", run_until_stopped(notices, stop.clone())));
         tasks.spawn(named_task("the mail", run_until_stopped(email_sender.run(), stop.clone())));
         tasks.spawn(named_task("the webhooks", run_until_stopped(webhook_sender.run(), stop.clone())));
         tasks.spawn(named_task("the domain controllers", run_until_stopped(controllers.run(), stop.clone())));

@@ -5,7 +5,7 @@
 use super::finding::{Finding, FindingKey, merge_findings};
 use super::health_report::{BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport};
 use super::ids::{ConnectionId, NodeId};
-use super::time::{Span, Timestamp};
+use super::time::Span;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -13,7 +13,6 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 const MAX_REPORT_AGE: Span = Span::seconds(15);
 /// Ages are not exact, so a relayed report replaces only one that is older by more than this.
 const AGE_TOLERANCE: Span = Span::seconds(2);
-const CLOCK_TOLERANCE: Span = Span::seconds(5);
 const MAX_BINDS: usize = 256;
 const MAX_EVENTS: usize = 256;
 
@@ -215,15 +214,12 @@ impl FindingBoard {
     }
 
     /// Takes in a request or a response.
-    pub fn receive(&self, sender: NodeId, message: HealthMessage, now: Timestamp) {
+    pub fn receive(&self, sender: NodeId, message: HealthMessage) {
         let HealthMessage { mut report, relayed } = message;
         report.sanitize();
         let mut state = self.lock();
         for bind in mem::take(&mut report.binds) {
-            // A success that is dated ahead would hide later refusals, and the checks would lock the account.
-            if bind.is_refused() || bind.at <= now.plus(CLOCK_TOLERANCE) {
-                state.record_bind(bind);
-            }
+            state.record_bind(bind);
         }
         state.peers.insert(sender, PeerReport { report, age: Span(0), is_relayed: false });
         for RelayedReport { node, age, report } in relayed {
@@ -263,6 +259,7 @@ mod tests {
     use super::*;
     use crate::types::finding::{FindingCode, Severity};
     use crate::types::health_report::MAX_REPORT_BYTES;
+    use crate::types::time::Timestamp;
 
     const NOW: Timestamp = Timestamp(1000);
     const CREDENTIAL: [u8; 32] = [7; 32];
@@ -288,7 +285,7 @@ mod tests {
     #[test]
     fn equal_findings_are_listed_once_at_their_worst() {
         let board = board_with(vec![finding(FindingCode::DiskLow).with_severity(Severity::Note)]);
-        board.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response(), NOW);
+        board.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response());
         assert_eq!(board.list(), [finding(FindingCode::DiskLow)]);
     }
 
@@ -307,10 +304,10 @@ mod tests {
     #[test]
     fn relaying_does_not_prolong_a_report() {
         let voter = FindingBoard::default();
-        voter.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response(), NOW);
+        voter.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response());
         voter.advance(Span::seconds(10));
         let learner = FindingBoard::default();
-        learner.receive(NodeId(1), voter.request_for(NodeId(3)), NOW);
+        learner.receive(NodeId(1), voter.request_for(NodeId(3)));
         assert_eq!(learner.list().len(), 1);
         learner.advance(Span::seconds(5));
         assert_eq!(learner.list(), []);
@@ -319,11 +316,11 @@ mod tests {
     #[test]
     fn a_relayed_report_does_not_bring_back_a_cleared_finding() {
         let voter = FindingBoard::default();
-        voter.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response(), NOW);
+        voter.receive(NodeId(2), board_with(vec![finding(FindingCode::DiskLow)]).response());
         let board = FindingBoard::default();
-        board.receive(NodeId(2), HealthMessage::default(), NOW);
+        board.receive(NodeId(2), HealthMessage::default());
         board.advance(Span::seconds(1));
-        board.receive(NodeId(1), voter.request_for(NodeId(3)), NOW);
+        board.receive(NodeId(1), voter.request_for(NodeId(3)));
         assert_eq!(board.list(), []);
     }
 
@@ -332,20 +329,20 @@ mod tests {
         let peer = FindingBoard::default();
         peer.record_bind(refused_bind());
         let board = FindingBoard::default();
-        board.receive(NodeId(2), peer.response(), NOW);
+        board.receive(NodeId(2), peer.response());
         assert!(board.take_changed());
         board.advance(MAX_REPORT_AGE);
         assert_eq!(board.last_bind(&CREDENTIAL), Some(refused_bind()));
     }
 
     #[test]
-    fn only_a_later_success_with_a_sound_clock_ends_a_pause() {
-        for (at, is_paused) in [(999, true), (1000, true), (1001, false), (3_600_000, true)] {
+    fn only_a_later_success_ends_a_pause() {
+        for (at, is_paused) in [(999, true), (1000, true), (1001, false)] {
             let peer = FindingBoard::default();
             peer.record_bind(accepted_bind(Timestamp(at)));
             let board = FindingBoard::default();
             board.record_bind(refused_bind());
-            board.receive(NodeId(2), peer.response(), NOW);
+            board.receive(NodeId(2), peer.response());
             assert_eq!(board.last_bind(&CREDENTIAL).unwrap().is_refused(), is_paused, "{at}");
         }
     }

@@ -1,9 +1,10 @@
 //! The one list of findings that every display shows, and its verdict.
 
-use super::{Finding, FindingCode, Severity, findings};
+use super::{Finding, FindingCode, Severity, findings, node_label};
 use crate::ports::{ClusterStatus, Consensus, MemberStatus};
 use crate::types::finding::merge_findings;
 use crate::types::finding_board::FindingBoard;
+use crate::types::ids::NodeId;
 
 /// The impact of a failed directory beside others. It tells [`verdict`] that not all users are affected.
 const PARTIAL_IMPACT: &str = "Only the users of this directory cannot reset or sign in.";
@@ -30,15 +31,27 @@ fn combine(mut status: ClusterStatus, board: &FindingBoard) -> Vec<Finding> {
     }
     let mut local = findings(&status);
     let mut listed = board.list();
-    let is_isolation =
-        |finding: &&mut Finding| finding.code == FindingCode::NoVoter && finding.node == Some(status.node);
-    if let Some(isolation) = listed.iter_mut().find(is_isolation).filter(|_| !status.quorum) {
+    let own_severity = |code: FindingCode| {
+        let finding = listed.iter().find(|finding| finding.code == code && finding.node == Some(status.node));
+        finding.map(|finding| finding.severity)
+    };
+    let is_isolated = !status.quorum && own_severity(FindingCode::NoVoter).is_some();
+    let cause = if is_isolated { FindingCode::NoVoter } else { FindingCode::LeaderUnreachable };
+    let has_lasted = own_severity(cause) == Some(Severity::Bad);
+    if is_isolated || local.iter().any(|finding| finding.code == FindingCode::NoQuorum) {
+        listed.retain(|finding| finding.code != FindingCode::LeaderUnreachable);
+    }
+    if is_isolated {
         // A DMZ node without voters knows nothing about them.
-        isolation.severity = Severity::Bad;
         local.retain(|finding| finding.code == FindingCode::ClockSkew);
     }
-    if local.iter().any(|finding| finding.code == FindingCode::NoQuorum) {
-        listed.retain(|finding| finding.code != FindingCode::LeaderUnreachable);
+    if !has_lasted && (is_isolated || local.iter().any(|finding| finding.code == cause)) {
+        // It is too early to blame the network.
+        local.retain(|finding| finding.code != cause);
+        let message =
+            format!("{} is waiting for a leader with a majority.", node_label(&status, status.node));
+        let remedy = "This is usual after a start and during an election. Look again in ten seconds.";
+        local.push(Finding::new(FindingCode::NoQuorum, message, remedy).on(status.node));
     }
     local.extend(listed);
     let all = merge_findings(local);
@@ -73,8 +86,9 @@ fn mark_partial_outage(all: &mut [Finding], aliases: &[&str]) {
 pub fn verdict(findings: &[Finding], status: &ClusterStatus) -> &'static str {
     let is_failure = |finding: &&Finding| finding.severity == Severity::Bad && finding.code.stops_resets();
     let failures: Vec<_> = findings.iter().filter(is_failure).collect();
-    let fails_for_all =
-        |node| failures.iter().any(|failure| failure.node == node && failure.impact != PARTIAL_IMPACT);
+    let fails_for_all = |node: Option<NodeId>| {
+        failures.iter().any(|failure| failure.node == node && failure.impact != PARTIAL_IMPACT)
+    };
     let may_serve = |member: &MemberStatus| {
         member.joined_as.is_none_or(|role| role.holds_keys()) && !fails_for_all(Some(member.id))
     };
@@ -94,7 +108,6 @@ pub fn verdict(findings: &[Finding], status: &ClusterStatus) -> &'static str {
 mod tests {
     use super::*;
     use crate::projections::findings::tests::status;
-    use crate::types::ids::NodeId;
 
     fn finding(code: FindingCode) -> Finding {
         Finding::new(code, "what", code.as_str())
@@ -133,6 +146,17 @@ mod tests {
     #[test]
     fn a_realm_without_a_policy_promises_no_reset() {
         assert_eq!(verdict(&[finding(FindingCode::SetupUnfinished)], &status(3)), "Users cannot reset");
+    }
+
+    #[test]
+    fn the_network_is_blamed_only_once_the_lack_of_a_leader_has_lasted() {
+        let codes = |confirmed: Vec<Finding>| -> Vec<FindingCode> {
+            let status = ClusterStatus { node: NodeId(2), quorum: false, ..status(3) };
+            combine_with(status, confirmed).iter().map(|finding| finding.code).collect()
+        };
+        assert_eq!(codes(Vec::new()), [FindingCode::NoQuorum]);
+        let confirmed = finding(FindingCode::LeaderUnreachable).on(NodeId(2));
+        assert_eq!(codes(vec![confirmed]), [FindingCode::LeaderUnreachable]);
     }
 
     #[test]
