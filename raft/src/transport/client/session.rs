@@ -126,7 +126,7 @@ async fn write_calls(
         frame::yield_if_busy(in_flight).await;
         while let Some(call) = next {
             id += 1;
-            has_user_input |= call.request == PeerRequestKind::Gateway;
+            has_user_input |= matches!(call.request, PeerRequestKind::Gateway | PeerRequestKind::ForwardStep);
             enqueue(&mut buffer, id, call, waiting);
             next = if buffer.len() < WRITE_BATCH_BYTES { calls.try_recv().ok() } else { None };
         }
