@@ -2,6 +2,31 @@
 # people cannot reset their passwords, or soon will not be able to. What an error code means: passquorum doctor --explain.
 
 groups:
+  - name: passquorum-findings
+    rules:
+      # Every node reports the whole realm's findings, so the rules merge them.
+      - alert: PassquorumFinding
+        expr: max by (code, affected) (pq_finding{severity="bad"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Finding {{ $labels.code }} (affected: {{ $labels.affected }})."
+          remedy: Run `passquorum status` on a voter for the cause and the fix. docs/findings.md lists the codes.
+      - alert: PassquorumFinding
+        expr: max by (code, affected) (pq_finding{severity="warning"})
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Finding {{ $labels.code }} (affected: {{ $labels.affected }})."
+          remedy: Run `passquorum status` on a voter for the cause and the fix. docs/findings.md lists the codes.
+      - alert: PassquorumExpiring
+        # What fails after the date is a finding.
+        expr: min by (kind, subject) (pq_expiry_timestamp_seconds - time() > 0) < 14 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.subject }} ({{ $labels.kind }}) expires in {{ $value | humanizeDuration }}."
+          remedy: Renew it before then. `passquorum status` says how.
+
   - name: passquorum-cluster
     rules:
       - alert: PassquorumNoQuorum

@@ -124,3 +124,39 @@ tests:
             exp_annotations:
               summary: The state on n1 has 7.5GiB, and the maximum is 8 GiB.
               remedy: Remove the methods of users who have left. At the maximum, users can register no new method (PQ-REALM-FULL).
+
+  - name: a lasting finding alerts once, and a note or a brief one does not
+    interval: 10s
+    input_series:
+      - { series: 'pq_finding{instance="n1", code="bind-refused", severity="bad", affected="realm"}', values: "1x12" }
+      - { series: 'pq_finding{instance="n2", code="bind-refused", severity="bad", affected="realm"}', values: "1x12" }
+      - { series: 'pq_finding{instance="n1", code="disk-low", severity="warning", affected="2"}', values: "1x12" }
+      - { series: 'pq_finding{instance="n1", code="voter-count", severity="note", affected="realm"}', values: "1x12" }
+      - { series: 'pq_finding{instance="n1", code="no-quorum", severity="bad", affected="realm"}', values: "_x10 1 1 1" }
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: PassquorumFinding
+        exp_alerts:
+          - exp_labels: { severity: critical, code: bind-refused, affected: realm }
+            exp_annotations:
+              summary: "Finding bind-refused (affected: realm)."
+              remedy: Run `passquorum status` on a voter for the cause and the fix. docs/findings.md lists the codes.
+          - exp_labels: { severity: warning, code: disk-low, affected: "2" }
+            exp_annotations:
+              summary: "Finding disk-low (affected: 2)."
+              remedy: Run `passquorum status` on a voter for the cause and the fix. docs/findings.md lists the codes.
+
+  - name: only a date within the next 14 days alerts
+    interval: 1m
+    input_series:
+      - { series: 'pq_expiry_timestamp_seconds{instance="n1", kind="access-password", subject="CORP"}', values: "172860x2" }
+      - { series: 'pq_expiry_timestamp_seconds{instance="n1", kind="access-account", subject="CORP"}', values: "1300000x2" }
+      - { series: 'pq_expiry_timestamp_seconds{instance="n1", kind="node-certificate", subject="node 4"}', values: "1x2" }
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: PassquorumExpiring
+        exp_alerts:
+          - exp_labels: { severity: warning, kind: access-password, subject: CORP }
+            exp_annotations:
+              summary: CORP (access-password) expires in 2d 0h 0m 0s.
+              remedy: Renew it before then. `passquorum status` says how.

@@ -5,7 +5,7 @@
 # Where nodes have a `site.certificate` in node.toml, nodes-ca.pem is the authority of that one; add `server_name: pw.example.com`
 # below `ca_file`, with the name that it has.
 # The realm lets Prometheus in by its address (General > Monitoring and logs), or by an API token with the scope
-# `read`: then add `authorization: { credentials_file: token }`.
+# `read`: then add `authorization: { credentials_file: token }`. DMZ nodes go by the address only.
 
 global:
   scrape_interval: 10s

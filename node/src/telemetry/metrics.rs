@@ -2,8 +2,8 @@
 //! for each metric.
 //!
 //! Counters and histograms are updated when something happens, and stored here. Gauges are computed for each scrape
-//! ([`gauges`]), so that none remains for a member that is gone. Labels have only a few fixed values, never a path, a
-//! name or an address.
+//! ([`gauges`]), so that none remains for a member that is gone. Labels have fixed values or name parts of the realm,
+//! never anything that a visitor sends.
 
 pub(crate) mod gauges;
 mod process;

@@ -12,11 +12,13 @@ use std::sync::Arc;
 
 /// The routes for monitoring. The caller adds access control before merging them.
 pub(crate) fn router(state: MonitoringState) -> Router {
-    let show_status = |State(state): State<Arc<MonitoringState>>| async move { Json(state.health.status()) };
-    Router::new()
-        .route("/status", get(show_status))
-        .route("/metrics", get(show_metrics))
-        .with_state(Arc::new(state))
+    let health = Arc::clone(&state.health);
+    metrics_router(state).route("/status", get(move || async move { Json(health.status()) }))
+}
+
+/// Only `/metrics`. The caller adds access control.
+pub(crate) fn metrics_router(state: MonitoringState) -> Router {
+    Router::new().route("/metrics", get(show_metrics)).with_state(Arc::new(state))
 }
 
 pub(crate) struct MonitoringState {

@@ -82,17 +82,19 @@ fn mute_server() -> String {
     address
 }
 
-/// The address of a mail server for one session, and the verbs that it hears.
+/// The address of a mail server, and the verbs that it hears.
 fn smtp_server() -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();
     let (hear, heard) = channel();
     std::thread::spawn(move || {
-        let (mut stream, _) = listener.accept().unwrap();
-        stream.write_all(b"220 mail\r\n").unwrap();
-        for line in BufReader::new(stream.try_clone().unwrap()).lines().map_while(Result::ok) {
-            hear.send(line.split(' ').next().unwrap().to_owned()).unwrap();
-            stream.write_all(b"250 mail\r\n").unwrap();
+        for mut stream in listener.incoming().map_while(Result::ok) {
+            // The leader probes too, and may hang up at any point.
+            let _ = stream.write_all(b"220 mail\r\n");
+            for line in BufReader::new(stream.try_clone().unwrap()).lines().map_while(Result::ok) {
+                let _ = hear.send(line.split(' ').next().unwrap().to_owned());
+                let _ = stream.write_all(b"250 mail\r\n");
+            }
         }
     });
     (address, heard)
@@ -162,7 +164,8 @@ async fn doctor_tracks_backup_email_and_stopped_nodes() {
     let (_, report) = checked(&dir);
     assert_eq!(verdicts(&report, "backup"), ["ok"]);
     assert_eq!(verdicts(&report, "mail"), ["warning", "ok", "ok"], "{report}");
-    assert_eq!(heard.iter().collect::<Vec<_>>(), ["EHLO", "QUIT"], "no mail is sent");
+    let verbs: Vec<_> = heard.try_iter().collect();
+    assert!(verbs.iter().any(|verb| verb == "EHLO") && verbs.iter().all(|verb| verb != "MAIL"), "{verbs:?}");
 
     node.done(&format!("mail set --security none --sender it@corp.example --server {mute}"));
     node.done("mail test alice@corp.example");
@@ -200,4 +203,27 @@ async fn a_wrong_clock_is_found_and_the_network_cannot_start_a_check() {
     }
     let ready = run(&["status", "--ready", "--dir", &late]);
     assert!(ready.code == 1 && ready.out.contains("PQ-CLOCK-SKEW"), "{ready:?}");
+}
+
+#[test]
+fn a_stopped_node_with_a_damaged_store_is_not_told_to_start() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("node");
+    let dir = path.to_str().unwrap();
+    let init = format!(
+        "init --name n1 --cluster-address {} --site-address {} --dir",
+        free_address(),
+        free_address()
+    );
+    assert_eq!(run(&init.split(' ').chain([dir]).collect::<Vec<_>>()).code, 0);
+    std::fs::remove_dir_all(path.join("store")).unwrap();
+    std::fs::create_dir_all(path.join("store/log")).unwrap();
+    for command in ["status", "doctor"] {
+        let ran = run(&[command, "--check", "--dir", dir]);
+        let text = format!("{}{}", ran.out, ran.err);
+        assert!(
+            ran.code == 2 && text.contains("[file-damaged]") && !text.contains("passquorum run"),
+            "{ran:?}"
+        );
+    }
 }

@@ -129,9 +129,7 @@ async fn dmz_node_reports_unreachable_voters() {
     for path in ["/", "/self-service/", "/static/passquorum.css", "/live", "/PMUser"] {
         assert_eq!(dmz.get(path).await.0, 200, "{path}");
     }
-    for path in
-        ["/admin/", "/helpdesk/", "/admin/sign-in", "/api/v1/status", "/api/v1/join", "/status", "/metrics"]
-    {
+    for path in ["/admin/", "/helpdesk/", "/admin/sign-in", "/api/v1/status", "/api/v1/join", "/status"] {
         assert_eq!(dmz.get(path).await.0, 404, "{path}");
     }
     let here = run(&["status", "--json", "--dir", dmz.data_dir()]);
@@ -142,6 +140,9 @@ async fn dmz_node_reports_unreachable_voters() {
     assert!(refused.err.contains(&realm.node(1).health), "{}", refused.err);
 
     check_dmz_metrics(&dmz.dir).await;
+    assert!(dmz.get("/metrics").await.1.contains("\npq_perimeter_voters "));
+    let renewal = run(&["node", "renew", "--dir", dmz.data_dir()]);
+    assert_eq!(renewal.code, 0, "{}", renewal.err);
 
     // Without a quorum the pages still load, and a step reports that nothing was done.
     let mut visitor = Visitor::of(&dmz);

@@ -14,11 +14,12 @@ use axum::response::Response;
 use diagram::ClusterDiagram;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::projections::findings::{Finding, LAG_THRESHOLD, Severity, findings};
+use passquorum_domain::projections::findings::{self, Finding, FindingCode, LAG_THRESHOLD, Severity};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_sites_engine::staff::permission::Permission;
 use serde::Deserialize;
 
 pub(super) const PAGE_PATH: &str = "/admin/nodes";
@@ -45,6 +46,8 @@ struct ClusterFragment {
 }
 
 pub(super) struct ClusterOverview {
+    /// Whether users can reset.
+    pub(super) verdict: &'static str,
     pub(super) quorum: bool,
     pub(super) leader: String,
     term: u64,
@@ -117,10 +120,13 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
         role_label(state, id, member.map_or(MemberRole::Learner, |member| member.role))
     };
     let controllers = DomainControllers::from_state(state);
-    let mut found = findings(status);
-    found.extend(controllers.iter().flat_map(DomainControllers::findings));
-    found.sort_by_key(|finding| finding.severity);
+    let mut found = findings::current(consensus.as_ref());
+    let verdict = findings::verdict(&found, status);
+    if !may_view_realm(context) {
+        found = found.into_iter().filter_map(redact_for_policy_administrator).collect();
+    }
     ClusterOverview {
+        verdict,
         quorum: status.quorum,
         leader: status.leader.map_or("none known".to_owned(), node_label),
         term: status.term,
@@ -132,6 +138,26 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
         rows: rows.collect(),
         controllers,
     }
+}
+
+/// False for an administrator who may see only some policies.
+pub(super) fn may_view_realm(context: &AdminContext) -> bool {
+    [Permission::ViewSettings, Permission::ViewAudit]
+        .into_iter()
+        .any(|permission| context.rights.allows(permission, None))
+}
+
+/// Keeps outages and what concerns the nodes. Other findings name settings, groups and other policies.
+fn redact_for_policy_administrator(finding: Finding) -> Option<Finding> {
+    let is_about_cluster = matches!(
+        finding.code,
+        FindingCode::NoSpareVoter
+            | FindingCode::VoterCount
+            | FindingCode::UpgradeUnfinished
+            | FindingCode::ControllerRules
+    );
+    let is_shown = is_about_cluster || finding.node.is_some() || finding.severity == Severity::Bad;
+    is_shown.then(|| finding.with_diagnostic(""))
 }
 
 fn with_badge(finding: Finding) -> (&'static str, &'static str, Finding) {

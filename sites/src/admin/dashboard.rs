@@ -13,7 +13,6 @@ use axum::response::Response;
 use chart::{ColumnChart, UserShare};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::history::HistoryError;
-use passquorum_domain::projections::findings::Finding;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::time::Timestamp;
@@ -21,7 +20,6 @@ use passquorum_reports::{Calendar, DateRange, Day, DayCount};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::methods::credentials;
-use passquorum_sites_engine::staff::permission::Permission;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -37,7 +35,6 @@ struct DashboardPage {
     /// The served users and the allowance, if there are more users than it covers.
     over_allowance: Option<(u64, u64)>,
     advice: Vec<DashboardAdvice>,
-    notices: Vec<Finding>,
     view: cluster::ClusterOverview,
     /// None for an administrator who may see only some policies.
     stats: Option<DashboardStats>,
@@ -76,10 +73,9 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let mut stats = None;
     let mut advice = Vec::new();
-    if [Permission::ViewSettings, Permission::ViewAudit]
-        .into_iter()
-        .any(|permission| context.rights.allows(permission, None))
-    {
+    if cluster::may_view_realm(&context) {
+        // This brings the notices among the findings up to date.
+        notices::list(ports).await;
         let timeout_error = || HistoryError("the history did not respond in time".to_owned());
         let usage = tokio::time::timeout(HISTORY_TIMEOUT, load_usage_stats(&context, config))
             .await
@@ -95,13 +91,11 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
     let served = state.statistics().map(UserStatistics::served_users);
     let over_allowance =
         served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
-    let notices = if stats.is_some() { notices::list(ports).await } else { Vec::new() };
     render(&DashboardPage {
         page,
         menu_path: "/admin/",
         over_allowance,
         advice,
-        notices,
         view: cluster::build_overview(&context),
         stats,
     })

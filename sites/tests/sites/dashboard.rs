@@ -1,15 +1,16 @@
 //! The first page of the Admin site: its numbers, its advice, and the allowance of users.
 
 use crate::daily_tasks::leader;
-use crate::fakes::World;
+use crate::fakes::{Controller, Quorum, World};
 use crate::notify::enable_email;
 use crate::reports::{busy_day, configure, reset_at};
 use crate::roles::{realm, signed_in};
 use crate::staff::administrator;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::email::NoticeRecipients;
-use passquorum_domain::ports::Clock;
 use passquorum_domain::ports::history::HistoryEntry;
+use passquorum_domain::ports::{Clock, Consensus as _, DirectoryErrorKind};
+use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::types::time::Span;
 use std::sync::atomic::Ordering;
 
@@ -109,4 +110,40 @@ async fn a_method_that_was_added_after_the_count_shows_only_with_the_next_one() 
     assert!(page.contains(&apps(0)) && page.contains("0 of 3 users have registered"), "{page}");
     count_next_day(&world).await;
     assert!(first_page(&world).await.contains(&apps(1)));
+}
+
+fn raise_findings(world: &World) {
+    let codes = [FindingCode::BindRefused, FindingCode::MailFailing];
+    let findings =
+        codes.map(|code| Finding::new(code, "It fails.", "Repair it.").with_diagnostic("<data 52e>"));
+    world.consensus.board().set("test", findings.into());
+}
+
+#[tokio::test]
+async fn the_findings_load_without_directory_or_quorum() {
+    let world = World::new();
+    let mut browser = administrator(&world).await;
+    raise_findings(&world);
+    world.directory.set_controller(Controller::Fails(DirectoryErrorKind::BindRefused));
+    world.clock.forward(Span::seconds(10));
+    for quorum in [Quorum::Whole, Quorum::Lost] {
+        world.consensus.set_quorum(quorum);
+        let page = browser.get("/admin/").await.html;
+        for text in
+            ["cannot reset.</strong>", "data-finding=\"bind-refused\"", "&#60;data 52e&#62;", "Repair it."]
+        {
+            assert!(page.contains(text), "{text} is missing in {page}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_policy_administrator_sees_outages_but_no_settings() {
+    let world = realm();
+    raise_findings(&world);
+    let page = signed_in(&world, "olga").await.get("/admin/").await.html;
+    assert!(
+        page.contains("bind-refused") && !page.contains("mail-failing") && !page.contains("data 52e"),
+        "{page}"
+    );
 }

@@ -1,39 +1,44 @@
 //! `status`: shows the realm as this host's node sees it, once or continuously.
 
+pub(super) mod findings;
 mod watch;
 
 use super::{CliError, CliExitCode, data_dir, escape_controls, first_steps, format_date, print_line};
 use crate::cli::args::StatusArgs;
 use crate::cli::client::{ClientError, LocalClient};
-use crate::host::env::SystemClock;
+use crate::host::data_dir::DataDir;
 use crate::telemetry::health::{BreachStatus, NodeStatus};
 use http::Method;
-use passquorum_domain::ports::{Clock as _, MemberRole, MemberStatus};
-use passquorum_domain::projections::findings::{Finding, MemberHealth, Severity, findings, has_shared_names};
+use passquorum_domain::ports::{MemberRole, MemberStatus};
+use passquorum_domain::projections::findings::{Finding, MemberHealth, Severity, has_shared_names};
 use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::types::time::Timestamp;
-use passquorum_domain::types::utc;
 use passquorum_raft::PeerIdentity;
 use serde::Deserialize;
 use serde_json::json;
 use std::fmt::Write as _;
-use std::time::Duration;
-use tokio::time::timeout;
-
-const NOTICES_TIMEOUT: Duration = Duration::from_secs(3);
 
 pub(super) async fn run(args: &StatusArgs) -> Result<CliExitCode, CliError> {
-    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let data = data_dir(&args.output.local.dir)?;
+    let client = LocalClient::new(data.clone());
     if args.watch {
-        return watch::run(&client, args.output.json).await.map(|()| CliExitCode::Success);
+        return watch::run(&client, &data, args.output.json).await.map(|()| CliExitCode::Success);
     }
     if args.ready {
         return check_ready(&client, args.output.json).await;
     }
-    let result = client.get::<NodeStatus>("/status").await;
-    let status = result.map_err(|error| if args.check { check_error(error) } else { error.into() })?;
-    let status = NodeStatus { notices: fetch_notices(&client).await, ..status };
+    findings::refresh_notices(&client).await;
+    let status = match findings::fetch_status(&client).await {
+        Ok(status) => status,
+        Err(error) => {
+            let outage = NodeOutage::new(&data, &error);
+            if args.output.json && !outage.findings.is_empty() {
+                print_line(&outage.to_json())?;
+            }
+            let exit = if args.check { outage_exit_code(&error) } else { CliError::from(error).exit };
+            return Err(CliError { exit, message: outage.to_text() });
+        }
+    };
     print_line(&if args.output.json { render_json(&status)? } else { render(&status) })?;
     if !args.output.json {
         // A DMZ node, or one that has just joined, has no configuration to show.
@@ -42,14 +47,31 @@ pub(super) async fn run(args: &StatusArgs) -> Result<CliExitCode, CliError> {
             print_line(&step.to_string())?;
         }
     }
-    Ok(if args.check { check_exit_code(&all_findings(&status)) } else { CliExitCode::Success })
+    Ok(if args.check { check_exit_code(&status.findings) } else { CliExitCode::Success })
 }
 
-/// A DMZ node has none, nor has a program of feature level 8.
-pub(super) async fn fetch_notices(client: &LocalClient) -> Vec<Finding> {
-    let response = timeout(NOTICES_TIMEOUT, client.get::<Vec<Finding>>("/api/v1/notices")).await;
-    let notices = response.ok().and_then(Result::ok).unwrap_or_default();
-    notices.into_iter().map(|notice| Finding { what: escape_controls(&notice.what), ..notice }).collect()
+/// What is shown in place of the status of a node that does not answer.
+struct NodeOutage {
+    message: String,
+    findings: Vec<Finding>,
+}
+
+impl NodeOutage {
+    fn new(data: &DataDir, error: &ClientError) -> Self {
+        let findings = findings::of_stopped_node(data, error);
+        // The error advises a start, which a finding may forbid.
+        let message =
+            if findings.is_empty() { error.to_string() } else { "the node is not running".to_owned() };
+        Self { message, findings }
+    }
+
+    fn to_text(&self) -> String {
+        format!("{}{}", self.message, findings::render_list(&self.findings))
+    }
+
+    fn to_json(&self) -> String {
+        json!({ "error": self.message, "findings": self.findings }).to_string()
+    }
 }
 
 /// `--ready`. It fails with 1 only, since Docker reserves the exit code 2 of a health check.
@@ -82,16 +104,14 @@ fn check_exit_code(findings: &[Finding]) -> CliExitCode {
 }
 
 /// The exit code when no status can be read: critical if the node does not run, unknown if the host has no node.
-fn check_error(error: ClientError) -> CliError {
-    let exit = if error.is_outage() { CliExitCode::Critical } else { CliExitCode::Unknown };
-    CliError { exit, message: error.to_string() }
+fn outage_exit_code(error: &ClientError) -> CliExitCode {
+    if error.is_outage() { CliExitCode::Critical } else { CliExitCode::Unknown }
 }
 
-/// The node's status as JSON, with the findings.
+/// The node's status as JSON, with the names for load balancers.
 fn render_json(node_status: &NodeStatus) -> Result<String, CliError> {
     let mut status = serde_json::to_value(node_status)?;
     if let Some(status) = status.as_object_mut() {
-        status.insert("findings".to_owned(), json!(all_findings(node_status)));
         let shared =
             has_shared_names(&node_status.cluster).then(|| ROLE_PER_ZONE.map(PeerIdentity::shared_name));
         status.insert("load_balancer_names".to_owned(), json!(shared));
@@ -99,84 +119,8 @@ fn render_json(node_status: &NodeStatus) -> Result<String, CliError> {
     Ok(status.to_string())
 }
 
-/// All problems of the realm and of this node, the worst first.
-fn all_findings(node_status: &NodeStatus) -> Vec<Finding> {
-    let mut all = findings(&node_status.cluster);
-    all.extend(early_certificate_findings(node_status, SystemClock.now()));
-    all.extend(expired_certificate_finding(node_status, SystemClock.now()));
-    all.extend(node_status.controllers.iter().flat_map(|domain| domain.findings()));
-    all.extend(policy_findings(node_status));
-    all.sort_by_key(|finding| finding.severity);
-    all
-}
-
-/// Policies that serve nobody or that this node cannot apply, factors that prove too little, and notices.
-pub(super) fn policy_findings(node_status: &NodeStatus) -> Vec<Finding> {
-    let mut all: Vec<_> =
-        node_status.idle_policies.iter().map(|policy| idle_policy_finding(policy)).collect();
-    all.extend(node_status.factors.iter().chain(&node_status.notices).cloned());
-    if let Some(BreachStatus::Missing(reason)) = &node_status.breached_passwords {
-        const BREACH_LIST_WARNING: &str = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
-        all.push(Finding {
-            severity: Severity::Bad,
-            what: BREACH_LIST_WARNING.to_owned(),
-            remedy: reason.clone(),
-        });
-    }
-    all
-}
-
-fn idle_policy_finding(policy: &str) -> Finding {
-    Finding {
-        severity: Severity::Note,
-        what: format!("The policy {} served no users at the last count.", escape_controls(policy)),
-        remedy: "Run passquorum policy users to count again and to see which groups and OUs do not exist."
-            .to_owned(),
-    }
-}
-
-fn expired_certificate_finding(node_status: &NodeStatus, now: Timestamp) -> Option<Finding> {
-    let what = if node_status.site_certificate.is_some_and(|expiry| expiry < now) {
-        "The certificate that this node presents has expired. Browsers and load balancers refuse it."
-    } else {
-        let unused = "The certificate in site.certificate has expired or is not valid yet, so the node keeps the one before it until it restarts.";
-        node_status.site_certificate_unused.then_some(unused)?
-    };
-    let remedy = "Put a valid certificate into site.certificate, and check this node's clock.";
-    Some(Finding { severity: Severity::Warning, what: what.to_owned(), remedy: remedy.to_owned() })
-}
-
-/// Certificates that are not valid yet.
-pub(super) fn early_certificate_findings(
-    node_status: &NodeStatus,
-    now: Timestamp,
-) -> impl Iterator<Item = Finding> {
-    const CERTIFICATE_REMEDY: &str = "The node renews its own certificate as soon as the realm has a leader. If the certificate is your own, replace it.";
-    const CA_REMEDY: &str = "Install keys/authority.crt of a voter there again. It is a newer certificate of the same CA and is already valid.";
-    let certificates = [
-        (node_status.site_certificate_valid_from, "that this node presents", CERTIFICATE_REMEDY),
-        (node_status.ca_valid_from, "of the realm's CA", CA_REMEDY),
-    ];
-    certificates.into_iter().filter_map(move |(valid_from, label, remedy)| {
-        let valid_from = valid_from.filter(|valid_from| now < *valid_from).map(utc::format)?;
-        let what = format!(
-            "The certificate {label} is valid only from {valid_from}, because the clock was ahead when it was issued. Browsers and load balancers refuse it \
-             until then."
-        );
-        Some(Finding { severity: Severity::Warning, what, remedy: remedy.to_owned() })
-    })
-}
-
 /// One internal role and one DMZ role.
 const ROLE_PER_ZONE: [NodeRole; 2] = [NodeRole::Voter, NodeRole::DmzLearner];
-
-fn severity_label(severity: Severity) -> &'static str {
-    match severity {
-        Severity::Bad => "WRONG",
-        Severity::Warning => "WARNING",
-        Severity::Note => "NOTE",
-    }
-}
 
 fn render(node_status: &NodeStatus) -> String {
     let NodeStatus {
@@ -184,12 +128,14 @@ fn render(node_status: &NodeStatus) -> String {
     } = node_status;
     let leader = status.leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string());
     let quorum = if status.quorum { "yes" } else { "NO" };
+    let verdict = &node_status.verdict;
     let term = status.term;
     let revision = status.revision;
     let level = status.level;
     let checked = status.checked.map_or_else(|| "nowhere".to_owned(), |index| index.to_string());
     let mut out = format!(
-        "leader {leader}   term {term}   quorum {quorum}   configuration revision {revision}   feature level {level}\n\
+        "{verdict}\n\
+         leader {leader}   term {term}   quorum {quorum}   configuration revision {revision}   feature level {level}\n\
          state checked to {checked}   mirror {mirror}   certificate for browsers ends {}\n\
          service connection points {points}\n\
          {:>4}  {:<20} {:<8} {:<15} {:>10} {:>8}  {:<11}  {:<7}  {}",
@@ -256,10 +202,7 @@ fn render(node_status: &NodeStatus) -> String {
             controllers.len()
         );
     }
-    for finding in all_findings(node_status) {
-        let _ =
-            write!(out, "\n{}: {}\n    {}", severity_label(finding.severity), finding.what, finding.remedy);
-    }
+    out.push_str(&findings::render_list(&node_status.findings));
     out
 }
 
@@ -284,46 +227,24 @@ mod tests {
         });
         let others = others.as_object().unwrap().clone();
         answer.as_object_mut().unwrap().extend(others);
-        serde_json::from_value(answer).unwrap()
+        findings::complete_older_status(serde_json::from_value(answer).unwrap())
     }
 
     #[test]
-    fn an_expired_certificate_is_named_whether_or_not_it_is_in_use() {
-        let found = |more| {
-            expired_certificate_finding(&node_status(&json!([]), &more), Timestamp(1000))
-                .map(|finding| finding.what)
-        };
-        assert_eq!(found(json!({ "site_certificate": 2000 })), None);
-        assert!(found(json!({ "site_certificate": 999 })).unwrap().contains("presents has expired"));
-        assert!(
-            found(json!({ "site_certificate": 2000, "site_certificate_unused": true }))
-                .unwrap()
-                .contains("keeps")
-        );
+    fn the_nodes_verdict_and_findings_are_printed() {
+        let finding = json!({ "code": "bind-refused", "severity": "bad", "node": 2, "what": "Refused.",
+            "impact": "No resets.", "remedy": "Enter it.", "diagnostic": "data\n52e" });
+        let status =
+            node_status(&json!([]), &json!({ "verdict": "Users cannot reset", "findings": [finding] }));
+        let text = render(&status);
+        let expected = "\nWRONG: Refused. [bind-refused]\n    Affects node 2. No resets.\n    Diagnostic: data\\n52e\n    Enter it.";
+        assert!(text.starts_with("Users cannot reset\nleader 1") && text.ends_with(expected), "{text}");
+        assert_eq!(check_exit_code(&status.findings).code(), 2);
     }
 
     #[test]
-    fn a_certificate_that_begins_later_is_named_with_its_cause() {
-        let render_with = |valid_from: [u64; 2]| {
-            node_status(
-                &json!([]),
-                &json!({ "site_certificate_begins": valid_from[0], "authority_begins": valid_from[1] }),
-            )
-        };
-        let found = |valid_from| {
-            early_certificate_findings(&render_with(valid_from), Timestamp(1000))
-                .map(|finding| finding.what)
-                .collect::<Vec<_>>()
-        };
-        assert_eq!(found([1000, 1000]), Vec::<String>::new());
-        let found = found([2000, 3000]);
-        assert!(
-            found[0].contains(
-                "this node presents is valid only from 1970-01-01T00:00:02Z, because the clock was ahead"
-            ),
-            "{found:?}"
-        );
-        assert!(found[1].contains("CA is valid only from 1970-01-01T00:00:03Z"), "{found:?}");
+    fn the_verdict_of_an_older_node_is_unknown() {
+        assert!(render(&node_status(&json!([]), &json!({}))).starts_with("It is not known"));
     }
 
     #[test]
@@ -334,7 +255,7 @@ mod tests {
         };
         let expiry = |voters: &[bool], others| {
             let members: Vec<_> = (1..).zip(voters).map(|(id, answers)| member(id, *answers)).collect();
-            check_exit_code(&all_findings(&node_status(&json!(members), &others))).code()
+            check_exit_code(&node_status(&json!(members), &others).findings).code()
         };
         let well = json!({});
         assert_eq!(expiry(&[true, true, true], well.clone()), 0);

@@ -10,16 +10,24 @@ use metrics_exporter_prometheus::PrometheusBuilder;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
+use passquorum_domain::projections::findings::{Finding, Severity};
 use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_domain::state::webhook::WebhookStatus;
+use passquorum_domain::types::health_report::Expiry;
 use passquorum_domain::types::time::Timestamp;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-const GAUGE_HELP: [(&str, &str); 44] = [
+const GAUGE_HELP: [(&str, &str); 46] = [
     ("pq_build_info", "Always 1; the label is the program's version."),
     ("pq_ready", "1 when the node should get traffic, as /ready says."),
+    ("pq_finding", "1 for each finding of passquorum status, by code, severity and affected node."),
+    (
+        "pq_expiry_timestamp_seconds",
+        "When an account, a password, a certificate or a token expires, in seconds since the Unix epoch.",
+    ),
     ("pq_raft_term", "The Raft term."),
     ("pq_raft_has_leader", "1 when this node knows a leader that has a majority."),
     ("pq_raft_is_leader", "1 when this node is the leader."),
@@ -128,6 +136,8 @@ fn record_consensus(health: &HealthChecker) {
     let status = &node_status.cluster;
     let local = status.members.iter().find(|member| member.id == status.node);
     set_gauge("pq_ready", u64::from(health.readiness().is_ready()));
+    node_status.findings.iter().for_each(record_finding);
+    record_expiries(health.consensus.board().own().expiries);
     set_gauge("pq_raft_term", status.term);
     set_gauge("pq_raft_has_leader", u64::from(status.leader.is_some() && status.quorum));
     set_gauge("pq_raft_is_leader", u64::from(status.leader == Some(status.node)));
@@ -184,6 +194,26 @@ fn record_consensus(health: &HealthChecker) {
     node_status.controllers.iter().for_each(record_controllers);
     record_users(&state);
     counter!("pq_audit_records_total").absolute(state.totals().audit_seq);
+}
+
+fn record_finding(finding: &Finding) {
+    let severity = match finding.severity {
+        Severity::Bad => "bad",
+        Severity::Warning => "warning",
+        Severity::Note => "note",
+    };
+    let affected = finding.node.map_or_else(|| "realm".to_owned(), |node| node.to_string());
+    gauge!("pq_finding", "code" => finding.code.as_str(), "severity" => severity, "affected" => affected)
+        .set(1.0);
+}
+
+fn record_expiries(mut expiries: Vec<Expiry>) {
+    // Of dates with equal labels, the earliest is written last.
+    expiries.sort_by_key(|expiry| Reverse(expiry.at));
+    for Expiry { kind, subject, at } in expiries {
+        gauge!("pq_expiry_timestamp_seconds", "kind" => kind.as_str(), "subject" => subject)
+            .set(as_seconds(at));
+    }
 }
 
 fn record_controllers(DomainControllers { domain, status }: &DomainControllers) {

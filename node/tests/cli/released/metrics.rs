@@ -48,7 +48,7 @@ async fn scrape(dir: &Path) -> String {
     String::from_utf8(response.body().to_vec()).unwrap()
 }
 
-/// Compares the metrics of a DMZ node. Only its local socket shows them.
+/// Compares the metrics of a DMZ node.
 pub(crate) async fn check_dmz_metrics(dir: &Path) {
     hold("perimeter-metrics.txt", &parse(&scrape(dir).await));
 }

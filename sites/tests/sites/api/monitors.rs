@@ -9,6 +9,7 @@ use axum::routing::get;
 use http::Request;
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
 use passquorum_domain::state::token::ApiScope;
+use passquorum_sites::api::dmz;
 use passquorum_sites::{LocalOperator, PeerAddress, ServedSite, SiteSettings, Sites};
 
 fn from(peer: &str) -> Request<Body> {
@@ -67,4 +68,20 @@ async fn a_client_behind_a_proxy_on_this_host_is_not_this_host() {
     let mut claimed = from("203.0.113.9");
     claimed.headers_mut().insert("x-forwarded-for", "127.0.0.1".parse().unwrap());
     api.send(claimed).await.problem(401, "PQ-UNAUTHENTICATED");
+}
+
+#[tokio::test]
+async fn a_dmz_node_admits_only_monitors_that_connect_directly() {
+    let mut api = Api::new();
+    let metrics = Router::new().route("/metrics", get(|| async { "told" }));
+    api.router = dmz::restrict_to_monitors(metrics, &api.world.ports());
+    let general = api.consensus.state().config().unwrap().general.clone();
+    let monitors = vec!["203.0.113.0/24".parse().unwrap()];
+    api.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { monitors, ..general }));
+    for (peer, status) in [("127.0.0.1", 200), ("203.0.113.9", 200), ("198.51.100.9", 404)] {
+        assert_eq!(api.send(from(peer)).await.status.as_u16(), status, "{peer}");
+        let mut proxied = from(peer);
+        proxied.headers_mut().insert("x-forwarded-for", "203.0.113.9".parse().unwrap());
+        assert_eq!(api.send(proxied).await.status.as_u16(), 404, "{peer}");
+    }
 }

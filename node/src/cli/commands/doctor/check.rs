@@ -1,52 +1,58 @@
 //! `doctor --check`: runs all checks that apply to this host's node, side by side and each within a time limit.
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck, DoctorReport};
-use super::request::{check_from_error, with_timeout};
+use super::request::{CheckRequestError, check_from_error, with_timeout};
 use super::{backup, directory, email, host};
 use crate::cli::client::LocalClient;
-use crate::cli::commands::{first_steps, status};
+use crate::cli::commands::first_steps;
+use crate::cli::commands::status::findings::{fetch_status, of_stopped_node, refresh_notices};
 use crate::host::data_dir::DataDir;
 use crate::host::env::SystemClock;
-use crate::telemetry::health::NodeStatus;
 use futures::future::join_all;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock as _, ClusterStatus};
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::projections::findings::findings;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::time::Timestamp;
 
 pub(super) async fn run(data: &DataDir) -> DoctorReport {
     let client = LocalClient::new(data.clone());
     let now = SystemClock.now();
-    let node_status = match with_timeout(client.get::<NodeStatus>("/status")).await {
-        Ok(node_status) => NodeStatus { notices: status::fetch_notices(&client).await, ..node_status },
-        // A full disk may be why the node does not run.
-        Err(error) if error.is_outage() => {
-            return DoctorReport::new(vec![
-                check_from_error(CheckCategory::Realm, CheckVerdict::Wrong, &error),
-                host::check_disk(data),
-            ]);
-        }
+    refresh_notices(&client).await;
+    let node_status = match with_timeout(fetch_status(&client)).await {
+        Ok(node_status) => node_status,
+        Err(error) if error.is_outage() => return report_outage(data, &error),
         Err(error) => {
-            return DoctorReport::new(vec![check_from_error(
-                CheckCategory::Realm,
-                CheckVerdict::Unknown,
-                &error,
-            )]);
+            let check = check_from_error(CheckCategory::Realm, CheckVerdict::Unknown, &error);
+            return DoctorReport::new(vec![check], Vec::new());
         }
     };
-    let mut checks = check_realm(&node_status);
+    let mut checks = Vec::from_iter(check_leader(&node_status.cluster));
     checks.extend([host::check_clock(&node_status.cluster), host::check_disk(data)]);
     checks.extend(host::check_certificates(data, &node_status, now));
     // A DMZ node uses no directory and no mail server, and makes no backup.
     if node_status.connected_voters.is_none() {
-        checks.extend(node_status.controllers.iter().flat_map(check_controllers));
+        checks.extend(node_status.controllers.iter().filter_map(check_controllers));
         let (services, backup) =
             tokio::join!(check_services(&client, &node_status.cluster, now), backup::check_age(&client, now));
         checks.extend(services.into_iter().chain([backup]));
     }
-    DoctorReport::new(checks)
+    DoctorReport::new(checks, node_status.findings)
+}
+
+fn report_outage(data: &DataDir, error: &CheckRequestError) -> DoctorReport {
+    let findings = match error {
+        CheckRequestError::Failed(error) => of_stopped_node(data, error),
+        CheckRequestError::Timeout => Vec::new(),
+    };
+    let outage = match findings.first() {
+        Some(cause) => {
+            CheckCategory::Realm.finding(CheckVerdict::Wrong, "The node is not running.", &cause.remedy)
+        }
+        None => check_from_error(CheckCategory::Realm, CheckVerdict::Wrong, error),
+    };
+    // A full disk may be why the node does not run.
+    DoctorReport::new(vec![outage, host::check_disk(data)], findings)
 }
 
 /// The servers that the configuration names. The node's own copy of it is read, which needs no majority.
@@ -70,34 +76,15 @@ async fn check_services(client: &LocalClient, cluster: &ClusterStatus, now: Time
     unfinished.into_iter().chain(domains.into_iter().flatten()).chain(email_checks).collect()
 }
 
-fn check_realm(node_status: &NodeStatus) -> Vec<DoctorCheck> {
-    // The clock has a check of its own.
-    let cluster = ClusterStatus { clock_fit: true, ..node_status.cluster.clone() };
-    let found = findings(&cluster).into_iter().chain(status::policy_findings(node_status));
-    let mut checks: Vec<_> = found.map(|finding| CheckCategory::Realm.convert_finding(finding)).collect();
-    if node_status.connected_voters.as_ref().is_some_and(|voters| voters.is_empty()) {
-        let remedy = "Let the voters reach this node's cluster port, then run: passquorum status";
-        checks.push(CheckCategory::Realm.finding(
-            CheckVerdict::Wrong,
-            "No voter is connected to this node.",
-            remedy,
-        ));
-    }
-    if let Some(leader) = cluster.leader.filter(|_| cluster.quorum) {
-        checks.insert(0, CheckCategory::Realm.ok(format!("Node {leader} leads and has a majority.")));
-    }
-    checks
+/// Only a success, since each failure is a finding.
+fn check_leader(cluster: &ClusterStatus) -> Option<DoctorCheck> {
+    let leader = cluster.leader.filter(|_| cluster.quorum)?;
+    Some(CheckCategory::Realm.ok(format!("Node {leader} leads and has a majority.")))
 }
 
-fn check_controllers(domain: &DomainControllers) -> Vec<DoctorCheck> {
-    let mut checks: Vec<_> =
-        domain.findings().map(|finding| CheckCategory::Controllers.convert_finding(finding)).collect();
-    if checks.is_empty() {
-        let alias = &domain.domain;
-        let count = domain.status.controllers.len();
-        checks.push(
-            CheckCategory::Controllers.ok(format!("{alias}: {count} of {count} enforce the password rules.")),
-        );
-    }
-    checks
+/// Only a success, since each failure is a finding.
+fn check_controllers(domain: &DomainControllers) -> Option<DoctorCheck> {
+    let count = domain.status.controllers.len();
+    let message = format!("{}: {count} of {count} enforce the password rules.", domain.domain);
+    domain.findings().next().is_none().then(|| CheckCategory::Controllers.ok(message))
 }

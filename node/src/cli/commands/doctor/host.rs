@@ -1,11 +1,13 @@
 //! The checks of this host: clock, disk and certificates. They warn at the limits of `ops/prometheus/alerts.yml`.
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
-use crate::cli::commands::{format_date, status};
+use crate::cli::commands::format_date;
 use crate::host::data_dir::DataDir;
 use crate::keys::ca::validity_of_pem;
 use crate::telemetry::health::NodeStatus;
 use passquorum_domain::ports::ClusterStatus;
+use passquorum_domain::projections::findings::FindingCode;
+use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
 
 const MAX_CLOCK_DRIFT: Span = Span::seconds(5);
@@ -89,6 +91,13 @@ pub(super) fn check_certificates(
     const NODE_REMEDY: &str = "A running node renews it by itself while the realm has a leader. On its host, run: passquorum node renew";
     const SITE_REMEDY: &str = "Copy a new one to the files that site.certificate and site.key name in node.toml. Without these settings, run: passquorum node renew";
     const CA_REMEDY: &str = "It cannot be replaced. Create a new realm, and move the configuration to it: passquorum config export --portable FILE";
+    // The finding knows whether the node can still renew.
+    let expired_remedy = |node: NodeId| {
+        let mut findings = node_status.findings.iter().filter(|finding| finding.node == Some(node));
+        findings
+            .find(|finding| finding.code == FindingCode::NodeCertificateExpired)
+            .map(|finding| finding.remedy.as_str())
+    };
     let nodes = node_status.cluster.members.iter().filter_map(|member| {
         let label = format!("of {} (node {})", member.name, member.id);
         Some(check_expiry(
@@ -96,11 +105,12 @@ pub(super) fn check_certificates(
             *node_status.certificates.get(&member.id)?,
             now,
             CERTIFICATE_WARNING_PERIOD,
-            NODE_REMEDY,
+            expired_remedy(member.id).unwrap_or(NODE_REMEDY),
         ))
     });
     let site = node_status.site_certificate.map(|expires_at| {
-        check_expiry("for browsers", expires_at, now, CERTIFICATE_WARNING_PERIOD, SITE_REMEDY)
+        let remedy = expired_remedy(node_status.cluster.node).unwrap_or(SITE_REMEDY);
+        check_expiry("for browsers", expires_at, now, CERTIFICATE_WARNING_PERIOD, remedy)
     });
     let file = data.keys_dir().join("authority.crt");
     let ca = match std::fs::read_to_string(&file).ok().as_deref().and_then(validity_of_pem) {
@@ -116,9 +126,7 @@ pub(super) fn check_certificates(
             )
         }
     };
-    let early = status::early_certificate_findings(node_status, now)
-        .map(|finding| CheckCategory::Certificates.convert_finding(finding));
-    nodes.chain(site).chain([ca]).chain(early).collect()
+    nodes.chain(site).chain([ca]).collect()
 }
 
 fn check_expiry(

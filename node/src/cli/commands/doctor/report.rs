@@ -1,7 +1,8 @@
 //! The results of `doctor --check`, as lines for people, as JSON and as an exit code.
 
+use crate::cli::commands::status::findings::detail_lines;
 use crate::cli::commands::{CliExitCode, escape_controls};
-use passquorum_domain::projections::findings::{Finding, Severity};
+use passquorum_domain::projections::findings::{Finding, FindingCode, Severity};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -33,7 +34,14 @@ impl CheckCategory {
     }
 
     pub(super) fn ok(self, message: impl Into<String>) -> DoctorCheck {
-        DoctorCheck { area: self, verdict: CheckVerdict::Ok, what: message.into(), remedy: None }
+        DoctorCheck {
+            area: self,
+            verdict: CheckVerdict::Ok,
+            what: message.into(),
+            remedy: None,
+            code: None,
+            details: Vec::new(),
+        }
     }
 
     pub(super) fn finding(
@@ -42,17 +50,7 @@ impl CheckCategory {
         message: impl Into<String>,
         remedy: impl Into<String>,
     ) -> DoctorCheck {
-        DoctorCheck { area: self, verdict, what: message.into(), remedy: Some(remedy.into()) }
-    }
-
-    /// A finding of `status`.
-    pub(super) fn convert_finding(self, Finding { severity, what: message, remedy }: Finding) -> DoctorCheck {
-        let verdict = match severity {
-            Severity::Bad => CheckVerdict::Wrong,
-            Severity::Warning => CheckVerdict::Warning,
-            Severity::Note => CheckVerdict::Note,
-        };
-        self.finding(verdict, message, remedy)
+        DoctorCheck { verdict, remedy: Some(remedy.into()), ..self.ok(message) }
     }
 }
 
@@ -96,30 +94,53 @@ pub(crate) struct DoctorCheck {
     what: String,
     /// What to do, unless all is well.
     remedy: Option<String>,
+    /// The code, if this is a finding of `status`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<FindingCode>,
+    #[serde(skip)]
+    details: Vec<String>,
 }
 
 impl DoctorCheck {
-    /// One line, and the remedy below it. Names and reasons may come from other servers.
+    fn from_finding(finding: &Finding) -> Self {
+        let category = match finding.code {
+            FindingCode::ControllerRules => CheckCategory::Controllers,
+            FindingCode::CertificateNotYetValid => CheckCategory::Certificates,
+            _ => CheckCategory::Realm,
+        };
+        let verdict = match finding.severity {
+            Severity::Bad => CheckVerdict::Wrong,
+            Severity::Warning => CheckVerdict::Warning,
+            Severity::Note => CheckVerdict::Note,
+        };
+        let check = category.finding(verdict, &finding.what, &finding.remedy);
+        Self { code: Some(finding.code), details: detail_lines(finding), ..check }
+    }
+
+    /// One line, with the details and the remedy below it. Names and reasons may come from other servers.
     pub(crate) fn to_text(&self) -> String {
-        let line =
-            format!("{:<8} {:<13} {}", self.verdict.label(), self.area.as_str(), escape_controls(&self.what));
-        match &self.remedy {
-            Some(remedy) => format!("{line}\n{:<22} {}", "", escape_controls(remedy)),
-            None => line,
-        }
+        let code = self.code.map(|code| format!(" [{code}]")).unwrap_or_default();
+        let first = format!("{:<8} {:<13} {}{code}", self.verdict.label(), self.area.as_str(), self.what);
+        let others = self.details.iter().chain(&self.remedy).map(|line| format!("{:<22} {line}", ""));
+        [first].into_iter().chain(others).map(|line| escape_controls(&line)).collect::<Vec<_>>().join("\n")
     }
 }
 
-pub(super) struct DoctorReport(Vec<DoctorCheck>);
+pub(super) struct DoctorReport {
+    checks: Vec<DoctorCheck>,
+    findings: Vec<Finding>,
+}
 
 impl DoctorReport {
-    pub(super) fn new(mut checks: Vec<DoctorCheck>) -> Self {
+    /// Each finding also becomes a check.
+    pub(super) fn new(mut checks: Vec<DoctorCheck>, findings: Vec<Finding>) -> Self {
+        checks.extend(findings.iter().map(DoctorCheck::from_finding));
         checks.sort_by_key(|check| check.area);
-        Self(checks)
+        Self { checks, findings }
     }
 
     fn worst_verdict(&self) -> CheckVerdict {
-        self.0.iter().map(|check| check.verdict).max().unwrap_or(CheckVerdict::Unknown)
+        self.checks.iter().map(|check| check.verdict).max().unwrap_or(CheckVerdict::Unknown)
     }
 
     /// The codes of monitoring plugins, as with `status --check`.
@@ -133,10 +154,10 @@ impl DoctorReport {
     }
 
     pub(super) fn to_json(&self) -> Value {
-        json!({ "verdict": self.worst_verdict(), "checks": self.0 })
+        json!({ "verdict": self.worst_verdict(), "checks": self.checks, "findings": self.findings })
     }
 
     pub(super) fn to_text(&self) -> String {
-        self.0.iter().map(DoctorCheck::to_text).collect::<Vec<_>>().join("\n")
+        self.checks.iter().map(DoctorCheck::to_text).collect::<Vec<_>>().join("\n")
     }
 }

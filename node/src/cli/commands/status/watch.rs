@@ -3,38 +3,42 @@
 //!
 //! If the node does not answer, the view shows that and continues.
 
-use super::{fetch_notices, render, render_json, severity_label};
+use super::findings::{fetch_status, refresh_notices, severity_label};
+use super::{NodeOutage, render, render_json};
 use crate::cli::client::LocalClient;
 use crate::cli::commands::{CliError, print_line};
+use crate::host::data_dir::DataDir;
 use crate::server::supervise;
-use crate::telemetry::health::NodeStatus;
 use passquorum_domain::projections::findings::Severity;
-use serde_json::json;
 use std::io::{IsTerminal as _, Write as _};
 use std::time::Duration;
 
 const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(super) async fn run(client: &LocalClient, as_json: bool) -> Result<(), CliError> {
+pub(super) async fn run(client: &LocalClient, data: &DataDir, as_json: bool) -> Result<(), CliError> {
     let stop = supervise::stop_signal()?;
     tokio::pin!(stop);
     let screen = (!as_json && std::io::stdout().is_terminal()).then(AlternateScreen::enter).transpose()?;
     // Once only, since they may cost requests to the directories.
-    let notices = fetch_notices(client).await;
+    refresh_notices(client).await;
+    let mut outage: Option<(String, NodeOutage)> = None;
     loop {
-        let result = client.get::<NodeStatus>("/status").await;
-        let result = result.map(|status| NodeStatus { notices: notices.clone(), ..status });
-        match (&screen, as_json) {
-            (_, true) => print_line(&match result {
-                Ok(status) => render_json(&status)?,
-                Err(error) => json!({ "error": error.to_string() }).to_string(),
-            })?,
-            (Some(screen), _) => {
-                screen.draw(&result.map_or_else(|error| error.to_string(), |status| render(&status)))?
+        let view = match fetch_status(client).await {
+            Ok(status) => {
+                outage = None;
+                if as_json { render_json(&status)? } else { render(&status) }
             }
-            (None, _) => {
-                print_line(&result.map_or_else(|error| error.to_string(), |status| render(&status)))?
+            Err(error) => {
+                // The check reads the whole store, so it is repeated only when the error changes.
+                let message = error.to_string();
+                outage.take_if(|(previous, _)| *previous != message);
+                let (_, current) = outage.get_or_insert_with(|| (message, NodeOutage::new(data, &error)));
+                if as_json { current.to_json() } else { current.to_text() }
             }
+        };
+        match &screen {
+            Some(screen) => screen.draw(&view)?,
+            None => print_line(&view)?,
         }
         tokio::select! {
             _ = &mut stop => return Ok(()),

@@ -1,0 +1,93 @@
+//! Gets the findings of a running or a stopped node, and prints them.
+
+use crate::cli::client::{ClientError, LocalClient};
+use crate::cli::commands::escape_controls;
+use crate::host::data_dir::DataDir;
+use crate::host::env::SystemClock;
+use crate::host::{last_stop, own_files};
+use crate::telemetry::health::{NodeStatus, host_findings};
+use passquorum_domain::ports::Clock as _;
+use passquorum_domain::projections::findings::{Finding, Severity, findings};
+use std::time::Duration;
+use tokio::time::timeout;
+
+const NOTICES_TIMEOUT: Duration = Duration::from_secs(3);
+const UNKNOWN_VERDICT: &str = "It is not known whether users can reset: this node runs an older program";
+
+/// Has the node look for notices, which `/status` does not wait for.
+pub(crate) async fn refresh_notices(client: &LocalClient) {
+    // A DMZ node lacks the route, and so does a program of feature level 8.
+    let _ = timeout(NOTICES_TIMEOUT, client.get::<Vec<Finding>>("/api/v1/notices")).await;
+}
+
+pub(crate) async fn fetch_status(client: &LocalClient) -> Result<NodeStatus, ClientError> {
+    client.get("/status").await.map(complete_older_status)
+}
+
+/// A program of feature level 8 reports only the facts.
+pub(super) fn complete_older_status(status: NodeStatus) -> NodeStatus {
+    if !status.verdict.is_empty() {
+        return status;
+    }
+    let mut all = findings(&status.cluster);
+    all.extend(host_findings(&status, SystemClock.now()));
+    all.extend(status.controllers.iter().flat_map(|domain| domain.findings()));
+    all.extend(status.factors.iter().cloned());
+    all.sort_by_key(|finding| finding.severity);
+    NodeStatus { findings: all, verdict: UNKNOWN_VERDICT.to_owned(), ..status }
+}
+
+/// Why the node stopped, and what is wrong with its files. Empty unless `error` says that it does not run.
+pub(crate) fn of_stopped_node(data: &DataDir, error: &ClientError) -> Vec<Finding> {
+    if !matches!(error, ClientError::NotRunning { .. }) {
+        return Vec::new();
+    }
+    last_stop::read(data).into_iter().chain(own_files::check(data)).collect()
+}
+
+pub(super) fn severity_label(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Bad => "WRONG",
+        Severity::Warning => "WARNING",
+        Severity::Note => "NOTE",
+    }
+}
+
+/// The lines between a finding's message and its remedy.
+pub(crate) fn detail_lines(finding: &Finding) -> Vec<String> {
+    let impact = match finding.node {
+        Some(node) => format!("Affects node {node}. {}", finding.impact),
+        None => finding.impact.clone(),
+    };
+    let diagnostic = (!finding.diagnostic.is_empty()).then(|| format!("Diagnostic: {}", finding.diagnostic));
+    [impact].into_iter().chain(diagnostic).filter(|line| !line.is_empty()).collect()
+}
+
+/// Each finding begins with a line break. Its texts may come from other servers.
+pub(super) fn render_list(list: &[Finding]) -> String {
+    let mut out = String::new();
+    for finding in list {
+        let mut lines =
+            vec![format!("{}: {} [{}]", severity_label(finding.severity), finding.what, finding.code)];
+        lines.extend(detail_lines(finding).iter().chain([&finding.remedy]).map(|line| format!("    {line}")));
+        for line in lines {
+            out.push('\n');
+            out.push_str(&escape_controls(&line));
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use passquorum_domain::projections::findings::FindingCode;
+
+    #[test]
+    fn the_manual_lists_every_code() {
+        let page =
+            std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/findings.md")).unwrap();
+        for code in FindingCode::ALL {
+            assert!(page.contains(&format!("| `{code}` |")), "docs/findings.md lacks {code}");
+        }
+    }
+}
