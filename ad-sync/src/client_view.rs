@@ -13,7 +13,6 @@ use passquorum_client::connection_point::{self, DiscoveredPoint};
 use passquorum_client::directory::{self, ClientDirectory, ClientDirectoryError, ClientSearch};
 use passquorum_client::reminder::{self, RegistrationStatus};
 use passquorum_domain::directory::{AddressError, ServerEntry};
-use passquorum_domain::ports::DirectoryErrorKind;
 use rustls::ClientConfig;
 use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::Arc;
@@ -125,10 +124,12 @@ impl LocatedController {
         let opened = LdapConnection::open(&self.0, resolver, tls, account, password.expose_secret()).await;
         opened.map(BoundConnection).map_err(|error| match error {
             LdapConnectError::Unreachable(detail) => OpenControllerError::Unreachable(detail),
-            LdapConnectError::NoTls(detail) => {
-                OpenControllerError::Unreachable(format!("{}: {detail}", DirectoryErrorKind::NoTls))
+            LdapConnectError::Tls(failure, detail) if failure.is_untrusted() => {
+                OpenControllerError::Untrusted(detail)
             }
-            LdapConnectError::Untrusted(_, detail) => OpenControllerError::Untrusted(detail),
+            LdapConnectError::Tls(failure, detail) => {
+                OpenControllerError::Unreachable(format!("{failure}: {detail}"))
+            }
             LdapConnectError::Unsuitable(reason) => OpenControllerError::Unreachable(reason.to_string()),
             LdapConnectError::BindRefused(result) => OpenControllerError::BindRefused(
                 error::from_bind_result(&self.name(), "sign in", &result).to_string(),

@@ -19,12 +19,11 @@ pub(crate) mod schema;
 pub(crate) mod tls;
 
 pub(crate) use change::AttributeChange;
-pub(crate) use dial::LdapConnectError;
+pub(crate) use dial::{LdapConnectError, UnboundConnection, connect};
 pub(crate) use entry::LdapEntry;
 
 use crate::connection::dns::DnsResolver;
 use crate::error::LdapRequestError;
-use dial::connect;
 use ldap3::controls::{Control, PagedResults, RawControl};
 use ldap3::exop::PasswordModify;
 use ldap3::{Ldap, LdapError, LdapResult, Scope, SearchEntry, SearchOptions};
@@ -87,6 +86,14 @@ impl LdapConnection {
         name: &str,
         password: &str,
     ) -> Result<Self, LdapConnectError> {
+        Self::bind(connect(address, resolver, tls).await?, name, password).await
+    }
+
+    pub(crate) async fn bind(
+        mut unbound: UnboundConnection,
+        name: &str,
+        password: &str,
+    ) -> Result<Self, LdapConnectError> {
         // A simple bind without a password is anonymous and succeeds (RFC 4513, 5.1.2).
         if password.is_empty() {
             let text = "the access account has no password".to_owned();
@@ -94,17 +101,12 @@ impl LdapConnection {
             let result = LdapResult { rc: 49, matched: String::new(), text, refs, ctrls: Vec::new() };
             return Err(LdapConnectError::BindRefused(result));
         }
-        let mut ldap = connect(address, resolver, tls).await?;
-        let no_response = || LdapConnectError::Unreachable("the bind was not answered".to_owned());
-        let result = ldap
-            .with_timeout(RESPONSE_TIMEOUT)
-            .simple_bind(name, password)
-            .await
-            .map_err(|_| no_response())?;
+        let result = unbound.ldap.with_timeout(RESPONSE_TIMEOUT).simple_bind(name, password).await;
+        let result = result.map_err(|_| unbound.unanswered_bind())?;
         if result.rc != 0 {
             return Err(LdapConnectError::BindRefused(result));
         }
-        Self::from_client(ldap).await
+        Self::from_client(unbound.ldap).await
     }
 
     /// Connects without a bind. Returns the server's kind and the DN of its first domain or suffix.
@@ -113,7 +115,7 @@ impl LdapConnection {
         resolver: &DnsResolver,
         tls: &Arc<ClientConfig>,
     ) -> Result<(Option<DirectoryKind>, String), LdapConnectError> {
-        let connection = Self::from_client(connect(address, resolver, tls).await?).await?;
+        let connection = Self::from_client(connect(address, resolver, tls).await?.ldap).await?;
         Ok((connection.root.kind, connection.domain().to_owned()))
     }
 
@@ -160,7 +162,7 @@ impl LdapConnection {
         name: &str,
         password: &str,
     ) -> Result<(LdapResult, Self), LdapRequestError> {
-        let mut ldap = connect(address, resolver, tls).await.map_err(|_| LdapRequestError::NotDone)?;
+        let mut ldap = connect(address, resolver, tls).await.map_err(|_| LdapRequestError::NotDone)?.ldap;
         match ldap
             .with_controls(self.policy_control())
             .with_timeout(RESPONSE_TIMEOUT)

@@ -17,7 +17,7 @@ use crate::connection::dns::DnsResolver;
 use crate::connection::schema::LdapSchema;
 use crate::connection::{AttributeChange, LdapConnection, filter};
 use crate::error::LdapRequestError;
-use crate::pool::{self, ControllerPreference, LdapPool, ReadOnlyControllers};
+use crate::pool::{self, BindPassword, ControllerPreference, LdapPool, ReadOnlyControllers};
 use async_trait::async_trait;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{DistinguishedName, ServerEntry};
@@ -28,7 +28,6 @@ use passquorum_domain::ports::{
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{ConnectionId, RealmId};
 use passquorum_text::chunks;
-use secrecy::SecretString;
 use std::sync::Arc;
 
 pub(crate) const OBJECT_CLASS: &str = "serviceConnectionPoint";
@@ -55,7 +54,7 @@ pub fn open(
     connection: ConnectionId,
     settings: &LdapsSettings,
     resolver: Arc<DnsResolver>,
-    bind_password: SecretString,
+    bind_password: BindPassword,
     dn: &DistinguishedName,
 ) -> Result<Arc<dyn StorageContainer>, DirectoryError> {
     let pool = open_pinned_pool(connection, settings, resolver, bind_password)?;
@@ -67,7 +66,7 @@ pub(crate) fn open_pinned_pool(
     connection: ConnectionId,
     settings: &LdapsSettings,
     resolver: Arc<DnsResolver>,
-    bind_password: SecretString,
+    bind_password: BindPassword,
 ) -> Result<Arc<LdapPool>, DirectoryError> {
     let first =
         pool::parse_servers(connection, settings)?.into_iter().find_map(ServerEntry::into_single_controller);

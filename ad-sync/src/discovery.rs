@@ -10,6 +10,7 @@ use futures::future::join_all;
 use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DistinguishedName};
 use passquorum_domain::ports::discovery::{DiscoveredController, DiscoveredDomain};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
+use passquorum_domain::types::tls_failure::TlsFailure;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -68,13 +69,11 @@ async fn probe_controller(
 ) -> Result<((DirectoryKind, DistinguishedName), DiscoveredController), DirectoryError> {
     let presented = PresentedChain::default();
     let config = tls::unverified_config(Arc::clone(&presented))
-        .map_err(|_| discovery_error(address, DirectoryErrorKind::NoTls))?;
+        .map_err(|_| discovery_error(address, DirectoryErrorKind::Tls(TlsFailure::Other)))?;
     let (kind, base) =
         LdapConnection::describe(address, resolver, &config).await.map_err(|error| match error {
-            LdapConnectError::NoTls(_) => discovery_error(address, DirectoryErrorKind::NoTls),
-            LdapConnectError::Untrusted(reason, _) | LdapConnectError::Unsuitable(reason) => {
-                discovery_error(address, reason)
-            }
+            LdapConnectError::Tls(failure, _) => discovery_error(address, DirectoryErrorKind::Tls(failure)),
+            LdapConnectError::Unsuitable(reason) => discovery_error(address, reason),
             LdapConnectError::Unreachable(_) | LdapConnectError::BindRefused(_) => {
                 discovery_error(address, DirectoryErrorKind::Unreachable)
             }

@@ -36,10 +36,10 @@ mod ldap_code {
 pub(crate) fn from_kind(dc: &str, operation: &'static str, reason: DirectoryErrorKind) -> DirectoryError {
     let retry = match reason {
         DirectoryErrorKind::Unreachable
-        | DirectoryErrorKind::NoTls
         | DirectoryErrorKind::NoStartTls
         | DirectoryErrorKind::KindMismatch(_)
         | DirectoryErrorKind::ReadOnly => RetrySafety::Safe,
+        DirectoryErrorKind::Tls(failure) if !failure.is_untrusted() => RetrySafety::Safe,
         DirectoryErrorKind::NoResponse => RetrySafety::Unknown,
         _ => RetrySafety::Pointless,
     };
@@ -85,6 +85,12 @@ pub(crate) fn from_bind_result(dc: &str, operation: &'static str, result: &LdapR
         }
         _ => DirectoryError { ad_code, ..from_kind(dc, operation, DirectoryErrorKind::BindRefused) },
     }
+}
+
+/// The server's own words, cut to a length that fits a line.
+pub(crate) fn diagnostic(result: &LdapResult) -> String {
+    let text: String = result.text.chars().filter(|c| !c.is_control()).take(250).collect();
+    format!("LDAP result {} {text}", result.rc).trim_end().to_owned()
 }
 
 fn classify(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
@@ -146,6 +152,7 @@ fn bind_code(message: &str) -> Option<u32> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use passquorum_domain::types::tls_failure::TlsFailure;
     use proptest::prelude::*;
 
     fn answer(rc: u32, text: &str) -> LdapResult {
@@ -225,7 +232,7 @@ mod tests {
         assert_eq!(from_kind("", "find", DirectoryErrorKind::ReadOnly).retry, RetrySafety::Safe);
         assert_eq!(from_kind("", "find", DirectoryErrorKind::NoResponse).retry, RetrySafety::Unknown);
         assert_eq!(
-            from_kind("", "find", DirectoryErrorKind::UntrustedCertificate).retry,
+            from_kind("", "find", DirectoryErrorKind::Tls(TlsFailure::UnknownCa)).retry,
             RetrySafety::Pointless
         );
     }

@@ -2,6 +2,7 @@
 //! and `kinds`.
 
 pub mod controllers;
+mod probe;
 mod push;
 mod setup;
 mod user_pages;
@@ -9,7 +10,7 @@ mod user_pages;
 use crate::error::LdapRequestError;
 use crate::kinds::active_directory::computers;
 use crate::ldaps::push::{ChangePusher, PushKind};
-use crate::pool::{ControllerLease, ControllerPreference, LdapPool};
+use crate::pool::{ControllerLease, ControllerPreference, FIND_USER, LdapPool};
 use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
 use crate::users::list::UserCursor;
 use crate::users::profile::ProfileAttributes;
@@ -25,6 +26,7 @@ use passquorum_domain::directory::{
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
+use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::{
     CheckOutcome, ControllerCheck, Directory, DirectoryError, DirectoryErrorKind, ObjectQuery, PasswordCheck,
     PasswordOwner, PushReport, ResetOptions, RightsQuery, RightsReport, UserCandidate, UserFilter,
@@ -81,7 +83,7 @@ impl LdapsDirectory {
         preference: ControllerPreference<'_>,
     ) -> Result<UserLookup, DirectoryError> {
         self.pool
-            .run("find user", preference, |lease| async move {
+            .run(FIND_USER, preference, |lease| async move {
                 let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
                 find::find_user(self.dialect, &lease.connection, origin, &self.base, name).await
             })
@@ -415,6 +417,7 @@ impl Directory for LdapsDirectory {
     }
 
     async fn check_rights(&self, query: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
+        self.retry_paused_bind().await?;
         self.check_base().await?;
         let report = self.pool.run("look at rights", ControllerPreference::First, |lease| async move {
             let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
@@ -429,6 +432,10 @@ impl Directory for LdapsDirectory {
             self.dialect.check_rights(&lease.connection, origin, &params).await
         });
         report.await.map(Some)
+    }
+
+    async fn probe(&self, with_lockout: bool) -> DirectoryProbe {
+        self.probe_controllers(with_lockout).await
     }
 
     fn push_report(&self) -> Option<PushReport> {

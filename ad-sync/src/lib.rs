@@ -41,4 +41,6 @@ pub mod selftest;
 mod users;
 
 pub use connection::dns::{DnsError, DnsResolver, SrvTarget};
+pub use connection::tls::classify_tls;
+pub use pool::{BindMonitor, BindPassword};
 pub use users::profile::ProfileAttributes;

@@ -5,8 +5,11 @@
 //! [`LdapRequestError`]. Requests try an unreachable controller last until it answers again. A background task checks that, so no
 //! request waits for it. Read-only controllers come last too, and only get pushed changes.
 
+mod bind;
 mod controller_list;
 
+pub(crate) use bind::{BindAccount, to_failure};
+pub use bind::{BindMonitor, BindPassword};
 pub(crate) use controller_list::{ControllerPreference, PooledController};
 
 use crate::connection::dns::DnsResolver;
@@ -16,13 +19,13 @@ use crate::error::{self, LdapRequestError};
 use controller_list::ControllerList;
 use ldap3::LdapResult;
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::{DistinguishedName, ServerEntry};
+use passquorum_domain::directory::ServerEntry;
 use passquorum_domain::ports::{
     CheckOutcome, ControllerCheck, DirectoryError, DirectoryErrorKind, RetrySafety,
 };
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::tls_failure::TlsFailure;
 use rustls::ClientConfig;
-use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 use tokio::sync::SemaphorePermit;
@@ -35,7 +38,7 @@ const QUEUE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to keep an idle connection. Controllers and firewalls drop idle connections without a notice.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// After this time a request tries no further controller.
-const FAILOVER_TIMEOUT: Duration = Duration::from_secs(12);
+pub(crate) const FAILOVER_TIMEOUT: Duration = Duration::from_secs(12);
 /// The time limit for a request on one controller, including the wait for a slot and the connection, however many
 /// searches it makes.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
@@ -47,13 +50,8 @@ const HEALTH_CHECK_INTERVAL: Duration = Duration::from_secs(10);
 /// more wrong attempt, and lock the account.
 const BIND_REFUSAL_TTL: Duration = Duration::from_secs(15);
 
-/// The access account.
-pub(crate) struct BindAccount {
-    pub(crate) name: String,
-    pub(crate) password: SecretString,
-    /// The schema and the search base of the users whom it serves.
-    pub(crate) user_scope: (&'static LdapSchema, DistinguishedName),
-}
+/// The operation with which every run and every sign-in begins.
+pub(crate) const FIND_USER: &str = "find user";
 
 /// Whether a pool uses read-only controllers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -137,11 +135,12 @@ impl LdapPool {
     {
         let mut first_failure: Option<DirectoryError> = None;
         let started = Instant::now();
+        let is_for_user = operation == FIND_USER || !matches!(preference, ControllerPreference::First);
         for controller in self.controller_list.by_preference(preference).await {
             if started.elapsed() >= FAILOVER_TIMEOUT {
                 break;
             }
-            match self.run_on(&controller, operation, &request).await {
+            match self.run_on(&controller, operation, is_for_user, &request).await {
                 Err(error) if can_fail_over(&error) => {
                     tracing::warn!(
                         dc = %error.dc, operation, reason = %error.reason,
@@ -186,13 +185,15 @@ impl LdapPool {
         if controller.is_unreachable() {
             return Err(error::from_kind(&controller.name, operation, DirectoryErrorKind::Unreachable));
         }
-        self.run_on(controller, operation, &request).await
+        self.run_on(controller, operation, false, &request).await
     }
 
+    /// While binds are paused, only a request for a user opens a connection.
     async fn run_on<'a, T, F, Fut>(
         &'a self,
         controller: &Arc<PooledController>,
         operation: &'static str,
+        is_for_user: bool,
         request: &F,
     ) -> Result<T, DirectoryError>
     where
@@ -206,6 +207,13 @@ impl LdapPool {
             let is_fresh = idle.is_none();
             let connection = match idle {
                 Some(connection) => connection,
+                None if !is_for_user && self.is_paused() => {
+                    return Err(error::from_kind(
+                        &controller.name,
+                        operation,
+                        DirectoryErrorKind::BindRefused,
+                    ));
+                }
                 None => self.connect(controller, operation).await?,
             };
             let lease = ControllerLease {
@@ -213,7 +221,9 @@ impl LdapPool {
                 controller: Arc::clone(controller),
                 connection: connection.with_deadline(deadline),
             };
+            let started = Instant::now();
             let outcome = request(lease).await;
+            log_request(&controller.name, operation, started, outcome.as_ref().err());
             if !matches!(outcome, Err(LdapRequestError::NotDone | LdapRequestError::NoResponse))
                 && !connection.is_reserved()
             {
@@ -244,58 +254,38 @@ impl LdapPool {
     ) -> Result<LdapConnection, DirectoryError> {
         if let Some((since, refusal)) = &*lock(&self.bind_refusal)
             && since.elapsed() < BIND_REFUSAL_TTL
+            && self.account.password.monitor.as_ref().is_none_or(|monitor| monitor.is_paused())
         {
             return Err(DirectoryError { operation, ..refusal.clone() });
         }
-        let dc = controller.name.as_str();
-        let to_error = |reason| error::from_kind(dc, operation, reason);
-        let failure = match self.open(controller).await {
+        let open = async { self.bind(controller, self.dial(controller, &self.tls).await?).await };
+        let timed_out = |_| Err(LdapConnectError::Unreachable("it took too long to answer".to_owned()));
+        let cause = match tokio::time::timeout(OPEN_TIMEOUT, open).await.unwrap_or_else(timed_out) {
             Ok(connection) => {
                 controller.mark_reachable();
                 let is_unusable = connection.is_read_only() && self.read_only == ReadOnlyControllers::Skip;
                 lock(&controller.state).is_unusable = is_unusable;
                 return if is_unusable {
-                    Err(to_error(DirectoryErrorKind::ReadOnly))
+                    Err(error::from_kind(&controller.name, operation, DirectoryErrorKind::ReadOnly))
                 } else {
                     Ok(connection)
                 };
             }
-            Err(LdapConnectError::BindRefused(result)) => {
-                let error = error::from_bind_result(dc, operation, &result);
-                if error.reason == DirectoryErrorKind::BindRefused {
-                    // The controller answers, and would refuse the next attempt too.
-                    controller.mark_reachable();
-                    *lock(&self.bind_refusal) = Some((Instant::now(), error.clone()));
-                    return Err(error);
-                }
-                error
-            }
-            Err(LdapConnectError::Untrusted(reason, detail)) => {
-                tracing::warn!(dc, why = detail, "the domain controller's certificate is not trusted");
-                to_error(reason)
-            }
-            Err(LdapConnectError::Unsuitable(reason)) => to_error(reason),
-            Err(LdapConnectError::NoTls(detail)) => {
-                tracing::warn!(dc, why = detail, "cannot establish TLS with the domain controller");
-                to_error(DirectoryErrorKind::NoTls)
-            }
-            Err(LdapConnectError::Unreachable(detail)) => {
-                tracing::warn!(dc, why = detail, "cannot reach the domain controller");
-                to_error(DirectoryErrorKind::Unreachable)
-            }
+            Err(cause) => cause,
         };
-        controller.mark_unreachable();
-        Err(failure)
-    }
-
-    async fn open(&self, controller: &PooledController) -> Result<LdapConnection, LdapConnectError> {
-        let password = self.account.password.expose_secret();
-        let resolver = self.controller_list.resolver();
-        let open =
-            LdapConnection::open(&controller.address, resolver, &self.tls, &self.account.name, password);
-        let timed_out = |_| Err(LdapConnectError::Unreachable("it took too long to answer".to_owned()));
-        let (schema, base) = &self.account.user_scope;
-        tokio::time::timeout(OPEN_TIMEOUT, open).await.unwrap_or_else(timed_out)?.for_users(schema, base)
+        let failure = to_failure(&controller.name, operation, &cause);
+        tracing::warn!(
+            dc = %controller.name, reason = %failure.error.explanation(), why = ?failure.diagnostic,
+            "cannot connect to the domain controller"
+        );
+        if failure.is_bind_refused() {
+            // The controller answers, and would refuse the next attempt too.
+            controller.mark_reachable();
+            *lock(&self.bind_refusal) = Some((Instant::now(), failure.error.clone()));
+        } else {
+            controller.mark_unreachable();
+        }
+        Err(failure.error)
     }
 
     /// Checks over a new connection that a controller answers.
@@ -339,6 +329,7 @@ impl LdapPool {
     async fn retry_unreachable(&self) {
         for controller in self.controller_list.all().await {
             if controller.is_unreachable()
+                && !self.is_paused()
                 && let Ok(connection) = self.connect(&controller, "reach again").await
             {
                 tracing::info!(dc = %controller.name, "the domain controller can be reached again");
@@ -369,11 +360,11 @@ pub(crate) fn open(
     servers: Vec<ServerEntry>,
     read_only: ReadOnlyControllers,
     resolver: Arc<DnsResolver>,
-    bind_password: SecretString,
+    bind_password: BindPassword,
 ) -> Result<Arc<LdapPool>, DirectoryError> {
     let tls = tls::client_config(&settings.authorities).map_err(|problem| {
         tracing::error!(%connection, %problem, "cannot use the certificate authorities of the domain connection");
-        error::from_kind("the domain connection", "open", DirectoryErrorKind::UntrustedCertificate)
+        error::from_kind("the domain connection", "open", DirectoryErrorKind::Tls(TlsFailure::UnknownCa))
     })?;
     let account = BindAccount {
         name: settings.bind_name.clone(),
@@ -391,6 +382,25 @@ async fn maintain(pool: Weak<LdapPool>) {
         pool.controller_list.refresh().await;
         pool.retry_unreachable().await;
     }
+}
+
+/// Leaves out the server's text, which may quote the request.
+pub(crate) fn log_request(server: &str, operation: &str, started: Instant, error: Option<&LdapRequestError>) {
+    match error {
+        None => log_call(server, operation, started, "ok"),
+        Some(LdapRequestError::Refused(result)) => {
+            log_call(server, operation, started, &format!("result code {}", result.rc))
+        }
+        Some(LdapRequestError::Reason(reason)) => log_call(server, operation, started, &reason.to_string()),
+        Some(LdapRequestError::NotDone | LdapRequestError::NoResponse) => {
+            log_call(server, operation, started, "no answer")
+        }
+    }
+}
+
+fn log_call(server: &str, operation: &str, started: Instant, result: &str) {
+    let elapsed_ms = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
+    tracing::debug!(server, operation, result, elapsed_ms, "outside call");
 }
 
 /// Whether to try the next controller: this one is unreachable, untrusted, busy or read-only, and has changed nothing.

@@ -133,7 +133,7 @@ impl TestedDomain<'_> {
             servers,
             ReadOnlyControllers::Skip,
             Arc::clone(&self.resolver),
-            password.clone(),
+            password.clone().into(),
         )
     }
 

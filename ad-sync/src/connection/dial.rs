@@ -1,18 +1,22 @@
 //! Reaches a server over TLS, from the start or by StartTLS. Nothing else is ever sent in clear.
 
 use super::dns::DnsResolver;
-use super::tls::TlsHandshakeError;
+use super::tls::{classify_tls, expiry_of};
 use super::{ber, guard};
 use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, StdStream};
 use passquorum_containment::contain_async;
 use passquorum_domain::directory::ControllerAddress;
 use passquorum_domain::ports::DirectoryErrorKind;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::tls_failure::TlsFailure;
 use rustls::ClientConfig;
 use rustls::pki_types::ServerName;
 use std::io;
-use std::sync::Arc;
+use std::pin::Pin;
+use std::sync::{Arc, OnceLock};
+use std::task::{Context, Poll};
 use std::time::Duration;
-use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt as _};
+use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt as _, ReadBuf};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 
@@ -26,21 +30,56 @@ const START_TLS_REQUEST: &[u8] = b"\x30\x1d\x02\x01\x01\x77\x18\x80\x161.3.6.1.4
 pub(crate) enum LdapConnectError {
     /// No program listens there, or it did not answer in time.
     Unreachable(String),
-    /// A program listens there, but no TLS connection was established.
-    NoTls(String),
-    /// The certificate is not trusted: the reason, and the TLS library's message.
-    Untrusted(DirectoryErrorKind, String),
+    /// A program listens there, but TLS failed: the reason, and the TLS library's message.
+    Tls(TlsFailure, String),
     /// The controller refused the access account.
     BindRefused(LdapResult),
     /// The server answers, but cannot serve this connection.
     Unsuitable(DirectoryErrorKind),
 }
 
-pub(super) async fn connect(
+pub(crate) struct UnboundConnection {
+    pub(super) ldap: Ldap,
+    pub(crate) certificate_expires: Option<Timestamp>,
+    alert: Arc<OnceLock<String>>,
+}
+
+impl UnboundConnection {
+    pub(super) fn unanswered_bind(&self) -> LdapConnectError {
+        match self.alert.get() {
+            Some(alert) => LdapConnectError::Tls(TlsFailure::ClientCertificate, alert.clone()),
+            None => LdapConnectError::Unreachable("the bind was not answered".to_owned()),
+        }
+    }
+}
+
+/// Notes the demand for a client certificate. In TLS 1.3 it arrives after this side has finished the handshake.
+struct AlertReader<R> {
+    reader: R,
+    alert: Arc<OnceLock<String>>,
+}
+
+impl<R: AsyncRead + Unpin> AsyncRead for AlertReader<R> {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        buffer: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
+        let polled = Pin::new(&mut self.reader).poll_read(context, buffer);
+        if let Poll::Ready(Err(error)) = &polled
+            && classify_tls(error) == Some(TlsFailure::ClientCertificate)
+        {
+            self.alert.get_or_init(|| error.to_string());
+        }
+        polled
+    }
+}
+
+pub(crate) async fn connect(
     address: &ControllerAddress,
     resolver: &DnsResolver,
     tls: &Arc<ClientConfig>,
-) -> Result<Ldap, LdapConnectError> {
+) -> Result<UnboundConnection, LdapConnectError> {
     let unreachable = |cause: io::Error| LdapConnectError::Unreachable(cause.to_string());
     let stream = tokio::time::timeout(CONNECT_TIMEOUT, resolver.connect(address)).await;
     let mut stream = stream.map_err(|elapsed| unreachable(elapsed.into()))?.map_err(unreachable)?;
@@ -55,13 +94,16 @@ pub(super) async fn connect(
     let handshake = TlsConnector::from(Arc::clone(tls)).connect(server_name, stream);
     let stream = tokio::time::timeout(CONNECT_TIMEOUT, handshake).await;
     let stream = stream.map_err(|elapsed| unreachable(elapsed.into()))?.map_err(|error| {
-        let cause = error.to_string();
-        match TlsHandshakeError::from_io_error(&error) {
-            TlsHandshakeError::Untrusted(reason) => LdapConnectError::Untrusted(reason, cause),
-            TlsHandshakeError::NegotiationFailed => LdapConnectError::NoTls(cause),
-        }
+        LdapConnectError::Tls(classify_tls(&error).unwrap_or(TlsFailure::Other), error.to_string())
     })?;
-    spawn_client(stream).await.map_err(|error| LdapConnectError::Unreachable(error.to_string()))
+    let certificate = stream.get_ref().1.peer_certificates().and_then(|chain| chain.first());
+    let certificate_expires = certificate.and_then(|certificate| expiry_of(certificate));
+    let alert = Arc::new(OnceLock::new());
+    let (reader, writer) = tokio::io::split(stream);
+    let stream = tokio::io::join(AlertReader { reader, alert: Arc::clone(&alert) }, writer);
+    let ldap =
+        spawn_client(stream).await.map_err(|error| LdapConnectError::Unreachable(error.to_string()))?;
+    Ok(UnboundConnection { ldap, certificate_expires, alert })
 }
 
 pub(super) async fn spawn_client(

@@ -55,10 +55,8 @@ async fn a_host_that_dns_names_needs_a_certificate_for_the_domain() {
         let tls = tls::client_config(&host_with_a_certificate(listener, certified)).unwrap();
         let error = LdapConnection::open(&address, &resolver, &tls, "svc", "secret").await.unwrap_err();
         let seen = match &error {
-            LdapConnectError::Untrusted(..) => false,
-            LdapConnectError::Unreachable(why) | LdapConnectError::NoTls(why) => {
-                why == "the bind was not answered"
-            }
+            LdapConnectError::Tls(..) => false,
+            LdapConnectError::Unreachable(why) => why == "the bind was not answered",
             LdapConnectError::BindRefused(_) | LdapConnectError::Unsuitable(_) => panic!("{error:?}"),
         };
         assert_eq!(seen, trusted, "{certified}: {error:?}");

@@ -3,16 +3,24 @@
 
 mod p521;
 
-use passquorum_domain::ports::DirectoryErrorKind;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::tls_failure::TlsFailure;
 use passquorum_text::{CertificateFile, ParseCertificateError};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
-use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme};
+use rustls::{
+    CertificateError, ClientConfig, DigitallySignedStruct, InvalidMessage, OtherError, RootCertStore,
+    SignatureScheme,
+};
 use std::io;
 use std::sync::{Arc, OnceLock};
+use x509_parser::parse_x509_certificate;
+use x509_parser::public_key::PublicKey;
+
+const MIN_RSA_BYTES: usize = 2048 / 8;
 
 /// Why the CAs cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -86,6 +94,7 @@ impl ServerCertVerifier for ControllerVerifier {
         _: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, rustls::Error> {
+        check_key_length(end_entity)?;
         match &self.trust {
             TrustMode::AcceptAny(presented) => {
                 presented.get_or_init(|| {
@@ -94,18 +103,19 @@ impl ServerCertVerifier for ControllerVerifier {
             }
             TrustMode::Configured { roots, certificates } => {
                 let parsed = ParsedCertificate::try_from(end_entity)?;
-                match verify_server_cert_signed_by_trust_anchor(
+                let signed = verify_server_cert_signed_by_trust_anchor(
                     &parsed,
                     roots,
                     intermediates,
                     now,
                     self.algorithms.all,
-                ) {
-                    // The dates and the purpose are checked before the issuer. A certificate that is configured itself identifies
-                    // its holder under any name.
-                    Err(rustls::Error::InvalidCertificate(CertificateError::UnknownIssuer))
-                        if certificates.iter().any(|pinned| pinned == end_entity.as_ref()) => {}
-                    signed => signed.and_then(|()| verify_server_name(&parsed, name))?,
+                );
+                // A certificate that is configured itself identifies its holder under any name, whoever signed it. The
+                // dates are checked before the issuer.
+                let is_pinned = certificates.iter().any(|pinned| pinned == end_entity.as_ref());
+                match signed.as_ref().map_err(from_rustls_error) {
+                    Ok(()) | Err(TlsFailure::UnknownCa | TlsFailure::WeakSignature) if is_pinned => {}
+                    _ => signed.and_then(|()| verify_server_name(&parsed, name))?,
                 }
             }
         }
@@ -135,34 +145,73 @@ impl ServerCertVerifier for ControllerVerifier {
     }
 }
 
-/// Why a handshake failed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum TlsHandshakeError {
-    /// The controller's certificate is not trusted.
-    Untrusted(DirectoryErrorKind),
-    /// The other side speaks no TLS, or both have no version or cipher in common. Windows closes the connection then.
-    NegotiationFailed,
+/// The TLS library reports a short key as a bad signature, as it does a CA of the same name with another key.
+fn check_key_length(certificate: &[u8]) -> Result<(), rustls::Error> {
+    let Ok((_, parsed)) = parse_x509_certificate(certificate) else { return Ok(()) };
+    let is_short =
+        matches!(parsed.public_key().parsed(), Ok(PublicKey::RSA(key)) if key.modulus.len() < MIN_RSA_BYTES);
+    if is_short {
+        Err(CertificateError::Other(OtherError(Arc::new(TlsFailure::WeakKey))).into())
+    } else {
+        Ok(())
+    }
 }
 
-impl TlsHandshakeError {
-    pub(crate) fn from_io_error(error: &io::Error) -> Self {
-        let rustls = error.get_ref().and_then(|inner| inner.downcast_ref::<rustls::Error>());
-        match rustls {
-            Some(rustls::Error::InvalidCertificate(cause)) => Self::Untrusted(match cause {
-                CertificateError::Expired
-                | CertificateError::ExpiredContext { .. }
-                | CertificateError::NotValidYet
-                | CertificateError::NotValidYetContext { .. } => DirectoryErrorKind::CertificateOutdated,
-                CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
-                    DirectoryErrorKind::CertificateNameMismatch
-                }
-                _ => DirectoryErrorKind::UntrustedCertificate,
-            }),
-            Some(rustls::Error::NoCertificatesPresented) => {
-                Self::Untrusted(DirectoryErrorKind::UntrustedCertificate)
-            }
-            _ => Self::NegotiationFailed,
+pub(super) fn expiry_of(certificate: &[u8]) -> Option<Timestamp> {
+    let (_, parsed) = parse_x509_certificate(certificate).ok()?;
+    let seconds = u64::try_from(parsed.validity().not_after.timestamp()).ok()?;
+    Some(Timestamp(seconds.saturating_mul(1000)))
+}
+
+/// Why a handshake failed; `None` if neither the error nor its sources concern TLS.
+#[must_use]
+pub fn classify_tls(error: &(dyn std::error::Error + 'static)) -> Option<TlsFailure> {
+    use io::ErrorKind::{BrokenPipe, ConnectionAborted, ConnectionReset, UnexpectedEof};
+    if let Some(error) = error.downcast_ref::<rustls::Error>() {
+        return Some(from_rustls_error(error));
+    }
+    let Some(io_error) = error.downcast_ref::<io::Error>() else { return classify_tls(error.source()?) };
+    if matches!(io_error.kind(), BrokenPipe | ConnectionAborted | ConnectionReset | UnexpectedEof) {
+        return Some(TlsFailure::Reset);
+    }
+    // Its `source` skips the error that it wraps.
+    classify_tls(io_error.get_ref()?)
+}
+
+fn from_rustls_error(error: &rustls::Error) -> TlsFailure {
+    use rustls::AlertDescription::{
+        BadCertificate, CertificateRequired, HandshakeFailure, InsufficientSecurity, ProtocolVersion,
+    };
+    match error {
+        rustls::Error::InvalidCertificate(cause) => from_certificate_error(cause),
+        rustls::Error::AlertReceived(BadCertificate | CertificateRequired) => TlsFailure::ClientCertificate,
+        rustls::Error::AlertReceived(HandshakeFailure | InsufficientSecurity | ProtocolVersion)
+        | rustls::Error::PeerIncompatible(_) => TlsFailure::NoCommonCipher,
+        rustls::Error::InvalidMessage(
+            InvalidMessage::InvalidContentType | InvalidMessage::UnknownProtocolVersion,
+        ) => TlsFailure::NotTls,
+        _ => TlsFailure::Other,
+    }
+}
+
+fn from_certificate_error(error: &CertificateError) -> TlsFailure {
+    use CertificateError as Cause;
+    match error {
+        Cause::UnknownIssuer
+        | Cause::BadSignature
+        | Cause::UnsupportedSignatureAlgorithmForPublicKeyContext { .. } => TlsFailure::UnknownCa,
+        Cause::Expired | Cause::ExpiredContext { .. } => TlsFailure::Expired,
+        Cause::NotValidYet | Cause::NotValidYetContext { .. } => TlsFailure::NotYetValid,
+        Cause::NotValidForNameContext { presented, .. } if presented.is_empty() => {
+            TlsFailure::NoAlternativeName
         }
+        Cause::NotValidForName | Cause::NotValidForNameContext { .. } => TlsFailure::NameMismatch,
+        Cause::UnsupportedSignatureAlgorithmContext { .. } => TlsFailure::WeakSignature,
+        Cause::InvalidPurpose | Cause::InvalidPurposeContext { .. } => TlsFailure::WrongPurpose,
+        // What `openssl req -x509` makes by default. rustls does not export this error's type.
+        Cause::Other(other) if format!("{:?}", other.0) == "CaUsedAsEndEntity" => TlsFailure::UnknownCa,
+        Cause::Other(other) => other.0.downcast_ref::<TlsFailure>().copied().unwrap_or(TlsFailure::Other),
+        _ => TlsFailure::Other,
     }
 }
 

@@ -5,13 +5,14 @@ use crate::connection::dns::DnsResolver;
 use crate::connection::schema::LdapSchema;
 use crate::connection::{LdapConnection, LdapEntry, filter, tls};
 use crate::error::{self, LdapRequestError};
-use crate::pool::{self, ControllerPreference, LdapPool, ReadOnlyControllers};
+use crate::pool::{self, BindPassword, ControllerPreference, LdapPool, ReadOnlyControllers};
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::ControllerAddress;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, Entropy};
 use passquorum_domain::state::controllers::{ControllerObservation, ProbeResults};
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::tls_failure::TlsFailure;
 use passquorum_rules::controller::probe::{self, ProbeKind};
 use passquorum_rules::controller::published::RulesVersion;
 use passquorum_rules::controller::report::{self, AgentReport};
@@ -59,7 +60,7 @@ impl LdapsControllers {
         connection: ConnectionId,
         settings: &LdapsSettings,
         resolver: Arc<DnsResolver>,
-        bind_password: SecretString,
+        bind_password: BindPassword,
     ) -> Result<Self, DirectoryError> {
         let servers = pool::parse_servers(connection, settings)?;
         let pool = pool::open(
@@ -71,10 +72,17 @@ impl LdapsControllers {
             Arc::clone(&resolver),
             bind_password.clone(),
         )?;
-        let untrusted =
-            |_| error::from_kind("the domain connection", "open", DirectoryErrorKind::UntrustedCertificate);
+        let untrusted = |_| {
+            error::from_kind("the domain connection", "open", DirectoryErrorKind::Tls(TlsFailure::UnknownCa))
+        };
         let tls = tls::client_config(&settings.authorities).map_err(untrusted)?;
-        Ok(Self { pool, resolver, tls, bind_name: settings.bind_name.clone(), bind_password })
+        Ok(Self {
+            pool,
+            resolver,
+            tls,
+            bind_name: settings.bind_name.clone(),
+            bind_password: bind_password.secret,
+        })
     }
 
     /// Looks at each writable controller. With `probe_version`, each gets the questions about that version of the rules.

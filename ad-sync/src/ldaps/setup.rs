@@ -4,19 +4,18 @@ use super::LdapsDirectory;
 use crate::connection::dns::DnsResolver;
 use crate::kinds;
 use crate::ldaps::push::ChangePusher;
-use crate::pool::{self, LdapPool, ReadOnlyControllers};
+use crate::pool::{self, BindPassword, LdapPool, ReadOnlyControllers};
 use crate::users::profile::ProfileAttributes;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{AdSite, ServerEntry};
 use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::types::ids::ConnectionId;
-use secrecy::SecretString;
 use std::sync::Arc;
 
 /// Opens the directory of one domain connection. Sends nothing yet.
 ///
 /// # Errors
-/// `UntrustedCertificate` when the CAs are not PEM certificates; `Unreachable` when the name of a server has an
+/// `Tls` when the CAs are not PEM certificates; `Unreachable` when the name of a server has an
 /// unknown form.
 ///
 /// # Panics
@@ -25,7 +24,7 @@ pub fn open(
     connection: ConnectionId,
     settings: &LdapsSettings,
     resolver: Arc<DnsResolver>,
-    bind_password: SecretString,
+    bind_password: BindPassword,
     attributes: ProfileAttributes,
 ) -> Result<Arc<dyn Directory>, DirectoryError> {
     let dialect = kinds::dialect_for(settings.kind);

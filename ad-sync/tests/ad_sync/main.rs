@@ -19,5 +19,7 @@ mod hostile;
 mod lds_instance;
 mod lds_requests;
 mod mirror;
+mod probe;
 mod start_tls;
+mod tls_failures;
 mod windows;

@@ -12,6 +12,7 @@ use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{CheckOutcome, DirectoryErrorKind, ResetOptions, RetrySafety, UserLookup};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::Sealed;
+use passquorum_domain::types::tls_failure::TlsFailure;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -188,7 +189,11 @@ async fn groups_and_protection_need_one_request() {
 #[tokio::test]
 async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_one() {
     let handshake_failure: &[u8] = &[21, 3, 3, 0, 2, 2, 40];
-    for answer in [handshake_failure, &[]] {
+    for (answer, failure) in [
+        (handshake_failure, TlsFailure::NoCommonCipher),
+        (b"".as_slice(), TlsFailure::Reset),
+        (b"220 hello\r\n".as_slice(), TlsFailure::NotTls),
+    ] {
         let old = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("ldaps://{}", old.local_addr().unwrap());
         tokio::spawn(async move {
@@ -196,6 +201,8 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
                 let (mut stream, _) = old.accept().await.unwrap();
                 stream.read_exact(&mut [0; 64]).await.unwrap();
                 stream.write_all(answer).await.unwrap();
+                stream.shutdown().await.ok();
+                stream.read_to_end(&mut Vec::new()).await.ok();
             }
         });
         let trusted = FakeController::honest().await;
@@ -212,7 +219,11 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
         };
         let alone = LdapsSettings { servers: settings.servers[..1].to_vec(), ..settings.clone() };
         let error = open(&alone, "Svc-Passw0rd-1").check_connection().await.unwrap_err();
-        assert_eq!((error.reason, error.retry), (DirectoryErrorKind::NoTls, RetrySafety::Safe), "{answer:?}");
+        assert_eq!(
+            (error.reason, error.retry),
+            (DirectoryErrorKind::Tls(failure), RetrySafety::Safe),
+            "{answer:?}"
+        );
         assert!(error.to_string().contains("TLS"), "{error}");
         open(&settings, "Svc-Passw0rd-1").check_connection().await.unwrap();
     }

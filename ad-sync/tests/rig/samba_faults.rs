@@ -11,6 +11,7 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::{
     CheckOutcome, Directory, DirectoryErrorKind, PasswordCheck, ResetOptions, RetrySafety,
 };
+use passquorum_domain::types::tls_failure::TlsFailure;
 use std::net::{Ipv4Addr, SocketAddr};
 
 const ADDRESS: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 42);
@@ -43,18 +44,18 @@ async fn a_certificate_of_another_ca_is_refused(samba: &DomainController) {
     let authorities = parameters.self_signed(&key).unwrap().pem();
     let foreign = LdapsSettings { authorities, ..settings(samba, &[&samba.url()]) };
     let directory = open(&foreign, SERVICE_PASSWORD);
-    let untrusted = (DirectoryErrorKind::UntrustedCertificate, RetrySafety::Pointless);
+    let untrusted = (DirectoryErrorKind::Tls(TlsFailure::UnknownCa), RetrySafety::Pointless);
     assert_eq!(find_alice(directory.as_ref()).await, untrusted);
     assert_eq!(
         directory.check_connection().await.unwrap_err().reason,
-        DirectoryErrorKind::UntrustedCertificate
+        DirectoryErrorKind::Tls(TlsFailure::UnknownCa)
     );
 }
 
 async fn a_certificate_for_another_host_is_refused(samba: &DomainController) {
     let relay = Relay::start(Ipv4Addr::LOCALHOST, SocketAddr::from((ADDRESS, 636))).await;
     let directory = open(&settings(samba, &[&relay.url()]), SERVICE_PASSWORD);
-    assert_eq!(find_alice(directory.as_ref()).await.0, DirectoryErrorKind::CertificateNameMismatch);
+    assert_eq!(find_alice(directory.as_ref()).await.0, DirectoryErrorKind::Tls(TlsFailure::NameMismatch));
 }
 
 async fn a_wrong_bind_password_is_reported_and_does_not_lock_the_account(samba: &DomainController) {

@@ -15,6 +15,7 @@ use passquorum_domain::ports::{
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::time::Span;
+use passquorum_domain::types::tls_failure::TlsFailure;
 use std::net::Ipv4Addr;
 
 const NEW: &str = "Fresh-Passw0rd-9zq";
@@ -142,7 +143,7 @@ async fn the_kind_is_detected_also_by_start_tls(server: &LdapServer) {
         }
         let authorities = rcgen::generate_simple_self_signed(["other".to_owned()]).unwrap().cert.pem();
         let refused = open(&LdapsSettings { authorities, ..settings }).check_connection().await.unwrap_err();
-        assert_eq!(refused.reason, DirectoryErrorKind::UntrustedCertificate);
+        assert_eq!(refused.reason, DirectoryErrorKind::Tls(TlsFailure::UnknownCa));
     }
 }
 

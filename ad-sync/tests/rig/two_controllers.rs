@@ -109,7 +109,7 @@ impl CallOutcome {
         match outcome {
             Ok(()) => Self::Done,
             Err(error) => match (error.reason, error.retry) {
-                (DirectoryErrorKind::Unreachable | DirectoryErrorKind::NoTls, RetrySafety::Safe) => {
+                (DirectoryErrorKind::Unreachable | DirectoryErrorKind::Tls(_), RetrySafety::Safe) => {
                     Self::NotDone
                 }
                 (DirectoryErrorKind::NoResponse, RetrySafety::Unknown) => Self::Unknown,

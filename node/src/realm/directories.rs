@@ -4,22 +4,26 @@
 //! A connection stays open while its settings are unchanged. After a change it is opened again at the next call. The
 //! vault decrypts the bind passwords, and only the LDAP library receives them.
 
+use super::bind_pause::BindPauses;
 use async_trait::async_trait;
 use passquorum_ad_sync::demo::{DemoContainer, DemoDirectory};
 use passquorum_ad_sync::ldaps::controllers::LdapsControllers;
 use passquorum_ad_sync::mirror::ContainerProvider;
 use passquorum_ad_sync::selftest::TestedDomain;
-use passquorum_ad_sync::{DnsResolver, ProfileAttributes, connection_points, container, ldaps};
+use passquorum_ad_sync::{BindPassword, DnsResolver, ProfileAttributes, connection_points, container, ldaps};
 use passquorum_domain::config::{
     DirectoryEndpoint, DomainConnection, LdapsSettings, MirrorSettings, RealmConfig,
 };
 use passquorum_domain::directory::{ControllerAddress, DistinguishedName};
+use passquorum_domain::ports::directory_probe::{DirectoryProbe, password_expiry_notice};
 use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::{
     ConnectionPoints, Consensus, ContainerError, Directory, DirectoryError, DirectoryErrorKind,
     DirectoryProvider, PointsError, RetrySafety, SelfTestListener, SelfTestRequest, StorageContainer, Vault,
+    VaultError,
 };
 use passquorum_domain::state::RealmState;
+use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::ids::{ConnectionId, RealmId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_rules::controller::published::breaches_container;
@@ -29,7 +33,8 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
 pub struct RealmDirectories {
-    consensus: Arc<dyn Consensus>,
+    pub(crate) pauses: BindPauses,
+    pub(crate) consensus: Arc<dyn Consensus>,
     vault: Arc<dyn Vault>,
     demo_file: Option<PathBuf>,
     resolver: Arc<DnsResolver>,
@@ -69,13 +74,14 @@ impl RealmDirectories {
     ) -> Self {
         let resolver = Arc::new(resolver);
         let (cache, container, controller_domains) = Default::default();
-        Self { consensus, vault, demo_file, resolver, cache, container, controller_domains }
+        let pauses = BindPauses::new(consensus.board());
+        Self { pauses, consensus, vault, demo_file, resolver, cache, container, controller_domains }
     }
 
     fn connect(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(settings) => {
-                let password = self.bind_password(connection.id, settings)?;
+                let password = self.monitored_password(connection, settings)?;
                 let resolver = Arc::clone(&self.resolver);
                 ldaps::open(
                     connection.id,
@@ -97,7 +103,7 @@ impl RealmDirectories {
     ) -> Result<Arc<dyn StorageContainer>, DirectoryError> {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(settings) => {
-                let password = self.bind_password(connection.id, settings)?;
+                let password = self.monitored_password(connection, settings)?;
                 let resolver = Arc::clone(&self.resolver);
                 container::open(realm, connection.id, settings, resolver, password, &mirror.container)
             }
@@ -115,7 +121,7 @@ impl RealmDirectories {
         connection: &DomainConnection,
     ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Ok(None) };
-        let password = self.bind_password(connection.id, settings)?;
+        let password = self.monitored_password(connection, settings)?;
         connection_points::open(realm, connection.id, settings, Arc::clone(&self.resolver), password)
             .map(Some)
     }
@@ -165,7 +171,7 @@ impl RealmDirectories {
         if let Some(cached) = cache.get(&id).filter(|cached| cached.cache_key == cache_key) {
             return Ok(Arc::clone(cached));
         }
-        let password = self.bind_password(id, settings)?;
+        let password = self.monitored_password(connection, settings)?;
         let container =
             |dn| container::open(realm, id, settings, Arc::clone(&self.resolver), password.clone(), dn);
         let breaches =
@@ -184,6 +190,53 @@ impl RealmDirectories {
         self.controller_domains.lock().unwrap_or_else(PoisonError::into_inner).remove(&id);
     }
 
+    /// Probes a saved connection, and puts the dates that it learns on the board.
+    pub(crate) async fn probe(&self, connection: &DomainConnection, with_lockout: bool) -> DirectoryProbe {
+        let probe = match self.open(connection.id).await {
+            Ok(directory) => directory.probe(with_lockout).await,
+            Err(error) => DirectoryProbe::from_check(Err(error)),
+        };
+        if let Some(window) = probe.lockout_window {
+            self.pauses.set_lockout_window(connection.id, window);
+        }
+        if probe.works() && self.is_saved(connection) {
+            self.consensus
+                .board()
+                .set_expiries(&board_source(connection.id), probe.expiries(&connection.alias));
+        }
+        probe
+    }
+
+    pub(crate) fn saved_connection(&self, id: ConnectionId) -> Option<DomainConnection> {
+        self.consensus.local_state().config()?.connection(id).cloned()
+    }
+
+    fn is_saved(&self, connection: &DomainConnection) -> bool {
+        self.saved_connection(connection.id).as_ref() == Some(connection)
+    }
+
+    /// Settings that are only being tried neither start nor end a pause.
+    fn monitored_password(
+        &self,
+        connection: &DomainConnection,
+        settings: &LdapsSettings,
+    ) -> Result<BindPassword, DirectoryError> {
+        let mut password = BindPassword::from(self.bind_password(connection.id, settings)?);
+        if self.is_saved(connection) {
+            password.monitor = Some(Arc::new(self.pauses.of(connection)));
+        }
+        Ok(password)
+    }
+
+    /// Whether this node has yet to receive the key that seals the connection's password.
+    pub(crate) fn lacks_key(&self, connection: &DomainConnection) -> bool {
+        connection.ldaps().is_some_and(|ldaps| {
+            let opened =
+                self.vault.open(KeyPurpose::ServiceAccount, connection.id.0.as_bytes(), &ldaps.bind_password);
+            matches!(opened, Err(VaultError::NoKey))
+        })
+    }
+
     fn bind_password(
         &self,
         id: ConnectionId,
@@ -193,11 +246,11 @@ impl RealmDirectories {
         let plaintext = self.vault.open(KeyPurpose::ServiceAccount, context, &settings.bind_password).map_err(
             |error| {
                 tracing::error!(connection = %id, problem = %error, "cannot decrypt the access account's password");
-                open_error(DirectoryErrorKind::BindRefused)
+                open_error(DirectoryErrorKind::PasswordSealed)
             },
         )?;
         let password =
-            std::str::from_utf8(&plaintext).map_err(|_| open_error(DirectoryErrorKind::BindRefused))?;
+            std::str::from_utf8(&plaintext).map_err(|_| open_error(DirectoryErrorKind::PasswordSealed))?;
         Ok(SecretString::from(password))
     }
 
@@ -208,6 +261,11 @@ impl RealmDirectories {
         })?;
         Ok(DemoDirectory::open(file, id))
     }
+}
+
+/// The source of a connection's findings and dates on the board.
+pub(crate) fn board_source(connection: ConnectionId) -> String {
+    format!("directories/{connection}")
 }
 
 /// The directories of a DMZ node: there are none.
@@ -256,6 +314,23 @@ impl DirectoryProvider for RealmDirectories {
 
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         self.connect(connection)?.check_connection().await
+    }
+
+    async fn diagnose(&self, connection: &DomainConnection) -> Vec<Finding> {
+        if let Some(refusal) = self.pauses.of(connection).cause() {
+            return vec![refusal];
+        }
+        let probe = match self.connect(connection) {
+            Ok(directory) => directory.probe(false).await,
+            Err(error) => DirectoryProbe::from_check(Err(error)),
+        };
+        let mut findings = probe.findings(&connection.alias);
+        if findings.is_empty() && !probe.works() {
+            // A pause began during the probe.
+            findings.extend(self.pauses.of(connection).last_refusal());
+        }
+        findings.extend(probe.password_expires.map(|at| password_expiry_notice(&connection.alias, at)));
+        findings
     }
 
     async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
@@ -314,131 +389,4 @@ impl ContainerProvider for RealmDirectories {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::host::env::{SystemClock, SystemEntropy};
-    use crate::host::fake_consensus::FakeConsensus;
-    use crate::keys::bootstrap::RealmBootstrap;
-    use crate::keys::node_keys::NewKeys;
-    use passquorum_ad_sync::demo;
-    use passquorum_domain::config::ConfigChange;
-    use passquorum_domain::ports::{Clock, Entropy, random_uuid};
-    use passquorum_domain::state::audit::Actor;
-    use passquorum_domain::state::command::{Action, Command, NewNode};
-    use passquorum_domain::types::ids::{NodeId, RequestId};
-
-    const CONNECTION: ConnectionId = ConnectionId(uuid::Uuid::from_u128(1));
-
-    fn connection(attribute: &str) -> DomainConnection {
-        DomainConnection {
-            id: CONNECTION,
-            alias: "DEMO".to_owned(),
-            endpoint: DirectoryEndpoint::Embedded,
-            profile_attribute: attribute.to_owned(),
-            former_profile_attribute: None,
-        }
-    }
-
-    async fn realm() -> (Arc<FakeConsensus>, Arc<dyn Vault>) {
-        let entropy: Arc<dyn Entropy> = Arc::new(SystemEntropy);
-        let keys = NewKeys::generate(&SystemEntropy).unwrap();
-        let first = NewNode {
-            name: "one".to_owned(),
-            cluster_address: "10.0.0.1:7400".to_owned(),
-            site_url: "https://one.example".to_owned(),
-            wrap_key: keys.wrap.public_key().to_bytes(),
-        };
-        let mut config = RealmConfig::empty();
-        config.connections.push(connection("comment"));
-        let bootstrap = RealmBootstrap::prepare(&keys, None, first, config, &SystemClock, &entropy).unwrap();
-        let cluster = Arc::new(FakeConsensus::default());
-        cluster.propose(bootstrap.command).await.unwrap().unwrap();
-        (cluster, Arc::new(bootstrap.keyring))
-    }
-
-    async fn change(cluster: &FakeConsensus, change: ConfigChange) {
-        let base = cluster.local_state().config().unwrap().revision;
-        let command = Command {
-            request: RequestId::Internal(random_uuid(&SystemEntropy)),
-            at: SystemClock.now(),
-            actor: Actor::LocalOperator(NodeId(1)),
-            detail: None,
-            action: Action::change_config(base, change),
-        };
-        cluster.propose(command).await.unwrap().unwrap();
-    }
-
-    #[tokio::test]
-    async fn a_directory_stays_open_until_its_connection_changes() {
-        let folder = tempfile::tempdir().unwrap();
-        let file = folder.path().join("directory.json");
-        demo::seed(&file, &demo::DemoSeed::demo()).unwrap();
-        let (cluster, vault) = realm().await;
-        let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::from_system());
-        let first = directories.open(CONNECTION).await.unwrap();
-        assert!(Arc::ptr_eq(&first, &directories.open(CONNECTION).await.unwrap()));
-        change(&cluster, ConfigChange::PutConnection(Box::new(connection("info")))).await;
-        assert!(!Arc::ptr_eq(&first, &directories.open(CONNECTION).await.unwrap()));
-    }
-
-    #[tokio::test]
-    async fn there_is_a_container_when_one_is_named_and_it_stays_open_until_its_name_changes() {
-        let folder = tempfile::tempdir().unwrap();
-        let (cluster, vault) = realm().await;
-        let file = folder.path().join("directory.json");
-        let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::from_system());
-        let container = || directories.open_container(&cluster.local_state()).unwrap();
-        assert!(container().is_none());
-        let mut general = cluster.local_state().config().unwrap().general.clone();
-        let mut opened = Vec::new();
-        for name in ["CN=one,DC=x", "CN=two,DC=x"] {
-            let container_dn = DistinguishedName::parse(name).unwrap();
-            general.mirror = Some(MirrorSettings { connection: CONNECTION, container: container_dn });
-            change(&cluster, ConfigChange::SetGeneral(general.clone())).await;
-            opened.push(container().unwrap());
-            assert!(Arc::ptr_eq(opened.last().unwrap(), &container().unwrap()));
-        }
-        assert!(!Arc::ptr_eq(&opened[0], &opened[1]));
-    }
-
-    #[tokio::test]
-    async fn directories_removed_from_the_configuration_are_closed() {
-        let folder = tempfile::tempdir().unwrap();
-        let (cluster, vault) = realm().await;
-        let file = folder.path().join("directory.json");
-        let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::from_system());
-        let mut general = cluster.local_state().config().unwrap().general.clone();
-        let container = DistinguishedName::parse("CN=one,DC=x").unwrap();
-        general.mirror = Some(MirrorSettings { connection: CONNECTION, container });
-        change(&cluster, ConfigChange::SetGeneral(general.clone())).await;
-        let container = Arc::downgrade(&directories.open_container(&cluster.local_state()).unwrap().unwrap());
-        general.mirror = None;
-        change(&cluster, ConfigChange::SetGeneral(general)).await;
-        assert!(directories.open_container(&cluster.local_state()).unwrap().is_none());
-        assert!(container.upgrade().is_none());
-
-        let directory = Arc::downgrade(&directories.open(CONNECTION).await.unwrap());
-        change(&cluster, ConfigChange::RemoveConnection(CONNECTION)).await;
-        assert_eq!(
-            directories.open(CONNECTION).await.map(drop).unwrap_err().reason,
-            DirectoryErrorKind::NotFound
-        );
-        assert!(directory.upgrade().is_none());
-    }
-
-    #[tokio::test]
-    async fn unknown_connection_differs_from_missing_embedded_directory() {
-        let (cluster, vault) = realm().await;
-        let directories = RealmDirectories::new(cluster, vault, None, DnsResolver::from_system());
-        let unknown = ConnectionId(uuid::Uuid::from_u128(2));
-        for (id, reason) in
-            [(unknown, DirectoryErrorKind::NotFound), (CONNECTION, DirectoryErrorKind::Unreachable)]
-        {
-            let error = directories.open(id).await.map(drop).unwrap_err();
-            assert_eq!((error.reason, error.retry), (reason, RetrySafety::Pointless));
-        }
-    }
-}
+mod tests;

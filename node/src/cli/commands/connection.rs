@@ -8,6 +8,7 @@ use crate::cli::args::{ConnectionArgs, ConnectionCommand};
 use crate::cli::client::LocalClient;
 use crate::config::file;
 use crate::host::env::SystemEntropy;
+use crate::realm::controller_check::ROUTE_PATH;
 use http::{HeaderName, Method, header};
 use passquorum_ad_sync::{DnsResolver, discovery};
 use passquorum_domain::config::{INVALID_BASE_MESSAGE, RealmConfig};
@@ -15,6 +16,7 @@ use passquorum_domain::directory::{
     AdSite, ControllerAddress, DirectoryKind, DistinguishedName, ServerEntry,
 };
 use passquorum_domain::ports::random_uuid;
+use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::ids::ConnectionId;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde_json::{Value, json};
@@ -52,8 +54,17 @@ pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Resu
     for check in doctor::directory::check_connection(&client, ConnectionId(id), &args.alias).await {
         eprint_line(&check.to_text());
     }
+    warn_of_password_expiry(&client, ConnectionId(id)).await;
     first_steps::print_next_step(&client).await;
     Ok(())
+}
+
+/// Prints nothing for a node of an earlier release, which lacks the route.
+pub(super) async fn warn_of_password_expiry(client: &LocalClient, id: ConnectionId) {
+    let path = format!("{ROUTE_PATH}/{id}/password-expiry");
+    if let Ok(Some(notice)) = client.get::<Option<Finding>>(&path).await {
+        eprint_line(&format!("warning: {} {}", notice.what, notice.remedy));
+    }
 }
 
 /// Checks the options before it asks for a password, so that errors name the option. The node checks the rest, and

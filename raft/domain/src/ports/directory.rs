@@ -1,6 +1,7 @@
 //! The directory port: what can be asked of one domain, and how that can fail.
 
 use super::directory_error::{DirectoryError, DirectoryErrorKind, RetrySafety};
+use super::directory_probe::DirectoryProbe;
 use super::discovery::DiscoveredDomain;
 use super::{SelfTestListener, SelfTestRequest};
 use crate::authentication::secret::Password;
@@ -16,6 +17,7 @@ use crate::policy::scope::ScopeMemberships;
 use crate::policy::workflow::UserAttribute;
 use crate::ports::rights::{RightsQuery, RightsReport};
 use crate::ports::{ConnectionPoints, ContainerError, ObjectQuery, StorageContainer};
+use crate::types::finding::Finding;
 use crate::types::ids::ConnectionId;
 use crate::types::time::Timestamp;
 use async_trait::async_trait;
@@ -356,6 +358,11 @@ pub trait Directory: Send + Sync {
     /// Reaches a domain controller, binds as the access account and reads the search base.
     async fn check_connection(&self) -> Result<(), DirectoryError>;
 
+    /// Makes a new bind and a lookup at each controller, until one refuses the account. It changes nothing.
+    async fn probe(&self, _with_lockout: bool) -> DirectoryProbe {
+        DirectoryProbe::from_check(self.check_connection().await)
+    }
+
     /// Checks whether the access account has the rights that it needs, without changing anything; `None` for
     /// directories without rights.
     async fn check_rights(&self, _: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
@@ -412,6 +419,11 @@ pub trait DirectoryProvider: Send + Sync {
     /// Connects to a domain controller and binds as the access account, by the settings of a connection that
     /// is not in force.
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError>;
+
+    /// As [`Self::test_connection`], with causes and remedies. Any finding above a note is a failure.
+    async fn diagnose(&self, connection: &DomainConnection) -> Vec<Finding> {
+        DirectoryProbe::from_check(self.test_connection(connection).await).findings(&connection.alias)
+    }
 
     /// Finds a domain by its DNS name or by one of its controllers. It sends no credentials.
     async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {

@@ -2,6 +2,7 @@
 
 use crate::directory::DirectoryKind;
 use crate::types::error_code::ErrorCode;
+use crate::types::tls_failure::TlsFailure;
 use serde::{Deserialize, Serialize};
 
 /// Whether a failed directory call may be tried again.
@@ -17,7 +18,7 @@ pub enum RetrySafety {
 
 /// A directory call that failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{operation} on {dc}: {reason}")]
+#[error("{operation} on {dc}: {}", self.explanation())]
 pub struct DirectoryError {
     /// The domain controller, if one was chosen.
     pub dc: String,
@@ -30,31 +31,68 @@ pub struct DirectoryError {
     pub retry: RetrySafety,
 }
 
+impl DirectoryError {
+    /// The reason, and why the directory refused the access account if it did.
+    #[must_use]
+    pub fn explanation(&self) -> String {
+        match self.bind_refusal() {
+            Some((cause, _)) => format!("{}: {cause}", self.reason),
+            None => self.reason.to_string(),
+        }
+    }
+
+    #[must_use]
+    pub fn remedy(&self) -> &'static str {
+        self.bind_refusal().map_or_else(|| self.reason.remedy(), |(_, remedy)| remedy)
+    }
+
+    /// The cause and the remedy. Active Directory gives a Win32 error, other servers only an LDAP result code.
+    fn bind_refusal(&self) -> Option<(&'static str, &'static str)> {
+        const NEW_PASSWORD: &str = "Give the account a new password that never expires and needs no change at the next \
+                                    logon. Enter it with: passquorum directory set-account --alias ALIAS.";
+        Some(match self.ad_code.filter(|_| self.reason == DirectoryErrorKind::BindRefused)? {
+            0x52E => (
+                "its name or password is wrong",
+                "Enter the access account's password again: passquorum directory set-account --alias ALIAS.",
+            ),
+            49 => ("its name or password is wrong, or it is locked or expired", self.reason.remedy()),
+            0x525 | 32 | 34 => (
+                "no account has this name",
+                "Correct the name: passquorum directory set-account --alias ALIAS --bind-name NAME.",
+            ),
+            0x52F => (
+                "a restriction forbids its password logon",
+                "Take the account out of Protected Users and of authentication policies.",
+            ),
+            0x530 => ("it may not log on at this hour", "Permit all logon hours for the account."),
+            0x531 | 0x569 => (
+                "it may not log on to this controller",
+                "Let the account log on to the controllers over the network.",
+            ),
+            0x532 => ("its password has expired", NEW_PASSWORD),
+            0x533 => ("it is disabled", "Enable the account in the directory."),
+            0x701 => ("it has expired", "Extend or remove the account's expiry date in the directory."),
+            0x773 => ("its password must be changed at the next logon", NEW_PASSWORD),
+            0x775 | 19 => {
+                ("it is locked", "Unlock the account, and find out what sends wrong passwords for it.")
+            }
+            _ => return None,
+        })
+    }
+}
+
 /// Why a directory call failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum DirectoryErrorKind {
     /// No connection, or it broke.
     #[error("it cannot be reached")]
     Unreachable,
-    /// The controller accepts connections, but shares no TLS version or cipher suite with us.
-    #[error(
-        "it answers, but no encrypted connection (TLS) can be established: Windows Server 2012 R2 and older have no cipher suite in common \
-         with this product unless their certificate is ECDSA"
-    )]
-    NoTls,
-    /// Its certificate is not signed by a configured CA.
-    #[error("its certificate is not trusted: none of the connection's CAs has signed it")]
-    UntrustedCertificate,
-    /// Its certificate names another host.
-    #[error("its certificate is not trusted: it is for another name than the one that the connection uses")]
-    CertificateNameMismatch,
-    /// Its certificate has expired or is not valid yet.
-    #[error("its certificate is not trusted: it has expired, or is not valid yet by this host's clock")]
-    CertificateOutdated,
+    #[error("{0}")]
+    Tls(TlsFailure),
     /// It accepts no changes and names another controller instead (LDAP 10).
     #[error("it is read-only")]
     ReadOnly,
-    /// The access account's name or password is wrong.
+    /// [`DirectoryError::explanation`] adds the directory's reason.
     #[error("it does not accept the access account")]
     BindRefused,
     /// The access account lacks the right (LDAP 50).
@@ -117,6 +155,8 @@ pub enum DirectoryErrorKind {
     KindMismatch(DirectoryKind),
     #[error("it refuses StartTLS, so no password was sent")]
     NoStartTls,
+    #[error("this node cannot decrypt the access account's password")]
+    PasswordSealed,
 }
 
 /// A rule of the directory that a new password breaks.
@@ -142,17 +182,15 @@ impl DirectoryErrorKind {
     /// Whether the controller's certificate was rejected.
     #[must_use]
     pub fn is_untrusted(self) -> bool {
-        matches!(self, Self::UntrustedCertificate | Self::CertificateNameMismatch | Self::CertificateOutdated)
+        matches!(self, Self::Tls(failure) if failure.is_untrusted())
     }
 
     #[must_use]
     pub fn code(self) -> ErrorCode {
         match self {
             Self::Unreachable
-            | Self::NoTls
-            | Self::UntrustedCertificate
-            | Self::CertificateNameMismatch
-            | Self::CertificateOutdated
+            | Self::Tls(_)
+            | Self::PasswordSealed
             | Self::ReadOnly
             | Self::KindMismatch(_)
             | Self::NoStartTls
@@ -174,6 +212,11 @@ impl DirectoryErrorKind {
             Self::BindRefused => {
                 "Enter the access account's password again: passquorum directory set-account --alias ALIAS. If it is right, see in \
                  the domain whether the account is locked, disabled or expired."
+            }
+            Self::Tls(failure) => failure.remedy(),
+            Self::PasswordSealed => {
+                "If passquorum status shows that the node has the realm's keys, enter the password again: passquorum \
+                 directory set-account --alias ALIAS."
             }
             Self::NoSuchBase => {
                 "Correct the search base of the connection, such as DC=corp,DC=example, and let the access account read it."

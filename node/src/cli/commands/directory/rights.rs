@@ -1,5 +1,6 @@
 //! `directory check`: prints which rights of the access account the node found, and how to grant missing ones.
 
+use super::super::connection::warn_of_password_expiry;
 use super::super::{CliError, data_dir, escape_controls, find_connection, print_line};
 use crate::cli::args::CheckArgs;
 use crate::cli::client::LocalClient;
@@ -21,6 +22,9 @@ pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
     } else {
         render(&report, connection.kind())
     })?;
+    if !output.json {
+        warn_of_password_expiry(&client, connection.id).await;
+    }
     if report.is_complete() {
         Ok(())
     } else {

@@ -1,0 +1,134 @@
+//! Tries the path of a reset at each controller without changing anything, and reads the dates on which it will break.
+
+use super::LdapsDirectory;
+use crate::connection::{LdapConnection, LdapEntry, UnboundConnection, filter};
+use crate::error::{self, LdapRequestError};
+use crate::pool::{FAILOVER_TIMEOUT, PooledController, log_request, to_failure};
+use crate::users::dialect::StatePart;
+use crate::users::scope;
+use crate::users::time::from_file_time;
+use ldap3::Scope;
+use passquorum_domain::directory::{DistinguishedName, LoginName};
+use passquorum_domain::ports::directory_probe::{ControllerFailure, DirectoryProbe};
+use passquorum_domain::ports::{CheckOutcome, DirectoryError, DirectoryErrorKind};
+use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
+use tokio::time::Instant;
+
+const OPERATION: &str = "probe";
+/// The lookup need not find anybody.
+const PROBED_ACCOUNT: &str = "passquorum-probe";
+
+impl LdapsDirectory {
+    pub(super) async fn probe_controllers(&self, with_lockout: bool) -> DirectoryProbe {
+        let mut probe = DirectoryProbe::default();
+        let controllers = self.pool.dial_all().await;
+        let started = Instant::now();
+        for (controller, dialled) in controllers {
+            let dc = controller.name.clone();
+            let unbound = match dialled {
+                Ok(unbound) => unbound,
+                Err(cause) => {
+                    probe.failures.push(to_failure(&dc, OPERATION, &cause));
+                    continue;
+                }
+            };
+            let kind = ExpiryKind::ControllerCertificate;
+            probe.certificates.extend(unbound.certificate_expires.map(|at| Expiry {
+                kind,
+                subject: dc.clone(),
+                at,
+            }));
+            let is_refused = probe.failures.iter().any(ControllerFailure::is_bind_refused);
+            if is_refused || self.pool.is_paused() || started.elapsed() >= FAILOVER_TIMEOUT {
+                probe.skipped.push(dc);
+                continue;
+            }
+            match self.bind_and_look_up(&controller, unbound).await {
+                Ok(connection) => {
+                    if !probe.works() {
+                        self.read_dates(&connection, with_lockout, &mut probe).await;
+                    }
+                    probe.serving.push(dc);
+                }
+                Err(failure) => probe.failures.push(failure),
+            }
+        }
+        probe
+    }
+
+    /// Binds in spite of a pause, because an administrator asks for it. An accepted bind ends the pause.
+    pub(super) async fn retry_paused_bind(&self) -> Result<(), DirectoryError> {
+        if !self.pool.is_paused() {
+            return Ok(());
+        }
+        let checks = self.pool.check_controllers("bind").await;
+        let last_error = checks.into_iter().rev().find_map(|check| match check.outcome {
+            CheckOutcome::Failed(error) => Some(error),
+            CheckOutcome::Healthy | CheckOutcome::Skipped => None,
+        });
+        last_error.filter(|_| self.pool.is_paused()).map_or(Ok(()), Err)
+    }
+
+    async fn bind_and_look_up(
+        &self,
+        controller: &PooledController,
+        unbound: UnboundConnection,
+    ) -> Result<LdapConnection, ControllerFailure> {
+        let dc = &controller.name;
+        let bound = self.pool.bind(controller, unbound).await;
+        let started = Instant::now();
+        let connection = bound.map_err(|cause| to_failure(dc, OPERATION, &cause))?;
+        let connection = connection.with_deadline(started + FAILOVER_TIMEOUT);
+        let result = self.look_up(&connection).await;
+        log_request(dc, OPERATION, started, result.as_ref().err());
+        let Err(cause) = result else { return Ok(connection) };
+        let diagnostic = match &cause {
+            LdapRequestError::Refused(result) => error::diagnostic(result),
+            _ => String::new(),
+        };
+        Err(ControllerFailure { error: error::from_request_error(dc, OPERATION, cause), diagnostic })
+    }
+
+    async fn look_up(&self, connection: &LdapConnection) -> Result<(), LdapRequestError> {
+        if connection.is_read_only() {
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::ReadOnly));
+        }
+        if !scope::find_missing(connection, std::slice::from_ref(&self.base)).await?.is_empty() {
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::NoSuchBase));
+        }
+        let name = LoginName::Account { domain: None, account: PROBED_ACCOUNT.to_owned() };
+        let filter = filter::user_by_name(connection.schema(), &name, None);
+        connection.search(self.base.as_str(), Scope::Subtree, &filter, &["objectGUID"], 1).await.map(drop)
+    }
+
+    /// A reset works without these, so what cannot be read stays unknown.
+    async fn read_dates(&self, connection: &LdapConnection, with_lockout: bool, probe: &mut DirectoryProbe) {
+        if let Some(account) = self.read_access_account(connection).await {
+            probe.account_expires = account.number("accountExpires").and_then(from_file_time);
+            let states = self.dialect.account_states(connection, &[account]).await.unwrap_or_default();
+            probe.password_expires = states.first().and_then(|state| state.password_expires);
+        }
+        if with_lockout {
+            let lockout = self.dialect.strictest_lockout(connection).await.ok().flatten();
+            probe.lockout_window = lockout.map(|lockout| lockout.window);
+        }
+    }
+
+    async fn read_access_account(&self, connection: &LdapConnection) -> Option<LdapEntry> {
+        let mut attributes = self.dialect.state_attributes(StatePart::Expiry).to_vec();
+        if !attributes.contains(&"accountExpires") {
+            attributes.push("accountExpires");
+        }
+        let name = self.pool.account_name();
+        if name.contains('=') {
+            return connection.read(name, filter::ANY_OBJECT, &attributes).await.ok()?;
+        }
+        // The account usually lies outside the search base.
+        let domain = DistinguishedName::parse(connection.domain()).ok()?;
+        let name = LoginName::parse(name).ok()?;
+        let filter = filter::user_by_name(connection.schema(), &name, domain.dns_domain().as_deref());
+        let mut found =
+            connection.search(domain.as_str(), Scope::Subtree, &filter, &attributes, 2).await.ok()?;
+        found.pop().filter(|_| found.is_empty())
+    }
+}
