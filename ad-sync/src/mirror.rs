@@ -12,6 +12,11 @@
 //! So that the simulation can run it, the loop waits by tokio's clock only, reads the wall clock for time stamps only,
 //! and uses no random numbers. It must not know Raft or LDAP.
 
+mod observer;
+
+pub use observer::MirrorEvent;
+
+use observer::MirrorObserver;
 use passquorum_domain::ports::{
     ChangeMarker, Clock, ConnectionPoints, ContainerError, Fence, LeaderRead, LeaderReads, Leadership,
     PointsError, StorageContainer,
@@ -112,6 +117,11 @@ struct MirrorCheckpoint {
 impl MirrorTask {
     /// Runs until the cluster ends.
     pub async fn run(self) {
+        self.run_reporting(|_| {}).await;
+    }
+
+    /// The same, and reports what others have written.
+    pub async fn run_reporting(self, report: impl Fn(MirrorEvent) + Send + Sync) {
         let mut leadership = self.leadership.clone();
         loop {
             let term = leadership.borrow_and_update().term_of(self.node);
@@ -126,7 +136,7 @@ impl MirrorTask {
                     tokio::select! {
                         biased;
                         ended = term_ended => ended,
-                        () = self.keep_up_to_date(term) => true,
+                        () = self.keep_up_to_date(term, MirrorObserver::new(&report)) => true,
                     }
                 }
             };
@@ -138,7 +148,7 @@ impl MirrorTask {
 
     /// Keeps the container and the points up to date for one term. Returns when the cluster ends. The caller drops this
     /// future as soon as the node stops leading.
-    async fn keep_up_to_date(&self, term: u64) {
+    async fn keep_up_to_date(&self, term: u64, mut observer: MirrorObserver<'_>) {
         let mut states = self.states.clone();
         let mut backoff = self.timing.retry_min;
         loop {
@@ -146,7 +156,7 @@ impl MirrorTask {
             let mut failed = true;
             let mirrored = match self.reads.read_as_leader().await {
                 Ok(read) if read.term == term => {
-                    failed = !self.sync_once(&read, &mut checkpoint).await;
+                    failed = !self.sync_once(&read, &mut checkpoint, &mut observer).await;
                     read.state
                 }
                 _ => {
@@ -170,12 +180,23 @@ impl MirrorTask {
     }
 
     /// Updates the container and the points to the state that was read. Returns whether both succeeded.
-    async fn sync_once(&self, read: &LeaderRead, checkpoint: &mut MirrorCheckpoint) -> bool {
-        let status =
-            self.update_container(read, checkpoint).await.unwrap_or_else(MirrorStatus::from_container_error);
+    async fn sync_once(
+        &self,
+        read: &LeaderRead,
+        checkpoint: &mut MirrorCheckpoint,
+        observer: &mut MirrorObserver<'_>,
+    ) -> bool {
+        observer.begin_round(&read.state);
+        let status = self
+            .update_container(read, checkpoint, observer)
+            .await
+            .unwrap_or_else(MirrorStatus::from_container_error);
         let points = match &status {
             MirrorStatus::Current { .. } => {
-                self.update_points(read, checkpoint).await.unwrap_or_else(MirrorStatus::from_points_error)
+                observer.container_was_current = true;
+                self.update_points(read, checkpoint, observer)
+                    .await
+                    .unwrap_or_else(MirrorStatus::from_points_error)
             }
             // An account that may not write the container may not write the points either.
             other => other.clone(),
@@ -191,6 +212,7 @@ impl MirrorTask {
         &self,
         read: &LeaderRead,
         checkpoint: &mut MirrorCheckpoint,
+        observer: &MirrorObserver<'_>,
     ) -> Result<MirrorStatus, ContainerError> {
         let projection = MirrorDocument::from_state(&read.state, self.node);
         let (Some(container), Some(projection)) = (self.containers.open_container(&read.state)?, projection)
@@ -204,12 +226,15 @@ impl MirrorTask {
         let content = container.read().await?;
         checkpoint.container = Some((Arc::clone(&container), marker));
         let expected = content.as_ref().map(|content| content.fence);
-        if let Some(content) =
-            content.filter(|content| content.fence.term == fence.term && content.document == document)
+        observer.check_fence(expected, read);
+        if let Some(content) = content
+            .as_ref()
+            .filter(|content| content.fence.term == fence.term && content.document == document)
         {
             return Ok(MirrorStatus::Current { fence: content.fence });
         }
         container.compare_and_swap(expected, fence, &document).await?;
+        observer.record_container_write(content.as_ref());
         tracing::info!(fence = %fence, bytes = document.as_bytes().len(), "updated the realm's mirror in the directory");
         Ok(MirrorStatus::Current { fence })
     }
@@ -219,6 +244,7 @@ impl MirrorTask {
         &self,
         read: &LeaderRead,
         checkpoint: &mut MirrorCheckpoint,
+        observer: &mut MirrorObserver<'_>,
     ) -> Result<MirrorStatus, PointsError> {
         let (Some(realm), Some(points)) = (read.state.realm(), self.containers.open_points(&read.state)?)
         else {
@@ -228,21 +254,26 @@ impl MirrorTask {
         let marker = points.change_marker().await?;
         let found = points.list().await?;
         checkpoint.points = Some((Arc::clone(&points), marker));
+        let own = found.iter().filter(|point| point.belongs_to(realm.id));
+        observer.check_fence(own.filter_map(|point| point.fence).max(), read);
         let desired = points::desired_points(&read.state);
         let mut too_long = None;
         for step in points::plan_actions(realm.id, desired, &found, fence, self.clock.now())? {
             match step {
                 PointAction::Publish { existing, point, stamp } => {
                     points.publish(existing, &point, stamp, fence).await?;
+                    observer.record_point_write(existing, &point);
                     tracing::info!(node = %point.node, url = point.url, "wrote the service connection point of a node");
                 }
                 PointAction::Withdraw(point) => {
                     points.remove(point).await?;
+                    observer.record_point_removal(point);
                     tracing::info!(dn = %point.dn, "removed the service connection point of a node that left");
                 }
                 PointAction::GiveUp(node) => too_long = Some(PointsError::TooLong { node }),
             }
         }
+        observer.points_were_current = true;
         if let Some(error) = too_long {
             return Err(error);
         }

@@ -43,6 +43,7 @@ pub(crate) const MANUAL_PAGES: &[ManualPage] = &[
     page!("monitoring", "/admin/audit"),
     page!("nodes", "/admin/nodes"),
     page!("offline-reset"; "diagram-offline-reset.svg"),
+    page!("old-data"),
     page!("openid"),
     page!("operations"),
     page!("passwords", "/admin/passwords"; "tour-new-password.png"),

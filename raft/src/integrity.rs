@@ -14,6 +14,7 @@ use crate::integrity::evidence::DivergenceEvidence;
 use crate::replication::witness::WitnessTable;
 use crate::transport::client::PeerPool;
 use crate::transport::gate::PeerGate;
+use crate::transport::request::PeerRequestKind;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -28,6 +29,8 @@ pub(crate) struct IntegrityMonitor {
     witnesses: Arc<WitnessTable>,
     /// Cleared as soon as a problem is found. From then on this member proposes and reads nothing, and does not lead.
     is_serving: AtomicBool,
+    /// Set on a learner that holds entries that the voters have lost. It keeps running only to report that.
+    is_ahead: AtomicBool,
     /// The highest log index at which a majority had the same state.
     pub(crate) verified_index: watch::Sender<Option<u64>>,
     /// The members that were asked in the last round, including this one, and whether they answered.
@@ -45,6 +48,7 @@ impl IntegrityMonitor {
             peers,
             witnesses,
             is_serving: AtomicBool::new(true),
+            is_ahead: AtomicBool::new(false),
             verified_index: watch::Sender::new(None),
             responsive: watch::Sender::new(BTreeMap::new()),
             evidence: watch::Sender::new(None),
@@ -66,6 +70,21 @@ impl IntegrityMonitor {
     /// Whether this member may answer requests.
     pub(crate) fn is_serving(&self) -> bool {
         self.is_serving.load(Ordering::SeqCst)
+    }
+
+    /// Whether this member answers such a request of a peer.
+    pub(crate) fn answers(&self, request: PeerRequestKind) -> bool {
+        self.is_serving()
+            || self.is_ahead() && matches!(request, PeerRequestKind::Health | PeerRequestKind::Level)
+    }
+
+    pub(crate) fn is_ahead(&self) -> bool {
+        self.is_ahead.load(Ordering::SeqCst)
+    }
+
+    pub(crate) fn mark_ahead(&self) {
+        self.is_ahead.store(true, Ordering::SeqCst);
+        self.stop_serving();
     }
 
     pub(crate) fn clock_allows_leading(&self) -> bool {

@@ -12,5 +12,7 @@ pub(crate) mod engines;
 mod failure_detector;
 pub(crate) mod introduction;
 pub(crate) mod leader;
+mod rollback;
 pub(crate) mod snapshots;
 pub(crate) mod state_publisher;
+mod supersession;

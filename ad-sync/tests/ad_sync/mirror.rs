@@ -4,7 +4,7 @@
 mod points;
 
 use async_trait::async_trait;
-use passquorum_ad_sync::mirror::{ContainerProvider, MirrorStatus, MirrorTask, MirrorTiming};
+use passquorum_ad_sync::mirror::{ContainerProvider, MirrorEvent, MirrorStatus, MirrorTask, MirrorTiming};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::{
     ChangeMarker, Clock, ConnectionPoints, ContainerContent, ContainerError, DirectoryError,
@@ -202,6 +202,7 @@ struct World {
     points: Arc<FakePoints>,
     status: watch::Receiver<MirrorStatus>,
     published: watch::Receiver<MirrorStatus>,
+    events: std::sync::mpsc::Receiver<MirrorEvent>,
     run: JoinHandle<()>,
 }
 
@@ -229,7 +230,9 @@ impl World {
             status: status_sender,
             points_status: points_sender,
         };
-        Self { realm, container, points, status, published, run: tokio::spawn(mirror.run()) }
+        let (sender, events) = std::sync::mpsc::channel();
+        let run = tokio::spawn(mirror.run_reporting(move |event| drop(sender.send(event))));
+        Self { realm, container, points, status, published, events, run }
     }
 
     async fn until(&mut self, what: impl FnMut(&MirrorStatus) -> bool) {
@@ -402,4 +405,15 @@ async fn mirror_task_ends_with_the_cluster() {
     realm.lead(NODE, 2);
     drop(realm);
     run.await.unwrap();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_fence_with_a_later_index_is_reported_although_the_term_has_caught_up() {
+    let mut world = World::start();
+    let fence = Fence { term: 1, index: 50 };
+    *world.container.held.lock().unwrap() =
+        Some(ContainerContent { fence, document: world.realm.document() });
+    world.realm.lead(NODE, 2);
+    world.until_written(2, 1).await;
+    assert!(matches!(world.events.try_recv(), Ok(MirrorEvent::FenceAhead { found, .. }) if found == fence));
 }

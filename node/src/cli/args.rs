@@ -21,6 +21,7 @@ mod passwords;
 mod policy;
 mod profiles;
 mod reports;
+mod rollback;
 mod spe;
 mod tasks;
 mod upgrade;
@@ -53,6 +54,7 @@ pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
 pub use policy::{ExplainArgs, PolicyArgs, PolicyAuditArgs, PolicyCommand, UsersArgs};
 pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs};
 pub use reports::{ReportArgs, ReportsCommand};
+pub use rollback::{AcceptRollbackArgs, RollbackCommand};
 pub use spe::{DiagnoseArgs, SpeCommand};
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::UpgradeCommand;
@@ -170,6 +172,9 @@ pub enum CliCommand {
     Restore(RestoreArgs),
     /// Create a new cluster from this stopped node alone, after a majority of the voters is lost for good.
     Recover(RecoverArgs),
+    /// Make the realm safe again after all voters went back to snapshots of their disks.
+    #[command(subcommand)]
+    Rollback(RollbackCommand),
     /// Rehearse a failure on a temporary cluster on this host, and measure how it recovers.
     Drill(DrillArgs),
     /// Find out why the Secure Password Extension at the logon screen does not reach the sites.

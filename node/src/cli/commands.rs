@@ -31,6 +31,7 @@ mod profiles;
 mod recover;
 mod reports;
 mod restore;
+mod rollback;
 mod run;
 mod script;
 mod secret_input;
@@ -184,6 +185,7 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Backup(args) => backup::run(args).await,
         CliCommand::Restore(args) => restore::run(args).await,
         CliCommand::Recover(args) => recover::run(&args).await,
+        CliCommand::Rollback(command) => rollback::run(command).await,
         CliCommand::Drill(args) => drill::run(args).await,
         CliCommand::Spe(command) => return report_exit(spe::run(command).await),
         CliCommand::Doctor(args) => return report_exit(doctor::run(&args).await),

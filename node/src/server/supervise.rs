@@ -38,6 +38,8 @@ pub enum FatalNodeError {
     /// The disk contains an old copy of the node's data.
     #[error("{}: {} {}", ErrorCode::OldDisk, ErrorCode::OldDisk.meaning(), ErrorCode::OldDisk.remedy())]
     Outdated,
+    #[error("{}: {} {}", ErrorCode::Superseded, ErrorCode::Superseded.meaning(), ErrorCode::Superseded.remedy())]
+    Superseded,
     /// The node's state differs from the majority's.
     #[error(
         "{}: this node's state differs from the majority's, so the node has left the cluster for good; the evidence \
@@ -131,6 +133,7 @@ impl Node {
             result = phase.wait_for(|phase| *phase != MemberPhase::Running) => Some(match result.map(|phase| *phase) {
                 Ok(MemberPhase::Removed) => FatalNodeError::Removed,
                 Ok(MemberPhase::Outdated) => FatalNodeError::Outdated,
+                Ok(MemberPhase::Superseded) => FatalNodeError::Superseded,
                 Ok(MemberPhase::ProgramTooOld) => FatalNodeError::ProgramTooOld,
                 Ok(MemberPhase::Diverged) => FatalNodeError::Diverged { evidence_dir: self.data.evidence_dir() },
                 _ => storage_error(self.cluster.storage_failure().unwrap_or_default()),

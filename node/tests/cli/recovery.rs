@@ -129,7 +129,17 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     let (_, audit) = realm.request(Method::GET, 1, "/api/v1/audit?limit=1000", "").await;
     assert!(audit.contains("RealmRecovered"), "{audit}");
 
+    let two = realm.data_dir(2);
+    refused(&run(&["node", "resume", "--dir", &two]), "no newer epoch");
+    for _ in 0..2 {
+        refused(&realm.run_until_exit(2), "PQ-SUPERSEDED");
+    }
+    assert_eq!(done(&run(&["node", "resume", "--json", "--dir", &two]))["ignored_epoch"], recovered["epoch"]);
     realm.cluster.launch(2).unwrap();
+    for (dir, code) in [(&one, "old-cluster-running"), (&two, "newer-epoch-seen")] {
+        until(code, || async { run(&["status", "--json", "--dir", dir]).out.contains(code).then_some(()) })
+            .await;
+    }
     let log = until("node 1 refuses node 2", || async {
         let log = std::fs::read_to_string(folder.path().join("d/node-1.log")).unwrap();
         log.contains("refused a peer's connection").then_some(log)

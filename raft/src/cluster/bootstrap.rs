@@ -1,23 +1,23 @@
 //! Creates a cluster from an existing state by writing the storage of its first node before that node runs. Also
-//! reads such a state from the disk of a stopped member.
+//! reads such a state from the disk of a stopped member, and lets a superseded member start again.
 
 use crate::cluster::error::ClusterStartError;
 use crate::integrity::store;
-use crate::integrity::store::ExpulsionReason;
+use crate::integrity::store::{ExpulsionReason, SupersessionRecord};
 use crate::replication::state_machine::Replica;
 use crate::types::{NodeInfo, TypeConfig};
 use openraft::storage::RaftStateMachine as _;
 use openraft::{CommittedLeaderId, LogId, Membership, RaftLogReader as _, StorageError};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::{EngineKind, RaftStore, StoreError};
+use passquorum_storage::{EngineKind, MemberRecords, RaftStore, StoreError};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 
 /// The number of terms in an epoch, as a power of two. So every term of a new epoch is higher than all terms of the
 /// epoch before, and everything that the new cluster does counts as newer than what the lost cluster did.
-const EPOCH_TERM_BITS: u32 = 20;
+pub const EPOCH_TERM_BITS: u32 = 20;
 
 /// The end of a log. The log with the higher value has everything that was acknowledged in the other one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -39,6 +39,28 @@ fn to_store_error(error: StorageError<u64>) -> StoreError {
     StoreError::Stopped(error.to_string())
 }
 
+pub(super) fn check_not_expelled(records: &MemberRecords) -> Result<(), ClusterStartError> {
+    match store::load_expulsion(records)? {
+        None => Ok(()),
+        Some(ExpulsionReason::Diverged(index)) => Err(ClusterStartError::Diverged { index }),
+        Some(ExpulsionReason::Outdated) => Err(ClusterStartError::Outdated),
+    }
+}
+
+/// Lets a stopped member ignore for good the epoch that has superseded it. Returns that epoch, if there is one.
+///
+/// # Errors
+/// The storage is damaged or in use.
+pub fn resume_superseded(directory: &Path) -> Result<Option<u32>, StoreError> {
+    let store = RaftStore::<TypeConfig, Replica>::open(directory, EngineKind::detect(directory)?)?;
+    let records = store.log.records();
+    let mut record = SupersessionRecord::load(&records)?;
+    let Some(epoch) = record.stopped_by.take() else { return Ok(None) };
+    record.ignored.insert(epoch);
+    record.save(&records)?;
+    Ok(Some(epoch))
+}
+
 /// Reads a member's storage without changing it.
 ///
 /// # Errors
@@ -46,11 +68,7 @@ fn to_store_error(error: StorageError<u64>) -> StoreError {
 pub async fn recover_state(directory: &Path) -> Result<RecoveredState, ClusterStartError> {
     let RaftStore { mut log, mut state } =
         RaftStore::<TypeConfig, Replica>::open(directory, EngineKind::detect(directory)?)?;
-    match store::load_expulsion(&log.records())? {
-        None => {}
-        Some(ExpulsionReason::Diverged(index)) => return Err(ClusterStartError::Diverged { index }),
-        Some(ExpulsionReason::Outdated) => return Err(ClusterStartError::Outdated),
-    }
+    check_not_expelled(&log.records())?;
     let last = log.last_log_id().max(state.last_applied());
     while state.last_applied() < last {
         let next = state.last_applied().map_or(0, |applied| applied.index.saturating_add(1));

@@ -63,6 +63,8 @@ pub enum ClusterStartError {
         ErrorCode::OldDisk
     )]
     Outdated,
+    #[error("{}: {} {}", ErrorCode::Superseded, ErrorCode::Superseded.meaning(), ErrorCode::Superseded.remedy())]
+    Superseded,
     /// The realm runs at a feature level that this program does not support.
     #[error(
         "{code}: the realm runs at feature level {level}, and this program supports {supported}; nothing was changed; start \

@@ -7,11 +7,12 @@ use crate::types::TypeConfig;
 use crate::wire::WireMessage;
 use crate::wire::incarnation::IncarnationHistory;
 use crate::wire::member_list::MemberList;
-use openraft::RaftLogReader;
+use openraft::{Entry, RaftLogReader};
 use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::log::LogReader;
 use passquorum_storage::{Durability, LogStore, MemberRecords, StoreError};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use tokio::sync::Mutex;
 
 const EXPULSION_KIND: PayloadKind = PayloadKind::new(140, 1);
@@ -20,6 +21,10 @@ const INCARNATIONS_KIND: PayloadKind = PayloadKind::new(141, 1);
 const INCARNATIONS_NAME: &str = "lives";
 const MEMBER_LIST_KIND: PayloadKind = PayloadKind::new(143, 1);
 const MEMBER_LIST_NAME: &str = "roster";
+const SUPERSESSION_KIND: PayloadKind = PayloadKind::new(144, 1);
+const SUPERSESSION_NAME: &str = "superseded";
+const AHEAD_KIND: PayloadKind = PayloadKind::new(145, 1);
+const AHEAD_NAME: &str = "ahead";
 /// The most entries of the log that are kept as evidence.
 const MAX_EVIDENCE_ENTRIES: u64 = 2000;
 
@@ -34,6 +39,28 @@ pub(crate) enum ExpulsionReason {
 /// Reads the reason, or `None` if the member may start.
 pub(crate) fn load_expulsion(records: &MemberRecords) -> Result<Option<ExpulsionReason>, StoreError> {
     records.read(EXPULSION_KIND, EXPULSION_NAME)
+}
+
+/// The newer epochs that this member has met. Unlike an expulsion, an operator can override it.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct SupersessionRecord {
+    pub(crate) stopped_by: Option<u32>,
+    pub(crate) ignored: BTreeSet<u32>,
+}
+
+impl SupersessionRecord {
+    pub(crate) fn load(records: &MemberRecords) -> Result<Self, StoreError> {
+        Ok(records.read(SUPERSESSION_KIND, SUPERSESSION_NAME)?.unwrap_or_default())
+    }
+
+    pub(crate) fn save(&self, records: &MemberRecords) -> Result<(), StoreError> {
+        records.write(SUPERSESSION_KIND, SUPERSESSION_NAME, self, Durability::Synced)
+    }
+}
+
+/// Whether this learner has found that it holds entries that the voters have lost.
+pub(crate) fn load_is_ahead(records: &MemberRecords) -> Result<bool, StoreError> {
+    Ok(records.read(AHEAD_KIND, AHEAD_NAME)?.unwrap_or(false))
 }
 
 /// Starts a new incarnation of this member and stores it durably.
@@ -68,6 +95,31 @@ impl IntegrityStore {
             }
             None => Err(StoreError::Stopped("the member has stopped".into())),
         }
+    }
+
+    /// Stores durably that a newer epoch has stopped this member. Returns false if the operator has overridden that epoch.
+    pub(crate) async fn save_supersession(&self, epoch: u32) -> Result<bool, StoreError> {
+        let Some(handles) = &*self.0.lock().await else { return Ok(false) };
+        let mut record = SupersessionRecord::load(&handles.records)?;
+        if record.ignored.contains(&epoch) {
+            return Ok(false);
+        }
+        record.stopped_by = Some(epoch);
+        record.save(&handles.records).map(|()| true)
+    }
+
+    /// Stores what [`load_is_ahead`] reads.
+    pub(crate) async fn save_is_ahead(&self) -> Result<(), StoreError> {
+        match &*self.0.lock().await {
+            Some(handles) => handles.records.write(AHEAD_KIND, AHEAD_NAME, &true, Durability::Synced),
+            None => Ok(()),
+        }
+    }
+
+    /// An entry of the log. `None` if it is purged or unreadable.
+    pub(crate) async fn read_entry(&self, index: u64) -> Option<Entry<TypeConfig>> {
+        let mut handles = self.0.lock().await;
+        handles.as_mut()?.log.try_get_log_entries(index..=index).await.ok()?.pop()
     }
 
     /// Stores the list of members that this member has received. At its next start, the sender may be gone, and this

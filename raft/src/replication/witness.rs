@@ -12,7 +12,7 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::{Durability, MemberRecords, StoreError};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 const PEERS_KIND: PayloadKind = PayloadKind::new(142, 1);
@@ -32,13 +32,15 @@ pub(crate) struct WitnessTable(Mutex<WitnessTableState>);
 struct WitnessTableState {
     peers: BTreeMap<NodeId, PeerRecord>,
     unsaved: bool,
+    /// The peers that have shown an old disk since this member started.
+    outdated: BTreeSet<NodeId>,
 }
 
 impl WitnessTable {
     /// Reads what was on disk when this member started.
     pub(crate) fn load(records: &MemberRecords) -> Result<Self, StoreError> {
         let peers = records.read(PEERS_KIND, PEERS_NAME)?.unwrap_or_default();
-        Ok(Self(Mutex::new(WitnessTableState { peers, unsaved: false })))
+        Ok(Self(Mutex::new(WitnessTableState { peers, ..WitnessTableState::default() })))
     }
 
     /// Writes new information. The next durable write of the log includes it.
@@ -67,14 +69,21 @@ impl WitnessTable {
         let record = state.peers.entry(node).or_default();
         if record.incarnation.is_some_and(|incarnation| !introduction.incarnations.descends_from(incarnation))
         {
+            state.outdated.insert(node);
             return Err(IntroductionRefusal::IncarnationMismatch);
         }
         if introduction.high_water_mark < record.high_water_mark {
+            state.outdated.insert(node);
             return Err(IntroductionRefusal::Behind);
         }
         record.incarnation = introduction.incarnations.last();
+        state.outdated.remove(&node);
         state.unsaved = true;
         Ok(())
+    }
+
+    pub(crate) fn outdated_peers(&self) -> BTreeSet<NodeId> {
+        self.lock().outdated.clone()
     }
 
     /// Records the vote of a peer.
@@ -104,8 +113,12 @@ impl WitnessTable {
             AppendEntriesResponse::PartialSuccess(log) => *log,
             AppendEntriesResponse::Conflict => {
                 let known = self.lock().peers.get(&node).map(|record| record.high_water_mark);
-                return !known
-                    .is_some_and(|known| known.leader == leader && known.log >= request.prev_log_id);
+                let is_outdated =
+                    known.is_some_and(|known| known.leader == leader && known.log >= request.prev_log_id);
+                if is_outdated {
+                    self.lock().outdated.insert(node);
+                }
+                return !is_outdated;
             }
             AppendEntriesResponse::HigherVote(_) => return true,
         };

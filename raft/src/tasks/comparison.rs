@@ -13,6 +13,8 @@ use crate::wire::digests::{DigestCheckpoint, DigestReport, StateDigests};
 use bytes::Bytes;
 use futures::future::join_all;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::finding::Finding;
+use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::state_machine::StateMachine;
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,6 +45,7 @@ struct PeerObservation {
 /// Compares regularly, as long as the member lives and has not diverged.
 pub(crate) async fn run(member: Weak<Member>) {
     let mut undecided = 0;
+    let mut diverged = BTreeSet::<NodeId>::new();
     let mut absences = AbsenceTracker::default();
     loop {
         let Some(pause) = member.upgrade().map(|member| member.round_interval()) else { return };
@@ -61,6 +64,11 @@ pub(crate) async fn run(member: Weak<Member>) {
         let observed: BTreeMap<_, _> =
             voters.into_iter().filter_map(|(node, observed)| Some((node, observed.ok()?))).collect();
         member.compare_clocks(&observed).await;
+        if member.integrity.is_ahead() {
+            // Its state differs, but it is not the one that is wrong.
+            continue;
+        }
+        diverged.retain(|node| !observed.contains_key(node));
         let reported = observed.into_iter().map(|(node, response)| (node, response.digests)).collect();
         let verdict = member.compare_digests(&reported, undecided >= MAX_UNDECIDED_ROUNDS);
         if verdict.agreed.is_some() {
@@ -73,6 +81,8 @@ pub(crate) async fn run(member: Weak<Member>) {
         for node in &verdict.others_wrong {
             tracing::error!(code = %ErrorCode::Diverged, %node, "the state of another node differs from the majority's");
         }
+        diverged.extend(verdict.others_wrong.iter().copied());
+        member.report_unusable_peers(&diverged);
         undecided = match verdict.undecided {
             Some(index) => {
                 tracing::error!(
@@ -116,6 +126,24 @@ impl Member {
             tip: DigestCheckpoint { index, digest: published.machine.digest() },
             checkpoints: published.machine.checkpoints().iter().collect(),
         }
+    }
+
+    /// Names the members that must not start again with their data, until they are removed.
+    fn report_unusable_peers(&self, diverged: &BTreeSet<NodeId>) {
+        let outdated = self.integrity.witnesses().outdated_peers();
+        let to_finding = |node: NodeId| {
+            let (code, what) = if outdated.contains(&node) {
+                (FindingCode::OldDisk, "came back with an old copy of its disk, and was refused")
+            } else {
+                (FindingCode::Diverged, "has a state that differs from the majority's")
+            };
+            let remedy = format!(
+                "Do not start it again. Run `passquorum replace {node}`, and join with an empty data directory."
+            );
+            Finding::new(code, format!("Node {node} {what}."), remedy).on(node)
+        };
+        let members = outdated.union(diverged).copied().filter(|node| self.is_member(*node));
+        self.board.set("comparison", members.map(to_finding).collect());
     }
 
     fn log_absence(&self, node: NodeId, event: AbsenceEvent, reason: &str) {

@@ -71,12 +71,20 @@ struct PeerLink {
     calls: mpsc::Sender<QueuedCall>,
 }
 
+/// A node that was dialled, and answered under its expected id with a newer epoch of this realm.
+#[derive(Clone)]
+pub(crate) struct NewerPeer {
+    pub(crate) address: String,
+    pub(crate) epoch: u32,
+}
+
 /// All peers that this node calls.
 pub(crate) struct PeerPool {
     net: Arc<dyn Net>,
     tls: Arc<PeerTls>,
     links: Mutex<BTreeMap<(NodeId, ConnectionClass), PeerLink>>,
     removed: watch::Sender<bool>,
+    newer_peers: watch::Sender<BTreeMap<NodeId, NewerPeer>>,
     /// The voters whose connections this node uses, if it opens none itself.
     connected_voters: watch::Sender<BTreeSet<NodeId>>,
     refusals: Arc<RefusalCounters>,
@@ -91,6 +99,7 @@ impl PeerPool {
             net,
             tls,
             links: Mutex::default(),
+            newer_peers: watch::Sender::default(),
             removed,
             connected_voters,
             refusals,
@@ -150,6 +159,13 @@ impl PeerPool {
         self.removed.subscribe()
     }
 
+    /// Waits for peers of a newer epoch, and returns those that were dialled since the last call.
+    pub(crate) async fn take_newer_peers(&self) -> BTreeMap<NodeId, NewerPeer> {
+        let mut seen = self.newer_peers.subscribe();
+        drop(seen.wait_for(|peers| !peers.is_empty()).await);
+        self.newer_peers.send_replace(BTreeMap::new())
+    }
+
     /// Whether the host at an address refuses connections, because no program listens there.
     pub(crate) async fn is_connection_refused(&self, address: &str) -> bool {
         let dialed = self.net.dial(address).await;
@@ -184,7 +200,7 @@ impl PeerPool {
     fn dialer(&self, peer: NodeId, address: &str) -> PeerDialer {
         let net = Arc::clone(&self.net);
         let tls = Arc::clone(&self.tls);
-        PeerDialer { peer, address: address.to_owned(), net, tls }
+        PeerDialer { peer, address: address.to_owned(), net, tls, newer_peers: self.newer_peers.clone() }
     }
 
     /// Opens a connection that a DMZ node will use for its requests.
@@ -246,6 +262,7 @@ struct PeerDialer {
     address: String,
     net: Arc<dyn Net>,
     tls: Arc<PeerTls>,
+    newer_peers: watch::Sender<BTreeMap<NodeId, NewerPeer>>,
 }
 
 impl PeerDialer {
@@ -271,6 +288,12 @@ impl PeerDialer {
         let stream = self.net.dial(&self.address).await.map_err(not_sent)?;
         let stream = self.tls.connect(self.peer, stream).await.map_err(not_sent)?;
         let identity = peer_identity(&stream).map_err(not_sent)?;
+        if identity.node == self.peer
+            && self.tls.compare_epoch(&identity) == Some(std::cmp::Ordering::Greater)
+        {
+            let newer = NewerPeer { address: self.address.clone(), epoch: identity.epoch };
+            self.newer_peers.send_modify(|peers| drop(peers.insert(self.peer, newer)));
+        }
         if identity.node != self.peer || !self.tls.is_same_realm(&identity) {
             return Err(CallError::NotSent(format!("{identity} answers at {}", self.address)));
         }

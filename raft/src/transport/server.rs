@@ -52,6 +52,9 @@ pub(crate) trait PeerService: Send + Sync + 'static {
 
     fn role(&self) -> NodeRole;
 
+    /// Learns that a node of another epoch of this realm has connected. The server refuses it.
+    fn report_other_epoch(&self, peer: &PeerIdentity, is_newer: bool);
+
     /// Unlike other answers, this one is given in every phase of the member.
     fn ping_response(&self) -> Vec<u8>;
 
@@ -147,6 +150,9 @@ async fn handshake(
 ) -> io::Result<(PeerTlsStream, PeerIdentity)> {
     let mut stream = tls.accept(stream).await?;
     let peer = peer_identity(&stream)?;
+    if let Some(order) = tls.compare_epoch(&peer).filter(|order| order.is_ne()) {
+        service.report_other_epoch(&peer, order.is_gt());
+    }
     let admitted = match tls.is_same_realm(&peer).then(|| service.admit(&peer)) {
         None => Err(PeerRefusal::ForeignRealm),
         Some(Ok(role)) if !may_dial(role, service.role()) => Err(PeerRefusal::Forbidden),
@@ -155,14 +161,16 @@ async fn handshake(
     let mut bytes = Vec::new();
     match admitted {
         Ok(_) => frame::encode(&mut bytes, 0, FrameTag::Welcome, &[]),
-        Err(refusal) => frame::encode(&mut bytes, 0, FrameTag::Refused, &refusal.payload()),
+        Err(refusal) => {
+            tracing::warn!(%peer, %refusal, "refused a peer's connection");
+            frame::encode(&mut bytes, 0, FrameTag::Refused, &refusal.payload());
+        }
     }
     stream.write_all(&bytes).await?;
     stream.flush().await?;
     match admitted {
         Ok(_) => Ok((stream, peer)),
-        Err(refusal) => {
-            tracing::warn!(%peer, %refusal, "refused a peer's connection");
+        Err(_) => {
             stream.shutdown().await?;
             Err(io::ErrorKind::PermissionDenied.into())
         }

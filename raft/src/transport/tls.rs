@@ -19,6 +19,7 @@ use rustls::version::TLS13;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
+use std::cmp::Ordering;
 use std::sync::Arc;
 use std::{fmt, io};
 use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
@@ -153,6 +154,11 @@ impl PeerTls {
     /// Whether a peer belongs to this realm and epoch.
     pub(crate) fn is_same_realm(&self, peer: &PeerIdentity) -> bool {
         peer.realm == self.identity.realm && peer.epoch == self.identity.epoch
+    }
+
+    /// How a peer's epoch compares with this node's. `None` if it belongs to another realm.
+    pub(crate) fn compare_epoch(&self, peer: &PeerIdentity) -> Option<Ordering> {
+        (peer.realm == self.identity.realm).then_some(peer.epoch.cmp(&self.identity.epoch))
     }
 
     /// The client side of the handshake with a node.

@@ -1,8 +1,10 @@
 //! Members that come back with an old copy of their disk.
 
-use crate::rig::{Disk, Node, Rig, commit, eventually, label, put};
+use crate::rig::{Disk, Node, Rig, commit, eventually, label, put, tuning};
 use passquorum_domain::ports::{Consensus, Consistency};
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
+use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{ClusterStartError, MemberPhase};
 use passquorum_storage::MemoryDisk;
@@ -18,6 +20,10 @@ async fn write_everywhere(rig: &Rig, name: &str) {
         rig.nodes.values().all(|node| label(&node.cluster.local_state(), name).is_some()).then_some(())
     })
     .await;
+}
+
+pub(crate) fn reports(node: &Node, code: FindingCode) -> bool {
+    node.cluster.board().list().iter().any(|finding| finding.code == code)
 }
 
 /// Restarts a member on a different disk. The cluster must refuse it and stay unharmed.
@@ -67,7 +73,41 @@ async fn a_copy_from_before_the_last_start_is_refused() {
     rig.restart(node).await;
     write_everywhere(&rig, "while-it-ran").await;
     is_refused(&mut rig, id, old).await;
+    eventually("a voter names the old disk", || {
+        rig.nodes.values().any(|node| reports(node, FindingCode::OldDisk)).then_some(())
+    })
+    .await;
     rig.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_learner_that_is_ahead_of_the_voters_names_the_rollback() {
+    // After one start the old disk leads the same term again, and after two a later one.
+    for starts in [1, 2] {
+        let mut rig = Rig::first(tuning(), Disk::memory()).await;
+        let learner = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
+        write_everywhere(&rig, "before").await;
+        let mut voter = rig.crash(NodeId(1)).await;
+        let old = image(&voter);
+        for start in 0..starts {
+            rig.restart(voter).await;
+            for number in 0..10 {
+                write_everywhere(&rig, &format!("lost-{start}-{number}")).await;
+            }
+            voter = rig.crash(NodeId(1)).await;
+        }
+        rig.restart(Node { disk: old, ..voter }).await;
+        commit(&rig.any(), put("after", "1")).await.unwrap();
+        eventually("it names the rollback", || {
+            reports(&rig.nodes[&learner], FindingCode::RolledBack).then_some(())
+        })
+        .await;
+        assert_eq!(*rig.node(learner.0).phase().borrow(), MemberPhase::Running);
+        let node = rig.crash(learner).await;
+        rig.restart(node).await;
+        assert!(reports(&rig.nodes[&learner], FindingCode::RolledBack), "it remembers");
+        rig.stop().await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

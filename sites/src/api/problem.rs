@@ -130,6 +130,8 @@ fn default_status(code: ErrorCode) -> StatusCode {
         | ErrorCode::Corrupt
         | ErrorCode::Diverged
         | ErrorCode::OldDisk
+        | ErrorCode::Superseded
+        | ErrorCode::RolledBack
         | ErrorCode::DiskFailed
         | ErrorCode::ScriptFailed
         | ErrorCode::CommandNotAllowed
@@ -145,6 +147,7 @@ fn default_status(code: ErrorCode) -> StatusCode {
         | ErrorCode::Busy
         | ErrorCode::OutboxFull
         | ErrorCode::RealmFull
+        | ErrorCode::TestCopy
         | ErrorCode::ClockSkew
         | ErrorCode::NoBreachList => StatusCode::SERVICE_UNAVAILABLE,
         ErrorCode::UnknownOutcome => StatusCode::GATEWAY_TIMEOUT,

@@ -127,3 +127,27 @@ async fn while_another_leader_has_the_container_no_point_is_changed() {
     assert!(world.points.held.lock().unwrap().is_empty());
     assert_eq!(*world.published.borrow(), MirrorStatus::SteppedBack { found });
 }
+
+#[tokio::test(start_paused = true)]
+async fn only_changes_of_other_writers_are_reported_as_repairs() {
+    let mut world = World::start();
+    world.realm.lead(NODE, 2);
+    world.until_published(2).await;
+    world.realm.lead(NODE, 4);
+    world.until_published(4).await;
+    let url = "https://elsewhere.example".parse().unwrap();
+    world.realm.apply(Action::SetSiteUrl { node: NODE, seen: "https://one.example".into(), url });
+    world.pass(Duration::from_millis(REFRESH_INTERVAL.0) * 2).await;
+    assert_eq!(world.events.try_recv().ok(), None);
+
+    *world.container.held.lock().unwrap() = None;
+    world.points.held.lock().unwrap()[0].bindings = vec!["https://other.example/".to_owned()];
+    world.pass(TIMING.recheck_interval).await;
+    let events: Vec<_> = world.events.try_iter().collect();
+    let [MirrorEvent::Repaired { found: None, .. }, MirrorEvent::Repaired { found: Some(found), .. }] =
+        &events[..]
+    else {
+        panic!("{events:?}")
+    };
+    assert!(found.contains("https://other.example/"), "{found}");
+}

@@ -24,6 +24,8 @@ pub enum NodeCommand {
     TransferLeader(TransferArgs),
     /// Renew the key and certificate of this host's node now. The node also does this itself before they expire.
     Renew(OutputArgs),
+    /// Let this stopped node start again although a newer epoch has superseded it. Stop the nodes of that epoch first.
+    Resume(OutputArgs),
 }
 
 /// One node.

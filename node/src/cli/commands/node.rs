@@ -1,8 +1,11 @@
 //! `node`: lists and changes the nodes of the realm.
 
+use super::ownership::owned_data_dir;
 use super::{CliError, data_dir, format_date, print_line};
 use crate::cli::args::{MoveArgs, NodeArgs, NodeCommand, OutputArgs, RemoveArgs, SetUrlArgs};
 use crate::cli::client::LocalClient;
+use crate::host::last_stop;
+use crate::host::pid_file::PidFile;
 use http::Method;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
@@ -45,6 +48,7 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
             change_node(&target, Method::PUT, &path, body.into_bytes(), "moved").await
         }
         NodeCommand::Renew(output) => renew_certificate(&output).await,
+        NodeCommand::Resume(output) => resume(&output),
         NodeCommand::TransferLeader(args) => {
             let body = args.to.map_or_else(|| json!({}), |to| json!({ "to": to }));
             let response: Value = client(&args.output)?.post("/api/v1/leader/transfer", &body).await?;
@@ -72,6 +76,25 @@ async fn renew_certificate(output: &OutputArgs) -> Result<(), CliError> {
     }
     let RenewalResult { ends_at } = serde_json::from_value(response)?;
     print_line(&format!("the node has a new certificate, which expires on {}", format_date(ends_at)))
+}
+
+fn resume(output: &OutputArgs) -> Result<(), CliError> {
+    let data = owned_data_dir(&output.local.dir)?;
+    // Opening a storage that does not exist would create it.
+    if !data.store_dir().is_dir() {
+        return Err(CliError::usage(format!("{} contains no node", data.path().display())));
+    }
+    let _claim = PidFile::acquire(&data.pid_file())?;
+    let epoch = passquorum_raft::resume_superseded(&data.store_dir())?
+        .ok_or_else(|| CliError::failed("no newer epoch has stopped this node; nothing was changed"))?;
+    last_stop::clear(&data);
+    if output.json {
+        return print_line(&json!({ "ignored_epoch": epoch }).to_string());
+    }
+    print_line(&format!(
+        "this node ignores epoch {epoch} from now on; start it with: {}",
+        data.start_command()
+    ))
 }
 
 async fn list_nodes(output: &OutputArgs) -> Result<(), CliError> {

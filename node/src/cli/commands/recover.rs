@@ -10,6 +10,7 @@ use super::{CliError, confirm, data_dir, eprint_line, print_line};
 use crate::cli::args::RecoverArgs;
 use crate::host::data_dir::DataDir;
 use crate::host::env::NodeEnv;
+use crate::host::last_stop;
 use crate::host::pid_file::PidFile;
 use crate::host::secret_file;
 use crate::keys::certifier::CertificateSubject;
@@ -43,6 +44,7 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     print_plan(&data, &survivor, &instance);
     confirm_loss(args, &survivor.state)?;
     let summary = recover(&data, &keys, &folder, &env, survivor, &instance).await?;
+    last_stop::clear(&data);
     drop(claim);
     if args.output.json {
         return print_line(

@@ -5,12 +5,14 @@ use super::ownership::data_dir_to_run;
 use crate::cli::args::DataDirArgs;
 use crate::config::{NodeConfig, file};
 use crate::host::env::NodeEnv;
+use crate::host::last_stop;
 use crate::host::pid_file::PidFileError;
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use crate::server::compose::{Node, StartError};
 use crate::server::supervise;
 use crate::telemetry::log;
 use crate::telemetry::log::LogControl;
+use passquorum_domain::types::ids::NodeId;
 use passquorum_sites::ManualPage;
 
 pub(super) async fn run(args: &DataDirArgs, manual: &'static [ManualPage]) -> Result<(), CliError> {
@@ -19,22 +21,30 @@ pub(super) async fn run(args: &DataDirArgs, manual: &'static [ManualPage]) -> Re
     let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection.clone() };
     let identity = NodeKeys::load(&folder)?.tls.identity;
     let (log, exporter) = log::install(&config, &identity)?;
-    let result = serve(config, env, log).await;
+    let result = serve(config, env, log, identity.node).await;
     if let Some(exporter) = exporter {
         exporter.finish().await;
     }
     result
 }
 
-async fn serve(config: NodeConfig, env: NodeEnv, log: LogControl) -> Result<(), CliError> {
+async fn serve(config: NodeConfig, env: NodeEnv, log: LogControl, id: NodeId) -> Result<(), CliError> {
     let signal = supervise::stop_signal()?;
+    let data = config.data.clone();
     let mut node = Node::start(config, env)
         .await
-        .inspect_err(|error| tracing::error!(%error, "the node could not start"))
+        .inspect_err(|error| {
+            tracing::error!(%error, "the node could not start");
+            // Without the claim, the data directory may be that of a running node.
+            if !matches!(error, StartError::Claim(_)) {
+                last_stop::write(&data, id, &error.to_string());
+            }
+        })
         .map_err(with_remedy)?;
+    last_stop::clear(&data);
     node.attach_logging(log);
     node.start_systemd_notifier()?;
-    node.run_until(signal).await?;
+    node.run_until(signal).await.inspect_err(|error| last_stop::write(&data, id, &error.to_string()))?;
     Ok(())
 }
 

@@ -160,7 +160,8 @@ impl ExistingPoint {
     }
 
     /// Whether it matches `point` exactly, ignoring the time stamp.
-    pub(crate) fn matches(&self, point: &ConnectionPoint) -> bool {
+    #[must_use]
+    pub fn matches(&self, point: &ConnectionPoint) -> bool {
         let expected = point.stable_keywords();
         let is_present = |keyword: &String| self.keywords.contains(keyword);
         self.keywords.len() == expected.len() + 1

@@ -208,6 +208,10 @@ impl ApplyContext<'_> {
             Action::RecordIdOwners(record) => self.record_id_owners(record),
             Action::RememberClaimedStaff { subject, groups } => self.remember_claimed_staff(subject, groups),
             Action::ForgetClaimedStaff(subject) => self.forget_claimed_staff(subject),
+            Action::VoidAfterRollback { keep_api_tokens } => {
+                self.void_after_rollback(keep_api_tokens);
+                Ok(CommandEffect::Done)
+            }
             Action::MarkHadFactor(subject) => {
                 self.mark_had_factor(subject);
                 Ok(CommandEffect::Done)

@@ -312,6 +312,10 @@ pub enum AuditEvent {
     IdOwnersRecorded,
     /// A user no longer counts as staff by an issuer's claim.
     ClaimedStaffForgotten,
+    /// An operator has accepted a rollback of the voters, which voided the codes and tokens.
+    RollbackVoided,
+    /// The leader has undone another writer's change in the directory; the detail says what it found.
+    OutsideChangeRepaired,
 }
 
 /// What is done to many profiles.
@@ -370,7 +374,10 @@ impl AuditEvent {
             | Self::PasscodeWithdrawn
             | Self::EarlierPasswordTyped
             | Self::RadiusServerChanged { .. } => FeatureLevel::EIGHTH,
-            Self::IdOwnersRecorded | Self::ClaimedStaffForgotten => FeatureLevel::NINTH,
+            Self::IdOwnersRecorded
+            | Self::ClaimedStaffForgotten
+            | Self::RollbackVoided
+            | Self::OutsideChangeRepaired => FeatureLevel::NINTH,
             _ => FeatureLevel::START,
         }
     }

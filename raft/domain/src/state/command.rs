@@ -415,6 +415,10 @@ pub enum Action {
     ForgetClaimedStaff(KeyedHash),
     /// Notes for good that a user has had a factor. Leaves no record in the audit.
     MarkHadFactor(KeyedHash),
+    /// Voids what a restore voids, after all voters were rolled back. The nodes stay.
+    VoidAfterRollback {
+        keep_api_tokens: bool,
+    },
 }
 
 impl Action {

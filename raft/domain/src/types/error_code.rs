@@ -145,6 +145,12 @@ codes! {
         "Look at passquorum history status on this node, or try another node.";
     RealmFull = "PQ-REALM-FULL", "The state of the realm has reached 8 GiB, so it accepts no new methods and no new labels. Everything else goes on.",
         "Remove the methods of users who have left with passquorum profiles unregister, keep fewer earlier passwords, or serve some domains from a second realm.";
+    Superseded = "PQ-SUPERSEDED", "The realm was recovered without this node: a node that it knows answered with a newer epoch. So this node has stopped, and its data is kept.",
+        "Empty its data directory and let it join the recovered realm. Only if the recovery was a mistake, stop the recovered nodes and run passquorum node resume on this host.";
+    RolledBack = "PQ-ROLLED-BACK", "The voters were rolled back to old copies of their disks, so codes and tokens that were used or revoked since are valid again.",
+        "Run passquorum rollback accept on a voter. Then repeat the changes that were lost, above all removals of methods and roles.";
+    TestCopy = "PQ-TEST-COPY", "This node is a test copy of a realm: it sends nothing and writes to no directory, so nothing was done.",
+        "Use the real realm. To replace a lost realm, restore the backup into an empty directory without --test.";
 }
 
 impl fmt::Display for ErrorCode {

@@ -119,6 +119,8 @@ pub fn describe_event(event: &AuditEvent) -> String {
             "Self-test of the directory failed or was interrupted".to_owned()
         }
         AuditEvent::MirrorRebuilt => "Storage container removed, to be rebuilt".to_owned(),
+        AuditEvent::OutsideChangeRepaired => "Outside change in the directory repaired".to_owned(),
+        AuditEvent::RollbackVoided => "Rollback accepted, codes and tokens voided".to_owned(),
         AuditEvent::PasscodeAssigned { until } => {
             format!("Passcode assigned, valid until {}", crate::locale::text::format_utc(*until))
         }

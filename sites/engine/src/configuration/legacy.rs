@@ -226,7 +226,7 @@ async fn open_container(ports: &Ports) -> Result<Arc<dyn StorageContainer>, Lega
 }
 
 /// The objects to remove so that the leader creates them again within seconds: the container, and this realm's points
-/// with a fence from a future term, which no leader can replace.
+/// with a fence that is ahead of the realm's log.
 pub struct MirrorRebuild {
     container: Arc<dyn StorageContainer>,
     points: Vec<PointRemoval>,
@@ -235,7 +235,9 @@ pub struct MirrorRebuild {
 impl MirrorRebuild {
     pub async fn find(ports: &Ports, state: &RealmState) -> Result<Self, LegacyError> {
         let container = open_container(ports).await?;
-        let term = ports.consensus.status().term;
+        let status = ports.consensus.status();
+        let own = status.members.iter().find(|member| member.id == status.node);
+        let applied = own.and_then(|member| member.applied).unwrap_or(u64::MAX);
         let mut removals = Vec::new();
         for connection in connections(state).iter().filter(|connection| is_mirrored_in(state, connection.id))
         {
@@ -246,7 +248,9 @@ impl MirrorRebuild {
             };
             let is_own =
                 |found: &ExistingPoint| state.realm().is_some_and(|realm| found.belongs_to(realm.id));
-            let is_ahead = |found: &ExistingPoint| found.fence.is_some_and(|fence| fence.term > term);
+            let is_ahead = |found: &ExistingPoint| {
+                found.fence.is_some_and(|fence| fence.term > status.term || fence.index > applied)
+            };
             let stuck = existing.into_iter().filter(|found| is_own(found) && is_ahead(found));
             removals.extend(stuck.map(|existing| PointRemoval { points: Arc::clone(&points), existing }));
         }

@@ -109,7 +109,7 @@ fn render_mirror(report: &MirrorSummary) -> String {
     let status = match &report.error {
         Some(error) => format!("NOT READ: {}", escape_controls(error)),
         None if report.is_current => "it is up to date".to_owned(),
-        None => "it is NOT up to date; the leader corrects it within seconds".to_owned(),
+        None => "it is NOT up to date; if it stays so, `passquorum status` says why".to_owned(),
     };
     let domain = report.domain.as_deref().unwrap_or_default();
     let mut out = format!("{} in {}\n{status}", escape_controls(container), escape_controls(domain));

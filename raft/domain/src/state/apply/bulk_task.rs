@@ -242,6 +242,7 @@ impl ApplyContext<'_> {
                 self.state
                     .bulk_tasks
                     .insert(*id, BulkTask { stopped: Some(self.new_decision()), ..task.clone() });
+                self.touch(CellKey::BulkTask(*id));
                 self.audit(AuditEvent::BulkTaskStopped(*id), None);
             }
         }

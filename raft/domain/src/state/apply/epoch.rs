@@ -1,5 +1,6 @@
 //! A new epoch: one node restarts the realm from the state of a lost cluster. This is not a command, since there is no
-//! cluster to agree on it. It is applied once, offline, before the first node starts.
+//! cluster to agree on it. It is applied once, offline, before the first node starts. A realm that was rolled back
+//! voids the same codes and tokens, by a command.
 
 use super::ApplyContext;
 use crate::state::audit::{Actor, AuditEvent};
@@ -9,6 +10,7 @@ use crate::state::outcome::Rejection;
 use crate::state::{CellKey, RealmState};
 use crate::types::ids::NodeId;
 use crate::types::time::Timestamp;
+use std::mem::take;
 
 /// The node that starts the epoch.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -130,12 +132,25 @@ impl ApplyContext<'_> {
             // Cannot fail: the node was just listed as not removed.
             let _ = self.remove_node(id);
         }
-        self.state.join_tokens.clear();
-        self.state.join_token_records.clear();
-        self.state.replacements.clear();
-        // A passcode or recovery code that was used since the backup must not be valid a second time.
-        self.state.passcodes.clear();
-        self.state.email_codes.clear();
+        self.void_one_time_secrets();
+    }
+
+    pub(super) fn void_after_rollback(&mut self, keep_api_tokens: bool) {
+        self.audit(AuditEvent::RollbackVoided, None);
+        self.void_one_time_secrets();
+        if !keep_api_tokens {
+            self.revoke_api_tokens();
+        }
+    }
+
+    /// A code or token that was used since this state was copied must not be valid a second time.
+    fn void_one_time_secrets(&mut self) {
+        self.touched.extend(take(&mut self.state.join_tokens).keys().copied().map(CellKey::JoinToken));
+        self.touched
+            .extend(take(&mut self.state.join_token_records).keys().copied().map(CellKey::JoinTokenRecord));
+        self.touched.extend(take(&mut self.state.replacements).keys().copied().map(CellKey::Replacement));
+        self.touched.extend(take(&mut self.state.passcodes).keys().copied().map(CellKey::Passcode));
+        self.touched.extend(take(&mut self.state.email_codes).keys().copied().map(CellKey::MailCode));
         self.void_recovery_codes();
         self.close_offline_reset();
         self.stop_bulk_tasks();
@@ -297,6 +312,29 @@ mod tests {
         assert!(state.key_wrap(NodeId(1)).is_none());
         assert!(state.audit().any(|r| r.event == AuditEvent::RealmRecovered { epoch: 2, index: 77 }));
         verify_chain(state.audit()).unwrap();
+    }
+
+    #[test]
+    fn an_accepted_rollback_voids_codes_and_tokens_and_keeps_the_nodes() {
+        for keep_api_tokens in [false, true] {
+            let mut state = realm();
+            state.level = crate::types::feature_level::FeatureLevel::NINTH;
+            let request = RequestId::Internal(Uuid::from_u128(99));
+            let action = Action::VoidAfterRollback { keep_api_tokens };
+            let command = Command { request, at: Timestamp(9), actor: Actor::Realm, detail: None, action };
+            let touched = state.apply(command).touched;
+            let token = token(5).id;
+            for key in [
+                CellKey::Passcode(KeyedHash([7; 32])),
+                CellKey::JoinToken(token),
+                CellKey::Replacement(token),
+            ] {
+                assert!(state.cell(&key).is_none() && touched.contains(&key), "{key:?}");
+            }
+            assert_eq!(state.api_tokens().count(), usize::from(keep_api_tokens));
+            assert_eq!(alone(&state), alone(&realm()));
+            assert!(state.audit().any(|record| record.event == AuditEvent::RollbackVoided));
+        }
     }
 
     #[test]

@@ -124,6 +124,7 @@ impl ApplyContext<'_> {
         if let Some(keys) = &mut self.state.offline.keys {
             keys.closed_until = self.at.plus(CHALLENGE_LIFETIME);
             keys.is_restored = true;
+            self.touch(CellKey::OfflineKeys);
         }
     }
 }

@@ -161,6 +161,8 @@ impl AuditEvent {
             Self::JoinTokenRevoked(_) => "join-token.revoke",
             Self::PointRemoved => "mirror.remove-point",
             Self::MirrorRebuilt => "mirror.rebuild",
+            Self::OutsideChangeRepaired => "mirror.repair",
+            Self::RollbackVoided => "realm.rollback",
             Self::SelfTestBegun | Self::SelfTestEnded { .. } => "directory.selftest",
             Self::RealmCreated => "realm.create",
             Self::SetupLinkMade => "realm.setup-link",

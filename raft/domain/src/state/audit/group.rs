@@ -62,6 +62,7 @@ impl AuditEvent {
             | Self::ApiTokenRevoked(_)
             | Self::PointRemoved
             | Self::MirrorRebuilt
+            | Self::OutsideChangeRepaired
             | Self::SelfTestBegun
             | Self::IdOwnersRecorded
             | Self::ClaimedStaffForgotten
@@ -87,6 +88,7 @@ impl AuditEvent {
             | Self::NodeCertified(..)
             | Self::LeadershipTransferred(_)
             | Self::BackupBegun
+            | Self::RollbackVoided
             | Self::RealmRestored { .. }
             | Self::RealmRecovered { .. }
             | Self::KeyRotationBegun(_)

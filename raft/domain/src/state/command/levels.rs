@@ -59,6 +59,7 @@ impl Action {
             Self::RecordIdOwners(_)
             | Self::RememberClaimedStaff { .. }
             | Self::ForgetClaimedStaff(_)
+            | Self::VoidAfterRollback { .. }
             | Self::MarkHadFactor(_) => FeatureLevel::NINTH,
             _ => FeatureLevel::START,
         }

@@ -1,0 +1,36 @@
+//! `rollback accept`: voids what a rollback of all voters has made valid again.
+
+use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_line};
+use crate::cli::args::RollbackCommand;
+use crate::cli::client::LocalClient;
+use crate::realm::rollback::{AcceptOutcome, ROUTE_PATH};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::types::error_code::ErrorCode;
+use serde_json::json;
+
+pub(super) async fn run(RollbackCommand::Accept(args): RollbackCommand) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&args.local.dir)?);
+    let tokens = if args.keep_api_tokens { "join tokens" } else { "join and API tokens" };
+    let voided = format!("all passcodes, emailed codes, recovery codes, and {tokens}");
+    // Also with --yes: a node that cannot do this says why, before anything is changed.
+    let config: RealmConfig = client.get("/api/v1/config").await?;
+    if !args.yes {
+        eprint_line(&format!("This voids {voided}. It stops bulk tasks, and pauses offline reset."));
+        confirm::require_name("the organisation's name", &config.general.organisation, "--yes")?;
+    }
+    let outcome: Result<AcceptOutcome, ErrorCode> =
+        client.post(ROUTE_PATH, &json!({ "keep_api_tokens": args.keep_api_tokens })).await?;
+    let outcome =
+        outcome.map_err(|code| CliError::failed(format!("{code}: {} {}", code.meaning(), code.remedy())))?;
+    print_line(&format!("{voided} are void; ask users to make new recovery codes"))?;
+    print_line(
+        "methods and roles that were removed after the disks were copied are back: remove them again",
+    )?;
+    match outcome.mirror_error {
+        None => Ok(()),
+        Some(error) => Err(CliError::unavailable(format!(
+            "the mirror was not rebuilt: {}; correct that, and run this command again",
+            escape_controls(&error)
+        ))),
+    }
+}

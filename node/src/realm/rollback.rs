@@ -1,0 +1,63 @@
+//! The route of the local socket for `rollback accept`. The API has none: after a rollback, revoked tokens are valid.
+
+use axum::extract::State;
+use axum::routing::post;
+use axum::{Json, Router};
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites::Ports;
+use passquorum_sites_engine::configuration::legacy::{LegacyError, MirrorRebuild};
+use passquorum_sites_engine::error::AppError;
+use serde::{Deserialize, Serialize};
+
+pub(crate) const ROUTE_PATH: &str = "/local/rollback/accept";
+
+#[derive(Deserialize)]
+struct AcceptRequest {
+    keep_api_tokens: bool,
+}
+
+/// The codes and tokens are void.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct AcceptOutcome {
+    /// Why the mirror was not rebuilt.
+    pub(crate) mirror_error: Option<String>,
+}
+
+/// The route has no guard: merge it into the router of the local socket only.
+pub(crate) fn router(ports: Ports) -> Router {
+    Router::new().route(ROUTE_PATH, post(handle_accept)).with_state(ports)
+}
+
+async fn handle_accept(
+    State(ports): State<Ports>,
+    Json(request): Json<AcceptRequest>,
+) -> Json<Result<AcceptOutcome, ErrorCode>> {
+    Json(accept(&ports, request.keep_api_tokens).await.map_err(|error| error.code))
+}
+
+async fn accept(ports: &Ports, keep_api_tokens: bool) -> Result<AcceptOutcome, AppError> {
+    let node = ports.consensus.node_id();
+    let state = ports.current_state().await?;
+    let void = Action::VoidAfterRollback { keep_api_tokens };
+    if state.level() < void.required_level() {
+        return Err(AppError::new(ErrorCode::UpgradeUnfinished));
+    }
+    if state.instance(node).is_none_or(|instance| instance.role != NodeRole::Voter) {
+        return Err(AppError::new(ErrorCode::NotThisNode));
+    }
+    // The fences go first: one that the leader reads after the voiding counts as a new rollback.
+    let rebuilt = match MirrorRebuild::find(ports, &state).await {
+        Ok(rebuild) => {
+            let record = Action::Record { event: AuditEvent::MirrorRebuilt, subject: None };
+            ports.commit(Actor::LocalOperator(node), record).await?;
+            rebuild.execute().await
+        }
+        Err(LegacyError::NotMirrored) => Ok(()),
+        Err(error) => Err(error),
+    };
+    ports.commit(Actor::LocalOperator(node), void).await?;
+    Ok(AcceptOutcome { mirror_error: rebuilt.err().map(|error| error.to_string()) })
+}

@@ -1,0 +1,96 @@
+//! Lets a learner notice that the voters were rolled back: their leader lacks an entry that the learner has applied.
+//!
+//! openraft assumes that this cannot happen, and would cut committed entries. So the learner checks each request first.
+//! Voters find old disks by their introductions.
+
+use crate::member::Member;
+use crate::transport::frame::PeerRefusal;
+use crate::types::TypeConfig;
+use openraft::{Entry, EntryPayload, LogId, Vote};
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::finding::Finding;
+use passquorum_domain::types::finding_code::FindingCode;
+
+impl Member {
+    /// Refuses a leader whose log, which has `previous` and `entries`, lacks what this learner has applied.
+    pub(crate) async fn check_leader_log(
+        &self,
+        vote: Vote<u64>,
+        previous: Option<LogId<u64>>,
+        entries: &[Entry<TypeConfig>],
+    ) -> Result<(), PeerRefusal> {
+        let applied = self.published.borrow().last_applied;
+        let Some(applied) = applied.filter(|_| self.certified_role != NodeRole::Voter) else { return Ok(()) };
+        let is_excluded = previous.is_some_and(|id| exclude_each_other(id, applied))
+            || entries.iter().any(|entry| exclude_each_other(entry.log_id, applied));
+        if !is_excluded && !self.has_applied_other_commands(entries, applied.index).await {
+            return Ok(());
+        }
+        // A deposed leader may lack committed entries. Raft refuses it by its vote.
+        let is_current = self.raft.with_raft_state(move |state| vote >= *state.vote_ref()).await;
+        if !is_current.map_err(|_| PeerRefusal::NotRunning)? {
+            return Ok(());
+        }
+        if let Err(error) = self.integrity.store.save_is_ahead().await {
+            tracing::error!(%error, "cannot record that the voters were rolled back");
+        }
+        self.stop_following();
+        Err(PeerRefusal::NotRunning)
+    }
+
+    /// After a rollback the same node may lead the same term again, and use its log ids a second time.
+    async fn has_applied_other_commands(&self, entries: &[Entry<TypeConfig>], applied: u64) -> bool {
+        let Some(sent) = entries.iter().rfind(|entry| entry.log_id.index <= applied) else { return false };
+        let EntryPayload::Normal(batch) = &sent.payload else { return false };
+        let own = self.integrity.store.read_entry(sent.log_id.index).await;
+        own.is_some_and(|own| match own.payload {
+            EntryPayload::Normal(own) => own
+                .0
+                .iter()
+                .map(|command| &command.request)
+                .ne(batch.0.iter().map(|command| &command.request)),
+            EntryPayload::Blank | EntryPayload::Membership(_) => true,
+        })
+    }
+
+    /// From now on this learner serves nobody, and only reports the rollback.
+    pub(crate) fn stop_following(&self) {
+        self.integrity.mark_ahead();
+        tracing::error!(code = %ErrorCode::RolledBack, "the voters were rolled back: this node holds entries that they have lost");
+        let node = self.node;
+        let finding = Finding::new(
+            FindingCode::RolledBack,
+            format!(
+                "The voters were rolled back: node {node} holds entries that they have lost, and follows them no longer."
+            ),
+            format!(
+                "Run `passquorum rollback accept` once, on a voter. Then run `passquorum replace {node}`, and join with an empty data directory."
+            ),
+        );
+        self.board.set("rollback", vec![finding.on(node)]);
+    }
+}
+
+/// Whether no log can hold both entries. In one log, leaders only grow with the index.
+fn exclude_each_other(one: LogId<u64>, other: LogId<u64>) -> bool {
+    let leaders = one.leader_id.cmp(&other.leader_id);
+    leaders.is_ne() && leaders != one.index.cmp(&other.index)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use openraft::CommittedLeaderId;
+
+    #[test]
+    fn entries_exclude_each_other_if_leader_and_index_disagree() {
+        let id = |term, index| LogId::new(CommittedLeaderId::new(term, 1), index);
+        for possible in [id(4, 9), id(5, 9), id(5, 10), id(5, 11), id(6, 11)] {
+            assert!(!exclude_each_other(possible, id(5, 10)), "{possible}");
+        }
+        for impossible in [id(6, 9), id(6, 10), id(4, 10), id(4, 11)] {
+            assert!(exclude_each_other(impossible, id(5, 10)), "{impossible}");
+        }
+    }
+}
