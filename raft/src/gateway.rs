@@ -1,5 +1,6 @@
 //! Sends the steps of users from DMZ nodes to voters. A DMZ node sends a step to one voter,
-//! over a connection that the voter has opened. The voter's [`Gateway`] carries it out.
+//! over a connection that the voter has opened. The voter's [`Gateway`] carries it out. A node that holds keys sends
+//! steps in the same way while it cannot reach a directory.
 //!
 //! This module knows neither the contents of the steps nor of the answers. It limits the size of both. Each voter
 //! also limits how many steps one node may run at the same time and within a period. Steps above the limit are
@@ -45,6 +46,11 @@ pub trait Gateway: Send + Sync {
     /// Carries out a step that a DMZ node has forwarded. Returns `None` if this node cannot serve now;
     /// nothing was done then.
     async fn handle(&self, dmz_node: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>>;
+
+    /// Does the same for a node that holds keys. Such a step is never forwarded again.
+    async fn handle_for_key_holder(&self, _request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
+        None
+    }
 }
 
 /// Whether a step may be sent again if its outcome is unknown.
@@ -133,8 +139,13 @@ impl GatewayDispatcher {
         voters
     }
 
-    /// Carries out a step of a DMZ node, unless that node has reached its limit.
-    pub(crate) async fn dispatch(&self, from: NodeId, request: Zeroizing<Vec<u8>>) -> GatewayResponse {
+    /// Carries out a step of another node, unless that node has reached its limit.
+    pub(crate) async fn dispatch(
+        &self,
+        from: NodeId,
+        kind: PeerRequestKind,
+        request: Zeroizing<Vec<u8>>,
+    ) -> GatewayResponse {
         let Some(gateway) = self.gateway.get() else { return GatewayResponse::NotNow };
         let Some(_open) = self.closed.try_read().ok().filter(|closed| !**closed) else {
             return GatewayResponse::NotNow;
@@ -149,25 +160,31 @@ impl GatewayDispatcher {
             return GatewayResponse::Busy;
         };
         self.limiter.record_failure(from, now);
-        match gateway.handle(from, request).await {
+        let response = match kind {
+            PeerRequestKind::ForwardStep => gateway.handle_for_key_holder(request).await,
+            _ => gateway.handle(from, request).await,
+        };
+        match response {
             Some(response) if response.len() < MAX_RESPONSE_BYTES - MAX_ENVELOPE_BYTES => {
                 GatewayResponse::Handled(response)
             }
             Some(response) => {
                 tracing::error!(
                     bytes = response.len(),
-                    "cannot send an answer to a node in the perimeter: it is too large"
+                    "cannot send the answer to a forwarded step: it is too large"
                 );
-                GatewayResponse::NotNow
+                GatewayResponse::TooLarge
             }
             None => GatewayResponse::NotNow,
         }
     }
 
-    /// Sends a step to a voter; see `Cluster::forward_to_voter`.
-    pub(crate) async fn forward_to_voter(
+    /// Sends a step to one of these nodes, each with its address; see `Cluster::forward_to_voter`.
+    pub(crate) async fn forward(
         &self,
         peers: &PeerPool,
+        kind: PeerRequestKind,
+        targets: &BTreeMap<NodeId, String>,
         request: Zeroizing<Vec<u8>>,
         resend: ResendSafety,
         is_cut_off: fn(&[u8]) -> bool,
@@ -175,14 +192,14 @@ impl GatewayDispatcher {
         let request = Bytes::from_owner(request);
         let mut error = GatewayError::NoVoter;
         let mut fallback = None;
-        let voters = self.round_robin(&peers.connected_voters().borrow(), resend);
+        let voters = self.round_robin(&targets.keys().copied().collect(), resend);
         for voter in voters {
             // This voter recently gave the same answer, and would take as long to give it again.
             if fallback.is_some() && self.is_cooling_down(voter, ResendSafety::Unsafe) {
                 continue;
             }
-            let response =
-                peers.call(voter, "", PeerRequestKind::Gateway, request.clone(), RESPONSE_TIMEOUT).await;
+            let address = targets.get(&voter).map_or("", String::as_str);
+            let response = peers.call(voter, address, kind, request.clone(), RESPONSE_TIMEOUT).await;
             let response = match response.as_deref().map(GatewayResponse::decode) {
                 Ok(Ok(response)) => response,
                 Err(CallError::NotSent(_) | CallError::Busy | CallError::Refused(_)) => continue,
@@ -199,7 +216,10 @@ impl GatewayDispatcher {
                 }
                 GatewayResponse::Handled(response) => return Ok(response),
                 GatewayResponse::Busy => error = GatewayError::Busy,
-                GatewayResponse::NotNow => {}
+                GatewayResponse::TooLarge if resend == ResendSafety::Unsafe => {
+                    return Err(GatewayError::Lost);
+                }
+                GatewayResponse::TooLarge | GatewayResponse::NotNow => {}
             }
         }
         fallback.ok_or(error)
@@ -238,7 +258,7 @@ mod tests {
     }
 
     async fn dispatch(dispatcher: &GatewayDispatcher, node: u64) -> GatewayResponse {
-        dispatcher.dispatch(NodeId(node), Zeroizing::new(vec![1])).await
+        dispatcher.dispatch(NodeId(node), PeerRequestKind::Gateway, Zeroizing::new(vec![1])).await
     }
 
     #[tokio::test]

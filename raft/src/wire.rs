@@ -152,6 +152,9 @@ pub(crate) enum GatewayResponse {
     Busy,
     /// Nothing was done: the voter cannot serve now.
     NotNow,
+    /// The step has run, but its answer cannot be sent. Earlier releases cannot read this, and so also take the outcome
+    /// as unknown.
+    TooLarge,
 }
 
 /// What the receiver's program supports.

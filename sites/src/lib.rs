@@ -42,9 +42,9 @@ pub use passquorum_sites_engine::staff::permission::Permission;
 
 use crate::api::ApiError;
 use crate::extract::computer::ComputerParams;
-use axum::Router;
 use axum::response::Redirect;
 use axum::routing::{MethodRouter, get};
+use axum::{Extension, Router};
 use extract::entry_point::EntryPoint;
 use passquorum_domain::ports::{LeaderReads, Leadership, ProposeError};
 use passquorum_domain::state::audit::Site;
@@ -58,13 +58,20 @@ use tokio::sync::watch;
 pub struct Sites {
     ports: Ports,
     app: App,
+    self_service: Arc<dyn SelfService>,
 }
 
 impl Sites {
     #[must_use]
     pub fn new(ports: Ports, settings: SiteSettings) -> Self {
         let app = App::new(ports.clone(), SourceLimits::new(Arc::new(settings)));
-        Self { ports, app }
+        Self { ports, self_service: Arc::new(Engine(app.clone())), app }
+    }
+
+    /// Sends the steps of users, from pages and API, to this service in place of the node's own engine.
+    #[must_use]
+    pub fn with_self_service(self, self_service: Arc<dyn SelfService>) -> Self {
+        Self { self_service, ..self }
     }
 
     /// Every site on one router. The caller's listener puts [`PeerAddress`] or [`LocalOperator`] into the extensions of
@@ -94,7 +101,7 @@ impl Sites {
 
     /// The operators' API alone.
     pub fn api_router(&self) -> Router {
-        api::router(&self.app)
+        api::router(&self.app).layer(Extension(self.self_service()))
     }
 
     /// Like [`Self::router`] for some of the sites, with monitoring routes. These are open to the node's host, the realm's nodes, the
@@ -120,7 +127,7 @@ impl Sites {
     /// The engine that carries out the requests of Self-Service pages on this node, also for DMZ nodes.
     #[must_use]
     pub fn self_service(&self) -> Arc<dyn SelfService> {
-        Arc::new(Engine(self.app.clone()))
+        Arc::clone(&self.self_service)
     }
 }
 

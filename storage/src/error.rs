@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use openraft::{AnyError, ErrorSubject, ErrorVerb, StorageError, StorageIOError};
 use thiserror::Error;
 
-/// A storage error. The node never repairs its storage, but stops: a member with a wrong log endangers the others.
+/// A storage error. The node never repairs its log, but stops: a member with a wrong log endangers the others.
 #[derive(Debug, Error)]
 pub enum StoreError {
     /// Another process has the directory open.
@@ -51,6 +51,18 @@ pub enum StoreError {
 }
 
 impl StoreError {
+    /// What is wrong, for a caller that knows a better remedy.
+    #[must_use]
+    pub fn without_remedy(&self) -> String {
+        match self {
+            Self::Corrupt { component, detail } => format!("corrupt {component} ({detail})"),
+            Self::Io { operation, path, source } => {
+                format!("{operation} {} failed: {source}", path.display())
+            }
+            other => other.to_string(),
+        }
+    }
+
     pub(crate) fn corrupt(component: &'static str, detail: impl Into<String>) -> Self {
         Self::Corrupt { component, detail: detail.into() }
     }

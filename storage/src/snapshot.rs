@@ -10,6 +10,7 @@ mod snapshot_store;
 #[cfg(feature = "testing")]
 pub use snapshot_store::MemorySnapshots;
 pub(crate) use snapshot_store::SnapshotStore;
+pub use snapshot_store::verify_snapshots;
 
 use std::fs::File;
 use std::os::unix::fs::FileExt;

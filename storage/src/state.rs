@@ -93,6 +93,7 @@ where
             }
         };
         format.raise_to(machine.format_version())?;
+        *snapshots.lock_last_log_id() = applied.last;
         let (published, _) = watch::channel(Arc::new(copy_state(&machine, &applied)));
         Ok(Self { snapshots: Arc::new(snapshots), format, applied, machine, published, durable })
     }
@@ -178,6 +179,28 @@ fn to_raft_snapshot<C: RaftConfig>(body: SnapshotBody) -> Result<Snapshot<C>, St
     Ok(Snapshot { meta: snapshot_format::read_meta::<C>(&body)?, snapshot: Box::new(body) })
 }
 
+/// The stored snapshot. An error would stop Raft, although the state in memory is sound. So a file that is gone or has no
+/// readable header gives an empty body, which fails its verification like any other damage.
+fn current_snapshot<C: RaftConfig>(snapshots: &SnapshotStore) -> Result<Option<Snapshot<C>>, StoreError> {
+    let read = || snapshots.newest::<C>().and_then(|body| body.map(to_raft_snapshot::<C>).transpose());
+    if let Ok(Some(snapshot)) = read() {
+        return Ok(Some(snapshot));
+    }
+    // Under the lock no new snapshot is on its way into place.
+    let last_log_id = snapshots.lock_last_log_id();
+    match read() {
+        Ok(None) | Err(_) if last_log_id.is_some() => {
+            let meta = SnapshotMeta {
+                last_log_id: *last_log_id,
+                last_membership: StoredMembership::default(),
+                snapshot_id: "unreadable".into(),
+            };
+            Ok(Some(Snapshot { meta, snapshot: Box::new(snapshots.create_partial()?) }))
+        }
+        result => result,
+    }
+}
+
 fn snapshot_error(error: &StoreError, verb: ErrorVerb) -> StorageError<u64> {
     error.to_raft_error(ErrorSubject::Snapshot(None), verb)
 }
@@ -246,9 +269,7 @@ where
     }
 
     async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot<C>>, StorageError<u64>> {
-        let newest =
-            self.snapshots.newest::<C>().and_then(|body| body.map(to_raft_snapshot::<C>).transpose());
-        newest.map_err(|e| snapshot_error(&e, ErrorVerb::Read))
+        current_snapshot::<C>(&self.snapshots).map_err(|e| snapshot_error(&e, ErrorVerb::Read))
     }
 }
 

@@ -20,9 +20,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use crate::RaftConfig;
-use crate::engine::{DiskEngine, EngineKind};
+use crate::engine::{DiskEngine, EngineKind, journal};
 use crate::error::StoreError;
-use crate::format::{StorageFormat, has_log, sync_directory};
+use crate::format::{JOURNAL_FOLDER, StorageFormat, has_log, sync_directory};
 use crate::log::LogStore;
 use crate::snapshot::SnapshotStore;
 use crate::state::{PublishedState, StateStore};
@@ -117,6 +117,24 @@ where
         }
         Ok(Self { log, state })
     }
+}
+
+/// Verifies the format and the journal of a data directory, which may be in use. Changes nothing, and returns how many
+/// bytes it has read. sled verifies its files only when it opens them.
+///
+/// # Errors
+/// What [`RaftStore::open`] would say of these files.
+pub fn verify_log(directory: &Path) -> Result<u64, StoreError> {
+    if !has_log(directory)? {
+        return Ok(0);
+    }
+    StorageFormat::open(directory)?;
+    let verify = || match EngineKind::detect(directory)? {
+        EngineKind::Journal => journal::verify(&directory.join(JOURNAL_FOLDER)),
+        EngineKind::Sled => Ok(0),
+    };
+    // A read can meet a marker that is half written, or the move to another engine.
+    verify().or_else(|_| verify())
 }
 
 /// Locks the data directory. Waits a moment for a holder that will soon release the lock: a process that is ending, or

@@ -5,6 +5,7 @@
 mod admin;
 pub mod fill;
 mod maintenance;
+mod scrub;
 
 use crate::host::data_dir::DataDir;
 use crate::http::client;

@@ -74,7 +74,7 @@ impl KeyFolder {
         self.path.join("node.key")
     }
 
-    fn wrap_key_path(&self) -> PathBuf {
+    pub(crate) fn wrap_key_path(&self) -> PathBuf {
         self.path.join("wrap.key")
     }
 

@@ -1,5 +1,5 @@
 //! Both ends of the gateway: a DMZ node forwards its users' steps to a voter, and the voter carries them
-//! out.
+//! out. A node that holds keys forwards them too while another one reaches more directories.
 //!
 //! A voter without a quorum is avoided for a while. A step that is safe to repeat is then sent to another voter. Any
 //! other step is never repeated, since part of it may already be done.
@@ -9,24 +9,26 @@
 //! period, so that other users of the same node are not blocked.
 
 use async_trait::async_trait;
-use passquorum_domain::ports::Clock;
+use passquorum_domain::ports::{Clock, Consensus as _};
 use passquorum_domain::rate_limit::{
     LimitKind, NetworkSource, RefusalCounters, SourceSemaphore, WindowLimiter,
 };
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::health_report::HealthReport;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
 use passquorum_raft::{Cluster, Gateway, GatewayError, MAX_STEP_BYTES, ResendSafety, record_refusal};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::self_service::wire::{VoterTransport, dispatch};
 use passquorum_sites_engine::self_service::{SelfService, SelfServiceRequest, SelfServiceResponse};
-use passquorum_sites_engine::visitor::Visitor;
+use passquorum_sites_engine::visitor::{ForwardedVisitor, Visitor};
 use passquorum_storage::codec::{self, PayloadKind};
 use std::sync::Arc;
 use zeroize::Zeroizing;
 
 const REQUEST_KIND: PayloadKind = PayloadKind::new(150, 1);
 const RESPONSE_KIND: PayloadKind = PayloadKind::new(151, 1);
+const FORWARDED_KIND: PayloadKind = PayloadKind::new(152, 1);
 /// How many steps of one address a voter runs at the same time: half of what its node may use.
 const MAX_CONCURRENT_STEPS: usize = 32;
 /// How many steps of one address a voter accepts within [`RATE_LIMIT_WINDOW`]: half of what its node may use.
@@ -43,7 +45,7 @@ impl VoterTransport for GatewayClient {
         visitor: &Visitor,
         request: SelfServiceRequest,
     ) -> Result<SelfServiceResponse, AppError> {
-        let resend = if request.is_idempotent() { ResendSafety::Safe } else { ResendSafety::Unsafe };
+        let resend = resend_safety(&request);
         let bytes =
             Zeroizing::new(codec::encode(REQUEST_KIND, &(visitor, &request)).map_err(AppError::internal)?);
         drop(request);
@@ -59,9 +61,83 @@ impl VoterTransport for GatewayClient {
                 };
                 AppError::new(code).with_cause(error)
             })?;
-        codec::decode::<Result<SelfServiceResponse, AppError>>(RESPONSE_KIND, &response)
-            .map_err(AppError::internal)?
+        decode_response(&response)
     }
+}
+
+/// Runs steps with this node's engine, unless a ready peer reaches more directories. It decides beforehand, because a step
+/// that has failed half way must not run again.
+pub struct FailoverService {
+    pub cluster: Arc<Cluster>,
+    pub engine: Arc<dyn SelfService>,
+}
+
+impl FailoverService {
+    fn better_nodes(&self) -> Vec<NodeId> {
+        let board = self.cluster.board();
+        let own = board.own();
+        if own.reach.values().all(|works| *works) {
+            return Vec::new();
+        }
+        let state = self.cluster.local_state();
+        let mut peers = board.peers();
+        peers.retain(|node, report| {
+            let holds_keys = state.instance(*node).is_some_and(|instance| instance.role.holds_keys());
+            holds_keys && report.ready && !own.unanswered.contains(node) && reaches_more(report, &own)
+        });
+        peers.into_keys().collect()
+    }
+}
+
+/// Whether a peer reaches a directory that this node does not, and misses none that this node reaches.
+pub(crate) fn reaches_more(peer: &HealthReport, own: &HealthReport) -> bool {
+    let has_advantage = |one: &HealthReport, other: &HealthReport| {
+        one.reach.iter().any(|(connection, works)| *works && other.reach.get(connection) == Some(&false))
+    };
+    has_advantage(peer, own) && !has_advantage(own, peer)
+}
+
+#[async_trait]
+impl VoterTransport for FailoverService {
+    async fn send(
+        &self,
+        visitor: &Visitor,
+        request: SelfServiceRequest,
+    ) -> Result<SelfServiceResponse, AppError> {
+        let nodes = self.better_nodes();
+        if !nodes.is_empty() {
+            let resend = resend_safety(&request);
+            let bytes = codec::encode(FORWARDED_KIND, &(ForwardedVisitor::from(visitor), &request))
+                .map(Zeroizing::new)
+                .map_err(AppError::internal)?;
+            tracing::debug!(?nodes, "forwarding a step to a node that reaches more directories");
+            match self.cluster.forward_to_key_holder(&nodes, bytes, resend, is_voter_unavailable).await {
+                Ok(response) => return decode_response(&response),
+                Err(error @ GatewayError::Lost) => {
+                    return Err(AppError::new(ErrorCode::UnknownOutcome).with_cause(error));
+                }
+                // Nothing was done, and this step may not need the missing directory.
+                Err(GatewayError::NoVoter | GatewayError::Busy) => {}
+            }
+        }
+        dispatch(&*self.engine, visitor, request).await
+    }
+}
+
+fn resend_safety(request: &SelfServiceRequest) -> ResendSafety {
+    if request.is_idempotent() { ResendSafety::Safe } else { ResendSafety::Unsafe }
+}
+
+/// The step has run, so there is an answer in every case. Its receiver takes an empty one as an unknown outcome.
+fn encode_response(response: &Result<SelfServiceResponse, AppError>) -> Vec<u8> {
+    codec::encode(RESPONSE_KIND, response)
+        .inspect_err(|error| tracing::error!(%error, "cannot encode the answer to a forwarded step"))
+        .unwrap_or_default()
+}
+
+fn decode_response(response: &[u8]) -> Result<SelfServiceResponse, AppError> {
+    codec::decode::<Result<SelfServiceResponse, AppError>>(RESPONSE_KIND, response)
+        .map_err(|error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error))?
 }
 
 /// The failure in an answer, even if the run can continue.
@@ -82,9 +158,9 @@ fn is_voter_unavailable(response: &[u8]) -> bool {
     failure.is_some_and(|error| matches!(error.code, ErrorCode::NoQuorum | ErrorCode::ClockSkew))
 }
 
-/// Runs steps for users of DMZ nodes.
+/// Runs steps for users of other nodes.
 pub struct GatewayServer {
-    service: Arc<dyn SelfService>,
+    service: Arc<FailoverService>,
     can_serve: Box<dyn Fn() -> bool + Send + Sync>,
     concurrency: Arc<SourceSemaphore<(NodeId, NetworkSource)>>,
     rate_limiter: WindowLimiter<(NodeId, NetworkSource)>,
@@ -95,7 +171,7 @@ pub struct GatewayServer {
 impl GatewayServer {
     /// Runs their steps with `service` while this node can.
     pub fn new(
-        service: Arc<dyn SelfService>,
+        service: Arc<FailoverService>,
         can_serve: impl Fn() -> bool + Send + Sync + 'static,
         clock: Arc<dyn Clock>,
         refusals: Arc<RefusalCounters>,
@@ -140,20 +216,43 @@ impl Gateway for GatewayServer {
         if !(self.can_serve)() {
             return None;
         }
-        let response = self.serve(dmz_node, &request).await;
-        match codec::encode(RESPONSE_KIND, &response) {
-            Ok(bytes) => Some(bytes),
-            Err(error) => {
-                tracing::error!(%error, "cannot encode an answer to a node in the perimeter");
-                None
-            }
+        Some(encode_response(&self.serve(dmz_node, &request).await))
+    }
+
+    /// The sender has applied the limits for the visitor's address.
+    async fn handle_for_key_holder(&self, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
+        if !(self.can_serve)() {
+            return None;
         }
+        let (visitor, step) =
+            codec::decode::<(ForwardedVisitor, SelfServiceRequest)>(FORWARDED_KIND, &request).ok()?;
+        let visitor = Visitor::from(visitor);
+        let response = dispatch(&*self.service.engine, &visitor, step).await;
+        if let Some(failure) = response_error(&response) {
+            failure.log(visitor.request_id());
+        }
+        Some(encode_response(&response))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_forwarded_visitor_keeps_the_mark_of_the_dmz() {
+        let browser = serde_json::from_value(vec![7_u8; 16].into()).unwrap();
+        let address = std::net::IpAddr::from([192, 0, 2, 1]);
+        let visitor = Visitor::new(uuid::Uuid::nil(), browser, address.into()).via_node(NodeId(4));
+        let bytes = codec::encode(FORWARDED_KIND, &ForwardedVisitor::from(&visitor)).unwrap();
+        let arrived = codec::decode::<ForwardedVisitor>(FORWARDED_KIND, &bytes).unwrap();
+        assert_eq!(Visitor::from(arrived).origin(), visitor.origin());
+    }
+
+    #[test]
+    fn an_unreadable_answer_is_an_unknown_outcome() {
+        assert_eq!(decode_response(&[]).err().map(|error| error.code), Some(ErrorCode::UnknownOutcome));
+    }
 
     #[test]
     fn isolated_voter_is_distinguished_from_refusing_voter() {

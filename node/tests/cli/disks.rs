@@ -54,6 +54,7 @@ async fn damage_of_any_stored_file_is_named_at_start_and_nothing_is_served() {
         ("store/log/mark", "PQ-CORRUPT"),
         ("store/FORMAT", "PQ-CORRUPT"),
         ("keys/node.key", "keys"),
+        ("keys/wrap.key", "PQ-CORRUPT"),
         ("node.toml", "node.toml"),
     ] {
         let path = data.join(file);
@@ -65,8 +66,8 @@ async fn damage_of_any_stored_file_is_named_at_start_and_nothing_is_served() {
         assert_eq!(ran.code, 1, "{file}: {}", ran.err);
         assert!(ran.err.contains(code), "{file}: {}", ran.err);
         assert!(!ran.err.contains("panicked"), "{file}: {}", ran.err);
-        std::fs::remove_dir_all(&data).unwrap();
-        copy(&good, &data);
+        // Only this file goes back: if the node has taken part for a moment, the whole copy is an old disk.
+        std::fs::copy(good.join(file), &path).unwrap();
     }
     realm.restart(2).await;
     assert_eq!(realm.get(2, "label-29").await.len(), 3000);

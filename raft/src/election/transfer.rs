@@ -15,7 +15,7 @@ use crate::transport::request::PeerRequestKind;
 use crate::wire::EmptyMessage;
 use passquorum_domain::ports::MembershipError;
 use passquorum_domain::types::ids::NodeId;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
@@ -27,19 +27,25 @@ const ELECTION_RETRY_DELAY: Duration = Duration::from_millis(300);
 const MAX_ELECTION_ATTEMPTS: u32 = 5;
 
 /// Ends the transfer in every case, even if its caller has gone.
-struct TransferGuard<'a>(&'a Member);
+struct TransferGuard<'a, F: Fn()> {
+    is_transferring: &'a AtomicBool,
+    resume_heartbeats: F,
+}
 
-impl<'a> TransferGuard<'a> {
-    fn try_acquire(member: &'a Member) -> Option<Self> {
-        let acquired = !member.is_transferring.swap(true, Ordering::SeqCst);
-        acquired.then_some(Self(member))
+impl<'a, F: Fn()> TransferGuard<'a, F> {
+    fn try_acquire(is_transferring: &'a AtomicBool, resume_heartbeats: F) -> Option<Self> {
+        // No guard may be built here: dropping it would end the transfer of another caller.
+        if is_transferring.swap(true, Ordering::SeqCst) {
+            return None;
+        }
+        Some(Self { is_transferring, resume_heartbeats })
     }
 }
 
-impl Drop for TransferGuard<'_> {
+impl<F: Fn()> Drop for TransferGuard<'_, F> {
     fn drop(&mut self) {
-        self.0.raft.runtime_config().heartbeat(true);
-        self.0.is_transferring.store(false, Ordering::SeqCst);
+        (self.resume_heartbeats)();
+        self.is_transferring.store(false, Ordering::SeqCst);
     }
 }
 
@@ -47,7 +53,8 @@ impl Member {
     pub(crate) async fn transfer_leadership(&self, to: Option<NodeId>) -> Result<NodeId, MembershipError> {
         let target = self.choose_successor(to)?;
         let address = self.address_of(target).ok_or(MembershipError::NoSuchNode(target))?;
-        let Some(_guard) = TransferGuard::try_acquire(self) else {
+        let resume_heartbeats = || self.raft.runtime_config().heartbeat(true);
+        let Some(_guard) = TransferGuard::try_acquire(&self.is_transferring, resume_heartbeats) else {
             return Err(MembershipError::Refused("leadership is already being transferred".into()));
         };
         self.wait_for_log(target).await?;
@@ -132,5 +139,20 @@ impl Member {
         let moved = leadership.wait_for(|current| current.leader.is_some_and(|leader| leader != self.node));
         let found = tokio::time::timeout_at(deadline, moved).await.ok()?.ok()?;
         found.leader
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_refused_transfer_does_not_end_the_running_one() {
+        let is_transferring = AtomicBool::new(false);
+        let running = TransferGuard::try_acquire(&is_transferring, || {});
+        assert!(TransferGuard::try_acquire(&is_transferring, || {}).is_none());
+        assert!(is_transferring.load(Ordering::SeqCst));
+        drop(running);
+        assert!(!is_transferring.load(Ordering::SeqCst));
     }
 }

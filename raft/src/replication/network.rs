@@ -28,6 +28,7 @@ const RETRY_BACKOFF: Duration = Duration::from_millis(200);
 
 /// Creates clients. All clients of one node share its connections.
 pub(crate) struct NetworkFactory {
+    pub(crate) snapshot_damaged: watch::Sender<bool>,
     pub(crate) peers: Arc<PeerPool>,
     pub(crate) witnesses: Arc<WitnessTable>,
     pub(crate) durable: DurabilityWatch,
@@ -73,6 +74,7 @@ impl RaftNetworkFactory<TypeConfig> for NetworkFactory {
             peer: PeerClient { peers, node: NodeId(target), address },
             witnesses: Arc::clone(&self.witnesses),
             durable: self.durable.clone(),
+            snapshot_damaged: self.snapshot_damaged.clone(),
             deferred_commit: Arc::clone(&self.deferred_commit),
         }
     }
@@ -81,6 +83,7 @@ impl RaftNetworkFactory<TypeConfig> for NetworkFactory {
 /// A node that openraft calls.
 pub(crate) struct ReplicationClient {
     peer: PeerClient,
+    snapshot_damaged: watch::Sender<bool>,
     witnesses: Arc<WitnessTable>,
     durable: DurabilityWatch,
     deferred_commit: Arc<DeferredCommit>,
@@ -148,7 +151,7 @@ impl RaftNetwork<TypeConfig> for ReplicationClient {
         tokio::select! {
             biased;
             closed = cancel => Err(closed.into()),
-            sent = snapshot_stream::send(&self.peer, vote, &snapshot) => {
+            sent = snapshot_stream::send(&self.peer, vote, snapshot, &self.snapshot_damaged) => {
                 sent.map_err(|e| Unreachable::new(&e).into())
             }
         }

@@ -1,5 +1,5 @@
 //! Transfers snapshots in pieces. An interrupted transfer is resumed, and the complete snapshot is verified before it
-//! is installed.
+//! is sent and before it is installed.
 
 use crate::replication::peer::{PeerClient, PeerError};
 use crate::transport::frame::PeerRefusal;
@@ -11,7 +11,7 @@ use openraft::{Raft, Snapshot, SnapshotMeta, Vote};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::{SnapshotBody, StoreError};
 use std::time::Duration;
-use tokio::sync::Mutex;
+use tokio::sync::{Mutex, watch};
 
 /// From this encoded size on, the leader accepts no more methods and labels. Earlier passwords and counters can still grow.
 pub(crate) const MAX_STATE_BYTES: u64 = 8 << 30;
@@ -37,17 +37,28 @@ pub(crate) enum SnapshotSendError {
 pub(crate) async fn send(
     peer: &PeerClient,
     vote: Vote<u64>,
-    snapshot: &Snapshot<TypeConfig>,
+    snapshot: Snapshot<TypeConfig>,
+    damaged: &watch::Sender<bool>,
 ) -> Result<SnapshotResponse<u64>, SnapshotSendError> {
-    let body = &snapshot.snapshot;
-    let begin = SnapshotBegin { vote, meta: snapshot.meta.clone(), length: body.len() };
+    let Snapshot { meta, snapshot: body } = snapshot;
+    let begin = SnapshotBegin { vote, meta: meta.clone(), length: body.len() };
     let SnapshotLength(mut offset) = peer.send(PeerRequestKind::SnapshotBegin, &begin, CHUNK_TIMEOUT).await?;
+    // Only now, because a peer that is down is tried several times a second.
+    let body = match body.verify_async().await {
+        Ok(body) => body,
+        Err(error) => {
+            damaged.send_replace(true);
+            // openraft plans its next try at once, for the snapshot that it knows by then.
+            drop(damaged.subscribe().wait_for(|is_damaged| !is_damaged).await);
+            return Err(error.into());
+        }
+    };
     while offset < body.len() {
         let bytes = body.read_at(offset, SNAPSHOT_CHUNK_BYTES)?.into();
         let chunk = SnapshotChunk { offset, bytes };
         SnapshotLength(offset) = peer.send(PeerRequestKind::SnapshotChunk, &chunk, CHUNK_TIMEOUT).await?;
     }
-    let install = SnapshotInstall { vote, snapshot_id: snapshot.meta.snapshot_id.clone() };
+    let install = SnapshotInstall { vote, snapshot_id: meta.snapshot_id };
     let time_limit = INSTALL_TIMEOUT + Duration::from_secs(body.len() / INSTALL_BYTES_PER_SEC);
     Ok(peer.send(PeerRequestKind::SnapshotInstall, &install, time_limit).await?)
 }
@@ -125,7 +136,7 @@ impl SnapshotReceiver {
             })
             .ok_or(PeerRefusal::Malformed)?;
         let snapshot = body.verify_async().await.map_err(|error| {
-            tracing::warn!(%error, peer = %from, "an incoming snapshot is damaged; the leader will send it again");
+            tracing::warn!(cause = %error.without_remedy(), peer = %from, "an incoming snapshot is damaged; the leader will send it again");
             PeerRefusal::Malformed
         })?;
         let snapshot = Snapshot { meta, snapshot };

@@ -1,12 +1,17 @@
-//! Decides when this member takes a snapshot.
+//! Decides when this member takes a snapshot: when one is due, and when the stored one is damaged.
 //!
 //! A snapshot costs as much as the state is large. So a large state gets one only after commands have written a part of its size:
 //! then the cost for each command does not grow with the realm, and a restart applies a log in proportion to the state.
 
 use crate::member::Member;
+use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::types::time::Span;
+use passquorum_storage::StoreError;
 use std::sync::{Arc, Weak};
+use std::time::Duration;
 use tokio::sync::watch;
+use tokio::time::{sleep, timeout};
 
 /// A snapshot of this many bytes is always worth taking.
 const SMALL_STATE_BYTES: u64 = 16 << 20;
@@ -14,6 +19,13 @@ const SMALL_STATE_BYTES: u64 = 16 << 20;
 const STATE_TO_WRITE_RATIO: u64 = 4;
 /// Commands that wrote this many bytes count as enough entries: an entry can hold hundreds of commands.
 const WRITTEN_BYTES_THRESHOLD: u64 = 256 << 20;
+/// The pause between two checks of a small snapshot.
+const SCRUB_INTERVAL: Duration = Duration::from_secs(10);
+/// The pause is a second longer for this many bytes.
+const SCRUB_BYTES_PER_SEC: u64 = 128 << 10;
+/// The seconds between the checks that follow a request for a new snapshot.
+const REWRITE_PAUSES: [u64; 8] = [1, 1, 2, 4, 8, 15, 30, 60];
+const FINDING_SOURCE: &str = "snapshots";
 
 /// What was applied since the last snapshot.
 #[derive(Debug, Clone, Copy)]
@@ -45,7 +57,8 @@ pub(crate) async fn run(member: Weak<Member>, mut states: watch::Receiver<Arc<Re
         let [applied, covered] = [applied, newest].map(|id| id.map_or(0, |id| id.index + 1));
         let backlog =
             SnapshotBacklog { entries: applied.saturating_sub(covered), written: written - written_before };
-        if !backlog.is_due(state_bytes, member.tuning.snapshot_every) {
+        // During a rewrite openraft would ignore the request, and the wait below might never end.
+        if !backlog.is_due(state_bytes, member.tuning.snapshot_every) || *member.snapshot_damaged.borrow() {
             continue;
         }
         written_before = written;
@@ -57,6 +70,57 @@ pub(crate) async fn run(member: Weak<Member>, mut states: watch::Receiver<Arc<Re
             return;
         }
         states.mark_changed();
+    }
+}
+
+/// Verifies the stored snapshot from time to time, and when a sender has found it damaged. Returns when Raft has stopped.
+pub(crate) async fn scrub(member: &Member) {
+    let mut damaged = member.snapshot_damaged.subscribe();
+    loop {
+        let bytes = member.published.borrow().machine.bytes();
+        let pause = SCRUB_INTERVAL + Duration::from_secs(bytes / SCRUB_BYTES_PER_SEC);
+        drop(timeout(pause, damaged.wait_for(|is_damaged| *is_damaged)).await);
+        let Some(result) = verify(member).await else { return };
+        if let Err(error) = result {
+            let cause = error.without_remedy();
+            tracing::error!(%cause, "this node's snapshot is damaged; writing a new one from memory");
+            member.snapshot_damaged.send_replace(true);
+            let node = member.node;
+            let finding = |code, state: &str, remedy: &str| {
+                let what = format!("The snapshot of node {node} {state}.");
+                Finding::new(code, what, remedy).on(node).about("snapshot").with_diagnostic(&cause)
+            };
+            let remedy = "Do not restart the node: it is writing a new one. If this lasts, check its disk.";
+            member.board.set(FINDING_SOURCE, vec![finding(FindingCode::FileDamaged, "is damaged", remedy)]);
+            let Some(()) = rewrite(member).await else { return };
+            member.board.set(FINDING_SOURCE, Vec::new());
+            let state = "was damaged, and the node has written a new one";
+            let notice = finding(FindingCode::SnapshotRewritten, state, "Check the disk of its host.");
+            member.board.raise_for(notice, Span::days(1));
+        }
+        member.snapshot_damaged.send_replace(false);
+    }
+}
+
+/// `None` if Raft has stopped.
+async fn verify(member: &Member) -> Option<Result<(), StoreError>> {
+    let Some(stored) = member.raft.get_snapshot().await.ok()? else { return Some(Ok(())) };
+    Some(stored.snapshot.verify_async().await.map(drop))
+}
+
+/// Returns once the stored snapshot is sound, or `None` if Raft has stopped. It polls, because openraft does not report a
+/// new snapshot that ends at the same entry as the old one.
+async fn rewrite(member: &Member) -> Option<()> {
+    let applied = member.published.borrow().last_applied;
+    loop {
+        member.raft.trigger().snapshot().await.ok()?;
+        for seconds in REWRITE_PAUSES {
+            sleep(Duration::from_secs(seconds)).await;
+            let is_known = member.metrics.borrow().snapshot >= applied;
+            if is_known && verify(member).await?.is_ok() {
+                return Some(());
+            }
+        }
     }
 }
 

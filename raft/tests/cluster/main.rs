@@ -10,6 +10,8 @@ mod divergence;
 #[cfg(test)]
 mod elections;
 #[cfg(test)]
+mod failover;
+#[cfg(test)]
 mod faults;
 #[cfg(test)]
 mod hostile;

@@ -25,12 +25,32 @@ pub struct Visitor {
     request: Uuid,
     browser: BrowserId,
     source: IpAddr,
-    /// Who reported the address. This is never sent: the receiving node takes it from the sender's certificate or API token.
+    /// Who reported the address. A DMZ node cannot send this: the receiving node takes it from the sender's certificate or API token.
     #[serde(skip)]
     via: Option<Intermediary>,
-    /// Whether the visitor talks to a program. This is never sent either.
+    /// Whether the visitor talks to a program. A DMZ node cannot send this either.
     #[serde(skip)]
     is_program: bool,
+}
+
+/// A visitor between two nodes that hold keys, with the fields that a DMZ node cannot send.
+#[derive(Serialize, Deserialize)]
+pub struct ForwardedVisitor {
+    visitor: Visitor,
+    via: Option<Intermediary>,
+    is_program: bool,
+}
+
+impl From<&Visitor> for ForwardedVisitor {
+    fn from(visitor: &Visitor) -> Self {
+        Self { visitor: visitor.clone(), via: visitor.via, is_program: visitor.is_program }
+    }
+}
+
+impl From<ForwardedVisitor> for Visitor {
+    fn from(forwarded: ForwardedVisitor) -> Self {
+        Self { via: forwarded.via, is_program: forwarded.is_program, ..forwarded.visitor }
+    }
 }
 
 impl Visitor {

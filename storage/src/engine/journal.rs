@@ -10,6 +10,7 @@ mod index;
 pub(crate) mod record;
 
 use std::fs::{self, File};
+use std::io::ErrorKind;
 use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
@@ -84,6 +85,77 @@ fn list_segments(directory: &Path) -> Result<Vec<u32>, StoreError> {
     Ok(numbers)
 }
 
+/// Where a journal begins and ends.
+struct JournalScan {
+    /// The first and the last segment that exist, and the first that is needed.
+    first: u32,
+    newest: u32,
+    oldest_segment: u32,
+    last_record: u64,
+    /// The offset after the last record.
+    end: u64,
+    /// The records of the last segment that the marker does not count.
+    unmarked: Vec<u8>,
+}
+
+/// Verifies a journal, and passes on each record with its segment and offset. Changes nothing.
+fn scan_segments(
+    path: &Path,
+    mut visit: impl FnMut(&record::JournalRecord<'_>, u32, u64),
+) -> Result<JournalScan, StoreError> {
+    let corrupt = |detail: String| StoreError::corrupt("database", format!("{}: {detail}", path.display()));
+    // The marker comes first, because a writer may be appending.
+    let mark =
+        path.join(SyncMarker::FILE_NAME).is_file().then(|| SyncMarker::open_read_only(path)).transpose()?;
+    let numbers = list_segments(path)?;
+    let (Some(&first), Some(&newest), Some(mark)) = (numbers.first(), numbers.last(), mark) else {
+        return Err(corrupt("files are missing".to_owned()));
+    };
+    let mut last = None::<u64>;
+    let mut oldest_segment = 1;
+    let mut end = 0;
+    let mut unmarked = Vec::new();
+    for &segment in &numbers {
+        let file = segment_path(path, segment);
+        let bytes = fs::read(&file).map_err(StoreError::io("read", &file))?;
+        (end, unmarked) = (0, Vec::new());
+        // A power failure can leave an older record in a block that the file system has reused.
+        while let Some(record) =
+            bytes.get(end..).and_then(record::decode).filter(|record| Some(record.number) > last)
+        {
+            if let Some(previous) = last.filter(|previous| previous + 1 != record.number) {
+                return Err(corrupt(format!("write {} follows write {previous}", record.number)));
+            }
+            visit(&record, segment, end as u64);
+            if record.number > mark.number() {
+                unmarked.extend(bytes.iter().skip(end).take(record.length));
+            }
+            (last, oldest_segment, end) = (Some(record.number), record.oldest_segment, end + record.length);
+        }
+        if segment != newest
+            && ((end as u64) < SEGMENT_BYTES || bytes.iter().skip(end).any(|byte| *byte != 0))
+        {
+            return Err(corrupt(format!("segment {segment} is damaged at byte {end}")));
+        }
+    }
+    if first > oldest_segment || oldest_segment > newest || (newest - first) as usize >= numbers.len() {
+        return Err(corrupt(format!("one of the segments from {oldest_segment} on is missing")));
+    }
+    let last_record = last.unwrap_or(0);
+    mark.verify_reached(last_record)?;
+    Ok(JournalScan { first, newest, oldest_segment, last_record, end: end as u64, unmarked })
+}
+
+/// Verifies a journal that may be in use. Returns how many bytes it has read.
+pub(crate) fn verify(path: &Path) -> Result<u64, StoreError> {
+    let mut bytes = 0;
+    match scan_segments(path, |record, _, _| bytes += record.length as u64) {
+        // The writer has deleted a segment since it was listed.
+        Err(StoreError::Io { source, .. }) if source.kind() == ErrorKind::NotFound => Ok(bytes),
+        result => result.map(|_| bytes),
+    }
+}
+
 impl JournalEngine {
     /// Creates an empty journal in a new directory. Keeps `lock` until it is dropped.
     ///
@@ -101,52 +173,14 @@ impl JournalEngine {
     /// # Errors
     /// [`StoreError::Corrupt`] if it has lost durable data, [`StoreError::Io`] otherwise.
     pub fn open(path: &Path, lock: Arc<File>) -> Result<Self, StoreError> {
-        let corrupt =
-            |detail: String| StoreError::corrupt("database", format!("{}: {detail}", path.display()));
-        let numbers = list_segments(path)?;
-        let (Some(&first), Some(&newest), true) =
-            (numbers.first(), numbers.last(), path.join(SyncMarker::FILE_NAME).is_file())
-        else {
-            return Err(corrupt("files are missing".to_owned()));
-        };
-        let mark = SyncMarker::open(path)?;
         let mut index = JournalIndex::default();
-        let mut last = None::<u64>;
-        let mut oldest_segment = 1;
-        let mut end = 0;
-        let mut unmarked = Vec::new();
-        for &segment in &numbers {
-            let file = segment_path(path, segment);
-            let bytes = fs::read(&file).map_err(StoreError::io("read", &file))?;
+        for segment in list_segments(path)? {
             index.add_segment(segment, open_segment(path, segment, false)?);
-            (end, unmarked) = (0, Vec::new());
-            // A power failure can leave an older record in a block that the file system has reused.
-            while let Some(record) =
-                bytes.get(end..).and_then(record::decode).filter(|record| Some(record.number) > last)
-            {
-                if let Some(previous) = last.filter(|previous| previous + 1 != record.number) {
-                    return Err(corrupt(format!("write {} follows write {previous}", record.number)));
-                }
-                index.apply(&record, segment, end as u64);
-                if record.number > mark.number() {
-                    unmarked.extend(bytes.iter().skip(end).take(record.length));
-                }
-                (last, oldest_segment, end) =
-                    (Some(record.number), record.oldest_segment, end + record.length);
-            }
-            if segment != newest
-                && ((end as u64) < SEGMENT_BYTES || bytes.iter().skip(end).any(|byte| *byte != 0))
-            {
-                return Err(corrupt(format!("segment {segment} is damaged at byte {end}")));
-            }
         }
-        if first > oldest_segment || oldest_segment > newest || (newest - first) as usize >= numbers.len() {
-            return Err(corrupt(format!("one of the segments from {oldest_segment} on is missing")));
-        }
-        let last_record = last.unwrap_or(0);
-        let end = end as u64;
+        let JournalScan { first, newest, oldest_segment, last_record, end, unmarked } =
+            scan_segments(path, |record, segment, offset| index.apply(record, segment, offset))?;
+        let mark = SyncMarker::open(path)?;
         let file = open_segment(path, newest, false)?;
-        mark.verify_reached(last_record)?;
         // After a failed sync the kernel may still show records that it will never write. And later records of a torn write must not
         // come back to life behind new ones.
         let rewritten = file.write_all_at(&unmarked, end - unmarked.len() as u64);

@@ -3,7 +3,7 @@
 //! An engine cannot tell a damaged byte from a write that a power failure cut off. The mark can: data that ends before it has lost
 //! something durable. It is written after the sync that it counts. So after a power failure it may be too low, but never too high.
 
-use std::fs::File;
+use std::fs::{File, OpenOptions};
 use std::io::Read as _;
 use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
@@ -22,9 +22,16 @@ impl SyncMarker {
 
     /// Opens the mark in a directory, or creates it with 0.
     pub(super) fn open(directory: &Path) -> Result<Self, StoreError> {
+        Self::open_with(directory, File::options().create(true).truncate(false).read(true).write(true))
+    }
+
+    pub(super) fn open_read_only(directory: &Path) -> Result<Self, StoreError> {
+        Self::open_with(directory, File::options().read(true))
+    }
+
+    fn open_with(directory: &Path, options: &OpenOptions) -> Result<Self, StoreError> {
         let path = directory.join(Self::FILE_NAME);
-        let opened = File::options().create(true).truncate(false).read(true).write(true).open(&path);
-        let mut file = opened.map_err(StoreError::io("open", &path))?;
+        let mut file = options.open(&path).map_err(StoreError::io("open", &path))?;
         let mut contents = Vec::new();
         file.read_to_end(&mut contents).map_err(StoreError::io("read", &path))?;
         let number = contents.first_chunk::<8>().map_or(0, |number| u64::from_be_bytes(*number));

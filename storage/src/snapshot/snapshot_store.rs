@@ -2,10 +2,10 @@
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicU64, Ordering};
 #[cfg(feature = "testing")]
-use std::sync::{Arc, MutexGuard};
-use std::sync::{Mutex, PoisonError};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use openraft::LogId;
 
@@ -59,8 +59,9 @@ pub(crate) struct SnapshotStore {
     location: SnapshotLocation,
     /// The number for the name of the next unfinished file.
     next_partial_id: AtomicU64,
-    /// Held while a snapshot replaces the old one, so that an older one never replaces a newer one.
-    persist_lock: Mutex<()>,
+    /// The last entry of the stored snapshot, whose file may be damaged. Held while a snapshot replaces the old one, so
+    /// that an older one never replaces a newer one.
+    last_log_id: Mutex<Option<LogId<u64>>>,
 }
 
 impl SnapshotStore {
@@ -80,7 +81,11 @@ impl SnapshotStore {
     }
 
     fn new(location: SnapshotLocation) -> Self {
-        Self { location, next_partial_id: AtomicU64::new(0), persist_lock: Mutex::new(()) }
+        Self { location, next_partial_id: AtomicU64::new(0), last_log_id: Mutex::new(None) }
+    }
+
+    pub(crate) fn lock_last_log_id(&self) -> MutexGuard<'_, Option<LogId<u64>>> {
+        self.last_log_id.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Whether calls block on a disk.
@@ -128,13 +133,12 @@ impl SnapshotStore {
     /// Stores a verified snapshot durably as the newest one, and deletes the former one. Drops a snapshot that is older
     /// than the stored one.
     pub(crate) fn persist<C: RaftConfig>(&self, body: SnapshotBody) -> Result<(), StoreError> {
-        let _guard = self.persist_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut stored = self.lock_last_log_id();
         let last = format::read_meta::<C>(&body)?.last_log_id;
-        if let Some(newest) = self.newest::<C>()?
-            && format::read_meta::<C>(&newest)?.last_log_id > last
-        {
+        if *stored > last {
             return Ok(());
         }
+        *stored = last;
         match &self.location {
             #[cfg(feature = "testing")]
             SnapshotLocation::Memory(snapshots) => {
@@ -185,6 +189,20 @@ impl SnapshotStore {
             _ => Err(StoreError::Refused("the snapshot belongs to another store".into())),
         }
     }
+}
+
+/// Verifies the snapshots in a data directory that no node uses. Changes nothing.
+///
+/// # Errors
+/// [`StoreError::Corrupt`] or [`StoreError::Io`].
+pub fn verify_snapshots(directory: &Path) -> Result<(), StoreError> {
+    let folder = directory.join("snapshots");
+    if !folder.is_dir() {
+        return Ok(());
+    }
+    list_files(&folder, SNAPSHOT_EXTENSION)?
+        .into_iter()
+        .try_for_each(|file| SnapshotBody::open(file)?.verify())
 }
 
 fn find_newest<C: RaftConfig>(directory: &Path) -> Result<Option<SnapshotBody>, StoreError> {

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use openraft::storage::{RaftLogStorage as _, RaftStateMachine as _};
 use openraft::{RaftLogReader as _, Vote};
 use passquorum_storage::engine::{Durability, JournalEngine, KeyValue, KvEngine, MemoryEngine, WriteBatch};
+use passquorum_storage::store::verify_log;
 use passquorum_storage::{EngineKind, RaftStore, StoreError};
 use proptest::prelude::*;
 use tempfile::TempDir;
@@ -319,5 +320,24 @@ async fn the_log_moves_to_sled_whatever_a_crash_has_left() {
             let folders = ["raft", "log.part", "log"].map(|name| crashed.path().join(name).exists());
             assert_eq!(folders, [engine == EngineKind::Sled, false, engine == EngineKind::Journal]);
         }
+    }
+}
+
+#[test]
+fn damage_is_found_while_the_journal_is_open() {
+    let directory = state_machine::directory_for_any_engine();
+    let engine = create(directory.path());
+    let mut batch = WriteBatch::default();
+    batch.put("key", vec![7; 100]);
+    engine.write(batch, Durability::Synced).unwrap();
+    for file in ["log/0000000001.segment", "log/mark", "FORMAT"] {
+        assert!(verify_log(directory.path()).unwrap() > 100);
+        let path = directory.path().join(file);
+        let sound = fs::read(&path).unwrap();
+        let mut damaged = sound.clone();
+        damaged[9] ^= 1;
+        fs::write(&path, damaged).unwrap();
+        assert!(matches!(verify_log(directory.path()), Err(StoreError::Corrupt { .. })), "{file}");
+        fs::write(&path, sound).unwrap();
     }
 }

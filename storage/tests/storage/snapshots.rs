@@ -309,3 +309,23 @@ async fn duplicate_cells_and_cells_out_of_order_are_refused() {
         assert_eq!(state.install_snapshot(&empty.meta, body).await.is_ok(), right);
     }
 }
+
+#[tokio::test]
+async fn a_damaged_or_deleted_snapshot_is_replaced_at_the_same_entry() {
+    let directory = TempDir::new().unwrap();
+    let RaftStore { mut state, .. } = open(directory.path()).unwrap();
+    state.apply(notes(0..9)).await.unwrap();
+    let meta = build(&mut state).await.meta;
+    let path = directory.path().join("snapshots").join(&files(&directory)[0]);
+    let sound = std::fs::read(&path).unwrap();
+    for length in [None, Some(2), Some(sound.len() - 1)] {
+        std::fs::remove_file(&path).unwrap();
+        if let Some(length) = length {
+            std::fs::write(&path, &sound[..length]).unwrap();
+            assert!(passquorum_storage::snapshot::verify_snapshots(directory.path()).is_err());
+        }
+        assert!(state.get_current_snapshot().await.unwrap().unwrap().snapshot.verify().is_err());
+        assert_eq!(build(&mut state).await.meta, meta);
+        assert_eq!(std::fs::read(&path).unwrap(), sound);
+    }
+}

@@ -82,6 +82,7 @@ impl HistoryAdmin for NodeHistory {
             self.catch_up_database(&database).await?;
             stores.push(verify(&*database, &self.keys).await?);
         }
+        self.publish_findings(&stores);
         Ok(stores)
     }
 

@@ -1,6 +1,7 @@
 //! Fills the embedded store: from the window of the state, and from a voter where the window does not reach back.
 
 use super::Result;
+use crate::host::own_files::RESERVED_DISK_BYTES;
 use futures::future::join_all;
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::{Consensus as _, Vault};
@@ -26,8 +27,6 @@ pub(super) const BATCH_SIZE: usize = 1_000;
 const VOTER_TIMEOUT: Duration = Duration::from_secs(60);
 /// The same while the window has every record. A voter then adds only the users who have left.
 const SHORT_VOTER_TIMEOUT: Duration = Duration::from_secs(5);
-/// The history leaves this much of the disk to Raft.
-const RESERVED_DISK_BYTES: u64 = 256 << 20;
 
 pub enum FillProgress {
     Done,

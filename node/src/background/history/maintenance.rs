@@ -52,7 +52,7 @@ impl NodeHistory {
         while self.vault.keyed_hash(KeyPurpose::History, &[]).is_err() {
             sleep(POLL_INTERVAL).await;
         }
-        tokio::join!(self.maintain_embedded(), self.maintain_database());
+        tokio::join!(self.maintain_embedded(), self.maintain_database(), self.scrub());
     }
 
     async fn maintain_embedded(&self) {

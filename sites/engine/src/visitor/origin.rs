@@ -1,6 +1,7 @@
 //! Where a visitor comes from.
 
 use passquorum_domain::types::ids::{ApiTokenId, NodeId};
+use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::net::IpAddr;
 
@@ -12,7 +13,7 @@ pub struct VisitorOrigin {
 }
 
 /// Who reported the address of a visitor.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Intermediary {
     /// A DMZ node.
     Node(NodeId),
