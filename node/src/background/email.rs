@@ -16,8 +16,10 @@ mod bounded_stream;
 mod branding;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
+mod services;
 mod smtp;
 
+pub(crate) use services::ServicesWithMail;
 pub(crate) use smtp::SmtpTransport;
 
 use crate::keys::keyring::Keyring;
@@ -88,11 +90,13 @@ pub struct TransientError {
     pub kind: EmailDeliveryError,
     /// What this node logs.
     pub reason: String,
+    /// The server's words before any email. They may name the account, so they are not logged.
+    pub diagnostic: String,
 }
 
 impl TransientError {
     pub fn new(kind: EmailDeliveryError, reason: impl Into<String>) -> Self {
-        Self { kind, reason: reason.into() }
+        Self { kind, reason: reason.into(), diagnostic: String::new() }
     }
 }
 
@@ -269,7 +273,7 @@ impl EmailSender {
         let mut is_deferred = false;
         let mut remaining = u64::try_from(settings.servers.len()).unwrap_or(u64::MAX);
         for server in &settings.servers {
-            let account = match self.decrypt_account(server) {
+            let account = match decrypt_account(&self.keyring, server) {
                 Ok(account) => account,
                 Err(reason) => {
                     tracing::warn!(
@@ -345,20 +349,6 @@ impl EmailSender {
         if data_sent.is_sent() { SendOutcome::NoResponse } else { timeout_outcome() }
     }
 
-    fn decrypt_account<'a>(&self, server: &'a SmtpServer) -> Result<Option<SmtpAccount<'a>>, &'static str> {
-        let Some(login) = &server.login else { return Ok(None) };
-        let context = SmtpServer::context(&server.host, &login.user, login.oauth.as_ref());
-        let opened = self.keyring.open(KeyPurpose::MailAccount, &context, &login.password);
-        let plaintext = opened.map_err(|_| "the password of its account cannot be decrypted")?;
-        let text =
-            std::str::from_utf8(&plaintext).map_err(|_| "the password of its account is not valid text")?;
-        Ok(Some(SmtpAccount {
-            user: &login.user,
-            password: SecretString::from(Zeroizing::new(text.to_owned()).as_str()),
-            oauth: login.oauth.as_ref(),
-        }))
-    }
-
     async fn record_result(&self, id: EmailId, result: EmailResult) {
         match self.commit_with_retry(Action::CloseMail { id, result }).await {
             Ok(()) => tracing::info!(mail = %id, ?result, "finished with a mail"),
@@ -417,6 +407,23 @@ struct AttemptClaim {
     extended: Option<EmailClaim>,
     /// The place among the concurrent attempts.
     permit: Option<OwnedSemaphorePermit>,
+}
+
+fn decrypt_account<'a>(
+    keyring: &Keyring,
+    server: &'a SmtpServer,
+) -> Result<Option<SmtpAccount<'a>>, &'static str> {
+    let Some(login) = &server.login else { return Ok(None) };
+    let context = SmtpServer::context(&server.host, &login.user, login.oauth.as_ref());
+    let opened = keyring.open(KeyPurpose::MailAccount, &context, &login.password);
+    let plaintext = opened.map_err(|_| "the password of its account cannot be decrypted")?;
+    let text =
+        std::str::from_utf8(&plaintext).map_err(|_| "the password of its account is not valid text")?;
+    Ok(Some(SmtpAccount {
+        user: &login.user,
+        password: SecretString::from(Zeroizing::new(text.to_owned()).as_str()),
+        oauth: login.oauth.as_ref(),
+    }))
 }
 
 fn timeout_outcome() -> SendOutcome {

@@ -11,6 +11,7 @@
 
 mod authorization;
 mod body;
+mod finding;
 mod message;
 mod syslog;
 
@@ -18,6 +19,7 @@ use crate::config::OutgoingProxy;
 use crate::http::client::{self, HttpEndpoint, SendError, TrustError};
 use crate::http::services::NetworkServices;
 use crate::keys::keyring::Keyring;
+use finding::WebhookFinding;
 use http::{StatusCode, header};
 use message::WebhookMessage;
 use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadership, VaultError, random_uuid};
@@ -262,6 +264,7 @@ impl WebhookSender {
         let mut until = None;
         let mut failures = 0_u32;
         let mut previous = None;
+        let finding = WebhookFinding::new(self.consensus.board(), id);
         loop {
             let (webhook, last_seq) = {
                 let state = states.borrow_and_update();
@@ -272,6 +275,9 @@ impl WebhookSender {
             };
             if webhook != previous {
                 (target, until, failures, previous) = (None, None, 0, webhook.clone());
+            }
+            if failures == 0 {
+                finding.clear();
             }
             let Some(webhook) = webhook else {
                 if states.changed().await.is_err() {
@@ -284,6 +290,9 @@ impl WebhookSender {
                 NextSend::Soon => sleep(self.timing.batch_delay).await,
                 NextSend::Retry(end, error) => {
                     failures = failures.saturating_add(1);
+                    if failures > 1 || matches!(error, WebhookSendError::Status(StatusCode::GONE, _)) {
+                        finding.raise(&webhook.name, &error);
+                    }
                     until = Some(end);
                     // The host's trusted CAs may have changed by the next attempt.
                     target = None;

@@ -12,16 +12,20 @@ use crate::http::tunnel;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, Method, Request, header};
 use http_body_util::Full;
+use passquorum_ad_sync::classify_tls;
 use passquorum_containment::{PanicError, contain, contain_async};
+use passquorum_domain::types::tls_failure::TlsFailure;
 use passquorum_text::CertificateFile;
 use rustls::RootCertStore;
 use rustls::crypto::ring;
 use rustls_pki_types::{CertificateDer, ServerName};
+use std::error::Error;
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::io::AsyncReadExt as _;
 use tokio::net::{TcpStream, ToSocketAddrs, lookup_host};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use tokio_rustls::TlsConnector;
 
 /// Why the CAs cannot be used.
@@ -43,7 +47,7 @@ pub(crate) enum SendError {
     #[error("it cannot be reached: {0}")]
     Unreachable(io::Error),
     /// TLS failed, for example because of a wrong certificate.
-    #[error("its certificate is not trusted: {0}")]
+    #[error("TLS failed: {}", describe_tls_error(.0))]
     Untrusted(io::Error),
     /// The connection broke, or the answer is not HTTP.
     #[error("{0}")]
@@ -51,6 +55,49 @@ pub(crate) enum SendError {
     /// A library panicked while it parsed the answer.
     #[error("{0}")]
     Panicked(#[from] PanicError),
+}
+
+/// The kind of a failed handshake, the server's alert or the library's words, and the remedy. It has no final full stop.
+pub(crate) fn describe_tls_error(error: &(dyn Error + 'static)) -> String {
+    let failure = classify_tls(error).unwrap_or(TlsFailure::Other);
+    let innermost = std::iter::successors(Some(error), |&error| error.source()).last().unwrap_or(error);
+    format!("{failure} ({innermost}). {}", failure.remedy().trim_end_matches('.'))
+}
+
+/// With TLS 1.3 a client learns this only at its first read after the handshake.
+pub(crate) fn demands_client_certificate(error: &(dyn Error + 'static)) -> bool {
+    classify_tls(error) == Some(TlsFailure::ClientCertificate)
+}
+
+/// Logs a call when it is dropped, so also one that a deadline cuts off.
+pub(crate) struct OutsideCallLog {
+    server: String,
+    operation: &'static str,
+    result: String,
+    started_at: Instant,
+}
+
+impl OutsideCallLog {
+    pub(crate) fn start(server: String, operation: &'static str) -> Self {
+        Self { server, operation, result: "no answer".to_owned(), started_at: Instant::now() }
+    }
+
+    pub(crate) fn finish(mut self, result: Result<impl ToString, impl ToString>) {
+        self.result = result.map_or_else(|error| error.to_string(), |answer| answer.to_string());
+    }
+}
+
+impl Drop for OutsideCallLog {
+    fn drop(&mut self) {
+        let elapsed_ms = u64::try_from(self.started_at.elapsed().as_millis()).unwrap_or(u64::MAX);
+        tracing::debug!(
+            server = self.server,
+            operation = self.operation,
+            result = self.result,
+            elapsed_ms,
+            "outside call"
+        );
+    }
 }
 
 /// The CAs in a file or a setting. There must be at least one.
@@ -81,6 +128,8 @@ pub(crate) fn system_roots() -> Result<RootCertStore, TrustError> {
 
 /// After this time without a connection, the next address of the host is tried.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
+/// How long a check waits for an alert after the handshake.
+const ALERT_TIMEOUT: Duration = Duration::from_millis(500);
 
 pub(crate) struct HttpEndpoint {
     host: String,
@@ -147,7 +196,28 @@ impl HttpEndpoint {
         *request.headers_mut() = headers;
         let host = HeaderValue::from_str(authority).map_err(|_| invalid("the host of the URL"))?;
         request.headers_mut().insert(header::HOST, host);
-        contain_async(self.send_request(request)).await?
+        let log = OutsideCallLog::start(authority.to_owned(), "http request");
+        let result = contain_async(self.send_request(request)).await?;
+        log.finish(result.as_ref().map(|response| response.status()));
+        result
+    }
+
+    /// Connects and leaves without a request. The caller sets the deadline.
+    pub(crate) async fn check(&self) -> Result<(), SendError> {
+        let log = OutsideCallLog::start(format!("{}:{}", self.host, self.port), "http check");
+        let result = contain_async(self.handshake()).await?;
+        log.finish(result.as_ref().map(|()| "ok"));
+        result
+    }
+
+    async fn handshake(&self) -> Result<(), SendError> {
+        let stream = self.connect().await.map_err(SendError::Unreachable)?;
+        let Some((tls, name)) = &self.tls else { return Ok(()) };
+        let mut stream = tls.connect(name.clone(), stream).await.map_err(SendError::Untrusted)?;
+        match timeout(ALERT_TIMEOUT, stream.read_u8()).await {
+            Ok(Err(error)) if demands_client_certificate(&error) => Err(SendError::Untrusted(error)),
+            _ => Ok(()),
+        }
     }
 
     async fn send_request(&self, request: Request<Full<Bytes>>) -> Result<StreamingResponse, SendError> {
@@ -159,7 +229,13 @@ impl HttpEndpoint {
                 connection::send_streaming(stream, request).await
             }
         };
-        Ok(response?)
+        response.map_err(|error| {
+            if demands_client_certificate(&error) {
+                SendError::Untrusted(io::Error::other(error))
+            } else {
+                error.into()
+            }
+        })
     }
 }
 
@@ -211,13 +287,17 @@ pub(crate) mod tests {
     /// CA.
     pub(crate) fn server_of(name: &str) -> (TlsAcceptor, String) {
         let own = rcgen::generate_simple_self_signed(vec![name.to_owned()]).unwrap();
-        let key = PrivateKeyDer::try_from(own.signing_key.serialize_der()).unwrap();
+        (acceptor(&own.cert, &own.signing_key), own.cert.pem())
+    }
+
+    pub(crate) fn acceptor(certificate: &rcgen::Certificate, key: &rcgen::KeyPair) -> TlsAcceptor {
+        let key = PrivateKeyDer::try_from(key.serialize_der()).unwrap();
         let config = rustls::ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_safe_default_protocol_versions()
             .unwrap()
             .with_no_client_auth()
-            .with_single_cert(vec![own.cert.der().clone()], key)
+            .with_single_cert(vec![certificate.der().clone()], key)
             .unwrap();
-        (TlsAcceptor::from(Arc::new(config)), own.cert.pem())
+        TlsAcceptor::from(Arc::new(config))
     }
 }

@@ -1,6 +1,6 @@
 //! The node's way to RADIUS servers, message providers, identity providers and token servers: one HTTP request or one UDP socket at a time.
 
-use super::client::{self, HttpEndpoint, SendError};
+use super::client::{self, HttpEndpoint, OutsideCallLog, SendError};
 use crate::config::OutgoingProxy;
 use async_trait::async_trait;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, header};
@@ -8,6 +8,7 @@ use passquorum_domain::config::factors::HttpMethod;
 use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::time::Span;
+use passquorum_domain::webhook::WebhookUrl;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::time::Duration;
 use tokio::net::{UdpSocket, lookup_host};
@@ -44,6 +45,32 @@ impl ExternalServices for NetworkServices {
         socket.connect(address).await.map_err(unreachable)?;
         Ok(Box::new(ConnectedUdpSocket(socket)))
     }
+
+    async fn check_http_server(&self, url: &WebhookUrl, ca_pem: &str) -> Result<(), ServiceError> {
+        let server = endpoint(url, ca_pem, self.proxy.as_ref())?;
+        server.check().await.map_err(to_service_error)
+    }
+}
+
+fn endpoint(
+    url: &WebhookUrl,
+    ca_pem: &str,
+    proxy: Option<&OutgoingProxy>,
+) -> Result<HttpEndpoint, ServiceError> {
+    let trusted = url.is_secure().then(|| match ca_pem.trim() {
+        "" => client::system_roots(),
+        pem => client::parse_roots(pem.as_bytes()),
+    });
+    let server = trusted.transpose().and_then(|trusted| HttpEndpoint::new(url.host(), url.port(), trusted));
+    Ok(server.map_err(|error| ServiceError::Untrusted(error.to_string()))?.with_proxy(proxy))
+}
+
+fn to_service_error(error: SendError) -> ServiceError {
+    match error {
+        SendError::Unreachable(error) => unreachable(error),
+        SendError::Untrusted(error) => ServiceError::Untrusted(client::describe_tls_error(&error)),
+        error => ServiceError::Broken(error.to_string()),
+    }
 }
 
 async fn send_http(
@@ -51,12 +78,7 @@ async fn send_http(
     proxy: Option<&OutgoingProxy>,
 ) -> Result<HttpResponse, ServiceError> {
     let HttpRequest { method, url, headers, body, ca_pem, timeout: _ } = request;
-    let trusted = url.is_secure().then(|| match ca_pem.trim() {
-        "" => client::system_roots(),
-        pem => client::parse_roots(pem.as_bytes()),
-    });
-    let server = trusted.transpose().and_then(|trusted| HttpEndpoint::new(url.host(), url.port(), trusted));
-    let server = server.map_err(|error| ServiceError::Untrusted(error.to_string()))?.with_proxy(proxy);
+    let server = endpoint(&url, &ca_pem, proxy)?;
     let method = match method {
         HttpMethod::Get => Method::GET,
         HttpMethod::Post => Method::POST,
@@ -69,12 +91,10 @@ async fn send_http(
         let (name, value) = field.ok_or_else(|| unreachable(format!("the header {name} is not valid")))?;
         fields.insert(name, value);
     }
-    let mut response = match server.send(method, url.authority(), &url.path(), fields, body.to_vec()).await {
-        Ok(response) => response,
-        Err(SendError::Unreachable(error)) => return Err(unreachable(error)),
-        Err(SendError::Untrusted(error)) => return Err(ServiceError::Untrusted(error.to_string())),
-        Err(error) => return Err(ServiceError::Broken(error.to_string())),
-    };
+    let mut response = server
+        .send(method, url.authority(), &url.path(), fields, body.to_vec())
+        .await
+        .map_err(to_service_error)?;
     let mut body = Zeroizing::new(Vec::new());
     while let Some(chunk) =
         response.next_chunk().await.map_err(|error| ServiceError::Broken(error.to_string()))?
@@ -100,9 +120,11 @@ impl DatagramSocket for ConnectedUdpSocket {
 
     async fn receive(&mut self, max_wait: Span) -> Result<Vec<u8>, ServiceError> {
         let mut datagram = vec![0; MAX_DATAGRAM_BYTES];
+        let log = OutsideCallLog::start(self.0.peer_addr().map_err(unreachable)?.to_string(), "udp receive");
         let received = timeout(Duration::from_millis(max_wait.0), self.0.recv(&mut datagram)).await;
-        let length = received.map_err(|_| ServiceError::Timeout)?.map_err(unreachable)?;
-        datagram.truncate(length);
+        let received = received.map_err(|_| ServiceError::Timeout)?;
+        log.finish(received.as_ref().map(|_| "ok"));
+        datagram.truncate(received.map_err(unreachable)?);
         Ok(datagram)
     }
 }

@@ -15,6 +15,7 @@ mod password_warnings;
 pub mod save_warnings;
 pub mod scripts;
 pub mod sealed_passwords;
+pub mod service_checks;
 pub mod service_secrets;
 pub mod settings;
 pub mod setup;

@@ -159,13 +159,7 @@ pub async fn check(
     user: Option<&UserRecord>,
 ) -> Result<String, String> {
     let ports = &app.ports;
-    let probe = async {
-        match &system.target {
-            SystemTarget::Ldap(target) => ldap::check(ports, target).await,
-            SystemTarget::Scim(target) => scim::check(ports, target).await,
-        }
-    };
-    with_lookup_timeout(probe).await.map_err(|error| format!("{} cannot be used: {error}.", system.label))?;
+    probe(ports, system).await.map_err(|error| format!("{} cannot be used: {error}.", system.label))?;
     let Some(user) = user else {
         return Ok(format!("{} answers, and has every excluded group.", system.label));
     };
@@ -179,6 +173,14 @@ pub async fn check(
         Ok(format!("The password of {} would go to {}.", user.account, found.describe()))
     } else {
         Err(format!("The password of {} would not be set: {}.", user.account, found.describe()))
+    }
+}
+
+/// Whether a system answers, and has every excluded group.
+pub(crate) async fn probe(ports: &Ports, system: &ConnectedSystem) -> Result<(), SystemError> {
+    match &system.target {
+        SystemTarget::Ldap(target) => with_lookup_timeout(ldap::check(ports, target)).await,
+        SystemTarget::Scim(target) => with_lookup_timeout(scim::check(ports, target)).await,
     }
 }
 

@@ -2,7 +2,7 @@
 //! revision, or undo one revision and keep the later ones. Both pages first show what would change.
 
 use super::context::AdminContext;
-use super::form::confirm::EditPreview;
+use super::form::confirm::{self, EditPreview};
 use super::form::edit::{EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
 use super::form::fields::{EditStage, FormReader};
 use crate::extract::CsrfCheckedForm;
@@ -11,7 +11,7 @@ use crate::staff::deny_access;
 use crate::view::{PageLayout, render, render_with_status};
 use askama::Template;
 use axum::extract::Path;
-use axum::response::Response;
+use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, summarize};
 use passquorum_domain::state::RealmState;
@@ -256,8 +256,13 @@ pub(super) async fn submit_undo(
     };
     let edit = confirmed_edit(form, change)?;
     match context.propose_edit(&edit, &format!("Undid revision {target}")).await? {
+        EditOutcome::Unconfirmed(preview) => {
+            let action = format!("{PAGE_PATH}/{target}/undo");
+            confirm_failed_test(&context, &action, &format!("Undo revision {target}"), edit.base, preview)
+        }
+        EditOutcome::Back => Ok(Redirect::to(PAGE_PATH).into_response()),
         EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Stale(_) | EditOutcome::Unconfirmed(_) | EditOutcome::Back => {
+        EditOutcome::Stale(_) => {
             let message =
                 "The configuration changed in the meantime, so nothing was undone. Check the changes again.";
             let current = context.app.ports.current_state().await?;
@@ -277,7 +282,20 @@ pub(super) async fn submit_undo(
 /// An edit that counts as confirmed, since its page has already shown what it would change.
 fn confirmed_edit(form: FormData, change: ConfigChange) -> Result<SubmittedEdit, AppError> {
     let edit = SubmittedEdit::new(&mut FormReader::new(form), change)?;
-    Ok(SubmittedEdit { stage: EditStage::Confirmed, is_restore: true, ..edit })
+    let stage = if edit.stage == EditStage::Back { EditStage::Back } else { EditStage::Confirmed };
+    Ok(SubmittedEdit { stage, is_restore: true, ..edit })
+}
+
+/// Earlier settings may name a server that is gone, or a password that has changed since.
+fn confirm_failed_test(
+    context: &AdminContext,
+    action: &str,
+    title: &str,
+    base: Revision,
+    preview: EditPreview,
+) -> Result<Response, PageError> {
+    let hidden_fields = vec![("revision".to_owned(), base.to_string())];
+    confirm::render_page(context, PAGE_PATH, action, title, base, preview, hidden_fields)
 }
 
 /// Shows what a rollback to a revision would change.
@@ -300,8 +318,19 @@ pub(super) async fn submit_rollback(
     let change: ConfigChange = history::change_to_restore(&context.app.ports, &state, target)?;
     let edit = confirmed_edit(form, change)?;
     match context.propose_edit(&edit, &format!("Rolled back to revision {target}")).await? {
+        EditOutcome::Unconfirmed(preview) => {
+            let action = format!("{PAGE_PATH}/{target}/rollback");
+            confirm_failed_test(
+                &context,
+                &action,
+                &format!("Roll back to revision {target}"),
+                edit.base,
+                preview,
+            )
+        }
+        EditOutcome::Back => Ok(Redirect::to(PAGE_PATH).into_response()),
         EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Stale(_) | EditOutcome::Unconfirmed(_) | EditOutcome::Back => {
+        EditOutcome::Stale(_) => {
             let message = "The configuration changed in the meantime, so nothing was rolled back. Check the changes again.";
             let current = context.app.ports.current_state().await?;
             render_rollback_page(&context, &current, target, PageNotice::Error(message.to_owned())).await

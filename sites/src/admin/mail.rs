@@ -99,7 +99,9 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
     sections.extend((0..servers.len() + EMPTY_SECTIONS).map(|index| {
         let title = format!("Server {}", index + 1);
         let is_common = |input: &EditInput| {
-            [".host", ".port", ".security", ".user", ".password"].iter().any(|end| input.name.ends_with(end))
+            [".host", ".port", ".security", ".authorities", ".user", ".password"]
+                .iter()
+                .any(|end| input.name.ends_with(end))
                 || input.initial_value().is_some_and(|value| !value.is_empty())
         };
         let section = FormSection::new(

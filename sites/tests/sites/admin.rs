@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
 mod access_password;
+mod failed_tests;
 mod nodes;
 
 use crate::browser::Browser;

@@ -59,7 +59,7 @@ pub(crate) fn set(fields: &mut Vec<(String, String)>, name: &str, value: &str) {
     fields.push((name.to_owned(), value.to_owned()));
 }
 
-/// Submits a form and confirms the change.
+/// Submits a form and confirms the change, also if it names a server that the test does not play.
 pub(crate) async fn send(browser: &mut Browser, path: &str, fields: &[(String, String)]) -> Page {
     let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     save(browser, path, &fields).await
@@ -73,6 +73,9 @@ pub(crate) async fn save(browser: &mut Browser, path: &str, fields: &[(&str, &st
     }
     let mut again = fields_of(&page);
     set(&mut again, "stage", "confirmed");
+    if page.html.contains("name=\"save_anyway\"") {
+        set(&mut again, "save_anyway", "yes");
+    }
     let again: Vec<_> = again.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     browser.submit(path, &again).await
 }

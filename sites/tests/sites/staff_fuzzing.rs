@@ -37,7 +37,7 @@ pub(crate) async fn staff_forms(data: &[u8]) -> Vec<String> {
             Some((path, typed)) => {
                 visit.send(path, typed).await;
                 if visit.page.contains("value=\"confirmed\"") {
-                    visit.send(".", "stage=confirmed").await;
+                    visit.send(".", "stage=confirmed&save_anyway=yes").await;
                 }
             }
         }

@@ -29,8 +29,9 @@ async fn provider(listener: TcpListener, tls: TlsAcceptor) {
         if peer.ip().to_string() != PROXY {
             continue;
         }
-        let mut stream = tls.accept(stream).await.unwrap();
-        let request = HttpRequest::read(&mut stream).await.unwrap().unwrap();
+        // The leader's test connects and sends no request.
+        let Ok(mut stream) = tls.accept(stream).await else { continue };
+        let Ok(Some(request)) = HttpRequest::read(&mut stream).await else { continue };
         let (status, body) = match (request.path.as_str(), request.headers["authorization"].as_str()) {
             ("/token", "Basic Y2xpZW50OmtleQ==") => (200, r#"{"access_token":"t1"}"#),
             ("/verify?user=alice&code=7654321", "Bearer t1") => (200, "accepted"),

@@ -3,9 +3,11 @@
 use super::bounded_stream::BoundedStream;
 use super::{DataSentFlag, EmailTransport, SendOutcome, SmtpAccount, TransientError, branding};
 use crate::host::env::SystemClock;
-use crate::http::client::{self, TrustError};
+use crate::http::client::{self, OutsideCallLog, TrustError};
 use crate::http::services::NetworkServices;
 use async_trait::async_trait;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use lettre::Address;
 use lettre::transport::smtp::Error;
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
@@ -59,7 +61,20 @@ impl SmtpTransport {
 
     /// Greets the server, over TLS if it is configured so, and leaves. The reply to QUIT does not matter.
     pub(crate) async fn test_connection(&self, server: &SmtpServer) -> Result<(), TransientError> {
-        let _ = timeout(QUIT_TIMEOUT, self.connect(server, None).await?.quit()).await;
+        self.test_account(server, None).await
+    }
+
+    /// The same, and signs in.
+    pub(super) async fn test_account(
+        &self,
+        server: &SmtpServer,
+        account: Option<SmtpAccount<'_>>,
+    ) -> Result<(), TransientError> {
+        let log = OutsideCallLog::start(server.address(), "smtp check");
+        let connected = self.connect(server, account).await;
+        log.finish(connected.as_ref().map(|_| "ok").map_err(|error| &error.reason));
+        let mut connection = connected?;
+        let _ = timeout(QUIT_TIMEOUT, connection.quit()).await;
         Ok(())
     }
 }
@@ -80,13 +95,22 @@ impl EmailTransport for SmtpTransport {
             Ok(message) => message,
             Err(reason) => return TransientError::new(EmailDeliveryError::Unsendable, reason).into(),
         };
+        let log = OutsideCallLog::start(server.address(), "smtp send");
         // The library parses whatever the server sends.
-        match contain_async(self.connect_and_deliver(server, account, &message, data_sent)).await {
-            Ok(Ok(())) => SendOutcome::Accepted,
-            Ok(Err(outcome)) => outcome,
-            Err(_) if data_sent.is_sent() => SendOutcome::NoResponse,
-            Err(error) => TransientError::new(EmailDeliveryError::Broken, error.to_string()).into(),
-        }
+        let outcome =
+            match contain_async(self.connect_and_deliver(server, account, &message, data_sent)).await {
+                Ok(Ok(())) => SendOutcome::Accepted,
+                Ok(Err(outcome)) => outcome,
+                Err(_) if data_sent.is_sent() => SendOutcome::NoResponse,
+                Err(error) => TransientError::new(EmailDeliveryError::Broken, error.to_string()).into(),
+            };
+        log.finish(match &outcome {
+            SendOutcome::Accepted => Ok("ok"),
+            SendOutcome::Refused(code) => Err(format!("it answered {code}")),
+            SendOutcome::Deferred(error) => Err(error.reason.clone()),
+            SendOutcome::NoResponse => Err("no answer".to_owned()),
+        });
+        outcome
     }
 }
 
@@ -94,15 +118,51 @@ impl EmailTransport for SmtpTransport {
 /// account's name or the recipient's address, so only its code is reported.
 fn to_transient_error(error: &Error) -> TransientError {
     match error.status().map(u16::from) {
-        Some(code) if AUTH_ERROR_CODES.contains(&code) => {
-            TransientError::new(EmailDeliveryError::Account, format!("it answered {code}"))
-        }
+        Some(code) if AUTH_ERROR_CODES.contains(&code) => TransientError::new(
+            EmailDeliveryError::Account,
+            format!("it does not accept the account, or demands one ({code})"),
+        ),
         Some(code) => TransientError::new(EmailDeliveryError::Deferred(code), format!("it answered {code}")),
         None if error.is_timeout() => {
             TransientError::new(EmailDeliveryError::Timeout, "it did not answer in time")
         }
-        None if error.is_tls() => TransientError::new(EmailDeliveryError::Untrusted, error.to_string()),
+        None if client::demands_client_certificate(error) => tls_error(error),
         None => TransientError::new(EmailDeliveryError::Broken, error.to_string()),
+    }
+}
+
+fn tls_error(error: &(dyn std::error::Error + 'static)) -> TransientError {
+    TransientError::new(
+        EmailDeliveryError::Untrusted,
+        format!("TLS failed: {}", client::describe_tls_error(error)),
+    )
+}
+
+/// Before the first email the server knows no recipient, so administrators may read its words.
+fn greeting_error(error: &Error) -> TransientError {
+    let reply = error.source().filter(|_| error.status().is_some());
+    TransientError {
+        diagnostic: reply.map(ToString::to_string).unwrap_or_default(),
+        ..to_transient_error(error)
+    }
+}
+
+/// The same, unless the server may be quoting the secret.
+fn sign_in_error(error: &Error, secret: &str) -> TransientError {
+    let failure = greeting_error(error);
+    let is_quoted = failure.diagnostic.contains(secret)
+        || failure
+            .diagnostic
+            .split(|character: char| !character.is_ascii_alphanumeric() && !"+/=".contains(character))
+            .filter_map(|word| STANDARD.decode(word).ok())
+            .any(|decoded| String::from_utf8_lossy(&decoded).contains(secret));
+    match failure.kind {
+        EmailDeliveryError::Account if !is_quoted => failure,
+        // The library quotes an answer that it cannot parse.
+        EmailDeliveryError::Broken if error.is_response() => {
+            TransientError::new(failure.kind, "its answer to the sign-in cannot be read")
+        }
+        kind => TransientError::new(kind, failure.reason),
     }
 }
 
@@ -165,7 +225,7 @@ impl SmtpTransport {
         starttls: Option<TlsParameters>,
         account: Option<SmtpAccount<'_>>,
     ) -> Result<AsyncSmtpConnection, TransientError> {
-        let map_error = |error| to_transient_error(&error);
+        let map_error = |error| greeting_error(&error);
         let hello = match self.host.trim_matches(['[', ']']).parse() {
             Ok(IpAddr::V4(address)) => ClientId::Ipv4(address),
             Ok(IpAddr::V6(address)) => ClientId::Ipv6(address),
@@ -178,7 +238,14 @@ impl SmtpTransport {
                 connection.abort().await;
                 return Err(TransientError::new(EmailDeliveryError::Untrusted, "it does not offer STARTTLS"));
             }
-            connection.starttls(tls, &hello).await.map_err(map_error)?;
+            // The library reports a failed handshake as an error of the connection, not of TLS.
+            connection.starttls(tls, &hello).await.map_err(|error| {
+                if error.status().is_some() || error.is_response() {
+                    greeting_error(&error)
+                } else {
+                    tls_error(&error)
+                }
+            })?;
         }
         if let Some(account) = account {
             self.authenticate(&mut connection, account).await?;
@@ -195,7 +262,7 @@ impl SmtpTransport {
         let credentials = |secret: &str| Credentials::new(user.into(), secret.into());
         let Some(OauthClient { token_url, client: client_id, scope }) = oauth else {
             let signed_in = connection.auth(&AUTH_MECHANISMS, &credentials(secret)).await;
-            return signed_in.map(drop).map_err(|error| to_transient_error(&error));
+            return signed_in.map(drop).map_err(|error| sign_in_error(&error, secret));
         };
         let client =
             &ClientCredentials { token_url, client_id, secret, scope, uses_basic_auth: false, ca_pem: "" };
@@ -204,7 +271,7 @@ impl SmtpTransport {
             token.map_err(|error| TransientError::new(EmailDeliveryError::NoToken, error.to_string()))?;
         if let Err(error) = connection.auth(&[Mechanism::Xoauth2], &credentials(&token)).await {
             self.tokens.invalidate(client).await;
-            return Err(to_transient_error(&error));
+            return Err(sign_in_error(&error, &token));
         }
         Ok(())
     }
@@ -260,7 +327,7 @@ async fn open_stream(server: &SmtpServer) -> Result<BoundedStream, TransientErro
             let untrusted = |reason: String| TransientError::new(EmailDeliveryError::Untrusted, reason);
             let (tls, name) = implicit_tls_connector(server).map_err(|error| untrusted(error.to_string()))?;
             let handshake = tls.connect(name, stream).await;
-            Box::new(handshake.map_err(|error| untrusted(format!("it cannot be trusted: {error}")))?)
+            Box::new(handshake.map_err(|error| tls_error(&error))?)
         }
     };
     Ok(BoundedStream::new(stream, peer))

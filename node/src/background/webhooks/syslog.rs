@@ -5,7 +5,7 @@
 //! rsyslog with GnuTLS only ends TCP. That is as good: TCP ends with a reset instead if the server has left anything unread.
 
 use super::WebhookSendError;
-use crate::http::client::{self, SendError};
+use crate::http::client::{self, OutsideCallLog, SendError};
 use passquorum_containment::contain_async;
 use rustls::RootCertStore;
 use rustls_pki_types::ServerName;
@@ -34,7 +34,10 @@ impl SyslogServer {
 
     /// Sends framed messages. The caller sets the deadline.
     pub(super) async fn send(&self, frames: &[u8]) -> Result<(), WebhookSendError> {
-        contain_async(self.connect_and_send(frames)).await.map_err(SendError::Panicked)?
+        let log = OutsideCallLog::start(format!("{}:{}", self.host, self.port), "syslog send");
+        let result = contain_async(self.connect_and_send(frames)).await.map_err(SendError::Panicked)?;
+        log.finish(result.as_ref().map(|()| "ok"));
+        result
     }
 
     async fn connect_and_send(&self, frames: &[u8]) -> Result<(), WebhookSendError> {

@@ -1,7 +1,8 @@
 //! The way to outside services that take part in a proof: RADIUS servers, message providers and identity providers.
-//! The port moves bytes. It knows no protocol above HTTP and UDP, and repeats nothing.
+//! The port moves bytes by HTTP and UDP, and repeats nothing. It also checks these servers and mail servers.
 
 use crate::config::factors::HttpMethod;
+use crate::email::SmtpServer;
 use crate::types::address::HostPort;
 use crate::types::time::Span;
 use crate::webhook::WebhookUrl;
@@ -16,6 +17,32 @@ pub trait ExternalServices: Send + Sync {
 
     /// Opens a socket that exchanges datagrams with this server only.
     async fn connect_udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError>;
+
+    /// Connects, with TLS if the URL says so, and sends no request. The caller sets the deadline. The default finds nothing.
+    async fn check_http_server(&self, _url: &WebhookUrl, _ca_pem: &str) -> Result<(), ServiceError> {
+        Ok(())
+    }
+
+    /// Greets the server and signs in, and sends no email. The caller sets the deadline. The default finds nothing.
+    async fn check_mail_server(&self, _server: &SmtpServer) -> Result<(), ServiceCheckFailure> {
+        Ok(())
+    }
+}
+
+/// Why a service fails its check.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ServiceCheckFailure {
+    pub cause: String,
+    /// The server's own words.
+    pub diagnostic: String,
+    /// Further checks could lock the account.
+    pub is_password_refused: bool,
+}
+
+impl ServiceCheckFailure {
+    pub fn new(cause: impl ToString) -> Self {
+        Self { cause: cause.to_string(), diagnostic: String::new(), is_password_refused: false }
+    }
 }
 
 #[async_trait]
@@ -54,7 +81,7 @@ pub enum ServiceError {
     #[error("it cannot be reached: {0}")]
     Unreachable(String),
     /// Nothing was sent.
-    #[error("its certificate is not trusted: {0}")]
+    #[error("TLS failed: {0}")]
     Untrusted(String),
     /// The request may have arrived.
     #[error("it did not answer in time")]

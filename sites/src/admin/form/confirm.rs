@@ -121,4 +121,6 @@ pub(crate) struct EditPreview {
     /// Warnings to read before confirming, in whole sentences.
     pub(crate) warnings: Vec<String>,
     pub(crate) notes: Vec<String>,
+    /// Why servers that it adds or changes do not work. Saving then needs a second confirmation.
+    pub(crate) failed_tests: Vec<String>,
 }

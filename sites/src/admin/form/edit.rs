@@ -3,7 +3,7 @@
 //! form again with its problems or with what changed meanwhile.
 
 use super::confirm::EditPreview;
-use super::fields::{EditStage, FormReader, find_ineffective_inputs, refill};
+use super::fields::{EditStage, FormReader, SAVE_ANYWAY_FIELD, find_ineffective_inputs, refill};
 use super::inputs::{FormSection, InputControl, attach_problems, element_id};
 use super::review::ChangeReview;
 use super::{confirm, lockout_warnings};
@@ -16,13 +16,14 @@ use askama::Template;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, diff_configs, summarize};
+use passquorum_domain::projections::findings::Severity;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{
     self, DraftEdit, EditError, EditSource, PasswordOrigin,
 };
-use passquorum_sites_engine::configuration::{consequences, save_warnings, scripts};
+use passquorum_sites_engine::configuration::{consequences, save_warnings, scripts, service_checks};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::profiles::former_profiles;
 use passquorum_sites_engine::staff::sign_in;
@@ -60,6 +61,8 @@ pub(crate) struct SubmittedEdit {
     pub(crate) notes: Vec<String>,
     /// Whether it may be saved on top of later revisions that changed other fields.
     pub(crate) may_merge: bool,
+    /// Whether the administrator accepts that its test fails.
+    pub(crate) saves_anyway: bool,
 }
 
 impl SubmittedEdit {
@@ -75,7 +78,16 @@ impl SubmittedEdit {
             base.map_err(|_| AppError::bad_input("The form does not say which revision it is based on."))?;
         let problems = fields.take_problems();
         let stage = EditStage::from_form(fields);
-        Ok(Self { base, change, problems, stage, is_restore: false, notes: Vec::new(), may_merge: false })
+        Ok(Self {
+            base,
+            change,
+            problems,
+            stage,
+            is_restore: false,
+            notes: Vec::new(),
+            may_merge: false,
+            saves_anyway: stage == EditStage::Confirmed && fields.raw(SAVE_ANYWAY_FIELD) == "yes",
+        })
     }
 }
 
@@ -369,7 +381,7 @@ impl AdminContext {
         warnings.extend(former_profiles::attribute_conflicts(&self.app.ports, current, next).await);
         warnings.extend(scripts::disallowed_commands_warning(&self.app.ports, current, next));
         warnings.extend(save_warnings::warnings(&self.app.ports, current, next).await);
-        Ok(EditPreview { review: ChangeReview::between(current, next), warnings, notes: Vec::new() })
+        Ok(EditPreview { review: ChangeReview::between(current, next), warnings, ..EditPreview::default() })
     }
 
     /// Warns if the administrator would lose their own full role or access by this edit.
@@ -430,17 +442,29 @@ impl AdminContext {
             Err(error) => return outcome_from_error(error),
         };
         let is_merged = validated.current.revision != edit.base;
+        // Only a valid and authorised edit may send its secrets to a server.
+        let findings = if edit.saves_anyway {
+            Vec::new()
+        } else {
+            service_checks::check_changed(ports, &validated.current, &validated.next).await
+        };
+        let (advice, failures): (Vec<_>, Vec<_>) =
+            findings.iter().partition(|finding| finding.severity == Severity::Note);
         // A confirmation that is sent twice must not make an empty revision.
         if edit.stage != EditStage::Confirmed
+            || !failures.is_empty()
             || (is_merged && diff_configs(&validated.current, &validated.next).is_empty())
         {
             let mut preview = self.preview_edit(&validated.current, &validated.next).await?;
             preview.warnings.extend(validated.private_key_warning());
+            preview.warnings.extend(advice.into_iter().map(service_checks::describe));
+            preview.failed_tests = failures.into_iter().map(service_checks::describe).collect();
             let notes =
                 edit.notes.iter().cloned().chain(is_merged.then(|| MERGED_MESSAGE.to_owned())).collect();
             return Ok(EditOutcome::Unconfirmed(EditPreview { notes, ..preview }));
         }
-        let note = format!("{note}, by {}", self.staff.display_name);
+        let remark = if edit.saves_anyway { ", despite a failed test" } else { "" };
+        let note = format!("{note}, by {}{remark}", self.staff.display_name);
         validated
             .commit(ports, self.staff.actor(), &note)
             .await

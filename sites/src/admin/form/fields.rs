@@ -71,8 +71,10 @@ impl FormReader {
 
     /// All posted fields except the CSRF token and the step, for a form that sends them again.
     pub(crate) fn to_pairs(&self) -> Vec<(String, String)> {
-        let submitted =
-            self.form.iter().filter(|(name, _)| ![csrf::TOKEN_FIELD, EditStage::FIELD].contains(name));
+        let submitted = self
+            .form
+            .iter()
+            .filter(|(name, _)| ![csrf::TOKEN_FIELD, EditStage::FIELD, SAVE_ANYWAY_FIELD].contains(name));
         submitted.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
@@ -192,6 +194,9 @@ pub(crate) enum EditStage {
     /// The administrator went back: show the form again with the typed values.
     Back,
 }
+
+/// The box that confirms an edit whose test has failed.
+pub(crate) const SAVE_ANYWAY_FIELD: &str = "save_anyway";
 
 impl EditStage {
     pub(crate) const FIELD: &str = "stage";

@@ -19,10 +19,12 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::{Directory, UserLookup, random_uuid};
+use passquorum_domain::projections::findings::Severity;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::configuration::delegation::{DomainDelegation, ServerDelegation};
+use passquorum_sites_engine::configuration::service_checks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Locales;
 use passquorum_sites_engine::ports::Ports;
@@ -71,10 +73,11 @@ async fn read_domain(
             .iter()
             .for_each(|problem| fields.add_problem(&problem.field, &problem.message));
     }
-    if fields.is_valid()
-        && let Err(error) = ports.directories.test_connection(&connection).await
-    {
-        fields.add_problem("", &format!("The server {} cannot be used: {}.", error.dc, error.reason));
+    if fields.is_valid() {
+        let findings = service_checks::check_connection(ports, &connection).await;
+        for failure in findings.iter().filter(|finding| finding.severity != Severity::Note) {
+            fields.add_problem("", &service_checks::describe(failure));
+        }
     }
     Ok(change)
 }

@@ -4,6 +4,8 @@ use super::SetupStep;
 use super::changes::delegation_bases;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::ports::{CheckOutcome, ControllerCheck, RightStatus, RightsQuery, RightsReport};
+use passquorum_domain::projections::findings::FindingCode;
+use passquorum_sites_engine::configuration::service_checks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::user_count;
@@ -57,7 +59,14 @@ async fn check_controllers(
         CheckOutcome::Failed(error) => Some(SetupFinding::failed(format!("{dc}: {}.", error.reason))),
         CheckOutcome::Skipped => None,
     };
-    Ok(checks.into_iter().filter_map(to_finding).collect())
+    let mut findings: Vec<_> = checks.into_iter().filter_map(to_finding).collect();
+    // Another bind with a refused password would bring the account closer to its lockout.
+    if findings.iter().any(|finding| finding.is_ok) {
+        let diagnosis = service_checks::check_connection(ports, connection).await;
+        let expiries = diagnosis.iter().filter(|finding| finding.code == FindingCode::Expiring);
+        findings.extend(expiries.map(service_checks::describe).map(SetupFinding::failed));
+    }
+    Ok(findings)
 }
 
 async fn check_users_and_rights(

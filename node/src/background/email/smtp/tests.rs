@@ -1,10 +1,12 @@
 //! Tests of the dialogue with a mail server.
 
 use super::*;
-use crate::http::client::tests::server_of;
+use crate::http::client::tests::{acceptor, server_of};
 use passquorum_domain::email::EmailMessage;
+use passquorum_domain::ports::ExternalServices as _;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::tls_failure::TlsFailure;
 use proptest::prelude::*;
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::{TcpListener, TcpStream};
@@ -189,6 +191,86 @@ async fn relay_refusing_the_node_does_not_fail_the_email() {
     assert_eq!(refusing("RCPT", "550 5.1.1 No such user").await, SendOutcome::Refused(550));
     assert_eq!(refusing("RCPT", "550 No such user").await, SendOutcome::Refused(550));
     assert_eq!(refusing("nothing", "").await, SendOutcome::Accepted);
+}
+
+/// Greets, and gives one answer to each line.
+async fn answer_with(stream: TcpStream, answers: &[&str]) -> TcpStream {
+    let mut stream = BufReader::new(stream);
+    stream.write_all(b"220 mail.example\r\n").await.unwrap();
+    for answer in answers {
+        stream.read_line(&mut String::new()).await.unwrap();
+        stream.write_all(format!("{answer}\r\n").as_bytes()).await.unwrap();
+    }
+    stream.into_inner()
+}
+
+/// A server whose handshake fails in this way.
+async fn failing_tls(security: SmtpSecurity, failure: TlsFailure) -> SmtpServer {
+    let key = rcgen::KeyPair::generate().unwrap();
+    let name = if failure == TlsFailure::NameMismatch { "mail.example" } else { "127.0.0.1" };
+    let mut parameters = rcgen::CertificateParams::new(vec![name.to_owned()]).unwrap();
+    parameters.distinguished_name.push(rcgen::DnType::CommonName, "mail");
+    match failure {
+        TlsFailure::Expired => parameters.not_after = rcgen::date_time_ymd(2001, 1, 1),
+        TlsFailure::NotYetValid => parameters.not_before = rcgen::date_time_ymd(3001, 1, 1),
+        TlsFailure::WrongPurpose => {
+            parameters.extended_key_usages = vec![rcgen::ExtendedKeyUsagePurpose::ClientAuth]
+        }
+        _ => {}
+    }
+    let certificate = parameters.self_signed(&key).unwrap();
+    let tls = acceptor(&certificate, &key);
+    let trusted = if failure == TlsFailure::UnknownCa { server_of(name).1 } else { certificate.pem() };
+    let is_starttls = matches!(security, SmtpSecurity::Starttls);
+    let serve = move |mut stream: TcpStream| async move {
+        if is_starttls {
+            stream = answer_with(stream, &["250-mail\r\n250 STARTTLS", "220 go on"]).await;
+        }
+        stream.peek(&mut [0]).await.unwrap();
+        match failure {
+            TlsFailure::Reset => {}
+            TlsFailure::NotTls => {
+                stream.write_all(b"500 unknown command\r\n").await.unwrap();
+                let _ = tokio::io::copy(&mut stream, &mut tokio::io::sink()).await;
+            }
+            _ => drop(tls.accept(stream).await),
+        }
+    };
+    serving(security, trusted, serve).await.0
+}
+
+#[tokio::test]
+async fn mail_and_https_name_the_kind_of_a_tls_failure() {
+    use TlsFailure::{Expired, NameMismatch, NotTls, NotYetValid, Reset, UnknownCa, WrongPurpose};
+    for failure in [UnknownCa, NameMismatch, Expired, NotYetValid, WrongPurpose, Reset, NotTls] {
+        for security in [SmtpSecurity::Starttls, SmtpSecurity::Tls] {
+            let error = smtp().test_connection(&failing_tls(security, failure).await).await.unwrap_err();
+            assert_eq!(error.kind, EmailDeliveryError::Untrusted, "{error:?}");
+            assert!(error.reason.contains(&failure.to_string()), "{failure:?}: {error:?}");
+        }
+        let server = failing_tls(SmtpSecurity::Tls, failure).await;
+        let url = format!("https://{}", server.address()).parse().unwrap();
+        let error =
+            NetworkServices::default().check_http_server(&url, &server.authorities).await.unwrap_err();
+        assert!(error.to_string().contains(&failure.to_string()), "{failure:?}: {error}");
+    }
+}
+
+#[tokio::test]
+async fn a_refused_sign_in_has_the_servers_words_unless_they_quote_the_password() {
+    for (answer, diagnostic) in [
+        ("535 5.7.8 Account locked", "5.7.8 Account locked"),
+        ("535 wrong: secret", ""),
+        ("535 wrong: 'AGl0AHNlY3JldA=='", ""),
+    ] {
+        let serve = move |stream: TcpStream| async move {
+            drop(answer_with(stream, &["250-mail\r\n250 AUTH PLAIN", answer]).await)
+        };
+        let (server, _) = serving(SmtpSecurity::None, String::new(), serve).await;
+        let account = SmtpAccount { user: "it", password: "secret".into(), oauth: None };
+        let error = smtp().test_account(&server, Some(account)).await.unwrap_err();
+        assert_eq!((error.kind, error.diagnostic.as_str()), (EmailDeliveryError::Account, diagnostic));
+    }
 }
 
 proptest! {
