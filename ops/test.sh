@@ -242,6 +242,7 @@ deny_prepared=$!
 # Each end-to-end test waits most of its time, so more of them are begun than there are processors.
 step 'end to end' run_tests --test e2e -- --test-threads 4
 step 'operations' run_tests --test operations -- --skip "$upgrade_test"
+step 'named failures' run_tests --test failures -- --show-output
 step 'real faults' run_tests --test faults --
 run_quick_tests >target/quick.log 2>&1 &
 quick_tested=$!

@@ -43,7 +43,7 @@ pub async fn within<T>(what: &str, deadline: Duration, work: impl Future<Output 
     tokio::time::timeout(deadline, work).await.map_err(|_| Elapsed { what: what.to_owned(), deadline })
 }
 
-/// Sleeps for the duration of a fault. Use it for nothing else: wait for a condition with [`until`].
+/// Sleeps for the duration of a fault or a measurement. Use it for nothing else: wait for a condition with [`until`].
 pub async fn last(length: Duration) {
     tokio::time::sleep(length).await;
 }

@@ -10,5 +10,6 @@ mod labels;
 mod links;
 mod modules;
 mod names;
+mod runbooks;
 mod suites;
 mod workspace;

@@ -1,0 +1,60 @@
+//! What the continuous checks cost a node and a domain controller.
+
+use crate::harness::{Rig, World};
+use passquorum_tests::rig::cluster::{Cluster, previous_binary};
+use passquorum_tests::rig::samba::{SERVICE_ACCOUNT, Samba};
+use passquorum_tests::{ports, wait};
+use std::path::PathBuf;
+use std::time::Duration;
+
+const MINUTE: Duration = Duration::from_secs(60);
+/// For the work that follows a start.
+const WARM_UP: Duration = Duration::from_secs(10);
+/// Linux counts 100 ticks a second, so this is 1% of a core.
+const MAX_TICKS_PER_MINUTE: u32 = 60;
+
+/// The controller sees one address for the three voters, so their binds are counted together.
+pub(crate) async fn count_binds(dir: PathBuf) {
+    let world = World::start(&dir, Rig::Samba).await;
+    let domain = world.samba.as_ref().unwrap();
+    wait::last(WARM_UP).await;
+    let before = logged_binds(domain);
+    wait::last(2 * MINUTE).await;
+    let rate = (logged_binds(domain) - before) as f64 / 2.0 / 3.0;
+    eprintln!("binds a minute for each node: {rate:.1}");
+    assert!((1.0..=4.0).contains(&rate), "{rate:.1} binds a minute");
+}
+
+fn logged_binds(domain: &Samba) -> usize {
+    let log = std::fs::read_to_string(domain.dir().join("log/log.samba")).unwrap();
+    log.lines().filter(|line| line.contains("Auth: [LDAP") && line.contains(SERVICE_ACCOUNT)).count()
+}
+
+/// A realm of the release before idles beside ours, and shows what Raft alone costs.
+pub(crate) async fn compare_idle_time(dir: PathBuf) {
+    let old_dir = dir.join("previous");
+    std::fs::create_dir(&old_dir).unwrap();
+    let old = Cluster::demo_of(&previous_binary().unwrap(), &old_dir, ports::block(103).unwrap()).await.unwrap();
+    let new = Cluster::demo(&dir, ports::block(103).unwrap()).await.unwrap();
+    wait::last(WARM_UP).await;
+    let (old_ticks, new_ticks) = tokio::join!(ticks_in_a_minute(&old), ticks_in_a_minute(&new));
+    let measured = format!("ticks of 10 ms in an idle minute: {new_ticks:?}; the release before: {old_ticks:?}");
+    eprintln!("{measured}");
+    assert!(old_ticks.iter().zip(new_ticks).all(|(old, new)| new < old + MAX_TICKS_PER_MINUTE), "{measured}");
+}
+
+/// Sorted, so that the leader comes last.
+async fn ticks_in_a_minute(cluster: &Cluster) -> Vec<u32> {
+    let before: Vec<_> = cluster.nodes().map(|node| ticks(node.pid)).collect();
+    wait::last(MINUTE).await;
+    let mut used: Vec<_> = cluster.nodes().zip(before).map(|(node, before)| ticks(node.pid) - before).collect();
+    used.sort_unstable();
+    used
+}
+
+/// The sum of `utime` and `stime`.
+fn ticks(pid: i32) -> u32 {
+    let stat = std::fs::read_to_string(format!("/proc/{pid}/stat")).unwrap();
+    let fields = stat.rsplit_once(')').unwrap().1.split_whitespace();
+    fields.skip(11).take(2).map(|field| field.parse::<u32>().unwrap()).sum()
+}

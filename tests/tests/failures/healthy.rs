@@ -1,0 +1,100 @@
+//! A healthy realm under load, through a rolling restart and an election.
+
+use crate::harness::{Rig, World, eventually, places, require};
+use passquorum_tests::wait;
+use reqwest::{Client, RequestBuilder};
+use serde_json::Value;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
+use tokio::task::JoinSet;
+
+/// Longer than the period of the probes, and than a node holds a finding back.
+const STEADY_LOAD: Duration = Duration::from_secs(35);
+const PAUSE: Duration = Duration::from_millis(100);
+
+/// True while a node is down or catches up, and until the next leader is elected.
+const WHILE_A_NODE_IS_DOWN: &[&str] = &["node-unresponsive", "node-not-reached", "node-behind", "no-spare-voter", "no-quorum"];
+
+pub(crate) async fn watch(dir: PathBuf) {
+    let mut world = World::start(&dir, Rig::OpenLdap).await;
+    let client = world.client.clone();
+    let sites = [1, 2, 3, 4].map(|node| world.site(node).to_owned());
+    await_calm(&world).await;
+
+    let written = Arc::new(AtomicUsize::new(0));
+    let mut load = JoinSet::new();
+    for site in &sites[..3] {
+        let token = &world.cluster.demo_line().unwrap().api_token;
+        let request = client.put(format!("{site}/api/v1/labels/load")).bearer_auth(token).body("value");
+        load.spawn(keep_writing(request, Arc::clone(&written)));
+    }
+
+    let restarts = async {
+        for node in [4, 3, 2, 1] {
+            world.cluster.terminate(node).await.unwrap();
+            world.cluster.restart(node).await.unwrap();
+            await_calm(&world).await;
+        }
+        world.lead(1).await;
+        world.cluster.kill9(1).await.unwrap();
+        world.await_resets(&[2]).await;
+        world.cluster.restart(1).await.unwrap();
+        await_calm(&world).await;
+    };
+    tokio::select! {
+        () = restarts => {}
+        found = first_alarm(&client, &sites, WHILE_A_NODE_IS_DOWN) => panic!("during the restarts: {found}"),
+    }
+
+    let steady = async { tokio::join!(world.await_resets(&[1, 2, 3, 4]), wait::last(STEADY_LOAD)) };
+    tokio::select! {
+        _ = steady => {}
+        found = first_alarm(&client, &sites, &[]) => panic!("under load: {found}"),
+    }
+    assert!(written.load(Ordering::Relaxed) > 100, "the realm was not under load");
+}
+
+/// The machine's disk may really be low.
+fn is_alarm(finding: &Value) -> bool {
+    places::is_alarming(finding) && finding["code"] != "disk-low"
+}
+
+async fn await_calm(world: &World) {
+    eventually("no node shows more than notes", || async {
+        let mut findings = Vec::new();
+        for node in 1..=4 {
+            findings.extend(places::findings(world, node, places::STATUS).await?);
+        }
+        require(!findings.iter().any(is_alarm), Value::from(findings))
+    })
+    .await;
+}
+
+async fn keep_writing(request: RequestBuilder, written: Arc<AtomicUsize>) {
+    loop {
+        let sent = request.try_clone().unwrap().send();
+        if sent.await.is_ok_and(|answer| answer.status().is_success()) {
+            written.fetch_add(1, Ordering::Relaxed);
+        }
+        wait::last(PAUSE).await;
+    }
+}
+
+/// Scrapes the nodes until one shows a finding that is neither a note nor one of `true_codes`.
+async fn first_alarm(client: &Client, sites: &[String], true_codes: &[&str]) -> String {
+    let harmless: Vec<_> = true_codes.iter().chain(&["note", "disk-low"]).map(|value| format!("=\"{value}\"")).collect();
+    loop {
+        for site in sites {
+            wait::last(PAUSE).await;
+            let Ok(answer) = client.get(format!("{site}/metrics")).send().await else { continue };
+            let metrics = answer.text().await.unwrap_or_default();
+            for line in metrics.lines().filter(|line| line.starts_with("pq_finding{") && line.ends_with(" 1")) {
+                if !harmless.iter().any(|value| line.contains(value.as_str())) {
+                    return format!("{site} shows {line}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! Causes each failure for real, and checks that all five places name it and that the named fix works.
+//!
+//! The quick rows run by default. `ops/failures.sh` sets `PASSQUORUM_FAILURES` to `all`, or to parts of names with `|` between them.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::indexing_slicing,
+    clippy::panic,
+    reason = "a test that cannot go on should stop loudly"
+)]
+
+mod cluster;
+mod costs;
+mod directory;
+mod epochs;
+mod failover;
+mod harness;
+mod healthy;
+mod monitoring;
+mod runbooks;
+mod runner;
+mod services;
+
+use harness::Row;
+use runner::Job;
+use std::cmp::Reverse;
+
+const TABLES: [&[Row]; 6] =
+    [cluster::ROWS, monitoring::ROWS, directory::ROWS, epochs::ROWS, failover::ROWS, services::ROWS];
+
+#[test]
+fn each_failure_is_named_everywhere_and_its_fix_works() {
+    let rows = TABLES.into_iter().flatten();
+    let failures = match std::env::var("PASSQUORUM_FAILURES") {
+        Ok(choice) => run_chosen(rows.collect(), &choice),
+        Err(_) => runner::run_on_shared_realm(rows.filter(|row| row.quick)),
+    };
+    assert!(failures.is_empty(), "{} failed:\n{}", failures.len(), failures.join("\n"));
+}
+
+fn run_chosen(mut rows: Vec<&'static Row>, choice: &str) -> Vec<String> {
+    // The longest begin first.
+    rows.sort_by_key(|row| (Reverse(row.rig), row.quick));
+    let mut crowded = vec![
+        Job::new("a controller gets at most four binds a minute for each node", costs::count_binds),
+        Job::new("the commands of the runbooks work", runbooks::follow_all),
+    ];
+    crowded.extend(rows.into_iter().map(Job::from_row));
+    // A crowded machine would cause true findings, and distort the times.
+    let mut quiet = vec![
+        Job::new("a healthy realm raises no false finding", healthy::watch),
+        Job::new("the checks cost an idle node less than 1% of a core", costs::compare_idle_time),
+    ];
+    for part in choice.split('|').filter(|_| choice != "all") {
+        assert!(crowded.iter().chain(&quiet).any(|job| job.name.contains(part)), "no name contains {part:?}");
+    }
+    let is_chosen = |job: &Job| choice == "all" || choice.split('|').any(|part| job.name.contains(part));
+    crowded.retain(is_chosen);
+    quiet.retain(is_chosen);
+    [runner::run_side_by_side(&crowded), runner::run_side_by_side(&quiet)].concat()
+}
