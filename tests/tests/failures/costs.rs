@@ -34,11 +34,13 @@ fn logged_binds(domain: &Samba) -> usize {
 pub(crate) async fn compare_idle_time(dir: PathBuf) {
     let old_dir = dir.join("previous");
     std::fs::create_dir(&old_dir).unwrap();
-    let old = Cluster::demo_of(&previous_binary().unwrap(), &old_dir, ports::block(103).unwrap()).await.unwrap();
+    let old =
+        Cluster::demo_of(&previous_binary().unwrap(), &old_dir, ports::block(103).unwrap()).await.unwrap();
     let new = Cluster::demo(&dir, ports::block(103).unwrap()).await.unwrap();
     wait::last(WARM_UP).await;
     let (old_ticks, new_ticks) = tokio::join!(ticks_in_a_minute(&old), ticks_in_a_minute(&new));
-    let measured = format!("ticks of 10 ms in an idle minute: {new_ticks:?}; the release before: {old_ticks:?}");
+    let measured =
+        format!("ticks of 10 ms in an idle minute: {new_ticks:?}; the release before: {old_ticks:?}");
     eprintln!("{measured}");
     assert!(old_ticks.iter().zip(new_ticks).all(|(old, new)| new < old + MAX_TICKS_PER_MINUTE), "{measured}");
 }
@@ -47,7 +49,8 @@ pub(crate) async fn compare_idle_time(dir: PathBuf) {
 async fn ticks_in_a_minute(cluster: &Cluster) -> Vec<u32> {
     let before: Vec<_> = cluster.nodes().map(|node| ticks(node.pid)).collect();
     wait::last(MINUTE).await;
-    let mut used: Vec<_> = cluster.nodes().zip(before).map(|(node, before)| ticks(node.pid) - before).collect();
+    let mut used: Vec<_> =
+        cluster.nodes().zip(before).map(|(node, before)| ticks(node.pid) - before).collect();
     used.sort_unstable();
     used
 }

@@ -15,7 +15,14 @@ const STEADY_LOAD: Duration = Duration::from_secs(35);
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// True while a node is down or catches up, and until the next leader is elected.
-const WHILE_A_NODE_IS_DOWN: &[&str] = &["node-unresponsive", "node-not-reached", "node-behind", "no-spare-voter", "no-quorum"];
+const WHILE_A_NODE_IS_DOWN: &[&str] = &[
+    "node-unresponsive",
+    "node-not-reached",
+    "node-behind",
+    "no-spare-voter",
+    "no-quorum",
+    "leader-unreachable",
+];
 
 pub(crate) async fn watch(dir: PathBuf) {
     let mut world = World::start(&dir, Rig::OpenLdap).await;
@@ -84,13 +91,15 @@ async fn keep_writing(request: RequestBuilder, written: Arc<AtomicUsize>) {
 
 /// Scrapes the nodes until one shows a finding that is neither a note nor one of `true_codes`.
 async fn first_alarm(client: &Client, sites: &[String], true_codes: &[&str]) -> String {
-    let harmless: Vec<_> = true_codes.iter().chain(&["note", "disk-low"]).map(|value| format!("=\"{value}\"")).collect();
+    let harmless: Vec<_> =
+        true_codes.iter().chain(&["note", "disk-low"]).map(|value| format!("=\"{value}\"")).collect();
     loop {
         for site in sites {
             wait::last(PAUSE).await;
             let Ok(answer) = client.get(format!("{site}/metrics")).send().await else { continue };
             let metrics = answer.text().await.unwrap_or_default();
-            for line in metrics.lines().filter(|line| line.starts_with("pq_finding{") && line.ends_with(" 1")) {
+            for line in metrics.lines().filter(|line| line.starts_with("pq_finding{") && line.ends_with(" 1"))
+            {
                 if !harmless.iter().any(|value| line.contains(value.as_str())) {
                     return format!("{site} shows {line}");
                 }

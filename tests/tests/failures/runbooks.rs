@@ -20,7 +20,9 @@ pub(crate) async fn follow_all(dir: PathBuf) {
 /// The arguments of a runbook's command, with values in place of its examples.
 fn fill<'a>(command: &'a str, values: &[(&str, &'a str)]) -> Vec<&'a str> {
     let words = command.split(' ').skip(1);
-    words.map(|word| values.iter().find(|(example, _)| *example == word).map_or(word, |(_, value)| *value)).collect()
+    words
+        .map(|word| values.iter().find(|(example, _)| *example == word).map_or(word, |(_, value)| *value))
+        .collect()
 }
 
 async fn enter(world: &World, node: u64, command: &str) -> String {
@@ -52,7 +54,13 @@ async fn rotate_keys(world: &World) {
 /// The suite `operations` takes these steps with two releases.
 async fn upgrade(world: &World) {
     let file = backup_file(world);
-    world.run(1, &fill("passquorum backup before.backup", &[("before.backup", &file)]), PASSPHRASE).await;
+    world
+        .run(
+            1,
+            &fill("passquorum backup before.backup --passphrase-file -", &[("before.backup", &file)]),
+            PASSPHRASE,
+        )
+        .await;
     enter(world, 1, "passquorum upgrade status").await;
     enter(world, 1, "passquorum upgrade finalise").await;
 }
@@ -63,7 +71,9 @@ async fn move_dmz_node(world: &mut World) {
     for (from, to) in [(&first, &second), (&second, &first)] {
         world.cluster.terminate(4).await.unwrap();
         world.edit_settings(4, from, to);
-        world.run(1, &fill("passquorum node move NODE HOST:PORT", &[("NODE", "4"), ("HOST:PORT", to)]), "").await;
+        world
+            .run(1, &fill("passquorum node move NODE HOST:PORT", &[("NODE", "4"), ("HOST:PORT", to)]), "")
+            .await;
         world.cluster.restart(4).await.unwrap();
     }
     assert!(world.get(4, "/metrics").await.unwrap().contains("\npq_perimeter_voters"));

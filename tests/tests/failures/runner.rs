@@ -40,7 +40,8 @@ impl Job {
 
     fn run(&self) -> Result<(), String> {
         let folder = new_folder();
-        let result = attempt(&new_runtime(), self.name, folder.path(), (self.start)(folder.path().to_owned()));
+        let result =
+            attempt(&new_runtime(), self.name, folder.path(), (self.start)(folder.path().to_owned()));
         result.inspect_err(|_| drop(folder.keep()))
     }
 }
@@ -88,7 +89,8 @@ pub(crate) fn run_on_shared_realm(rows: impl Iterator<Item = &'static Row>) -> V
 
 fn attempt(runtime: &Runtime, name: &str, dir: &Path, work: impl Future<Output = ()>) -> Result<(), String> {
     let started_at = Instant::now();
-    let result = catch_unwind(AssertUnwindSafe(|| runtime.block_on(wait::within(name, JOB_TIMEOUT, work)).unwrap()));
+    let result =
+        catch_unwind(AssertUnwindSafe(|| runtime.block_on(wait::within(name, JOB_TIMEOUT, work)).unwrap()));
     let outcome = if result.is_ok() { "ok" } else { "FAILED" };
     eprintln!("{outcome:<6} {:>3} s  {name}", started_at.elapsed().as_secs());
     result.map_err(|panic| {

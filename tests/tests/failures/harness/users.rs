@@ -26,7 +26,8 @@ pub(super) fn asks_for_password(visitor: &Visitor) -> bool {
 
 pub(super) async fn sign_in(world: &World, visitor: &mut Visitor, node: u64) {
     let name = if world.rig == Rig::OpenLdap { "hugo" } else { "ada" };
-    let password = if world.rig == Rig::Demo { world.account(name).password.clone() } else { seeded_password(name) };
+    let password =
+        if world.rig == Rig::Demo { world.account(name).password.clone() } else { seeded_password(name) };
     let site = world.site(node);
     visitor.open(site, "/admin/sign-in").await;
     let status = visitor.send(site, "/admin/sign-in", &[("name", name), ("password", &password)]).await;
@@ -75,7 +76,8 @@ impl World {
             .iter()
             .filter_map(|(question, answer)| Some((alice.page().find(question.as_str())?, answer.as_str()?)))
             .collect();
-        let fields: Vec<_> = ["answer-0", "answer-1", "answer-2"].into_iter().zip(by_position.into_values()).collect();
+        let fields: Vec<_> =
+            ["answer-0", "answer-1", "answer-2"].into_iter().zip(by_position.into_values()).collect();
         alice.step(self.site(node), &fields).await;
         Ok(())
     }

@@ -10,7 +10,6 @@ use passquorum_tests::rig::ldap::{self, LdapServer};
 use passquorum_tests::rig::samba::{self, Samba};
 use reqwest::Client;
 use serde_json::{Value, json};
-use std::any::Any;
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
@@ -35,8 +34,6 @@ pub(crate) enum Rig {
 pub(crate) struct World {
     pub(crate) cluster: Cluster,
     pub(crate) dir: PathBuf,
-    /// What a cause leaves for its fix, such as a server.
-    pub(crate) kept: Vec<Box<dyn Any>>,
     pub(crate) ldap: Option<LdapServer>,
     pub(crate) samba: Option<Samba>,
     pub(crate) client: Client,
@@ -51,7 +48,6 @@ impl World {
         let mut world = Self {
             cluster: Cluster::demo(dir, first_port).await.unwrap(),
             dir: dir.to_owned(),
-            kept: Vec::new(),
             ldap: None,
             samba: None,
             client: https::client(Trust::Anyone).unwrap(),
@@ -101,14 +97,16 @@ impl World {
         config["connections"].as_array_mut().unwrap().retain(|connection| connection["alias"] == "CORP");
         let connection = config["connections"][0]["id"].clone();
         for (role, group) in [("administrators", "SSPR-Admins"), ("helpdesk", "SSPR-Helpdesk")] {
-            config[role] = json!([{ "connection": connection, "group": format!("CN={group},OU={groups_ou},{base}") }]);
+            config[role] =
+                json!([{ "connection": connection, "group": format!("CN={group},OU={groups_ou},{base}") }]);
         }
         config["general"]["mirror"] = Value::Null;
         let policy = &mut config["policies"][0];
         policy["scope"][0]["connection"] = connection;
         policy["scope"][0]["allowed_ous"] = json!([format!("OU=People,{base}")]);
         let question = |text: &String| json!({ "id": uuid::Uuid::new_v4().to_string(), "kind": "mandatory", "text": text });
-        policy["qa"]["questions"] = self.account("alice").answers.as_object().unwrap().keys().map(question).collect();
+        policy["qa"]["questions"] =
+            self.account("alice").answers.as_object().unwrap().keys().map(question).collect();
         policy["qa"]["optional_to_register"] = json!(0);
         std::fs::write(&file, config.to_string()).unwrap();
         self.run(1, &["config", "import", file.to_str().unwrap()], "").await;
@@ -164,7 +162,9 @@ impl World {
 
     pub(crate) async fn try_run(&self, node: u64, args: &[&str], stdin: &str) -> Result<String, String> {
         let what = format!("passquorum {} on node {node}", args.join(" "));
-        command_line::run(self.command(node, args), &what, Some(stdin)).await.map_err(|error| error.to_string())
+        command_line::run(self.command(node, args), &what, Some(stdin))
+            .await
+            .map_err(|error| error.to_string())
     }
 
     /// Runs a command that has to succeed, and repeats it while the realm puts it off.
