@@ -21,7 +21,10 @@ use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::app::source_limits::SourceLimitError;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{LanguagePreferences, Locale, MessageKey, text};
+use passquorum_sites_engine::request_log;
 use passquorum_sites_engine::visitor::session::BrowserId;
+use tokio::time::Instant;
+use tracing::Instrument as _;
 
 /// The Content Security Policy of pages.
 static PAGE_CSP: HeaderValue = HeaderValue::from_static(
@@ -112,7 +115,7 @@ async fn site_middleware(State(app): State<App>, mut request: Request, next: Nex
                     &RequestContext { request_id, ..request_context.clone() },
                     &error,
                 ),
-                None => next.run(request).await,
+                None => run_logged(request, next).instrument(request_log::span(id)).await,
             }
         }
         Err(SourceLimitError) => {
@@ -161,6 +164,18 @@ async fn site_middleware(State(app): State<App>, mut request: Request, next: Nex
         Some(view::CspException::InlineImages) => &LOGO_PAGE_CSP,
     };
     add_page_headers(response.headers_mut(), csp, &request_context);
+    response
+}
+
+/// The line has no path, since that may contain a name or a code.
+async fn run_logged(request: Request, next: Next) -> Response {
+    let started = Instant::now();
+    let response = next.run(request).await;
+    tracing::debug!(
+        status = response.status().as_u16(),
+        elapsed_ms = request_log::elapsed_ms(started),
+        "page"
+    );
     response
 }
 

@@ -167,6 +167,17 @@ mod tests {
         })
     }
 
+    #[test]
+    fn one_verbose_component_turns_request_ids_on() {
+        for (base, has_ids) in [("info", false), ("info,directory=debug", true)] {
+            let filter = LogFilter::parse(base).with_rules(&[], NodeId(1), false);
+            tracing::subscriber::with_default(Registry::default().with(filter), || {
+                let span = passquorum_sites_engine::request_log::span(uuid::Uuid::nil());
+                assert_eq!(span.id().is_some(), has_ids, "{base}");
+            });
+        }
+    }
+
     /// Accepts everything, like the collector.
     struct Taker;
 

@@ -1,5 +1,6 @@
-//! A password reset on three real node processes, while their leader is killed.
+//! A password reset on three real node processes: while their leader is killed, and in the verbose log.
 
+use crate::joined::Joined;
 use crate::realm::{Realm, until};
 use crate::visitor::Visitor;
 use reqwest::Method;
@@ -41,6 +42,33 @@ async fn a_reset_continues_on_another_node_after_the_leader_is_killed() {
     for (password, status) in [(alice["password"].as_str().unwrap(), 422), (NEW_PASSWORD, 200)] {
         assert_eq!(visitor.start("manage-profile", "alice").await, 200, "{}", visitor.page());
         assert_eq!(visitor.step(&[("password", password)]).await, status, "{}", visitor.page());
+    }
+    assert_eq!(realm.stop().await, 0);
+}
+
+#[tokio::test]
+async fn the_verbose_log_has_each_step_with_its_request_id_and_no_secret() {
+    let folder = tempfile::tempdir().unwrap();
+    let realm = Realm::start(&folder.path().join("realm")).await;
+    let verbose = |settings: String| settings.replace("filter = \"info", "filter = \"debug");
+    let node = Joined::start(&realm, folder.path(), "site-learner", verbose).await;
+    let alice = &realm.line["accounts"][0];
+    let mut visitor = Visitor::of(&node);
+    visitor.start("forgot-password", "alice").await;
+    visitor.answer_questions(alice).await;
+    visitor.step(&[("new", NEW_PASSWORD), ("confirm", NEW_PASSWORD)]).await;
+    assert!(visitor.page().contains("Your password has been changed"), "{}", visitor.page());
+
+    let log = std::fs::read_to_string(node.dir.with_extension("log")).unwrap();
+    for words in
+        [r#"step operation="start""#, r#"step operation="submit""#, r#"result="passed""#, "page status=200"]
+    {
+        let line = log.lines().find(|line| line.contains(words)).unwrap_or_else(|| panic!("{words}: {log}"));
+        assert_eq!(line.matches("request{id=").count(), 1, "{line}");
+    }
+    let answers = alice["answers"].as_object().unwrap().values().map(|answer| answer.as_str().unwrap());
+    for secret in answers.chain([NEW_PASSWORD]) {
+        assert!(!log.contains(secret), "{secret}");
     }
     assert_eq!(realm.stop().await, 0);
 }

@@ -27,6 +27,7 @@ pub mod passwords;
 pub mod ports;
 pub mod profiles;
 pub mod reports;
+pub mod request_log;
 pub mod run;
 pub mod self_service;
 pub mod staff;

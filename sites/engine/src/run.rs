@@ -14,6 +14,7 @@ pub(crate) mod after_passcode;
 mod attempt;
 mod delivered_password;
 mod delivery;
+mod earlier_changes;
 mod ending;
 mod plan;
 mod progress;
@@ -202,14 +203,6 @@ impl RunConfig {
         self.earlier_activities(progress).iter().any(is_proof)
     }
 
-    /// Whether an earlier step may have changed something. A custom activity counts, since its command may have.
-    fn has_acted(&self, progress: &RunProgress) -> bool {
-        let earlier = self.earlier_activities(progress).iter().enumerate();
-        earlier
-            .filter(|(index, _)| !progress.skipped.contains(index))
-            .any(|(_, activity)| activity.needs_proof())
-    }
-
     fn earlier_activities(&self, progress: &RunProgress) -> &[Activity] {
         self.activities.get(..progress.position).unwrap_or_default()
     }
@@ -241,25 +234,6 @@ impl RunConfig {
             progress.must_update_questions &= passcode_index.is_some();
         }
         progress
-    }
-
-    /// Changes the text of a failure after a step that changed something: the usual text would say that nothing was changed.
-    pub(crate) fn reword_error(&self, progress: &RunProgress, error: AppError) -> AppError {
-        let implies_no_change = matches!(
-            error.code,
-            ErrorCode::NoQuorum
-                | ErrorCode::NoVoter
-                | ErrorCode::Busy
-                | ErrorCode::DirectoryUnreachable
-                | ErrorCode::DirectoryRefused
-                | ErrorCode::ForeignValue
-                | ErrorCode::NoBreachList
-        );
-        if implies_no_change && self.has_acted(progress) {
-            error.with_message(text::STEP_NOT_DONE)
-        } else {
-            error
-        }
     }
 }
 

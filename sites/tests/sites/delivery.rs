@@ -134,6 +134,16 @@ async fn the_rules_of_a_system_are_shown_and_checked_before_anything_is_set() {
 }
 
 #[tokio::test]
+async fn a_cut_off_node_does_not_call_a_delivered_password_unchanged() {
+    let world = world().await;
+    let (mut browser, _) = request_code(&world).await;
+    world.consensus.fall_behind();
+    choose(&mut browser, NEW).await;
+    world.consensus.set_quorum(Quorum::Lost);
+    assert_contains(&browser.get(STEP).await, "Either the new or the old password works there");
+}
+
+#[tokio::test]
 async fn change_is_delivered_without_disclosing_target_systems() {
     let world = world().await;
     let mut browser = Browser::new(world.node("n1"));

@@ -1,4 +1,4 @@
-//! Without a quorum or a directory, the page says so and nothing is changed. The same browser can continue afterwards.
+//! Without a quorum or a directory, the page says so and denies no change. The same browser can continue afterwards.
 
 use crate::browser::*;
 use crate::fakes::*;
@@ -153,4 +153,30 @@ async fn ticket_completes_despite_browser_disconnect() {
     let done = |state: &TicketState| matches!(state, TicketState::Closed { result: TicketResult::Done, .. });
     tokio::time::timeout(LIMIT, until(done)).await.expect("the password is reset");
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
+}
+
+#[tokio::test]
+async fn the_last_page_needs_no_quorum_and_no_directory() {
+    for world in [World::new(), World::raised()] {
+        let mut browser = at_new_password(&world).await;
+        browser.post(STEP, &NEW).await;
+        world.directory.set_controller(Controller::Down);
+        for quorum in [Quorum::Lost, Quorum::Flooded] {
+            world.consensus.set_quorum(quorum);
+            assert_eq!(browser.get(STEP).await.heading(), "Your password has been changed");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_repeated_form_does_not_deny_the_password_that_it_set() {
+    let world = World::new();
+    let mut browser = at_new_password(&world).await;
+    browser.clone().post(STEP, &NEW).await;
+    for quorum in [Quorum::Lost, Quorum::Flooded] {
+        world.consensus.set_quorum(quorum);
+        let page = browser.submit(STEP, &NEW).await;
+        assert_eq!(page.status, StatusCode::SERVICE_UNAVAILABLE);
+        assert!(!page.html.contains("Nothing was changed"), "{}", page.html);
+    }
 }

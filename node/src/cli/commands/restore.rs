@@ -1,5 +1,5 @@
 //! `restore`: makes a new cluster from a backup, with this host as its first node. The new epoch shuts out the nodes
-//! of the earlier cluster. Further nodes join as usual.
+//! of the earlier cluster. Further nodes join as usual, unless it is a test copy.
 
 use super::{CliError, join, open_file, print_line};
 use crate::background::backup::Backup;
@@ -16,6 +16,9 @@ use passquorum_domain::state::apply::{ApiTokenHandling, FirstNode, NewEpoch};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_raft::LogEnd;
 use std::sync::Arc;
+
+const TEST_COPY_NOTICE: &str =
+    "this is a test copy: it sends nothing, writes to no directory and talks to no other node";
 
 pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let config = join::new_node_config(&args.node)?;
@@ -55,6 +58,10 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let ca = state.realm().map(|realm| realm.authority.clone()).ok_or(VaultError::NoKey)?;
 
     config.data.create()?;
+    // The marker comes first, so that no interrupted restore leaves a copy without it.
+    if args.test {
+        secret_file::write(&config.data.test_copy_marker(), TEST_COPY_NOTICE.as_bytes())?;
+    }
     let position = LogEnd { term: header.term, index: header.index };
     passquorum_raft::create_storage(
         &config.data.store_dir(),
@@ -72,7 +79,11 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
         header.realm, header.index
     ))?;
     print_line(&format!("start it with: {}", config.data.start_command()))?;
-    print_line("then let new nodes join: passquorum token create --role voter")?;
+    print_line(if args.test {
+        TEST_COPY_NOTICE
+    } else {
+        "then let new nodes join: passquorum token create --role voter"
+    })?;
     match (tokens, api_tokens) {
         (0, _) => Ok(()),
         (_, ApiTokenHandling::Keep) => print_line(&format!(

@@ -9,6 +9,7 @@ use crate::telemetry::component::log_target;
 use crate::telemetry::otlp;
 use passquorum_domain::config::log_rule::{LogComponent, LogRule, effective_level};
 use passquorum_domain::types::ids::NodeId;
+use passquorum_sites_engine::request_log;
 use tracing::level_filters::LevelFilter;
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::Directive;
@@ -81,6 +82,10 @@ impl LogFilter {
             text = format!("{},{text}", quiet.join(","));
         }
         text.push_str(&format!(",{}={}", otlp::TRACE_TARGET, if traces { "info" } else { "off" }));
+        // A verbose component needs the ids of requests, whatever the level of the sites is.
+        if EnvFilter::try_new(&text).is_ok_and(|filter| filter.max_level_hint() >= Some(LevelFilter::DEBUG)) {
+            text.push_str(&format!(",{}=debug", request_log::SPAN_TARGET));
+        }
         EnvFilter::try_new(text).unwrap_or_else(|_| EnvFilter::new(LogSettings::default().filter))
     }
 }

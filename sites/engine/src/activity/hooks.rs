@@ -15,6 +15,7 @@
 
 use super::script::{FormInput, PreparedScript, refusal_error, refusal_field_errors};
 use crate::error::AppError;
+use crate::request_log;
 use crate::run::{
     NextStep, RunContext, RunValues, StepCompletion, StepResult, TicketFuture, TicketedOutcome,
     prepare_pre_execute,
@@ -24,6 +25,7 @@ use futures::future::BoxFuture;
 use passquorum_domain::policy::workflow::{Activity, ActivityHooks};
 use passquorum_domain::ports::ExtensionError;
 use passquorum_domain::types::error_code::ErrorCode;
+use tracing::Instrument as _;
 
 /// The work that a valid form requests. Nothing happens until it is polled.
 type ActivityFuture = BoxFuture<'static, Result<StepResult, AppError>>;
@@ -75,10 +77,12 @@ pub(super) async fn execute(context: &RunContext<'_>, work: ActivityFuture) -> R
     let command = prepare_pre_execute(context, script.run_command(command, FormInput::new(), values)).await?;
     // Command and work continue if the browser goes away. A user who sends the form again reads that the step was
     // already taken.
-    tokio::spawn(execute_after_command(command, work)).await.unwrap_or_else(|error| {
-        tracing::error!(%error, "an activity that runs a command first panicked");
-        Ok(StepResult::unknown())
-    })
+    tokio::spawn(execute_after_command(command, work).instrument(request_log::current_span()))
+        .await
+        .unwrap_or_else(|error| {
+            tracing::error!(%error, "an activity that runs a command first panicked");
+            Ok(StepResult::unknown())
+        })
 }
 
 /// The same for work that is one change under a ticket.

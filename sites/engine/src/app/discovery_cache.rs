@@ -2,12 +2,14 @@
 //! keeps visitors from making a node flood an issuer.
 
 use crate::ports::Ports;
+use crate::request_log;
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, Shared};
 use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_factors::openid::{IssuerMetadata, OpenIdClient};
 use std::sync::{Arc, Mutex, PoisonError};
+use tracing::Instrument as _;
 
 const CACHE_TTL: Span = Span::minutes(1);
 const FAILURE_CACHE_TTL: Span = Span::seconds(10);
@@ -42,7 +44,8 @@ impl DiscoveryCache {
             return entry.response.clone();
         }
         // It goes on if the visitor leaves.
-        let task = tokio::spawn(discover(ports.clone(), issuer.clone()));
+        let task =
+            tokio::spawn(discover(ports.clone(), issuer.clone()).instrument(request_log::current_span()));
         let response =
             task.map(|result| result.unwrap_or_else(|error| Err(error.to_string()))).boxed().shared();
         entries.push(DiscoveryEntry { issuer: issuer.clone(), started_at: now, response: response.clone() });

@@ -3,6 +3,7 @@
 use crate::error::AppError;
 use crate::locale::text;
 use crate::ports::Ports;
+use crate::request_log;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
@@ -14,6 +15,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::time::Duration;
 use tokio::time::Instant;
+use tracing::Instrument as _;
 use zeroize::Zeroizing;
 
 /// How often a waiting request looks at this node's state.
@@ -62,6 +64,7 @@ impl ExchangeRunner<'_> {
         let ports = self.ports.clone();
         let subject = self.subject;
         let note = self.note.clone();
+        let work = work.instrument(request_log::current_span());
         tokio::spawn(async move {
             let result = work.await;
             if let Err(error) = commit_result(&ports, subject, id, kind, result, &note).await {

@@ -10,6 +10,7 @@ use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::notify::{self, TaskNotification};
 use crate::ports::Ports;
+use crate::request_log;
 use crate::users::standing::UserStanding;
 use crate::visitor::FormData;
 use futures::future::join_all;
@@ -22,6 +23,7 @@ use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, TicketId};
 use passquorum_domain::types::time::Span;
+use tracing::Instrument as _;
 
 /// One try to set a password in these accounts.
 pub(crate) struct PasswordDelivery {
@@ -62,7 +64,11 @@ impl PasswordDelivery {
             }
             Ok(outcome)
         };
-        Box::pin(async move { tokio::spawn(combined).await.unwrap_or(Ok(TicketedOutcome::Unknown)) })
+        Box::pin(async move {
+            tokio::spawn(combined.instrument(request_log::current_span()))
+                .await
+                .unwrap_or(Ok(TicketedOutcome::Unknown))
+        })
     }
 
     pub(crate) async fn deliver(self) {

@@ -7,6 +7,7 @@ use crate::locale::text;
 use crate::methods::revocation;
 use crate::notify::TaskNotification;
 use crate::ports::Ports;
+use crate::request_log;
 use crate::users::standing::UserStanding;
 use futures::future::{BoxFuture, OptionFuture, join};
 use passquorum_domain::authentication::session::SessionId;
@@ -19,6 +20,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, TicketId};
 use passquorum_domain::types::time::Span;
 use std::fmt::Display;
+use tracing::Instrument as _;
 
 /// Longer than any directory call may take, so that the leader's sweep does not close a ticket while its work still runs.
 const TICKET_TTL: Span = Span::minutes(2);
@@ -209,10 +211,12 @@ pub async fn execute_with_ticket<T: Send + 'static, E: HasErrorCode>(
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketedOutcome<T, E>, AppError> {
     let ports = ports.clone();
-    tokio::spawn(open_and_execute(ports, change, work)).await.unwrap_or_else(|error| {
-        tracing::error!(%error, "the task that changes the directory panicked");
-        Ok(TicketedOutcome::Unknown)
-    })
+    tokio::spawn(open_and_execute(ports, change, work).instrument(request_log::current_span()))
+        .await
+        .unwrap_or_else(|error| {
+            tracing::error!(%error, "the task that changes the directory panicked");
+            Ok(TicketedOutcome::Unknown)
+        })
 }
 
 async fn open_and_execute<T, E: HasErrorCode>(

@@ -14,19 +14,22 @@ use crate::error::field_errors::{FieldErrors, RejectedForm};
 use crate::first_password;
 use crate::locale::Texts;
 use crate::offline::spelling::SpelledResponse;
-use crate::run::{self, NextStep, RunConfig, RunContext, RunProgress, RunSubject};
+use crate::run::{self, NextStep, RunConfig, RunContext, RunOutcome, RunProgress, RunSubject};
 use crate::visitor::session::{SealedCookie, SealedRun, store};
 use crate::visitor::{FormData, Visitor, csrf};
-use crate::{activity, offline};
+use crate::{activity, offline, request_log};
 use async_trait::async_trait;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::ClientController;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
+use passquorum_domain::ports::Consistency;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::language::Language;
 use passquorum_offline::code::ResponseCode;
 use start::{RequestedUser, begin_run, begin_run_from_link};
+use std::sync::Arc;
 
 #[derive(Clone)]
 pub struct Engine(pub App);
@@ -44,13 +47,16 @@ impl SelfService for Engine {
         form: FormData,
     ) -> Result<SealedRun, AppError> {
         let texts = self.page_texts(&form);
-        self.begin(visitor, task, &form).await.map_err(|error| error.localize(&texts))
+        let work = Box::pin(self.begin(visitor, task, &form));
+        request_log::step(visitor.request_id(), "start", work).await.map_err(|error| error.localize(&texts))
     }
 
     async fn search(&self, visitor: &Visitor, form: FormData) -> Result<SearchOutcome, AppError> {
         let texts = self.page_texts(&form);
         self.check_csrf(visitor, &form).map_err(|error| error.localize(&texts))?;
-        Ok(match search::search(&self.0, visitor, &form).await.map_err(|error| error.localize(&texts))? {
+        let work = Box::pin(search::search(&self.0, visitor, &form));
+        let outcome = request_log::step(visitor.request_id(), "search", work).await;
+        Ok(match outcome.map_err(|error| error.localize(&texts))? {
             SearchOutcome::Check { view, problems } => {
                 SearchOutcome::Check { view, problems: problems.localize(&texts) }
             }
@@ -65,10 +71,11 @@ impl SelfService for Engine {
         run: SealedRun,
     ) -> Result<Box<CurrentStep>, AppError> {
         let texts = self.texts_in(Some(&language));
-        let progress = self.open_run(visitor, &run).await.map_err(|error| error.localize(&texts))?;
-        self.build_step(visitor, &progress, Some(language), None)
-            .await
-            .map_err(|error| error.localize(&texts))
+        let work = Box::pin(async {
+            let progress = self.open_run(visitor, &run).await?;
+            self.build_step(visitor, &progress, Some(language), None).await
+        });
+        request_log::step(visitor.request_id(), "show", work).await.map_err(|error| error.localize(&texts))
     }
 
     async fn submit_step(
@@ -79,29 +86,28 @@ impl SelfService for Engine {
         form: FormData,
     ) -> Result<SubmitResponse, AppError> {
         let texts = self.page_texts(&form);
-        Ok(
-            match self
-                .process_step(visitor, only_task, &run, &form)
-                .await
-                .map_err(|error| error.localize(&texts))?
-            {
-                SubmitResponse::Retry { run, problems, step } => SubmitResponse::Retry {
-                    run,
-                    problems: problems.localize(&texts),
-                    step: step.map_err(|error| error.localize(&texts)),
-                },
-                SubmitResponse::Failed { run, error } => {
-                    SubmitResponse::Failed { run, error: error.localize(&texts) }
-                }
-                other => other,
+        let work = Box::pin(self.process_step(visitor, only_task, &run, &form));
+        let response = request_log::step(visitor.request_id(), "submit", work).await;
+        Ok(match response.map_err(|error| error.localize(&texts))? {
+            SubmitResponse::Retry { run, problems, step } => SubmitResponse::Retry {
+                run,
+                problems: problems.localize(&texts),
+                step: step.map_err(|error| error.localize(&texts)),
             },
-        )
+            SubmitResponse::Failed { run, error } => {
+                SubmitResponse::Failed { run, error: error.localize(&texts) }
+            }
+            other => other,
+        })
     }
 
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError> {
         // A run that cannot be read has expired already.
         let Ok(progress) = self.open_run(visitor, &run).await else { return Ok(()) };
-        run::end(&self.0, &progress).await.map_err(|error| error.localize(&self.texts_in(None)))
+        let work = Box::pin(run::end(&self.0, &progress));
+        request_log::step(visitor.request_id(), "leave", work)
+            .await
+            .map_err(|error| error.localize(&self.texts_in(None)))
     }
 }
 
@@ -177,6 +183,11 @@ impl Engine {
         self.seal_run(visitor, None, &progress).await
     }
 
+    async fn read_state(&self, progress: &RunProgress) -> Result<Arc<RealmState>, AppError> {
+        let state = self.0.ports.current_state().await;
+        state.map_err(|error| RunConfig::reword_read_error(&self.0, progress, error))
+    }
+
     async fn build_step(
         &self,
         visitor: &Visitor,
@@ -184,7 +195,15 @@ impl Engine {
         language: Option<Language>,
         form: Option<&FormData>,
     ) -> Result<Box<CurrentStep>, AppError> {
-        let run_config = RunConfig::load(&self.0, progress, language).await?;
+        let (state, consistency) = match self.read_state(progress).await {
+            Ok(state) => (state, Consistency::Linearizable),
+            // The cookie says how the run ended, and its last page decides nothing.
+            Err(_) if progress.outcome.is_some() => {
+                (self.0.ports.consensus.local_state(), Consistency::Local)
+            }
+            Err(error) => return Err(error),
+        };
+        let run_config = RunConfig::from_state(&self.0, &state, progress, language)?;
         let texts = self.texts_in(run_config.language());
         let step = match progress.outcome {
             Some(outcome) => StepState::Ended(outcome),
@@ -200,7 +219,8 @@ impl Engine {
                     form.or(last_input.as_ref()),
                     &texts,
                 );
-                let view = self.with_timing_guard(&run_config, progress, render).await?;
+                let view = self.with_timing_guard(&run_config, progress, render).await;
+                let view = view.map_err(|error| run_config.reword_error(progress, error))?;
                 StepState::Open { view, csrf: self.derive_csrf_token(visitor)? }
             }
         };
@@ -228,9 +248,8 @@ impl Engine {
                     .offline_response(progress)
                     .await?
                     .map(|response| SpelledResponse::new(response, &texts));
-                if systems::add_results(&RunContext::new(&self.0, &run_config, progress, visitor), end)
-                    .await?
-                {
+                let context = RunContext::new(&self.0, &run_config, progress, visitor);
+                if systems::add_results(&context, &state, consistency, end)? {
                     end.retry = Some(RetryForm {
                         form: systems::retry_form(&texts).into(),
                         csrf: self.derive_csrf_token(visitor)?,
@@ -250,7 +269,11 @@ impl Engine {
             return Ok(None);
         }
         let ports = &self.0.ports;
-        offline::stored_response(ports, &*ports.current_state().await?, progress.offline_response_key(ports)?)
+        offline::stored_response(
+            ports,
+            &*self.read_state(progress).await?,
+            progress.offline_response_key(ports)?,
+        )
     }
 
     async fn process_step(
@@ -280,7 +303,7 @@ impl Engine {
             return Ok(SubmitResponse::Stale);
         }
         let language = parse_language(form, PAGE_LANGUAGE_FIELD);
-        let state = self.0.ports.current_state().await?;
+        let state = self.read_state(progress).await?;
         if progress.outcome.is_none()
             && let Some(mut finished) = run::find_finished_run(&self.0, &state, progress, form)?
         {
@@ -292,7 +315,9 @@ impl Engine {
         }
         let run_config = RunConfig::from_state(&self.0, &state, progress, language.clone())?;
         let submission = steps::submit(&self.0, &run_config, progress, visitor, form);
-        let (updated, next) = self.with_timing_guard(&run_config, progress, submission).await?;
+        let submitted = self.with_timing_guard(&run_config, progress, submission).await;
+        log_activity(run_config.current_activity(progress), submitted.as_ref().map(|(_, next)| next));
+        let (updated, next) = submitted?;
         Ok(match next {
             NextStep::Advance(_) | NextStep::Stay(_) | NextStep::End(_) => {
                 if let Some(outcome) = updated.outcome.filter(|_| progress.outcome.is_none()) {
@@ -377,6 +402,18 @@ async fn display_name(app: &App, run_config: &RunConfig, progress: &RunProgress)
     };
     // If the domain does not answer, the typed name is good enough.
     record.map_or(login_name, |record| record.display_name)
+}
+
+fn log_activity(current: Option<&Activity>, next: Result<&NextStep, &AppError>) {
+    let result = match next {
+        Ok(NextStep::Advance(_)) => "passed",
+        Ok(NextStep::Stay(_)) => "continues",
+        Ok(NextStep::Retry(_)) => "input refused",
+        Ok(NextStep::End(RunOutcome::Unknown)) => ErrorCode::UnknownOutcome.as_str(),
+        Ok(NextStep::End(_)) => "ended",
+        Ok(NextStep::Fail(error)) | Err(error) => error.code.as_str(),
+    };
+    tracing::debug!(kind = current.map(activity::key), result, "activity");
 }
 
 fn parse_language(form: &FormData, field: &str) -> Option<Language> {

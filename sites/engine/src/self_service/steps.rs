@@ -24,7 +24,7 @@ pub(crate) async fn show(
     texts: &Texts,
 ) -> Result<StepView, AppError> {
     let context = RunContext::new(app, run_config, progress, visitor);
-    proof_basis::verify(&context).await.map_err(|error| run_config.reword_error(progress, error))?;
+    proof_basis::verify(&context).await?;
     StepView::for_step(&context, require_activity(run_config, progress)?, form, texts).await
 }
 

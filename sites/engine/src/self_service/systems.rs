@@ -2,7 +2,7 @@
 
 use super::outcome::EndPage;
 use crate::activity::check_password::{self, PasswordCheckOutcome};
-use crate::connected_systems::results::{SystemReport, SystemTries};
+use crate::connected_systems::results::{SystemReport, SystemResult, SystemTries};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
@@ -11,31 +11,44 @@ use crate::visitor::FormData;
 use crate::visitor::step_form::{StepField, StepForm, TextInputKind};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::connected_systems::ConnectedSystem;
+use passquorum_domain::ports::Consistency;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::ticket::{TicketResult, TicketState};
 
 /// The field of the last page's form.
 pub(super) const PASSWORD_FIELD: &str = "password";
 
-async fn load_tries<'c>(
+fn load_tries<'c>(
     context: &'c RunContext<'_>,
+    state: &RealmState,
 ) -> Result<Vec<(&'c ConnectedSystem, SystemTries)>, AppError> {
     let ports = &context.app.ports;
     let main_ticket = context.password_ticket()?;
-    let state = ports.current_state().await?;
-    let with_tries = |system| Ok((system, SystemTries::load(ports, &state, main_ticket, system)?));
+    let with_tries = |system| Ok((system, SystemTries::load(ports, state, main_ticket, system)?));
     context.connected_systems().into_iter().map(with_tries).collect()
 }
 
 /// Adds the results to the last page. Returns whether another try is possible.
-pub(super) async fn add_results(context: &RunContext<'_>, page: &mut EndPage) -> Result<bool, AppError> {
+pub(super) fn add_results(
+    context: &RunContext<'_>,
+    state: &RealmState,
+    consistency: Consistency,
+    page: &mut EndPage,
+) -> Result<bool, AppError> {
     if context.progress.delivered.is_none() {
         return Ok(false);
     }
-    let tries = load_tries(context).await?;
+    let tries = load_tries(context, state)?;
+    let is_current = matches!(consistency, Consistency::Linearizable);
+    let known_result = |tries: &SystemTries| match tries.result() {
+        // This node may have missed the try that succeeded.
+        result if result.is_failure() && !is_current => SystemResult::Unknown,
+        result => result,
+    };
     let texts = context.texts();
     page.systems =
-        tries.iter().map(|(system, tries)| SystemReport::new(system, tries.result(), &texts)).collect();
-    Ok(tries.iter().any(|(_, tries)| tries.can_retry()))
+        tries.iter().map(|(system, tries)| SystemReport::new(system, known_result(tries), &texts)).collect();
+    Ok(is_current && tries.iter().any(|(_, tries)| tries.can_retry()))
 }
 
 pub(super) fn retry_form(texts: &Texts) -> StepForm {
@@ -99,7 +112,8 @@ async fn deliver(
     is_due: fn(&SystemTries) -> bool,
 ) -> Result<(), AppError> {
     let mut systems = Vec::new();
-    for (system, tries) in load_tries(context).await? {
+    let state = context.app.ports.current_state().await?;
+    for (system, tries) in load_tries(context, &state)? {
         systems.extend(is_due(&tries).then_some(system));
     }
     let accounts = context.find_accounts(systems).await?;

@@ -4,7 +4,7 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::locale::Message;
 use passquorum_sites_engine::locale::text::{
-    DOMAIN_REFUSES_PASSWORD, WRONG_PASSWORD, error_message, error_remedy,
+    DOMAIN_REFUSES_PASSWORD, NODE_HOLDS_NO_KEY, WRONG_PASSWORD, error_message, error_remedy,
 };
 
 #[test]
@@ -32,4 +32,17 @@ fn the_document_of_results_has_these_words() {
     for code in refused {
         assert!(DOCUMENT.contains(code.as_str()), "{code}");
     }
+}
+
+/// The node that shows one of these cannot know what another node has done.
+#[test]
+fn no_text_of_an_outage_denies_a_change() {
+    use ErrorCode::{
+        Busy, ClockSkew, DirectoryRefused, DirectoryUnreachable, NoBreachList, NoQuorum, NoVoter,
+    };
+    let codes = [Busy, ClockSkew, DirectoryRefused, DirectoryUnreachable, NoBreachList, NoQuorum, NoVoter];
+    for text in codes.map(error_message).into_iter().chain([Message::from(NODE_HOLDS_NO_KEY)]) {
+        assert!(!text.to_string().to_lowercase().contains("nothing"), "{text}");
+    }
+    assert!(!include_str!("../../../../ops/haproxy/errors/no-node.html").contains("Nothing was"));
 }
