@@ -6,9 +6,10 @@ mod directories;
 pub(crate) use directories::ReadOnlyDirectories;
 
 use async_trait::async_trait;
+use passquorum_domain::email::SmtpServer;
 use passquorum_domain::ports::{
     AdmissionError, DatagramSocket, ExternalServices, HttpRequest, HttpResponse, JoinGrant, JoinRequest,
-    NodeAdmission, ServiceError,
+    NodeAdmission, ServiceCheckFailure, ServiceError,
 };
 use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::audit::Actor;
@@ -18,6 +19,7 @@ use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
+use passquorum_domain::webhook::WebhookUrl;
 use passquorum_raft::net::{BoxStream, Net, NetListener};
 use passquorum_sites::Ports;
 use std::collections::BTreeSet;
@@ -69,6 +71,14 @@ impl NetListener for NoNetwork {
 impl ExternalServices for NoNetwork {
     async fn send_http(&self, _: HttpRequest) -> Result<HttpResponse, ServiceError> {
         Err(ServiceError::Unreachable(REFUSAL.to_owned()))
+    }
+
+    async fn check_http_server(&self, _: &WebhookUrl, _: &str) -> Result<(), ServiceError> {
+        Err(ServiceError::Unreachable(REFUSAL.to_owned()))
+    }
+
+    async fn check_mail_server(&self, _: &SmtpServer) -> Result<(), ServiceCheckFailure> {
+        Err(ServiceCheckFailure::new(REFUSAL))
     }
 
     async fn connect_udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {

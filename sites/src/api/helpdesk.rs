@@ -13,6 +13,8 @@ use passquorum_sites_engine::helpdesk::api;
 use passquorum_sites_engine::helpdesk::api::{
     OutcomeJson, PersonJson, SessionResponse, SignInResponse, TaskRequest, WorkflowRequest,
 };
+use passquorum_sites_engine::request_log;
+use tracing::Instrument as _;
 
 pub(super) async fn sign_in(
     Extension(app): Extension<App>,
@@ -20,7 +22,8 @@ pub(super) async fn sign_in(
     request: Request,
 ) -> Result<Json<SessionResponse>, ApiError> {
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::sign_in(&app, &visitor, body.secret_json()?).await?))
+    let work = api::sign_in(&app, &visitor, body.secret_json()?);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
 pub(super) async fn submit_factor(
@@ -29,7 +32,8 @@ pub(super) async fn submit_factor(
     request: Request,
 ) -> Result<Json<SignInResponse>, ApiError> {
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::submit_factor(&app, &visitor, body.secret_json()?).await?))
+    let work = api::submit_factor(&app, &visitor, body.secret_json()?);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
 pub(super) async fn find_user(
@@ -38,7 +42,8 @@ pub(super) async fn find_user(
     request: Request,
 ) -> Result<Json<PersonJson>, ApiError> {
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::find_user(&app, &visitor, body.secret_json()?).await?))
+    let work = api::find_user(&app, &visitor, body.secret_json()?);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
 pub(super) async fn show_answers(
@@ -47,7 +52,8 @@ pub(super) async fn show_answers(
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiError> {
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::show_answers(&app, &visitor, body.secret_json()?).await?))
+    let work = api::show_answers(&app, &visitor, body.secret_json()?);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
 pub(super) async fn withdraw_passcode(
@@ -56,7 +62,8 @@ pub(super) async fn withdraw_passcode(
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiError> {
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::withdraw_passcode(&app, &visitor, body.secret_json()?).await?))
+    let work = api::withdraw_passcode(&app, &visitor, body.secret_json()?);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
 pub(super) async fn verify_caller(
@@ -65,7 +72,8 @@ pub(super) async fn verify_caller(
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiError> {
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(api::verify_caller(&app, &visitor, body.secret_json()?).await?))
+    let work = api::verify_caller(&app, &visitor, body.secret_json()?);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
 pub(super) async fn run_task(
@@ -77,7 +85,8 @@ pub(super) async fn run_task(
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     let task: TaskRequest = body.secret_json()?;
     let key = idempotency_key(&app, &caller, &format!("helpdesk {:?}", task.task), &headers)?;
-    Ok(Json(api::run_task(&app, &visitor, task, key).await?))
+    let work = api::run_task(&app, &visitor, task, key);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
 pub(super) async fn run_workflow(
@@ -89,7 +98,8 @@ pub(super) async fn run_workflow(
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     let workflow: WorkflowRequest = body.secret_json()?;
     let key = idempotency_key(&app, &caller, &format!("helpdesk {}", workflow.workflow), &headers)?;
-    Ok(Json(api::run_workflow(&app, &visitor, workflow, key).await?))
+    let work = api::run_workflow(&app, &visitor, workflow, key);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
 /// The id of a request, which prevents repetitions. It derives from the `Idempotency-Key`, or is random without one.
