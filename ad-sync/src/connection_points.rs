@@ -14,7 +14,7 @@ use crate::container::{
     encode_fence, ignore_not_found, open_pinned_pool,
 };
 use crate::error::LdapRequestError;
-use crate::pool::{ControllerPreference, LdapPool};
+use crate::pool::{BindPassword, ControllerPreference, LdapPool};
 use async_trait::async_trait;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::DistinguishedName;
@@ -25,7 +25,6 @@ use passquorum_domain::ports::{
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{ConnectionId, RealmId};
 use passquorum_domain::types::time::Timestamp;
-use secrecy::SecretString;
 use std::sync::Arc;
 
 pub(crate) const SCP_FILTER: &str = "(objectClass=serviceConnectionPoint)";
@@ -49,7 +48,7 @@ pub fn open(
     connection: ConnectionId,
     settings: &LdapsSettings,
     resolver: Arc<DnsResolver>,
-    bind_password: SecretString,
+    bind_password: BindPassword,
 ) -> Result<Arc<dyn ConnectionPoints>, DirectoryError> {
     let pool = open_pinned_pool(connection, settings, resolver, bind_password)?;
     Ok(Arc::new(LdapsConnectionPoints { realm, pool }))

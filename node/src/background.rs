@@ -3,7 +3,12 @@
 
 pub mod backup;
 pub mod controllers;
+pub(crate) mod directory_probe;
 pub mod email;
 pub mod extensions;
+pub(crate) mod file_check;
+pub(crate) mod handover;
 pub mod history;
+pub(crate) mod mirror_monitor;
+pub(crate) mod service_probe;
 pub(crate) mod webhooks;

@@ -7,6 +7,8 @@ pub mod env;
 #[cfg(test)]
 pub(crate) mod fake_consensus;
 pub mod key_protection;
+pub mod last_stop;
+pub mod own_files;
 pub mod pid_file;
 pub mod secret_file;
 pub mod shutdown;

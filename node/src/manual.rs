@@ -30,6 +30,7 @@ pub(crate) const MANUAL_PAGES: &[ManualPage] = &[
     page!("directory-selftest"),
     page!("errors"),
     page!("factors", "/admin/factors"),
+    page!("findings"),
     page!("first-password"),
     page!("helpdesk"; "tour-helpdesk.png"),
     page!("history"),

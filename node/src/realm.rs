@@ -2,9 +2,12 @@
 //! realms, and answers requests from DMZ nodes.
 
 pub mod admission;
+pub(crate) mod bind_pause;
 pub mod bundles;
 pub(crate) mod controller_check;
 pub mod directories;
 pub mod gateway;
+pub(crate) mod test_copy;
 
 pub(crate) mod epoch;
+pub(crate) mod rollback;

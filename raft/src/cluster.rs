@@ -85,6 +85,8 @@ pub enum MemberPhase {
     /// Its state differed from the majority's. It never takes part again; see [`Cluster::evidence`].
     Diverged,
     Stopped,
+    /// A newer epoch of its realm runs. It starts again only after [`crate::resume_superseded`].
+    Superseded,
 }
 
 impl From<ExpulsionReason> for MemberPhase {
@@ -152,11 +154,11 @@ impl Cluster {
             return Err(ClusterStartError::ProgramTooOld { level: state.level() });
         }
         let records = store.log.records();
-        match store::load_expulsion(&records)? {
-            None => {}
-            Some(ExpulsionReason::Diverged(index)) => return Err(ClusterStartError::Diverged { index }),
-            Some(ExpulsionReason::Outdated) => return Err(ClusterStartError::Outdated),
+        bootstrap::check_not_expelled(&records)?;
+        if store::SupersessionRecord::load(&records)?.stopped_by.is_some() {
+            return Err(ClusterStartError::Superseded);
         }
+        let is_ahead = store::load_is_ahead(&records)?;
         let listener = net
             .listen(&listen)
             .await
@@ -175,7 +177,9 @@ impl Cluster {
         let durable = store.log.watch_durability();
         let engine = store.log.engine_probe();
         let deferred_commit = DeferredCommit::new();
+        let snapshot_damaged = watch::Sender::new(false);
         let network = NetworkFactory {
+            snapshot_damaged: snapshot_damaged.clone(),
             peers: Arc::clone(&peers),
             witnesses: Arc::clone(&witnesses),
             durable: durable.clone(),
@@ -211,6 +215,7 @@ impl Cluster {
             board: Arc::default(),
             last_report: watch::Sender::new(None),
             snapshot_receiver: Default::default(),
+            snapshot_damaged,
             is_transferring: AtomicBool::new(false),
             election_lock: Default::default(),
             membership_lock: Default::default(),
@@ -219,6 +224,9 @@ impl Cluster {
             signer: OnceLock::new(),
             history: OnceLock::new(),
         });
+        if is_ahead {
+            member.stop_following();
+        }
         let (state_sender, states) = watch::channel(state);
         let phase = watch::Sender::new(MemberPhase::Running);
         let mut tasks = JoinSet::new();
@@ -396,6 +404,8 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
     let mut expulsion = member.integrity.expulsion.subscribe();
     // The storage stops together with Raft, possibly before the metrics show the reason.
     let mut is_closed = false;
+    let mut superseded = std::pin::pin!(member.wait_until_superseded());
+    let mut is_superseded = false;
     loop {
         let (removed_here, too_old) = {
             let published = published.borrow_and_update();
@@ -408,6 +418,8 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
             Some(reason.into())
         } else if removed_here || *removed_by_peers.borrow_and_update() {
             Some(MemberPhase::Removed)
+        } else if is_superseded {
+            Some(MemberPhase::Superseded)
         } else if too_old {
             Some(MemberPhase::ProgramTooOld)
         } else if is_closed || metrics.borrow_and_update().running_state.is_err() {
@@ -429,6 +441,10 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
         }
         is_closed = tokio::select! {
             biased;
+            () = &mut superseded => {
+                is_superseded = true;
+                false
+            }
             changed = published.changed() => changed.is_err(),
             changed = metrics.changed() => changed.is_err(),
             changed = removed_by_peers.changed() => changed.is_err(),

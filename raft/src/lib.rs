@@ -42,7 +42,9 @@ mod transport;
 pub mod types;
 mod wire;
 
-pub use cluster::bootstrap::{LogEnd, RecoveredState, create_storage, recover_state};
+pub use cluster::bootstrap::{
+    EPOCH_TERM_BITS, LogEnd, RecoveredState, create_storage, recover_state, resume_superseded,
+};
 pub use cluster::error::{ClusterStartError, format_with_code, storage_code};
 #[cfg(feature = "planted")]
 pub use cluster::rogue;

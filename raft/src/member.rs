@@ -76,6 +76,8 @@ pub(crate) struct Member {
     pub(crate) board: Arc<FindingBoard>,
     pub(crate) last_report: watch::Sender<Option<ReceivedReport>>,
     pub(crate) snapshot_receiver: snapshot_stream::SnapshotReceiver,
+    /// True while the stored snapshot waits for its replacement.
+    pub(crate) snapshot_damaged: watch::Sender<bool>,
     /// Set while leadership is being transferred. This leader then accepts no proposals and no reads.
     pub(crate) is_transferring: AtomicBool,
     /// Held while this node starts a new term.

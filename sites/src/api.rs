@@ -13,6 +13,7 @@ mod config;
 mod connected_systems;
 mod connection;
 mod directory;
+pub mod dmz;
 mod drills;
 mod factors;
 mod first_password;

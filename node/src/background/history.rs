@@ -42,6 +42,8 @@ pub(crate) struct NodeHistory {
     /// The realm's database, with the settings that it was opened for.
     database: Mutex<Option<(HistoryDatabase, PersonalData, Arc<PostgresStore>)>>,
     verify_lock: tokio::sync::Mutex<()>,
+    /// The database of its configuration belongs to the true realm.
+    is_test_copy: bool,
 }
 
 /// The embedded store, as peers read it.
@@ -69,7 +71,17 @@ impl NodeHistory {
         let filler =
             HistoryFiller::new(Arc::clone(&cluster), Arc::clone(&vault), Arc::clone(&embedded), disk);
         let (database, verify_lock) = Default::default();
-        Arc::new(Self { cluster, vault, clock, keys, embedded, filler, database, verify_lock })
+        Arc::new(Self {
+            cluster,
+            vault,
+            clock,
+            keys,
+            embedded,
+            filler,
+            database,
+            verify_lock,
+            is_test_copy: data.is_test_copy(),
+        })
     }
 
     fn open_database(
@@ -77,6 +89,9 @@ impl NodeHistory {
         database: &HistoryDatabase,
         personal_data: PersonalData,
     ) -> Result<PostgresStore> {
+        if self.is_test_copy {
+            return Err(HistoryError("this node is a test copy, which uses no database".to_owned()));
+        }
         let roots = match database.authorities.trim() {
             _ if database.clear_text => Ok(RootCertStore::empty()),
             "" => client::system_roots(),
@@ -93,7 +108,7 @@ impl NodeHistory {
     /// The database that the configuration names.
     fn database(&self) -> Result<Option<Arc<PostgresStore>>> {
         let state = self.cluster.local_state();
-        let general = state.config().map(|config| &config.general);
+        let general = state.config().filter(|_| !self.is_test_copy).map(|config| &config.general);
         let configured =
             general.and_then(|general| Some((general.history.database.as_ref()?, general.personal_data)));
         let mut cached = self.database.lock().unwrap_or_else(PoisonError::into_inner);

@@ -54,6 +54,18 @@ impl DataDir {
         self.0.join("node.toml")
     }
 
+    /// The file that `restore --test` leaves.
+    #[must_use]
+    pub fn test_copy_marker(&self) -> PathBuf {
+        self.0.join("test-copy")
+    }
+
+    /// In doubt it is one, since a copy must never act for its realm.
+    #[must_use]
+    pub fn is_test_copy(&self) -> bool {
+        self.test_copy_marker().try_exists().unwrap_or(true)
+    }
+
     /// Private keys and certificates.
     #[must_use]
     pub fn keys_dir(&self) -> PathBuf {

@@ -9,6 +9,8 @@ mod member;
 pub use member::start_cluster;
 
 use crate::background::extensions::NodeExtensions;
+use crate::background::file_check::FileChecker;
+use crate::background::handover;
 use crate::breaches::BreachFile;
 use crate::config::NodeConfig;
 use crate::host::data_dir::DataDir;
@@ -25,6 +27,7 @@ use crate::keys::renewal::{CertificateRenewer, RenewalPlan};
 use crate::keys::rotation::{KeyReceiver, KeyRotation};
 use crate::keys::site_tls::{SiteTls, SiteTlsError};
 use crate::realm::admission::LearnerMembership;
+use crate::realm::test_copy;
 use crate::server::local_storage;
 use crate::server::systemd::{self, ProgressProbe, SystemdNotifier};
 use crate::telemetry::health::HealthChecker;
@@ -95,6 +98,8 @@ pub struct Node {
     pub(crate) health: Arc<HealthChecker>,
     pub(crate) shutdown: ShutdownTrigger,
     pub(crate) drain: Duration,
+    /// The public half of the key in `keys/wrap.key`.
+    pub(crate) wrap_key: [u8; 32],
     pub(crate) engine: Option<StorageEngine>,
     pub(crate) extensions: Arc<NodeExtensions>,
     pub(crate) tasks: JoinSet<&'static str>,
@@ -167,7 +172,13 @@ impl Node {
             site_tls,
         );
         let breaches = open_breach_list(&config);
-        let extensions = Arc::new(NodeExtensions::for_current_exe(config.commands.clone()));
+        let is_test_copy = config.data.is_test_copy();
+        let mut commands = config.commands.clone();
+        if is_test_copy {
+            commands.clear();
+            consensus.board().set("test_copy", vec![test_copy::finding()]);
+        }
+        let extensions = Arc::new(NodeExtensions::for_current_exe(commands));
         let components = NodeComponents {
             config: &config,
             cluster: &cluster,
@@ -205,6 +216,20 @@ impl Node {
 
         let (shutdown, stop) = shutdown::channel();
         let mut tasks = JoinSet::new();
+        let wrap_key = keys.wrap.public_key().to_bytes();
+        let files = FileChecker {
+            consensus: Arc::clone(&cluster) as _,
+            data: config.data.clone(),
+            key_folder: renewal.folder.clone(),
+            wrap_key,
+        };
+        tasks.spawn(named_task("the check of files", run_until_stopped(files.run(), stop.clone())));
+        let scrub = Arc::clone(&cluster).scrub_snapshots();
+        tasks.spawn(named_task("the check of snapshots", run_until_stopped(scrub, stop.clone())));
+        if identity.role == NodeRole::Voter {
+            let task = handover::run(Arc::clone(&cluster));
+            tasks.spawn(named_task("the handover", run_until_stopped(task, stop.clone())));
+        }
         if let Some(plain) = plain_listener {
             let server =
                 listener::serve(plain, limiter.clone(), PortProtocol::Plain, public.clone(), stop.clone());
@@ -230,7 +255,13 @@ impl Node {
             tasks.spawn(named_task("Local.storage", writer));
         }
         if let Some(leader_tasks) = leader_tasks {
-            leader_tasks.spawn(&mut tasks, &stop);
+            if is_test_copy {
+                // The other duties act outside the node.
+                let history = leader_tasks.history.run();
+                tasks.spawn(named_task("the history", run_until_stopped(history, stop.clone())));
+            } else {
+                leader_tasks.spawn(&mut tasks, &stop);
+            }
             let key_receiver = KeyReceiver { realm: identity.realm, wrap_key: keys.wrap, keyring };
             let key_receiver = key_receiver.run(Arc::clone(&key_rotation), cluster.states(), stop.clone());
             tasks.spawn(named_task("the key ring", key_receiver));
@@ -245,6 +276,7 @@ impl Node {
         Ok(Self {
             data: config.data,
             engine: config.engine,
+            wrap_key,
             cluster,
             health,
             shutdown,

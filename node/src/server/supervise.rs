@@ -97,6 +97,21 @@ async fn wait_for_unsupported_engine(
     }
 }
 
+/// Returns if the realm's keys are wrapped for another key than this node has. It could never open them.
+async fn wait_for_wrong_wrap_key(cluster: &Cluster, wrap_key: [u8; 32]) -> FatalNodeError {
+    let mut states = cluster.states();
+    let node = cluster.node_id();
+    let is_wrong = states
+        .wait_for(|state| state.key_wrap(node).is_some())
+        .await
+        .is_ok_and(|state| state.instance(node).is_some_and(|instance| instance.wrap_key != wrap_key));
+    if !is_wrong {
+        return std::future::pending().await;
+    }
+    let reason = "keys/wrap.key is damaged: it does not open the realm's keys".to_owned();
+    FatalNodeError::Storage { code: ErrorCode::Corrupt, reason }
+}
+
 /// Returns at the first SIGTERM or SIGINT after this call.
 pub fn stop_signal() -> io::Result<impl Future<Output = &'static str> + Send> {
     let mut terminate = signal(SignalKind::terminate())?;
@@ -124,6 +139,7 @@ impl Node {
                 tracing::info!(signal = name, "the node stops");
                 None
             }
+            error = wait_for_wrong_wrap_key(&self.cluster, self.wrap_key) => Some(error),
             error = wait_for_unsupported_engine(&self.cluster, self.engine) => Some(error.into()),
             result = self.tasks.join_next() => Some(FatalNodeError::Task(match result {
                 Some(Ok(name)) => name.to_owned(),

@@ -6,6 +6,8 @@
 
 mod collector;
 
+pub(crate) use collector::host_findings;
+
 use crate::host::env::SystemClock;
 use crate::keys::ca::{signer_of_pem, validity_of_pem};
 use crate::keys::keyring::Keyring;
@@ -107,9 +109,6 @@ pub struct NodeStatus {
     /// Whether users can reset. Programs below feature level 9 report neither this nor findings.
     #[serde(default)]
     pub verdict: String,
-    /// The command line adds these from the API, since `/status` must not wait for a directory.
-    #[serde(skip)]
-    pub notices: Vec<Finding>,
 }
 
 /// Whether a node can look up breached passwords.
@@ -230,7 +229,6 @@ impl HealthChecker {
             factors: factors::findings(&state),
             findings: Vec::new(),
             verdict: String::new(),
-            notices: Vec::new(),
             cluster: self.consensus.status(),
             mirror: self.mirror_status.borrow().clone(),
             points: self.points_status.borrow().clone(),

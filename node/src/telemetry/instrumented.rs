@@ -16,6 +16,7 @@ use passquorum_domain::directory::{
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
+use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::{
     ClusterStatus, ConnectionPoints, Consensus, Consistency, ContainerError, ControllerCheck, Directory,
@@ -27,6 +28,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::state::ticket::TicketResult;
+use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::{ConnectionId, NodeId, TicketId};
 use passquorum_domain::types::time::Timestamp;
@@ -151,6 +153,10 @@ impl DirectoryProvider for InstrumentedDirectories {
 
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         self.inner.test_connection(connection).await
+    }
+
+    async fn diagnose(&self, connection: &DomainConnection) -> Vec<Finding> {
+        self.inner.diagnose(connection).await
     }
 
     async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
@@ -394,6 +400,10 @@ impl Directory for InstrumentedDirectory {
 
     fn push_report(&self) -> Option<PushReport> {
         self.inner.push_report()
+    }
+
+    async fn probe(&self, with_lockout: bool) -> DirectoryProbe {
+        self.inner.probe(with_lockout).await
     }
 
     async fn check_controllers(&self) -> Vec<ControllerCheck> {

@@ -1,6 +1,7 @@
 //! How a real node reacts to a disk that is old or damaged.
 
-use crate::realm::Realm;
+use crate::program::run;
+use crate::realm::{Realm, until};
 use reqwest::Method;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -71,5 +72,44 @@ async fn damage_of_any_stored_file_is_named_at_start_and_nothing_is_served() {
     }
     realm.restart(2).await;
     assert_eq!(realm.get(2, "label-29").await.len(), 3000);
+    assert_eq!(realm.stop().await, 0);
+}
+
+#[tokio::test]
+async fn a_rollback_of_all_voters_is_reported_until_it_is_accepted() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut realm = Realm::start_with(&folder.path().join("d"), &["--nodes", "1"]).await;
+    let dir = realm.data_dir(1);
+    let status_has = |text: &str| run(&["status", "--dir", &dir]).out.contains(text);
+    let old = folder.path().join("old");
+    realm.kill(1).await;
+    copy(Path::new(&dir), &old);
+    realm.restart(1).await;
+    for number in 0..30 {
+        realm.put(1, "lost", &number.to_string()).await;
+    }
+    realm.kill(1).await;
+    realm.restart(1).await;
+    until("the mirror is written", || async { status_has("mirror current").then_some(()) }).await;
+    realm.kill(1).await;
+    std::fs::remove_dir_all(&dir).unwrap();
+    copy(&old, Path::new(&dir));
+    // By the third start the leader has overwritten the fence.
+    for _ in 0..3 {
+        realm.restart(1).await;
+        until("the rollback is named", || async { status_has("[rolled-back]").then_some(()) }).await;
+        realm.kill(1).await;
+    }
+    realm.restart(1).await;
+    until("it is still named", || async { status_has("[rolled-back]").then_some(()) }).await;
+
+    assert_eq!(run(&["rollback", "accept", "--dir", &dir]).code, 64);
+    let accepted = run(&["rollback", "accept", "--yes", "--dir", &dir]);
+    assert_eq!(accepted.code, 0, "{}", accepted.err);
+    assert_eq!(realm.request(Method::GET, 1, "/api/v1/config", "").await.0, 401);
+    until("the finding ends", || async {
+        (status_has("mirror current") && !status_has("[rolled-back]")).then_some(())
+    })
+    .await;
     assert_eq!(realm.stop().await, 0);
 }

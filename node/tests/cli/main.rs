@@ -33,4 +33,5 @@ mod released;
 mod reset;
 mod site_learner;
 mod spe;
+mod test_copy;
 mod usage;

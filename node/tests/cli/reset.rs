@@ -1,4 +1,4 @@
-//! A password reset on three real node processes: while their leader is killed, and in the verbose log.
+//! A password reset on three real node processes: while one of them fails, and in the verbose log.
 
 use crate::joined::Joined;
 use crate::realm::{Realm, until};
@@ -70,5 +70,34 @@ async fn the_verbose_log_has_each_step_with_its_request_id_and_no_secret() {
     for secret in answers.chain([NEW_PASSWORD]) {
         assert!(!log.contains(secret), "{secret}");
     }
+    assert_eq!(realm.stop().await, 0);
+}
+
+#[tokio::test]
+async fn a_node_without_a_directory_resets_through_another_node() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut realm = Realm::start(&folder.path().join("realm")).await;
+    let data = realm.data_dir(2);
+    let settings = Path::new(&data).join("node.toml");
+    realm.kill(2).await;
+    let text = std::fs::read_to_string(&settings).unwrap();
+    assert!(text.contains("/directory.json"), "{text}");
+    std::fs::write(&settings, text.replace("/directory.json", "/cut-off/directory.json")).unwrap();
+    realm.restart(2).await;
+    until("the node knows of its failure", || async {
+        let (_, status) = realm.request(Method::GET, 2, "/status", "").await;
+        status.contains("directory-unreachable").then_some(())
+    })
+    .await;
+
+    let mut visitor = until("a reset begins", || async {
+        let mut visitor = Visitor::new(&site_url(&realm, 2), Path::new(&data));
+        let status = visitor.start("forgot-password", "alice").await;
+        (status == 200).then_some(visitor)
+    })
+    .await;
+    assert_eq!(visitor.answer_questions(&realm.line["accounts"][0]).await, 200, "{}", visitor.page());
+    visitor.step(&[("new", NEW_PASSWORD), ("confirm", NEW_PASSWORD)]).await;
+    assert!(visitor.page().contains("Your password has been changed"), "{}", visitor.page());
     assert_eq!(realm.stop().await, 0);
 }

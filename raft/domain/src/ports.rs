@@ -8,6 +8,7 @@ pub mod connection_point;
 mod container;
 mod directory;
 mod directory_error;
+pub mod directory_probe;
 pub mod discovery;
 mod extensions;
 pub mod history;
@@ -43,7 +44,9 @@ pub use object_query::{ObjectKind, ObjectQuery};
 pub use points::{ConnectionPoints, PointsError};
 pub use rights::{AccessRight, RightCheck, RightStatus, RightsQuery, RightsReport};
 pub use selftest::{SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult};
-pub use services::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
+pub use services::{
+    DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceCheckFailure, ServiceError,
+};
 pub use upgrades::{LevelSupport, NodeSupport, UpgradeAdmin, UpgradeStatus};
 pub use vault::{Vault, VaultError};
 
@@ -384,6 +387,8 @@ pub enum AdmissionError {
     /// The token is unknown, malformed, expired or used.
     #[error("the join token is unknown, expired or used")]
     TokenInvalid,
+    #[error("this node is a test copy, which admits no other node")]
+    TestCopy,
     /// A field of the request is invalid.
     #[error("{field}: {message}")]
     BadRequest { field: &'static str, message: String },
@@ -413,6 +418,7 @@ impl AdmissionError {
     pub fn code(&self) -> ErrorCode {
         match self {
             Self::TokenInvalid => ErrorCode::TokenInvalid,
+            Self::TestCopy => ErrorCode::TestCopy,
             Self::BadRequest { .. } => ErrorCode::BadInput,
             Self::Vault(_) => ErrorCode::Internal,
             Self::Propose(error) => error.code(),

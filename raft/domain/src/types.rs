@@ -14,5 +14,6 @@ pub mod language;
 pub mod sealed;
 pub mod storage_engine;
 pub mod time;
+pub mod tls_failure;
 pub mod translations;
 pub mod utc;

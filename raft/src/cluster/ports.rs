@@ -3,6 +3,8 @@
 use crate::cluster::Cluster;
 use crate::gateway::{Gateway, GatewayError, ResendSafety};
 use crate::member::history::HistorySource;
+use crate::tasks::snapshots;
+use crate::transport::request::PeerRequestKind;
 use crate::wire::MembershipChange;
 use async_trait::async_trait;
 use passquorum_domain::ports::{
@@ -117,7 +119,33 @@ impl Cluster {
         resend: ResendSafety,
         is_cut_off: fn(&[u8]) -> bool,
     ) -> Result<Vec<u8>, GatewayError> {
-        self.member.dispatcher.forward_to_voter(&self.member.peers, request, resend, is_cut_off).await
+        let member = &self.member;
+        let voters = self.connected_voters().borrow().iter().map(|voter| (*voter, String::new())).collect();
+        let kind = PeerRequestKind::Gateway;
+        member.dispatcher.forward(&member.peers, kind, &voters, request, resend, is_cut_off).await
+    }
+
+    /// Does the same from one node that holds keys to another. Each of `nodes` must have sent a health report, since
+    /// earlier releases cannot read this request.
+    ///
+    /// # Errors
+    /// Returns [`GatewayError`].
+    pub async fn forward_to_key_holder(
+        &self,
+        nodes: &[NodeId],
+        request: Zeroizing<Vec<u8>>,
+        resend: ResendSafety,
+        is_cut_off: fn(&[u8]) -> bool,
+    ) -> Result<Vec<u8>, GatewayError> {
+        let member = &self.member;
+        let targets = nodes.iter().filter_map(|node| Some((*node, member.address_of(*node)?))).collect();
+        let kind = PeerRequestKind::ForwardStep;
+        member.dispatcher.forward(&member.peers, kind, &targets, request, resend, is_cut_off).await
+    }
+
+    /// Keeps verifying the stored snapshot, and replaces a damaged one from memory. Returns when Raft has stopped.
+    pub async fn scrub_snapshots(self: Arc<Self>) {
+        snapshots::scrub(&self.member).await;
     }
 
     /// From now on, if this node is a voter, peers that hold keys can copy its history. Only the first call has an effect.

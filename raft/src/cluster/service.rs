@@ -58,6 +58,14 @@ impl PeerService for Member {
         self.role()
     }
 
+    fn report_other_epoch(&self, peer: &PeerIdentity, is_newer: bool) {
+        if is_newer {
+            self.report_newer_epoch(peer.node, peer.epoch);
+        } else {
+            self.report_older_epoch(peer);
+        }
+    }
+
     fn ping_response(&self) -> Vec<u8> {
         self.own_engine().map(|engine| engine.to_string().into_bytes()).unwrap_or_default()
     }
@@ -75,7 +83,8 @@ impl PeerService for Member {
         payload: Vec<u8>,
     ) -> Result<Vec<u8>, PeerRefusal> {
         let may_vote = request != PeerRequestKind::Vote || self.has_been_member();
-        if !self.integrity.is_serving() || !self.integrity.gate().allows(peer.node, request) || !may_vote {
+        if !self.integrity.answers(request) || !self.integrity.gate().allows(peer.node, request) || !may_vote
+        {
             return Err(PeerRefusal::NotRunning);
         }
         if is_leader_only(request) && self.leadership.borrow().leader == Some(peer.node) {
@@ -86,6 +95,7 @@ impl PeerService for Member {
             PeerRequestKind::Append => {
                 let rpc = AppendEntriesRequest::<TypeConfig>::decode_request(&payload)?;
                 check_own_vote(peer, &rpc.vote)?;
+                self.check_leader_log(rpc.vote, rpc.prev_log_id, &rpc.entries).await?;
                 let vote = rpc.vote;
                 let commit = rpc.leader_commit;
                 if vote >= self.metrics.borrow().vote {
@@ -124,6 +134,7 @@ impl PeerService for Member {
             PeerRequestKind::SnapshotBegin => {
                 let begin = SnapshotBegin::decode_request(&payload)?;
                 check_own_vote(peer, &begin.vote)?;
+                self.check_leader_log(begin.vote, begin.meta.last_log_id, &[]).await?;
                 self.snapshot_receiver.begin(&self.raft, peer.node, begin).await?.into_response()
             }
             PeerRequestKind::SnapshotChunk => {
@@ -168,8 +179,8 @@ impl PeerService for Member {
                 let request = RenewalRequest::decode_request(&payload)?;
                 self.renew_as_leader(peer.node, &request).await.into_response()
             }
-            PeerRequestKind::Gateway => {
-                self.dispatcher.dispatch(peer.node, Zeroizing::new(payload)).await.into_response()
+            PeerRequestKind::Gateway | PeerRequestKind::ForwardStep => {
+                self.dispatcher.dispatch(peer.node, request, Zeroizing::new(payload)).await.into_response()
             }
             // The transport handles these requests itself.
             PeerRequestKind::Ping | PeerRequestKind::ReverseStream => Ok(Vec::new()),

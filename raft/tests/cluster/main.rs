@@ -10,9 +10,13 @@ mod divergence;
 #[cfg(test)]
 mod elections;
 #[cfg(test)]
+mod epochs;
+#[cfg(test)]
 mod failover;
 #[cfg(test)]
 mod faults;
+#[cfg(test)]
+mod health;
 #[cfg(test)]
 mod hostile;
 #[cfg(test)]

@@ -5,8 +5,8 @@ use http::header::{CACHE_CONTROL, CONTENT_TYPE, RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderValue, StatusCode};
 use passquorum_domain::config::ConfigProblem as FieldProblem;
 use passquorum_domain::ports::{
-    AdmissionError, BackupError, DirectoryError, DirectoryErrorKind, KeyAdminError, MembershipError,
-    ProposeError, ReadError, VaultError,
+    AdmissionError, BackupError, DirectoryError, KeyAdminError, MembershipError, ProposeError, ReadError,
+    VaultError,
 };
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -24,7 +24,7 @@ pub struct ApiError {
     /// What was wrong with this request. Never contains a secret, nor text from a field for one.
     pub detail: String,
     /// Why the directory failed, if its remedy is more precise than that of the code.
-    pub directory_error: Option<DirectoryErrorKind>,
+    pub directory_error: Option<Box<DirectoryError>>,
     /// The errors in single fields.
     pub fields: Vec<FieldProblem>,
     /// The present revision of the object, if a condition failed.
@@ -89,7 +89,7 @@ impl ApiError {
     }
 
     pub(super) fn remedy(&self) -> &'static str {
-        self.directory_error.map_or_else(|| self.code.remedy(), DirectoryErrorKind::remedy)
+        self.directory_error.as_deref().map_or_else(|| self.code.remedy(), DirectoryError::remedy)
     }
 
     pub(super) fn with_status(self, status: StatusCode) -> Self {
@@ -244,7 +244,7 @@ impl From<AdmissionError> for ApiError {
 impl From<DirectoryError> for ApiError {
     fn from(error: DirectoryError) -> Self {
         let problem = Self::new(error.reason.code(), format!("{error}; nothing was changed"));
-        Self { directory_error: Some(error.reason), ..problem }
+        Self { directory_error: Some(Box::new(error)), ..problem }
     }
 }
 

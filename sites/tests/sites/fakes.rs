@@ -125,6 +125,7 @@ impl World {
             quorum: Mutex::new(Quorum::Whole),
             behind: Mutex::default(),
             term: Mutex::new(1),
+            board: Arc::default(),
         });
         let vault = Arc::new(FakeVault(AtomicU64::new(0)));
         Self {

@@ -18,6 +18,7 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Span;
+use passquorum_domain::types::tls_failure::TlsFailure;
 use passquorum_sites::AppError;
 use passquorum_sites::{SiteSettings, SourceLimits};
 use passquorum_sites_engine::app::App;
@@ -219,7 +220,7 @@ async fn settings_stay_editable_during_outage_but_not_after_denial() {
     for (reason, status) in [
         (DirectoryErrorKind::Unreachable, StatusCode::SEE_OTHER),
         (DirectoryErrorKind::NoResponse, StatusCode::SEE_OTHER),
-        (DirectoryErrorKind::UntrustedCertificate, StatusCode::SEE_OTHER),
+        (DirectoryErrorKind::Tls(TlsFailure::UnknownCa), StatusCode::SEE_OTHER),
         (DirectoryErrorKind::BindRefused, StatusCode::SEE_OTHER),
         (DirectoryErrorKind::AccessDenied, StatusCode::UNAUTHORIZED),
         (DirectoryErrorKind::NotFound, StatusCode::UNAUTHORIZED),

@@ -96,6 +96,9 @@ pub struct KeygenArgs {
 pub struct RestoreArgs {
     /// The backup.
     pub file: PathBuf,
+    /// Make a copy for a test, which may run beside the realm. It sends nothing, writes to no directory and admits no node.
+    #[arg(long)]
+    pub test: bool,
     /// Keep the backup's API tokens valid, even those that were revoked after the backup. Without this option all are revoked.
     #[arg(long)]
     pub keep_api_tokens: bool,

@@ -3,9 +3,12 @@
 use super::leader_tasks::LeaderTasks;
 use crate::background::backup::RealmBackups;
 use crate::background::controllers::{ControllerMonitor, SharedBreachList};
-use crate::background::email::{EmailSender, SmtpTransport};
+use crate::background::directory_probe::DirectoryProber;
+use crate::background::email::{EmailSender, ServicesWithMail, SmtpTransport};
 use crate::background::extensions::{NoExtensions, NodeExtensions};
 use crate::background::history::NodeHistory;
+use crate::background::mirror_monitor::MonitoredMirror;
+use crate::background::service_probe::ServiceProbe;
 use crate::background::webhooks::{WebhookSender, WebhookTiming};
 use crate::breaches::BreachFile;
 use crate::config::{NodeConfig, ServedSite};
@@ -19,7 +22,8 @@ use crate::keys::rotation::KeyRotation;
 use crate::realm::admission::RealmAdmission;
 use crate::realm::bundles::RealmBundles;
 use crate::realm::directories::{NoDirectories, RealmDirectories};
-use crate::realm::gateway::{GatewayClient, GatewayServer};
+use crate::realm::gateway::{FailoverService, GatewayClient, GatewayServer};
+use crate::realm::test_copy::{self, ReadOnlyDirectories};
 use crate::telemetry::health::{self, HealthChecker};
 use crate::telemetry::instrumented::InstrumentedDirectories;
 use crate::telemetry::metrics::Metrics;
@@ -36,6 +40,7 @@ use passquorum_domain::ports::history::{History, NoHistory};
 use passquorum_domain::ports::history_admin::HistoryAdmin;
 use passquorum_domain::ports::{BreachList, Consensus, DirectoryProvider, ExtensionRunner, MembershipAdmin};
 use passquorum_raft::Cluster;
+use passquorum_sites::api::dmz;
 use passquorum_sites::{Locales, Ports, SiteSettings, Sites};
 use passquorum_sites_engine::profiles::logon_names::CensusNames;
 use std::sync::Arc;
@@ -73,7 +78,10 @@ impl NodeComponents<'_> {
         history: Arc<impl History + HistoryAdmin + 'static>,
     ) -> Ports {
         let env = self.env;
-        Ports {
+        let is_test_copy = self.config.data.is_test_copy();
+        let directories: Arc<dyn DirectoryProvider> =
+            if is_test_copy { Arc::new(ReadOnlyDirectories::new(directories)) } else { directories };
+        let ports = Ports {
             consensus: Arc::clone(self.consensus),
             directories: Arc::new(InstrumentedDirectories {
                 inner: directories,
@@ -82,7 +90,11 @@ impl NodeComponents<'_> {
             vault: Arc::clone(self.keyring) as _,
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
-            services: Arc::new(self.services()),
+            services: Arc::new(ServicesWithMail {
+                network: self.services(),
+                host: self.greeting_host(),
+                keyring: Arc::clone(self.keyring),
+            }),
             history: Arc::clone(&history) as _,
             history_admin: history,
             membership: Arc::clone(self.cluster) as Arc<dyn MembershipAdmin>,
@@ -112,7 +124,8 @@ impl NodeComponents<'_> {
                 consensus: Arc::clone(self.consensus),
                 certifier: Arc::clone(self.certifier),
             }),
-        }
+        };
+        if is_test_copy { test_copy::confine(ports) } else { ports }
     }
 
     fn services(&self) -> NetworkServices {
@@ -151,6 +164,8 @@ impl NodeComponents<'_> {
             self.config.demo_directory.clone(),
             resolver.with_site(self.config.directory_site.clone()),
         ));
+        let prober = DirectoryProber::new(Arc::clone(&directories), &self.config.data);
+        let local = crate::realm::controller_check::router(Arc::clone(&directories));
         let mirror = MirrorTask {
             node: cluster.node_id(),
             leadership: cluster.leadership(),
@@ -167,20 +182,24 @@ impl NodeComponents<'_> {
         let clock = Arc::clone(&self.env.clock);
         let history = NodeHistory::new(Arc::clone(cluster), vault, clock, &self.config.data);
         let ports = self.ports(directories, Arc::clone(self.extensions) as _, Arc::clone(&history));
-        let local = crate::realm::controller_check::router(Arc::clone(&ports.directories));
+        let local = local.merge(crate::realm::rollback::router(ports.clone()));
+        let mirror = MonitoredMirror::new(mirror, Arc::clone(cluster), ports.clone(), &self.config.data);
         let webhook_sender = self.webhook_sender(&ports);
+        let service_probe = ServiceProbe {
+            ports: ports.clone(),
+            leadership: cluster.leadership(),
+            keyring: Arc::clone(self.keyring),
+        };
         let notice_ports = ports.clone();
         let sites = Sites::new(ports, self.site_settings());
         let keyring = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
+        let engine = sites.self_service();
+        let failover = Arc::new(FailoverService { cluster: Arc::clone(cluster), engine });
+        let sites = sites.with_self_service(Arc::clone(&failover) as _);
         let gateway_health = Arc::clone(&health);
         let can_serve = move || keyring.has_keys() && !gateway_health.is_draining();
-        cluster.open_gateway(Arc::new(GatewayServer::new(
-            sites.self_service(),
-            can_serve,
-            clock,
-            cluster.refusals(),
-        )));
+        cluster.open_gateway(Arc::new(GatewayServer::new(failover, can_serve, clock, cluster.refusals())));
         let daily = sites.daily_tasks(cluster.leadership(), Arc::clone(cluster) as _);
         let router = |served_sites: &[ServedSite]| {
             let monitoring = monitoring::router(self.monitoring_state(&health));
@@ -197,9 +216,11 @@ impl NodeComponents<'_> {
         let leader_tasks = LeaderTasks {
             mirror,
             daily,
+            prober,
             notice_ports,
             email_sender: self.email_sender(),
             webhook_sender,
+            service_probe,
             controllers,
             history,
         };
@@ -207,14 +228,17 @@ impl NodeComponents<'_> {
     }
 
     /// For a DMZ node: the Self-Service site, whose work the voters do, and the health checks. Only the
-    /// host's operator can read its status and metrics.
+    /// host's operator can read its status. Monitors can read its metrics.
     pub(super) fn build_dmz(&self, health: Arc<HealthChecker>) -> NodeRouters {
         let ports = self.ports(Arc::new(NoDirectories), Arc::new(NoExtensions), Arc::new(NoHistory));
         let gateway = Arc::new(GatewayClient(Arc::clone(self.cluster)));
         let local = monitoring::router(self.monitoring_state(&health))
             .merge(health::probe_router(Arc::clone(&health)))
+            .merge(dmz::renewal_router(&ports))
             .merge(passquorum_sites::dmz_api_router(&ports));
-        let mut public = health::probe_router(Arc::clone(&health));
+        let metrics = monitoring::metrics_router(self.monitoring_state(&health));
+        let mut public =
+            health::probe_router(Arc::clone(&health)).merge(dmz::restrict_to_monitors(metrics, &ports));
         if self.config.served_sites.contains(&ServedSite::SelfService) {
             let site = passquorum_sites::dmz_router(ports, self.site_settings(), gateway);
             public = site.layer(from_fn(close_after_post)).merge(public);
@@ -234,11 +258,14 @@ async fn close_after_post(request: Request, next: Next) -> Response {
 }
 
 impl NodeComponents<'_> {
+    fn greeting_host(&self) -> String {
+        let site = self.config.site_url.as_str().parse::<http::Uri>().ok();
+        site.as_ref().and_then(http::Uri::host).unwrap_or("localhost").to_owned()
+    }
+
     fn email_sender(&self) -> EmailSender {
         let cluster = self.cluster;
         let env = self.env;
-        let site = self.config.site_url.as_str().parse::<http::Uri>().ok();
-        let host = site.as_ref().and_then(http::Uri::host).unwrap_or("localhost").to_owned();
         EmailSender {
             node: cluster.node_id(),
             leadership: cluster.leadership(),
@@ -248,7 +275,7 @@ impl NodeComponents<'_> {
             keyring: Arc::clone(self.keyring),
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
-            transport: Arc::new(SmtpTransport::new(host, self.services())),
+            transport: Arc::new(SmtpTransport::new(self.greeting_host(), self.services())),
         }
     }
 

@@ -3,11 +3,13 @@
 
 use super::{named_task, run_until_stopped};
 use crate::background::controllers::ControllerMonitor;
+use crate::background::directory_probe::DirectoryProber;
 use crate::background::email::EmailSender;
 use crate::background::history::NodeHistory;
+use crate::background::mirror_monitor::MonitoredMirror;
+use crate::background::service_probe::ServiceProbe;
 use crate::background::webhooks::WebhookSender;
 use crate::host::shutdown::ShutdownSignal;
-use passquorum_ad_sync::mirror::MirrorTask;
 use passquorum_sites::DailyTasks;
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::ports::Ports;
@@ -15,11 +17,14 @@ use std::sync::Arc;
 use tokio::task::JoinSet;
 
 pub(super) struct LeaderTasks {
-    pub(super) mirror: MirrorTask,
+    pub(super) mirror: MonitoredMirror,
     pub(super) daily: DailyTasks,
+    /// Runs whether or not the node leads.
+    pub(super) prober: DirectoryProber,
     pub(super) notice_ports: Ports,
     pub(super) email_sender: EmailSender,
     pub(super) webhook_sender: WebhookSender,
+    pub(super) service_probe: ServiceProbe,
     pub(super) controllers: ControllerMonitor,
     /// Its embedded store is filled whether or not the node leads.
     pub(super) history: Arc<NodeHistory>,
@@ -28,13 +33,25 @@ pub(super) struct LeaderTasks {
 impl LeaderTasks {
     /// Runs the duties until the signal to stop.
     pub(super) fn spawn(self, tasks: &mut JoinSet<&'static str>, stop: &ShutdownSignal) {
-        let Self { mirror, daily, notice_ports, email_sender, webhook_sender, controllers, history } = self;
+        let Self {
+            mirror,
+            daily,
+            prober,
+            notice_ports,
+            email_sender,
+            webhook_sender,
+            service_probe,
+            controllers,
+            history,
+        } = self;
         tasks.spawn(named_task("the mirror", run_until_stopped(mirror.run(), stop.clone())));
         tasks.spawn(named_task("the daily tasks", run_until_stopped(daily.run(), stop.clone())));
         let notices = notices::keep_updated(notice_ports);
         tasks.spawn(named_task("the notices", run_until_stopped(notices, stop.clone())));
         tasks.spawn(named_task("the mail", run_until_stopped(email_sender.run(), stop.clone())));
+        tasks.spawn(named_task("the outside services", run_until_stopped(service_probe.run(), stop.clone())));
         tasks.spawn(named_task("the webhooks", run_until_stopped(webhook_sender.run(), stop.clone())));
+        tasks.spawn(named_task("the directories", run_until_stopped(prober.run(), stop.clone())));
         tasks.spawn(named_task("the domain controllers", run_until_stopped(controllers.run(), stop.clone())));
         tasks.spawn(named_task("the history", run_until_stopped(history.run(), stop.clone())));
     }

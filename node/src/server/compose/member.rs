@@ -3,9 +3,11 @@
 use super::StartError;
 use crate::config::NodeConfig;
 use crate::host::env::NodeEnv;
+use crate::realm::test_copy::NoNetwork;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::RealmTooOldError;
 use passquorum_domain::types::storage_engine::StorageEngine;
+use passquorum_raft::net::Net;
 use passquorum_raft::{Cluster, ClusterSettings, MemberStore, PeerTls, RaftTuning};
 use passquorum_storage::EngineKind;
 use std::sync::Arc;
@@ -42,8 +44,10 @@ pub async fn start_cluster(
         address: config.cluster_address.clone(),
         can_campaign: identity.role == NodeRole::Voter,
     };
+    let net: Arc<dyn Net> =
+        if config.data.is_test_copy() { Arc::new(NoNetwork) } else { Arc::clone(&env.net) };
     let clock = Arc::clone(&env.clock);
-    Ok(Cluster::start(settings, store, Arc::clone(&env.net), tls, clock).await?)
+    Ok(Cluster::start(settings, store, net, tls, clock).await?)
 }
 
 /// Refuses a realm from before the first release. A realm that is being created, or whose log is still being read,

@@ -173,7 +173,7 @@ fn state_findings(state: &RealmState, status: &NodeStatus) -> Vec<Finding> {
 }
 
 /// Problems of this node's certificates and of its list of breached passwords.
-fn host_findings(status: &NodeStatus, now: Timestamp) -> Vec<Finding> {
+pub(crate) fn host_findings(status: &NodeStatus, now: Timestamp) -> Vec<Finding> {
     let mut all = early_certificate_findings(status, now);
     all.extend(expired_certificate_finding(status, now));
     if let Some(BreachStatus::Missing(reason)) = &status.breached_passwords {

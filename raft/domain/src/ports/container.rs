@@ -103,10 +103,8 @@ impl From<DirectoryError> for ContainerError {
     fn from(error: DirectoryError) -> Self {
         match error.reason {
             DirectoryErrorKind::Unreachable
-            | DirectoryErrorKind::NoTls
-            | DirectoryErrorKind::UntrustedCertificate
-            | DirectoryErrorKind::CertificateNameMismatch
-            | DirectoryErrorKind::CertificateOutdated
+            | DirectoryErrorKind::Tls(_)
+            | DirectoryErrorKind::PasswordSealed
             | DirectoryErrorKind::ReadOnly
             | DirectoryErrorKind::NoStartTls
             | DirectoryErrorKind::BindRefused => Self::Unreachable(error),

@@ -155,6 +155,8 @@ pub enum DirectoryErrorKind {
     KindMismatch(DirectoryKind),
     #[error("it refuses StartTLS, so no password was sent")]
     NoStartTls,
+    #[error("a test copy of the realm may not do that")]
+    TestCopy,
     #[error("this node cannot decrypt the access account's password")]
     PasswordSealed,
 }
@@ -200,6 +202,7 @@ impl DirectoryErrorKind {
             Self::NoResponse => ErrorCode::UnknownOutcome,
             Self::NotFound => ErrorCode::NotFound,
             Self::CannotChange => ErrorCode::Forbidden,
+            Self::TestCopy => ErrorCode::TestCopy,
             Self::ForeignValue => ErrorCode::ForeignValue,
             _ => ErrorCode::DirectoryRefused,
         }

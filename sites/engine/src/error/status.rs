@@ -13,6 +13,7 @@ impl AppError {
             | ErrorCode::Busy
             | ErrorCode::OutboxFull
             | ErrorCode::RealmFull
+            | ErrorCode::TestCopy
             | ErrorCode::ClockSkew
             | ErrorCode::NoBreachList
             | ErrorCode::DirectoryUnreachable => 503,
@@ -43,6 +44,8 @@ impl AppError {
             ErrorCode::Corrupt
             | ErrorCode::Diverged
             | ErrorCode::OldDisk
+            | ErrorCode::Superseded
+            | ErrorCode::RolledBack
             | ErrorCode::DiskFailed
             | ErrorCode::FileDamaged
             | ErrorCode::FileKey

@@ -101,7 +101,7 @@ pub fn notification_label(event: NotificationEvent) -> MessageKey {
 pub fn error_message(code: ErrorCode) -> Message {
     match code {
         ErrorCode::NoQuorum => MessageKey("happened-no-quorum").into(),
-        ErrorCode::NoVoter => MessageKey("happened-no-voter").into(),
+        ErrorCode::NoVoter | ErrorCode::ClockSkew => MessageKey("happened-no-voter").into(),
         ErrorCode::Busy => MessageKey("happened-busy").into(),
         ErrorCode::UnknownOutcome => MessageKey("happened-unknown-outcome").into(),
         ErrorCode::Locked => MessageKey("happened-locked").into(),

@@ -3,7 +3,6 @@
 //!
 //! Invariants: a program learns no more than a browser would; no run is stored here, since the program carries it, sealed.
 
-use super::engine::Engine;
 use super::run_page::PageContent;
 use super::step_json::{EndJson, StepJson};
 use super::tasks::{DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask};
@@ -14,7 +13,7 @@ use crate::locale::{Texts, text};
 use crate::offline::{CHALLENGE_FIELD, COMPUTER_FIELD};
 use crate::run::RunProgress;
 use crate::self_service::refusal::ApiRefusal;
-use crate::self_service::{CurrentStep, SelfService as _, SubmitResponse};
+use crate::self_service::{CurrentStep, SelfService, SubmitResponse};
 use crate::visitor::session::SealedRun;
 use crate::visitor::{FormData, Visitor, csrf};
 use passquorum_domain::config::ConfigProblem;
@@ -22,6 +21,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// A request to start a workflow.
 #[derive(Deserialize)]
@@ -74,7 +74,8 @@ enum PositionJson {
 
 /// A user who talks to a program.
 pub struct ApiUser {
-    engine: Engine,
+    app: App,
+    engine: Arc<dyn SelfService>,
     visitor: Visitor,
     texts: Texts,
 }
@@ -83,11 +84,12 @@ impl ApiUser {
     /// Starts a run and returns its first step.
     pub async fn start_run(
         app: &App,
+        engine: Arc<dyn SelfService>,
         visitor: Visitor,
         request: StartRunRequest,
     ) -> Result<RunPosition, ApiRefusal> {
         let StartRunRequest { workflow, name, domain, language, computer, challenge } = request;
-        let user = Self::new(app, visitor, language.as_ref());
+        let user = Self::new(app, engine, visitor, language.as_ref());
         let form = FormData::from(vec![("name".to_owned(), name)])
             .with_field(DOMAIN_FIELD, domain)
             .with_field(COMPUTER_FIELD, computer)
@@ -107,13 +109,14 @@ impl ApiUser {
     /// Submits or shows a step, and returns the place of the run after it.
     pub async fn continue_run(
         app: &App,
+        engine: Arc<dyn SelfService>,
         visitor: Visitor,
         request: StepRequest,
     ) -> Result<RunPosition, ApiRefusal> {
         let StepRequest { run, fields } = request;
         let progress = RunProgress::open(&app.ports, visitor.browser(), &run);
         let language = progress.as_ref().ok().and_then(|progress| progress.language.as_ref());
-        let user = Self::new(app, visitor, language);
+        let user = Self::new(app, engine, visitor, language);
         let progress = progress.map_err(|error| user.to_refusal(error, None))?;
         let Some(fields) = fields else { return user.show_step(run).await };
         let form = FormData::from(fields.into_iter().collect::<Vec<_>>())
@@ -137,13 +140,13 @@ impl ApiUser {
         }
     }
 
-    fn new(app: &App, visitor: Visitor, language: Option<&Language>) -> Self {
-        Self { engine: Engine(app.clone()), visitor, texts: app.texts_in(language) }
+    fn new(app: &App, engine: Arc<dyn SelfService>, visitor: Visitor, language: Option<&Language>) -> Self {
+        Self { app: app.clone(), engine, visitor, texts: app.texts_in(language) }
     }
 
     /// Adds the CSRF token and the language, as a page would.
     fn add_hidden_fields(&self, form: FormData) -> Result<FormData, AppError> {
-        let token = csrf::token(&self.engine.0.ports, self.visitor.browser())?;
+        let token = csrf::token(&self.app.ports, self.visitor.browser())?;
         let language = self.texts.language().to_string();
         Ok(form.with_field(csrf::TOKEN_FIELD, Some(token)).with_field(PAGE_LANGUAGE_FIELD, Some(language)))
     }
@@ -175,7 +178,7 @@ impl ApiUser {
     }
 
     fn to_refusal(&self, error: AppError, run: Option<SealedRun>) -> ApiRefusal {
-        let now = self.engine.0.ports.now();
+        let now = self.app.ports.now();
         ApiRefusal { run, ..ApiRefusal::from_error(&error, self.visitor.request_id(), &self.texts, now) }
     }
 }

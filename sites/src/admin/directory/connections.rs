@@ -278,7 +278,7 @@ fn describe_pushes(pushes: &PushReport) -> String {
 
 fn describe_error(error: &DirectoryError) -> String {
     let code = error.ad_code.map(|code| format!(" (code {code:#x})")).unwrap_or_default();
-    format!("{}{code}", error.reason)
+    format!("{}{code}", error.explanation())
 }
 
 fn test_notice(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> PageNotice {
@@ -289,7 +289,7 @@ fn test_notice(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> PageN
         CheckOutcome::Healthy => format!("{dc}: reachable, and it accepts the access account."),
         CheckOutcome::Skipped => format!("{dc}: not checked."),
         CheckOutcome::Failed(error) => {
-            format!("{dc}: {}. {}", describe_error(error), error.reason.remedy())
+            format!("{dc}: {}. {}", describe_error(error), error.remedy())
         }
     });
     let message = message.chain(pushes.map(describe_pushes)).collect::<Vec<_>>().join(" ");

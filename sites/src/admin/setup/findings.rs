@@ -56,7 +56,7 @@ async fn check_controllers(
         CheckOutcome::Healthy => {
             Some(SetupFinding::passed(format!("{dc} is reachable and accepts the access account.")))
         }
-        CheckOutcome::Failed(error) => Some(SetupFinding::failed(format!("{dc}: {}.", error.reason))),
+        CheckOutcome::Failed(error) => Some(SetupFinding::failed(format!("{dc}: {}.", error.explanation()))),
         CheckOutcome::Skipped => None,
     };
     let mut findings: Vec<_> = checks.into_iter().filter_map(to_finding).collect();

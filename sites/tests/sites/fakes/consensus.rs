@@ -12,6 +12,7 @@ use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::CommandOutcome;
+use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::{NodeId, RequestId};
 use std::sync::{Arc, Mutex};
 use uuid::Uuid;
@@ -38,6 +39,7 @@ pub(crate) struct FakeConsensus {
     pub(super) behind: Mutex<Option<RealmState>>,
     /// The term in which this node leads.
     pub(crate) term: Mutex<u64>,
+    pub(super) board: Arc<FindingBoard>,
 }
 
 impl FakeConsensus {
@@ -130,6 +132,10 @@ impl Consensus for FakeConsensus {
 
     fn local_state(&self) -> Arc<RealmState> {
         Arc::new(lock(&self.behind).clone().unwrap_or_else(|| self.state()))
+    }
+
+    fn board(&self) -> Arc<FindingBoard> {
+        Arc::clone(&self.board)
     }
 
     fn node_id(&self) -> NodeId {

@@ -6,6 +6,8 @@ use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::config::passwords::PasswordSettings;
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::Consensus as _;
+use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::controllers::{ControllerStatus, DomainStatus, EnforcementStatus};
 use passquorum_domain::types::document::JsonDocument;
@@ -160,6 +162,9 @@ async fn the_cluster_page_names_each_controller_that_does_not_enforce_and_the_au
             .unwrap();
     }
     let mut browser = administrator(&world).await;
+    // On a node, the collector does this.
+    let domains = DomainControllers::from_state(&world.consensus.state());
+    world.consensus.board().set("test", domains.iter().flat_map(DomainControllers::findings).collect());
     let page = browser.get("/admin/").await;
     assert!(
         page.html.contains("The domain controller &#60;dc2&#62; does not enforce the password rules."),

@@ -33,8 +33,10 @@ pub(super) async fn run(data: &DataDir) -> DoctorReport {
     // A DMZ node uses no directory and no mail server, and makes no backup.
     if node_status.connected_voters.is_none() {
         checks.extend(node_status.controllers.iter().filter_map(check_controllers));
-        let (services, backup) =
-            tokio::join!(check_services(&client, &node_status.cluster, now), backup::check_age(&client, now));
+        let (services, backup) = tokio::join!(
+            check_services(&client, data, &node_status.cluster, now),
+            backup::check_age(&client, now)
+        );
         checks.extend(services.into_iter().chain([backup]));
     }
     DoctorReport::new(checks, node_status.findings)
@@ -56,7 +58,12 @@ fn report_outage(data: &DataDir, error: &CheckRequestError) -> DoctorReport {
 }
 
 /// The servers that the configuration names. The node's own copy of it is read, which needs no majority.
-async fn check_services(client: &LocalClient, cluster: &ClusterStatus, now: Timestamp) -> Vec<DoctorCheck> {
+async fn check_services(
+    client: &LocalClient,
+    data: &DataDir,
+    cluster: &ClusterStatus,
+    now: Timestamp,
+) -> Vec<DoctorCheck> {
     let config: RealmConfig = match with_timeout(client.get(first_steps::LOCAL_CONFIG_PATH)).await {
         Ok(config) => config,
         Err(error) => {
@@ -69,6 +76,7 @@ async fn check_services(client: &LocalClient, cluster: &ClusterStatus, now: Time
     // Only a voter can become the leader, which sends the emails.
     let sender =
         local_member.filter(|local_member| local_member.joined_as.is_none_or(|role| role == NodeRole::Voter));
+    let sender = sender.filter(|_| !data.is_test_copy());
     let domains = config.connections.iter().map(|connection| directory::check(client, &config, connection));
     let (domains, email_checks) = tokio::join!(join_all(domains), email::check(client, &config, sender, now));
     let unfinished = first_steps::next_step(&config)

@@ -60,6 +60,11 @@ fn combine(mut status: ClusterStatus, board: &FindingBoard) -> Vec<Finding> {
 
 fn with_remedy_of_cause(symptom: &Finding, all: &[Finding]) -> Finding {
     let explains = |code: FindingCode| match symptom.code {
+        // A learner that is ahead of the voters refuses their leader.
+        _ if code == FindingCode::RolledBack => matches!(
+            symptom.code,
+            FindingCode::LeaderUnreachable | FindingCode::NodeBehind | FindingCode::NodeUnknown
+        ),
         FindingCode::NodeUnresponsive | FindingCode::NodeNotReached => code.explains_silence(),
         FindingCode::NoVoter | FindingCode::NotWelcomed => code == FindingCode::NodeCertificateExpired,
         _ => false,

@@ -172,10 +172,8 @@ fn is_unavailable(reason: DirectoryErrorKind) -> bool {
     use DirectoryErrorKind as Reason;
     match reason {
         Reason::Unreachable
-        | Reason::NoTls
-        | Reason::UntrustedCertificate
-        | Reason::CertificateNameMismatch
-        | Reason::CertificateOutdated
+        | Reason::Tls(_)
+        | Reason::PasswordSealed
         | Reason::ReadOnly
         | Reason::BindRefused
         | Reason::KindMismatch(_)
@@ -197,6 +195,7 @@ fn is_unavailable(reason: DirectoryErrorKind) -> bool {
         | Reason::Changed
         | Reason::ForeignValue
         | Reason::TooLarge
+        | Reason::TestCopy
         | Reason::Refused => false,
     }
 }
