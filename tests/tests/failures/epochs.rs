@@ -1,11 +1,11 @@
 //! Rows for old clusters, old disks and outside changes of the mirror.
 
 use crate::harness::{Rig, Row, World, eventually, require};
-use serde_json::Value;
+use serde_json::{Map, Value};
 use std::fs::{self, File};
 use std::process::Command;
 
-const VOTERS: [u64; 3] = [1, 2, 3];
+pub(crate) const VOTERS: [u64; 3] = [1, 2, 3];
 
 pub(crate) const ROWS: &[Row] = &[
     Row {
@@ -68,7 +68,7 @@ pub(crate) const ROWS: &[Row] = &[
         resets_work: false,
         cause: |w| {
             Box::pin(async move {
-                recover_third(w).await;
+                recover(w, 3).await;
                 run_until_exit(w, 1).await;
             })
         },
@@ -90,7 +90,7 @@ pub(crate) const ROWS: &[Row] = &[
         resets_work: true,
         cause: |w| {
             Box::pin(async move {
-                recover_third(w).await;
+                recover(w, 3).await;
                 await_mirror(w, 3).await;
                 kill(w, &[3]).await;
                 start(w, &[1, 2]).await;
@@ -125,7 +125,7 @@ async fn kill(world: &mut World, nodes: &[u64]) {
     }
 }
 
-async fn start(world: &mut World, nodes: &[u64]) {
+pub(crate) async fn start(world: &mut World, nodes: &[u64]) {
     for &node in nodes {
         world.cluster.launch(node).unwrap();
     }
@@ -134,15 +134,15 @@ async fn start(world: &mut World, nodes: &[u64]) {
     }
 }
 
-async fn run_until_exit(world: &mut World, node: u64) {
+pub(crate) async fn run_until_exit(world: &mut World, node: u64) {
     world.cluster.launch(node).unwrap();
     world.cluster.ended(node).await.unwrap();
 }
 
-async fn recover_third(world: &mut World) {
+pub(crate) async fn recover(world: &mut World, node: u64) {
     kill(world, &VOTERS).await;
-    world.run(3, &["recover", "--yes-i-accept-data-loss"], "").await;
-    start(world, &[3]).await;
+    world.run(node, &["recover", "--yes-i-accept-data-loss"], "").await;
+    start(world, &[node]).await;
 }
 
 /// Copies the nodes' disks, lets the realm go on, and leaves the nodes stopped with the copies.
@@ -172,7 +172,7 @@ async fn accept_rollback(world: &World) {
     world.run(1, &["rollback", "accept", "--keep-api-tokens", "--yes"], "").await;
 }
 
-async fn await_mirror(world: &World, node: u64) {
+pub(crate) async fn await_mirror(world: &World, node: u64) {
     eventually("the mirror is written", || async {
         let shown = world.try_run(node, &["directory", "mirror", "show"], "").await?;
         require(shown.contains("it is up to date"), &shown)
@@ -182,14 +182,20 @@ async fn await_mirror(world: &World, node: u64) {
 
 async fn edit_fence(world: &World, edit: fn(&str) -> String) {
     await_mirror(world, 1).await;
+    edit_containers(world, |containers| {
+        let container = containers.values_mut().next().unwrap();
+        let (owner, fence) = container["fence"].as_str().unwrap().rsplit_once(' ').unwrap();
+        let edited = format!("{owner} {}", edit(fence));
+        container["fence"] = edited.into();
+    });
+}
+
+pub(crate) fn edit_containers(world: &World, edit: impl FnOnce(&mut Map<String, Value>)) {
     let file = world.dir.join("demo/directory.json");
     let lock = File::open(file.with_extension("lock")).unwrap();
     lock.lock().unwrap();
     let mut domain: Value = serde_json::from_slice(&fs::read(&file).unwrap()).unwrap();
-    let container = domain["containers"].as_object_mut().unwrap().values_mut().next().unwrap();
-    let (owner, fence) = container["fence"].as_str().unwrap().rsplit_once(' ').unwrap();
-    let edited = format!("{owner} {}", edit(fence));
-    container["fence"] = edited.into();
+    edit(domain["containers"].as_object_mut().unwrap());
     fs::write(file.with_extension("edited"), domain.to_string()).unwrap();
     fs::rename(file.with_extension("edited"), &file).unwrap();
 }

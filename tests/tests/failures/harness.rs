@@ -1,11 +1,14 @@
 //! A row of the table, and what is checked for each.
 
 mod alerts;
+mod disk;
 mod firewall;
 pub(crate) mod places;
 mod users;
 mod world;
 
+pub(crate) use disk::SmallDisk;
+pub(crate) use firewall::BlockedCallers;
 pub(crate) use world::{Rig, World};
 
 use passquorum_tests::wait;
@@ -18,7 +21,7 @@ use std::time::Duration;
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(100);
 
 /// These report an event, and end after their time instead of after a fix.
-const EVENTS: [&str; 2] = ["repaired", "snapshot-rewritten"];
+const EVENTS: [&str; 3] = ["old-cluster-running", "repaired", "snapshot-rewritten"];
 
 pub(crate) type Step = for<'a> fn(&'a mut World) -> Pin<Box<dyn Future<Output = ()> + 'a>>;
 

@@ -10,13 +10,16 @@
     reason = "a test that cannot go on should stop loudly"
 )]
 
+mod clocks;
 mod cluster;
 mod costs;
 mod directory;
+mod disks;
 mod epochs;
 mod failover;
 mod harness;
 mod healthy;
+mod interference;
 mod monitoring;
 mod runbooks;
 mod runner;
@@ -26,8 +29,17 @@ use harness::Row;
 use runner::Job;
 use std::cmp::Reverse;
 
-const TABLES: [&[Row]; 6] =
-    [cluster::ROWS, monitoring::ROWS, directory::ROWS, epochs::ROWS, failover::ROWS, services::ROWS];
+const TABLES: [&[Row]; 9] = [
+    cluster::ROWS,
+    monitoring::ROWS,
+    directory::ROWS,
+    epochs::ROWS,
+    failover::ROWS,
+    services::ROWS,
+    clocks::ROWS,
+    disks::ROWS,
+    interference::ROWS,
+];
 
 #[test]
 fn each_failure_is_named_everywhere_and_its_fix_works() {

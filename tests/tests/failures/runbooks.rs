@@ -133,7 +133,7 @@ async fn join_the_others(world: &mut World) {
     world.await_resets(&[4]).await;
 }
 
-async fn join(world: &mut World, node: u64, token: &str) {
+pub(crate) async fn join(world: &mut World, node: u64, token: &str) {
     let command = format!(
         "passquorum join --token - --server {} --name node-{node} --cluster-address {} --site-address {}",
         world.site(1),

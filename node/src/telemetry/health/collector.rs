@@ -140,7 +140,12 @@ fn unreported_finding(member: &MemberStatus) -> Finding {
 }
 
 fn mirror_findings(status: &NodeStatus) -> Vec<Finding> {
-    const REMEDY: &str = "Check the connection and the access account's rights with passquorum directory check. The leader tries again by itself.";
+    const REMEDY: &str = "On a voter, passquorum status shows the reason as the diagnostic. If the access account lacks a right, grant it. If another realm \
+        or program owns the container, remove it or name another. The leader tries again by itself.";
+    // Without a quorum the leader does not try, so the directory is not to blame.
+    if !status.cluster.quorum {
+        return Vec::new();
+    }
     let targets = [
         (&status.mirror, FindingCode::MirrorFailing, "The leader cannot write the mirror in the directory."),
         (
@@ -178,7 +183,9 @@ pub(crate) fn host_findings(status: &NodeStatus, now: Timestamp) -> Vec<Finding>
     all.extend(expired_certificate_finding(status, now));
     if let Some(BreachStatus::Missing(reason)) = &status.breached_passwords {
         let message = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
-        all.push(Finding::new(FindingCode::BreachListMissing, message, reason));
+        let remedy = "Copy the list from another node, or create it with passquorum breaches build. If site.breached_passwords in node.toml \
+            does not name it yet, set that and restart the node.";
+        all.push(Finding::new(FindingCode::BreachListMissing, message, remedy).with_diagnostic(reason));
     }
     all.into_iter().map(|finding| finding.on(status.cluster.node)).collect()
 }
@@ -221,13 +228,19 @@ mod tests {
     use crate::telemetry::health::tests::status;
     use serde_json::{Value, json};
 
-    fn host_codes(fields: &Value) -> Vec<&'static str> {
+    fn status_with(fields: &Value) -> NodeStatus {
         let mut document = json!(status());
         document["mirror"] = json!({ "state": "off" });
         document["certificates"] = json!({ "1": 1500 });
         document.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
-        let status: NodeStatus = serde_json::from_str(&document.to_string()).unwrap();
-        host_findings(&status, Timestamp(5000)).iter().map(|finding| finding.code.as_str()).collect()
+        serde_json::from_str(&document.to_string()).unwrap()
+    }
+
+    fn host_codes(fields: &Value) -> Vec<&'static str> {
+        host_findings(&status_with(fields), Timestamp(5000))
+            .iter()
+            .map(|finding| finding.code.as_str())
+            .collect()
     }
 
     #[test]
@@ -244,6 +257,21 @@ mod tests {
         ] {
             assert_eq!(host_codes(&fields), [code]);
         }
+    }
+
+    #[test]
+    fn a_missing_breach_list_has_a_remedy_beside_its_reason() {
+        let status = status_with(&json!({ "breached_passwords": { "missing": "no file" } }));
+        let finding = host_findings(&status, Timestamp(0)).remove(0);
+        assert!(finding.remedy.contains("breaches build") && finding.diagnostic == "no file", "{finding:?}");
+    }
+
+    #[test]
+    fn a_lost_quorum_is_not_blamed_on_the_mirror() {
+        let mut status = status_with(&json!({ "mirror": { "state": "failing", "error": "refused" } }));
+        assert_eq!(mirror_findings(&status).len(), 1);
+        status.cluster.quorum = false;
+        assert!(mirror_findings(&status).is_empty());
     }
 
     #[test]

@@ -125,9 +125,11 @@ pub fn leader_unreachable_finding(status: &ClusterStatus) -> Finding {
 /// For a node whose clock is too far from the majority's.
 #[must_use]
 pub fn clock_finding(status: &ClusterStatus) -> Finding {
-    let seconds = status.clock_ahead_ms.unwrap_or(0) / 1000;
+    let ahead_ms = status.clock_ahead_ms.unwrap_or(0);
+    let seconds = ahead_ms.unsigned_abs() / 1000;
+    let side = if ahead_ms < 0 { "behind" } else { "ahead of" };
     let code = ErrorCode::ClockSkew;
-    let message = format!("The clock of node {} is {seconds} s ahead of the others' ({code}).", status.node);
+    let message = format!("The clock of node {} is {seconds} s {side} the others' ({code}).", status.node);
     Finding::new(FindingCode::ClockSkew, message, code.remedy()).on(status.node)
 }
 
@@ -331,6 +333,12 @@ mod tests {
         assert!(finding.remedy.contains("n1.corp.example:7400"), "{finding:?}");
         status.members[2].is_responsive = Some(false);
         assert_eq!(findings(&status)[0].code, FindingCode::NoQuorum);
+    }
+
+    #[test]
+    fn a_slow_clock_is_called_behind() {
+        let finding = clock_finding(&ClusterStatus { clock_ahead_ms: Some(-45_000), ..status(3) });
+        assert!(finding.what.contains("is 45 s behind"), "{finding:?}");
     }
 
     #[test]

@@ -19,6 +19,17 @@ pub(crate) async fn findings(world: &World, node: u64, args: &[&str]) -> Result<
     report["findings"].as_array().cloned().ok_or_else(|| format!("{output:?}"))
 }
 
+/// Waits until `node` shows the code for the affected node, and for no other.
+pub(crate) async fn await_affected(world: &World, node: u64, code: &str, affected: u64) {
+    eventually(&format!("node {node} shows {code} for node {affected} only"), || async {
+        let findings = findings(world, node, STATUS).await?;
+        let matching: Vec<_> = findings.iter().filter(|finding| finding["code"] == code).collect();
+        let is_right = !matching.is_empty() && matching.iter().all(|finding| finding["node"] == affected);
+        require(is_right, Value::from(findings))
+    })
+    .await;
+}
+
 pub(super) async fn await_in_commands(world: &World, row: &Row, node: u64) {
     for args in [STATUS, DOCTOR] {
         let what = format!("{} on node {node} shows {} with {:?}", args[0], row.code, row.remedy);

@@ -1,6 +1,7 @@
 //! The realm that a row harms: the demo's voters 1 to 3, the DMZ node 4, and one directory.
 
-use super::firewall::Firewall;
+use super::disk::SmallDisk;
+use super::firewall::{BlockedCallers, Firewall};
 use super::{eventually, require};
 use passquorum_tests::ports;
 use passquorum_tests::rig::cluster::{Account, Cluster, NodeInfo, binary};
@@ -36,6 +37,7 @@ pub(crate) struct World {
     pub(crate) dir: PathBuf,
     pub(crate) ldap: Option<LdapServer>,
     pub(crate) samba: Option<Samba>,
+    pub(crate) disk: Option<SmallDisk>,
     pub(crate) client: Client,
     pub(super) rig: Rig,
     first_port: u16,
@@ -50,6 +52,7 @@ impl World {
             dir: dir.to_owned(),
             ldap: None,
             samba: None,
+            disk: None,
             client: https::client(Trust::Anyone).unwrap(),
             rig,
             first_port,
@@ -209,6 +212,16 @@ impl World {
         std::fs::write(file, settings.replace(from, to)).unwrap();
     }
 
+    pub(crate) async fn edit_config(&self, edit: impl FnOnce(&mut Value)) {
+        let folder = tempfile::tempdir_in(&self.dir).unwrap();
+        let file = folder.path().join("config.json");
+        self.run(1, &["config", "export", file.to_str().unwrap()], "").await;
+        let mut config: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
+        edit(&mut config);
+        std::fs::write(&file, config.to_string()).unwrap();
+        self.run(1, &["config", "import", file.to_str().unwrap()], "").await;
+    }
+
     /// Applies LDIF to CORP as its administrator.
     pub(crate) async fn modify_directory(&self, ldif: &str) {
         match &self.ldap {
@@ -219,6 +232,10 @@ impl World {
 
     /// Silences the connections that others open to a node. The first call restarts the node behind a relay; a leader then leads again.
     pub(crate) async fn block_inbound(&mut self, node: u64, blocked: bool) {
+        self.block_callers(node, if blocked { BlockedCallers::All } else { BlockedCallers::None }).await;
+    }
+
+    pub(crate) async fn block_callers(&mut self, node: u64, blocked: BlockedCallers) {
         let firewall = match self.firewalls.remove(&node) {
             Some(firewall) => firewall,
             None => self.install_firewall(node).await,

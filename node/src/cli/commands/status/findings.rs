@@ -3,11 +3,15 @@
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::escape_controls;
 use crate::host::data_dir::DataDir;
-use crate::host::env::SystemClock;
+use crate::host::env::{SystemClock, SystemEntropy};
+use crate::host::key_protection::KeyProtection;
 use crate::host::{last_stop, own_files};
+use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use crate::telemetry::health::{NodeStatus, host_findings};
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::projections::findings::{Finding, Severity, findings};
+use passquorum_domain::types::ids::NodeId;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -42,7 +46,16 @@ pub(crate) fn of_stopped_node(data: &DataDir, error: &ClientError) -> Vec<Findin
     if !matches!(error, ClientError::NotRunning { .. }) {
         return Vec::new();
     }
-    last_stop::read(data).into_iter().chain(own_files::check(data)).collect()
+    let of_files =
+        own_files::check(data).into_iter().map(|finding| Finding { node: read_node_id(data), ..finding });
+    last_stop::read(data).into_iter().chain(of_files).collect()
+}
+
+/// `None` if the node's keys are sealed or damaged. It uses no credential, with which loading would seal plain keys.
+fn read_node_id(data: &DataDir) -> Option<NodeId> {
+    let protection = KeyProtection::from_credentials_dir(None, Arc::new(SystemEntropy)).ok()?;
+    let folder = KeyFolder { path: data.keys_dir(), protection };
+    Some(NodeKeys::load(&folder).ok()?.tls.identity.node)
 }
 
 pub(super) fn severity_label(severity: Severity) -> &'static str {
