@@ -176,7 +176,11 @@ impl PeerService for Member {
             PeerRequestKind::History => self.serve_history(&payload).await,
             PeerRequestKind::Health => self.serve_health(peer.node, &payload),
             PeerRequestKind::Renew => {
-                let request = RenewalRequest::decode_request(&payload)?;
+                let mut request = RenewalRequest::decode_request(&payload)?;
+                // A DMZ node authenticates nobody, so it cannot act in another's name.
+                if !role.holds_keys() && request.actor != Actor::Realm {
+                    request.actor = Actor::LocalOperator(peer.node);
+                }
                 self.renew_as_leader(peer.node, &request).await.into_response()
             }
             PeerRequestKind::Gateway | PeerRequestKind::ForwardStep => {

@@ -54,7 +54,7 @@ impl Member {
         let target = self.choose_successor(to)?;
         let address = self.address_of(target).ok_or(MembershipError::NoSuchNode(target))?;
         let resume_heartbeats = || self.raft.runtime_config().heartbeat(true);
-        let Some(_guard) = TransferGuard::try_acquire(&self.is_transferring, resume_heartbeats) else {
+        let Some(guard) = TransferGuard::try_acquire(&self.is_transferring, resume_heartbeats) else {
             return Err(MembershipError::Refused("leadership is already being transferred".into()));
         };
         self.wait_for_log(target).await?;
@@ -92,6 +92,13 @@ impl Member {
             if let Some(leader) = self.wait_for_other_leader(ELECTION_RETRY_DELAY).await {
                 return Ok(leader);
             }
+        }
+        drop(guard);
+        // A successor may be unable to connect to this node, which then learns of it only from the answer to a heartbeat.
+        if to.is_some()
+            && let Some(leader) = self.wait_for_other_leader(self.tuning.lease()).await
+        {
+            return Ok(leader);
         }
         Err(MembershipError::Refused(format!("node {target} was not elected; this node remains the leader")))
     }

@@ -24,7 +24,7 @@ impl Member {
         let Some(applied) = applied.filter(|_| self.certified_role != NodeRole::Voter) else { return Ok(()) };
         let is_excluded = previous.is_some_and(|id| exclude_each_other(id, applied))
             || entries.iter().any(|entry| exclude_each_other(entry.log_id, applied));
-        if !is_excluded && !self.has_applied_other_commands(entries, applied.index).await {
+        if !is_excluded && !self.has_applied_other_commands(entries, applied).await {
             return Ok(());
         }
         // A deposed leader may lack committed entries. Raft refuses it by its vote.
@@ -40,9 +40,15 @@ impl Member {
     }
 
     /// After a rollback the same node may lead the same term again, and use its log ids a second time.
-    async fn has_applied_other_commands(&self, entries: &[Entry<TypeConfig>], applied: u64) -> bool {
-        let Some(sent) = entries.iter().rfind(|entry| entry.log_id.index <= applied) else { return false };
+    async fn has_applied_other_commands(&self, entries: &[Entry<TypeConfig>], applied: LogId<u64>) -> bool {
+        let Some(sent) = entries.iter().rfind(|entry| entry.log_id.index <= applied.index) else {
+            return false;
+        };
         let EntryPayload::Normal(batch) = &sent.payload else { return false };
+        // After a snapshot is installed, the log may hold entries that were never committed, until it is purged.
+        if self.integrity.store.read_entry(applied.index).await.is_none_or(|last| last.log_id != applied) {
+            return false;
+        }
         let own = self.integrity.store.read_entry(sent.log_id.index).await;
         own.is_some_and(|own| match own.payload {
             EntryPayload::Normal(own) => own

@@ -64,10 +64,14 @@ async fn a_dmz_node_can_only_warn_about_itself() {
     let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let finding = || Finding::new(FindingCode::DiskFailed, "what", "remedy");
     rig.node(dmz.0).board().set("test", vec![finding(), finding().on(NodeId(2)), finding().on(dmz)]);
+    for code in [FindingCode::SetupUnfinished, FindingCode::TestCopy] {
+        rig.node(dmz.0).board().set(code.as_str(), vec![Finding::new(code, "what", "remedy").on(dmz)]);
+    }
     rig.node(dmz.0).board().record_bind(REFUSED_BIND);
     let board = rig.node(1).board();
     let report = exchange_until(&rig, || board.peers().remove(&dmz)).await;
-    assert_eq!(report.findings, [finding().on(dmz).with_severity(Severity::Warning)]);
+    let marked = Finding { remedy: format!("DMZ node {dmz} advises: remedy"), ..finding() };
+    assert_eq!(report.findings, [marked.on(dmz).with_severity(Severity::Warning)]);
     assert_eq!(board.last_bind(&REFUSED_BIND.credential), None);
     rig.stop().await;
 }

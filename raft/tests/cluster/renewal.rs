@@ -58,6 +58,19 @@ async fn every_role_gets_a_certificate_for_the_name_that_it_has() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_dmz_node_cannot_renew_in_the_name_of_another_actor() {
+    let mut rig = Rig::three().await;
+    let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
+    certify_everywhere(&rig);
+    let leader = rig.leader().await;
+    rig.node(dmz.0).renew_certificate("key".into(), Actor::LocalOperator(leader)).await.unwrap();
+    let state = rig.node(leader.0).read(Consistency::Linearizable).await.unwrap();
+    let record = state.audit().find(|record| record.event == AuditEvent::NodeCertified(dmz, UNTIL)).unwrap();
+    assert_eq!(record.actor, Actor::LocalOperator(dmz));
+    rig.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_was_removed_gets_none() {
     let mut rig = Rig::three().await;
     certify_everywhere(&rig);

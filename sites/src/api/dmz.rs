@@ -2,7 +2,7 @@
 
 use super::auth::ApiCaller;
 use super::keys;
-use super::monitors::can_monitor;
+use super::monitors::can_monitor_dmz_node;
 use crate::extract::source::{LocalOperator, PeerAddress};
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
@@ -16,7 +16,7 @@ use passquorum_sites_engine::ports::Ports;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// A proxy on the node's host would otherwise let the Internet in, so these count whether or not it is trusted.
+/// A proxy in a listed network would otherwise let the Internet in, so these count whether or not it is trusted.
 const PROXY_HEADERS: [&str; 4] = ["forwarded", "via", "x-forwarded-for", "x-real-ip"];
 
 /// Opens the routes to monitors that connect directly. Everyone else gets 404.
@@ -31,7 +31,10 @@ async fn require_monitor(
 ) -> Response {
     let is_proxied = PROXY_HEADERS.into_iter().any(|name| request.headers().contains_key(name));
     let peer = request.extensions().get::<PeerAddress>().copied();
-    if is_proxied || !peer.is_some_and(|peer| can_monitor(&consensus.local_state(), peer.0)) {
+    if is_proxied
+        || !peer
+            .is_some_and(|peer| can_monitor_dmz_node(&consensus.local_state(), consensus.node_id(), peer.0))
+    {
         return StatusCode::NOT_FOUND.into_response();
     }
     next.run(request).await

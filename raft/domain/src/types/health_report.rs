@@ -128,8 +128,17 @@ impl HealthReport {
 
     /// An attacker may control a DMZ node, so it is believed only about itself, and cannot lower the verdict.
     pub(super) fn restrict_to_dmz_node(self, node: NodeId) -> Self {
-        let findings = self.findings.into_iter().filter(|finding| finding.node == Some(node));
-        let cap = |finding: Finding| Finding { severity: finding.severity.max(Severity::Warning), ..finding };
+        let findings = self.findings.into_iter().filter(|finding| {
+            // These two lower the verdict at any severity.
+            finding.node == Some(node)
+                && !matches!(finding.code, FindingCode::SetupUnfinished | FindingCode::TestCopy)
+        });
+        let cap = |finding: Finding| Finding {
+            severity: finding.severity.max(Severity::Warning),
+            // Operators run what a remedy says on voters, so they must see who wrote it.
+            remedy: format!("DMZ node {node} advises: {}", finding.remedy),
+            ..finding
+        };
         let subject = Expiry::node_subject(node);
         let is_own =
             |expiry: &Expiry| expiry.kind == ExpiryKind::SiteCertificate && expiry.subject == subject;

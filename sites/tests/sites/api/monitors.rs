@@ -8,7 +8,9 @@ use axum::body::Body;
 use axum::routing::get;
 use http::Request;
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
+use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::ApiScope;
+use passquorum_domain::types::ids::NodeId;
 use passquorum_sites::api::dmz;
 use passquorum_sites::{LocalOperator, PeerAddress, ServedSite, SiteSettings, Sites};
 
@@ -83,5 +85,16 @@ async fn a_dmz_node_admits_only_monitors_that_connect_directly() {
         let mut proxied = from(peer);
         proxied.headers_mut().insert("x-forwarded-for", "203.0.113.9".parse().unwrap());
         assert_eq!(api.send(proxied).await.status.as_u16(), 404, "{peer}");
+    }
+}
+
+#[tokio::test]
+async fn a_dmz_node_on_a_network_does_not_admit_its_own_host() {
+    let mut api = Api::new();
+    let metrics = Router::new().route("/metrics", get(|| async { "told" }));
+    api.router = dmz::restrict_to_monitors(metrics, &api.world.ports());
+    api.consensus.apply(Action::MoveNode(NodeId(1), "192.0.2.4:7400".parse().unwrap())).unwrap();
+    for peer in ["127.0.0.1", "::1", "192.0.2.4"] {
+        assert_eq!(api.send(from(peer)).await.status.as_u16(), 404, "{peer}");
     }
 }
