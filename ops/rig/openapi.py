@@ -19,6 +19,7 @@ import http.client
 import json
 import os
 import re
+import socket
 import ssl
 import sys
 import time
@@ -403,7 +404,11 @@ class Recipes:
     """What is asked of each operation, by its id."""
 
     RECIPIENT = {"recipient": "pqr1." + base64.urlsafe_b64encode(bytes([9]) + bytes(31)).decode().rstrip("=")}
-    MAIL = {"servers": [{"host": "mail.invalid", "port": 2525, "security": "starttls"}],
+    # The nodes dial each server that is saved. This one does not listen, so they are refused.
+    SERVER = socket.socket()
+    SERVER.bind(("127.0.0.1", 0))
+    PORT = SERVER.getsockname()[1]
+    MAIL = {"servers": [{"host": "127.0.0.1", "port": PORT, "security": "starttls"}],
             "sender": "passwords@corp.example", "sender_name": "Passwords"}
     # People of the demonstration.
     OPERATOR = {"name": "hugo", "password": "Velvet-Anchor-6"}
@@ -809,7 +814,7 @@ class Recipes:
         self.get("listWebhooks", query={"consistency": "local"})
 
     def putWebhook(self):
-        webhook = {"name": "SIEM", "url": "https://siem.invalid/in", "events": ["nodes"]}
+        webhook = {"name": "SIEM", "url": f"https://127.0.0.1:{self.PORT}/in", "events": ["nodes"]}
         secret = {"secret": "whsec_" + base64.b64encode(bytes(32)).decode()}
         self.on_top("putWebhook", [422], lambda _: webhook, lambda _: {"id": NOBODY})
         self.on_top("putWebhook", [200], lambda _: {**webhook, **secret}, lambda _: {"id": NOBODY})
@@ -823,7 +828,7 @@ class Recipes:
 
     def putConnectedSystem(self):
         def system(**token):
-            return {"label": "Wiki", "target": {"scim": {"url": "https://scim.invalid/v2", "excluded_groups": ["admins"], **token}}}
+            return {"label": "Wiki", "target": {"scim": {"url": f"https://127.0.0.1:{self.PORT}/v2", "excluded_groups": ["admins"], **token}}}
 
         self.on_top("putConnectedSystem", [422], lambda _: system(), lambda _: {"name": "wiki"})
         self.on_top("putConnectedSystem", [200], lambda _: system(token="a token of the rig"), lambda _: {"name": "wiki"})
@@ -847,7 +852,7 @@ class Recipes:
 
     def putFactors(self):
         def factors(**secret):
-            server = {"address": "radius.invalid:1812", "timeout": 5000, **secret}
+            server = {"address": f"127.0.0.1:{self.PORT}", "timeout": 5000, **secret}
             return {"radius": {"label": "Token", "user_attribute": "mail", "nas_identifier": "rig", "servers": [server]}}
 
         self.on_top("putFactors", [422], lambda _: factors(), lambda _: {})
@@ -870,7 +875,7 @@ class Recipes:
 
     def moveHistory(self):
         self.get("moveHistory", body={"database": None})
-        database = {"address": "db.invalid:5432", "name": "one", "user": "rig", "password": "of the rig", "clear_text": True}
+        database = {"address": f"127.0.0.1:{self.PORT}", "name": "one", "user": "rig", "password": "of the rig", "clear_text": True}
         self.get("moveHistory", [422], body={"database": database})
 
     def listMethods(self): self.get("listMethods", body={"name": "alice"})

@@ -187,13 +187,17 @@ async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_w
     let there = Realm::start_with(&folder.path().join("there"), &["--nodes", "1"]).await;
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
     let authority = here.line["authority"].as_str().unwrap();
+    // The nodes probe this server. It does not listen, so they are refused.
+    let server = tokio::net::TcpSocket::new_v4().unwrap();
+    server.bind("127.0.0.1:0".parse().unwrap()).unwrap();
+    let url = format!("ldaps://{}", server.local_addr().unwrap());
     let set = [
         "connection",
         "set",
         "--alias",
         "CORP",
         "--server",
-        "ldaps://dc1.corp.example",
+        &url,
         "--base",
         "DC=corp,DC=example",
         "--authorities",
