@@ -168,6 +168,13 @@ async fn one_reset_reaches_three_systems_and_a_failed_one_is_tried_again() {
     assert_eq!(works(&world, one_refuses).await, [true, false, true]);
     browser.stop().await.unwrap();
 
+    // A node whose last probe met the outage would pass the step to one that is not killed.
+    let is_reached = || async {
+        let status = world.realm.status(1).await.ok()?;
+        let mut codes = status["findings"].as_array()?.iter().filter_map(|finding| finding["code"].as_str());
+        codes.all(|code| !code.starts_with("directory-")).then_some(())
+    };
+    wait::until("every node reaches OpenLDAP again", TIMEOUT, is_reached).await.unwrap();
     let leader = world.leader(1).await;
     let dying = world.base(leader);
     let other = world.other_than(&[leader]);

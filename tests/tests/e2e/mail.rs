@@ -184,6 +184,18 @@ async fn bad_smtp_responses_neither_crash_nodes_nor_block_delivery() {
     ];
     let alone: Vec<Value> = odd.iter().map(Odd::settings).collect();
     world.set(json!([alone[0], alone[1], alone[2], world.good()])).await;
+    // The leader tests all servers at once. Those connections must not count as attempts to deliver.
+    let url = format!("{}/status", world.cluster.node(1).unwrap().health);
+    let subject = format!("mail server 127.0.0.1:{}", odd[2].port);
+    let is_reported = || async {
+        let response = world.client.get(&url).bearer_auth(&world.token).send().await.ok()?;
+        let status: Value = response.json().await.ok()?;
+        status["findings"].as_array()?.iter().any(|finding| finding["subject"] == subject).then_some(())
+    };
+    wait::until(&format!("the {subject} is a finding"), SOON, is_reported).await.unwrap();
+    for odd in &odd {
+        odd.connections.store(0, Ordering::Relaxed);
+    }
     for node in 1..=3 {
         let mail = world.queue(node, "alice@corp.example").await;
         let sent = world.becomes(node, &mail, json!("sent")).await;

@@ -38,7 +38,8 @@ async fn provider(listener: TcpListener, tls: TlsAcceptor) {
             _ => (400, ""),
         };
         let answer = format!("HTTP/1.1 {status} -\r\nContent-Length: {}\r\n\r\n{body}", body.len());
-        stream.write_all(answer.as_bytes()).await.unwrap();
+        // A leader may be killed while its test asks for a token.
+        let _ = stream.write_all(answer.as_bytes()).await;
     }
 }
 
