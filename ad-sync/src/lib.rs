@@ -42,5 +42,5 @@ mod users;
 
 pub use connection::dns::{DnsError, DnsResolver, SrvTarget};
 pub use connection::tls::classify_tls;
-pub use pool::{BindMonitor, BindPassword};
+pub use pool::{BindMonitor, BindPassword, BindPurpose};
 pub use users::profile::ProfileAttributes;

@@ -9,7 +9,7 @@ mod bind;
 mod controller_list;
 
 pub(crate) use bind::{BindAccount, to_failure};
-pub use bind::{BindMonitor, BindPassword};
+pub use bind::{BindMonitor, BindPassword, BindPurpose};
 pub(crate) use controller_list::{ControllerPreference, PooledController};
 
 use crate::connection::dns::DnsResolver;
@@ -46,7 +46,7 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 const OPEN_TIMEOUT: Duration = Duration::from_secs(12);
 /// The time between two checks of the unreachable controllers and of the age of the DNS answers.
 const HEALTH_CHECK_INTERVAL: Duration = Duration::from_secs(10);
-/// How long to remember that the domain refused the access account's bind. Otherwise each user's request would be one
+/// How long a pool without a monitor remembers a refused bind. Otherwise each request would be one
 /// more wrong attempt, and lock the account.
 const BIND_REFUSAL_TTL: Duration = Duration::from_secs(15);
 
@@ -64,6 +64,8 @@ pub(crate) enum ReadOnlyControllers {
 
 pub(crate) struct LdapPool {
     controller_list: ControllerList,
+    /// False for the pools of the mirror and of pushes, whose failures say little about the whole connection.
+    has_all_servers: bool,
     read_only: ReadOnlyControllers,
     tls: Arc<ClientConfig>,
     account: BindAccount,
@@ -114,10 +116,17 @@ impl LdapPool {
         resolver: Arc<DnsResolver>,
         tls: Arc<ClientConfig>,
         account: BindAccount,
+        has_all_servers: bool,
     ) -> Arc<Self> {
         let controller_list = ControllerList::new(servers, resolver);
-        let pool =
-            Arc::new(Self { controller_list, read_only, tls, account, bind_refusal: Mutex::default() });
+        let pool = Arc::new(Self {
+            controller_list,
+            has_all_servers,
+            read_only,
+            tls,
+            account,
+            bind_refusal: Mutex::default(),
+        });
         tokio::spawn(maintain(Arc::downgrade(&pool)));
         pool
     }
@@ -140,23 +149,28 @@ impl LdapPool {
             if started.elapsed() >= FAILOVER_TIMEOUT {
                 break;
             }
-            match self.run_on(&controller, operation, is_for_user, &request).await {
-                Err(error) if can_fail_over(&error) => {
-                    tracing::warn!(
-                        dc = %error.dc, operation, reason = %error.reason,
-                        "a domain controller failed; trying the next one"
-                    );
-                    // An untrusted certificate is the more helpful error.
-                    if first_failure
-                        .as_ref()
-                        .is_none_or(|first| first.reason == DirectoryErrorKind::Unreachable)
-                    {
-                        first_failure = Some(error);
+            let error = match self.run_on(&controller, operation, &request).await {
+                Err(error) if can_fail_over(&error) => error,
+                outcome => {
+                    // A background task's old connection says nothing about those of users.
+                    if is_for_user && outcome.is_ok() {
+                        self.record_reach(true);
                     }
+                    return outcome;
                 }
-                outcome => return outcome,
+            };
+            if error.reason != DirectoryErrorKind::BindRefused {
+                tracing::warn!(
+                    dc = %error.dc, operation, reason = %error.reason,
+                    "a domain controller failed; trying the next one"
+                );
+            }
+            // An untrusted certificate or a refused bind is the more helpful error.
+            if first_failure.as_ref().is_none_or(|first| first.reason == DirectoryErrorKind::Unreachable) {
+                first_failure = Some(error);
             }
         }
+        self.record_reach(false);
         Err(first_failure.unwrap_or_else(|| error::from_kind("", operation, DirectoryErrorKind::Unreachable)))
     }
 
@@ -185,15 +199,13 @@ impl LdapPool {
         if controller.is_unreachable() {
             return Err(error::from_kind(&controller.name, operation, DirectoryErrorKind::Unreachable));
         }
-        self.run_on(controller, operation, false, &request).await
+        self.run_on(controller, operation, &request).await
     }
 
-    /// While binds are paused, only a request for a user opens a connection.
     async fn run_on<'a, T, F, Fut>(
         &'a self,
         controller: &Arc<PooledController>,
         operation: &'static str,
-        is_for_user: bool,
         request: &F,
     ) -> Result<T, DirectoryError>
     where
@@ -207,14 +219,7 @@ impl LdapPool {
             let is_fresh = idle.is_none();
             let connection = match idle {
                 Some(connection) => connection,
-                None if !is_for_user && self.is_paused() => {
-                    return Err(error::from_kind(
-                        &controller.name,
-                        operation,
-                        DirectoryErrorKind::BindRefused,
-                    ));
-                }
-                None => self.connect(controller, operation).await?,
+                None => self.connect(controller, operation, BindPurpose::Request).await?,
             };
             let lease = ControllerLease {
                 pool: self,
@@ -251,17 +256,23 @@ impl LdapPool {
         &self,
         controller: &PooledController,
         operation: &'static str,
+        purpose: BindPurpose,
     ) -> Result<LdapConnection, DirectoryError> {
+        let paused = || error::from_kind(&controller.name, operation, DirectoryErrorKind::BindRefused);
+        if !self.may_bind(&controller.name, purpose) {
+            return Err(paused());
+        }
         if let Some((since, refusal)) = &*lock(&self.bind_refusal)
             && since.elapsed() < BIND_REFUSAL_TTL
-            && self.account.password.monitor.as_ref().is_none_or(|monitor| monitor.is_paused())
+            && self.monitor().is_none()
         {
             return Err(DirectoryError { operation, ..refusal.clone() });
         }
-        let open = async { self.bind(controller, self.dial(controller, &self.tls).await?).await };
+        let open = async { self.bind(controller, self.dial(controller, &self.tls).await?, purpose).await };
         let timed_out = |_| Err(LdapConnectError::Unreachable("it took too long to answer".to_owned()));
         let cause = match tokio::time::timeout(OPEN_TIMEOUT, open).await.unwrap_or_else(timed_out) {
-            Ok(connection) => {
+            Ok(None) => return Err(paused()),
+            Ok(Some(connection)) => {
                 controller.mark_reachable();
                 let is_unusable = connection.is_read_only() && self.read_only == ReadOnlyControllers::Skip;
                 lock(&controller.state).is_unusable = is_unusable;
@@ -297,7 +308,7 @@ impl LdapPool {
         self.run(operation, ControllerPreference::First, |_| async { Ok(()) }).await
     }
 
-    /// Checks each controller over a new connection, one after the other. Stops when one refuses the access account,
+    /// Checks each controller over a new connection, one after the other. Stops when the domain refuses the account,
     /// since each wrong password counts towards the domain's lockout.
     pub(crate) async fn check_controllers(&self, operation: &'static str) -> Vec<ControllerCheck> {
         *lock(&self.bind_refusal) = None;
@@ -309,13 +320,14 @@ impl LdapPool {
                 CheckOutcome::Skipped
             } else {
                 lock(&controller.state).idle.clear();
-                match self.connect(&controller, operation).await {
+                match self.connect(&controller, operation, BindPurpose::ManualCheck).await {
                     Ok(connection) => {
                         controller.put_idle(connection);
                         CheckOutcome::Healthy
                     }
                     Err(error) => {
-                        is_bind_refused = error.reason == DirectoryErrorKind::BindRefused;
+                        is_bind_refused =
+                            error.reason == DirectoryErrorKind::BindRefused && !self.may_ask_another();
                         CheckOutcome::Failed(error)
                     }
                 }
@@ -329,8 +341,7 @@ impl LdapPool {
     async fn retry_unreachable(&self) {
         for controller in self.controller_list.all().await {
             if controller.is_unreachable()
-                && !self.is_paused()
-                && let Ok(connection) = self.connect(&controller, "reach again").await
+                && let Ok(connection) = self.connect(&controller, "reach again", BindPurpose::Request).await
             {
                 tracing::info!(dc = %controller.name, "the domain controller can be reached again");
                 controller.put_idle(connection);
@@ -371,7 +382,8 @@ pub(crate) fn open(
         password: bind_password,
         user_scope: (schema, settings.base.clone()),
     };
-    Ok(LdapPool::new(servers, read_only, resolver, tls, account))
+    let has_all_servers = parse_servers(connection, settings).is_ok_and(|all| all == servers);
+    Ok(LdapPool::new(servers, read_only, resolver, tls, account, has_all_servers))
 }
 
 /// Maintains a pool until it is dropped.
@@ -403,9 +415,11 @@ fn log_call(server: &str, operation: &str, started: Instant, result: &str) {
     tracing::debug!(server, operation, result, elapsed_ms, "outside call");
 }
 
-/// Whether to try the next controller: this one is unreachable, untrusted, busy or read-only, and has changed nothing.
+/// Whether to try the next controller: this one cannot be used, and has changed nothing.
 fn can_fail_over(error: &DirectoryError) -> bool {
-    error.retry == RetrySafety::Safe || error.reason.is_untrusted()
+    error.retry == RetrySafety::Safe
+        || error.reason.is_untrusted()
+        || error.reason == DirectoryErrorKind::BindRefused
 }
 
 impl PooledController {
@@ -438,43 +452,4 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn pool(servers: &[&str]) -> Arc<LdapPool> {
-        let servers = servers.iter().map(|server| ServerEntry::parse(server).unwrap()).collect();
-        let authority = rcgen::generate_simple_self_signed(["dc".to_owned()]).unwrap().cert.pem();
-        let account = BindAccount {
-            name: "svc".to_owned(),
-            password: "secret".into(),
-            user_scope: (
-                &LdapSchema::ACTIVE_DIRECTORY,
-                "DC=corp,DC=example,DC=test".to_owned().try_into().unwrap(),
-            ),
-        };
-        let tls = tls::client_config(&authority).unwrap();
-        LdapPool::new(servers, ReadOnlyControllers::Skip, Arc::new(DnsResolver::from_system()), tls, account)
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn a_controller_without_a_free_slot_counts_as_unreachable() {
-        let pool = pool(&["ldaps://a"]);
-        let controller = Arc::clone(&pool.controller_list.controllers().await[0]);
-        let _busy = controller.permits.acquire_many(MAX_CONNECTIONS as u32).await.unwrap();
-        let error = pool.run("find", ControllerPreference::First, |_| async { Ok(()) }).await.unwrap_err();
-        assert_eq!(error.reason, DirectoryErrorKind::Unreachable);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn after_a_refused_bind_the_account_is_not_tried_again_for_a_while() {
-        // No program listens on this port, so an attempt to connect would return `Unreachable`.
-        let pool = pool(&["ldaps://127.0.0.1:1"]);
-        let refusal = error::from_kind("a", "find", DirectoryErrorKind::BindRefused);
-        *lock(&pool.bind_refusal) = Some((Instant::now(), refusal));
-        let attempt = || pool.run("read", ControllerPreference::First, |_| async { Ok(()) });
-        let error = attempt().await.unwrap_err();
-        assert_eq!((error.reason, error.operation), (DirectoryErrorKind::BindRefused, "read"));
-        tokio::time::advance(BIND_REFUSAL_TTL).await;
-        assert_eq!(attempt().await.unwrap_err().reason, DirectoryErrorKind::Unreachable);
-    }
-}
+mod tests;

@@ -3,9 +3,9 @@
 
 use crate::connection::dns::DnsResolver;
 use crate::connection::schema::LdapSchema;
-use crate::connection::{LdapConnection, LdapEntry, filter, tls};
+use crate::connection::{LdapConnectError, LdapConnection, LdapEntry, connect, filter, tls};
 use crate::error::{self, LdapRequestError};
-use crate::pool::{self, BindPassword, ControllerPreference, LdapPool, ReadOnlyControllers};
+use crate::pool::{self, BindPassword, BindPurpose, ControllerPreference, LdapPool, ReadOnlyControllers};
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::ControllerAddress;
@@ -21,15 +21,22 @@ use passquorum_samr::{
 };
 use rustls::ClientConfig;
 use secrecy::{ExposeSecret as _, SecretString};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpStream;
-use tokio::time::timeout;
+use tokio::sync::{Mutex, OnceCell};
+use tokio::time::{Instant, timeout};
 
 /// How many controllers are asked at a time.
 const MAX_CONCURRENT_PROBES: usize = 32;
 /// The time limit for all questions to one controller, and for reading its report there.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long a controller that has refused a logon gets no other.
+const LOGON_RETRY_DELAY: Duration = Duration::from_secs(600);
+
+/// The result of the one bind that precedes the logons of a round.
+type PasswordCheck = OnceCell<Result<(), DirectoryError>>;
 
 pub struct LdapsControllers {
     pool: Arc<LdapPool>,
@@ -37,6 +44,32 @@ pub struct LdapsControllers {
     tls: Arc<ClientConfig>,
     bind_name: String,
     bind_password: SecretString,
+    sessions: Mutex<BTreeMap<String, ControllerSessions>>,
+}
+
+/// They stay open between rounds, so that a round costs no logon.
+#[derive(Default)]
+struct ControllerSessions {
+    ldap: LogonState<LdapConnection>,
+    samr: LogonState<SamrClient<TcpStream>>,
+}
+
+struct LogonState<T> {
+    connection: Option<T>,
+    refusal: Option<(Instant, String)>,
+}
+
+impl<T> Default for LogonState<T> {
+    fn default() -> Self {
+        Self { connection: None, refusal: None }
+    }
+}
+
+impl<T> LogonState<T> {
+    fn recent_refusal(&self) -> Option<&str> {
+        let (at, reason) = self.refusal.as_ref()?;
+        (at.elapsed() < LOGON_RETRY_DELAY).then_some(reason.as_str())
+    }
 }
 
 /// A controller as its computer account shows it.
@@ -82,6 +115,7 @@ impl LdapsControllers {
             tls,
             bind_name: settings.bind_name.clone(),
             bind_password: bind_password.secret,
+            sessions: Mutex::default(),
         })
     }
 
@@ -94,8 +128,6 @@ impl LdapsControllers {
         probe_version: Option<&RulesVersion>,
         entropy: &dyn Entropy,
     ) -> Result<Vec<ControllerObservation>, DirectoryError> {
-        // One bind first: with an outdated password, a logon at every controller would lock the access account.
-        self.pool.check_connection("list the controllers").await?;
         let list = self.pool.run("list the controllers", ControllerPreference::First, |lease| async move {
             Ok((
                 list_controllers(&lease.connection).await?,
@@ -104,13 +136,36 @@ impl LdapsControllers {
         });
         let (controllers, logon) = list.await?;
         let logon = &logon;
-        let observe = |controller: ControllerAccount| async move {
-            let results =
-                async { Some(self.run_probes(&controller.host, logon, probe_version?, entropy).await) };
-            let (report, results) = tokio::join!(self.fetch_report(&controller), results);
-            ControllerObservation { name: controller.host, report, probe: results }
+        let password_check = PasswordCheck::new();
+        let check = &password_check;
+        let mut previous = std::mem::take(&mut *self.sessions.lock().await);
+        let observe = move |controller: ControllerAccount| {
+            let ControllerSessions { mut ldap, mut samr } =
+                previous.remove(&controller.host).unwrap_or_default();
+            async move {
+                let results = async {
+                    Some(
+                        self.run_probes(&controller.host, logon, probe_version?, entropy, &mut samr, check)
+                            .await,
+                    )
+                };
+                let report = self.fetch_report(&controller, &mut ldap, check);
+                let (report, results) = tokio::join!(report, results);
+                self.sessions.lock().await.insert(controller.host.clone(), ControllerSessions { ldap, samr });
+                ControllerObservation { name: controller.host, report, probe: results }
+            }
         };
-        Ok(stream::iter(controllers).map(observe).buffered(MAX_CONCURRENT_PROBES).collect().await)
+        let observations =
+            stream::iter(controllers).map(observe).buffered(MAX_CONCURRENT_PROBES).collect().await;
+        check.get().cloned().transpose()?;
+        Ok(observations)
+    }
+
+    /// One bind comes first: with an outdated password, a logon at every controller would lock the access account.
+    async fn may_log_on(&self, host: &str, check: &PasswordCheck) -> bool {
+        let address = ControllerAddress::parse(&format!("ldaps://{host}"));
+        address.is_ok_and(|address| self.pool.may_bind(&address.to_string(), BindPurpose::Request))
+            && check.get_or_init(|| self.pool.check_connection("list the controllers")).await.is_ok()
     }
 
     async fn resolve_logon_name(
@@ -132,15 +187,34 @@ impl LdapsControllers {
     }
 
     /// Reads the report on the controller itself, where it is newest. Otherwise reads the copy on another controller.
-    async fn fetch_report(&self, controller: &ControllerAccount) -> Option<AgentReport> {
+    async fn fetch_report(
+        &self,
+        controller: &ControllerAccount,
+        state: &mut LogonState<LdapConnection>,
+        check: &PasswordCheck,
+    ) -> Option<AgentReport> {
         let direct = async {
+            if let Some(connection) = state.connection.take() {
+                let report = read_report(&connection, controller).await;
+                if !matches!(report, Err(LdapRequestError::NotDone | LdapRequestError::NoResponse)) {
+                    state.connection = Some(connection);
+                    return report.ok();
+                }
+            }
             let address = ControllerAddress::parse(&format!("ldaps://{}", controller.host)).ok()?;
-            let password = self.bind_password.expose_secret();
-            let connection =
-                LdapConnection::open(&address, &self.resolver, &self.tls, &self.bind_name, password)
-                    .await
-                    .ok()?;
-            read_report(&connection, controller).await.ok()
+            let unbound = connect(&address, &self.resolver, &self.tls).await.ok()?;
+            if state.recent_refusal().is_some() || !self.may_log_on(&controller.host, check).await {
+                return None;
+            }
+            let bound =
+                LdapConnection::bind(unbound, &self.bind_name, self.bind_password.expose_secret()).await;
+            if let Err(LdapConnectError::BindRefused(result)) = &bound
+                && error::from_bind_result(&controller.host, "bind", result).reason
+                    == DirectoryErrorKind::BindRefused
+            {
+                state.refusal = Some((Instant::now(), error::diagnostic(result)));
+            }
+            read_report(state.connection.insert(bound.ok()?), controller).await.ok()
         };
         if let Ok(Some(report)) = timeout(PROBE_TIMEOUT, direct).await {
             return report;
@@ -157,30 +231,41 @@ impl LdapsControllers {
         logon: &NtlmLogonName,
         version: &RulesVersion,
         entropy: &dyn Entropy,
+        state: &mut LogonState<SamrClient<TcpStream>>,
+        check: &PasswordCheck,
     ) -> Result<ProbeResults, String> {
+        if let Some(refusal) = state.recent_refusal() {
+            return Err(refusal.to_owned());
+        }
         let mut random = [0; 24];
         entropy.fill(&mut random);
         let request = async {
+            if let Some(mut samr) = state.connection.take()
+                && let Ok(validations) = validate_probes(&mut samr, version).await
+            {
+                state.connection = Some(samr);
+                return Ok(Some(validations));
+            }
             let port = find_port(self.connect(host, ENDPOINT_MAPPER_PORT).await?).await?;
             let account = NtlmCredentials {
                 domain: &logon.domain,
                 user: &logon.user,
                 password: self.bind_password.expose_secret(),
             };
-            let mut samr = SamrClient::bind(self.connect(host, port).await?, host, account, random).await?;
-            let mut validations = Vec::new();
-            for kind in [
-                ProbeKind::Acceptable,
-                ProbeKind::Unacceptable,
-                ProbeKind::HasVersion(version.clone()),
-                ProbeKind::AgentRuns,
-            ] {
-                validations.push(samr.validate(probe::PROBE_ACCOUNT, &kind.password()).await?);
+            let stream = self.connect(host, port).await?;
+            if !self.may_log_on(host, check).await {
+                return Ok(None);
             }
-            Ok::<_, RpcError>(validations)
+            let mut samr = SamrClient::bind(stream, host, account, random).await?;
+            let validations = validate_probes(&mut samr, version).await?;
+            state.connection = Some(samr);
+            Ok::<_, RpcError>(Some(validations))
         };
-        let reason = match timeout(PROBE_TIMEOUT, request).await {
-            Ok(Ok(validations)) => match to_probe_results(&validations) {
+        let outcome = timeout(PROBE_TIMEOUT, request).await;
+        let is_refused = matches!(outcome, Ok(Err(RpcError::AccessDenied | RpcError::Downgrade(_))));
+        let reason = match outcome {
+            Ok(Ok(None)) => "it does not accept the access account".to_owned(),
+            Ok(Ok(Some(validations))) => match to_probe_results(&validations) {
                 Some(results) => return Ok(results),
                 None => "the domain's own rules refuse the passwords that the leader asks about".to_owned(),
             },
@@ -188,7 +273,9 @@ impl LdapsControllers {
             Err(_) => "it did not answer in time; open TCP port 135 and the dynamic RPC ports for the voters"
                 .to_owned(),
         };
-        Err(format!("The leader cannot ask it for a proof: {reason}."))
+        let failure = format!("The leader cannot ask it for a proof: {reason}.");
+        state.refusal = is_refused.then(|| (Instant::now(), failure.clone()));
+        Err(failure)
     }
 
     async fn connect(&self, host: &str, port: u16) -> std::io::Result<TcpStream> {
@@ -196,6 +283,22 @@ impl LdapsControllers {
             ControllerAddress::parse(&format!("ldaps://{host}:{port}")).map_err(std::io::Error::other)?;
         self.resolver.connect(&address).await
     }
+}
+
+async fn validate_probes(
+    samr: &mut SamrClient<TcpStream>,
+    version: &RulesVersion,
+) -> Result<Vec<ValidationStatus>, RpcError> {
+    let mut validations = Vec::new();
+    for kind in [
+        ProbeKind::Acceptable,
+        ProbeKind::Unacceptable,
+        ProbeKind::HasVersion(version.clone()),
+        ProbeKind::AgentRuns,
+    ] {
+        validations.push(samr.validate(probe::PROBE_ACCOUNT, &kind.password()).await?);
+    }
+    Ok(validations)
 }
 
 /// `None` if a rule of the domain, and no filter, has decided.

@@ -3,7 +3,7 @@
 use super::LdapsDirectory;
 use crate::connection::{LdapConnection, LdapEntry, UnboundConnection, filter};
 use crate::error::{self, LdapRequestError};
-use crate::pool::{FAILOVER_TIMEOUT, PooledController, log_request, to_failure};
+use crate::pool::{BindPurpose, FAILOVER_TIMEOUT, PooledController, log_request, to_failure};
 use crate::users::dialect::StatePart;
 use crate::users::scope;
 use crate::users::time::from_file_time;
@@ -39,12 +39,15 @@ impl LdapsDirectory {
                 at,
             }));
             let is_refused = probe.failures.iter().any(ControllerFailure::is_bind_refused);
-            if is_refused || self.pool.is_paused() || started.elapsed() >= FAILOVER_TIMEOUT {
+            // A second bind shows whether the refusal is that of one replica, unless that is known already.
+            let is_decided = is_refused && (probe.works() || !self.pool.may_ask_another());
+            if is_decided || started.elapsed() >= FAILOVER_TIMEOUT {
                 probe.skipped.push(dc);
                 continue;
             }
             match self.bind_and_look_up(&controller, unbound).await {
-                Ok(connection) => {
+                Ok(None) => probe.skipped.push(dc),
+                Ok(Some(connection)) => {
                     if !probe.works() {
                         self.read_dates(&connection, with_lockout, &mut probe).await;
                     }
@@ -58,30 +61,36 @@ impl LdapsDirectory {
 
     /// Binds in spite of a pause, because an administrator asks for it. An accepted bind ends the pause.
     pub(super) async fn retry_paused_bind(&self) -> Result<(), DirectoryError> {
-        if !self.pool.is_paused() {
+        let controllers = self.pool.controllers().await;
+        if controllers.iter().all(|controller| self.pool.may_bind(&controller.name, BindPurpose::Request)) {
             return Ok(());
         }
         let checks = self.pool.check_controllers("bind").await;
+        if checks.iter().any(|check| check.outcome == CheckOutcome::Healthy) {
+            return Ok(());
+        }
         let last_error = checks.into_iter().rev().find_map(|check| match check.outcome {
             CheckOutcome::Failed(error) => Some(error),
             CheckOutcome::Healthy | CheckOutcome::Skipped => None,
         });
-        last_error.filter(|_| self.pool.is_paused()).map_or(Ok(()), Err)
+        last_error.map_or(Ok(()), Err)
     }
 
     async fn bind_and_look_up(
         &self,
         controller: &PooledController,
         unbound: UnboundConnection,
-    ) -> Result<LdapConnection, ControllerFailure> {
+    ) -> Result<Option<LdapConnection>, ControllerFailure> {
         let dc = &controller.name;
-        let bound = self.pool.bind(controller, unbound).await;
+        let bound = self.pool.bind(controller, unbound, BindPurpose::Probe).await;
         let started = Instant::now();
-        let connection = bound.map_err(|cause| to_failure(dc, OPERATION, &cause))?;
+        let Some(connection) = bound.map_err(|cause| to_failure(dc, OPERATION, &cause))? else {
+            return Ok(None);
+        };
         let connection = connection.with_deadline(started + FAILOVER_TIMEOUT);
         let result = self.look_up(&connection).await;
         log_request(dc, OPERATION, started, result.as_ref().err());
-        let Err(cause) = result else { return Ok(connection) };
+        let Err(cause) = result else { return Ok(Some(connection)) };
         let diagnostic = match &cause {
             LdapRequestError::Refused(result) => error::diagnostic(result),
             _ => String::new(),

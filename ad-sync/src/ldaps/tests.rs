@@ -91,6 +91,7 @@ fn directory(source: &FakeController, targets: &[&FakeController]) -> LdapsDirec
             Arc::new(DnsResolver::from_system()),
             Arc::clone(&tls),
             account,
+            true,
         )
     };
     let own = pool(&[source], ReadOnlyControllers::Skip);

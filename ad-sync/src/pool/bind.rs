@@ -14,11 +14,27 @@ use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::Arc;
 use tokio::time::Instant;
 
-/// Learns the answer to each bind with one password, so that all its users can stop after one refusal.
+/// Who wants to bind. It decides how long a refusal holds the bind back.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BindPurpose {
+    /// A user's step or a background task.
+    Request,
+    Probe,
+    /// An administrator asks for this bind.
+    ManualCheck,
+}
+
+/// Learns the answer to each bind with one password, so that all its users can stop before they lock the account.
 pub trait BindMonitor: Send + Sync {
+    /// Whether binds are paused at all controllers.
     fn is_paused(&self) -> bool;
-    fn record_accepted(&self);
-    fn record_refused(&self, failure: &ControllerFailure);
+    fn may_bind(&self, dc: &str, purpose: BindPurpose) -> bool;
+    /// Held during a bind, so that concurrent requests cost one refusal.
+    fn bind_lock(&self, dc: &str) -> Arc<tokio::sync::Mutex<()>>;
+    fn record_accepted(&self, dc: &str);
+    fn record_refused(&self, failure: &ControllerFailure, has_other_controller: bool);
+    /// Whether a request has found a controller.
+    fn record_reach(&self, works: bool);
 }
 
 /// The access account's password.
@@ -49,8 +65,23 @@ impl LdapPool {
         &self.account.name
     }
 
-    pub(crate) fn is_paused(&self) -> bool {
-        self.account.password.monitor.as_ref().is_some_and(|monitor| monitor.is_paused())
+    pub(super) fn monitor(&self) -> Option<&dyn BindMonitor> {
+        self.account.password.monitor.as_deref()
+    }
+
+    pub(crate) fn may_bind(&self, dc: &str, purpose: BindPurpose) -> bool {
+        self.monitor().is_none_or(|monitor| monitor.may_bind(dc, purpose))
+    }
+
+    /// Whether the next controller may be asked after a refusal.
+    pub(crate) fn may_ask_another(&self) -> bool {
+        self.monitor().is_some_and(|monitor| !monitor.is_paused())
+    }
+
+    pub(super) fn record_reach(&self, works: bool) {
+        if let Some(monitor) = self.monitor().filter(|_| self.has_all_servers) {
+            monitor.record_reach(works);
+        }
     }
 
     pub(super) async fn dial(&self, controller: &PooledController, tls: &Arc<ClientConfig>) -> DialResult {
@@ -76,22 +107,35 @@ impl LdapPool {
         controllers.iter().cloned().zip(results).collect()
     }
 
+    /// Returns `None` if an earlier refusal holds the bind back.
     pub(crate) async fn bind(
         &self,
         controller: &PooledController,
         unbound: UnboundConnection,
-    ) -> Result<LdapConnection, LdapConnectError> {
+        purpose: BindPurpose,
+    ) -> Result<Option<LdapConnection>, LdapConnectError> {
+        let has_other_controller = !self.has_all_servers
+            || self.controllers().await.iter().any(|other| other.name != controller.name);
+        let _guard = match self.monitor() {
+            Some(monitor) => Some(monitor.bind_lock(&controller.name).lock_owned().await),
+            None => None,
+        };
+        if !self.may_bind(&controller.name, purpose) {
+            return Ok(None);
+        }
         let BindAccount { name, password, user_scope: (schema, base) } = &self.account;
         let started = Instant::now();
         let bound = LdapConnection::bind(unbound, name, password.secret.expose_secret()).await;
         let failure = bound.as_ref().err().map(|cause| to_failure(&controller.name, "bind", cause));
         log_call(&controller.name, "bind", started, &describe(failure.as_ref()));
         match (&password.monitor, failure) {
-            (Some(monitor), None) => monitor.record_accepted(),
-            (Some(monitor), Some(failure)) if failure.is_bind_refused() => monitor.record_refused(&failure),
+            (Some(monitor), None) => monitor.record_accepted(&controller.name),
+            (Some(monitor), Some(failure)) if failure.is_bind_refused() => {
+                monitor.record_refused(&failure, has_other_controller);
+            }
             _ => {}
         }
-        bound?.for_users(schema, base)
+        bound?.for_users(schema, base).map(Some)
     }
 }
 

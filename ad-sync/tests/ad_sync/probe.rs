@@ -6,29 +6,46 @@ use crate::fake_controller::{
 };
 use crate::ldaps::names;
 use crate::people::CONNECTION;
-use passquorum_ad_sync::{BindMonitor, BindPassword, ldaps};
+use passquorum_ad_sync::{BindMonitor, BindPassword, BindPurpose, ldaps};
 use passquorum_domain::directory::{DirectoryKind, LoginName};
 use passquorum_domain::ports::directory_probe::ControllerFailure;
-use passquorum_domain::ports::{Directory, RightsQuery};
+use passquorum_domain::ports::{Directory, Entropy, RightsQuery};
 use passquorum_domain::types::time::Timestamp;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
 
-/// Counts the refusals since the last accepted bind.
+/// Pauses each controller that has refused, and all after two.
 #[derive(Default)]
-struct Refusals(AtomicUsize);
+struct Refusals {
+    controllers: Mutex<Vec<String>>,
+    reach: Mutex<Option<bool>>,
+    lock: Arc<tokio::sync::Mutex<()>>,
+}
 
 impl BindMonitor for Refusals {
     fn is_paused(&self) -> bool {
-        self.0.load(Ordering::SeqCst) > 0
+        self.controllers.lock().unwrap().len() > 1
     }
 
-    fn record_accepted(&self) {
-        self.0.store(0, Ordering::SeqCst);
+    fn may_bind(&self, dc: &str, purpose: BindPurpose) -> bool {
+        let has_refused = self.controllers.lock().unwrap().iter().any(|other| other == dc);
+        purpose == BindPurpose::ManualCheck || !(has_refused || self.is_paused())
     }
 
-    fn record_refused(&self, _: &ControllerFailure) {
-        self.0.fetch_add(1, Ordering::SeqCst);
+    fn bind_lock(&self, _: &str) -> Arc<tokio::sync::Mutex<()>> {
+        Arc::clone(&self.lock)
+    }
+
+    fn record_accepted(&self, dc: &str) {
+        self.controllers.lock().unwrap().retain(|other| other != dc);
+    }
+
+    fn record_refused(&self, failure: &ControllerFailure, _: bool) {
+        self.controllers.lock().unwrap().push(failure.error.dc.clone());
+    }
+
+    fn record_reach(&self, works: bool) {
+        *self.reach.lock().unwrap() = Some(works);
     }
 }
 
@@ -66,28 +83,71 @@ async fn a_refused_bind_names_the_directorys_reason() {
 }
 
 #[tokio::test]
-async fn checks_stop_binding_after_one_refusal() {
-    let first = refusing("52e").await;
-    let second = refusing("52e").await;
+async fn concurrent_requests_and_checks_cost_one_refusal() {
+    let controller = refusing("52e").await;
     let refusals = Arc::default();
-    let directory = open(&[&first, &second], &refusals);
-    assert_eq!(directory.probe(false).await.skipped, [second.dc()]);
-    assert_eq!(directory.probe(false).await.skipped.len(), 2);
+    let directory = open(&[&controller], &refusals);
+    let name = LoginName::parse("alice").unwrap();
+    futures::future::join_all((0..8).map(|_| directory.find_user(&name))).await;
+    assert_eq!(directory.probe(false).await.skipped, [controller.dc()]);
     directory.check_connection().await.unwrap_err();
     directory.strictest_lockout().await.unwrap_err();
-    assert_eq!(refusals.0.load(Ordering::SeqCst), 1);
+    assert_eq!(refusals.controllers.lock().unwrap().len(), 1);
+    assert_eq!(*refusals.reach.lock().unwrap(), Some(false));
 }
 
 #[tokio::test]
-async fn a_users_step_or_a_check_of_rights_ends_the_pause() {
+async fn one_refusing_replica_stops_nothing() {
+    let first = refusing("52e").await;
+    let second = FakeController::honest().await;
+    let findings = open(&[&first, &second], &Arc::default()).probe(false).await.findings("CORP");
+    assert_eq!(findings[0].code.as_str(), "controller-down");
+    let refusals = Arc::default();
+    open(&[&first, &second], &refusals).find_user(&LoginName::parse("alice").unwrap()).await.unwrap();
+    assert_eq!(*refusals.reach.lock().unwrap(), Some(true));
+}
+
+#[tokio::test]
+async fn only_an_administrators_check_binds_during_a_pause() {
     let controller = FakeController::honest().await;
-    let refusals = Arc::new(Refusals(AtomicUsize::new(1)));
+    let refusals =
+        Arc::new(Refusals { controllers: Mutex::new(vec![controller.dc()]), ..Refusals::default() });
     let directory = open(&[&controller], &refusals);
-    directory.find_user(&LoginName::parse("alice").unwrap()).await.unwrap();
-    assert!(!refusals.is_paused());
-    refusals.0.store(1, Ordering::SeqCst);
+    let name = LoginName::parse("alice").unwrap();
+    directory.find_user(&name).await.unwrap_err();
     directory.check_rights(&RightsQuery::default()).await.ok();
-    assert!(!refusals.is_paused());
+    directory.find_user(&name).await.unwrap();
+}
+
+struct ZeroEntropy;
+
+impl Entropy for ZeroEntropy {
+    fn fill(&self, bytes: &mut [u8]) {
+        bytes.fill(0);
+    }
+}
+
+#[tokio::test]
+async fn later_looks_at_the_controllers_cost_no_bind() {
+    let binds = Arc::new(AtomicUsize::new(0));
+    let counter = Arc::clone(&binds);
+    let controller = FakeController::start(Vec::new(), move |request| {
+        counter.fetch_add(usize::from(request.operation == BIND), Ordering::SeqCst);
+        vec![Act::Send(honest(request))]
+    })
+    .await;
+    let settings = settings(
+        DirectoryKind::ActiveDirectory,
+        controller.url(),
+        controller.ca_pem().to_owned(),
+        "svc-sspr".to_owned(),
+    );
+    let controllers =
+        ldaps::controllers::LdapsControllers::open(CONNECTION, &settings, names(), "secret".into()).unwrap();
+    for _ in 0..3 {
+        controllers.observe_all(None, &ZeroEntropy).await.unwrap();
+    }
+    assert_eq!(binds.load(Ordering::SeqCst), 1);
 }
 
 #[tokio::test]

@@ -11,7 +11,7 @@ use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::ports::Clock as _;
-use passquorum_domain::ports::directory_probe::{ControllerFailure, DirectoryProbe};
+use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::finding::{Finding, Severity};
 use passquorum_domain::types::finding_code::FindingCode;
@@ -71,14 +71,11 @@ impl WatchedConnection {
         now.since(self.lockout_read) >= LOCKOUT_REFRESH
     }
 
-    fn record(&mut self, probe: &DirectoryProbe, now: Timestamp) {
+    fn record(&mut self, probe: &DirectoryProbe, refusals: Vec<Finding>, now: Timestamp) {
         self.is_probing = false;
         self.idle_since = now;
-        // The pause reports a refusal, for the whole realm.
         let mut found = probe.findings(&self.connection.alias);
-        if probe.failures.iter().any(ControllerFailure::is_bind_refused) {
-            found.clear();
-        }
+        found.extend(refusals);
         let works = (probe.works() || !found.is_empty()).then_some(probe.works());
         let is_unchanged = works == self.works;
         let is_repeated = |finding: &&Finding| {
@@ -136,7 +133,10 @@ impl DirectoryProber {
         if let Some(watched) = self.watched.get_mut(&connection.id)
             && watched.connection == *connection
         {
-            watched.record(probe, SystemClock.now());
+            let refusals = self.directories.pauses.of(connection).skipped_refusals(probe);
+            watched.record(probe, refusals, SystemClock.now());
+            // Until the next probe, requests report what they find.
+            self.directories.consensus.board().set_reach(connection.id, watched.works);
         }
     }
 
@@ -146,9 +146,12 @@ impl DirectoryProber {
             if connections.iter().all(|connection| connection.id != *id) {
                 board.set(&board_source(*id), Vec::new());
                 board.set_expiries(&board_source(*id), Vec::new());
+            }
+            let is_unchanged = connections.contains(&watched.connection);
+            if !is_unchanged {
                 board.set_reach(*id, None);
             }
-            connections.contains(&watched.connection)
+            is_unchanged
         });
         for connection in connections {
             self.watched
@@ -209,13 +212,22 @@ impl DirectoryProber {
         let consensus = &self.directories.consensus;
         let connection = &watched.connection;
         let refusal = self.directories.pauses.of(connection).last_refusal();
-        let works = if refusal.is_some() { Some(false) } else { watched.works };
+        if refusal.is_some() {
+            consensus.board().set_reach(connection.id, Some(false));
+        }
         let outage = refusal.or_else(|| self.outage(watched));
         // Users can still reset without a directory that only gets their passwords.
         let severity = if connection.has_users() { Severity::Bad } else { Severity::Warning };
-        let causes = watched.confirmed.iter().map(|finding| finding.clone().on(consensus.node_id()));
+        let causes = watched.confirmed.iter().map(|finding| {
+            let cause = finding.clone().on(consensus.node_id());
+            // Other nodes may reach a controller that accepts the account.
+            if cause.code == FindingCode::BindRefused {
+                cause.with_severity(Severity::Warning)
+            } else {
+                cause
+            }
+        });
         let findings = causes.chain(outage.map(|finding| finding.with_severity(severity))).collect();
-        consensus.board().set_reach(connection.id, works);
         consensus.board().set(&board_source(connection.id), findings);
     }
 
@@ -289,7 +301,7 @@ mod tests {
         let mut watched = WatchedConnection::new(connection(1), Timestamp(0));
         for (works, findings) in [(false, 0), (true, 0), (false, 0), (false, 1), (true, 0)] {
             let result = if works { Ok(()) } else { Err(error(DirectoryErrorKind::Unreachable)) };
-            watched.record(&DirectoryProbe::from_check(result), Timestamp(0));
+            watched.record(&DirectoryProbe::from_check(result), Vec::new(), Timestamp(0));
             assert_eq!((watched.works, watched.confirmed.len()), (Some(works), findings));
         }
     }

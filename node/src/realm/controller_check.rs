@@ -56,12 +56,18 @@ async fn check_controllers(
     let connection = directories.saved_connection(id).ok_or(StatusCode::NOT_FOUND)?;
     let alias = &connection.alias;
     let pause = directories.pauses.of(&connection);
-    let probe = match pause.cause() {
+    let mut probe = match pause.cause() {
         Some(_) => DirectoryProbe::default(),
         None => directories.probe(&connection, true).await,
     };
-    let others = probe.failures.iter().filter(|failure| !failure.is_bind_refused());
-    let failures = others.map(|failure| failure.to_finding(alias)).chain(pause.cause());
+    let mut failures: Vec<_> = probe.failures.iter().map(|failure| failure.to_finding(alias)).collect();
+    failures.extend(pause.skipped_refusals(&probe));
+    if let Some(refusal) = pause.cause() {
+        failures.retain(|finding| finding.code != refusal.code);
+        failures.push(refusal);
+    }
+    let failed: Vec<_> = failures.iter().map(|finding| to_failed_probe(alias, finding)).collect();
+    probe.skipped.retain(|dc| failed.iter().all(|failure| failure.controller != *dc));
     let serving = probe
         .serving
         .into_iter()
@@ -70,7 +76,7 @@ async fn check_controllers(
         .skipped
         .into_iter()
         .map(|controller| ControllerProbe { controller, reply: ControllerProbeResult::Skipped });
-    Ok(Json(serving.chain(failures.map(|finding| to_failed_probe(alias, &finding))).chain(skipped).collect()))
+    Ok(Json(serving.chain(failed).chain(skipped).collect()))
 }
 
 /// Answers from the last probe, without a bind.

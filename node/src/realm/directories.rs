@@ -325,6 +325,7 @@ impl DirectoryProvider for RealmDirectories {
             Err(error) => DirectoryProbe::from_check(Err(error)),
         };
         let mut findings = probe.findings(&connection.alias);
+        findings.extend(self.pauses.of(connection).skipped_refusals(&probe));
         if findings.is_empty() && !probe.works() {
             // A pause began during the probe.
             findings.extend(self.pauses.of(connection).last_refusal());

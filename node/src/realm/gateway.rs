@@ -65,8 +65,8 @@ impl VoterTransport for GatewayClient {
     }
 }
 
-/// Runs steps with this node's engine, unless a ready peer reaches more directories. It decides beforehand, because a step
-/// that has failed half way must not run again.
+/// Runs steps with this node's engine, unless a ready peer reaches more directories. A step that fails here goes to a peer
+/// only if it cannot have changed anything.
 pub struct FailoverService {
     pub cluster: Arc<Cluster>,
     pub engine: Arc<dyn SelfService>,
@@ -87,6 +87,23 @@ impl FailoverService {
         });
         peers.into_keys().collect()
     }
+
+    /// Returns `None` if no node took the step.
+    async fn forward(
+        &self,
+        nodes: &[NodeId],
+        step: Zeroizing<Vec<u8>>,
+        resend: ResendSafety,
+    ) -> Result<Option<SelfServiceResponse>, AppError> {
+        tracing::debug!(?nodes, "forwarding a step to a node that reaches more directories");
+        match self.cluster.forward_to_key_holder(nodes, step, resend, is_voter_unavailable).await {
+            Ok(response) => decode_response(&response).map(Some),
+            Err(error @ GatewayError::Lost) => {
+                Err(AppError::new(ErrorCode::UnknownOutcome).with_cause(error))
+            }
+            Err(GatewayError::NoVoter | GatewayError::Busy) => Ok(None),
+        }
+    }
 }
 
 /// Whether a peer reaches a directory that this node does not, and misses none that this node reaches.
@@ -105,23 +122,33 @@ impl VoterTransport for FailoverService {
         request: SelfServiceRequest,
     ) -> Result<SelfServiceResponse, AppError> {
         let nodes = self.better_nodes();
+        let resend = resend_safety(&request);
         if !nodes.is_empty() {
-            let resend = resend_safety(&request);
-            let bytes = codec::encode(FORWARDED_KIND, &(ForwardedVisitor::from(visitor), &request))
-                .map(Zeroizing::new)
-                .map_err(AppError::internal)?;
-            tracing::debug!(?nodes, "forwarding a step to a node that reaches more directories");
-            match self.cluster.forward_to_key_holder(&nodes, bytes, resend, is_voter_unavailable).await {
-                Ok(response) => return decode_response(&response),
-                Err(error @ GatewayError::Lost) => {
-                    return Err(AppError::new(ErrorCode::UnknownOutcome).with_cause(error));
-                }
-                // Nothing was done, and this step may not need the missing directory.
-                Err(GatewayError::NoVoter | GatewayError::Busy) => {}
+            let step = encode_step(visitor, &request)?;
+            if let Some(response) = self.forward(&nodes, step, resend).await? {
+                return Ok(response);
             }
+            // Nothing was done, and this step may not need the missing directory.
         }
-        dispatch(&*self.engine, visitor, request).await
+        let may_pass_on = nodes.is_empty() && request.fails_without_effect();
+        let copy = may_pass_on.then(|| encode_step(visitor, &request)).transpose()?;
+        let response = dispatch(&*self.engine, visitor, request).await;
+        let lacks_directory =
+            response.as_ref().is_err_and(|error| error.code == ErrorCode::DirectoryUnreachable);
+        let Some(step) = copy.filter(|_| lacks_directory) else { return response };
+        // The failed call has changed this node's reach.
+        let nodes = self.better_nodes();
+        if nodes.is_empty() {
+            return response;
+        }
+        self.forward(&nodes, step, resend).await?.map_or(response, Ok)
     }
+}
+
+fn encode_step(visitor: &Visitor, request: &SelfServiceRequest) -> Result<Zeroizing<Vec<u8>>, AppError> {
+    codec::encode(FORWARDED_KIND, &(ForwardedVisitor::from(visitor), request))
+        .map(Zeroizing::new)
+        .map_err(AppError::internal)
 }
 
 fn resend_safety(request: &SelfServiceRequest) -> ResendSafety {

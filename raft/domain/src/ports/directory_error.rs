@@ -46,6 +46,12 @@ impl DirectoryError {
         self.bind_refusal().map_or_else(|| self.reason.remedy(), |(_, remedy)| remedy)
     }
 
+    /// Whether a refused bind may count towards a lockout. A refusal for the account's state does not.
+    #[must_use]
+    pub fn may_lock_account(&self) -> bool {
+        !matches!(self.ad_code, Some(19 | 0x52F..=0x533 | 0x569 | 0x701 | 0x773 | 0x775))
+    }
+
     /// The cause and the remedy. Active Directory gives a Win32 error, other servers only an LDAP result code.
     fn bind_refusal(&self) -> Option<(&'static str, &'static str)> {
         const NEW_PASSWORD: &str = "Give the account a new password that never expires and needs no change at the next \

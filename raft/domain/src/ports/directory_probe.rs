@@ -49,7 +49,8 @@ impl ControllerFailure {
             _ => self.error.remedy(),
         };
         let what = format!("{alias}: {dc}: {}.", self.error.explanation());
-        let subject = if self.is_bind_refused() { alias.to_owned() } else { format!("{alias}: {dc}") };
+        let subject =
+            if code == FindingCode::BindRefused { alias.to_owned() } else { format!("{alias}: {dc}") };
         Finding::new(code, what, remedy.replace("ALIAS", alias))
             .about(subject)
             .with_diagnostic(&self.diagnostic)
@@ -84,7 +85,7 @@ impl DirectoryProbe {
         !self.serving.is_empty()
     }
 
-    /// While one controller serves, the failure of another is a note, unless it refuses the account.
+    /// While one controller serves, the failure of another is a note.
     #[must_use]
     pub fn findings(&self, alias: &str) -> Vec<Finding> {
         if !self.works() && self.failures.is_empty() && self.skipped.is_empty() {
@@ -94,7 +95,7 @@ impl DirectoryProbe {
             return vec![Finding::new(FindingCode::DirectoryUnreachable, what, remedy).about(alias)];
         }
         let to_finding = |failure: &ControllerFailure| {
-            if !self.works() || failure.is_bind_refused() {
+            if !self.works() {
                 return Some(failure.to_finding(alias));
             }
             (failure.error.reason != DirectoryErrorKind::ReadOnly)

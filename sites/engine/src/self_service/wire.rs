@@ -6,6 +6,7 @@ use super::{
     SubmitResponse,
 };
 use crate::error::AppError;
+use crate::first_password::CODE_FIELD;
 use crate::visitor::session::SealedRun;
 use crate::visitor::{FormData, Visitor};
 use async_trait::async_trait;
@@ -141,6 +142,17 @@ impl From<SubmitResponse> for SelfServiceResponse {
             SubmitResponse::Continue(run) => Self::Advanced(run),
             SubmitResponse::Retry { run, problems, step } => Self::Retry { run, problems, step },
             SubmitResponse::Failed { run, error } => Self::Failed { run, error },
+        }
+    }
+}
+
+impl SelfServiceRequest {
+    /// Whether the realm has counted and changed nothing when this request fails for want of a directory.
+    #[must_use]
+    pub fn fails_without_effect(&self) -> bool {
+        match self {
+            Self::Begin { form, .. } | Self::BeginCustom { form, .. } => form.text(CODE_FIELD).is_none(),
+            _ => self.is_idempotent(),
         }
     }
 }
