@@ -401,7 +401,7 @@ async fn error_after_a_change_never_claims_no_changes() {
     let page = browser.post(STEP, &[]).await;
     assert!(page.html.contains("The steps before it remain in effect."), "{}", page.html);
     assert!(!page.html.to_lowercase().contains("nothing was changed"), "{}", page.html);
-    world.consensus.set_quorum(Quorum::Lost);
+    world.consensus.set_quorum(crate::fakes::Quorum::Lost);
     let page = browser.get(STEP).await;
     assert!(page.html.contains("Your password has been changed."), "{}", page.html);
 }

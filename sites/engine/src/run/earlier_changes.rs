@@ -34,7 +34,7 @@ impl RunConfig {
         local.reword_error(progress, error)
     }
 
-    fn has_completed(&self, progress: &RunProgress, is_match: fn(&Activity) -> bool) -> bool {
+    pub(super) fn has_completed(&self, progress: &RunProgress, is_match: fn(&Activity) -> bool) -> bool {
         let mut earlier = self.earlier_activities(progress).iter().enumerate();
         earlier.any(|(index, activity)| !progress.skipped.contains(&index) && is_match(activity))
     }

@@ -13,7 +13,7 @@ use passquorum_domain::policy::workflow::{Activity, EditProfile};
 /// positions. Also not for unknown names or unreadable profiles: the next steps report these.
 pub(crate) async fn is_due(context: &RunContext<'_>) -> bool {
     let is_proof = context.run_config.current_activity(context.progress).is_some_and(Activity::authenticates);
-    let has_acted = context.run_config.has_acted(context.progress);
+    let has_acted = context.run_config.has_completed(context.progress, Activity::needs_proof);
     let activities = context.run_config.activities();
     let first = first_change_index(activities).and_then(|first| activities.get(first));
     let resets = matches!(first, Some(Activity::ResetPassword(_)));
