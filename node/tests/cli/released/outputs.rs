@@ -159,8 +159,8 @@ fn find_json_commands(parent: &clap::Command) -> Vec<String> {
 
 #[test]
 fn each_command_with_json_is_covered() {
-    // `running.rs` and the tests of the drills have these outside their lists.
-    let unlisted = ["connection set", "demo", "drill", "recover"];
+    // `running.rs` and the tests of the drills and of recovery have these outside their lists.
+    let unlisted = ["connection set", "demo", "drill", "node resume", "recover"];
     let covered = [COMMANDS, &running::COMMANDS, &running::WITHOUT_DIR, &unlisted].concat();
     let mut names = find_json_commands(&Cli::command());
     assert!(names.iter().any(|name| name == "directory points list"), "{names:?}");
