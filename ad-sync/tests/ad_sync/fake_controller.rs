@@ -215,7 +215,12 @@ pub(crate) fn message(id: u32, operation: Vec<u8>) -> Vec<u8> {
 
 /// The end of an empty page with a cookie for the next one, in a paged results control (RFC 2696).
 pub(crate) fn empty_page(id: u32) -> Vec<u8> {
-    let value = element(0x30, &[vec![2, 1, 0], text(id.to_string())]);
+    page_end(id, &id.to_string())
+}
+
+/// The last page has an empty cookie.
+pub(crate) fn page_end(id: u32, cookie: &str) -> Vec<u8> {
+    let value = element(0x30, &[vec![2, 1, 0], text(cookie)]);
     let control = element(0x30, &[text("1.2.840.113556.1.4.319"), text(value)]);
     let done = element(0x65, &[vec![10, 1, 0], text(""), text("")]);
     message(id, [done, element(0xa0, &[control])].concat())

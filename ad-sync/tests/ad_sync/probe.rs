@@ -2,7 +2,7 @@
 
 use crate::connections::{profiles, settings};
 use crate::fake_controller::{
-    Act, BIND, FakeController, SEARCH, element, entry, honest, message, result, text,
+    Act, BIND, FakeController, SEARCH, element, entry, honest, message, page_end, result, text,
 };
 use crate::ldaps::names;
 use crate::people::CONNECTION;
@@ -133,7 +133,8 @@ async fn later_looks_at_the_controllers_cost_no_bind() {
     let counter = Arc::clone(&binds);
     let controller = FakeController::start(Vec::new(), move |request| {
         counter.fetch_add(usize::from(request.operation == BIND), Ordering::SeqCst);
-        vec![Act::Send(honest(request))]
+        let is_list = request.operation == SEARCH && !request.base.is_empty();
+        vec![Act::Send(if is_list { page_end(request.id, "") } else { honest(request) })]
     })
     .await;
     let settings = settings(

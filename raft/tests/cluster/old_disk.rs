@@ -97,6 +97,13 @@ async fn a_learner_that_is_ahead_of_the_voters_names_the_rollback() {
             voter = rig.crash(NodeId(1)).await;
         }
         rig.restart(Node { disk: old, ..voter }).await;
+        // In the same term only a new entry differs, and the leader sends none that it wrote before it reached the learner.
+        eventually("the leader reaches the learner", || {
+            let members = rig.node(1).status().members;
+            let is_reached = members.iter().any(|member| member.id == learner && member.lag == Some(0));
+            (is_reached || reports(&rig.nodes[&learner], FindingCode::RolledBack)).then_some(())
+        })
+        .await;
         commit(&rig.any(), put("after", "1")).await.unwrap();
         eventually("it names the rollback", || {
             reports(&rig.nodes[&learner], FindingCode::RolledBack).then_some(())
