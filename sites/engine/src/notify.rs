@@ -40,6 +40,7 @@ const TEST_EMAIL_TTL: Span = Span::hours(1);
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// A notification about the end of a task, before the task runs.
+#[derive(Clone)]
 pub struct TaskNotification {
     config: Arc<RealmConfig>,
     notices: NoticeRecipients,
@@ -177,9 +178,9 @@ impl TaskNotification {
     }
 
     /// Says that connected systems, which `task` names, may not have the new password. The email about the password itself goes as always.
-    pub(crate) async fn report_failed_systems(self, ports: &Ports, task: String) {
+    pub(crate) async fn report_failed_systems(self, ports: &Ports, task: String, code: ErrorCode) {
         if let Some(prepared) = (Self { task, ..self }).prepare(ports).await {
-            prepared.queue(ports, Err(ErrorCode::ServiceFailed)).await;
+            prepared.queue(ports, Err(code)).await;
         }
     }
 

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = النتيجة غير معروفة: { $task }
+task-unknown =
+    السلام عليكم { $user_name }،
+
+    لا نعرف ما إذا كان "{ $task }" قد نُفّذ للحساب { $account } في { $time }.
+
+    تحقق مما إذا كان الطلب قد نُفّذ قبل أن تحاول مرة أخرى.
+
+    إذا لم تكن أنت من فعل ذلك، فأبلغ مكتب المساعدة فورًا.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = النتيجة غير معروفة: { $task } ({ $account })
+administrator-unknown =
+    لا نعرف ما إذا كان "{ $task }" قد نُفّذ للحساب { $account } في { $time }.
+
+    تجد المزيد في سجل التدقيق في موقع الإدارة.
+
+    { $organisation }
+    { $site }

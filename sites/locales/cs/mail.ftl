@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Výsledek neznáme: { $task }
+task-unknown =
+    Dobrý den, { $user_name },
+
+    Nevíme, zda se úloha „{ $task }“ pro účet { $account } dne { $time } provedla.
+
+    Než to zkusíte znovu, zkontrolujte, zda se změna provedla.
+
+    Pokud jste to nebyli vy, ihned kontaktujte helpdesk.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Výsledek neznáme: { $task } ({ $account })
+administrator-unknown =
+    Nevíme, zda se úloha „{ $task }“ pro účet { $account } dne { $time } provedla.
+
+    Podrobnosti najdete v protokolu auditu na webu pro správu.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Vi kender ikke resultatet: { $task }
+task-unknown =
+    Hej { $user_name }
+
+    Vi ved ikke, om "{ $task }" blev gennemført for kontoen { $account } den { $time }.
+
+    Kontrollér, om det blev gennemført, før du prøver igen.
+
+    Hvis det ikke var dig, skal du straks kontakte din helpdesk.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Vi kender ikke resultatet: { $task } ({ $account })
+administrator-unknown =
+    Vi ved ikke, om "{ $task }" blev gennemført for kontoen { $account } den { $time }.
+
+    Se flere oplysninger i overvågningsloggen på administrationswebstedet.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Der Ausgang ist uns nicht bekannt: { $task }
+task-unknown =
+    Guten Tag { $user_name },
+
+    Wir wissen nicht, ob „{ $task }“ für das Konto { $account } am { $time } wirksam geworden ist.
+
+    Prüfen Sie, ob es wirksam geworden ist, bevor Sie es erneut versuchen.
+
+    Wenn Sie das nicht selbst waren, melden Sie es bitte sofort Ihrem Helpdesk.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Der Ausgang ist uns nicht bekannt: { $task } ({ $account })
+administrator-unknown =
+    Wir wissen nicht, ob „{ $task }“ für das Konto { $account } am { $time } wirksam geworden ist.
+
+    Mehr steht im Audit der Admin-Seite.
+
+    { $organisation }
+    { $site }

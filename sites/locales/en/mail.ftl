@@ -316,3 +316,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = We do not know the outcome: { $task }
+task-unknown =
+    Hello { $user_name },
+
+    We do not know whether "{ $task }" took effect for the account { $account } on { $time }.
+
+    Check whether it took effect before you try again.
+
+    If this was not you, contact your helpdesk immediately.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = We do not know the outcome: { $task } ({ $account })
+administrator-unknown =
+    We do not know whether "{ $task }" took effect for the account { $account } on { $time }.
+
+    See the audit on the Admin site for details.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = No conocemos el resultado: { $task }
+task-unknown =
+    Hola, { $user_name }:
+
+    No sabemos si la tarea «{ $task }» se aplicó a la cuenta { $account } el { $time }.
+
+    Compruebe si se ha aplicado antes de volver a intentarlo.
+
+    Si no ha sido usted, póngase en contacto de inmediato con el soporte técnico.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = No conocemos el resultado: { $task } ({ $account })
+administrator-unknown =
+    No sabemos si la tarea «{ $task }» se aplicó a la cuenta { $account } el { $time }.
+
+    Consulte los detalles en la auditoría del sitio de administración.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Nous ne connaissons pas le résultat : { $task }
+task-unknown =
+    Bonjour { $user_name },
+
+    Nous ne savons pas si la tâche « { $task } » a pris effet pour le compte { $account } le { $time }.
+
+    Vérifiez si l’opération a pris effet avant de réessayer.
+
+    Si ce n’était pas vous, contactez immédiatement l’assistance.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Nous ne connaissons pas le résultat : { $task } ({ $account })
+administrator-unknown =
+    Nous ne savons pas si la tâche « { $task } » a pris effet pour le compte { $account } le { $time }.
+
+    Pour plus de détails, consultez l’audit sur le site d’administration.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Non conosciamo l’esito: { $task }
+task-unknown =
+    Gentile { $user_name },
+
+    Non sappiamo se l’attività "{ $task }" ha avuto effetto per l’account { $account } in data { $time }.
+
+    Prima di riprovare, controlli se l’operazione ha avuto effetto.
+
+    Se non è stata una sua operazione, contatti subito l’help desk.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Non conosciamo l’esito: { $task } ({ $account })
+administrator-unknown =
+    Non sappiamo se l’attività "{ $task }" ha avuto effetto per l’account { $account } in data { $time }.
+
+    Per i dettagli, consulti l’audit nel sito di amministrazione.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = 結果を確認できません: { $task }
+task-unknown =
+    { $user_name } 様
+
+    アカウント { $account } の「{ $task }」({ $time }) が反映されたかどうかを確認できません。
+
+    再試行する前に、反映されたかどうかを確認してください。
+
+    お心当たりがない場合は、直ちにヘルプデスクにご連絡ください。
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = 結果を確認できません: { $task } ({ $account })
+administrator-unknown =
+    アカウント { $account } の「{ $task }」({ $time }) が反映されたかどうかを確認できません。
+
+    詳細は、管理サイトの監査ログをご覧ください。
+
+    { $organisation }
+    { $site }

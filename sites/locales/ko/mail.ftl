@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = 결과를 알 수 없습니다: { $task }
+task-unknown =
+    { $user_name } 님, 안녕하세요.
+
+    { $time }에 { $account } 계정의 "{ $task }" 작업이 적용되었는지 알 수 없습니다.
+
+    다시 시도하기 전에 적용되었는지 확인하세요.
+
+    본인이 한 일이 아니라면 즉시 헬프데스크에 연락하세요.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = 결과를 알 수 없습니다: { $task } ({ $account })
+administrator-unknown =
+    { $time }에 { $account } 계정의 "{ $task }" 작업이 적용되었는지 알 수 없습니다.
+
+    자세한 내용은 관리 사이트의 감사 로그를 참조하세요.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = We kennen het resultaat niet: { $task }
+task-unknown =
+    Beste { $user_name },
+
+    We weten niet of "{ $task }" op { $time } is uitgevoerd voor het account { $account }.
+
+    Controleer of het is uitgevoerd voordat u het opnieuw probeert.
+
+    Was u dit niet, neem dan onmiddellijk contact op met de helpdesk.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = We kennen het resultaat niet: { $task } ({ $account })
+administrator-unknown =
+    We weten niet of "{ $task }" op { $time } is uitgevoerd voor het account { $account }.
+
+    Zie het auditlogboek op de beheersite voor meer informatie.
+
+    { $organisation }
+    { $site }

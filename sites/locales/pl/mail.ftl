@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Nie znamy wyniku: { $task }
+task-unknown =
+    Dzień dobry, { $user_name },
+
+    Nie wiemy, czy zadanie „{ $task }” zostało wykonane dla konta { $account } w dniu { $time }.
+
+    Zanim spróbujesz ponownie, sprawdź, czy zmiana została wprowadzona.
+
+    Jeśli to nie Ty, natychmiast skontaktuj się z pomocą techniczną.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Nie znamy wyniku: { $task } ({ $account })
+administrator-unknown =
+    Nie wiemy, czy zadanie „{ $task }” zostało wykonane dla konta { $account } w dniu { $time }.
+
+    Szczegóły znajdziesz w dzienniku inspekcji w witrynie administracyjnej.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Não sabemos o resultado: { $task }
+task-unknown =
+    Olá, { $user_name },
+
+    Não sabemos se a tarefa "{ $task }" foi aplicada à conta { $account } em { $time }.
+
+    Verifique se a solicitação foi aplicada antes de tentar novamente.
+
+    Se não foi você, entre em contato com o suporte técnico imediatamente.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Não sabemos o resultado: { $task } ({ $account })
+administrator-unknown =
+    Não sabemos se a tarefa "{ $task }" foi aplicada à conta { $account } em { $time }.
+
+    Consulte os detalhes na auditoria do site de Administração.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Não sabemos o resultado: { $task }
+task-unknown =
+    Olá, { $user_name },
+
+    Não sabemos se a tarefa «{ $task }» produziu efeito na conta { $account } em { $time }.
+
+    Antes de tentar novamente, verifique se o pedido produziu efeito.
+
+    Se esta ação não foi sua, contacte imediatamente o suporte técnico.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Não sabemos o resultado: { $task } ({ $account })
+administrator-unknown =
+    Não sabemos se a tarefa «{ $task }» produziu efeito na conta { $account } em { $time }.
+
+    Para mais detalhes, consulte a auditoria no site de Administração.
+
+    { $organisation }
+    { $site }

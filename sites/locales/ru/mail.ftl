@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Результат неизвестен: { $task }
+task-unknown =
+    Здравствуйте, { $user_name }!
+
+    Неизвестно, была ли задача «{ $task }» выполнена для учетной записи { $account } ({ $time }).
+
+    Прежде чем повторять попытку, проверьте, был ли запрос выполнен.
+
+    Если это были не вы, немедленно обратитесь в службу поддержки.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Результат неизвестен: { $task } ({ $account })
+administrator-unknown =
+    Неизвестно, была ли задача «{ $task }» выполнена для учетной записи { $account } ({ $time }).
+
+    Подробности см. в журнале аудита на сайте администрирования.
+
+    { $organisation }
+    { $site }

@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = Vi vet inte hur det gick: { $task }
+task-unknown =
+    Hej { $user_name }!
+
+    Vi vet inte om ”{ $task }” genomfördes för kontot { $account } den { $time }.
+
+    Kontrollera om det genomfördes innan du försöker igen.
+
+    Om det inte var du ska du kontakta supporten omedelbart.
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = Vi vet inte hur det gick: { $task } ({ $account })
+administrator-unknown =
+    Vi vet inte om ”{ $task }” genomfördes för kontot { $account } den { $time }.
+
+    Mer information finns i granskningsloggen på administrationswebbplatsen.
+
+    { $organisation }
+    { $site }

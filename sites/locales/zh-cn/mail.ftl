@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = 无法确定结果：{ $task }
+task-unknown =
+    { $user_name }，您好：
+
+    无法确定 { $time } 为 { $account } 执行的“{ $task }”是否已生效。
+
+    重试之前，请先确认是否已生效。
+
+    如果不是您本人操作，请立即联系服务台。
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = 无法确定结果：{ $task } ({ $account })
+administrator-unknown =
+    无法确定 { $time } 为 { $account } 执行的“{ $task }”是否已生效。
+
+    有关详细信息，请查看管理站点的审核日志。
+
+    { $organisation }
+    { $site }

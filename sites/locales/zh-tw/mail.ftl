@@ -314,3 +314,25 @@ method-removed =
 
     { $organisation }
     { $site }
+
+task-unknown-subject = 無法確定結果：{ $task }
+task-unknown =
+    { $user_name } 您好：
+
+    無法確定 { $time } 為 { $account } 執行的「{ $task }」是否已生效。
+
+    重試之前，請先確認是否已生效。
+
+    如果不是您本人操作，請立即連絡服務台。
+
+    { $organisation }
+    { $site }
+
+administrator-unknown-subject = 無法確定結果：{ $task } ({ $account })
+administrator-unknown =
+    無法確定 { $time } 為 { $account } 執行的「{ $task }」是否已生效。
+
+    如需詳細資料，請查看管理網站的稽核記錄。
+
+    { $organisation }
+    { $site }

@@ -325,7 +325,11 @@ async fn a_generated_password_of_the_helpdesk_meets_the_rules_of_the_systems_and
 
 #[tokio::test(start_paused = true)]
 async fn an_email_names_a_system_that_failed_and_none_that_took_the_password() {
-    for (controller, emails) in [(Controller::Down, 1), (Controller::Up, 0)] {
+    for (controller, outcome, emails) in [
+        (Controller::Down, "Not done", 1),
+        (Controller::Mute, "We do not know the outcome", 1),
+        (Controller::Up, "Not done", 0),
+    ] {
         let world = world().await;
         enable_email(&world, NoticeRecipients { user: true, administrators: false });
         world.second.set_controller(controller);
@@ -333,7 +337,8 @@ async fn an_email_names_a_system_that_failed_and_none_that_took_the_password() {
         // The paused clock advances only when the task that queues the email has ended.
         tokio::time::sleep(Duration::from_secs(1)).await;
         let subjects: Vec<_> = queued_emails(&world).into_iter().map(|(_, _, subject)| subject).collect();
-        let about_it = subjects.iter().filter(|subject| *subject == "Not done: New password in Build <farm>");
+        let expected = format!("{outcome}: New password in Build <farm>");
+        let about_it = subjects.iter().filter(|subject| **subject == expected);
         assert_eq!((about_it.count(), subjects.len()), (emails, emails + 1), "{subjects:?}");
     }
 }

@@ -175,3 +175,22 @@ async fn a_full_outbox_fails_nobodys_task() {
     assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     assert_eq!(world.consensus.state().outbox_count().waiting, QueuedEmail::MAX_WAITING);
 }
+
+#[tokio::test]
+async fn no_email_denies_a_reset_whose_outcome_is_unknown() {
+    let world = World::new();
+    let node = world.node("n1");
+    register(&node, "alice", "Alice-0ld-Secret").await;
+    enable_email(&world, NoticeRecipients { user: true, administrators: true });
+    let mut browser = Browser::new(node);
+    start(&mut browser, "forgot-password", "alice").await;
+    browser.post(STEP, &ANSWERS).await;
+    world.directory.set_controller(Controller::Mute);
+    browser.submit(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
+    let emails = letters(&world);
+    assert_eq!(emails.len(), 2);
+    for email in emails {
+        assert!(email.subject.starts_with("We do not know the outcome: "), "{}", email.subject);
+        assert!(email.text.contains("We do not know whether"), "{}", email.text);
+    }
+}

@@ -3,6 +3,7 @@
 //! Invariants: a value is inserted once and literally, so one that looks like a parameter is not expanded. No value
 //! has a line break. In HTML everything that is not our own markup is escaped.
 
+use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -201,6 +202,12 @@ impl EmailParameters {
     #[must_use]
     pub fn with_formatted_times(&self, format_time: impl Fn(Timestamp) -> String) -> Self {
         self.1.iter().fold(self.clone(), |values, (parameter, at)| values.with(*parameter, &format_time(*at)))
+    }
+
+    /// Whether the reason is that the task may or may not have taken effect.
+    #[must_use]
+    pub fn is_outcome_unknown(&self) -> bool {
+        self.0.get(&EmailParameter::Reason).map(String::as_str) == Some(ErrorCode::UnknownOutcome.as_str())
     }
 
     /// An example value for each parameter, for previews.

@@ -8,9 +8,9 @@ use passquorum_language::{PlainCatalogues, catalogues};
 
 static BUILT_IN_CATALOGUES: PlainCatalogues = PlainCatalogues::new(catalogues!("../locales/", "/mail.ftl"));
 
-fn built_in_text(template: EmailTemplate, language: &Language) -> Option<(String, String)> {
+fn built_in_text(name: &str, language: &Language) -> Option<(String, String)> {
     let text = |key: &str| BUILT_IN_CATALOGUES.text(language.as_str(), key);
-    Some((text(&format!("{}-subject", template.name()))?.to_owned(), format!("{}\n", text(template.name())?)))
+    Some((text(&format!("{name}-subject"))?.to_owned(), format!("{}\n", text(name)?)))
 }
 
 fn custom_text(
@@ -28,7 +28,7 @@ pub fn template_text(
     template: EmailTemplate,
     language: &Language,
 ) -> Option<(String, String)> {
-    custom_text(settings, template, language).or_else(|| built_in_text(template, language))
+    custom_text(settings, template, language).or_else(|| built_in_text(template.name(), language))
 }
 
 /// An email in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
@@ -40,13 +40,21 @@ pub fn render_email(
     preferred: Option<&Language>,
     values: &EmailParameters,
 ) -> RenderedEmail {
+    // A text about a failure, also an administrator's, would deny a change that may have been made.
+    let replacement = match template {
+        EmailTemplate::TaskFailed if values.is_outcome_unknown() => Some("task-unknown"),
+        EmailTemplate::AdministratorFailed if values.is_outcome_unknown() => Some("administrator-unknown"),
+        _ => None,
+    };
+    let name = replacement.unwrap_or(template.name());
     let english = Language::english();
     let mut languages =
         preferred.into_iter().chain([&settings.language, &english]).flat_map(Language::fallback_chain);
     let found = languages.find_map(|language| {
         let offered =
-            || general.languages.offers(&language).then(|| built_in_text(template, &language)).flatten();
-        Some((custom_text(settings, template, &language).or_else(offered)?, language))
+            || general.languages.offers(&language).then(|| built_in_text(name, &language)).flatten();
+        let custom = custom_text(settings, template, &language).filter(|_| replacement.is_none());
+        Some((custom.or_else(offered)?, language))
     });
     let ((subject, body), language) = found.unwrap_or_default();
     let texts = Locales::built_in().for_realm(general).texts(&language);

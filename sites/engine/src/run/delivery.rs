@@ -74,6 +74,7 @@ impl PasswordDelivery {
     pub(crate) async fn deliver(self) {
         let deliveries: Vec<_> = self.accounts.iter().map(|account| self.deliver_to(account)).collect();
         let mut failed = Vec::new();
+        let mut unknown = Vec::new();
         for (account, outcome) in self.accounts.iter().zip(join_all(deliveries).await) {
             let code = match outcome {
                 Ok(TicketedOutcome::Done(())) => continue,
@@ -83,12 +84,19 @@ impl PasswordDelivery {
             };
             // Another copy of the same form has this try.
             if code != ErrorCode::TicketUsed && SystemResult::from_error_code(code).is_failure() {
-                failed.push(account.system.label.clone());
+                let labels = if code == ErrorCode::UnknownOutcome { &mut unknown } else { &mut failed };
+                labels.push(account.system.label.clone());
             }
         }
-        if let Some((notification, texts)) = self.notification.filter(|_| !failed.is_empty()) {
-            let task = texts.format(&MessageKey("systems-task").with("systems", failed.join(", ")));
-            tokio::spawn(async move { notification.report_failed_systems(&self.ports, task).await });
+        let Some((notification, texts)) = self.notification else { return };
+        for (labels, code) in [(failed, ErrorCode::ServiceFailed), (unknown, ErrorCode::UnknownOutcome)] {
+            if labels.is_empty() {
+                continue;
+            }
+            let task = texts.format(&MessageKey("systems-task").with("systems", labels.join(", ")));
+            let notification = notification.clone();
+            let ports = self.ports.clone();
+            tokio::spawn(async move { notification.report_failed_systems(&ports, task, code).await });
         }
     }
 

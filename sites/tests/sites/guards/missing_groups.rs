@@ -2,6 +2,7 @@
 
 use super::standing::{config, delegate, explain, reset_as_operator};
 use super::*;
+use crate::helpdesk_tasks::{VERIFIED, find};
 use crate::roles::OTHER;
 use passquorum_domain::config::{DirectoryEndpoint, LdapsSettings};
 use passquorum_domain::directory::DistinguishedName;
@@ -127,4 +128,15 @@ async fn a_group_that_an_issuer_claims_need_not_exist() {
     let matches = find_by_ref(&world.ports(), &claiming, &user).await.unwrap().unwrap();
     assert!(assess(&config(&world), &matches).await.unwrap().standing.is_unknown());
     assert!(!assess(&claiming, &matches).await.unwrap().standing.is_unknown());
+}
+
+#[tokio::test]
+async fn the_operator_reads_that_a_missing_admin_group_prevents_verification() {
+    let world = realm();
+    edit_policy(&world, |policy| policy.helpdesk.verification = Some(VERIFIED));
+    let mut operator = hilda(&world).await;
+    lose(&world, "PQ Admins");
+    let page = find(&mut operator, "alice").await;
+    assert_contains(&page, CAUSE);
+    assert!(!page.html.contains("has not registered enough"), "{}", page.html);
 }
