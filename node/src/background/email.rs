@@ -90,7 +90,7 @@ pub struct TransientError {
     pub kind: EmailDeliveryError,
     /// What this node logs.
     pub reason: String,
-    /// The server's words before any email. They may name the account, so they are not logged.
+    /// The server's words, without the recipient. They may name the account, so they are not logged.
     pub diagnostic: String,
 }
 
@@ -314,6 +314,7 @@ impl EmailSender {
                     tracing::warn!(server, why = reason, "a mail server did not accept a mail for now");
                     is_deferred |= transient.kind != EmailDeliveryError::Unreachable;
                     error = Some(transient.kind);
+                    self.consensus.board().set_diagnostic(transient.kind.to_string(), transient.diagnostic);
                 }
             }
         }

@@ -45,7 +45,7 @@ impl ServiceProbe {
                 records = self.probe_due(&board, records).await;
                 findings.extend(records.values().filter_map(|record| record.finding.clone()));
                 if findings.iter().all(|finding| finding.code != FindingCode::MailFailing) {
-                    findings.extend(outbox_finding(&consensus.local_state()));
+                    findings.extend(outbox_finding(&consensus.local_state(), &board));
                 }
             } else {
                 records.clear();
@@ -133,7 +133,7 @@ impl ServiceRecord {
 }
 
 /// What only a real email shows, such as a server that does not relay. Greylisting and a new leader are no failures.
-fn outbox_finding(state: &RealmState) -> Option<Finding> {
+fn outbox_finding(state: &RealmState, board: &FindingBoard) -> Option<Finding> {
     use EmailDeliveryError::{Deferred, Handover, Unanswered};
     state.config()?.general.email.as_ref()?;
     let error = state
@@ -144,7 +144,8 @@ fn outbox_finding(state: &RealmState) -> Option<Finding> {
     let remedy = "See them with passquorum mail queue. Once the server works, passquorum mail retry sends one at once.";
     Some(
         Finding::new(FindingCode::MailFailing, format!("Emails are waiting: {error}."), remedy)
-            .about("outbox"),
+            .about("outbox")
+            .with_diagnostic(&board.diagnostic(&error.to_string())),
     )
 }
 

@@ -172,6 +172,19 @@ fn asking_a_node_that_does_not_run_fails_and_says_how_to_start_it() {
 }
 
 #[test]
+fn status_and_doctor_name_the_error_in_the_settings_of_a_stopped_node() {
+    let folder = tempfile::tempdir().unwrap();
+    let dir = folder.path().to_str().unwrap();
+    std::fs::write(folder.path().join("node.toml"), "[site]\ndrian = '5s'\n").unwrap();
+    for command in ["status", "doctor"] {
+        let ran = run(&[command, "--check", "--dir", dir]);
+        let text = format!("{}{}", ran.out, ran.err);
+        assert_eq!(ran.code, 2, "{text}");
+        assert!(text.contains("site.drian"), "{text}");
+    }
+}
+
+#[test]
 fn a_node_without_settings_or_with_wrong_ones_does_not_start() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().to_str().unwrap();

@@ -12,6 +12,7 @@ use crate::wire::EmptyMessage;
 use crate::wire::digests::{DigestCheckpoint, DigestReport, StateDigests};
 use bytes::Bytes;
 use futures::future::join_all;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::FindingCode;
@@ -60,7 +61,8 @@ pub(crate) async fn run(member: Weak<Member>) {
             let failed = failed.or_else(|| learners.get(&node).and_then(|response| response.as_ref().err()));
             member.log_absence(node, event, failed.map_or("", String::as_str));
         }
-        member.integrity.responsive.send_replace(responsive);
+        let has_compared = member.integrity.clock.borrow().compared;
+        member.integrity.responsive.send_replace(keep_conclusive(responsive, member.role(), has_compared));
         let observed: BTreeMap<_, _> =
             voters.into_iter().filter_map(|(node, observed)| Some((node, observed.ok()?))).collect();
         member.compare_clocks(&observed).await;
@@ -98,6 +100,18 @@ pub(crate) async fn run(member: Weak<Member>) {
             return;
         }
     }
+}
+
+/// A DMZ node cannot dial. After its start, the voters have one round from the first answer to connect to it.
+fn keep_conclusive(
+    mut responsive: BTreeMap<NodeId, bool>,
+    role: NodeRole,
+    has_compared: bool,
+) -> BTreeMap<NodeId, bool> {
+    if role == NodeRole::DmzLearner && !has_compared {
+        responsive.retain(|_, has_answered| *has_answered);
+    }
+    responsive
 }
 
 /// Saves observations about the other members, as long as the member lives.
@@ -295,5 +309,19 @@ impl Member {
             );
         }
         self.integrity.expulsion.send_replace(Some(reason));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_starting_dmz_node_calls_no_voter_silent() {
+        let round = BTreeMap::from([(NodeId(1), true), (NodeId(2), false)]);
+        let kept = |role, has_compared| keep_conclusive(round.clone(), role, has_compared);
+        assert_eq!(kept(NodeRole::DmzLearner, false), BTreeMap::from([(NodeId(1), true)]));
+        assert_eq!(kept(NodeRole::DmzLearner, true), round);
+        assert_eq!(kept(NodeRole::Voter, false), round);
     }
 }

@@ -12,7 +12,8 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "the mail server offers no STARTTLS",
         rig: Rig::Demo,
-        quick: true,
+        // The emails of its resets keep the finding until their next attempt, a minute later.
+        quick: false,
         code: "mail-failing",
         remedy: "passquorum mail set",
         ask: &[1, 2],
@@ -45,7 +46,7 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "a webhook has a wrong address",
         rig: Rig::Demo,
-        quick: false,
+        quick: true,
         code: "webhook-failing",
         remedy: "page Webhooks",
         ask: &[1, 2],

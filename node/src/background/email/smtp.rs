@@ -180,7 +180,7 @@ fn classify_error(error: &Error) -> SendOutcome {
     if let Some(code) = code.filter(|_| is_relay_denied(error)) {
         return TransientError::new(
             EmailDeliveryError::Relay(code),
-            format!("it refused this node with {code}"),
+            format!("it refused this node or the sender with {code}"),
         )
         .into();
     }
@@ -189,6 +189,29 @@ fn classify_error(error: &Error) -> SendOutcome {
         TransientError { kind, .. } => TransientError::new(kind, "the connection broke"),
     };
     code.map_or_else(|| transient().into(), SendOutcome::Refused)
+}
+
+/// The same, with the server's words. Only for answers before the content, which a later one could quote.
+fn classify_envelope_error(error: &Error, message: &EncodedEmail) -> SendOutcome {
+    match classify_error(error) {
+        SendOutcome::Deferred(transient) => {
+            let diagnostic = redact_recipient(&greeting_error(error).diagnostic, message);
+            TransientError { diagnostic, ..transient }.into()
+        }
+        outcome => outcome,
+    }
+}
+
+/// Hides every address but the sender's, since a server may rewrite the recipient's or quote its first part.
+fn redact_recipient(reply: &str, message: &EncodedEmail) -> String {
+    let sender = message.sender.to_string();
+    let user = message.recipient.user().to_lowercase();
+    let words = reply.split_whitespace().map(|word| {
+        let is_sender = word.trim_matches(['<', '>', ':', ',', '.']) == sender;
+        let is_address = word.contains('@') || word.to_lowercase().contains(&user);
+        if is_address && !is_sender { "[recipient]" } else { word }
+    });
+    words.collect::<Vec<_>>().join(" ")
 }
 
 impl SmtpTransport {
@@ -294,7 +317,7 @@ async fn send_message(
     message: &EncodedEmail,
     data_sent: &DataSentFlag,
 ) -> Result<(), SendOutcome> {
-    let to_outcome = |error| classify_error(&error);
+    let to_outcome = |error| classify_envelope_error(&error, message);
     let EncodedEmail { sender, recipient, content } = message;
     connection.command(Mail::new(Some(sender.clone()), Vec::new())).await.map_err(to_outcome)?;
     connection.command(Rcpt::new(recipient.clone(), Vec::new())).await.map_err(to_outcome)?;

@@ -87,9 +87,10 @@ pub enum EmailDeliveryError {
     #[error("the mail server deferred it with {0}")]
     #[serde(rename = "put-off")]
     Deferred(u16),
-    /// The server refuses this node or its email, not the recipient.
+    /// The server refuses this node, the sender or the email, not the recipient.
     #[error(
-        "the mail server does not relay this email for the leader ({0}); allow every node's address there"
+        "the mail server refuses the sender or does not relay for the leader ({0}); allow the sender and every \
+         node's address there, or choose another sender"
     )]
     Relay(u16),
     /// The server received the whole email but never replied.

@@ -25,6 +25,7 @@ struct BoardState {
     is_ready: bool,
     findings: BTreeMap<String, Vec<Finding>>,
     derived: Vec<Finding>,
+    diagnostics: BTreeMap<String, String>,
     events: BTreeMap<FindingKey, TimedFinding>,
     expiries: BTreeMap<String, Vec<Expiry>>,
     reach: BTreeMap<ConnectionId, bool>,
@@ -85,6 +86,16 @@ impl FindingBoard {
                 state.events.remove(&key);
             }
         }
+    }
+
+    /// Keeps a server's latest words about a kind of failure, for a finding that another component raises.
+    pub fn set_diagnostic(&self, failure: String, diagnostic: String) {
+        self.lock().diagnostics.insert(failure, diagnostic);
+    }
+
+    #[must_use]
+    pub fn diagnostic(&self, failure: &str) -> String {
+        self.lock().diagnostics.get(failure).cloned().unwrap_or_default()
     }
 
     /// Replaces this source's dates.

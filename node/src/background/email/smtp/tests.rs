@@ -193,6 +193,24 @@ async fn relay_refusing_the_node_does_not_fail_the_email() {
     assert_eq!(refusing("nothing", "").await, SendOutcome::Accepted);
 }
 
+#[tokio::test]
+async fn a_refusal_has_the_servers_words_without_the_recipient() {
+    for (command, answer, diagnostic) in [
+        ("MAIL", "553 5.7.1 <realm@corp.example>: rejected", "5.7.1 <realm@corp.example>: rejected"),
+        (
+            "RCPT",
+            "554 5.7.1 <a.b@corp.example>: denied for Alice",
+            "5.7.1 [recipient] denied for [recipient]",
+        ),
+    ] {
+        let result = refusing(command, answer).await;
+        assert!(
+            matches!(&result, SendOutcome::Deferred(error) if error.diagnostic == diagnostic),
+            "{result:?}"
+        );
+    }
+}
+
 /// Greets, and gives one answer to each line.
 async fn answer_with(stream: TcpStream, answers: &[&str]) -> TcpStream {
     let mut stream = BufReader::new(stream);

@@ -2,6 +2,7 @@
 
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::escape_controls;
+use crate::config::file::{self, ConfigFileError};
 use crate::host::data_dir::DataDir;
 use crate::host::env::{SystemClock, SystemEntropy};
 use crate::host::key_protection::KeyProtection;
@@ -9,7 +10,7 @@ use crate::host::{last_stop, own_files};
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use crate::telemetry::health::{NodeStatus, host_findings};
 use passquorum_domain::ports::Clock as _;
-use passquorum_domain::projections::findings::{Finding, Severity, findings};
+use passquorum_domain::projections::findings::{Finding, FindingCode, Severity, findings};
 use passquorum_domain::types::ids::NodeId;
 use std::sync::Arc;
 use std::time::Duration;
@@ -46,9 +47,21 @@ pub(crate) fn of_stopped_node(data: &DataDir, error: &ClientError) -> Vec<Findin
     if !matches!(error, ClientError::NotRunning { .. }) {
         return Vec::new();
     }
-    let of_files =
-        own_files::check(data).into_iter().map(|finding| Finding { node: read_node_id(data), ..finding });
+    let of_files = check_settings(data)
+        .into_iter()
+        .chain(own_files::check(data))
+        .map(|finding| Finding { node: read_node_id(data), ..finding });
     last_stop::read(data).into_iter().chain(of_files).collect()
+}
+
+fn check_settings(data: &DataDir) -> Option<Finding> {
+    // The node's user may be able to read what this one cannot.
+    let error =
+        file::load(data).err().filter(|error| !matches!(error, ConfigFileError::Unreadable { .. }))?;
+    let cause = error.to_string().split_whitespace().collect::<Vec<_>>().join(" ");
+    let what = format!("The node cannot start: {cause}");
+    let remedy = format!("Correct the node's node.toml, then start it with: {}", data.start_command());
+    Some(Finding::new(FindingCode::Other, what, remedy).with_severity(Severity::Bad).about("node.toml"))
 }
 
 /// `None` if the node's keys are sealed or damaged. It uses no credential, with which loading would seal plain keys.
