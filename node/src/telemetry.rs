@@ -12,3 +12,4 @@ pub(crate) mod request_count;
 
 mod component;
 mod log_file;
+mod reset_watch;

@@ -3,6 +3,7 @@
 
 use crate::telemetry::metrics::{Metrics, SUCCESS_LABEL};
 use crate::telemetry::otlp;
+use crate::telemetry::reset_watch::ResetWatch;
 use async_trait::async_trait;
 use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
@@ -19,10 +20,10 @@ use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::{
-    ClusterStatus, ConnectionPoints, Consensus, Consistency, ContainerError, ControllerCheck, Directory,
-    DirectoryError, DirectoryProvider, ObjectQuery, PasswordCheck, PasswordOwner, ProposeError, PushReport,
-    ReadError, ResetOptions, RightsQuery, RightsReport, SelfTestListener, SelfTestRequest, StorageContainer,
-    UserCandidate, UserFilter, UserLookup, UserPages,
+    Clock, ClusterStatus, ConnectionPoints, Consensus, Consistency, ContainerError, ControllerCheck,
+    Directory, DirectoryError, DirectoryProvider, ObjectQuery, PasswordCheck, PasswordOwner, ProposeError,
+    PushReport, ReadError, ResetOptions, RightsQuery, RightsReport, SelfTestListener, SelfTestRequest,
+    StorageContainer, UserCandidate, UserFilter, UserLookup, UserPages,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::{Action, Command};
@@ -141,6 +142,8 @@ impl Consensus for InstrumentedConsensus {
 /// Calls to the realm's directories.
 pub(crate) struct InstrumentedDirectories {
     pub(crate) inner: Arc<dyn DirectoryProvider>,
+    pub(crate) consensus: Arc<dyn Consensus>,
+    pub(crate) clock: Arc<dyn Clock>,
     pub(crate) metrics: Arc<Metrics>,
 }
 
@@ -148,7 +151,9 @@ pub(crate) struct InstrumentedDirectories {
 impl DirectoryProvider for InstrumentedDirectories {
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         let inner = self.inner.open(connection).await?;
-        Ok(Arc::new(InstrumentedDirectory { inner, metrics: Arc::clone(&self.metrics) }))
+        let resets =
+            ResetWatch { connection, consensus: Arc::clone(&self.consensus), clock: Arc::clone(&self.clock) };
+        Ok(Arc::new(InstrumentedDirectory { inner, resets, metrics: Arc::clone(&self.metrics) }))
     }
 
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
@@ -186,6 +191,7 @@ impl DirectoryProvider for InstrumentedDirectories {
 
 struct InstrumentedDirectory {
     inner: Arc<dyn Directory>,
+    resets: ResetWatch,
     metrics: Arc<Metrics>,
 }
 
@@ -313,7 +319,9 @@ impl Directory for InstrumentedDirectory {
         new: &Password,
         options: ResetOptions,
     ) -> Result<(), DirectoryError> {
-        self.measure("reset-password", self.inner.reset_password(user, new, options)).await
+        let result = self.measure("reset-password", self.inner.reset_password(user, new, options)).await;
+        self.resets.record_reset(user, result.as_ref().err());
+        result
     }
 
     async fn change_password(
@@ -395,7 +403,11 @@ impl Directory for InstrumentedDirectory {
     }
 
     async fn check_rights(&self, query: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
-        self.measure("rights", self.inner.check_rights(query)).await
+        let report = self.measure("rights", self.inner.check_rights(query)).await?;
+        if report.as_ref().is_some_and(RightsReport::is_complete) {
+            self.resets.record_passed_check();
+        }
+        Ok(report)
     }
 
     fn push_report(&self) -> Option<PushReport> {

@@ -131,7 +131,7 @@ paths:
     get:
       operationId: listNotices
       tags: [realm]
-      summary: Lasting warnings about a realm that works.
+      summary: Lasting warnings about the configuration.
       security: [{token: [read]}]
       x-body-limit: 65536
       responses:
@@ -2206,7 +2206,7 @@ components:
         impact: {type: string, description: What users notice.}
         remedy: {type: string}
         diagnostic: {type: string, description: The words of the server that failed.}
-    RealmNotice: {$ref: '#/components/schemas/RealmFinding', description: A finding with the severity note.}
+    RealmNotice: {$ref: '#/components/schemas/RealmFinding', description: A finding with the severity note. Only `missing-scope` can be bad.}
     NodeStatus:
       allOf: [{$ref: '#/components/schemas/ClusterView'}]
       unevaluatedProperties: false

@@ -82,6 +82,18 @@ impl LdapServer {
         self.run(("ldapmodify", &[]), ADMINISTRATOR, Some(ldif)).await.map(drop)
     }
 
+    /// Applies the lines of one LDIF modification to the settings of its database.
+    ///
+    /// # Errors
+    /// [`RigError::Failed`] with the server's refusal.
+    pub async fn configure(&self, change: &str) -> Result<(), RigError> {
+        let socket = self.script.dir().join("ldapi").display().to_string().replace('/', "%2F");
+        let mut command = Command::new("ldapmodify");
+        command.args(["-Q", "-Y", "EXTERNAL", "-H", &format!("ldapi://{socket}")]);
+        let ldif = format!("dn: olcDatabase={{1}}mdb,cn=config\nchangetype: modify\n{change}\n");
+        command_line::run(command, "ldapmodify", Some(ldif.as_str())).await.map(drop)
+    }
+
     async fn run(
         &self,
         (tool, arguments): (&str, &[&str]),

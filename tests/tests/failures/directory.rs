@@ -1,6 +1,6 @@
 //! Failures of a directory and of its access account.
 
-use crate::harness::{Rig, Row, World};
+use crate::harness::{Rig, Row, World, eventually};
 use passquorum_tests::rig::{ldap, samba};
 use std::time::UNIX_EPOCH;
 
@@ -93,7 +93,76 @@ pub(crate) const ROWS: &[Row] = &[
         cause: |w| Box::pin(expire_account_soon(w)),
         fix: |w| Box::pin(modify_account(w, "accountExpires", 0)),
     },
+    Row {
+        name: "the access account may not write passwords",
+        rig: Rig::OpenLdap,
+        quick: false,
+        code: "resets-refused",
+        remedy: "directory check",
+        ask: &[1, 4],
+        resets_work: false,
+        cause: |w| Box::pin(refuse_resets(w, DENY_PASSWORDS)),
+        fix: |w| Box::pin(allow_resets(w, "delete: olcAccess\nolcAccess: {0}")),
+    },
+    Row {
+        name: "the LDAP server is read-only",
+        rig: Rig::OpenLdap,
+        quick: false,
+        code: "resets-refused",
+        remedy: "read-only",
+        ask: &[1, 4],
+        resets_work: false,
+        cause: |w| Box::pin(refuse_resets(w, "replace: olcReadOnly\nolcReadOnly: TRUE")),
+        fix: |w| Box::pin(allow_resets(w, "replace: olcReadOnly\nolcReadOnly: FALSE")),
+    },
+    Row {
+        name: "the OU of the only policy is renamed",
+        rig: Rig::OpenLdap,
+        quick: false,
+        code: "missing-scope",
+        remedy: "Correct the names",
+        ask: &[1, 4],
+        resets_work: false,
+        cause: |w| Box::pin(lose_scope(w)),
+        fix: |w| Box::pin(rename_ou(w, "Trade", "Sales")),
+    },
 ];
+
+const DENY_PASSWORDS: &str = "add: olcAccess\nolcAccess: {0}to attrs=userPassword by self write by * auth";
+
+async fn refuse_resets(world: &World, change: &str) {
+    for name in ["bob", "carol"] {
+        eventually("a user registers", || world.register_as(name)).await;
+    }
+    world.ldap.as_ref().unwrap().configure(change).await.unwrap();
+    for name in ["alice", "bob", "carol"] {
+        assert!(world.reset_as(name, 1).await.is_err(), "{name} can reset");
+    }
+}
+
+async fn allow_resets(world: &World, change: &str) {
+    world.ldap.as_ref().unwrap().configure(change).await.unwrap();
+    world.await_resets(&[2]).await;
+}
+
+/// Gives alice an OU of her own first, so that the administrator keeps his name and role.
+async fn lose_scope(world: &World) {
+    let people = format!("ou=People,{}", ldap::BASE);
+    let sales = format!("ou=Sales,{people}");
+    let ldif = format!(
+        "dn: {sales}\nchangetype: add\nobjectClass: organizationalUnit\nou: Sales\n\n\
+         dn: uid=alice,{people}\nchangetype: modrdn\nnewrdn: uid=alice\ndeleteoldrdn: 1\nnewsuperior: {sales}\n"
+    );
+    world.modify_directory(&ldif).await;
+    world.edit_config(|config| config["policies"][0]["scope"][0]["allowed_ous"][0] = sales.into()).await;
+    rename_ou(world, "Sales", "Trade").await;
+}
+
+async fn rename_ou(world: &World, from: &str, to: &str) {
+    let dn = format!("ou={from},ou=People,{}", ldap::BASE);
+    let ldif = format!("dn: {dn}\nchangetype: modrdn\nnewrdn: ou={to}\ndeleteoldrdn: 1\n");
+    world.modify_directory(&ldif).await;
+}
 
 async fn rename(world: &World, from: &str, to: &str) {
     let demo = world.dir.join("demo");

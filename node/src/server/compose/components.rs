@@ -85,6 +85,8 @@ impl NodeComponents<'_> {
             consensus: Arc::clone(self.consensus),
             directories: Arc::new(InstrumentedDirectories {
                 inner: directories,
+                consensus: Arc::clone(self.consensus),
+                clock: Arc::clone(&env.clock),
                 metrics: Arc::clone(self.metrics),
             }),
             vault: Arc::clone(self.keyring) as _,

@@ -2,10 +2,12 @@
 //!
 //! The board is not replicated, so it works without a quorum. It reads no clock: [`FindingBoard::advance`] ages it.
 
-use super::finding::{Finding, FindingKey, merge_findings};
-use super::health_report::{BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport};
+use super::finding::{Finding, FindingCode, FindingKey, Severity, merge_findings};
+use super::health_report::{
+    BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport, ResetObservation,
+};
 use super::ids::{ConnectionId, NodeId};
-use super::time::Span;
+use super::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -15,6 +17,9 @@ const MAX_REPORT_AGE: Span = Span::seconds(15);
 const AGE_TOLERANCE: Span = Span::seconds(2);
 const MAX_BINDS: usize = 256;
 const MAX_EVENTS: usize = 256;
+/// Fewer accounts may have reasons of their own, such as being protected.
+const REFUSED_ACCOUNTS_THRESHOLD: usize = 3;
+const REFUSAL_LIFE: Span = Span::minutes(30);
 
 /// What this node knows about the health of the realm.
 #[derive(Debug, Default)]
@@ -32,6 +37,8 @@ struct BoardState {
     unanswered: BTreeSet<NodeId>,
     /// Those of all nodes. They outlast reports, since a pause must hold after its node has stopped.
     binds: BTreeMap<[u8; 32], BindObservation>,
+    /// Those of all nodes. The node that saw the newest refusal holds its finding.
+    resets: BTreeMap<String, ResetObservation>,
     peers: BTreeMap<NodeId, PeerReport>,
     has_changed: bool,
 }
@@ -147,6 +154,40 @@ impl FindingBoard {
         self.lock().binds.get(credential).cloned()
     }
 
+    /// Raises `finding`, whose subject is the alias. It is bad once several accounts were refused in a row, on any nodes.
+    pub fn record_refused_reset(
+        &self,
+        mut finding: Finding,
+        account: [u8; 16],
+        lacks_right: bool,
+        now: Timestamp,
+    ) {
+        let mut state = self.lock();
+        let recent = state.resets.get(&finding.subject).filter(|last| now.since(last.at) < REFUSAL_LIFE);
+        let mut refused = recent.map(|last| last.refused.clone()).unwrap_or_default();
+        if refused.len() < REFUSED_ACCOUNTS_THRESHOLD {
+            refused.insert(account);
+        }
+        if refused.len() >= REFUSED_ACCOUNTS_THRESHOLD {
+            finding.severity = Severity::Bad;
+            finding.what.push_str(" It refused several accounts in a row.");
+            finding.impact = "Users of this directory cannot reset.".to_owned();
+        }
+        state.record_own_reset(&finding.subject, ResetObservation { at: now, refused, lacks_right });
+        state.events.insert(finding.key(), TimedFinding { finding, time_left: REFUSAL_LIFE });
+    }
+
+    /// Ends the directory's finding about refused resets, on all nodes.
+    pub fn clear_refused_resets(&self, alias: &str, now: Timestamp) {
+        self.lock().record_own_reset(alias, ResetObservation { at: now, ..ResetObservation::default() });
+    }
+
+    /// Whether the directory refused its latest reset for lack of a right.
+    #[must_use]
+    pub fn lacks_reset_right(&self, alias: &str) -> bool {
+        self.lock().resets.get(alias).is_some_and(|last| last.lacks_right)
+    }
+
     /// This node's report.
     #[must_use]
     pub fn own(&self) -> HealthReport {
@@ -158,6 +199,7 @@ impl FindingBoard {
             reach: state.reach.clone(),
             unanswered: state.unanswered.clone(),
             binds: state.binds.values().cloned().collect(),
+            resets: state.resets.clone(),
         }
     }
 
@@ -232,6 +274,9 @@ impl FindingBoard {
         for bind in mem::take(&mut report.binds) {
             state.record_bind(bind);
         }
+        for (alias, reset) in mem::take(&mut report.resets) {
+            state.record_reset(alias, reset);
+        }
         state.peers.insert(sender, PeerReport { report, age: Span(0), is_relayed: false });
         for RelayedReport { node, age, report } in relayed {
             let is_newer = |held: &PeerReport| held.age.0.saturating_sub(age.0) > AGE_TOLERANCE.0;
@@ -245,6 +290,24 @@ impl FindingBoard {
 impl BoardState {
     fn own_findings(&self) -> impl Iterator<Item = &Finding> {
         self.findings.values().flatten().chain(self.events.values().map(|event| &event.finding))
+    }
+
+    fn record_own_reset(&mut self, alias: &str, mut reset: ResetObservation) {
+        if let Some(last) = self.resets.get(alias) {
+            // Another node's clock may be ahead.
+            reset.at = reset.at.max(last.at.plus(Span(1)));
+        }
+        self.record_reset(alias.to_owned(), reset);
+    }
+
+    fn record_reset(&mut self, alias: String, reset: ResetObservation) {
+        let last = self.resets.get(&alias);
+        if last.is_some_and(|last| last.at >= reset.at) {
+            return;
+        }
+        self.has_changed |= !reset.refused.is_empty() || last.is_some_and(|last| !last.refused.is_empty());
+        self.events.remove(&(FindingCode::ResetsRefused, None, alias.clone()));
+        self.resets.insert(alias, reset);
     }
 
     fn record_bind(&mut self, bind: BindObservation) {
@@ -268,15 +331,36 @@ impl BoardState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::finding::{FindingCode, Severity};
     use crate::types::health_report::MAX_REPORT_BYTES;
-    use crate::types::time::Timestamp;
 
     const NOW: Timestamp = Timestamp(1000);
     const CREDENTIAL: [u8; 32] = [7; 32];
 
     fn finding(code: FindingCode) -> Finding {
         Finding::new(code, "what", "remedy")
+    }
+
+    #[test]
+    fn refused_resets_count_by_account_across_nodes_until_one_works() {
+        let refuse = |board: &FindingBoard, account: u8| {
+            board.record_refused_reset(
+                finding(FindingCode::ResetsRefused).about("CORP"),
+                [account; 16],
+                true,
+                NOW,
+            );
+            board.list()[0].severity
+        };
+        let first = FindingBoard::default();
+        let second = FindingBoard::default();
+        assert_eq!([1, 1, 1, 2].map(|account| refuse(&first, account)), [Severity::Note; 4]);
+        second.receive(NodeId(1), first.response());
+        assert_eq!(refuse(&second, 3), Severity::Bad);
+        assert!(second.response().redact_for_dmz().report.resets.is_empty());
+        first.receive(NodeId(2), second.response());
+        first.clear_refused_resets("CORP", NOW);
+        second.receive(NodeId(1), first.response());
+        assert!(second.list().is_empty());
     }
 
     fn board_with(findings: Vec<Finding>) -> FindingBoard {

@@ -88,10 +88,12 @@ finding_codes! {
     Expiring, "expiring", Note, "Users notice nothing before that date.";
     IdlePolicy, "idle-policy", Note, "The users for whom the policy is meant may not be served.";
     MissingGroup, "missing-group", Note, "Some users may not be served, and some staff may lack their role.";
+    MissingScope, "missing-scope", Note, "The users of these groups and OUs may not be served.";
     SharedId, "shared-id", Note, "Users with equal ids cannot use their methods.";
     StaffUnprotected, "staff-unprotected", Note, "Ordinary users notice nothing.";
     DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT;
     BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT;
+    ResetsRefused, "resets-refused", Note, "The resets of these accounts fail at the last step.";
     DirectoryUnreachable, "directory-unreachable", Warning, FORWARDED_IMPACT;
     DirectoryTls, "directory-tls", Warning, FORWARDED_IMPACT;
     DirectoryLookup, "directory-lookup", Warning, FORWARDED_IMPACT;
@@ -132,6 +134,8 @@ impl FindingCode {
                 | Self::BreachListMissing
                 | Self::DirectoryDown
                 | Self::BindRefused
+                | Self::ResetsRefused
+                | Self::MissingScope
                 | Self::Superseded
         )
     }

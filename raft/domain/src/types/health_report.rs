@@ -23,6 +23,18 @@ pub struct HealthReport {
     pub unanswered: BTreeSet<NodeId>,
     /// The newest bind with each credential that the node knows of.
     pub binds: Vec<BindObservation>,
+    /// By alias: the newest that the node knows of.
+    pub resets: BTreeMap<String, ResetObservation>,
+}
+
+/// How the latest resets in one directory ended.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct ResetObservation {
+    pub at: Timestamp,
+    /// The ids of the first few accounts that were refused in a row.
+    pub refused: BTreeSet<[u8; 16]>,
+    /// Whether the last one was refused for lack of a right.
+    pub lacks_right: bool,
 }
 
 /// A date on which something stops working.
@@ -95,8 +107,8 @@ impl BindObservation {
 impl HealthReport {
     /// Drops the least urgent items until the report fits [`MAX_REPORT_BYTES`].
     pub(super) fn truncate(self) -> Self {
-        let Self { ready, mut findings, mut expiries, reach, unanswered, mut binds } = self;
-        let base = Self { ready, reach, unanswered, ..Self::default() };
+        let Self { ready, mut findings, mut expiries, reach, unanswered, mut binds, resets } = self;
+        let base = Self { ready, reach, unanswered, resets, ..Self::default() };
         binds.sort_by_key(|bind| Reverse(bind.relevant_until()));
         findings.sort_by_key(|finding| finding.severity);
         expiries.sort_by_key(|expiry| expiry.at);
@@ -117,6 +129,7 @@ impl HealthReport {
     /// Removes what a DMZ node must not read.
     pub(super) fn redact_for_dmz(&mut self) {
         self.binds.clear();
+        self.resets.clear();
         for finding in &mut self.findings {
             finding.diagnostic.clear();
             if finding.code == FindingCode::SharedId {

@@ -1,22 +1,32 @@
-//! Lasting warnings about a realm that works. They are notes, so they change no exit code.
+//! Lasting warnings about the configuration. They are notes, unless a policy has lost all its users.
 
 use crate::ports::Ports;
-use crate::users::{identity, missing_groups, standing};
+use crate::users::{identity, missing_groups, standing, unique_names};
 use futures::future::{join, join_all};
 use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
-use passquorum_domain::projections::findings::{Finding, FindingCode};
+use passquorum_domain::ports::DirectoryError;
+use passquorum_domain::projections::findings::{Finding, FindingCode, Severity};
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::ConnectionId;
+use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
 const BOARD_SOURCE: &str = "notices";
 const REFRESH_INTERVAL: Duration = Duration::from_secs(60);
-/// The leader looks for new notices once in this many intervals.
-const INTERVALS_PER_SEARCH: u32 = 5;
+
+/// What one directory lacks.
+#[derive(Default)]
+struct MissingObjects {
+    group_notices: Vec<Finding>,
+    /// The groups and OUs that policies include.
+    included: Vec<DistinguishedName>,
+}
 
 /// All notices, from this node's own state. It needs no quorum, and writes them to the board.
 pub async fn list(ports: &Ports) -> Vec<Finding> {
@@ -24,7 +34,7 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
     let Some(config) = state.config() else { return Vec::new() };
     let ids = timeout(DIRECTORY_TIMEOUT, identity::notices(ports, &state));
     let groups =
-        join_all(config.connections.iter().map(|connection| check_groups(ports, config, connection)));
+        join_all(config.connections.iter().map(|connection| check_directory(ports, config, connection)));
     let (ids, groups) = join(ids, groups).await;
     let mut notices = ids.unwrap_or_else(|_| {
         let message =
@@ -35,7 +45,12 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
             "Run passquorum doctor --check to see which directory is slow.",
         )]
     });
-    notices.extend(groups.into_iter().flatten());
+    let mut missing = BTreeMap::new();
+    for (connection, objects) in config.connections.iter().zip(groups) {
+        notices.extend(objects.group_notices);
+        missing.insert(connection.id, objects.included);
+    }
+    notices.extend(config.policies.iter().filter_map(|policy| check_scope(policy, &missing)));
     notices.extend(check_config(ports, config));
     ports.consensus.board().set(BOARD_SOURCE, notices.clone());
     notices
@@ -44,11 +59,11 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
 /// Keeps the notices on the board current while nobody asks for them. Runs until it is dropped.
 pub async fn keep_updated(ports: Ports) {
     let board = ports.consensus.board();
-    for round in (0..INTERVALS_PER_SEARCH).cycle() {
+    loop {
         let revision = ports.consensus.status().revision;
         sleep(REFRESH_INTERVAL).await;
         let status = ports.consensus.status();
-        let is_due = board.has_findings(BOARD_SOURCE) || (round == 0 && status.leader == Some(status.node));
+        let is_due = board.has_findings(BOARD_SOURCE) || status.leader == Some(status.node);
         // A lookup may bind, so it must not use a password that is refused or that no probe has tried yet.
         let is_refused = board.list().iter().any(|finding| finding.code == FindingCode::BindRefused);
         if is_due && !is_refused && status.revision == revision {
@@ -67,15 +82,85 @@ pub(super) fn list_added(ports: &Ports, current: &RealmConfig, next: &RealmConfi
 }
 
 /// A directory that does not respond gives no notice: `doctor` reports it as a fault.
-async fn check_groups(ports: &Ports, config: &RealmConfig, connection: &DomainConnection) -> Vec<Finding> {
-    let result = timeout(DIRECTORY_TIMEOUT, missing_groups::find(ports, config, connection)).await;
-    let Ok(Ok(groups)) = result else { return Vec::new() };
-    groups
+async fn check_directory(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: &DomainConnection,
+) -> MissingObjects {
+    // One after the other, so that a refused bind is not repeated.
+    let lookups = async {
+        let groups = missing_groups::find(ports, config, connection).await?;
+        Ok::<_, DirectoryError>((groups, find_missing_included(ports, config, connection).await?))
+    };
+    let result = timeout(DIRECTORY_TIMEOUT, lookups).await;
+    let Ok(Ok((groups, included))) = result else { return MissingObjects::default() };
+    let group_notices = groups
         .iter()
         .map(|group| {
             Finding::new(FindingCode::MissingGroup, group.describe(), group.remedy()).about(group.subject())
         })
-        .collect()
+        .collect();
+    MissingObjects { group_notices, included }
+}
+
+fn included_names(scope: &UserScope) -> impl Iterator<Item = &DistinguishedName> {
+    scope.allowed_groups.iter().chain(&scope.allowed_ous)
+}
+
+async fn find_missing_included(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: &DomainConnection,
+) -> Result<Vec<DistinguishedName>, DirectoryError> {
+    let names = included_in(config, connection.id);
+    let is_refused = ports
+        .consensus
+        .board()
+        .list()
+        .iter()
+        .any(|finding| finding.code == FindingCode::BindRefused && finding.subject == connection.alias);
+    if names.is_empty() || is_refused {
+        return Ok(Vec::new());
+    }
+    ports.directories.open(connection.id).await?.find_missing(&names).await
+}
+
+fn included_in(config: &RealmConfig, connection: ConnectionId) -> Vec<DistinguishedName> {
+    let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
+    unique_names(scopes.filter(|scope| scope.connection == connection).flat_map(included_names))
+}
+
+fn check_scope(
+    policy: &ManagementPolicy,
+    missing: &BTreeMap<ConnectionId, Vec<DistinguishedName>>,
+) -> Option<Finding> {
+    let mut lost = Vec::new();
+    let mut severity = Severity::Bad;
+    for scope in &policy.scope {
+        for name in included_names(scope) {
+            if missing.get(&scope.connection).is_some_and(|names| names.contains(name)) {
+                lost.push(name.as_str());
+            } else {
+                severity = Severity::Note;
+            }
+        }
+    }
+    if lost.is_empty() {
+        return None;
+    }
+    let extent =
+        if severity == Severity::Bad { "serves nobody, because all" } else { "still works, but some" };
+    let message = format!(
+        "The policy {} {extent} of its groups and OUs are missing: {}.",
+        policy.name,
+        lost.join("; ")
+    );
+    let remedy = "Correct the names in the policy's scope, or restore the objects and let the access account read them.";
+    Some(
+        Finding::new(FindingCode::MissingScope, message, remedy)
+            .about(policy.name.as_str())
+            .with_severity(severity),
+    )
 }
 
 fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {

@@ -140,3 +140,15 @@ async fn the_operator_reads_that_a_missing_admin_group_prevents_verification() {
     assert_contains(&page, CAUSE);
     assert!(!page.html.contains("has not registered enough"), "{}", page.html);
 }
+
+#[tokio::test]
+async fn a_missing_scope_is_bad_only_if_the_policy_has_no_other() {
+    let world = realm();
+    edit_policy(&world, |policy| policy.scope[0].allowed_groups = vec![group("A").group, group("B").group]);
+    for (name, severity) in [("A", "note"), ("B", "bad")] {
+        lose(&world, name);
+        let [notice] = notices::list(&world.ports()).await.try_into().unwrap();
+        assert_eq!(notice.code.as_str(), "missing-scope");
+        assert_eq!(serde_json::json!(notice.severity), severity);
+    }
+}

@@ -36,22 +36,31 @@ pub(super) async fn sign_in(world: &World, visitor: &mut Visitor, node: u64) {
 
 impl World {
     pub(super) async fn register(&self) -> Result<(), String> {
-        let mut alice = visitor();
-        alice.identify(self.site(1), "register", "alice").await;
-        alice.step(self.site(1), &[("password", &seeded_password("alice"))]).await;
-        self.answer_questions(&mut alice, 1).await?;
-        shows(&alice, "questions have been saved")
+        self.register_as("alice").await
+    }
+
+    /// Everyone gives alice's answers.
+    pub(crate) async fn register_as(&self, name: &str) -> Result<(), String> {
+        let mut user = visitor();
+        user.identify(self.site(1), "register", name).await;
+        user.step(self.site(1), &[("password", &seeded_password(name))]).await;
+        self.answer_questions(&mut user, 1).await?;
+        shows(&user, "questions have been saved")
     }
 
     /// Tries one whole reset. The error is the page at which it ended.
     pub(crate) async fn reset(&self, node: u64) -> Result<(), String> {
-        let mut alice = visitor();
-        alice.identify(self.site(node), "forgot-password", "alice").await;
-        self.answer_questions(&mut alice, node).await?;
-        shows(&alice, "Choose a new password")?;
+        self.reset_as("alice", node).await
+    }
+
+    pub(crate) async fn reset_as(&self, name: &str, node: u64) -> Result<(), String> {
+        let mut user = visitor();
+        user.identify(self.site(node), "forgot-password", name).await;
+        self.answer_questions(&mut user, node).await?;
+        shows(&user, "Choose a new password")?;
         let password = format!("Planted-{}-Kettle", rand::random::<u32>());
-        alice.step(self.site(node), &[("new", &password), ("confirm", &password)]).await;
-        shows(&alice, "Your password has been changed")
+        user.step(self.site(node), &[("new", &password), ("confirm", &password)]).await;
+        shows(&user, "Your password has been changed")
     }
 
     /// Resets on each of these nodes. As a load balancer does, it takes another node for one that is not ready.

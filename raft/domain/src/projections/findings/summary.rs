@@ -8,6 +8,7 @@ use crate::types::ids::NodeId;
 
 /// The impact of a failed directory beside others. It tells [`verdict`] that not all users are affected.
 const PARTIAL_IMPACT: &str = "Only the users of this directory cannot reset or sign in.";
+const PARTIAL_RESET_IMPACT: &str = "Only the users of this directory or policy cannot reset.";
 
 /// The findings of the whole realm as this node knows them, the worst first. It needs no quorum.
 #[must_use]
@@ -17,6 +18,8 @@ pub fn current(consensus: &dyn Consensus) -> Vec<Finding> {
     if let Some(config) = state.config() {
         let aliases: Vec<_> = config.user_connections().map(|connection| connection.alias.as_str()).collect();
         mark_partial_outage(&mut all, &aliases);
+        let policies: Vec<_> = config.policies.iter().map(|policy| policy.name.as_str()).collect();
+        mark_partial(&mut all, &[FindingCode::MissingScope], &policies);
     }
     all
 }
@@ -74,14 +77,23 @@ fn with_remedy_of_cause(symptom: &Finding, all: &[Finding]) -> Finding {
 }
 
 fn mark_partial_outage(all: &mut [Finding], aliases: &[&str]) {
-    let is_outage = |finding: &Finding| {
-        finding.severity == Severity::Bad
-            && matches!(finding.code, FindingCode::DirectoryDown | FindingCode::BindRefused)
-    };
-    let has_failed = |alias: &&str| all.iter().any(|finding| is_outage(finding) && finding.subject == *alias);
-    if !aliases.iter().all(has_failed) {
+    mark_partial(
+        all,
+        &[FindingCode::DirectoryDown, FindingCode::BindRefused, FindingCode::ResetsRefused],
+        aliases,
+    );
+}
+
+fn mark_partial(all: &mut [Finding], codes: &[FindingCode], subjects: &[&str]) {
+    let is_outage = |finding: &Finding| finding.severity == Severity::Bad && codes.contains(&finding.code);
+    let has_failed =
+        |subject: &&str| all.iter().any(|finding| is_outage(finding) && finding.subject == *subject);
+    if !subjects.iter().all(has_failed) {
         for finding in all.iter_mut().filter(|finding| is_outage(finding)) {
-            finding.impact = PARTIAL_IMPACT.to_owned();
+            finding.impact = match finding.code {
+                FindingCode::ResetsRefused | FindingCode::MissingScope => PARTIAL_RESET_IMPACT.to_owned(),
+                _ => PARTIAL_IMPACT.to_owned(),
+            };
         }
     }
 }
@@ -92,7 +104,9 @@ pub fn verdict(findings: &[Finding], status: &ClusterStatus) -> &'static str {
     let is_failure = |finding: &&Finding| finding.severity == Severity::Bad && finding.code.stops_resets();
     let failures: Vec<_> = findings.iter().filter(is_failure).collect();
     let fails_for_all = |node: Option<NodeId>| {
-        failures.iter().any(|failure| failure.node == node && failure.impact != PARTIAL_IMPACT)
+        failures.iter().any(|failure| {
+            failure.node == node && ![PARTIAL_IMPACT, PARTIAL_RESET_IMPACT].contains(&failure.impact.as_str())
+        })
     };
     let may_serve = |member: &MemberStatus| {
         member.joined_as.is_none_or(|role| role.holds_keys()) && !fails_for_all(Some(member.id))
