@@ -875,8 +875,9 @@ class Recipes:
 
     def moveHistory(self):
         self.get("moveHistory", body={"database": None})
-        database = {"address": f"127.0.0.1:{self.PORT}", "name": "one", "user": "rig", "password": "of the rig", "clear_text": True}
+        database = {"address": "db.invalid:5432", "name": "one", "user": "rig", "password": "of the rig", "clear_text": True}
         self.get("moveHistory", [422], body={"database": database})
+        self.get("moveHistory", [502], body={"database": {**database, "address": f"127.0.0.1:{self.PORT}"}})
 
     def listMethods(self): self.get("listMethods", body={"name": "alice"})
 

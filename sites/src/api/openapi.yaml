@@ -1649,6 +1649,7 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/InvalidConfig'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/HistoryUnavailable'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/offline:
@@ -2113,6 +2114,7 @@ components:
     TooMany: {description: The address has too many requests under way or sent too many wrong tokens., headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [429]}, code: {enum: [PQ-TOO-MANY-REQUESTS]}}}]}}}}
     Internal: {description: Something failed that should not., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [500]}, code: {enum: [PQ-INTERNAL]}}}]}}}}
     Directory: {description: No domain controller could be reached or it refused., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED]}}}]}}}}
+    HistoryUnavailable: {description: The history store cannot be used., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {enum: [PQ-HISTORY-UNAVAILABLE]}}}]}}}}
     Unavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-NODE]}}}]}}}}
     UnknownOutcome: {description: It may or may not have taken effect., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [504]}, code: {enum: [PQ-UNKNOWN-OUTCOME]}}}]}}}}
     BadStep: {description: 'The request cannot be understood; or the directory found the present password wrong after all.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS]}}}]}}}}
