@@ -50,7 +50,7 @@ async fn a_reset_continues_on_another_node_after_the_leader_is_killed() {
 async fn the_verbose_log_has_each_step_with_its_request_id_and_no_secret() {
     let folder = tempfile::tempdir().unwrap();
     let realm = Realm::start(&folder.path().join("realm")).await;
-    let directory = folder.path().join("realm/directory.json");
+    let directory = folder.path().join("realm/demo/directory.json");
     let verbose = |settings: String| {
         format!(
             "{}\n[demo]\ndirectory = {directory:?}\n",

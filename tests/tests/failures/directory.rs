@@ -116,7 +116,7 @@ pub(crate) const ROWS: &[Row] = &[
         fix: |w| Box::pin(allow_resets(w, "replace: olcReadOnly\nolcReadOnly: FALSE")),
     },
     Row {
-        name: "the OU of the only policy is renamed",
+        name: "the OU of the only policy is deleted",
         rig: Rig::OpenLdap,
         quick: false,
         code: "missing-scope",
@@ -124,7 +124,7 @@ pub(crate) const ROWS: &[Row] = &[
         ask: &[1, 4],
         resets_work: false,
         cause: |w| Box::pin(lose_scope(w)),
-        fix: |w| Box::pin(rename_ou(w, "Trade", "Sales")),
+        fix: |w| Box::pin(set_scope(w, "People")),
     },
 ];
 
@@ -145,23 +145,18 @@ async fn allow_resets(world: &World, change: &str) {
     world.await_resets(&[2]).await;
 }
 
-/// Gives alice an OU of her own first, so that the administrator keeps his name and role.
 async fn lose_scope(world: &World) {
-    let people = format!("ou=People,{}", ldap::BASE);
-    let sales = format!("ou=Sales,{people}");
-    let ldif = format!(
-        "dn: {sales}\nchangetype: add\nobjectClass: organizationalUnit\nou: Sales\n\n\
-         dn: uid=alice,{people}\nchangetype: modrdn\nnewrdn: uid=alice\ndeleteoldrdn: 1\nnewsuperior: {sales}\n"
-    );
-    world.modify_directory(&ldif).await;
-    world.edit_config(|config| config["policies"][0]["scope"][0]["allowed_ous"][0] = sales.into()).await;
-    rename_ou(world, "Sales", "Trade").await;
+    let dn = format!("ou=Sales,{}", ldap::BASE);
+    world
+        .modify_directory(&format!("dn: {dn}\nchangetype: add\nobjectClass: organizationalUnit\nou: Sales\n"))
+        .await;
+    set_scope(world, "Sales").await;
+    world.modify_directory(&format!("dn: {dn}\nchangetype: delete\n")).await;
 }
 
-async fn rename_ou(world: &World, from: &str, to: &str) {
-    let dn = format!("ou={from},ou=People,{}", ldap::BASE);
-    let ldif = format!("dn: {dn}\nchangetype: modrdn\nnewrdn: ou={to}\ndeleteoldrdn: 1\n");
-    world.modify_directory(&ldif).await;
+async fn set_scope(world: &World, ou: &str) {
+    let dn = format!("ou={ou},{}", ldap::BASE);
+    world.edit_config(|config| config["policies"][0]["scope"][0]["allowed_ous"][0] = dn.into()).await;
 }
 
 async fn rename(world: &World, from: &str, to: &str) {

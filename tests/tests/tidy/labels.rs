@@ -21,8 +21,10 @@ const OTHERS: [(&str, &[&str]); 5] = [
             "Protected Users",
             "Replicating Directory Changes All",
             "Reset Password",
+            "Server Authentication",
             "Smart card is required",
             "User cannot change password",
+            "User must change password at next logon",
         ],
     ),
     (
