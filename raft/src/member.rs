@@ -229,7 +229,7 @@ impl Member {
 
 /// The role that determines what a peer may do.
 pub(crate) fn effective_role(role: NodeRole) -> NodeRole {
-    if planted::on(RaftBug::IgnoreLearnerRole) { NodeRole::Voter } else { role }
+    if planted::is_active(RaftBug::IgnoreLearnerRole) { NodeRole::Voter } else { role }
 }
 
 /// Waits for a change of leadership, or for this time. After Raft has stopped there are no more changes, and the

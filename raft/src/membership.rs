@@ -247,7 +247,7 @@ impl Member {
 
     /// A node that belongs to the realm and is not leaving.
     fn active_instance(&self, node: NodeId) -> Result<Instance, MembershipError> {
-        let allows_leaving = planted::on(RaftBug::PromoteLeavingNode);
+        let allows_leaving = planted::is_active(RaftBug::PromoteLeavingNode);
         let is_eligible =
             |instance: &&Instance| instance.is_active() || (allows_leaving && !instance.is_removed());
         self.state().instance(node).filter(is_eligible).cloned().ok_or(MembershipError::NoSuchNode(node))
@@ -255,7 +255,7 @@ impl Member {
 
     async fn promote(&self, term: u64, node: NodeId, actor: Actor) -> Result<NodeId, MembershipChangeError> {
         let role = self.active_instance(node)?.role;
-        if role != NodeRole::Voter && !planted::on(RaftBug::PromoteLearner) {
+        if role != NodeRole::Voter && !planted::is_active(RaftBug::PromoteLearner) {
             return Err(MembershipError::RoleForbids(node, role).into());
         }
         if self.voters().contains(&node.0) {

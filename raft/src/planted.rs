@@ -30,13 +30,13 @@ mod switch {
     }
 
     #[must_use]
-    pub fn on(bug: RaftBug) -> bool {
+    pub fn is_active(bug: RaftBug) -> bool {
         PLANTED.get() == Some(bug)
     }
 }
 
 #[cfg(feature = "planted")]
-pub use switch::{on, set};
+pub use switch::{is_active, set};
 
 /// Without the feature there are no bugs.
 #[cfg(not(feature = "planted"))]

@@ -152,7 +152,7 @@ impl Member {
         if !self.is_leader() {
             return ReadIndexResponse::NotHere;
         }
-        if planted::on(RaftBug::ReadWithoutReadIndex) {
+        if planted::is_active(RaftBug::ReadWithoutReadIndex) {
             return ReadIndexResponse::At(self.published.borrow().last_applied.map(|id| id.index));
         }
         // To the followers a round counts as contact with the leader. A leader that stopped its heartbeats because of

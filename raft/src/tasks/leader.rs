@@ -97,7 +97,7 @@ impl Member {
         let remove = MembershipChange::Remove { node: id, actor: Actor::Realm };
         match (status, self.is_member(id)) {
             (InstanceStatus::Leaving(_), true)
-                if planted::on(RaftBug::PromoteLeavingNode) && !self.voters().contains(&id.0) =>
+                if planted::is_active(RaftBug::PromoteLeavingNode) && !self.voters().contains(&id.0) =>
             {
                 Some(MembershipChange::Promote { node: id, actor: Actor::Realm })
             }
@@ -135,7 +135,7 @@ impl Member {
     }
 
     fn is_ready_to_vote(&self, node: NodeId, role: NodeRole, detector: &FailureDetector) -> bool {
-        (role == NodeRole::Voter || planted::on(RaftBug::PromoteLearner))
+        (role == NodeRole::Voter || planted::is_active(RaftBug::PromoteLearner))
             && !self.voters().contains(&node.0)
             && self.has_caught_up(node)
             && detector.is_stable(node, Instant::now(), self.tuning.stabilisation)
