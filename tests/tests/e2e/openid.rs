@@ -56,7 +56,7 @@ async fn an_administrator_signs_in_and_out_and_a_user_resets_by_an_outside_ident
     browser.wait_for_text(AT_THE_PROVIDER).await.unwrap();
     next_death(&mut world, &mut dead).await;
     sign_in_there(&browser, "ada").await;
-    browser.wait_for_text("Leader").await.unwrap();
+    browser.wait_for_text("Sign out").await.unwrap();
     browser.press("Sign out").await.unwrap();
     browser.wait_for_text("You are signed out").await.unwrap();
     look(&browser, "openid-signed-out").await;
