@@ -35,7 +35,8 @@ impl Realm {
         });
         let line = cluster.demo_line().unwrap().json.clone();
         let authority = std::fs::read(line["authority"].as_str().unwrap()).unwrap();
-        let builder = https::builder(Trust::Ca(&authority)).unwrap();
+        // A command blocks the test's only thread, so a pool would not see that a node has closed an idle connection.
+        let builder = https::builder(Trust::Ca(&authority)).unwrap().pool_max_idle_per_host(0);
         Self { cluster, line, client: builder.timeout(Duration::from_secs(20)).build().unwrap() }
     }
 
