@@ -4,9 +4,11 @@ use crate::epochs::{VOTERS, start};
 use crate::harness::places::await_affected;
 use crate::harness::{Rig, Row, World, eventually, require};
 use crate::runbooks::join;
+use passquorum_tests::wait;
 use serde_json::Value;
 use std::fs;
 use std::process::Command;
+use std::time::Duration;
 
 const NODES: [u64; 4] = [1, 2, 3, 4];
 /// The shortest life that a realm gives to certificates.
@@ -86,6 +88,8 @@ async fn expire_dmz_certificate(world: &mut World) {
     shift_clocks(world, &NODES, 0).await;
     start(world, &VOTERS).await;
     await_affected(world, 1, "node-certificate-expired", 4).await;
+    // TLS accepts a certificate throughout its last second, in which the node would renew it.
+    wait::last(Duration::from_secs(1)).await;
     world.cluster.launch(4).unwrap();
 }
 
