@@ -120,7 +120,7 @@ pub fn describe_event(event: &AuditEvent) -> String {
         }
         AuditEvent::MirrorRebuilt => "Storage container removed, to be rebuilt".to_owned(),
         AuditEvent::OutsideChangeRepaired => "Outside change in the directory repaired".to_owned(),
-        AuditEvent::RollbackVoided => "Rollback accepted, codes and tokens voided".to_owned(),
+        AuditEvent::RollbackVoided => "Rollback accepted, unused codes voided".to_owned(),
         AuditEvent::PasscodeAssigned { until } => {
             format!("Passcode assigned, valid until {}", crate::locale::text::format_utc(*until))
         }
