@@ -6,9 +6,13 @@
 //! realm key, and no backup contains that key in clear.
 
 mod contents;
+mod folder;
+mod paced_file;
 mod portable;
+mod scheduler;
 mod source;
 
 pub(crate) use contents::write_backup;
 pub use contents::{Backup, BackupManifest, SectionDigest};
+pub(crate) use scheduler::BackupScheduler;
 pub use source::RealmBackups;

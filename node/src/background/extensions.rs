@@ -17,7 +17,7 @@ use passquorum_domain::ports::{
 use process::{ProcessError, ProcessLimits};
 use sandbox::SandboxInput;
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tokio::process::Command;
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -30,6 +30,8 @@ const SCRIPT_LIMITS: ProcessLimits =
 /// The limits of a command. The deadline is shorter than the time that a DMZ node waits for an answer.
 const COMMAND_LIMITS: ProcessLimits =
     ProcessLimits { timeout: Duration::from_secs(30), max_output_bytes: 64 * 1024 };
+const BACKUP_COMMAND_LIMITS: ProcessLimits =
+    ProcessLimits { timeout: Duration::from_secs(3600), max_output_bytes: 1024 * 1024 };
 const MAX_CONCURRENT_SCRIPTS: usize = 8;
 const MAX_CONCURRENT_COMMANDS: u32 = 4;
 
@@ -65,6 +67,23 @@ impl NodeExtensions {
         if let Ok(all_permits) = self.command_permits.acquire_many(MAX_CONCURRENT_COMMANDS).await {
             all_permits.forget();
         }
+    }
+
+    /// Runs a command with a backup as its last argument. It takes no place from workflows, and a node that stops
+    /// ends it. The error has none of the command's output, since DMZ nodes can read it.
+    pub(crate) async fn run_backup_command(&self, name: &Identifier, file: &Path) -> Result<(), String> {
+        let allowed =
+            self.allowed.get(name).ok_or("add it to [commands] in node.toml, and restart the node")?;
+        let mut command = Command::new(&allowed.program);
+        command.args(&allowed.arguments).arg(file);
+        let (exit, stderr) = process::run(command, &[], BACKUP_COMMAND_LIMITS).await;
+        let cause = match exit {
+            Ok(exit) if exit.status.success() => return Ok(()),
+            Ok(exit) => exit.status.to_string(),
+            Err(error) => error.to_string(),
+        };
+        tracing::warn!(command = %name, ?stderr, "the command for a backup failed");
+        Err(format!("{cause}; read the node's log"))
     }
 
     async fn spawn_script(

@@ -105,6 +105,10 @@ impl NewSecretFile {
         Ok(Self { file, temp_path, path: path.to_owned() })
     }
 
+    pub(crate) fn as_file(&self) -> &File {
+        &self.file
+    }
+
     /// Opens the file for reading from its beginning.
     pub fn reader(&self) -> Result<File, SecretFileError> {
         File::open(&self.temp_path).map_err(SecretFileError::io(&self.temp_path))

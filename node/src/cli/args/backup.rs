@@ -3,6 +3,8 @@
 use super::{DataDirArgs, NewNodeArgs, OutputArgs};
 use crate::keys::sealed_file::Recipient;
 use clap::{Args, Subcommand};
+use passquorum_domain::policy::workflow::Identifier;
+use passquorum_domain::types::time::Span;
 use std::path::PathBuf;
 
 /// `backup`.
@@ -18,6 +20,9 @@ pub struct BackupArgs {
     /// The file to write; an existing file is not overwritten.
     #[arg(required = true)]
     pub file: Option<PathBuf>,
+    /// You will not keep the file, so the realm must not count it as its last backup.
+    #[arg(long)]
+    pub temporary: bool,
     /// Who can open it.
     #[command(flatten)]
     pub seal: SealArgs,
@@ -30,6 +35,49 @@ pub enum BackupCommand {
     Verify(VerifyArgs),
     /// Create a key for backups. Keep its file with the operator who restores; give the printed public half to --recipient.
     Keygen(KeygenArgs),
+    /// Let each voter and site learner take backups by itself.
+    #[command(subcommand)]
+    Schedule(BackupScheduleCommand),
+}
+
+/// `backup schedule`.
+#[derive(Debug, Clone, Subcommand)]
+pub enum BackupScheduleCommand {
+    /// Set the whole schedule, on a voter. After a change every node takes a backup.
+    Set {
+        #[command(flatten)]
+        output: OutputArgs,
+        /// Encrypt the files for the key that `backup keygen` printed: pqr1.…
+        #[arg(long)]
+        recipient: String,
+        /// Each node writes to node-ID in this folder of its host.
+        #[arg(long, default_value = "/var/lib/passquorum-backups")]
+        folder: String,
+        /// The time between two backups of one node, from 1m to 30d.
+        #[arg(long, value_name = "TIME", default_value = "1d")]
+        every: Span,
+        /// How many files each node keeps.
+        #[arg(long, value_name = "NUMBER", default_value_t = 7)]
+        keep: u32,
+        /// Include the history.
+        #[arg(long)]
+        history: bool,
+        /// Pass each verified file to this command of node.toml, as its last argument.
+        #[arg(long, value_name = "NAME")]
+        command: Option<Identifier>,
+    },
+    /// Show the schedule, and each node's last backup and failure.
+    Show(OutputArgs),
+    /// Let every node take its backup now, and wait for the results.
+    Run {
+        #[command(flatten)]
+        output: OutputArgs,
+        /// How long to wait. The nodes go on afterwards.
+        #[arg(long, value_name = "TIME", default_value = "10m")]
+        timeout: Span,
+    },
+    /// Remove the schedule. The files stay.
+    Off(OutputArgs),
 }
 
 /// The recipient of a file. Without an option it is a new passphrase, which is printed once.

@@ -3,16 +3,21 @@
 //! The node encrypts the backup. The command writes it to a temporary name, reads it back if it has the key, and then
 //! renames it.
 
-use super::{CliError, CliExitCode, data_dir, open_file, print_line};
+mod schedule;
+
+use super::{CliError, CliExitCode, data_dir, eprint_line, open_file, print_line};
 use crate::background::backup::Backup;
 use crate::cli::args::{BackupArgs, BackupCommand, KeygenArgs, SealArgs, VerifyArgs};
-use crate::cli::client::LocalClient;
+use crate::cli::client::{ClientError, LocalClient};
 use crate::host::env::SystemEntropy;
 use crate::host::secret_file::{self, NewSecretFile};
 use crate::keys::keyring::WrapKey;
 use crate::keys::sealed_file::{Recipient, SealedFile, SealedFileHeader, key_text};
 use data_encoding::HEXLOWER;
+use http::Method;
 use passquorum_domain::state::audit::verify_chain;
+use passquorum_domain::state::backups::{BackupStatus, BackupSummary};
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::utc;
 use serde_json::{Value, json};
 use std::io::{BufReader, Write as _};
@@ -22,6 +27,7 @@ pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
     match args.command {
         Some(BackupCommand::Verify(args)) => verify(&args),
         Some(BackupCommand::Keygen(args)) => keygen(&args),
+        Some(BackupCommand::Schedule(command)) => schedule::run(command).await,
         None => match &args.file {
             Some(file) => create_backup(&args, file).await,
             None => Err(CliError::usage("name a file")),
@@ -31,6 +37,7 @@ pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
 
 async fn create_backup(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let before = client.get::<BackupStatus>(schedule::API_PATH).await;
     let saved = download_sealed(&client, "/api/v1/backups", file, &args.seal).await?;
     let verified = match &saved.key {
         Some(key) => {
@@ -40,7 +47,14 @@ async fn create_backup(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
         }
         None => None,
     };
+    let bytes = saved.file.as_file().metadata()?.len();
+    let path = std::path::absolute(file)?.display().to_string();
     saved.file.persist()?;
+    let completed =
+        before.map(|status| BackupSummary { path, bytes, history: args.history, keys: status.keys });
+    if !args.temporary {
+        record_completion(&client, completed).await;
+    }
     let summary = summary_json(&saved.header, verified.as_ref());
     if args.output.json {
         return print_line(&summary.to_string());
@@ -49,6 +63,21 @@ async fn create_backup(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
     match verified {
         Some(_) => print_line("the file was read back and is complete"),
         None => print_line("check the file on the host that has its key: passquorum backup verify"),
+    }
+}
+
+/// The file is good whether or not the realm learns of it.
+async fn record_completion(client: &LocalClient, file: Result<BackupSummary, ClientError>) {
+    let result = match file.map(|file| json!(file).to_string().into_bytes()) {
+        Ok(body) => client.send(Method::POST, "/api/v1/backups/completed", &[], body).await,
+        Err(error) => Err(error),
+    };
+    match result {
+        Ok(_) => {}
+        // An older node, or a realm below feature level 9, keeps no such record.
+        Err(ClientError::Refused(problem))
+            if problem.status == 404 || problem.code == ErrorCode::UpgradeUnfinished.as_str() => {}
+        Err(error) => eprint_line(&format!("warning: the realm has not recorded this backup: {error}")),
     }
 }
 

@@ -2,6 +2,7 @@
 //! key runs these tasks, and each task waits until the node leads.
 
 use super::{named_task, run_until_stopped};
+use crate::background::backup::BackupScheduler;
 use crate::background::controllers::ControllerMonitor;
 use crate::background::directory_probe::DirectoryProber;
 use crate::background::email::EmailSender;
@@ -21,6 +22,8 @@ pub(super) struct LeaderTasks {
     pub(super) daily: DailyTasks,
     /// Runs whether or not the node leads.
     pub(super) prober: DirectoryProber,
+    /// Runs whether or not the node leads.
+    pub(super) backup_scheduler: BackupScheduler,
     pub(super) notice_ports: Ports,
     pub(super) email_sender: EmailSender,
     pub(super) webhook_sender: WebhookSender,
@@ -37,6 +40,7 @@ impl LeaderTasks {
             mirror,
             daily,
             prober,
+            backup_scheduler,
             notice_ports,
             email_sender,
             webhook_sender,
@@ -46,6 +50,7 @@ impl LeaderTasks {
         } = self;
         tasks.spawn(named_task("the mirror", run_until_stopped(mirror.run(), stop.clone())));
         tasks.spawn(named_task("the daily tasks", run_until_stopped(daily.run(), stop.clone())));
+        tasks.spawn(named_task("the backups", run_until_stopped(backup_scheduler.run(), stop.clone())));
         let notices = notices::keep_updated(notice_ports);
         tasks.spawn(named_task("the notices", run_until_stopped(notices, stop.clone())));
         tasks.spawn(named_task("the mail", run_until_stopped(email_sender.run(), stop.clone())));

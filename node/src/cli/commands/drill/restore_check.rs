@@ -84,7 +84,7 @@ pub(super) async fn restore_and_compare(
     let recipient = run_cli(&["backup", "keygen", &key]).await?;
     let written = load.acknowledged_keys();
     let started_at = Instant::now();
-    run_cli_for_node(data.path(), &["backup", &file, "--recipient", &recipient]).await?;
+    run_cli_for_node(data.path(), &["backup", &file, "--recipient", &recipient, "--temporary"]).await?;
     journal.record_duration("backup_ms", started_at.elapsed());
     journal.record_metric("backup_bytes", std::fs::metadata(&file)?.len());
     journal.log_event("a backup is taken");

@@ -1,0 +1,329 @@
+//! The schedule of backups, each node's last backup, and whose turn it is.
+//!
+//! A backup holds all keys. So the schedule is no part of the configuration, which more people may change.
+
+use crate::policy::workflow::Identifier;
+use crate::state::RealmState;
+use crate::state::instance::Instance;
+use crate::state::realm_keys::RealmKeys;
+use crate::types::document::JsonDocument;
+use crate::types::ids::NodeId;
+use crate::types::time::{Span, Timestamp};
+use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+use std::collections::BTreeMap;
+
+const MAX_FOLDER_BYTES: usize = 1024;
+/// When a node tries again after an attempt that left no file.
+const RETRY_DELAY: Span = Span::minutes(15);
+/// How long a node waits for each node before it. That one may be down, or lie.
+const TURN_TIMEOUT: Span = Span::minutes(2);
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BackupSchedule {
+    /// A public key. Never that of a passphrase, which a DMZ node could then guess at.
+    pub recipient: String,
+    /// Each node writes to a folder of its own in this one.
+    pub folder: String,
+    /// The time between two backups of one node.
+    pub every: Span,
+    /// How many files each node keeps.
+    pub keep: u32,
+    #[serde(default)]
+    pub history: bool,
+    /// The command of `node.toml` that gets each file.
+    pub command: Option<Identifier>,
+}
+
+impl BackupSchedule {
+    /// The first invalid field, and what to do about it.
+    #[must_use]
+    pub fn find_problem(&self) -> Option<(&'static str, &'static str)> {
+        let key = self.recipient.strip_prefix("pqr1.");
+        let key = key.and_then(|key| BASE64URL_NOPAD.decode(key.as_bytes()).ok());
+        if key.is_none_or(|key| key.len() != 32) {
+            Some(("recipient", "use the public key that passquorum backup keygen prints: pqr1.…"))
+        } else if !self.folder.starts_with('/')
+            || self.folder.len() > MAX_FOLDER_BYTES
+            || self.folder.contains(char::is_control)
+            || self.folder.split('/').any(|part| part == "..")
+        {
+            Some(("folder", "use an absolute path of at most 1024 bytes, without .. or control characters"))
+        } else if !(Span::minutes(1)..=Span::days(30)).contains(&self.every) {
+            Some(("every", "use a time from 1m to 30d"))
+        } else if !(1..=1000).contains(&self.keep) {
+            Some(("keep", "use a number from 1 to 1000"))
+        } else {
+            None
+        }
+    }
+}
+
+/// Which keys a realm or a backup has. A backup with other keys than its realm is outdated.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupKeys {
+    /// The newest generation of the data key.
+    pub generation: u32,
+    /// A digest of the CA's certificate.
+    pub ca: String,
+}
+
+/// A complete file.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BackupSummary {
+    pub path: String,
+    pub bytes: u64,
+    pub history: bool,
+    /// The realm's keys before the backup began. The file has these or newer ones.
+    pub keys: BackupKeys,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CompletedBackup {
+    pub at: Timestamp,
+    pub file: BackupSummary,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupFailure {
+    pub at: Timestamp,
+    pub message: String,
+    /// The file is complete. What failed is the command, or the deletion of old files.
+    pub has_file: bool,
+}
+
+/// What one node has reported.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NodeBackups {
+    /// The [`BackupStatus::round`] of its last scheduled attempt.
+    pub round: u64,
+    pub scheduled: Option<CompletedBackup>,
+    pub manual: Option<CompletedBackup>,
+    /// What went wrong in its last scheduled attempt.
+    pub failure: Option<BackupFailure>,
+}
+
+impl NodeBackups {
+    #[must_use]
+    pub fn last_completed(&self) -> Option<&CompletedBackup> {
+        self.manual.iter().chain(&self.scheduled).max_by_key(|backup| backup.at)
+    }
+}
+
+/// The cell of the state.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupState {
+    pub(crate) schedule: Option<BackupSchedule>,
+    pub(crate) round: u64,
+    pub(crate) nodes: BTreeMap<NodeId, NodeBackups>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum BackupChange {
+    SetSchedule(Option<JsonDocument<BackupSchedule>>),
+    /// Makes a backup due on every node; refused without a schedule.
+    RunNow,
+    /// An operator has saved a backup that this node made.
+    Manual {
+        node: NodeId,
+        file: BackupSummary,
+    },
+    /// A scheduled attempt has ended.
+    Scheduled {
+        node: NodeId,
+        round: u64,
+        file: Option<BackupSummary>,
+        failure: Option<String>,
+    },
+}
+
+impl BackupChange {
+    /// The longest path or message in a report.
+    pub const MAX_TEXT_BYTES: usize = 4096;
+
+    /// The node whose backup this reports. No other node may propose it.
+    #[must_use]
+    pub fn reporter(&self) -> Option<NodeId> {
+        match self {
+            Self::SetSchedule(_) | Self::RunNow => None,
+            Self::Manual { node, .. } | Self::Scheduled { node, .. } => Some(*node),
+        }
+    }
+}
+
+/// An event of the audit. Its detail has the schedule, the file or the cause.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum BackupEvent {
+    ScheduleSet,
+    ScheduleRemoved,
+    Requested,
+    Completed(NodeId),
+    Failed(NodeId),
+}
+
+impl BackupEvent {
+    pub(crate) fn flat_name(self) -> &'static str {
+        match self {
+            Self::ScheduleSet | Self::ScheduleRemoved => "backup.schedule",
+            Self::Requested => "backup.request",
+            Self::Completed(_) | Self::Failed(_) => "backup.complete",
+        }
+    }
+
+    #[must_use]
+    pub fn describe(self) -> String {
+        match self {
+            Self::ScheduleSet => "Backup schedule set".to_owned(),
+            Self::ScheduleRemoved => "Backup schedule removed".to_owned(),
+            Self::Requested => "Backup requested on every node".to_owned(),
+            Self::Completed(node) => format!("Backup of node {node} completed"),
+            Self::Failed(node) => format!("Backup of node {node} failed"),
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NodeBackupStatus {
+    pub node: NodeId,
+    pub name: String,
+    pub backups: NodeBackups,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupStatus {
+    pub schedule: Option<BackupSchedule>,
+    /// Rises with each change of the schedule and each request to run it.
+    pub round: u64,
+    /// The realm's present keys.
+    pub keys: BackupKeys,
+    /// The active voters and site learners, by id.
+    pub nodes: Vec<NodeBackupStatus>,
+}
+
+impl BackupStatus {
+    /// If a backup is due on this node: how long it waits for the nodes before it that are due too.
+    #[must_use]
+    pub fn turn_delay(&self, node: NodeId, now: Timestamp) -> Option<Span> {
+        let mut due = self.nodes.iter().zip(0..).filter(|(one, rank)| self.is_due(&one.backups, *rank, now));
+        let position = due.position(|(one, _)| one.node == node)?;
+        Some(Span(TURN_TIMEOUT.0.saturating_mul(position as u64)))
+    }
+
+    fn is_due(&self, backups: &NodeBackups, rank: u64, now: Timestamp) -> bool {
+        let Some(schedule) = &self.schedule else { return false };
+        if backups.round != self.round {
+            return true;
+        }
+        if let Some(BackupFailure { at, has_file: false, .. }) = &backups.failure {
+            return !(*at..at.plus(RETRY_DELAY.min(schedule.every))).contains(&now);
+        }
+        // The nodes' periods begin at even distances.
+        let offset = Span(schedule.every.0.saturating_mul(rank) / self.nodes.len().max(1) as u64);
+        let period = |at: Timestamp| at.minus(offset).0.checked_div(schedule.every.0);
+        let last = backups.scheduled.as_ref();
+        last.is_none_or(|last| last.file.keys != self.keys || period(last.at) != period(now))
+    }
+}
+
+impl RealmState {
+    #[must_use]
+    pub fn backup_status(&self) -> BackupStatus {
+        let stored = self.backups.as_deref();
+        let ca = self.realm().map(|realm| HEXLOWER.encode(&Sha256::digest(realm.authority.as_bytes())));
+        let generation = self.keys().map_or(0, RealmKeys::newest);
+        let nodes = self.backup_nodes().map(|instance| NodeBackupStatus {
+            node: instance.id,
+            name: instance.name.clone(),
+            backups: stored.and_then(|stored| stored.nodes.get(&instance.id)).cloned().unwrap_or_default(),
+        });
+        BackupStatus {
+            schedule: stored.and_then(|stored| stored.schedule.clone()),
+            round: stored.map_or(0, |stored| stored.round),
+            keys: BackupKeys { generation, ca: ca.unwrap_or_default() },
+            nodes: nodes.collect(),
+        }
+    }
+
+    pub(crate) fn backup_nodes(&self) -> impl Iterator<Item = &Instance> {
+        self.instances().filter(|instance| instance.is_active() && instance.role.holds_keys())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MIDNIGHT: Timestamp = Timestamp(Span::days(20_000).0);
+
+    fn schedule() -> BackupSchedule {
+        let recipient = format!("pqr1.{}", BASE64URL_NOPAD.encode(&[9; 32]));
+        let folder = "/backups".to_owned();
+        BackupSchedule { recipient, folder, every: Span::days(1), keep: 7, history: false, command: None }
+    }
+
+    /// Three nodes, each with a backup from midnight.
+    fn status() -> BackupStatus {
+        let keys = BackupKeys { generation: 1, ca: "first".to_owned() };
+        let file = BackupSummary { path: String::new(), bytes: 1, history: false, keys: keys.clone() };
+        let scheduled = Some(CompletedBackup { at: MIDNIGHT, file });
+        let backups = NodeBackups { scheduled, ..NodeBackups::default() };
+        let node = |id| NodeBackupStatus { node: NodeId(id), name: String::new(), backups: backups.clone() };
+        BackupStatus { schedule: Some(schedule()), round: 0, keys, nodes: [1, 2, 3].map(node).into() }
+    }
+
+    /// How many nodes each node waits for.
+    fn turns(status: &BackupStatus, elapsed: Span) -> [Option<u64>; 3] {
+        [1, 2, 3].map(|id| Some(status.turn_delay(NodeId(id), MIDNIGHT.plus(elapsed))?.0 / TURN_TIMEOUT.0))
+    }
+
+    #[test]
+    fn the_nodes_spread_their_backups_over_the_interval() {
+        assert_eq!(turns(&status(), Span::hours(7)), [None; 3]);
+        assert_eq!(turns(&status(), Span::hours(8)), [None, Some(0), None]);
+        assert_eq!(turns(&status(), Span::hours(16)), [None, Some(0), Some(1)]);
+        assert_eq!(turns(&status(), Span::hours(24)), [Some(0), Some(1), Some(2)]);
+    }
+
+    #[test]
+    fn a_request_a_new_key_or_a_new_ca_makes_all_nodes_due_in_turn() {
+        for changed in [
+            BackupStatus { round: 1, ..status() },
+            BackupStatus { keys: BackupKeys { generation: 2, ..status().keys }, ..status() },
+            BackupStatus { keys: BackupKeys { ca: "second".to_owned(), ..status().keys }, ..status() },
+        ] {
+            assert_eq!(turns(&changed, Span(0)), [Some(0), Some(1), Some(2)]);
+            assert_eq!(turns(&BackupStatus { schedule: None, ..changed }, Span(0)), [None; 3]);
+        }
+    }
+
+    #[test]
+    fn only_a_failure_without_a_file_is_tried_again() {
+        let mut status = status();
+        for (node, has_file) in status.nodes.iter_mut().zip([true, false]) {
+            node.backups.failure = Some(BackupFailure { at: MIDNIGHT, message: String::new(), has_file });
+        }
+        assert_eq!(turns(&status, Span::minutes(14)), [None; 3]);
+        assert_eq!(turns(&status, RETRY_DELAY), [None, Some(0), None]);
+    }
+
+    #[test]
+    fn an_invalid_schedule_names_its_field() {
+        assert_eq!(schedule().find_problem(), None);
+        for (field, invalid) in [
+            ("recipient", BackupSchedule { recipient: "pqr1.AAAA".to_owned(), ..schedule() }),
+            (
+                "recipient",
+                BackupSchedule { recipient: schedule().recipient.replace("pqr", "pqk"), ..schedule() },
+            ),
+            ("folder", BackupSchedule { folder: "backups".to_owned(), ..schedule() }),
+            ("folder", BackupSchedule { folder: "/a/../b".to_owned(), ..schedule() }),
+            ("every", BackupSchedule { every: Span(0), ..schedule() }),
+            ("keep", BackupSchedule { keep: 0, ..schedule() }),
+        ] {
+            assert_eq!(invalid.find_problem().unwrap().0, field);
+        }
+    }
+}

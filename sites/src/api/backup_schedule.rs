@@ -1,0 +1,91 @@
+//! The schedule of backups, and the record of completed ones.
+
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::{RawBody, ReadConsistency, commit, commit_with_detail};
+use axum::extract::State;
+use axum::{Extension, Json};
+use http::StatusCode;
+use passquorum_domain::ports::Consistency;
+use passquorum_domain::state::backups::{BackupChange, BackupSchedule, BackupStatus, BackupSummary};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::document::JsonDocument;
+use passquorum_domain::types::error_code::ErrorCode;
+use serde_json::{Value, json};
+
+/// `GET /api/v1/backups/schedule`.
+pub(super) async fn get_status(
+    State(ports): State<ApiState>,
+    ReadConsistency(consistency): ReadConsistency,
+) -> Result<Json<BackupStatus>, ApiError> {
+    Ok(Json(ports.consensus.read(consistency).await?.backup_status()))
+}
+
+/// `PUT /api/v1/backups/schedule`.
+pub(super) async fn put_schedule(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Json<Value>, ApiError> {
+    let schedule: BackupSchedule = body.json()?;
+    if let Some((field, remedy)) = schedule.find_problem() {
+        return Err(ApiError::bad_input(field, remedy));
+    }
+    replace_schedule(&ports, caller, Some(schedule)).await
+}
+
+/// `DELETE /api/v1/backups/schedule`.
+pub(super) async fn delete_schedule(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+) -> Result<Json<Value>, ApiError> {
+    replace_schedule(&ports, caller, None).await
+}
+
+async fn replace_schedule(
+    ports: &ApiState,
+    caller: ApiCaller,
+    schedule: Option<BackupSchedule>,
+) -> Result<Json<Value>, ApiError> {
+    let is_changed = current_status(ports).await?.schedule != schedule;
+    if is_changed {
+        let detail = schedule.as_ref().map(|new| ports.seal_detail(&json!(new).to_string())).transpose()?;
+        let action = Action::Backup(BackupChange::SetSchedule(schedule.map(JsonDocument)));
+        commit_with_detail(ports, caller.actor, action, detail).await?;
+    }
+    Ok(Json(json!({ "changed": is_changed })))
+}
+
+/// `POST /api/v1/backups/run`.
+pub(super) async fn run_now(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+) -> Result<(StatusCode, Json<BackupStatus>), ApiError> {
+    if current_status(&ports).await?.schedule.is_none() {
+        let detail = "backups have no schedule; set one with: passquorum backup schedule set";
+        return Err(ApiError::new(ErrorCode::NotFound, detail));
+    }
+    commit(&ports, caller.actor, Action::Backup(BackupChange::RunNow)).await?;
+    Ok((StatusCode::ACCEPTED, Json(current_status(&ports).await?)))
+}
+
+/// `POST /api/v1/backups/completed`. Only the caller knows whether a download has become a file.
+pub(super) async fn record_completion(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let file: BackupSummary = body.json()?;
+    if file.path.len() > BackupChange::MAX_TEXT_BYTES {
+        return Err(ApiError::bad_input("path", "use at most 4096 bytes"));
+    }
+    let detail = Some(ports.seal_detail(&file.path)?);
+    let action = Action::Backup(BackupChange::Manual { node: ports.consensus.node_id(), file });
+    commit_with_detail(&ports, caller.actor, action, detail).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+async fn current_status(ports: &ApiState) -> Result<BackupStatus, ApiError> {
+    Ok(ports.consensus.read(Consistency::Linearizable).await?.backup_status())
+}
