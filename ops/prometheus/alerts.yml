@@ -237,6 +237,13 @@ groups:
         annotations:
           summary: The webhook {{ $labels.webhook }} does not accept messages. It will miss records that leave the audit in the meantime.
           remedy: See Webhooks on the Admin site for the reason, and the leader's log for details.
+      - alert: PassquorumNoBackup
+        expr: max(pq_backup_current) == 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: The realm has no recent, completed backup with its newest data key.
+          remedy: Run `passquorum doctor --check` on a voter for the cause and the fix.
       - alert: PassquorumBusy
         expr: sum by (instance, limit) (rate(pq_refused_total{limit!="wrong-tokens"}[5m])) > 1
         for: 5m

@@ -160,3 +160,19 @@ tests:
             exp_annotations:
               summary: CORP (access-password) expires in 2d 0h 0m 0s.
               remedy: Renew it before then. `passquorum status` says how.
+
+  - name: an hour without a current backup alerts, until one is completed
+    interval: 1m
+    input_series:
+      - { series: 'pq_backup_current{instance="n1"}', values: "0x70 1x10" }
+      - { series: 'pq_backup_current{instance="n2"}', values: "0x80" }
+    alert_rule_test:
+      - { eval_time: 50m, alertname: PassquorumNoBackup, exp_alerts: [] }
+      - eval_time: 65m
+        alertname: PassquorumNoBackup
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The realm has no recent, completed backup with its newest data key.
+              remedy: Run `passquorum doctor --check` on a voter for the cause and the fix.
+      - { eval_time: 75m, alertname: PassquorumNoBackup, exp_alerts: [] }

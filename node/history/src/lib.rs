@@ -1,7 +1,7 @@
 //! The history: audit records beyond the window of the state, and the users of the censuses.
 //!
 //! Read `row` (an entry as it is stored) and `keys` first, then the contract in `store`. `embedded` (SQLite) and
-//! `postgres` fulfil it. `copy`, `peer` and `verify` work on any store.
+//! `postgres` fulfil it. `copy`, `export`, `peer` and `verify` work on any store.
 //!
 //! Guarantees:
 //! - A store only appends, and only after the entry that the caller saw last. So two writers double nothing.
@@ -12,6 +12,7 @@
 
 mod copy;
 mod embedded;
+mod export;
 mod keys;
 pub mod peer;
 mod postgres;
@@ -21,6 +22,7 @@ mod verify;
 
 pub use copy::{GapPolicy, copy_entries, copy_users};
 pub use embedded::EmbeddedStore;
+pub use export::HistoryExport;
 pub use keys::HistoryKeys;
 pub use postgres::{PostgresConnector, PostgresStore};
 pub use row::{EntryRow, StoreHead};

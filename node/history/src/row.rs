@@ -16,7 +16,7 @@ pub(crate) const MILLIS_PER_DAY: i64 = 86_400_000;
 /// The end of the year 9999. Both databases can hold it.
 const MAX_TIMESTAMP_MILLIS: i64 = 253_402_300_799_999;
 
-/// The fields are unchecked, since somebody may have changed them in the store.
+/// The fields are unchecked, since somebody may have changed them in the store. Backups depend on their order and types.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EntryRow {
     /// Its place in the store that it was read from.

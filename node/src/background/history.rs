@@ -16,10 +16,12 @@ use passquorum_domain::ports::history::{
     CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
 use passquorum_domain::ports::{Clock, Consensus as _, Vault};
+use passquorum_domain::state::audit::ChainHash;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_history::{
-    EmbeddedStore, GapPolicy, HistoryKeys, HistoryStore, PostgresConnector, PostgresStore, copy_entries, peer,
+    EmbeddedStore, GapPolicy, HistoryExport, HistoryKeys, HistoryStore, PostgresConnector, PostgresStore,
+    copy_entries, peer,
 };
 use passquorum_raft::{Cluster, HistorySource};
 use rustls::RootCertStore;
@@ -131,6 +133,13 @@ impl NodeHistory {
             Some(database) => database,
             None => Arc::<EmbeddedStore>::clone(&self.embedded),
         })
+    }
+
+    /// The history up to a record that this node has applied.
+    pub(crate) async fn export(&self, last_hash: ChainHash) -> Result<HistoryExport> {
+        self.catch_up().await?;
+        let database = self.database()?.map(|database| database as Arc<dyn HistoryStore>);
+        Ok(HistoryExport::new(Arc::<EmbeddedStore>::clone(&self.embedded), database, last_hash))
     }
 
     fn is_leader(&self) -> bool {

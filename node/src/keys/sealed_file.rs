@@ -14,6 +14,7 @@
 mod chunks;
 mod recipient;
 
+pub(crate) use chunks::ReadBackKey;
 pub use chunks::{PlaintextReader, SealedFileWriter};
 pub use recipient::{
     ParseRecipientError, Recipient, RecipientSecret, WeakPassphraseError, generate_passphrase, key_text,

@@ -5,7 +5,6 @@ use crate::scan::scan_completed;
 use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError, HistoryFilter};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::audit::EventOutcome::{Failure, Success, Unknown};
-use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
@@ -57,16 +56,4 @@ pub async fn count_by_day(
     };
     scan_completed(history, &filter, visit).await?;
     Ok(days)
-}
-
-/// When the latest backup of a period was started.
-pub async fn last_backup(
-    history: &dyn History,
-    calendar: Calendar,
-    period: DateRange,
-) -> Result<Option<Timestamp>, HistoryError> {
-    let bounds = calendar.bounds(period);
-    let filter =
-        HistoryFilter { from: bounds.start, until: bounds.end, events: vec!["realm.backup"], person: None };
-    Ok(history.read_entries(&filter, None, 1).await?.first().map(|(_, entry)| entry.at))
 }

@@ -18,7 +18,7 @@ mod xlsx;
 
 pub use action_filter::ActionFilter;
 pub use calendar::{Calendar, DateRange, Day, ParseDayError};
-pub use daily::{DayCount, count_by_day, last_backup};
+pub use daily::{DayCount, count_by_day};
 pub use query::ReportQuery;
 pub use table::{ReportCell, ReportData, RowRange};
 pub use xlsx::XlsxError;

@@ -1,6 +1,7 @@
 //! The first page: what to do next, who has registered, what users did, and the cluster.
 
 mod advice;
+mod backups;
 mod chart;
 
 use super::cluster;
@@ -15,7 +16,6 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::types::time::Timestamp;
 use passquorum_reports::{Calendar, DateRange, Day, DayCount};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
@@ -41,6 +41,7 @@ struct DashboardPage {
 }
 
 struct DashboardStats {
+    backups: Option<backups::BackupOverview>,
     users: Option<UserStats>,
     usage: Result<UsageStats, HistoryError>,
 }
@@ -57,7 +58,6 @@ struct UserStats {
 struct UsageStats {
     days: BTreeMap<Day, DayCount>,
     charts: [ColumnChart; 4],
-    last_backup: Option<Timestamp>,
 }
 
 impl UsageStats {
@@ -80,10 +80,10 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
         let usage = tokio::time::timeout(HISTORY_TIMEOUT, load_usage_stats(&context, config))
             .await
             .unwrap_or_else(|_| Err(timeout_error()));
-        let last_backup = usage.as_ref().ok().map(|usage| usage.last_backup);
-        advice = advice::collect(&state, config, ports.now(), last_backup);
+        advice = advice::collect(&state, config, ports.now());
         advice.retain(|advice| page.can_open(advice.link));
         stats = Some(DashboardStats {
+            backups: backups::build_overview(&state, Calendar::from_config(config), ports.now()),
             users: state.statistics().map(|statistics| user_stats(config, statistics)),
             usage,
         });
@@ -115,11 +115,7 @@ async fn load_usage_stats(context: &AdminContext, config: &RealmConfig) -> Resul
         chart("Failed attempts", |count| count.failures),
         chart("Failed emails", |count| count.failed_emails),
     ];
-    Ok(UsageStats {
-        days,
-        charts,
-        last_backup: passquorum_reports::last_backup(history, calendar, period).await?,
-    })
+    Ok(UsageStats { days, charts })
 }
 
 fn user_stats(config: &RealmConfig, statistics: &UserStatistics) -> UserStats {

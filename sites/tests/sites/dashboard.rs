@@ -3,14 +3,15 @@
 use crate::daily_tasks::leader;
 use crate::fakes::{Controller, Quorum, World};
 use crate::notify::enable_email;
-use crate::reports::{busy_day, configure, reset_at};
+use crate::reports::{busy_day, configure};
 use crate::roles::{realm, signed_in};
 use crate::staff::administrator;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::email::NoticeRecipients;
-use passquorum_domain::ports::history::HistoryEntry;
-use passquorum_domain::ports::{Clock, Consensus as _, DirectoryErrorKind};
+use passquorum_domain::ports::{Consensus as _, DirectoryErrorKind};
 use passquorum_domain::projections::findings::{Finding, FindingCode};
+use passquorum_domain::state::backups::{BackupChange, BackupSummary};
+use passquorum_domain::state::command::Action;
 use passquorum_domain::types::time::Span;
 use std::sync::atomic::Ordering;
 
@@ -45,18 +46,21 @@ async fn the_dashboard_counts_registrations_and_each_days_events_and_has_a_table
 async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_its_charts() {
     let world = World::raised();
     let page = first_page(&world).await;
-    assert!(page.contains("No backup was taken") && page.contains("Add a mail server"), "{page}");
+    assert!(page.contains("No node has recorded a completed backup") && page.contains("backup schedule set"));
+    assert!(page.contains("Add a mail server"), "{page}");
     enable_email(&world, NoticeRecipients::default());
-    let backup = HistoryEntry { event: "realm.backup".to_owned(), ..reset_at(&world, world.clock.now(), "") };
-    world.history.older.lock().unwrap().push(backup);
+    let status = world.consensus.state().backup_status();
+    let node = status.nodes[0].node;
+    let file = BackupSummary { path: "monday.backup".to_owned(), bytes: 1, history: true, keys: status.keys };
+    world.consensus.apply(Action::Backup(BackupChange::Manual { node, file })).unwrap();
     let page = first_page(&world).await;
-    assert!(!page.contains("No backup was taken") && page.contains("Add a second mail server"), "{page}");
+    assert!(page.contains("monday.backup") && !page.contains("No node has recorded"), "{page}");
+    assert!(!page.contains("No backup") && page.contains("Add a second mail server"), "{page}");
     world.clock.forward(Span::days(8));
-    assert!(first_page(&world).await.contains("No backup was taken"));
     world.history.is_down.store(true, Ordering::SeqCst);
     let page = first_page(&world).await;
     assert!(
-        page.contains("its disk is full") && page.contains("View the cluster") && !page.contains("No backup")
+        page.contains("its disk is full") && page.contains("View the cluster") && page.contains("No backup")
     );
 }
 

@@ -7,7 +7,8 @@ use passquorum_domain::ports::history_admin::ChainFindingKind::{Changed, Expired
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_history::{
-    EmbeddedStore, GapPolicy, HistoryKeys, HistoryStore, copy_entries, copy_users, peer, verify,
+    EmbeddedStore, GapPolicy, HistoryExport, HistoryKeys, HistoryStore, copy_entries, copy_users, peer,
+    verify,
 };
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -96,6 +97,7 @@ pub(crate) async fn run(bench: &impl Bench) {
     expired_entries_are_no_gap_and_hide_none(bench).await;
     a_copy_goes_on_after_a_restore_and_crosses_a_gap_only_if_allowed(bench).await;
     a_peer_gets_entries_and_users(bench).await;
+    an_export_takes_from_the_database_what_the_embedded_store_lacks(bench).await;
 }
 
 async fn entries_come_back_by_period_event_and_person(bench: &impl Bench) {
@@ -218,4 +220,27 @@ async fn a_peer_gets_entries_and_users(bench: &impl Bench) {
     assert_eq!(peer::fetch_users(None, ask).await.unwrap(), [user(1, at(1))]);
     assert_eq!(peer::fetch_users(Some(subject(1)), ask).await.unwrap(), []);
     assert_eq!(ask(b"{".to_vec()).await, None);
+}
+
+async fn an_export_takes_from_the_database_what_the_embedded_store_lacks(bench: &impl Bench) {
+    let without_notes = |numbers: RangeInclusive<u64>| -> Vec<HistoryEntry> {
+        numbers.map(|seq| HistoryEntry { note: None, ..entry(seq) }).collect()
+    };
+    let database: Arc<dyn HistoryStore> = filled(bench, without_notes(1..=20)).await.into();
+    database.upsert_users(vec![user(1, at(1)), user(2, at(1))]).await.unwrap();
+    let embedded = EmbeddedStore::in_memory(keys());
+    append(&embedded, [entries(5..=9), entries(15..=30)].concat()).await;
+    embedded.upsert_users(vec![user(2, at(2))]).await.unwrap();
+
+    let mut export = HistoryExport::new(Arc::new(embedded), Some(database), entry(25).hash);
+    let target = EmbeddedStore::in_memory(keys());
+    while let Some(rows) = export.next_entries().await.unwrap() {
+        target.append(target.head().await.unwrap(), rows).await.unwrap();
+    }
+    let expected = [without_notes(1..=4), entries(5..=9), without_notes(10..=14), entries(15..=25)];
+    assert_eq!(all(&target).await, expected.concat());
+    assert!(findings(&target).await.is_empty());
+    for expected in [Some(vec![user(2, at(2))]), Some(vec![user(1, at(1))]), None] {
+        assert_eq!(export.next_users().await.unwrap(), expected);
+    }
 }

@@ -1,20 +1,29 @@
-//! The contents of a backup: writes a state into one and reads it back.
+//! The contents of a backup: writes a state and a history into one, and reads them back.
 
 use crate::keys::keyring::WrapKey;
 use crate::keys::sealed_file::{
-    PlaintextReader, SealedFile, SealedFileError, SealedFileHeader, SealedFileKind, SealedFileWriter,
+    PlaintextReader, ReadBackKey, SealedFile, SealedFileError, SealedFileHeader, SealedFileKind,
+    SealedFileWriter,
 };
+use passquorum_domain::ports::history::CensusUser;
 use passquorum_domain::state::instance::KeyWrap;
 use passquorum_domain::state::{CellKey, RealmState, StateCell};
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_history::{EntryRow, HistoryExport, HistoryStore};
 use passquorum_storage::codec::{self, PayloadKind};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 use std::io::{self, Read, Write};
+use std::mem::take;
+use tokio::runtime::Handle;
+use tokio::sync::mpsc;
 
 const RECORD_KIND: PayloadKind = PayloadKind::new(161, 1);
 const KEY_SECTION: &str = "realm key";
+const ENTRY_SECTION: &str = "history entries";
+const USER_SECTION: &str = "history users";
+const RESTORE_BATCH_SIZE: usize = 5_000;
 
 #[derive(Serialize, Deserialize)]
 enum BackupRecord {
@@ -22,6 +31,9 @@ enum BackupRecord {
     Cell(CellKey, Box<StateCell>),
     /// Always the last record.
     Manifest(BackupManifest),
+    HistoryEntry(Box<EntryRow>),
+    /// JSON, as in the embedded store.
+    HistoryUser(String),
 }
 
 /// The description of a backup at its end.
@@ -31,6 +43,13 @@ pub struct BackupManifest {
     pub realm_name: String,
     /// The records by kind.
     pub sections: BTreeMap<String, SectionDigest>,
+}
+
+impl BackupManifest {
+    /// The number of entries, if the backup has the history.
+    pub(crate) fn history_entries(&self) -> Option<u64> {
+        self.sections.get(ENTRY_SECTION).map(|section| section.records)
+    }
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -123,14 +142,16 @@ impl SectionHasher {
     }
 }
 
-/// Writes a state and the realm key into an open file and completes it.
+/// Writes a state and the realm key into an open file and completes it. With a history, call it on a blocking thread
+/// of the runtime.
 ///
 /// # Errors
-/// The output cannot be written.
+/// The output cannot be written, or the history cannot be read.
 pub(crate) fn write_backup<W: Write>(
     mut file: SealedFileWriter<W>,
     state: &RealmState,
     key: KeyWrap,
+    history: Option<HistoryExport>,
 ) -> io::Result<W> {
     let mut hasher = SectionHasher::default();
     let record = write_record(&mut file, &BackupRecord::RealmKey(key))?;
@@ -141,12 +162,56 @@ pub(crate) fn write_backup<W: Write>(
         let record = write_record(&mut file, &BackupRecord::Cell(key, Box::new(cell)))?;
         hasher.add(name, &record);
     }
+    if let Some(history) = history {
+        write_history(&mut file, history, &mut hasher)?;
+    }
     let realm_name = state.config().map(|config| config.general.organisation.clone()).unwrap_or_default();
     write_record(
         &mut file,
         &BackupRecord::Manifest(BackupManifest { realm_name, sections: hasher.finish() }),
     )?;
     file.finish()
+}
+
+fn write_history(
+    file: &mut impl Write,
+    history: HistoryExport,
+    hasher: &mut SectionHasher,
+) -> io::Result<()> {
+    let runtime = Handle::try_current().map_err(io::Error::other)?;
+    let (sender, mut batches) = mpsc::channel(1);
+    // When the node stops, a task is dropped, but a timer that this thread polled would panic.
+    let reader = runtime.spawn(send_history(history, sender));
+    while let Some(HistoryBatch { section, records }) = batches.blocking_recv() {
+        for record in records {
+            hasher.add(section, &write_record(file, &record)?);
+        }
+    }
+    runtime.block_on(reader).map_err(io::Error::other)?
+}
+
+struct HistoryBatch {
+    section: &'static str,
+    records: Vec<BackupRecord>,
+}
+
+async fn send_history(mut history: HistoryExport, sender: mpsc::Sender<HistoryBatch>) -> io::Result<()> {
+    while let Some(rows) = history.next_entries().await.map_err(io::Error::other)? {
+        let records = rows.into_iter().map(Box::new).map(BackupRecord::HistoryEntry).collect();
+        sender.send(HistoryBatch { section: ENTRY_SECTION, records }).await.map_err(io::Error::other)?;
+    }
+    while let Some(users) = history.next_users().await.map_err(io::Error::other)? {
+        let mut records = Vec::new();
+        for user in users {
+            records.push(BackupRecord::HistoryUser(serde_json::to_string(&user)?));
+        }
+        sender.send(HistoryBatch { section: USER_SECTION, records }).await.map_err(io::Error::other)?;
+    }
+    Ok(())
+}
+
+fn unreadable_error(error: impl std::error::Error) -> SealedFileError {
+    SealedFileError::Unreadable(error.to_string())
 }
 
 fn write_record(file: &mut impl Write, record: &BackupRecord) -> io::Result<Vec<u8>> {
@@ -175,7 +240,7 @@ impl Backup {
     /// # Errors
     /// The backup is damaged, comes from another release, or does not match its manifest.
     pub fn read<R: Read>(file: SealedFile<R>, key: &WrapKey) -> Result<Self, SealedFileError> {
-        Self::read_filtered(file, key, |_| true)
+        Self::read_filtered(file.header().clone(), file.open(key, SealedFileKind::Backup)?, |_| true)
     }
 
     /// Checks as much as [`Self::read`], but its state lacks the users' cells. So it needs little memory.
@@ -183,23 +248,57 @@ impl Backup {
     /// # Errors
     /// As [`Self::read`].
     pub fn verify<R: Read>(file: SealedFile<R>, key: &WrapKey) -> Result<Self, SealedFileError> {
-        Self::read_filtered(file, key, |name| !name.is_user_cell())
+        let header = file.header().clone();
+        Self::read_filtered(header, file.open(key, SealedFileKind::Backup)?, |name| !name.is_user_cell())
+    }
+
+    /// Like [`Self::verify`], for the node that has just written the file.
+    pub(crate) fn read_back(input: impl Read, key: ReadBackKey) -> Result<Self, SealedFileError> {
+        Self::read_filtered(key.header.clone(), key.open(input)?, |name| !name.is_user_cell())
+    }
+
+    /// Reads a checked backup again, and puts its history into an empty store.
+    pub(crate) async fn restore_history(
+        input: impl Read,
+        key: &WrapKey,
+        manifest: &BackupManifest,
+        store: &dyn HistoryStore,
+    ) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
+        let mut file = SealedFile::read(input)?.open(key, SealedFileKind::Backup)?;
+        let mut rows = Vec::new();
+        let mut users = Vec::new();
+        let mut is_complete = false;
+        while !is_complete {
+            match codec::decode(RECORD_KIND, &read_record(&mut file)?)? {
+                BackupRecord::RealmKey(_) | BackupRecord::Cell(..) => {}
+                BackupRecord::HistoryEntry(row) => rows.push(*row),
+                BackupRecord::HistoryUser(user) => users.push(serde_json::from_str::<CensusUser>(&user)?),
+                BackupRecord::Manifest(found) => {
+                    check_manifest(&found.sections, &manifest.sections)?;
+                    is_complete = true;
+                }
+            }
+            if is_complete || rows.len().max(users.len()) >= RESTORE_BATCH_SIZE {
+                // Entries come first: they keep erased users out.
+                let head = store.head().await?;
+                store.append(head, take(&mut rows)).await?;
+                store.upsert_users(take(&mut users)).await?;
+            }
+        }
+        Ok(file.finish()?)
     }
 
     fn read_filtered<R: Read>(
-        file: SealedFile<R>,
-        key: &WrapKey,
+        header: SealedFileHeader,
+        mut file: PlaintextReader<R>,
         filter: fn(&CellKey) -> bool,
     ) -> Result<Self, SealedFileError> {
-        let header = file.header().clone();
-        let mut file = file.open(key, SealedFileKind::Backup)?;
         let mut hasher = SectionHasher::default();
         let mut state = RealmState::default();
         let mut key = None;
         let manifest = loop {
             let record = read_record(&mut file)?;
-            let unreadable = |error: codec::CodecError| SealedFileError::Unreadable(error.to_string());
-            match codec::decode(RECORD_KIND, &record).map_err(unreadable)? {
+            match codec::decode(RECORD_KIND, &record).map_err(unreadable_error)? {
                 BackupRecord::RealmKey(wrap) => {
                     hasher.add(KEY_SECTION, &record);
                     key = Some(wrap);
@@ -217,6 +316,11 @@ impl Backup {
                     if !filter(&name) {
                         state.remove_user_cell(&name);
                     }
+                }
+                BackupRecord::HistoryEntry(_) => hasher.add(ENTRY_SECTION, &record),
+                BackupRecord::HistoryUser(user) => {
+                    serde_json::from_str::<CensusUser>(&user).map_err(unreadable_error)?;
+                    hasher.add(USER_SECTION, &record);
                 }
                 BackupRecord::Manifest(manifest) => break manifest,
             }

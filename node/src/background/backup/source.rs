@@ -2,9 +2,10 @@
 //! nothing, and sealed piece by piece. A slow reader occupies one thread and a few pieces.
 
 use super::portable;
+use crate::background::history::NodeHistory;
 use crate::keys::keyring::Keyring;
 use crate::keys::sealed_file::{
-    ParseRecipientError, Recipient, SealedFileHeader, SealedFileKind, SealedFileWriter,
+    ParseRecipientError, ReadBackKey, Recipient, SealedFileHeader, SealedFileKind, SealedFileWriter,
 };
 use async_trait::async_trait;
 use passquorum_domain::ports::{
@@ -16,6 +17,7 @@ use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::instance::KeyWrap;
 use passquorum_domain::types::ids::RequestId;
 use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_history::HistoryExport;
 use passquorum_raft::{Cluster, MemberProgress};
 use std::io::{self, Write};
 use std::sync::Arc;
@@ -31,6 +33,7 @@ pub struct RealmBackups {
     keyring: Arc<Keyring>,
     clock: Arc<dyn Clock>,
     entropy: Arc<dyn Entropy>,
+    history: Option<Arc<NodeHistory>>,
     /// Allows one backup at a time.
     semaphore: Arc<Semaphore>,
 }
@@ -44,7 +47,38 @@ impl RealmBackups {
         clock: Arc<dyn Clock>,
         entropy: Arc<dyn Entropy>,
     ) -> Self {
-        Self { cluster, keyring, clock, entropy, semaphore: Arc::new(Semaphore::new(1)) }
+        Self { cluster, keyring, clock, entropy, history: None, semaphore: Arc::new(Semaphore::new(1)) }
+    }
+
+    pub(crate) fn with_history(self, history: Arc<NodeHistory>) -> Self {
+        Self { history: Some(history), ..self }
+    }
+
+    /// Audits a backup and fixes its contents. No other can begin until the job is written or dropped.
+    pub(crate) async fn prepare(
+        &self,
+        actor: Actor,
+        recipient: &str,
+        with_history: bool,
+    ) -> Result<BackupJob, BackupError> {
+        let recipient = parse_recipient(recipient)?;
+        let permit = Arc::clone(&self.semaphore).try_acquire_owned();
+        let permit =
+            permit.map_err(|_| BackupError::Unavailable("another backup is being made on this node"))?;
+        self.record_audit(actor, AuditEvent::BackupBegun, &recipient).await?;
+        let progress = self.read_progress().await?;
+        let key = self.wrap_realm_key(&progress, &recipient)?;
+        let header =
+            self.build_header(SealedFileKind::Backup, &progress, recipient).ok_or_else(no_realm_error)?;
+        let history = if with_history { Some(self.export_history(&progress).await?) } else { None };
+        Ok(BackupJob { progress, key, header, history, entropy: Arc::clone(&self.entropy), _permit: permit })
+    }
+
+    async fn export_history(&self, progress: &MemberProgress) -> Result<HistoryExport, BackupError> {
+        let history = self.history.as_ref().ok_or(BackupError::Unavailable("this node has no history"))?;
+        let last_hash = progress.state.audit().next_back().ok_or_else(no_realm_error)?.hash;
+        let export = history.export(last_hash).await;
+        export.map_err(|error| BackupError::Interrupted(format!("{error}; see passquorum history status")))
     }
 
     async fn record_audit(
@@ -116,18 +150,14 @@ impl RealmBackups {
 
 #[async_trait]
 impl BackupService for RealmBackups {
-    async fn start_backup(&self, actor: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {
-        let recipient = parse_recipient(recipient)?;
-        let permit = Arc::clone(&self.semaphore).try_acquire_owned();
-        let permit =
-            permit.map_err(|_| BackupError::Unavailable("another backup is being made on this node"))?;
-        self.record_audit(actor, AuditEvent::BackupBegun, &recipient).await?;
-        let progress = self.read_progress().await?;
-        let key = self.wrap_realm_key(&progress, &recipient)?;
-        let header =
-            self.build_header(SealedFileKind::Backup, &progress, recipient).ok_or_else(no_realm_error)?;
+    async fn start_backup(
+        &self,
+        actor: Actor,
+        recipient: &str,
+        with_history: bool,
+    ) -> Result<Box<dyn BackupFile>, BackupError> {
+        let job = self.prepare(actor, recipient, with_history).await?;
         let (sender, chunks) = mpsc::channel(MAX_QUEUED_CHUNKS);
-        let job = BackupJob { progress, key, header, entropy: Arc::clone(&self.entropy), _permit: permit };
         tokio::task::spawn_blocking(move || job.run(&sender));
         Ok(Box::new(ChunkReceiver(chunks)))
     }
@@ -158,10 +188,11 @@ fn no_realm_error() -> BackupError {
     BackupError::Interrupted("there is no realm yet".to_owned())
 }
 
-struct BackupJob {
+pub(crate) struct BackupJob {
     progress: MemberProgress,
     key: KeyWrap,
-    header: SealedFileHeader,
+    pub(crate) header: SealedFileHeader,
+    history: Option<HistoryExport>,
     entropy: Arc<dyn Entropy>,
     _permit: OwnedSemaphorePermit,
 }
@@ -169,11 +200,16 @@ struct BackupJob {
 type ChunkResult = Result<Vec<u8>, BackupError>;
 
 impl BackupJob {
+    /// Writes and flushes the whole file. Call it on a blocking thread of the runtime.
+    pub(crate) fn write(self, output: impl Write) -> io::Result<ReadBackKey> {
+        let (file, key) = SealedFileWriter::with_read_back(output, &self.header, self.entropy.as_ref())?;
+        super::write_backup(file, &self.progress.state, self.key, self.history)?;
+        Ok(key)
+    }
+
     fn run(self, sender: &mpsc::Sender<ChunkResult>) {
         let output = ChunkWriter { sender, chunk: Vec::with_capacity(CHUNK_BYTES) };
-        let written = SealedFileWriter::new(output, &self.header, self.entropy.as_ref())
-            .and_then(|file| super::write_backup(file, &self.progress.state, self.key));
-        if let Err(error) = written {
+        if let Err(error) = self.write(output) {
             tracing::warn!(%error, "a backup was interrupted");
             // The reader may have gone.
             let _ = sender.blocking_send(Err(BackupError::Interrupted(error.to_string())));

@@ -9,7 +9,7 @@ pub(super) mod methods;
 pub(super) mod progress;
 mod workbook;
 
-use super::{CliError, confirm, data_dir, eprint_line, print_line};
+use super::{CliError, backup_warning, confirm, data_dir, eprint_line, print_line};
 use crate::cli::args::{
     ImportProfilesArgs, MigrateArgs, OutputArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs,
     UsersArgs,
@@ -28,6 +28,9 @@ pub(super) async fn run(command: ProfilesCommand) -> Result<(), CliError> {
 }
 
 async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
+    if !args.dry_run {
+        backup_warning::confirm_without_backup(&args.output).await?;
+    }
     let body = json!({
         "domain": args.alias,
         "accept_rewritten": args.accept_rewritten,

@@ -14,7 +14,11 @@ use crate::realm::epoch;
 use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::apply::{ApiTokenHandling, FirstNode, NewEpoch};
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_history::{EmbeddedStore, HistoryKeys};
 use passquorum_raft::LogEnd;
+use std::fs::File;
+use std::io::BufReader;
 use std::sync::Arc;
 
 const TEST_COPY_NOTICE: &str =
@@ -29,7 +33,13 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let (sealed, wrap_key) = open_file::open(&args.file, &args.open)?;
     let backup =
         Backup::read(sealed, &wrap_key).map_err(|error| open_file::file_error(&args.file, &error))?;
-    let Backup { header, mut state, key, .. } = backup;
+    let Backup { header, mut state, key, manifest } = backup;
+    let history_entries = manifest.history_entries();
+    if history_entries.is_some() && !args.file.is_file() {
+        return Err(CliError::usage(
+            "a backup with a history is read twice; save it to a file, and name that",
+        ));
+    }
     let allowed = config.engine.map_or(Ok(()), |engine| engine.check(state.level()));
     allowed.map_err(|error| CliError::usage(error.to_string()))?;
 
@@ -37,6 +47,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
     let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
     keyring.load_wrap(&wrap_key, header.realm, &key, sealing)?;
+    let history_keys = HistoryKeys::new(Arc::<Keyring>::clone(&keyring));
     let keys = NewKeys::generate(env.entropy.as_ref())?;
     let first_node = join::describe_node(&config, &keys);
     let wrap = keyring.wrap_for(&keys.wrap.public_key())?;
@@ -62,6 +73,19 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     if args.test {
         secret_file::write(&config.data.test_copy_marker(), TEST_COPY_NOTICE.as_bytes())?;
     }
+    // The history comes before the store, so that no node starts with a part of it.
+    if history_entries.is_some() {
+        let history_error = |error: &dyn std::fmt::Display| {
+            CliError::failed(format!("cannot restore the history: {error}; empty {dir} and restore again"))
+        };
+        let store = EmbeddedStore::new(config.data.history_file(), history_keys);
+        if state.level() >= FeatureLevel::EIGHTH {
+            store.upgrade_format().await.map_err(|error| history_error(&error))?;
+        }
+        let input = BufReader::new(File::open(&args.file).map_err(|error| history_error(&error))?);
+        let restored = Backup::restore_history(input, &wrap_key, &manifest, &store).await;
+        restored.map_err(|error| history_error(&error))?;
+    }
     let position = LogEnd { term: header.term, index: header.index };
     passquorum_raft::create_storage(
         &config.data.store_dir(),
@@ -78,6 +102,9 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
         "realm {} is restored up to log index {}; this host is its node {node} and begins epoch {number}",
         header.realm, header.index
     ))?;
+    if let Some(entries) = history_entries {
+        print_line(&format!("the history is restored, with {entries} entries"))?;
+    }
     print_line(&format!("start it with: {}", config.data.start_command()))?;
     print_line(if args.test {
         TEST_COPY_NOTICE

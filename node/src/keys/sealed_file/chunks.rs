@@ -24,13 +24,23 @@ impl<W: Write> SealedFileWriter<W> {
     ///
     /// # Errors
     /// The output cannot be written, or the header or its recipient cannot be used.
-    pub fn new(mut output: W, header: &SealedFileHeader, entropy: &dyn Entropy) -> io::Result<Self> {
+    pub fn new(output: W, header: &SealedFileHeader, entropy: &dyn Entropy) -> io::Result<Self> {
+        Self::with_read_back(output, header, entropy).map(|(file, _)| file)
+    }
+
+    /// The same, with the key that opens this one file.
+    pub(crate) fn with_read_back(
+        mut output: W,
+        header: &SealedFileHeader,
+        entropy: &dyn Entropy,
+    ) -> io::Result<(Self, ReadBackKey)> {
         let preamble = encode_preamble(header).map_err(io::Error::other)?;
-        let (encapped, stream) =
+        let (encapped, stream, open_stream) =
             header.recipient.public_key().begin_stream(&preamble, entropy).map_err(io::Error::other)?;
-        output.write_all(&preamble)?;
-        output.write_all(&encapped)?;
-        Ok(Self { output, stream, chunk: Zeroizing::new(Vec::with_capacity(MAX_CHUNK_BYTES)) })
+        let prefix = [preamble.as_slice(), &encapped].concat();
+        output.write_all(&prefix)?;
+        let file = Self { output, stream, chunk: Zeroizing::new(Vec::with_capacity(MAX_CHUNK_BYTES)) };
+        Ok((file, ReadBackKey { header: header.clone(), prefix, stream: open_stream }))
     }
 
     /// Completes the file.
@@ -67,6 +77,25 @@ impl<W: Write> Write for SealedFileWriter<W> {
 
     fn flush(&mut self) -> io::Result<()> {
         self.output.flush()
+    }
+}
+
+/// Lets the writer of a file read it once, without the recipient's private key.
+pub(crate) struct ReadBackKey {
+    pub(crate) header: SealedFileHeader,
+    /// All bytes before the first chunk.
+    prefix: Vec<u8>,
+    stream: OpenStream,
+}
+
+impl ReadBackKey {
+    pub(crate) fn open<R: Read>(self, mut input: R) -> Result<PlaintextReader<R>, SealedFileError> {
+        let mut prefix = vec![0; self.prefix.len()];
+        read_exact_or(&mut input, &mut prefix, SealedFileError::Truncated(0))?;
+        if prefix != self.prefix {
+            return Err(SealedFileError::Damaged(0));
+        }
+        Ok(PlaintextReader::new(input, self.stream))
     }
 }
 

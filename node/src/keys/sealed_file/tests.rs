@@ -200,3 +200,27 @@ proptest! {
         prop_assert!(opened(&[begin, tail].concat()).is_err());
     }
 }
+
+#[test]
+fn a_writer_reads_back_exactly_what_the_recipient_can_open() {
+    let clear = vec![7; 70_000];
+    let changes: [fn(&mut Vec<u8>); 6] = [
+        |_| {},
+        |bytes| bytes[20] ^= 1,
+        |bytes| bytes[5_000] ^= 1,
+        |bytes| *bytes.last_mut().unwrap() ^= 1,
+        |bytes| bytes.truncate(69_000),
+        |bytes| bytes.push(0),
+    ];
+    for (number, change) in changes.into_iter().enumerate() {
+        let header = header(Recipient::from_key(&KEY));
+        let (mut file, key) = SealedFileWriter::with_read_back(Vec::new(), &header, &SystemEntropy).unwrap();
+        file.write_all(&clear).unwrap();
+        let mut bytes = file.finish().unwrap();
+        change(&mut bytes);
+        let read = key.open(bytes.as_slice()).and_then(|file| file.read_all(1 << 20));
+        let expected = (number == 0).then_some(&clear);
+        assert!(read.ok().as_deref() == expected, "change {number}");
+        assert!(opened(&bytes).ok().as_ref() == expected, "change {number}");
+    }
+}

@@ -122,6 +122,9 @@ impl ResetVerdict {
                 None if needs_passcode => {
                     Self { text: MessageKey("verdict-needs-passcode").into(), ..Self::from(obstacle) }
                 }
+                None if matches!(stored, StoredProfile::Foreign) && policy.uses_questions() => {
+                    Self { text: MessageKey("verdict-unreadable").into(), ..Self::from(obstacle) }
+                }
                 None => obstacle.into(),
             },
         )

@@ -4,9 +4,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::projections;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::bulk_task::BulkStatus;
-use passquorum_domain::types::time::{Span, Timestamp};
-
-const MAX_BACKUP_AGE: Span = Span::days(7);
+use passquorum_domain::types::time::Timestamp;
 
 pub(super) struct DashboardAdvice {
     pub(super) message: String,
@@ -15,13 +13,8 @@ pub(super) struct DashboardAdvice {
     pub(super) link: &'static str,
 }
 
-/// The most urgent first. `last_backup` is `None` if the history does not answer.
-pub(super) fn collect(
-    state: &RealmState,
-    config: &RealmConfig,
-    now: Timestamp,
-    last_backup: Option<Option<Timestamp>>,
-) -> Vec<DashboardAdvice> {
+/// The most urgent first.
+pub(super) fn collect(state: &RealmState, config: &RealmConfig, now: Timestamp) -> Vec<DashboardAdvice> {
     let mut advice = Vec::new();
     let mut add = |message: String, remedy, link| advice.push(DashboardAdvice { message, remedy, link });
     if state.bulk_tasks().any(|(_, task)| task.status(now) == BulkStatus::AwaitsApproval) {
@@ -43,10 +36,6 @@ pub(super) fn collect(
                 "/admin/webhooks",
             );
         }
-    }
-    if last_backup.is_some_and(|last| last.is_none_or(|at| now.since(at) > MAX_BACKUP_AGE)) {
-        let message = "No backup was taken in the last 7 days. Run passquorum backup FILE on a voter.";
-        add(message.to_owned(), "View the cluster", "/admin/nodes");
     }
     for policy in config.idle_policies(state.statistics()) {
         add(format!("The policy {} serves nobody.", policy.name), "View the policies", "/admin/policies");

@@ -123,7 +123,7 @@ async fn a_migration_leaves_alone_what_is_right_or_does_not_open_and_tells_when_
     let last = lines.last().unwrap();
     let counted = lines.iter().find(|line| line["of"].is_u64()).unwrap();
     assert_eq!((&counted["of"], &counted["seen"]), (&json!(2), &json!(0)), "{lines:?}");
-    assert_eq!((counts(last), &last["done"]), ([2, 0, 2, 0], &json!(true)), "{last}");
+    assert_eq!((counts(last), &last["done"]), ([2, 0, 1, 1], &json!(true)), "{last}");
     assert_eq!((api.profile("alice"), api.profile("bob")), (before.clone(), Some(foreign)));
 
     // A profile that is sealed under another key and cannot be decrypted.

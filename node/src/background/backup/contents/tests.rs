@@ -8,6 +8,7 @@ use crate::keys::node_keys::NewKeys;
 use crate::keys::sealed_file::Recipient;
 use passquorum_domain::authentication::password_record::PasswordRecord;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::ports::history::CensusRegistration;
 use passquorum_domain::ports::{Entropy, Vault as _};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command, NewNode};
@@ -16,6 +17,8 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_history::{EmbeddedStore, HistoryKeys};
+use passquorum_sites_engine::audit::audit_text::history_entry;
 use std::sync::Arc;
 use uuid::Uuid;
 
@@ -79,7 +82,7 @@ impl World {
 #[test]
 fn a_backup_gives_the_state_and_the_realm_key_back() {
     let world = world();
-    let bytes = write_backup(world.begin(), &world.state, world.realm_key()).unwrap();
+    let bytes = write_backup(world.begin(), &world.state, world.realm_key(), None).unwrap();
     let backup = world.read(&bytes).unwrap();
     assert_eq!(backup.state, world.state);
     assert_eq!(backup.manifest.sections["labels"].records, 300);
@@ -99,7 +102,7 @@ fn a_check_counts_the_cells_of_users_and_keeps_none() {
         .state
         .restore_cell(CellKey::PasswordRecord(KeyedHash([1; 32])), StateCell::PasswordRecord(record))
         .unwrap();
-    let bytes = write_backup(world.begin(), &world.state, world.realm_key()).unwrap();
+    let bytes = write_backup(world.begin(), &world.state, world.realm_key(), None).unwrap();
     assert_eq!(world.read(&bytes).unwrap().state, world.state);
     let checked = Backup::verify(SealedFile::read(bytes.as_slice()).unwrap(), &world.key).unwrap();
     assert_eq!((checked.manifest.sections["earlier passwords"].records, checked.state), (1, without_users));
@@ -110,7 +113,8 @@ fn a_record_that_is_missing_or_there_twice_is_noticed_by_the_manifest() {
     let world = world();
     let state = &world.state;
     let key = world.realm_key();
-    let manifest = world.read(&write_backup(world.begin(), state, key.clone()).unwrap()).unwrap().manifest;
+    let manifest =
+        world.read(&write_backup(world.begin(), state, key.clone(), None).unwrap()).unwrap().manifest;
     let with = |key: Option<KeyWrap>, cells: Vec<CellKey>, manifest: &BackupManifest| {
         let mut file = world.begin();
         if let Some(key) = key {
@@ -166,7 +170,7 @@ fn a_backup_of_a_level_that_this_program_does_not_know_is_refused_by_its_level()
     let mut world = world();
     let mut at = |level| {
         world.state.restore_cell(CellKey::Level, StateCell::Level(level)).unwrap();
-        world.read(&write_backup(world.begin(), &world.state, world.realm_key()).unwrap()).map(drop)
+        world.read(&write_backup(world.begin(), &world.state, world.realm_key(), None).unwrap()).map(drop)
     };
     at(FeatureLevel::CURRENT).unwrap();
     let refused = at(FeatureLevel::CURRENT.next()).unwrap_err().to_string();
@@ -174,4 +178,45 @@ fn a_backup_of_a_level_that_this_program_does_not_know_is_refused_by_its_level()
     at(FeatureLevel::SIXTH).unwrap();
     let refused = at(FeatureLevel::from(5)).unwrap_err().to_string();
     assert!(refused.contains("passquorum upgrade finalise"), "{refused}");
+}
+
+#[tokio::test]
+async fn a_history_comes_back_whole_or_fails_the_backup() {
+    let world = world();
+    let files = [world.begin(), world.begin()];
+    let realm_key = world.realm_key();
+    let World { state, keyring, key } = world;
+    let keyring = Arc::new(keyring);
+    let keys = HistoryKeys::new(Arc::<Keyring>::clone(&keyring));
+    let source: Arc<dyn HistoryStore> = Arc::new(EmbeddedStore::in_memory(keys.clone()));
+    let entries = state.audit().map(|record| history_entry(&*keyring, &state.flatten_record(record)));
+    let count =
+        source.append(None, entries.map(|entry| keys.seal_entry(entry).unwrap()).collect()).await.unwrap();
+    let user = CensusUser {
+        subject: KeyedHash([1; 32]),
+        connection: Uuid::from_u128(1).to_string().parse().unwrap(),
+        name: "alice".to_owned(),
+        unit: None,
+        policy: None,
+        registration: CensusRegistration::Current,
+        password_expires: None,
+        seen: Timestamp(5),
+    };
+    source.upsert_users(vec![user.clone()]).await.unwrap();
+    let write = |file: SealedFileWriter<Vec<u8>>, last_hash| {
+        let export = HistoryExport::new(Arc::clone(&source), None, last_hash);
+        let state = state.clone();
+        let realm_key = realm_key.clone();
+        tokio::task::spawn_blocking(move || write_backup(file, &state, realm_key, Some(export)))
+    };
+    let [first, second] = files;
+    assert!(write(first, [0; 32]).await.unwrap().is_err());
+    let bytes = write(second, state.audit().next_back().unwrap().hash).await.unwrap().unwrap();
+
+    let manifest = Backup::verify(SealedFile::read(bytes.as_slice()).unwrap(), &key).unwrap().manifest;
+    assert_eq!(manifest.history_entries(), Some(count));
+    let target = EmbeddedStore::in_memory(keys);
+    Backup::restore_history(bytes.as_slice(), &key, &manifest, &target).await.unwrap();
+    assert!(target.rows_after(0, 1_000).await.unwrap() == source.rows_after(0, 1_000).await.unwrap());
+    assert_eq!(target.users_after(None, 9).await.unwrap(), [user]);
 }

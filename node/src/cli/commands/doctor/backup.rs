@@ -1,14 +1,17 @@
-//! The check of the last backup's age. The audit records when a backup began, but not whether its file was kept.
+//! The check of the last backup. Below feature level 9 the realm knows only when one began, from the audit.
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
 use super::request::{check_from_error, with_timeout};
 use crate::cli::client::{ClientError, LocalClient};
+use crate::cli::commands::backup_warning::LOCAL_STATUS_PATH;
+use passquorum_domain::projections::backups::MAX_MANUAL_AGE;
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::state::backups::BackupStatus;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use serde::Deserialize;
 
-const MAX_BACKUP_AGE: Span = Span::days(7);
 /// The most records that the API returns at a time.
 const PAGE_SIZE: u64 = 1000;
 
@@ -27,10 +30,21 @@ enum LastBackup {
     NotSince(Timestamp),
 }
 
-pub(super) async fn check_age(client: &LocalClient, now: Timestamp) -> DoctorCheck {
-    match with_timeout(find_last_backup(client, now)).await {
-        Ok(last) => evaluate_age(last, now),
-        Err(error) => check_from_error(CheckCategory::Backup, CheckVerdict::Unknown, &error),
+pub(super) async fn check_age(client: &LocalClient, level: FeatureLevel, now: Timestamp) -> DoctorCheck {
+    let check = if level >= FeatureLevel::NINTH {
+        with_timeout(client.get::<BackupStatus>(LOCAL_STATUS_PATH))
+            .await
+            .map(|status| evaluate_status(&status, now))
+    } else {
+        with_timeout(find_last_backup(client, now)).await.map(|last| evaluate_age(last, now))
+    };
+    check.unwrap_or_else(|error| check_from_error(CheckCategory::Backup, CheckVerdict::Unknown, &error))
+}
+
+fn evaluate_status(status: &BackupStatus, now: Timestamp) -> DoctorCheck {
+    match status.check_current(now) {
+        Ok(at) => CheckCategory::Backup.ok(format!("The last backup was completed at {}.", utc::format(at))),
+        Err(problem) => CheckCategory::Backup.finding(CheckVerdict::Warning, problem, status.remedy()),
     }
 }
 
@@ -64,15 +78,16 @@ fn evaluate_age(last: LastBackup, now: Timestamp) -> DoctorCheck {
     match last {
         LastBackup::At(at) => {
             let message = format!("The last backup began at {}.", utc::format(at));
-            if now.since(at) > MAX_BACKUP_AGE {
+            if now.since(at) > MAX_MANUAL_AGE {
                 finding(CheckVerdict::Warning, message)
             } else {
-                CheckCategory::Backup.ok(message)
+                let remedy = "Below feature level 9 it is unknown whether it was completed: passquorum backup verify FILE";
+                CheckCategory::Backup.finding(CheckVerdict::Note, message, remedy)
             }
         }
         LastBackup::Never => finding(CheckVerdict::Warning, "This realm has no backup.".to_owned()),
         LastBackup::NotSince(since) => finding(
-            if now.since(since) > MAX_BACKUP_AGE { CheckVerdict::Warning } else { CheckVerdict::Unknown },
+            if now.since(since) > MAX_MANUAL_AGE { CheckVerdict::Warning } else { CheckVerdict::Unknown },
             format!("No backup began since {}, and the audit reaches no further back.", utc::format(since)),
         ),
     }
@@ -81,6 +96,7 @@ fn evaluate_age(last: LastBackup, now: Timestamp) -> DoctorCheck {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use passquorum_domain::types::time::Span;
 
     #[test]
     fn a_backup_is_old_after_a_week_and_a_short_audit_proves_nothing() {
@@ -88,7 +104,7 @@ mod tests {
         let after = |days, last| evaluate_age(last, then.plus(Span::days(days))).verdict;
         assert_eq!(
             [7, 8].map(|days| after(days, LastBackup::At(then))),
-            [CheckVerdict::Ok, CheckVerdict::Warning]
+            [CheckVerdict::Note, CheckVerdict::Warning]
         );
         assert_eq!(
             [7, 8].map(|days| after(days, LastBackup::NotSince(then))),

@@ -87,8 +87,9 @@ async fn migrate_user(
                 let reason = "it is not the profile that this realm wrote last; it was not changed";
                 return failed(ErrorCode::ProfileRewritten, reason);
             }
-            _ if !is_due => return Ok(ProfileOutcome::Unchanged),
+            StoredProfile::Profile(_) if !is_due => return Ok(ProfileOutcome::Unchanged),
             StoredProfile::Profile(registered) => (registered, false),
+            // A restored realm uses the numbers of lost keys again, so the number proves nothing.
             StoredProfile::Empty | StoredProfile::Foreign => {
                 let reason = "it cannot be decrypted: it belongs to another realm or key, or was changed; it was not changed now";
                 return failed(ErrorCode::ForeignValue, reason);

@@ -1,0 +1,51 @@
+//! Each node's last completed backup.
+
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_reports::Calendar;
+
+pub(super) struct BackupOverview {
+    pub(super) problem: Option<String>,
+    pub(super) is_scheduled: bool,
+    pub(super) rows: Vec<BackupRow>,
+}
+
+pub(super) struct BackupRow {
+    pub(super) node: String,
+    pub(super) completed: String,
+    pub(super) path: String,
+    pub(super) notes: String,
+}
+
+/// `None` while the realm records no completed backups.
+pub(super) fn build_overview(
+    state: &RealmState,
+    calendar: Calendar,
+    now: Timestamp,
+) -> Option<BackupOverview> {
+    let status = (state.level() >= FeatureLevel::NINTH).then(|| state.backup_status())?;
+    let mut rows = Vec::new();
+    for node in &status.nodes {
+        let last = node.backups.last_completed();
+        let notes = [
+            last.map(|last| if last.file.history { "With the history." } else { "Without the history." }),
+            last.filter(|last| last.file.keys != status.keys).map(|_| "Older than the realm’s keys."),
+            node.backups.failure.as_ref().map(|_| "The last attempt failed: see Health."),
+        ];
+        rows.push(BackupRow {
+            node: format!("{} (node {})", node.name, node.node),
+            completed: last.map_or_else(
+                || "never".to_owned(),
+                |last| format!("{} {calendar}", calendar.format_time(last.at)),
+            ),
+            path: last.map(|last| last.file.path.clone()).unwrap_or_default(),
+            notes: notes.into_iter().flatten().collect::<Vec<_>>().join(" "),
+        });
+    }
+    Some(BackupOverview {
+        problem: status.check_current(now).err(),
+        is_scheduled: status.schedule.is_some(),
+        rows,
+    })
+}
