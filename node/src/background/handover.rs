@@ -1,5 +1,7 @@
 //! Transfers leadership from a voter that cannot do the leader's work to one that can, and reports a node that the others
 //! cannot reach. Raft notices neither: such a leader still sends its heartbeats.
+//!
+//! A tie-breaker also hands over, to a voter that is as fit. No other voter hands over to it, so leadership does not come back.
 
 use crate::realm::gateway::reaches_more;
 use passquorum_domain::ports::{Consensus as _, MembershipAdmin as _};
@@ -8,7 +10,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::health_report::HealthReport;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::Cluster;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::sleep;
@@ -19,12 +21,21 @@ const FAULT_ROUNDS: u32 = 10;
 /// Longer than the period of the probes: when a directory fails for all, some node is the first to notice.
 const DIRECTORY_ROUNDS: u32 = 40;
 const COOLDOWN_ROUNDS: u32 = 60;
+/// Longer than the period of the reports, so that they are from after the election.
+const TIE_BREAKER_ROUNDS: u32 = 3;
+const TIE_BREAKER_COOLDOWN_ROUNDS: u32 = 20;
+
+const BROKEN: [FindingCode; 3] =
+    [FindingCode::KeysUnavailable, FindingCode::FileDamaged, FindingCode::DiskFailed];
+const UNFIT: [FindingCode; 3] =
+    [FindingCode::InboundBlocked, FindingCode::NodeStopping, FindingCode::ClockSkew];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum HandoverReason {
     InboundBlocked,
     KeysOrFiles,
     Directory,
+    TieBreaker,
 }
 
 /// What a node knows of itself and of the voters.
@@ -35,6 +46,7 @@ struct VoterReports {
     others: BTreeMap<NodeId, HealthReport>,
     /// How many other voters there are.
     other_count: usize,
+    tie_breakers: BTreeSet<NodeId>,
 }
 
 /// Whether a node says of itself that it has one of these findings.
@@ -47,10 +59,12 @@ impl VoterReports {
         let node = cluster.node_id();
         let board = cluster.board();
         let mut voters = cluster.progress().voters;
+        let state = cluster.local_state();
+        let tie_breakers = voters.iter().copied().filter(|voter| state.is_tie_breaker(*voter)).collect();
         voters.remove(&node);
         let mut others = board.peers();
         others.retain(|peer, _| voters.contains(peer));
-        Self { node, own: board.own(), others, other_count: voters.len() }
+        Self { node, own: board.own(), others, other_count: voters.len(), tie_breakers }
     }
 
     /// How many voters answer this node, but call it in vain.
@@ -61,10 +75,6 @@ impl VoterReports {
 
     /// A voter that would lead better than this one.
     fn successor(&self) -> Option<(NodeId, HandoverReason)> {
-        const BROKEN: [FindingCode; 3] =
-            [FindingCode::KeysUnavailable, FindingCode::FileDamaged, FindingCode::DiskFailed];
-        const UNFIT: [FindingCode; 3] =
-            [FindingCode::InboundBlocked, FindingCode::NodeStopping, FindingCode::ClockSkew];
         // The others must be a quorum by themselves, since no candidate can ask this node for its vote.
         let reason = if self.blocked_callers() * 2 > self.other_count + 1 {
             HandoverReason::InboundBlocked
@@ -73,19 +83,36 @@ impl VoterReports {
         } else {
             HandoverReason::Directory
         };
+        self.find_successor(HandoverReason::TieBreaker).or_else(|| self.find_successor(reason))
+    }
+
+    fn find_successor(&self, reason: HandoverReason) -> Option<(NodeId, HandoverReason)> {
+        let is_tie_breaker = self.tie_breakers.contains(&self.node);
         let (peer, _) = self.others.iter().find(|&(&peer, report)| {
+            let is_ordinary = !self.tie_breakers.contains(&peer);
             let is_better = match reason {
                 // No follower of such a leader is ready.
                 HandoverReason::InboundBlocked => true,
                 HandoverReason::KeysOrFiles => report.ready && !reaches_more(&self.own, report),
                 HandoverReason::Directory => report.ready && reaches_more(report, &self.own),
+                HandoverReason::TieBreaker => {
+                    is_tie_breaker && is_ordinary && report.ready && self.is_matched_by(report)
+                }
             };
             is_better
+                && (is_ordinary || is_tie_breaker)
                 && !self.own.unanswered.contains(&peer)
                 && !has_finding(peer, report, &BROKEN)
                 && !has_finding(peer, report, &UNFIT)
         })?;
         Some((*peer, reason))
+    }
+
+    /// Whether a peer reaches the directories and voters that this node reaches. If the link between two zones is cut,
+    /// only a tie-breaker can lead both.
+    fn is_matched_by(&self, report: &HealthReport) -> bool {
+        !reaches_more(&self.own, report)
+            && report.unanswered.difference(&self.own.unanswered).all(|node| !self.others.contains_key(node))
     }
 }
 
@@ -115,10 +142,19 @@ pub(crate) async fn run(cluster: Arc<Cluster>) {
             continue;
         };
         unfit_rounds = unfit_rounds.saturating_add(1);
-        let patience = if reason == HandoverReason::Directory { DIRECTORY_ROUNDS } else { FAULT_ROUNDS };
+        let patience = match reason {
+            HandoverReason::InboundBlocked | HandoverReason::KeysOrFiles => FAULT_ROUNDS,
+            HandoverReason::Directory => DIRECTORY_ROUNDS,
+            HandoverReason::TieBreaker => TIE_BREAKER_ROUNDS,
+        };
         if unfit_rounds >= patience && cooldown == 0 {
-            cooldown = COOLDOWN_ROUNDS;
-            tracing::warn!(%successor, ?reason, "this node cannot do the leader's work; transferring leadership");
+            if reason == HandoverReason::TieBreaker {
+                cooldown = TIE_BREAKER_COOLDOWN_ROUNDS;
+                tracing::info!(%successor, "this node is a tie-breaker; transferring leadership");
+            } else {
+                cooldown = COOLDOWN_ROUNDS;
+                tracing::warn!(%successor, ?reason, "this node cannot do the leader's work; transferring leadership");
+            }
             if let Err(error) = cluster.transfer_leader(Some(successor), Actor::Realm).await {
                 tracing::warn!(%error, "this node has not seen the transfer of leadership succeed");
             }
@@ -142,9 +178,34 @@ mod tests {
 
     /// The successor of node 1. The other voters are numbered from 2.
     fn successor(own: HealthReport, others: Vec<HealthReport>) -> Option<u64> {
+        successor_with(&[], own, others)
+    }
+
+    fn successor_with(tie_breakers: &[u64], own: HealthReport, others: Vec<HealthReport>) -> Option<u64> {
+        let tie_breakers = tie_breakers.iter().copied().map(NodeId).collect();
         let other_count = others.len();
         let others = (2..).map(NodeId).zip(others).collect();
-        VoterReports { node: NodeId(1), own, others, other_count }.successor().map(|(node, _)| node.0)
+        VoterReports { node: NodeId(1), own, others, other_count, tie_breakers }
+            .successor()
+            .map(|(node, _)| node.0)
+    }
+
+    #[test]
+    fn a_tie_breaker_yields_only_to_an_ordinary_voter_that_is_as_fit() {
+        let fit = || reaching(&[true]);
+        let cut_from = |node| HealthReport { unanswered: [NodeId(node)].into(), ..fit() };
+        assert_eq!(successor_with(&[1, 2], fit(), vec![fit(), fit()]), Some(3));
+        assert_eq!(successor_with(&[1, 2, 3], fit(), vec![fit(), fit()]), None);
+        assert_eq!(successor_with(&[1], fit(), vec![reaching(&[false]), HealthReport::default()]), None);
+        assert_eq!(successor_with(&[1], fit(), vec![cut_from(3), cut_from(2)]), None);
+        assert_eq!(successor_with(&[1], cut_from(2), vec![fit(), cut_from(2)]), Some(3));
+    }
+
+    #[test]
+    fn an_unfit_leader_does_not_yield_to_a_tie_breaker() {
+        let with = |third| successor_with(&[2], reaching(&[false]), vec![reaching(&[true]), third]);
+        assert_eq!(with(reaching(&[true])), Some(3));
+        assert_eq!(with(reaching(&[false])), None);
     }
 
     #[test]

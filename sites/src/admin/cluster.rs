@@ -15,8 +15,10 @@ use diagram::ClusterDiagram;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::findings::{self, Finding, FindingCode, LAG_THRESHOLD, Severity};
+use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::placement::Placement;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_sites_engine::staff::permission::Permission;
@@ -55,6 +57,7 @@ pub(super) struct ClusterOverview {
     level: FeatureLevel,
     local_node: String,
     diagram: ClusterDiagram,
+    zone_loss: String,
     /// Each finding with the CSS class and the label of its severity.
     pub(super) findings: Vec<(&'static str, &'static str, Finding)>,
     pub(super) rows: Vec<NodeRow>,
@@ -67,6 +70,7 @@ pub(super) struct NodeRow {
     role: &'static str,
     leader: bool,
     is_local: bool,
+    placement: Placement,
     applied: String,
     lag: String,
     is_lagging: bool,
@@ -101,6 +105,7 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
         role: role_label(state, member.id, member.role),
         name: member.name.clone(),
         leader: member.leader,
+        placement: member.placement.clone(),
         is_local: member.id == status.node,
         applied: number(member.applied),
         lag: number(member.lag),
@@ -121,7 +126,7 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
     };
     let controllers = DomainControllers::from_state(state);
     let mut found = findings::current(consensus.as_ref());
-    let verdict = findings::verdict(&found, status);
+    let verdict = findings::verdict(&found, status, consensus.as_ref());
     if !may_view_realm(context) {
         found = found.into_iter().filter_map(redact_for_policy_administrator).collect();
     }
@@ -135,6 +140,7 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
         local_node: node_label(status.node),
         diagram: ClusterDiagram::layout(status, role_of),
         findings: found.into_iter().map(with_badge).collect(),
+        zone_loss: ZoneLoss::from_members(&status.members).summary(),
         rows: rows.collect(),
         controllers,
     }

@@ -11,8 +11,10 @@ use crate::telemetry::health::{BreachStatus, NodeStatus};
 use http::Method;
 use passquorum_domain::ports::{MemberRole, MemberStatus};
 use passquorum_domain::projections::findings::{Finding, MemberHealth, Severity, has_shared_names};
+use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_raft::PeerIdentity;
 use serde::Deserialize;
 use serde_json::json;
@@ -113,14 +115,14 @@ fn render_json(node_status: &NodeStatus) -> Result<String, CliError> {
     let mut status = serde_json::to_value(node_status)?;
     if let Some(status) = status.as_object_mut() {
         let shared =
-            has_shared_names(&node_status.cluster).then(|| ROLE_PER_ZONE.map(PeerIdentity::shared_name));
+            has_shared_names(&node_status.cluster).then(|| ROLE_PER_NETWORK.map(PeerIdentity::shared_name));
         status.insert("load_balancer_names".to_owned(), json!(shared));
     }
     Ok(status.to_string())
 }
 
 /// One internal role and one DMZ role.
-const ROLE_PER_ZONE: [NodeRole; 2] = [NodeRole::Voter, NodeRole::DmzLearner];
+const ROLE_PER_NETWORK: [NodeRole; 2] = [NodeRole::Voter, NodeRole::DmzLearner];
 
 fn render(node_status: &NodeStatus) -> String {
     let NodeStatus {
@@ -169,9 +171,18 @@ fn render(node_status: &NodeStatus) -> String {
             out,
             "\n{id:>4}  {name:<20} {role:<8} {health:<15} {applied:>10} {lag:>8}  {expiry:<11}  {engine:<7}  {at}"
         );
+        if let Some(zone) = &member.placement.zone {
+            let _ = write!(out, "  zone {zone}");
+        }
+        if member.placement.tie_breaker {
+            out.push_str("  tie-breaker");
+        }
+    }
+    if level >= FeatureLevel::NINTH {
+        let _ = write!(out, "\n{}", ZoneLoss::from_members(&status.members).summary());
     }
     if has_shared_names(status) {
-        let [inner, dmz] = ROLE_PER_ZONE.map(PeerIdentity::shared_name);
+        let [inner, dmz] = ROLE_PER_NETWORK.map(PeerIdentity::shared_name);
         let _ = write!(
             out,
             "\nload balancers may check certificates for {inner}, in the DMZ for {dmz} (ops/haproxy/haproxy.cfg)"

@@ -4,11 +4,13 @@ use super::{Finding, FindingCode, Severity, findings, node_label};
 use crate::ports::{ClusterStatus, Consensus, MemberStatus};
 use crate::types::finding::merge_findings;
 use crate::types::finding_board::FindingBoard;
-use crate::types::ids::NodeId;
+use crate::types::ids::{ConnectionId, NodeId};
 
 /// The impact of a failed directory beside others. It tells [`verdict`] that not all users are affected.
 const PARTIAL_IMPACT: &str = "Only the users of this directory cannot reset or sign in.";
 const PARTIAL_RESET_IMPACT: &str = "Only the users of this directory or policy cannot reset.";
+const UNKNOWN_VERDICT: &str =
+    "It is not known yet whether users can reset: a directory has not passed its check";
 
 /// The findings of the whole realm as this node knows them, the worst first. It needs no quorum.
 #[must_use]
@@ -100,7 +102,25 @@ fn mark_partial(all: &mut [Finding], codes: &[FindingCode], subjects: &[&str]) {
 
 /// Whether users can reset, in one line, by the findings of [`current`].
 #[must_use]
-pub fn verdict(findings: &[Finding], status: &ClusterStatus) -> &'static str {
+pub fn verdict(findings: &[Finding], status: &ClusterStatus, consensus: &dyn Consensus) -> &'static str {
+    let board = consensus.board();
+    let state = consensus.local_state();
+    let is_confirmed = state
+        .config()
+        .is_some_and(|config| config.user_connections().all(|connection| is_reached(&board, connection.id)));
+    known_failure(findings, status).unwrap_or(if is_confirmed { "Users can reset" } else { UNKNOWN_VERDICT })
+}
+
+/// Whether some node's latest use of the connection has worked.
+fn is_reached(board: &FindingBoard, connection: ConnectionId) -> bool {
+    board
+        .peers()
+        .into_values()
+        .chain([board.own()])
+        .any(|report| report.reach.get(&connection) == Some(&true))
+}
+
+fn known_failure(findings: &[Finding], status: &ClusterStatus) -> Option<&'static str> {
     let is_failure = |finding: &&Finding| finding.severity == Severity::Bad && finding.code.stops_resets();
     let failures: Vec<_> = findings.iter().filter(is_failure).collect();
     let fails_for_all = |node: Option<NodeId>| {
@@ -115,11 +135,9 @@ pub fn verdict(findings: &[Finding], status: &ClusterStatus) -> &'static str {
     let serves_nobody =
         |finding: &Finding| matches!(finding.code, FindingCode::SetupUnfinished | FindingCode::TestCopy);
     if findings.iter().any(serves_nobody) || fails_for_all(None) || !status.members.iter().any(may_serve) {
-        "Users cannot reset"
-    } else if failures.is_empty() {
-        "Users can reset"
+        Some("Users cannot reset")
     } else {
-        "Some users cannot reset"
+        (!failures.is_empty()).then_some("Some users cannot reset")
     }
 }
 
@@ -143,11 +161,11 @@ mod tests {
         let verdict_with = |count: u64| {
             let all: Vec<_> =
                 (1..=count).map(|id| finding(FindingCode::KeysUnavailable).on(NodeId(id))).collect();
-            verdict(&all, &status(3))
+            known_failure(&all, &status(3))
         };
         assert_eq!(
             [0, 2, 3].map(verdict_with),
-            ["Users can reset", "Some users cannot reset", "Users cannot reset"]
+            [None, Some("Some users cannot reset"), Some("Users cannot reset")]
         );
     }
 
@@ -156,15 +174,18 @@ mod tests {
         let verdict_with = |aliases: &[&str]| {
             let mut all = [finding(FindingCode::BindRefused).about("CORP")];
             mark_partial_outage(&mut all, aliases);
-            verdict(&all, &status(3))
+            known_failure(&all, &status(3))
         };
-        assert_eq!(verdict_with(&["CORP"]), "Users cannot reset");
-        assert_eq!(verdict_with(&["CORP", "LAB"]), "Some users cannot reset");
+        assert_eq!(verdict_with(&["CORP"]), Some("Users cannot reset"));
+        assert_eq!(verdict_with(&["CORP", "LAB"]), Some("Some users cannot reset"));
     }
 
     #[test]
     fn a_realm_without_a_policy_promises_no_reset() {
-        assert_eq!(verdict(&[finding(FindingCode::SetupUnfinished)], &status(3)), "Users cannot reset");
+        assert_eq!(
+            known_failure(&[finding(FindingCode::SetupUnfinished)], &status(3)),
+            Some("Users cannot reset")
+        );
     }
 
     #[test]
