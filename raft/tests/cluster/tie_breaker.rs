@@ -1,0 +1,21 @@
+//! A tie-breaker as the successor of a leader.
+
+use crate::rig::{Rig, command, commit, record};
+use passquorum_domain::ports::UpgradeAdmin as _;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::placement::PlacementChange;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn tie_breakers_lead_if_nobody_else_can() {
+    let mut rig = Rig::three().await;
+    rig.any().finalise_upgrade(Actor::Realm).await.unwrap();
+    let leader = rig.leader().await;
+    for &node in rig.nodes.keys().filter(|node| **node != leader) {
+        let mark = Action::PlaceNode(node, PlacementChange::TieBreaker(true));
+        commit(&rig.any(), command(mark)).await.unwrap();
+    }
+    rig.nodes.remove(&leader).unwrap().cluster.stop().await;
+    commit(&rig.any(), record()).await.unwrap();
+    rig.stop().await;
+}
