@@ -9,11 +9,11 @@ use passquorum_domain::state::placement::PlacementChange;
 #[tokio::test(flavor = "multi_thread")]
 async fn tie_breakers_lead_if_nobody_else_can() {
     let mut rig = Rig::three().await;
-    rig.any().finalise_upgrade(Actor::Realm).await.unwrap();
     let leader = rig.leader().await;
+    rig.node(leader.0).finalise_upgrade(Actor::Realm).await.unwrap();
     for &node in rig.nodes.keys().filter(|node| **node != leader) {
         let mark = Action::PlaceNode(node, PlacementChange::TieBreaker(true));
-        commit(&rig.any(), command(mark)).await.unwrap();
+        commit(&rig.node(leader.0), command(mark)).await.unwrap();
     }
     rig.nodes.remove(&leader).unwrap().cluster.stop().await;
     commit(&rig.any(), record()).await.unwrap();
