@@ -13,6 +13,7 @@
 
 mod quorum;
 pub(crate) mod renewal;
+mod roles;
 pub(crate) mod upgrade;
 
 use crate::member::internal::{refusal_error, rejection_error};
@@ -177,6 +178,9 @@ impl Member {
             }
             MembershipChange::Move { node, to, actor } => self.move_node(node, to, actor).await,
             MembershipChange::RaiseLevel { to, actor } => self.raise_level(to, actor).await,
+            MembershipChange::Roles { change, removal, actor } => {
+                self.execute_role_change(term, change, removal, actor).await
+            }
             MembershipChange::Transfer { .. } => Err(MembershipChangeError::NotLeader),
         }
     }
@@ -264,10 +268,22 @@ impl Member {
         if !self.has_caught_up(node) {
             return Err(MembershipError::NotCaughtUp(node).into());
         }
+        self.give_vote(term, node, actor).await
+    }
+
+    /// Another leader may have changed the membership since `term`.
+    fn check_term(&self, term: u64) -> Result<(), MembershipChangeError> {
+        if self.leading_term() == Some(term) { Ok(()) } else { Err(MembershipChangeError::NotLeader) }
+    }
+
+    async fn give_vote(
+        &self,
+        term: u64,
+        node: NodeId,
+        actor: Actor,
+    ) -> Result<NodeId, MembershipChangeError> {
         self.commit_as_leader(actor, Action::SetNodeRole(node, NodeRole::Voter)).await?;
-        if self.leading_term() != Some(term) {
-            return Err(MembershipChangeError::NotLeader);
-        }
+        self.check_term(term)?;
         self.write_membership(ChangeMembers::AddVoterIds(BTreeSet::from([node.0]))).await?;
         Ok(node)
     }

@@ -21,7 +21,7 @@ impl Member {
         entries: &[Entry<TypeConfig>],
     ) -> Result<(), PeerRefusal> {
         let applied = self.published.borrow().last_applied;
-        let Some(applied) = applied.filter(|_| self.certified_role != NodeRole::Voter) else { return Ok(()) };
+        let Some(applied) = applied.filter(|_| self.role() != NodeRole::Voter) else { return Ok(()) };
         let is_excluded = previous.is_some_and(|id| exclude_each_other(id, applied))
             || entries.iter().any(|entry| exclude_each_other(entry.log_id, applied));
         if !is_excluded && !self.has_applied_other_commands(entries, applied).await {

@@ -1,0 +1,184 @@
+//! Changes of roles. Every node keeps the certificate with which it joined.
+
+use crate::rig::{Disk, Node, Rig, command, commit, eventually, identity, label, put, tuning};
+use crate::stranger::{FORBIDDEN, REFUSED, RawPeer, WELCOME};
+use crate::wires::Wires;
+use passquorum_domain::ports::{
+    Consensus, MembershipAdmin, MembershipError, ProposeError, RemovalMode, RoleChange, UpgradeAdmin,
+};
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::ids::NodeId;
+use passquorum_raft::MemberPhase;
+use std::collections::BTreeSet;
+use std::time::Duration;
+use tokio::net::TcpListener;
+use tokio::task::yield_now;
+use tokio::time::interval;
+
+const MAIN: NodeId = NodeId(1);
+const STANDBY: NodeId = NodeId(2);
+const SWITCH: RoleChange = RoleChange::SwitchTo(STANDBY);
+
+async fn two_servers() -> Rig {
+    let mut rig = Rig::found(tuning(), Disk::memory(), Some(Wires::default())).await;
+    rig.any().finalise_upgrade(Actor::Realm).await.unwrap();
+    join(&mut rig, NodeRole::SiteLearner).await;
+    rig
+}
+
+async fn join(rig: &mut Rig, role: NodeRole) -> NodeId {
+    let id = rig.join(role, Disk::memory()).await;
+    write_everywhere(rig, &format!("joined-{id}")).await;
+    id
+}
+
+async fn write_everywhere(rig: &Rig, name: &str) {
+    commit(&rig.any(), put(name, "1")).await.unwrap();
+    eventually("every member has applied it", || {
+        rig.nodes.values().all(|node| label(&node.cluster.local_state(), name).is_some()).then_some(())
+    })
+    .await;
+}
+
+async fn order(rig: &Rig, on: NodeId, change: RoleChange) -> Result<(), MembershipError> {
+    rig.node(on.0).change_roles(change, RemovalMode::Safe, Actor::LocalOperator(on)).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_switch_moves_the_vote_the_rights_and_the_dmz_streams() {
+    let mut rig = two_servers().await;
+    let dmz = join(&mut rig, NodeRole::DmzLearner).await;
+    for (from, to) in [(MAIN, STANDBY), (STANDBY, MAIN)] {
+        for _ in 0..2 {
+            order(&rig, from, RoleChange::SwitchTo(to)).await.unwrap();
+        }
+        write_everywhere(&rig, &format!("on-{to}")).await;
+        let former = rig.node(from.0);
+        assert_eq!(former.progress().voters, BTreeSet::from([to]));
+        assert!(matches!(former.propose(command(Action::Sweep)).await, Err(ProposeError::Forbidden { .. })));
+        let demoted = AuditEvent::NodeRoleChanged(from, NodeRole::SiteLearner);
+        assert_eq!(former.local_state().audit().filter(|record| record.event == demoted).count(), 1);
+        let streams = rig.node(dmz.0).connected_voters();
+        eventually("only the voter has a stream", || {
+            (*streams.borrow() == BTreeSet::from([to])).then_some(())
+        })
+        .await;
+    }
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_switch_survives_a_crash_of_both_servers_midway() {
+    for entries in 1..=7 {
+        let mut rig = two_servers().await;
+        let main = rig.node(MAIN.0);
+        let last = main.status().log.last + entries;
+        let appended = async {
+            // Several entries are written at one instant of the paused clock, which moves only while this waits.
+            let mut ticks = interval(Duration::from_millis(2));
+            loop {
+                ticks.tick().await;
+                for _ in 0..40 {
+                    if main.status().log.last >= last {
+                        return;
+                    }
+                    yield_now().await;
+                }
+            }
+        };
+        tokio::select! {
+            biased;
+            () = appended => {}
+            result = order(&rig, MAIN, SWITCH) => result.unwrap(),
+        }
+        for node in [rig.crash(STANDBY).await, rig.crash(MAIN).await] {
+            rig.restart(node).await;
+        }
+        write_everywhere(&rig, "restarted").await;
+        order(&rig, MAIN, SWITCH).await.unwrap();
+        rig.crash(MAIN).await;
+        write_everywhere(&rig, "alone").await;
+        assert!(label(&rig.any().local_state(), "joined-2").is_some());
+        rig.stop().await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_unsafe_change_of_roles_is_refused() {
+    let mut rig = two_servers().await;
+    let dmz = join(&mut rig, NodeRole::DmzLearner).await;
+    for learner in [STANDBY, dmz] {
+        let refused = order(&rig, learner, SWITCH).await;
+        assert!(matches!(refused, Err(MembershipError::Propose(ProposeError::Forbidden { .. }))));
+    }
+    rig.crash(STANDBY).await;
+    rig.crash(dmz).await;
+    for (change, reason) in [
+        (RoleChange::Set(dmz, NodeRole::SiteLearner), "dmz-learner"),
+        (RoleChange::SwitchTo(dmz), "dmz-learner"),
+        (RoleChange::Set(STANDBY, NodeRole::DmzLearner), "dmz-learner"),
+        (RoleChange::Set(MAIN, NodeRole::SiteLearner), "the only voter"),
+        (RoleChange::Set(STANDBY, NodeRole::Voter), "node 2 does not answer"),
+        (SWITCH, "node 3 does not answer"),
+    ] {
+        let refusal = order(&rig, MAIN, change).await.unwrap_err().to_string();
+        assert!(refusal.contains(reason), "{change:?}: {refusal}");
+    }
+    write_everywhere(&rig, "unharmed").await;
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_that_missed_a_promotion_follows_the_promoted_leader() {
+    for role in [NodeRole::SiteLearner, NodeRole::DmzLearner] {
+        let mut rig = two_servers().await;
+        let absent = join(&mut rig, role).await;
+        let absent = rig.crash(absent).await;
+        order(&rig, MAIN, RoleChange::Set(STANDBY, NodeRole::Voter)).await.unwrap();
+        rig.any().transfer_leader(Some(STANDBY), Actor::Realm).await.unwrap();
+        rig.restart(absent).await;
+        write_everywhere(&rig, "back").await;
+        rig.stop().await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_disk_from_before_a_switch_starts_no_second_realm() {
+    let mut rig = two_servers().await;
+    let Disk::Memory(disk) = &rig.nodes[&MAIN].disk else { panic!("not in memory") };
+    let disk = Disk::Memory(disk.deep_clone());
+    order(&rig, MAIN, SWITCH).await.unwrap();
+    let former = rig.crash(MAIN).await;
+    rig.restart(Node { disk, ..former }).await;
+    let phase = rig.node(MAIN.0).phase();
+    eventually("it leaves", || (*phase.borrow() == MemberPhase::Outdated).then_some(())).await;
+    assert!(!rig.node(MAIN.0).status().takes_part);
+    rig.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_demoted_node_is_refused_on_its_open_connection() {
+    const EXPEL: u8 = 14;
+    let rig = Rig::first(tuning(), Disk::memory()).await;
+    rig.any().finalise_upgrade(Actor::Realm).await.unwrap();
+    let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let id = rig.admit(NodeRole::Voter, &silent.local_addr().unwrap().to_string()).await;
+    let certificate = rig.ca.issue(&identity(id, NodeRole::Voter));
+    let mut peer = RawPeer::connect(&rig.nodes[&MAIN].address, MAIN, &rig.ca, Some(certificate)).await;
+    assert_eq!(peer.receive().await, Some((WELCOME, vec![])));
+    order(&rig, MAIN, RoleChange::Set(id, NodeRole::SiteLearner)).await.unwrap();
+    peer.send(0, EXPEL, &[]).await;
+    assert_eq!(peer.receive().await, Some((REFUSED, vec![FORBIDDEN])));
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn roles_are_fixed_below_the_ninth_level() {
+    let mut rig = Rig::found(tuning(), Disk::memory(), Some(Wires::default())).await;
+    join(&mut rig, NodeRole::SiteLearner).await;
+    let refused = order(&rig, MAIN, SWITCH).await;
+    assert!(matches!(refused, Err(MembershipError::Propose(ProposeError::LevelTooLow { .. }))));
+    rig.stop().await;
+}
