@@ -17,7 +17,7 @@ use passquorum_domain::ports::{JoinGrant, JoinRequest, STORAGE_ENGINE_HEADER, SU
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::storage_engine::StorageEngine;
-use passquorum_raft::net::{Net as _, TcpNet};
+use passquorum_raft::net::{BoxStream, Net as _, TcpNet};
 use passquorum_raft::{PeerIdentity, PeerTls};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::verify_server_cert_signed_by_trust_anchor;
@@ -29,6 +29,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
 use zeroize::Zeroizing;
 
 const JOIN_TIMEOUT: Duration = Duration::from_secs(30);
@@ -65,13 +66,7 @@ pub(crate) async fn join(
 ) -> Result<JoinGrant, JoinError> {
     let name = server.authority();
     let exchange = async {
-        let unreachable = |source| JoinError::Unreachable { server: name.clone(), source };
-        let tcp = TcpNet.dial(&name).await.map_err(unreachable)?;
-        let untrusted = |source| JoinError::Untrusted { server: name.clone(), source };
-        let connector =
-            TlsConnector::from(pinned_tls_config(token.pin).map_err(|e| untrusted(io::Error::other(e)))?);
-        let sni = ServerName::try_from(JOIN_SERVER_NAME).map_err(|e| untrusted(io::Error::other(e)))?;
-        let stream = connector.connect(sni, tcp).await.map_err(untrusted)?;
+        let stream = connect(server, token).await?;
         let invalid_response = || JoinError::InvalidResponse(name.clone());
         let body = Zeroizing::new(serde_json::to_vec(request).map_err(|_| invalid_response())?);
         let mut request = Request::post("/api/v1/join");
@@ -97,6 +92,28 @@ pub(crate) async fn join(
     tokio::time::timeout(JOIN_TIMEOUT, exchange)
         .await
         .unwrap_or_else(|_| Err(JoinError::Timeout(name.clone())))
+}
+
+/// The voter that answers at a site. The token's secret is not sent.
+pub(crate) async fn identify(server: &SiteUrl, token: &JoinTokenText) -> Result<PeerIdentity, JoinError> {
+    let stream = tokio::time::timeout(JOIN_TIMEOUT, connect(server, token))
+        .await
+        .map_err(|elapsed| JoinError::Unreachable { server: server.authority(), source: elapsed.into() })??;
+    let certificate = stream.get_ref().1.peer_certificates().and_then(|chain| chain.first());
+    certificate
+        .and_then(|certificate| PeerIdentity::from_certificate(certificate).ok())
+        .ok_or_else(|| JoinError::InvalidResponse(server.authority()))
+}
+
+async fn connect(server: &SiteUrl, token: &JoinTokenText) -> Result<TlsStream<BoxStream>, JoinError> {
+    let name = server.authority();
+    let unreachable = |source| JoinError::Unreachable { server: name.clone(), source };
+    let tcp = TcpNet.dial(&name).await.map_err(unreachable)?;
+    let untrusted = |source| JoinError::Untrusted { server: name.clone(), source };
+    let connector =
+        TlsConnector::from(pinned_tls_config(token.pin).map_err(|e| untrusted(io::Error::other(e)))?);
+    let sni = ServerName::try_from(JOIN_SERVER_NAME).map_err(|e| untrusted(io::Error::other(e)))?;
+    connector.connect(sni, tcp).await.map_err(untrusted)
 }
 
 fn pinned_tls_config(pin: [u8; 32]) -> Result<Arc<rustls::ClientConfig>, rustls::Error> {

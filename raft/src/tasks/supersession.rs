@@ -6,11 +6,20 @@
 use crate::member::Member;
 use crate::transport::client::NewerPeer;
 use crate::transport::identity::PeerIdentity;
+use crate::transport::request::PeerRequestKind;
+use bytes::Bytes;
+use futures::future::join_all;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+/// How long silent site learners delay the start of a voter.
+const START_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// How long a finding outlasts the last contact. An old node may call only once, and that must raise an alert.
 const FINDING_LIFE: Span = Span::minutes(5);
@@ -18,16 +27,43 @@ const FINDING_LIFE: Span = Span::minutes(5);
 impl Member {
     /// Returns when a newer epoch has superseded this member, which then serves no longer.
     pub(crate) async fn wait_until_superseded(&self) {
-        loop {
-            for (node, NewerPeer { address, epoch }) in self.peers.take_newer_peers().await {
-                if self.is_key_holder_at(node, &address) && self.record_supersession(epoch).await {
-                    self.integrity.stop_serving();
-                    tracing::error!(code = %ErrorCode::Superseded, %node, address, epoch, "a node answers with a newer epoch");
-                    return;
-                }
-                self.report_newer_epoch(node, epoch);
+        while !self.is_superseded_by(self.peers.take_newer_peers().await).await {}
+    }
+
+    /// Dials the site learners. The voters have a majority without them, and would otherwise serve before they meet one
+    /// that was recovered.
+    pub(crate) async fn is_superseded_at_start(&self) -> bool {
+        if self.role() != NodeRole::Voter {
+            return false;
+        }
+        let state = self.state();
+        let mut pings = Vec::new();
+        for instance in state.instances() {
+            if instance.is_active() && instance.role == NodeRole::SiteLearner && instance.id != self.node {
+                let address = &instance.cluster_address;
+                pings.push(self.peers.call(
+                    instance.id,
+                    address,
+                    PeerRequestKind::Ping,
+                    Bytes::new(),
+                    START_TIMEOUT,
+                ));
             }
         }
+        join_all(pings).await;
+        self.is_superseded_by(self.peers.drain_newer_peers()).await
+    }
+
+    async fn is_superseded_by(&self, peers: BTreeMap<NodeId, NewerPeer>) -> bool {
+        for (node, NewerPeer { address, epoch }) in peers {
+            if self.is_key_holder_at(node, &address) && self.record_supersession(epoch).await {
+                self.integrity.stop_serving();
+                tracing::error!(code = %ErrorCode::Superseded, %node, address, epoch, "a node answers with a newer epoch");
+                return true;
+            }
+            self.report_newer_epoch(node, epoch);
+        }
+        false
     }
 
     fn is_key_holder_at(&self, node: NodeId, address: &str) -> bool {
@@ -69,8 +105,8 @@ impl Member {
                 "Node {} at {subject} has called with epoch {}, from before the realm was recovered or restored.",
                 peer.node, peer.epoch
             ),
-            "Make sure that it has stopped, and take it out of the load balancer. To use its host again, empty its \
-             data directory and join.",
+            "Make sure that it has stopped, and take it out of the load balancer. To use its host again, run \
+             `passquorum rejoin` there with a new token.",
         );
         self.board.raise_for(finding.about(subject), FINDING_LIFE);
     }

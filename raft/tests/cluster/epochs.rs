@@ -6,7 +6,9 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::net::TcpNet;
-use passquorum_raft::{Cluster, ClusterSettings, MemberPhase, MemberStore, PeerIdentity, PeerTls};
+use passquorum_raft::{
+    Cluster, ClusterSettings, ClusterStartError, MemberPhase, MemberStore, PeerIdentity, PeerTls,
+};
 use std::sync::Arc;
 
 /// Starts a member's disk with a voter's certificate of the next epoch.
@@ -53,4 +55,17 @@ async fn a_newer_epoch_at_the_address_of_a_dmz_node_stops_nobody() {
     let node = Node { disk: Disk::memory(), ..rig.crash(id).await };
     let newer = start_in_next_epoch(&rig, &node, &node.address).await;
     expect_only_a_finding(rig, &newer).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_voter_with_its_majority_does_not_start_beside_a_recovered_site_learner() {
+    let mut rig = Rig::first(tuning(), Disk::memory()).await;
+    let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
+    // The disk learns of a commit with the next entry.
+    commit(&rig.node(1), put("before", "1")).await.unwrap();
+    let voter = rig.crash(NodeId(1)).await;
+    let node = Node { disk: Disk::memory(), ..rig.crash(id).await };
+    let newer = start_in_next_epoch(&rig, &node, &node.address).await;
+    assert!(matches!(rig.try_restart(voter).await, Err(ClusterStartError::Superseded)));
+    newer.halt().await;
 }

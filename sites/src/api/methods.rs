@@ -1,4 +1,4 @@
-//! `/api/v1/methods/…`: the credentials of one user, and the report of users who have only security questions. Names are in bodies,
+//! `/api/v1/methods/…`: the credentials of one user, and the reports of users who lack a method. Names are in bodies,
 //! so that they do not get into logs of URLs.
 
 use super::ApiState;
@@ -6,7 +6,7 @@ use super::auth::ApiCaller;
 use super::ndjson::stream_ndjson;
 use super::problem::ApiError;
 use super::request::RawBody;
-use axum::extract::State;
+use axum::extract::{RawQuery, State};
 use axum::response::Response;
 use axum::{Extension, Json};
 use passquorum_domain::authentication::passcode::Passcode;
@@ -14,7 +14,7 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::profiles::profile_tasks;
+use passquorum_sites_engine::profiles::profile_tasks::{self, MethodsReportKind};
 use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection, UserMethods, UserPasscode};
 use serde::Deserialize;
 
@@ -86,15 +86,22 @@ pub(super) async fn withdraw_passcode(
     Ok(Json(user_methods::withdraw_passcode(&ports, &caller.actor, &parse_login_name(&name)?).await?))
 }
 
-pub(super) async fn report_questions_only(
+pub(super) async fn report_methods(
     State(ports): State<ApiState>,
     Extension(app): Extension<App>,
+    RawQuery(query): RawQuery,
 ) -> Result<Response, ApiError> {
+    let kind =
+        match query.as_deref().unwrap_or_default().split('&').find_map(|pair| pair.strip_prefix("users=")) {
+            None | Some("questions-only") => MethodsReportKind::QuestionsOnly,
+            Some("no-recovery-codes") => MethodsReportKind::NoRecoveryCodes,
+            Some(_) => return Err(ApiError::bad_input("users", "use questions-only or no-recovery-codes")),
+        };
     let config = ports.current_config().await?;
     let permit = app.sources.reserve_user_count()?;
     Ok(stream_ndjson(|sender| async move {
         let _permit = permit;
-        profile_tasks::report_questions_only(&ports, &config, &sender).await
+        profile_tasks::report_methods(&ports, &config, kind, &sender).await
     }))
 }
 

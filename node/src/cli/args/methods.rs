@@ -18,7 +18,14 @@ pub enum MethodsCommand {
     /// Withdraw the unused passcode or link of a user.
     WithdrawPasscode(ListMethodsArgs),
     /// Name the users who have security questions and nothing else, as CSV.
-    Report(OutputArgs),
+    Report {
+        /// Which node does the work, and the form of the answer.
+        #[command(flatten)]
+        output: OutputArgs,
+        /// Name instead the users whose recovery codes were voided or are used up, with their email addresses.
+        #[arg(long)]
+        no_recovery_codes: bool,
+    },
 }
 
 /// `methods list` and `methods withdraw-passcode`.

@@ -13,7 +13,7 @@ use crate::keys::token::JoinTokenText;
 use passquorum_domain::ports::{JoinGrant, JoinRequest};
 use passquorum_domain::state::command::NewNode;
 use passquorum_domain::types::error_code::ErrorCode;
-use secrecy::ExposeSecret;
+use secrecy::{ExposeSecret, SecretString};
 use std::net::{IpAddr, ToSocketAddrs as _};
 use zeroize::Zeroizing;
 
@@ -25,12 +25,7 @@ pub(super) async fn run(args: JoinArgs) -> Result<(), CliError> {
         )
     })?;
     let config = new_node_config(&args.node)?;
-    let text = match token.expose_secret() {
-        "-" => Zeroizing::new(
-            secret_input::read_line("The token, then Enter (it is not shown):")?.expose_secret().to_owned(),
-        ),
-        token => Zeroizing::new(token.to_owned()),
-    };
+    let text = read_token(&token)?;
     let servers = match &args.discover {
         Some(domain) => {
             discover::lookup_sites(domain).await.map_err(|error| CliError::unavailable(error.to_string()))?
@@ -43,6 +38,15 @@ pub(super) async fn run(args: JoinArgs) -> Result<(), CliError> {
         "this host is now node {} ({}) of realm {}; start it with: {start}",
         grant.node, grant.role, grant.realm
     ))
+}
+
+pub(super) fn read_token(argument: &SecretString) -> Result<Zeroizing<String>, CliError> {
+    Ok(Zeroizing::new(match argument.expose_secret() {
+        "-" => {
+            secret_input::read_line("The token, then Enter (it is not shown):")?.expose_secret().to_owned()
+        }
+        token => token.to_owned(),
+    }))
 }
 
 /// The settings of a new node. Its directory must not contain a node yet.
@@ -81,7 +85,7 @@ pub(super) fn refuse_existing(data: &DataDir) -> Result<(), CliError> {
         let dir = data.path().display();
         let start = data.start_command();
         return Err(CliError::usage(format!(
-            "{dir} already contains a node; choose another --dir, or start it with: {start}"
+            "{dir} already contains a node; choose another --dir, use `passquorum rejoin` after a recovery, or start it with: {start}"
         )));
     }
     Ok(())

@@ -1,12 +1,12 @@
-//! `recover`: makes a cluster of one node from the data of a stopped node, after a majority of the voters is lost for
-//! good.
+//! `recover`: makes a cluster of one node from the data of a stopped voter or site learner, after a majority of the
+//! voters is lost for good.
 //!
 //! The old storage stays complete. The new storage is built beside it, and then the two are exchanged in one step. A
 //! recovery that was interrupted before that step leaves only a certificate that no node of the old epoch accepts,
 //! and can be started again.
 
 use super::ownership::owned_data_dir;
-use super::{CliError, confirm, data_dir, eprint_line, print_line};
+use super::{CliError, confirm, data_dir, eprint_line, losses, print_line};
 use crate::cli::args::RecoverArgs;
 use crate::host::data_dir::DataDir;
 use crate::host::env::NodeEnv;
@@ -17,10 +17,13 @@ use crate::keys::certifier::CertificateSubject;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, NewTlsKey, NodeKeys};
 use crate::realm::epoch;
-use passquorum_domain::ports::VaultError;
+use passquorum_domain::ports::{Vault as _, VaultError};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::apply::{FirstNode, NewEpoch};
-use passquorum_domain::state::instance::Instance;
+use passquorum_domain::state::apply::{EpochError, FirstNode, NewEpoch, RecoveryCodeHandling, UserLosses};
+use passquorum_domain::state::instance::{Instance, NodeRole};
+use passquorum_domain::types::finding_code::FindingCode;
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::{LogEnd, RecoveredState, recover_state};
 use rustix::fs::{CWD, RenameFlags, renameat_with};
 use serde_json::json;
@@ -35,21 +38,32 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     let env = NodeEnv::system()?;
     let folder = KeyFolder { path: data.keys_dir(), protection: env.protection.clone() };
     let keys = NodeKeys::load(&folder)?;
+    let node = keys.tls.identity.node;
+    if !keys.tls.identity.role.holds_keys() {
+        return Err(EpochError::NoKeyHolder(node).into());
+    }
     let survivor = load_survivor(&data).await?;
     check_no_newer_survivor(args, &data, &survivor).await?;
-    let node = keys.tls.identity.node;
     let instance = survivor.state.instance(node).cloned();
     let instance =
         instance.ok_or_else(|| failed(format!("the state of node {node} does not list the node itself")))?;
     print_plan(&data, &survivor, &instance);
+    let last_entry_at = survivor.state.totals().latest;
+    let losses = print_losses(args, &survivor.state, env.clock.now());
     confirm_loss(args, &survivor.state)?;
-    let summary = recover(&data, &keys, &folder, &env, survivor, &instance).await?;
+    let summary = recover(&data, &keys, &folder, &env, survivor, &instance, args.keep_recovery_codes).await?;
     last_stop::clear(&data);
     drop(claim);
     if args.output.json {
-        return print_line(
-            &json!({ "node": node, "epoch": summary.epoch, "index": summary.index, "kept": summary.old_data_dir }).to_string(),
-        );
+        let result = json!({
+            "node": node,
+            "epoch": summary.epoch,
+            "index": summary.index,
+            "kept": summary.old_data_dir,
+            "last_entry_at": last_entry_at,
+            "losses": losses,
+        });
+        return print_line(&result.to_string());
     }
     print_line(&format!(
         "node {node} is now the only node of the realm; it begins epoch {} at log index {}",
@@ -57,9 +71,11 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     ))?;
     print_line(&format!("the previous data is kept in {}", summary.old_data_dir.display()))?;
     print_line(&format!("start it with: {}", data.start_command()))?;
-    print_line("then let new nodes join: passquorum token create --role voter")?;
     print_line(
-        "before other surviving nodes join again, empty their data directories; the realm refuses nodes with old data",
+        "then create a token for each other node: passquorum token create --role voter (or site-learner, dmz-learner)",
+    )?;
+    print_line(
+        "stop each surviving node, and bring it back there with: passquorum rejoin --token - --server https://THIS-HOST:PORT",
     )
 }
 
@@ -103,7 +119,8 @@ async fn check_no_newer_survivor(
         return Ok(());
     }
     Err(failed(format!(
-        "{} has a more complete log ({}) than {} ({}); recover that node instead, or its newer data is lost",
+        "{} has a more complete log ({}) than {} ({}); recover that node instead, or its newer data is lost. \
+         If it is a DMZ node, leave it out",
         best.1.display(),
         format_position(best.0),
         data.path().display(),
@@ -136,6 +153,38 @@ fn print_plan(data: &DataDir, survivor: &RecoveredState, instance: &Instance) {
         "Do this only when a majority of the voters is lost for good. Data that only the lost nodes had is lost. If \
          a majority still runs somewhere, two realms will change the same accounts.",
     );
+    if instance.role == NodeRole::SiteLearner {
+        eprint_line(
+            "This site learner becomes the only voter. The old voters do not need it for their majority: if they are only cut \
+             off, they serve until they reach it. Keep its cluster address until they have rejoined.",
+        );
+    }
+    if last_stop::read(data).is_some_and(|finding| finding.code == FindingCode::Superseded) {
+        eprint_line(
+            "warning: the realm was already recovered on another node, and a second recovery does not stop that one. Unless \
+             it is lost too, use: passquorum rejoin",
+        );
+    }
+}
+
+fn print_losses(args: &RecoverArgs, state: &RealmState, now: Timestamp) -> UserLosses {
+    let all = state.user_losses(now);
+    let lost = if args.keep_recovery_codes {
+        UserLosses { recovery_codes: 0, only_recovery_codes: 0, ..all }
+    } else {
+        all
+    };
+    losses::print(lost, state.totals().latest, now);
+    if args.keep_recovery_codes {
+        eprint_line(&format!(
+            "warning: the recovery codes of {} users stay valid. A code that was used after the last entry works once more, \
+             and so does a list that was replaced or removed since, perhaps because it was stolen.",
+            all.recovery_codes
+        ));
+    } else if all.recovery_codes > 0 {
+        eprint_line("--keep-recovery-codes keeps the codes, also those that were used after the last entry.");
+    }
+    lost
 }
 
 fn realm_name(state: &RealmState) -> String {
@@ -162,6 +211,7 @@ async fn recover(
     env: &NodeEnv,
     survivor: RecoveredState,
     instance: &Instance,
+    keep_recovery_codes: bool,
 ) -> Result<RecoverySummary, CliError> {
     let RecoveredState { state, log_end: position } = survivor;
     let mut state = RealmState::clone(&state);
@@ -173,11 +223,18 @@ async fn recover(
     let index = position.index;
     let number = epoch::next_number(old_epoch, at);
     let founder = FirstNode::Recovered(instance.id);
-    state.begin_epoch(NewEpoch { epoch: number, founder, at, index })?;
+    let codes = if keep_recovery_codes {
+        RecoveryCodeHandling::Keep {
+            note: keyring.seal(KeyPurpose::AuditDetail, &[], b"Recovery codes were kept.")?,
+        }
+    } else {
+        RecoveryCodeHandling::Void
+    };
+    state.begin_epoch_with(NewEpoch { epoch: number, founder, at, index }, codes)?;
     let key = NewTlsKey::generate()?;
     let csr = key.signing_request()?;
-    let certified =
-        epoch::certifier(keyring, env).sign_for(&state, &CertificateSubject::from(instance), &csr)?;
+    let subject = CertificateSubject { role: NodeRole::Voter, ..CertificateSubject::from(instance) };
+    let certified = epoch::certifier(keyring, env).sign_for(&state, &subject, &csr)?;
     state.certify_founder(instance.id, certified.expires_at, at)?;
     let pair = key.into_pair(&certified.certificate, folder)?;
 

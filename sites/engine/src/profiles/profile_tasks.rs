@@ -1,17 +1,17 @@
-//! Tasks on many profiles: migrate, remove, import, and the report of users who have only security questions.
+//! Tasks on many profiles: migrate, remove, import, and the reports of users who lack a method.
 //!
 //! Invariants: each profile is changed by one compare-and-set, so a user who registers in the meantime wins; the tasks store no progress:
 //! after an interruption an administrator starts the task again, and it finds the remaining work in the directory; each batch of users is
 //! recorded in the audit before their answers change. This module must not know HTTP.
 
 mod import;
+mod methods_report;
 mod migrate;
-mod questions_only;
 mod unregister;
 
 pub use import::{AnswerHashing, ImportedProfile, import};
+pub use methods_report::{MethodsReportKind, MethodsReportProgress, report_methods};
 pub use migrate::{RewriteHandling, migrate};
-pub use questions_only::{QuestionsOnlyProgress, report_questions_only};
 pub use unregister::{RemovalSelection, unregister};
 
 use crate::error::AppError;

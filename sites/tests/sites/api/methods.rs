@@ -2,9 +2,9 @@
 
 use super::{Answer, Api};
 use crate::browser::{Browser, STEP, register, start};
-use crate::factors::reset;
+use crate::factors::{add_codes, reset};
 use crate::fakes::Controller;
-use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
+use crate::helpdesk_tasks::by_method::{add_app, at_methods, subject, take_methods};
 use crate::notify::{enable_email, queued_emails};
 use crate::services::{NUMBER, play, proof};
 use passquorum_domain::email::NoticeRecipients;
@@ -171,4 +171,21 @@ async fn the_count_fades_answers_only_for_users_who_had_a_factor() {
     assert_eq!(count(&api, "can_reset").await, 3);
     post(&api, "methods/remove", json!({ "name": "alice", "all": true })).await.turn();
     assert_eq!(count(&api, "can_reset").await, 2);
+}
+
+#[tokio::test]
+async fn the_report_names_the_users_whose_recovery_codes_were_voided() {
+    let api = Api::new();
+    api.world.raise();
+    take_methods(&api.world, 1);
+    add_app(&api.world, "alice").await;
+    add_codes(&mut at_methods(&api.world, "bob").await).await;
+    api.world.directory.edit("bob", |user| user.record.email = Some("bob@corp.example".into()));
+    let path = "/api/v1/methods/report?users=no-recovery-codes";
+    assert_eq!(lines(&api.call("GET", path, &[], "").await).pop().unwrap()["found"], 0);
+    api.world.consensus.begin_epoch(9);
+    let lines = lines(&api.call("GET", path, &[], "").await);
+    let users = lines.iter().filter_map(|line| line["users"].as_array()).flatten();
+    let users: Vec<_> = users.map(|user| json!([user["email"], user["other_methods"]])).collect();
+    assert_eq!(users, [json!(["bob@corp.example", false])]);
 }

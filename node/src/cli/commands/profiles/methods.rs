@@ -1,4 +1,4 @@
-//! `methods`: lists and removes the credentials of a user, assigns passcodes, and prints the report of users who have only security questions.
+//! `methods`: lists and removes the credentials of a user, assigns passcodes, and prints the reports of users who lack a method.
 
 use super::progress::LineBuffer;
 use crate::cli::args::{
@@ -40,7 +40,9 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
             let outcome = "registered; the passcode is withdrawn";
             post_and_print_credentials(&output, "/api/v1/methods/withdraw-passcode", &body, outcome).await
         }
-        MethodsCommand::Report(output) => print_report(&output).await,
+        MethodsCommand::Report { output, no_recovery_codes } => {
+            print_report(&output, no_recovery_codes).await
+        }
     }
 }
 
@@ -147,6 +149,10 @@ struct MethodsReportLine {
 struct FoundUser {
     user: String,
     dn: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    email: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    other_methods: Option<bool>,
 }
 
 #[derive(Deserialize)]
@@ -156,14 +162,18 @@ struct MethodsReportProblem {
     why: String,
 }
 
-async fn print_report(output: &OutputArgs) -> Result<(), CliError> {
-    let mut download =
-        LocalClient::new(data_dir(&output.local.dir)?).stream_get("/api/v1/methods/report").await?;
+async fn print_report(output: &OutputArgs, no_recovery_codes: bool) -> Result<(), CliError> {
+    let path = if no_recovery_codes {
+        "/api/v1/methods/report?users=no-recovery-codes"
+    } else {
+        "/api/v1/methods/report"
+    };
+    let mut download = LocalClient::new(data_dir(&output.local.dir)?).stream_get(path).await?;
     let mut lines = LineBuffer::default();
     let mut last = MethodsReportLine::default();
     let mut users = Vec::new();
     if !output.json {
-        print_line("user,dn")?;
+        print_line(if no_recovery_codes { "user,dn,email,other_methods" } else { "user,dn" })?;
     }
     while let Some(chunk) = download.next_chunk().await? {
         for mut line in lines.push_chunk::<MethodsReportLine>(&chunk)? {
@@ -178,8 +188,10 @@ async fn print_report(output: &OutputArgs) -> Result<(), CliError> {
             if output.json {
                 users.append(&mut line.users);
             }
-            for FoundUser { user, dn } in &line.users {
-                print_line(&format!("{},{}", csv_cell(user), csv_cell(dn)))?;
+            for FoundUser { user, dn, email, other_methods } in &line.users {
+                let email = csv_cell(email.as_deref().unwrap_or_default());
+                let more = other_methods.map(|has_other| format!(",{email},{has_other}")).unwrap_or_default();
+                print_line(&format!("{},{}{more}", csv_cell(user), csv_cell(dn)))?;
             }
             last = line;
         }
@@ -189,6 +201,8 @@ async fn print_report(output: &OutputArgs) -> Result<(), CliError> {
     };
     if output.json {
         print_line(&json!({ "seen": seen, "found": found, "failed": failed, "users": users }).to_string())?;
+    } else if no_recovery_codes {
+        eprint_line(&format!("{found} of {seen} users had recovery codes and have none left"));
     } else {
         eprint_line(&format!(
             "{found} of {seen} users with a profile have security questions and nothing else"

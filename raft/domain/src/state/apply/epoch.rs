@@ -3,13 +3,16 @@
 //! voids the same codes and tokens, by a command.
 
 use super::ApplyContext;
+use crate::authentication::credential::CredentialKind;
 use crate::state::audit::{Actor, AuditEvent};
 use crate::state::command::NewNode;
 use crate::state::instance::{KeyWrap, NodeRole};
 use crate::state::outcome::Rejection;
 use crate::state::{CellKey, RealmState};
 use crate::types::ids::NodeId;
+use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
+use serde::Serialize;
 use std::mem::take;
 
 /// The node that starts the epoch.
@@ -22,7 +25,7 @@ pub enum FirstNode {
         wrap: KeyWrap,
         api_tokens: ApiTokenHandling,
     },
-    /// A voter that still has its disk; it keeps its id and its wrap.
+    /// A voter or site learner that still has its disk. It keeps its id and its wrap, and is a voter afterwards.
     Recovered(NodeId),
 }
 
@@ -34,6 +37,26 @@ pub enum ApiTokenHandling {
     Revoke,
     /// They are valid.
     Keep,
+}
+
+/// What happens to recovery codes. The state does not know which were used after its last entry.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RecoveryCodeHandling {
+    Void,
+    /// They stay valid, and the audit record of the epoch gets this note.
+    Keep {
+        note: Sealed,
+    },
+}
+
+/// How many users lose each thing when an epoch starts.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+pub struct UserLosses {
+    pub recovery_codes: usize,
+    /// Those of them who have no other credential.
+    pub only_recovery_codes: usize,
+    pub passcodes: usize,
+    pub first_password_links: usize,
 }
 
 /// How an epoch starts.
@@ -57,18 +80,49 @@ pub enum EpochError {
     /// The new epoch is not higher than the current one.
     #[error("its epoch is {0} already; set this host's clock right")]
     NotHigher(u32),
-    /// The node is not an active voter of the realm.
-    #[error("node {0} is no voter of the realm; take the data directory of one that is")]
-    NoVoter(NodeId),
+    /// The node is not an active voter or site learner of the realm.
+    #[error("node {0} is a DMZ node or is leaving the realm; recover on a voter or a site learner")]
+    NoKeyHolder(NodeId),
 }
 
 impl RealmState {
+    /// What [`Self::begin_epoch`] would take from users.
+    #[must_use]
+    pub fn user_losses(&self, now: Timestamp) -> UserLosses {
+        let mut losses = UserLosses::default();
+        for (subject, _) in self.all_credentials().filter(|(_, credential)| !credential.codes.is_empty()) {
+            losses.recovery_codes += 1;
+            if self.credentials(subject).all(|credential| credential.kind == CredentialKind::RecoveryCodes) {
+                losses.only_recovery_codes += 1;
+            }
+        }
+        for passcode in self.passcodes.values().filter(|passcode| now < passcode.until) {
+            match passcode.link {
+                Some(_) => losses.first_password_links += 1,
+                None => losses.passcodes += 1,
+            }
+        }
+        losses
+    }
+
     /// Starts an epoch with one node. Every other node is removed, and so are join tokens. The audit
     /// continues, and its first new record says what happened. Returns the founder's id.
     ///
     /// # Errors
     /// See [`EpochError`].
     pub fn begin_epoch(&mut self, new: NewEpoch) -> Result<NodeId, EpochError> {
+        self.begin_epoch_with(new, RecoveryCodeHandling::Void)
+    }
+
+    /// Does the same, and may keep the recovery codes.
+    ///
+    /// # Errors
+    /// See [`EpochError`].
+    pub fn begin_epoch_with(
+        &mut self,
+        new: NewEpoch,
+        codes: RecoveryCodeHandling,
+    ) -> Result<NodeId, EpochError> {
         let NewEpoch { epoch, founder, at, index } = new;
         let realm = self.realm.as_mut().ok_or(EpochError::NoRealm)?;
         if epoch <= realm.epoch {
@@ -81,9 +135,8 @@ impl RealmState {
             }
             FirstNode::Recovered(node) => {
                 let instance = self.instances.get(node);
-                if !instance.is_some_and(|instance| instance.is_active() && instance.role == NodeRole::Voter)
-                {
-                    return Err(EpochError::NoVoter(*node));
+                if !instance.is_some_and(|instance| instance.is_active() && instance.role.holds_keys()) {
+                    return Err(EpochError::NoKeyHolder(*node));
                 }
                 (*node, AuditEvent::RealmRecovered { epoch, index })
             }
@@ -95,7 +148,12 @@ impl RealmState {
         let actor = Actor::LocalOperator(node);
         let mut context =
             ApplyContext { state: self, touched: vec![CellKey::Realm], at, actor, detail: None };
+        match codes {
+            RecoveryCodeHandling::Void => context.void_recovery_codes(),
+            RecoveryCodeHandling::Keep { note } => context.detail = Some(note),
+        }
         context.audit(event, None);
+        context.detail = None;
         context.reset_to_founder(node);
         if let FirstNode::Restored { node: new, wrap, api_tokens } = founder {
             context.register_node(new, NodeRole::Voter);
@@ -132,12 +190,17 @@ impl ApplyContext<'_> {
             // Cannot fail: the node was just listed as not removed.
             let _ = self.remove_node(id);
         }
+        if self.state.instance(founder).is_some_and(|instance| instance.role == NodeRole::SiteLearner) {
+            // Cannot fail: a founder is active.
+            let _ = self.set_node_role(founder, NodeRole::Voter);
+        }
         self.void_one_time_secrets();
     }
 
     pub(super) fn void_after_rollback(&mut self, keep_api_tokens: bool) {
         self.audit(AuditEvent::RollbackVoided, None);
         self.void_one_time_secrets();
+        self.void_recovery_codes();
         if !keep_api_tokens {
             self.revoke_api_tokens();
         }
@@ -151,7 +214,6 @@ impl ApplyContext<'_> {
         self.touched.extend(take(&mut self.state.replacements).keys().copied().map(CellKey::Replacement));
         self.touched.extend(take(&mut self.state.passcodes).keys().copied().map(CellKey::Passcode));
         self.touched.extend(take(&mut self.state.email_codes).keys().copied().map(CellKey::MailCode));
-        self.void_recovery_codes();
         self.close_offline_reset();
         self.stop_bulk_tasks();
     }
@@ -168,13 +230,13 @@ impl ApplyContext<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::authentication::credential::Credential;
     use crate::config::RealmConfig;
     use crate::state::audit::verify_chain;
     use crate::state::command::{Action, AdmitNode, Command, CreateRealm};
     use crate::state::token::{ApiToken, JoinToken};
     use crate::types::blob::Blob;
-    use crate::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, RealmId, RequestId};
-    use crate::types::sealed::Sealed;
+    use crate::types::ids::{ApiTokenId, CredentialId, JoinTokenId, KeyedHash, RealmId, RequestId};
     use crate::types::time::Span;
     use std::collections::BTreeSet;
     use uuid::Uuid;
@@ -350,17 +412,61 @@ mod tests {
     }
 
     #[test]
-    fn an_epoch_only_grows_and_begins_with_a_voter_of_the_realm() {
+    fn a_recovered_site_learner_is_the_only_voter() {
+        let mut state = realm();
+        apply(&mut state, 30, Action::SetNodeRole(NodeId(2), NodeRole::SiteLearner));
+        begin(&mut state, 2, FirstNode::Recovered(NodeId(2))).unwrap();
+        assert_eq!(alone(&state), [NodeId(2)]);
+        assert_eq!(state.instance(NodeId(2)).unwrap().role, NodeRole::Voter);
+    }
+
+    #[test]
+    fn recovery_codes_are_counted_and_then_voided_or_kept() {
+        let sealed = Sealed(Blob::from(&b"sealed"[..]));
+        let mut before = realm();
+        for (user, kind, count) in [
+            (1, CredentialKind::RecoveryCodes, 1),
+            (2, CredentialKind::RecoveryCodes, 2),
+            (2, CredentialKind::App, 0),
+        ] {
+            let id = CredentialId(Uuid::from_u128(count as u128));
+            let codes = vec![KeyedHash([9; 32]); count];
+            let credential = Credential {
+                id,
+                kind,
+                content: sealed.clone(),
+                added: Timestamp(9),
+                last_used: None,
+                counter: 0,
+                drift: 0,
+                codes,
+            };
+            before.insert_credential(KeyedHash([user; 32]), id, credential);
+        }
+        let at = Timestamp(50);
+        let codes = UserLosses { recovery_codes: 2, only_recovery_codes: 1, ..UserLosses::default() };
+        assert_eq!(before.user_losses(at), UserLosses { passcodes: 1, ..codes });
+        let new = NewEpoch { epoch: 2, founder: FirstNode::Recovered(NodeId(2)), at, index: 77 };
+        let mut kept = before.clone();
+        kept.begin_epoch_with(new.clone(), RecoveryCodeHandling::Keep { note: sealed }).unwrap();
+        assert_eq!(kept.user_losses(at), codes);
+        assert_eq!(kept.audit().filter(|record| record.detail.is_some()).count(), 1);
+        before.begin_epoch(new).unwrap();
+        assert_eq!(before.user_losses(at), UserLosses::default());
+    }
+
+    #[test]
+    fn an_epoch_only_grows_and_begins_with_a_key_holder() {
         assert_eq!(begin(&mut realm(), 1, FirstNode::Recovered(NodeId(2))), Err(EpochError::NotHigher(1)));
         assert_eq!(
             begin(&mut realm(), 2, FirstNode::Recovered(NodeId(9))),
-            Err(EpochError::NoVoter(NodeId(9)))
+            Err(EpochError::NoKeyHolder(NodeId(9)))
         );
         let mut learner = realm();
-        apply(&mut learner, 30, Action::SetNodeRole(NodeId(2), NodeRole::SiteLearner));
+        apply(&mut learner, 30, Action::SetNodeRole(NodeId(2), NodeRole::DmzLearner));
         assert_eq!(
             begin(&mut learner, 2, FirstNode::Recovered(NodeId(2))),
-            Err(EpochError::NoVoter(NodeId(2)))
+            Err(EpochError::NoKeyHolder(NodeId(2)))
         );
         let nothing = begin(&mut RealmState::default(), 2, FirstNode::Recovered(NodeId(1)));
         assert_eq!(nothing, Err(EpochError::NoRealm));

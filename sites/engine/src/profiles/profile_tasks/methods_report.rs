@@ -1,7 +1,4 @@
-//! The report of users who have security questions and nothing else: no factor and no private email address. They lose
-//! self-service when a policy stops accepting questions.
-//!
-//! It lists the users with a profile once, and reads the profile of each one who has no credential. It changes nothing.
+//! The reports of users who lack a method. Each lists the users once, and changes nothing.
 
 use super::{
     CONCURRENT_USERS, LISTENER_TIMEOUT, ProfileOutcome, ProfileTaskError, UserProblem, batches, logon_name,
@@ -14,6 +11,7 @@ use crate::ports::Ports;
 use crate::profiles::{profile_store, user_methods};
 use crate::users;
 use futures::{StreamExt as _, stream};
+use passquorum_domain::authentication::credential::Credential;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{ListedUser, UserId, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
@@ -24,18 +22,28 @@ use std::collections::HashSet;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
+/// Whom a report names.
+#[derive(Debug, Clone, Copy)]
+pub enum MethodsReportKind {
+    /// Users with security questions, no factor and no private email address. They lose self-service when a policy stops
+    /// accepting questions.
+    QuestionsOnly,
+    /// Users whose recovery codes were voided or are used up.
+    NoRecoveryCodes,
+}
+
 /// One line of the report.
 #[derive(Debug, Default, Serialize)]
-pub struct QuestionsOnlyProgress {
-    /// Users with a profile that were checked.
+pub struct MethodsReportProgress {
+    /// Users that were checked.
     seen: u64,
-    /// Those of them who have only questions.
+    /// Those of them whom the report names.
     found: u64,
     /// Users and domains that could not be read.
     failed: u64,
     /// The users who were found since the last line.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    users: Vec<QuestionsOnlyUser>,
+    users: Vec<ReportedUser>,
     /// The problems since the last line.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     problems: Vec<UserProblem>,
@@ -43,30 +51,35 @@ pub struct QuestionsOnlyProgress {
 }
 
 #[derive(Debug, Serialize)]
-struct QuestionsOnlyUser {
+struct ReportedUser {
     /// The logon name, with the alias of the connection.
     user: String,
     dn: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    email: Option<String>,
+    /// Whether they have an app, a passkey or a phone number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    other_methods: Option<bool>,
 }
 
-struct QuestionsOnlyReport<'a> {
-    progress: QuestionsOnlyProgress,
-    sender: &'a mpsc::Sender<QuestionsOnlyProgress>,
+struct MethodsReport<'a> {
+    progress: MethodsReportProgress,
+    sender: &'a mpsc::Sender<MethodsReportProgress>,
     /// Several connections may show the same user.
     seen_users: HashSet<UserId>,
 }
 
-impl QuestionsOnlyReport<'_> {
+impl MethodsReport<'_> {
     fn add_problem(&mut self, problem: UserProblem) {
         self.progress.failed += 1;
         self.progress.problems.push(problem);
     }
 
     async fn send(&mut self) -> Result<(), ProfileTaskError> {
-        let QuestionsOnlyProgress { seen, found, failed, .. } = self.progress;
+        let MethodsReportProgress { seen, found, failed, .. } = self.progress;
         let progress = std::mem::replace(
             &mut self.progress,
-            QuestionsOnlyProgress { seen, found, failed, ..QuestionsOnlyProgress::default() },
+            MethodsReportProgress { seen, found, failed, ..MethodsReportProgress::default() },
         );
         match timeout(LISTENER_TIMEOUT, self.sender.send(progress)).await {
             Ok(Ok(())) => Ok(()),
@@ -76,18 +89,24 @@ impl QuestionsOnlyReport<'_> {
 }
 
 /// Reports on all domains. One that does not answer is named as a problem, and the others still appear.
-pub async fn report_questions_only(
+pub async fn report_methods(
     ports: &Ports,
     config: &RealmConfig,
-    sender: &mpsc::Sender<QuestionsOnlyProgress>,
+    kind: MethodsReportKind,
+    sender: &mpsc::Sender<MethodsReportProgress>,
 ) -> Result<(), ProfileTaskError> {
-    let mut report = QuestionsOnlyReport {
-        progress: QuestionsOnlyProgress::default(),
-        sender,
-        seen_users: HashSet::new(),
-    };
+    let mut report =
+        MethodsReport { progress: MethodsReportProgress::default(), sender, seen_users: HashSet::new() };
     for connection in config.user_connections() {
-        match report_domain(ports, config, connection, &mut report).await {
+        let result = match kind {
+            MethodsReportKind::QuestionsOnly => {
+                find_questions_only(ports, config, connection, &mut report).await
+            }
+            MethodsReportKind::NoRecoveryCodes => {
+                find_without_codes(ports, config, connection, &mut report).await
+            }
+        };
+        match result {
             Err(ProfileTaskError::Failed(error)) => report.add_problem(to_problem(&connection.alias, &error)),
             other => other?,
         }
@@ -96,11 +115,62 @@ pub async fn report_questions_only(
     report.send().await
 }
 
-async fn report_domain(
+async fn find_without_codes(
     ports: &Ports,
     config: &RealmConfig,
     connection: &DomainConnection,
-    report: &mut QuestionsOnlyReport<'_>,
+    report: &mut MethodsReport<'_>,
+) -> Result<(), ProfileTaskError> {
+    let state = ports.current_state().await?;
+    let directory = ports.directories.open(connection.id).await?;
+    let directory = &*directory;
+    let mut pages = directory.list_users(&UserFilter::default()).await?;
+    while let Some(page) = pages.next_page().await? {
+        for batch in batches(page) {
+            let mut candidates = Vec::new();
+            for listed in batch {
+                if report.seen_users.insert(config.user_id(&listed.user)) {
+                    report.progress.seen += 1;
+                    // Only an empty set of recovery codes is unusable.
+                    if !state.credentials(users::subject(ports, &listed.user)?).all(Credential::is_usable) {
+                        candidates.push(listed);
+                    }
+                }
+            }
+            let read = |listed: ListedUser| async move { (directory.read_user(&listed.user).await, listed) };
+            let mut records = stream::iter(candidates).map(read).buffered(CONCURRENT_USERS);
+            while let Some((record, listed)) = records.next().await {
+                let user = logon_name(connection, &listed.account);
+                let email = match record {
+                    Ok(record) => record.email,
+                    Err(error) => {
+                        if let ProfileOutcome::Failed(problem) = to_user_failure(&user, error)? {
+                            report.add_problem(problem);
+                        }
+                        None
+                    }
+                };
+                let subject = users::subject(ports, &listed.user)?;
+                let other_methods = Some(user_methods::has_usable_credential(&state, subject));
+                report.progress.found += 1;
+                report.progress.users.push(ReportedUser {
+                    user,
+                    dn: listed.dn.to_string(),
+                    email,
+                    other_methods,
+                });
+            }
+            report.send().await?;
+        }
+    }
+    Ok(())
+}
+
+async fn find_questions_only(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: &DomainConnection,
+    report: &mut MethodsReport<'_>,
 ) -> Result<(), ProfileTaskError> {
     let state = ports.current_state().await?;
     let directory = ports.directories.open(connection.id).await?;
@@ -132,10 +202,12 @@ async fn report_domain(
                             Ok(true) => {}
                             Ok(false) => {
                                 report.progress.found += 1;
-                                report
-                                    .progress
-                                    .users
-                                    .push(QuestionsOnlyUser { user, dn: listed.dn.to_string() });
+                                report.progress.users.push(ReportedUser {
+                                    user,
+                                    dn: listed.dn.to_string(),
+                                    email: None,
+                                    other_methods: None,
+                                });
                             }
                             Err(error) => report.add_problem(to_problem(&user, &error)),
                         }

@@ -1,0 +1,51 @@
+//! Tells the operator what users lose by `recover` or `restore`, before either changes anything.
+
+use super::{CliError, confirm, eprint_line};
+use crate::cli::args::RestoreArgs;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::apply::UserLosses;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
+use std::io::{IsTerminal as _, stderr, stdin};
+
+/// `last_entry` is the time of the last change that the state has.
+pub(super) fn print(losses: UserLosses, last_entry: Timestamp, now: Timestamp) {
+    let UserLosses { recovery_codes, only_recovery_codes, passcodes, first_password_links } = losses;
+    let seconds = now.since(last_entry).0 / 1000;
+    eprint_line(&format!(
+        "The last entry is {} h {} min {} s old ({}). All later changes are lost: an app, passkey or phone number \
+         that was added since is gone, and one that was removed since works again.",
+        seconds / 3600,
+        seconds / 60 % 60,
+        seconds % 60,
+        utc::format(last_entry)
+    ));
+    eprint_line(&format!(
+        "Users who lose\n  \
+         their recovery codes: {recovery_codes} ({only_recovery_codes} of them have no app, passkey or phone number)\n  \
+         a passcode: {passcodes}\n  \
+         a link for a first password: {first_password_links}"
+    ));
+    if recovery_codes > 0 {
+        eprint_line(
+            "The realm does not tell them. Once it runs, invite them to create new codes; this lists them with their \
+             email addresses: passquorum methods report --no-recovery-codes",
+        );
+    }
+}
+
+/// Asks only at a terminal. A test copy costs users nothing.
+pub(super) fn confirm_restore(
+    args: &RestoreArgs,
+    state: &RealmState,
+    now: Timestamp,
+) -> Result<(), CliError> {
+    if args.test {
+        return Ok(());
+    }
+    print(state.user_losses(now), state.totals().latest, now);
+    if args.yes || !stdin().is_terminal() || !stderr().is_terminal() {
+        return Ok(());
+    }
+    confirm::require_name("the command's name", "restore", "--yes")
+}
