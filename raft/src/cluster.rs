@@ -179,6 +179,7 @@ impl Cluster {
         let deferred_commit = DeferredCommit::new();
         let snapshot_damaged = watch::Sender::new(false);
         let network = NetworkFactory {
+            running: watch::Sender::new(()),
             snapshot_damaged: snapshot_damaged.clone(),
             peers: Arc::clone(&peers),
             witnesses: Arc::clone(&witnesses),

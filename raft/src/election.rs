@@ -186,8 +186,8 @@ impl Member {
             return false;
         }
         // In the meantime this node may have voted for another candidate or heard from a new leader. Its own next
-        // term would end that leader's term.
-        self.leader_contact.last() == last && self.start_term().await
+        // term would end that leader's term. Votes from far away may also have made this node the leader.
+        self.leader_contact.last() == last && self.may_campaign() && self.start_term().await
     }
 
     /// Starts a new term, unless one is being started. Returns false if Raft has stopped. Returns only after this

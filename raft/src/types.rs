@@ -83,7 +83,11 @@ impl RngCore for JitterRng {
     }
 }
 
-/// The tokio runtime with a different source of randomness.
+/// openraft 0.9 drops an append after one heartbeat and a vote within the lease, so it would never see the answer of a far node. No
+/// setting changes that alone. So its time limits are this much longer, and the shorter ones of `replication::network` apply.
+const TIMEOUT_EXTENSION: Duration = Duration::from_secs(6);
+
+/// The tokio runtime with a different source of randomness and longer time limits.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct SeedableRuntime;
 
@@ -116,7 +120,7 @@ impl AsyncRuntime for SeedableRuntime {
     }
 
     fn timeout<R, F: Future<Output = R> + Send>(duration: Duration, future: F) -> Self::Timeout<R, F> {
-        TokioRuntime::timeout(duration, future)
+        TokioRuntime::timeout(duration.saturating_add(TIMEOUT_EXTENSION), future)
     }
 
     fn timeout_at<R, F: Future<Output = R> + Send>(

@@ -46,8 +46,8 @@ pub use durable::DurabilityWatch;
 use log_cache::SharedLog;
 use writer::LogWriter;
 
-/// The most encoded bytes of one read for replication, except for a single larger entry. openraft gives up an append
-/// after one heartbeat (150 ms) and repeats it. A link of 10 Mbit/s transfers about this much in that time.
+/// The most encoded bytes of one read for replication, except for a single larger entry. Heartbeats wait behind an
+/// append, and a link of 10 Mbit/s transfers about this much between two of them.
 const MAX_REPLICATION_BYTES: usize = 128 << 10;
 
 /// The log of one member. Dropping it writes all queued operations and ends the writer.

@@ -12,10 +12,12 @@ use crate::types::CommandBatch;
 use crate::wire::ProposeResponse;
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 use passquorum_domain::state::command::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Weak};
+use std::time::Duration;
 use tokio::sync::mpsc::error::TrySendError;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
-use tokio::time::timeout;
+use tokio::time::{Instant, sleep, timeout};
 
 /// The most commands in one entry.
 const MAX_BATCH_COMMANDS: usize = 256;
@@ -28,6 +30,10 @@ const MAX_IN_FLIGHT: usize = 2;
 const MAX_QUEUED_COMMANDS: usize = 16 * MAX_BATCH_COMMANDS;
 /// The most encoded bytes of commands that wait for an entry.
 const MAX_QUEUED_BYTES: usize = 32 * 1024 * 1024;
+/// After an entry that took this long, the next one waits for [`BATCH_DELAY`]. Commands that were proposed together then share a round
+/// trip to a far quorum.
+const SLOW_COMMIT_THRESHOLD: Duration = Duration::from_millis(20);
+const BATCH_DELAY: Duration = Duration::from_millis(1);
 
 struct PendingProposal {
     command: Command,
@@ -80,9 +86,13 @@ impl ProposalBatcher {
     /// Writes entries as long as the member lives.
     pub(crate) async fn run(mut self, member: Weak<Member>) {
         let in_flight = Arc::new(Semaphore::new(MAX_IN_FLIGHT));
+        let is_slow = Arc::new(AtomicBool::new(false));
         loop {
             let Ok(permit) = Arc::clone(&in_flight).acquire_owned().await else { return };
             let Some(first) = self.0.recv().await else { return };
+            if is_slow.load(Ordering::Relaxed) {
+                sleep(BATCH_DELAY).await;
+            }
             let Some(member) = member.upgrade() else { return };
             let mut commands = Vec::new();
             let mut replies = Vec::new();
@@ -100,8 +110,11 @@ impl ProposalBatcher {
             if commands.is_empty() {
                 continue;
             }
+            let is_slow = Arc::clone(&is_slow);
             tokio::spawn(async move {
+                let started_at = Instant::now();
                 write_batch(&member, commands, replies).await;
+                is_slow.store(started_at.elapsed() >= SLOW_COMMIT_THRESHOLD, Ordering::Relaxed);
                 drop(permit);
             });
         }

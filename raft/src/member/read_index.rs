@@ -17,12 +17,16 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::sync::mpsc::error::TrySendError;
 use tokio::sync::{mpsc, oneshot};
+use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout, timeout_at};
 
 /// The time limit for one round to the leader before the next attempt.
 const ROUND_TIMEOUT: Duration = Duration::from_secs(1);
 /// The most readers that wait for a round.
 const MAX_QUEUED_READS: usize = 8192;
+/// If a round takes longer, the next one starts beside it. Otherwise a reader far from the quorum would wait for two rounds.
+const OVERLAP_DELAY: Duration = Duration::from_millis(5);
+const MAX_CONCURRENT_ROUNDS: usize = 8;
 
 type PendingRead = oneshot::Sender<Result<Option<u64>, ReadError>>;
 
@@ -59,6 +63,7 @@ impl ReadBatcher {
     /// Runs rounds as long as the member lives. A reader that arrives during a round waits for the next one, because
     /// the round may have started before a write that the reader must see.
     pub(crate) async fn run(mut self, member: Weak<Member>) {
+        let mut rounds = JoinSet::new();
         while let Some(first) = self.0.recv().await {
             let mut waiting = vec![first];
             while let Ok(next) = self.0.try_recv() {
@@ -69,10 +74,19 @@ impl ReadBatcher {
                 continue;
             }
             let Some(member) = member.upgrade() else { return };
-            let read_index = member.wait_for_read_index(Instant::now() + member.tuning.request_timeout).await;
-            for waiter in waiting {
-                // The reader may have gone.
-                waiter.send(read_index).ok();
+            while rounds.try_join_next().is_some() {}
+            rounds.spawn(async move {
+                let read_index =
+                    member.wait_for_read_index(Instant::now() + member.tuning.request_timeout).await;
+                for waiter in waiting {
+                    // The reader may have gone.
+                    waiter.send(read_index).ok();
+                }
+            });
+            if rounds.len() < MAX_CONCURRENT_ROUNDS {
+                drop(timeout(OVERLAP_DELAY, rounds.join_next()).await);
+            } else {
+                rounds.join_next().await;
             }
         }
     }

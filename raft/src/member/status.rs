@@ -17,6 +17,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// An older report says nothing about the quorum. The limit is long enough that a slow answer or a new connection
 /// does not make a node unready, which would send users away although it can serve them.
 const MAX_REPORT_AGE: Duration = Duration::from_secs(3);
+/// A member that has lacked an entry for this long does not keep up. It shows within about twice this time.
+const MAX_ENTRY_DELAY: Duration = Duration::from_secs(3);
 
 /// The leader's report, and when it arrived.
 #[derive(Debug, Clone)]
@@ -24,6 +26,17 @@ pub(crate) struct ReceivedReport {
     at: Instant,
     leader: NodeId,
     report: LeaderReport,
+    due: DueEntries,
+}
+
+/// Follows the end of one leader's log with a delay.
+#[derive(Debug, Clone, Copy)]
+struct DueEntries {
+    /// Every member should have the entries up to this one.
+    index: u64,
+    /// The end of the log at `sampled_at`.
+    next_index: u64,
+    sampled_at: Instant,
 }
 
 /// Asks the leader regularly, and a new leader at once, as long as the member lives.
@@ -61,14 +74,40 @@ where
 
 impl Member {
     async fn fetch_leader_report(&self) {
-        let LeaderLocation::Remote { node, address } = self.leader_location() else { return };
         // The time of the request, since the report may be as old as that.
         let at = Instant::now();
-        if let Ok(Some(report)) =
-            self.peer(node, address).send(PeerRequestKind::Report, &EmptyMessage, MAX_REPORT_AGE).await
-        {
-            self.last_report.send_replace(Some(ReceivedReport { at, leader: node, report }));
+        match self.leader_location() {
+            LeaderLocation::Local => self.store_report(at, self.node, self.leader_report()),
+            LeaderLocation::Remote { node, address } => {
+                let response = self
+                    .peer(node, address)
+                    .send(PeerRequestKind::Report, &EmptyMessage, MAX_REPORT_AGE)
+                    .await;
+                self.store_report(at, node, response.unwrap_or(None));
+            }
+            LeaderLocation::Unknown => {}
         }
+    }
+
+    fn store_report(&self, at: Instant, leader: NodeId, report: Option<LeaderReport>) {
+        let Some(report) = report else { return };
+        let due = match self.due_entries(report.term) {
+            Some(due) if at < due.sampled_at + MAX_ENTRY_DELAY => due,
+            earlier => DueEntries {
+                index: earlier.map_or(0, |due| due.next_index),
+                next_index: report.last_log,
+                sampled_at: Instant::now(),
+            },
+        };
+        self.last_report.send_replace(Some(ReceivedReport { at, leader, report, due }));
+    }
+
+    fn due_entries(&self, term: u64) -> Option<DueEntries> {
+        self.last_report
+            .borrow()
+            .as_ref()
+            .filter(|received| received.report.term == term)
+            .map(|received| received.due)
     }
 
     /// This leader's report, or `None` if another node leads.
@@ -90,7 +129,12 @@ impl Member {
         let (report, fresh) = match self.leader_report() {
             Some(report) => (Some(report), true),
             None => {
-                match self.last_report.borrow().as_ref().filter(|received| Some(received.leader) == leader) {
+                match self
+                    .last_report
+                    .borrow()
+                    .as_ref()
+                    .filter(|received| Some(received.leader) == leader && received.leader != self.node)
+                {
                     Some(received) => {
                         (Some(received.report.clone()), received.at.elapsed() <= MAX_REPORT_AGE)
                     }
@@ -103,7 +147,8 @@ impl Member {
         let applied = published.last_applied.map(|id| id.index);
         let matched: BTreeMap<NodeId, Option<u64>> =
             report.iter().flat_map(|report| report.members.iter().copied()).collect();
-        let last_log = report.as_ref().map(|report| report.last_log);
+        let last_log = report.as_ref().filter(|_| fresh).map(|report| report.last_log);
+        let due = report.as_ref().filter(|_| fresh).and_then(|report| self.due_entries(report.term));
         let clock = *self.integrity.clock.borrow();
         let index = |id: Option<LogId<u64>>| id.map_or(0, |id| id.index);
         let metrics = self.metrics.borrow();
@@ -124,6 +169,7 @@ impl Member {
                 site_url: instance.site_url.clone(),
                 applied: reached,
                 lag: last_log.zip(reached).map(|(last, reached)| last.saturating_sub(reached)),
+                is_stalled: due.zip(reached).is_some_and(|(due, reached)| reached < due.index),
                 is_responsive: responsive.get(&id).copied(),
                 engine: if id == self.node {
                     self.own_engine()

@@ -194,7 +194,7 @@ impl Rig {
         Self::found(tuning, disk, None).await
     }
 
-    async fn found(tuning: RaftTuning, disk: Disk, wires: Option<Wires>) -> Self {
+    pub(crate) async fn found(tuning: RaftTuning, disk: Disk, wires: Option<Wires>) -> Self {
         let mut rig = Self { ca: TestCa::new(), tuning, nodes: BTreeMap::new(), wires };
         let id = NodeId(1);
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -229,7 +229,7 @@ impl Rig {
         Self::found(tuning(), Disk::memory(), Some(Wires::default())).await.with_two_more().await
     }
 
-    async fn with_two_more(mut self) -> Self {
+    pub(crate) async fn with_two_more(mut self) -> Self {
         for _ in 0..2 {
             let id = self.join(NodeRole::Voter, Disk::memory()).await;
             self.wait_for_voter(id).await;

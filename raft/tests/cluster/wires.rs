@@ -1,4 +1,4 @@
-//! A network in memory. Sending takes no time, so a test can run on tokio's paused clock. That clock stands still while
+//! A network in memory. It uses no sockets, so a test can run on tokio's paused clock. That clock stands still while
 //! any task has work, so a busy machine is never mistaken for a silent peer.
 
 use async_trait::async_trait;
@@ -8,10 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex};
-use tokio::io::{DuplexStream, duplex};
+use std::time::Duration;
+use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream, ReadHalf, WriteHalf, duplex, split};
 use tokio::net::TcpListener;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep_until};
 
 /// The most bytes in flight in one direction of a stream.
 const UNDER_WAY: usize = 64 * 1024;
@@ -25,12 +26,67 @@ struct Network {
     listeners: BTreeMap<String, UnboundedSender<DuplexStream>>,
     blocked: BTreeSet<(NodeId, String)>,
     last_dialed: BTreeMap<(NodeId, String), Instant>,
+    /// Between a distant node and any other.
+    round_trip: Option<Duration>,
+    /// With their addresses.
+    distant_nodes: BTreeMap<NodeId, String>,
 }
 
 impl Wires {
+    pub(crate) fn with_round_trip(round_trip: Duration) -> Self {
+        Self(Arc::new(Mutex::new(Network { round_trip: Some(round_trip), ..Network::default() })))
+    }
+
+    /// Delays all streams from and to a node, the open ones too.
+    pub(crate) fn move_away(&self, node: NodeId, address: &str) {
+        self.0.lock().unwrap().distant_nodes.insert(node, address.to_owned());
+    }
+
+    fn delay(&self, from: NodeId, to: &str) -> Option<Duration> {
+        let network = self.0.lock().unwrap();
+        let is_distant = network.distant_nodes.iter().any(|(node, address)| *node == from || address == to);
+        network.round_trip.filter(|_| is_distant).map(|round_trip| round_trip / 2)
+    }
+
+    fn behind_relay(&self, stream: DuplexStream, from: NodeId, to: &str) -> DuplexStream {
+        let (inner, outer) = duplex(UNDER_WAY);
+        let (stream_reader, stream_writer) = split(stream);
+        let (inner_reader, inner_writer) = split(inner);
+        tokio::spawn(self.clone().relay(stream_reader, inner_writer, from, to.to_owned()));
+        tokio::spawn(self.clone().relay(inner_reader, stream_writer, from, to.to_owned()));
+        outer
+    }
+
+    async fn relay(
+        self,
+        mut reader: ReadHalf<DuplexStream>,
+        mut writer: WriteHalf<DuplexStream>,
+        from: NodeId,
+        to: String,
+    ) {
+        let (sender, mut chunks) = unbounded_channel::<(Option<Instant>, Vec<u8>)>();
+        tokio::spawn(async move {
+            while let Some((arrival, chunk)) = chunks.recv().await {
+                if let Some(arrival) = arrival {
+                    sleep_until(arrival).await;
+                }
+                writer.write_all(&chunk).await?;
+            }
+            writer.shutdown().await
+        });
+        let mut buffer = vec![0; UNDER_WAY];
+        while let Ok(length @ 1..) = reader.read(&mut buffer).await {
+            let arrival = self.delay(from, &to).map(|delay| Instant::now() + delay);
+            if sender.send((arrival, buffer[..length].to_vec())).is_err() {
+                return;
+            }
+        }
+    }
+
     pub(crate) fn dial(&self, from: NodeId, address: &str) -> io::Result<BoxStream> {
         let (near, far) = duplex(UNDER_WAY);
         let mut network = self.0.lock().unwrap();
+        let far = if network.round_trip.is_some() { self.behind_relay(far, from, address) } else { far };
         network.last_dialed.insert((from, address.to_owned()), Instant::now());
         let is_taken = !network.blocked.contains(&(from, address.to_owned()))
             && network.listeners.get(address).is_some_and(|listener| listener.send(far).is_ok());

@@ -9,6 +9,7 @@ use crate::app::App;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey, text};
 use crate::ports::Ports;
+use futures::future::{OptionFuture, join};
 use limits::SourceAttempts;
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
 use passquorum_domain::authentication::method_attempt::{GuessableMethod, MethodAttempt};
@@ -182,10 +183,8 @@ impl CountedAttempt {
     /// Commits the result. It is no error if the counter is gone by now, because the helpdesk or a successful attempt reset it: this
     /// attempt was counted before it was checked.
     pub async fn commit_result(&self, ports: &Ports, is_correct: bool) -> Result<(), AppError> {
-        let result = self.commit_result_once(ports, is_correct).await;
-        if let Some(source) = self.source.as_ref().filter(|_| is_correct) {
-            source.refund(ports).await;
-        }
+        let refund = self.source.as_ref().filter(|_| is_correct).map(|source| source.refund(ports));
+        let (result, _) = join(self.commit_result_once(ports, is_correct), OptionFuture::from(refund)).await;
         match result {
             Err(error) if error.code != ErrorCode::NotFound => Err(error),
             _ => Ok(()),

@@ -1,5 +1,7 @@
 //! The ports to everything outside, the node's settings for its sites, and the few calls that every page makes.
 
+pub(crate) mod request_state;
+
 use crate::error::AppError;
 use crate::hashing::HashingMode;
 use crate::locale::Locales;
@@ -165,6 +167,7 @@ impl Ports {
         let at = self.now();
         let request = RequestId::internal(at, random_uuid(&*self.entropy));
         let command = Command { request, at, actor, detail, action };
+        request_state::record_proposal(request);
         Ok(self.consensus.propose(command).await??)
     }
 
@@ -177,6 +180,7 @@ impl Ports {
         detail: Option<Sealed>,
     ) -> Result<CommandEffect, AppError> {
         let command = Command { request, at: self.now(), actor, detail, action };
+        request_state::record_proposal(request);
         Ok(self.consensus.propose(command).await??)
     }
 
@@ -209,7 +213,18 @@ impl Ports {
 
     /// The state, linearizable: for every decision about access.
     pub async fn current_state(&self) -> Result<Arc<RealmState>, AppError> {
-        Ok(self.consensus.read(Consistency::Linearizable).await?)
+        let state = self.consensus.read(Consistency::Linearizable).await?;
+        request_state::record_read(&state);
+        Ok(state)
+    }
+
+    /// The state with all that was acknowledged before the present request began, and with the request's own commits. A step of a run
+    /// mostly has it without a round trip. It may lack what others have committed since.
+    pub(crate) async fn request_state(&self) -> Result<Arc<RealmState>, AppError> {
+        match request_state::find(&*self.consensus) {
+            Some(state) => Ok(state),
+            None => self.current_state().await,
+        }
     }
 
     /// The configuration, linearizable.

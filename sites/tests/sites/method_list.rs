@@ -7,6 +7,7 @@ mod guesses;
 mod lost_factors;
 mod migration;
 mod reviews;
+mod round_trips;
 mod verdicts;
 
 use crate::browser::{Browser, Page, STEP, start};

@@ -47,6 +47,11 @@ impl DurabilityWatch {
         progress.durable < progress.appended
     }
 
+    /// Waits until the log has an entry after this one, or its writer has ended.
+    pub async fn wait_for_append(&mut self, last: Option<LogId<u64>>) {
+        drop(self.0.wait_for(|progress| progress.appended > last).await);
+    }
+
     /// Waits until an entry is durable. Returns at once for an entry that is not in the log.
     ///
     /// # Errors

@@ -18,6 +18,8 @@ use zeroize::Zeroize;
 const PROBE_INTERVAL: Duration = Duration::from_millis(500);
 /// A connection with an unanswered call is closed after twice this time without any data.
 const IO_TIMEOUT: Duration = Duration::from_millis(1500);
+/// The time limit for the bytes of one message. A new TCP connection needs about seven round trips for a megabyte.
+const TRANSFER_TIMEOUT: Duration = Duration::from_secs(5);
 /// After this many probe intervals without a call, a connection is closed.
 const MAX_IDLE_TICKS: u32 = 120;
 /// After this many probe intervals without a call, a connection that a voter opened for this node is probed, so that
@@ -95,7 +97,8 @@ async fn read_responses(
                 }
             }
         };
-        let payload = timeout(IO_TIMEOUT, frame::read_payload(reader, head, MAX_RESPONSE_BYTES)).await??;
+        let payload =
+            timeout(TRANSFER_TIMEOUT, frame::read_payload(reader, head, MAX_RESPONSE_BYTES)).await??;
         let response = match head.tag {
             FrameTag::Response => Ok(payload),
             FrameTag::Refused => Err(CallError::Refused(parse_refusal(&payload, peer))),
@@ -131,7 +134,7 @@ async fn write_calls(
             next = if buffer.len() < WRITE_BATCH_BYTES { calls.try_recv().ok() } else { None };
         }
         if !buffer.is_empty() {
-            timeout(IO_TIMEOUT, async {
+            timeout(TRANSFER_TIMEOUT, async {
                 writer.write_all(&buffer).await?;
                 writer.flush().await
             })

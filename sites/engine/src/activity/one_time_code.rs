@@ -27,7 +27,7 @@ pub(super) async fn spend_code(
 ) -> Result<StepResult, AppError> {
     let ports = &context.app.ports;
     let request = context.progress.spend_request_id(ports, code)?;
-    let request = match ports.current_state().await?.stored_outcome(request) {
+    let request = match ports.request_state().await?.stored_outcome(request) {
         Some(Ok(_)) if context.user().is_some() => return Ok(StepResult::passed()),
         // A code that failed before gets a new request id, so that it is tried and counted again.
         Some(_) => RequestId::internal(ports.now(), random_uuid(&*ports.entropy)),

@@ -34,7 +34,7 @@ impl FactorMethod for AppMethod {
     }
 
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
-        Ok(credentials::has_usable(&*owner.ports.current_state().await?, owner.subject, CredentialKind::App))
+        Ok(credentials::has_usable(&*owner.ports.request_state().await?, owner.subject, CredentialKind::App))
     }
 }
 

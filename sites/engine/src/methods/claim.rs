@@ -214,7 +214,7 @@ impl<'a> IdentityClaim<'a> {
         let ports = &self.app.ports;
         let request = self.command_id("use", &[input])?;
         // One state for both questions: a repetition at another node may use the credential up at any time.
-        let state = ports.current_state().await?;
+        let state = ports.request_state().await?;
         if matches!(state.stored_outcome(request), Some(Ok(_))) {
             return Ok(MethodOutcome::Done);
         }

@@ -61,7 +61,7 @@ impl FactorMethod for PasskeyMethod {
 
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
         Ok(credentials::has_usable(
-            &*owner.ports.current_state().await?,
+            &*owner.ports.request_state().await?,
             owner.subject,
             CredentialKind::Passkey,
         ))

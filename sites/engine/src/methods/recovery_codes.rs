@@ -43,7 +43,7 @@ impl FactorMethod for RecoveryCodeMethod {
 
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
         Ok(credentials::has_usable(
-            &*owner.ports.current_state().await?,
+            &*owner.ports.request_state().await?,
             owner.subject,
             CredentialKind::RecoveryCodes,
         ))

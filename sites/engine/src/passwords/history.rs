@@ -71,7 +71,7 @@ impl AcceptedPassword {
             return Ok(None);
         };
         Ok(ports
-            .current_state()
+            .request_state()
             .await?
             .password_record(*subject)
             .and_then(|record| record.history_position(*new_hash)))

@@ -9,7 +9,7 @@ use crate::connected_systems::{self, SystemAccount, SystemError};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::notify::{self, TaskNotification};
-use crate::ports::Ports;
+use crate::ports::{Ports, request_state};
 use crate::request_log;
 use crate::users::standing::UserStanding;
 use crate::visitor::FormData;
@@ -65,6 +65,7 @@ impl PasswordDelivery {
             Ok(outcome)
         };
         Box::pin(async move {
+            request_state::invalidate();
             tokio::spawn(combined.instrument(request_log::current_span()))
                 .await
                 .unwrap_or(Ok(TicketedOutcome::Unknown))

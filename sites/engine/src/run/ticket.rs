@@ -6,7 +6,7 @@ use crate::error::AppError;
 use crate::locale::text;
 use crate::methods::revocation;
 use crate::notify::TaskNotification;
-use crate::ports::Ports;
+use crate::ports::{Ports, request_state};
 use crate::request_log;
 use crate::users::standing::UserStanding;
 use futures::future::{BoxFuture, OptionFuture, join};
@@ -211,6 +211,7 @@ pub async fn execute_with_ticket<T: Send + 'static, E: HasErrorCode>(
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketedOutcome<T, E>, AppError> {
     let ports = ports.clone();
+    request_state::invalidate();
     tokio::spawn(open_and_execute(ports, change, work).instrument(request_log::current_span()))
         .await
         .unwrap_or_else(|error| {

@@ -14,6 +14,7 @@ use crate::error::field_errors::{FieldErrors, RejectedForm};
 use crate::first_password;
 use crate::locale::Texts;
 use crate::offline::spelling::SpelledResponse;
+use crate::ports::request_state;
 use crate::run::{self, NextStep, RunConfig, RunContext, RunOutcome, RunProgress, RunSubject};
 use crate::visitor::session::{SealedCookie, SealedRun, store};
 use crate::visitor::{FormData, Visitor, csrf};
@@ -75,6 +76,7 @@ impl SelfService for Engine {
             let progress = self.open_run(visitor, &run).await?;
             self.build_step(visitor, &progress, Some(language), None).await
         });
+        let work = Box::pin(request_state::scope(work));
         request_log::step(visitor.request_id(), "show", work).await.map_err(|error| error.localize(&texts))
     }
 
@@ -87,6 +89,7 @@ impl SelfService for Engine {
     ) -> Result<SubmitResponse, AppError> {
         let texts = self.page_texts(&form);
         let work = Box::pin(self.process_step(visitor, only_task, &run, &form));
+        let work = Box::pin(request_state::scope(work));
         let response = request_log::step(visitor.request_id(), "submit", work).await;
         Ok(match response.map_err(|error| error.localize(&texts))? {
             SubmitResponse::Retry { run, problems, step } => SubmitResponse::Retry {
@@ -184,8 +187,29 @@ impl Engine {
     }
 
     async fn read_state(&self, progress: &RunProgress) -> Result<Arc<RealmState>, AppError> {
-        let state = self.0.ports.current_state().await;
+        let state = self.0.ports.request_state().await;
         state.map_err(|error| RunConfig::reword_read_error(&self.0, progress, error))
+    }
+
+    /// The cookie says how a run ended, and its last page decides nothing. That page asks the cluster only for what it shows.
+    async fn read_page_state(
+        &self,
+        progress: &RunProgress,
+    ) -> Result<(Arc<RealmState>, Consistency), AppError> {
+        let local = self.0.ports.consensus.local_state();
+        let has_workflow = progress
+            .plan
+            .zip(local.config())
+            .is_some_and(|(plan, config)| plan.revision.0 <= config.revision.0);
+        let shows_results = progress.delivered.is_some() || progress.offline.is_some();
+        if progress.outcome.is_some() && has_workflow && !shows_results {
+            return Ok((local, Consistency::Local));
+        }
+        match self.read_state(progress).await {
+            Ok(state) => Ok((state, Consistency::Linearizable)),
+            Err(_) if progress.outcome.is_some() => Ok((local, Consistency::Local)),
+            Err(error) => Err(error),
+        }
     }
 
     async fn build_step(
@@ -195,14 +219,7 @@ impl Engine {
         language: Option<Language>,
         form: Option<&FormData>,
     ) -> Result<Box<CurrentStep>, AppError> {
-        let (state, consistency) = match self.read_state(progress).await {
-            Ok(state) => (state, Consistency::Linearizable),
-            // The cookie says how the run ended, and its last page decides nothing.
-            Err(_) if progress.outcome.is_some() => {
-                (self.0.ports.consensus.local_state(), Consistency::Local)
-            }
-            Err(error) => return Err(error),
-        };
+        let (state, consistency) = self.read_page_state(progress).await?;
         let run_config = RunConfig::from_state(&self.0, &state, progress, language)?;
         let texts = self.texts_in(run_config.language());
         let step = match progress.outcome {

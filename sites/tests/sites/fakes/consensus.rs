@@ -15,6 +15,7 @@ use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::{NodeId, RequestId};
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 use uuid::Uuid;
 
 /// What happens to the next proposals.
@@ -22,6 +23,8 @@ use uuid::Uuid;
 pub(crate) enum Quorum {
     Whole,
     Lost,
+    /// Each commit and each linearizable read takes [`FakeConsensus::ROUND_TRIP`].
+    Far,
     /// Commands are applied, and the answer takes a moment.
     Slow,
     /// Commands are applied, but the answer does not come.
@@ -43,6 +46,8 @@ pub(crate) struct FakeConsensus {
 }
 
 impl FakeConsensus {
+    pub(crate) const ROUND_TRIP: Duration = Duration::from_millis(100);
+
     pub(crate) fn set_quorum(&self, quorum: Quorum) {
         *lock(&self.quorum) = quorum;
     }
@@ -105,6 +110,10 @@ impl Consensus for FakeConsensus {
                 }
                 Ok(lock(&self.state).apply(command).outcome)
             }
+            Quorum::Far => {
+                tokio::time::sleep(Self::ROUND_TRIP).await;
+                Ok(lock(&self.state).apply(command).outcome)
+            }
             Quorum::Slow => {
                 let outcome = lock(&self.state).apply(command).outcome;
                 tokio::task::yield_now().await;
@@ -126,6 +135,10 @@ impl Consensus for FakeConsensus {
             Consistency::Local => Ok(self.local_state()),
             Consistency::Linearizable if quorum == Quorum::Lost => Err(ReadError::NoQuorum),
             Consistency::Linearizable if quorum == Quorum::Flooded => Err(ReadError::Busy),
+            Consistency::Linearizable if quorum == Quorum::Far => {
+                tokio::time::sleep(Self::ROUND_TRIP).await;
+                Ok(Arc::new(self.state()))
+            }
             Consistency::Linearizable => Ok(Arc::new(self.state())),
         }
     }
@@ -161,7 +174,7 @@ impl Consensus for FakeConsensus {
             leader: Some(NodeId(1)),
             term: 3,
             revision: self.state().config().map_or(0, |config| config.revision.0),
-            quorum: *lock(&self.quorum) == Quorum::Whole,
+            quorum: matches!(*lock(&self.quorum), Quorum::Whole | Quorum::Far),
             checked: None,
             clock_ahead_ms: None,
             clock_fit: true,

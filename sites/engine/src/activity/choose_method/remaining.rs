@@ -95,6 +95,6 @@ fn strengths<'o, 'm: 'o>(
 }
 
 async fn ever_had_factor(context: &RunContext<'_>) -> Result<bool, AppError> {
-    let state = context.app.ports.current_state().await?;
+    let state = context.app.ports.request_state().await?;
     Ok(context.factor_status(&state).await? != FactorStatus::NeverHad)
 }

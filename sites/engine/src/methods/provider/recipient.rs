@@ -35,7 +35,7 @@ pub(super) struct RecipientLookup {
 impl RecipientLookup {
     pub(super) async fn new(owner: FactorOwner<'_>, provider: &MessageProvider) -> Result<Self, AppError> {
         let ports = owner.ports.clone();
-        let state = ports.current_state().await?;
+        let state = ports.request_state().await?;
         let registered =
             credentials::open_secrets::<String>(&ports, owner.subject, &state, CredentialKind::Phone).pop();
         // Another provider may have confirmed a number that this one cannot contact.

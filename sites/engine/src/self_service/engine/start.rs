@@ -53,7 +53,11 @@ pub(super) async fn begin_run(
     let now = ports.now();
     check_start_limit(app, &state, config, origin)?;
     let (policy, workflow, subject) = match resolve_user(app, &state, config, task, name, requested).await? {
-        Ok(resolved) => resolved,
+        Ok(resolved) => {
+            // As many round trips as the audit of an unknown name. Far from the quorum the time grid would not hide the difference.
+            ports.current_state().await?;
+            resolved
+        }
         Err(reason) => {
             audit_not_served(app, origin, name, reason).await?;
             let decoy = users::DecoyUser::new(ports, config, name)?;

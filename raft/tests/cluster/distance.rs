@@ -1,0 +1,129 @@
+//! Members that are far apart, with the default times. The clock is paused, so only the network takes time.
+
+use crate::rig::{Disk, Rig, commit, eventually, label, put};
+use crate::wires::Wires;
+use futures::future::join;
+use passquorum_domain::ports::{Consensus, Consistency};
+use passquorum_domain::projections::findings::MemberHealth;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::ids::NodeId;
+use passquorum_raft::{Cluster, RaftTuning};
+use std::time::Duration;
+use tokio::time::Instant;
+
+const ROUND_TRIP: Duration = Duration::from_millis(300);
+
+async fn near_voters() -> Rig {
+    let wires = Wires::with_round_trip(ROUND_TRIP);
+    Rig::found(RaftTuning::default(), Disk::memory(), Some(wires)).await.with_two_more().await
+}
+
+fn move_away(rig: &Rig, node: NodeId) {
+    rig.wires.as_ref().unwrap().move_away(node, &rig.nodes[&node].address);
+}
+
+async fn far_voters() -> Rig {
+    let rig = near_voters().await;
+    for node in rig.nodes.keys() {
+        move_away(&rig, *node);
+    }
+    rig
+}
+
+async fn round_trips(work: impl Future) -> u128 {
+    let started_at = Instant::now();
+    work.await;
+    started_at.elapsed().as_millis() / ROUND_TRIP.as_millis()
+}
+
+/// The round trips of a commit after a commit, of two commits at once, of a read after them, and of a read during another.
+async fn measure(node: &Cluster) -> [u128; 4] {
+    let write = || async { commit(node, put("label", "value")).await.unwrap() };
+    let read = || async { node.read(Consistency::Linearizable).await.unwrap() };
+    write().await;
+    read().await;
+    write().await;
+    let overlapping_read = async {
+        drop(tokio::time::timeout(ROUND_TRIP / 10, read()).await);
+        read().await
+    };
+    [
+        round_trips(write()).await,
+        round_trips(join(write(), write())).await,
+        round_trips(read()).await,
+        round_trips(overlapping_read).await,
+    ]
+}
+
+/// The health of a member, as `status` would show it on this node.
+fn health(observer: &Cluster, node: NodeId) -> MemberHealth {
+    let status = observer.status();
+    let mut member = status.members.iter().find(|member| member.id == node).unwrap().clone();
+    // A node may answer probes and still get no entries.
+    member.is_responsive = Some(true);
+    MemberHealth::for_member(&member, &status)
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_far_learner_follows_a_burst_and_needs_one_round_trip_for_each_request() {
+    let mut rig = near_voters().await;
+    let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
+    move_away(&rig, id);
+    let leader = rig.node(rig.leader().await.0);
+    for number in 0..40 {
+        commit(&leader, put(&format!("l{number}"), &"x".repeat(10_000))).await.unwrap();
+    }
+    let learner = rig.node(id.0);
+    eventually("it has the last write", || label(&learner.local_state(), "l39")).await;
+    assert_eq!(measure(&learner).await, [1; 4]);
+    assert_eq!(health(&leader, id), MemberHealth::InSync);
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_far_quorum_costs_the_leader_one_round_trip_and_a_follower_two() {
+    let rig = far_voters().await;
+    assert_eq!(measure(&rig.node(rig.leader().await.0)).await, [1; 4]);
+    assert_eq!(measure(&rig.node(rig.follower().await.0)).await, [2; 4]);
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn far_voters_replace_their_leader() {
+    let mut rig = far_voters().await;
+    let leader = rig.leader().await;
+    rig.crash(leader).await;
+    commit(&rig.any(), put("after", "1")).await.unwrap();
+    for node in rig.nodes.values() {
+        let state = node.cluster.read(Consistency::Linearizable).await.unwrap();
+        assert!(label(&state, "after").is_some());
+    }
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_member_that_lacks_one_entry_for_seconds_is_behind() {
+    let mut rig = Rig::wired().await;
+    let follower = rig.follower().await;
+    rig.crash(follower).await;
+    commit(&rig.any(), put("missed", "1")).await.unwrap();
+    for node in rig.nodes.values() {
+        eventually("it is behind", || {
+            matches!(health(&node.cluster, follower), MemberHealth::Lagging(_)).then_some(())
+        })
+        .await;
+    }
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_member_without_news_from_the_leader_does_not_claim_to_keep_up() {
+    let mut rig = Rig::found(RaftTuning::default(), Disk::memory(), Some(Wires::default())).await;
+    let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
+    let learner = rig.node(id.0);
+    eventually("it knows itself", || learner.local_state().instance(id).map(|_| ())).await;
+    eventually("it keeps up", || (health(&learner, id) == MemberHealth::InSync).then_some(())).await;
+    rig.crash(NodeId(1)).await;
+    eventually("it does not know", || (health(&learner, id) == MemberHealth::Unknown).then_some(())).await;
+    rig.stop().await;
+}

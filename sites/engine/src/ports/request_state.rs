@@ -1,0 +1,48 @@
+//! Lets the parts of one request share a linearizable read, which costs a round trip to a quorum.
+
+use passquorum_domain::ports::Consensus;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::ids::RequestId;
+use std::cell::RefCell;
+use std::sync::Arc;
+
+#[derive(Default)]
+struct RequestState {
+    last_read: Option<Arc<RealmState>>,
+    proposals: Vec<RequestId>,
+}
+
+tokio::task_local! {
+    static REQUEST: RefCell<RequestState>;
+}
+
+/// Does the work of one request. Outside of it, and in tasks that it spawns, nothing is shared.
+pub(crate) fn scope<F: Future>(work: F) -> impl Future<Output = F::Output> {
+    REQUEST.scope(RefCell::default(), work)
+}
+
+fn with_request<T>(access: impl FnOnce(&mut RequestState) -> T) -> Option<T> {
+    REQUEST.try_with(|request| access(&mut request.borrow_mut())).ok()
+}
+
+pub(super) fn record_read(state: &Arc<RealmState>) {
+    with_request(|request| request.last_read = Some(Arc::clone(state)));
+}
+
+pub(super) fn record_proposal(id: RequestId) {
+    with_request(|request| request.proposals.push(id));
+}
+
+/// For a request that is about to wait for a task which commits on its behalf.
+pub(crate) fn invalidate() {
+    with_request(|request| request.last_read = None);
+}
+
+/// A state that is no older than the request's last read, and in which all its proposals are applied.
+pub(super) fn find(consensus: &dyn Consensus) -> Option<Arc<RealmState>> {
+    with_request(|request| {
+        [request.last_read.clone()?, consensus.local_state()]
+            .into_iter()
+            .find(|state| request.proposals.iter().all(|id| state.stored_outcome(*id).is_some()))
+    })?
+}
