@@ -3,7 +3,7 @@
 use crate::keys::renewal::CertificateRenewer;
 use crate::keys::rotation::KeyRotation;
 use async_trait::async_trait;
-use passquorum_domain::ports::{Entropy, KeyAdmin, KeyAdminError};
+use passquorum_domain::ports::{CaRequest, Entropy, KeyAdmin, KeyAdminError};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Timestamp;
 use std::sync::Arc;
@@ -25,6 +25,10 @@ impl KeyAdmin for NodeKeyAdmin {
 
     async fn rotate(&self, actor: Actor) -> Result<u32, KeyAdminError> {
         Ok(self.keys.rotate(actor).await?)
+    }
+
+    async fn rotate_ca(&self, request: CaRequest, actor: Actor) -> Result<(), KeyAdminError> {
+        self.keys.rotate_ca(request, actor).await
     }
 
     async fn retire(&self, generation: u32, actor: Actor) -> Result<(), KeyAdminError> {

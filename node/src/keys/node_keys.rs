@@ -3,16 +3,20 @@
 //! `node.key` contains the TLS key and its certificate in one file, so that a renewal replaces both at once. This
 //! file and `wrap.key` (X25519) have mode 0600, are encrypted if the host provides a secret for that, and never leave
 //! the host. The realm's keys are not in this folder.
+//!
+//! The node trusts the first CA in `authority.crt`. Once a replacement of the CA has begun, it trusts those in `trust.json`.
 
 use crate::host::key_protection::{KeyFileContent, KeyProtection, ProtectionError};
 use crate::host::secret_file::{self, SecretFileError};
-use crate::keys::ca::{CaError, ValidityPeriod, signing_request, validity_of};
+use crate::keys::ca::{CaError, ValidityPeriod, signing_request, to_pem, trust_file, validity_of};
 use crate::keys::keyring::WrapKey;
 use passquorum_domain::ports::Entropy;
+use passquorum_domain::state::ca_rotation::CaTrust;
 use passquorum_raft::{IdentityError, PeerIdentity};
 use rcgen::{KeyPair, PublicKeyData as _};
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use x509_parser::prelude::{FromDer as _, X509Certificate};
 use zeroize::Zeroizing;
@@ -55,8 +59,9 @@ pub struct TlsPair {
 
 pub struct NodeKeys {
     pub tls: TlsPair,
-    /// The CA's certificate (PEM).
+    /// The certificate (PEM) of the CA that signed the node's.
     pub ca_certificate: String,
+    pub trust: CaTrust,
     pub wrap: WrapKey,
 }
 
@@ -82,10 +87,44 @@ impl KeyFolder {
         self.path.join("authority.crt")
     }
 
-    /// Replaces the CA's certificate with another one of the same CA. The node uses it from its next
-    /// start on.
-    pub fn save_ca(&self, certificate: &str) -> Result<(), KeysError> {
-        Ok(secret_file::write(&self.ca_path(), certificate.as_bytes())?)
+    fn trust_path(&self) -> PathBuf {
+        self.path.join("trust.json")
+    }
+
+    /// Writes the file that operators give to load balancers and clients.
+    pub fn save_ca(&self, certificates: &str) -> Result<(), KeysError> {
+        Ok(secret_file::write(&self.ca_path(), trust_file(certificates).as_bytes())?)
+    }
+
+    /// Writes that file again if an earlier release wrote it in a form that proxies refuse.
+    pub fn upgrade_ca_file(&self) -> Result<(), KeysError> {
+        let text = self.read_ca_file()?;
+        if trust_file(&text) == text { Ok(()) } else { self.save_ca(&text) }
+    }
+
+    fn read_ca_file(&self) -> Result<String, KeysError> {
+        let path = self.ca_path();
+        Ok(decode_utf8(&secret_file::read(&path)?, &path)?.to_string())
+    }
+
+    /// The version is written last, so that a node that crashes in between writes both files again.
+    pub fn save_trust(&self, trust: &CaTrust) -> Result<(), KeysError> {
+        self.save_ca(&trust.bundle())?;
+        Ok(secret_file::write(&self.trust_path(), serde_json::json!(trust).to_string().as_bytes())?)
+    }
+
+    fn load_trust(&self) -> Result<CaTrust, KeysError> {
+        let text = self.read_ca_file()?;
+        let path = self.trust_path();
+        match secret_file::read(&path) {
+            Err(SecretFileError::Io { source, .. }) if source.kind() == ErrorKind::NotFound => {
+                // An operator may have appended the company's root, which peers must not trust.
+                let first = CertificateDer::from_pem_slice(text.as_bytes());
+                let first = first.map_err(|_| KeysError::Damaged(self.ca_path()))?;
+                Ok(CaTrust { version: 0, certificates: vec![to_pem(&first)] })
+            }
+            result => serde_json::from_slice(&result?).map_err(|_| KeysError::Damaged(path)),
+        }
     }
 
     /// Reads the file of a private key, and writes it again if it lacks the current protection.
@@ -134,7 +173,11 @@ impl NewKeys {
     ) -> Result<NodeKeys, KeysError> {
         std::fs::create_dir_all(&folder.path).map_err(SecretFileError::io(&folder.path))?;
         folder.protection.write(&folder.wrap_key_path(), self.wrap.to_bytes().as_slice())?;
-        secret_file::write(&folder.ca_path(), ca_certificate.as_bytes())?;
+        folder.save_ca(ca_certificate)?;
+        let stale_trust = folder.trust_path();
+        if stale_trust.exists() {
+            std::fs::remove_file(&stale_trust).map_err(SecretFileError::io(&stale_trust))?;
+        }
         // Written last, because this file marks the node as a member of the realm.
         self.tls.into_pair(certificate, folder)?.save(folder)?;
         NodeKeys::load(folder)
@@ -152,6 +195,12 @@ impl TlsPair {
     #[must_use]
     pub fn chain(&self, ca_certificate: &str) -> String {
         format!("{}\n{ca_certificate}", self.certificate.trim_end())
+    }
+
+    /// The trusted CA that signed the certificate.
+    #[must_use]
+    pub fn issuer<'a>(&self, trust: &'a CaTrust) -> Option<&'a str> {
+        trust.certificates.iter().map(String::as_str).find(|ca| is_signed_by(&self.certificate, ca))
     }
 
     fn parse(pem: &str, path: &Path) -> Result<Self, KeysError> {
@@ -181,7 +230,7 @@ fn matches_key(certificate: &CertificateDer<'_>, key: &KeyPair) -> bool {
 }
 
 /// Whether a CA signed a certificate. Both are PEM.
-fn is_signed_by(certificate: &str, ca_certificate: &str) -> bool {
+pub(super) fn is_signed_by(certificate: &str, ca_certificate: &str) -> bool {
     let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).ok();
     let Some((certificate, ca_certificate)) = der(certificate).zip(der(ca_certificate)) else { return false };
     match (X509Certificate::from_der(&certificate), X509Certificate::from_der(&ca_certificate)) {
@@ -202,14 +251,11 @@ impl NodeKeys {
     pub fn load(folder: &KeyFolder) -> Result<Self, KeysError> {
         let wrap_path = folder.wrap_key_path();
         let wrap = WrapKey::from_bytes(&folder.read(&wrap_path)?).ok_or(KeysError::Damaged(wrap_path))?;
-        let ca_path = folder.ca_path();
-        let ca_certificate = decode_utf8(&secret_file::read(&ca_path)?, &ca_path)?.to_string();
+        let trust = folder.load_trust()?;
         let tls_path = folder.tls_pair_path();
         let tls = TlsPair::parse(&decode_utf8(&folder.read(&tls_path)?, &tls_path)?, &tls_path)?;
-        if !is_signed_by(&tls.certificate, &ca_certificate) {
-            return Err(KeysError::Damaged(tls_path));
-        }
-        Ok(Self { tls, ca_certificate, wrap })
+        let ca_certificate = tls.issuer(&trust).ok_or(KeysError::Damaged(tls_path))?.to_owned();
+        Ok(Self { tls, ca_certificate, trust, wrap })
     }
 }
 

@@ -20,13 +20,18 @@
 //! A certificate without the name that nodes share is also renewed at once. A leader of feature level 6 does not
 //! add that name, so each leader is asked only once.
 
+mod follower;
+
 use crate::host::shutdown::ShutdownSignal;
 use crate::keys::ca::{ValidityPeriod, validity_of_pem};
 use crate::keys::node_keys::{KeyFolder, KeysError, NewTlsKey, TlsPair};
 use crate::keys::site_tls::{SiteTls, SiteTlsError, parse_certified_key};
+use arc_swap::ArcSwap;
 use async_trait::async_trait;
 use passquorum_domain::ports::{Clock, Consensus as _, Entropy, KeyAdminError, MembershipError};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::ca_rotation::CaTrust;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 use passquorum_raft::{Cluster, Leadership, PeerTls, PeerTlsError, RenewedCertificate};
@@ -53,6 +58,12 @@ pub trait CertificateSource: Send + Sync {
     /// Creates another certificate of the realm's CA that is valid now. It is not recorded.
     fn reissue_ca(&self) -> Result<String, MembershipError>;
 
+    /// Tells the realm that this node has completed a phase of the CA's replacement.
+    async fn confirm_ca(&self, version: u64) -> Result<(), MembershipError>;
+
+    /// The state as far as this node has applied the log.
+    fn state(&self) -> Arc<RealmState>;
+
     /// The current leader, which signs.
     fn leadership(&self) -> Leadership;
 
@@ -72,6 +83,14 @@ impl CertificateSource for Cluster {
 
     fn reissue_ca(&self) -> Result<String, MembershipError> {
         Self::reissue_ca_certificate(self)
+    }
+
+    async fn confirm_ca(&self, version: u64) -> Result<(), MembershipError> {
+        Self::confirm_ca(self, version).await
+    }
+
+    fn state(&self) -> Arc<RealmState> {
+        self.local_state()
     }
 
     fn leadership(&self) -> Leadership {
@@ -98,6 +117,8 @@ pub enum RenewalError {
     /// The certificate cannot be used for the sites.
     #[error(transparent)]
     Site(#[from] SiteTlsError),
+    #[error("no trusted CA has signed the node's certificate; if this lasts, replace the node")]
+    UnknownCa,
 }
 
 impl From<RenewalError> for KeyAdminError {
@@ -112,8 +133,10 @@ impl From<RenewalError> for KeyAdminError {
 /// Everything that a renewal needs.
 pub struct CertificateRenewer {
     pub folder: KeyFolder,
-    /// The CA's certificate (PEM).
-    pub ca_certificate: String,
+    /// The CAs in the folder.
+    pub trust: ArcSwap<CaTrust>,
+    /// The pair in the folder. It is in use, unless a temporary one is.
+    pub saved_pair: ArcSwap<TlsPair>,
     pub source: Arc<dyn CertificateSource>,
     /// The TLS settings of connections between nodes.
     pub peers: Arc<PeerTls>,
@@ -156,12 +179,29 @@ fn has_new_leader(current: Leadership, previous: Leadership) -> bool {
 
 impl CertificateRenewer {
     /// Renews whatever is due, until the signal to stop.
-    pub async fn run(self: Arc<Self>, entropy: Arc<dyn Entropy>, mut stop: ShutdownSignal) {
+    pub async fn run(self: Arc<Self>, entropy: Arc<dyn Entropy>, stop: ShutdownSignal) {
+        if let Err(error) = self.folder.upgrade_ca_file() {
+            tracing::warn!(%error, "cannot update keys/authority.crt");
+        }
+        tokio::select! {
+            biased;
+            () = self.renew_when_due(entropy.as_ref(), stop) => {}
+            () = self.follow_realm(entropy.as_ref()) => {}
+        }
+    }
+
+    async fn renew_when_due(&self, entropy: &dyn Entropy, mut stop: ShutdownSignal) {
         let mut ticks = interval(CHECK_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut checks_to_skip: u32 = 0;
         let mut last_signer = Leadership::default();
-        let mut ca_valid_from = validity_of_pem(&self.ca_certificate).map(|validity| validity.from);
+        let mut ca_valid_from = self
+            .trust
+            .load()
+            .certificates
+            .first()
+            .and_then(|ca| validity_of_pem(ca))
+            .map(|validity| validity.from);
         loop {
             tokio::select! {
                 biased;
@@ -169,12 +209,17 @@ impl CertificateRenewer {
                 _ = ticks.tick() => {}
             }
             self.reload_site();
-            let plan = *self.plan.lock().await;
+            let plan = tokio::select! {
+                biased;
+                () = stop.stopped() => return,
+                plan = self.plan.lock() => *plan,
+            };
             let now = self.clock.now();
             let leadership = self.source.leadership();
             let is_early = now < plan.validity.from && self.source.is_clock_in_sync();
             if let Some(valid_from) =
                 ca_valid_from.filter(|from| now < *from && self.source.is_clock_in_sync())
+                && self.trust.load().certificates.len() == 1
                 && self.reissue_ca(valid_from)
             {
                 ca_valid_from = None;
@@ -193,7 +238,7 @@ impl CertificateRenewer {
             let result = tokio::select! {
                 biased;
                 () = stop.stopped() => return,
-                result = self.renew(entropy.as_ref(), Actor::Realm) => result,
+                result = self.renew(entropy, Actor::Realm) => result,
             };
             last_signer = leadership;
             if let Err(error) = result {
@@ -248,6 +293,7 @@ impl CertificateRenewer {
         pair.save(&self.folder)?;
         self.activate(for_peers, for_site);
         let validity = pair.validity;
+        self.saved_pair.store(Arc::new(pair));
         *plan = RenewalPlan::new(validity, entropy);
         tracing::info!(ends_at_ms = validity.until.0, "renewed the node's certificate");
         Ok(validity.until)
@@ -273,7 +319,8 @@ impl CertificateRenewer {
     }
 
     fn prepare(&self, pair: &TlsPair) -> Result<(RenewedCertificate, Arc<CertifiedKey>), RenewalError> {
-        let chain = pair.chain(&self.ca_certificate);
+        let trust = self.trust.load_full();
+        let chain = pair.chain(pair.issuer(&trust).ok_or(RenewalError::UnknownCa)?);
         let for_peers = self.peers.prepare_renewal(&chain, &pair.key)?;
         let for_site = parse_certified_key("the node's certificate", chain.as_bytes(), pair.key.as_bytes())?;
         Ok((for_peers, for_site))

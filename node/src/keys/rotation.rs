@@ -6,6 +6,8 @@
 //! where this one stops. Every command is a compare-and-set, so two nodes that both believe to lead do no harm. The
 //! steps are described in `passquorum_domain::state::realm_keys`.
 
+mod ca_requests;
+
 use crate::host::shutdown::ShutdownSignal;
 use crate::keys::keyring::{Keyring, WrapKey, WrapPublicKey};
 use passquorum_domain::authentication::credential::{Credential, ResealedCredential};
@@ -217,7 +219,7 @@ impl KeyRotation {
                 let generation = self.rotate(Actor::Realm).await?;
                 tracing::info!(
                     generation,
-                    "a node that held the realm's keys has left; replaced the data key"
+                    "a node that held the realm's keys has left, or the CA was stolen; replaced the data key"
                 );
                 Ok(true)
             }

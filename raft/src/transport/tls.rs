@@ -3,11 +3,13 @@
 //! rustls verifies the signatures, the validity, and that the server is the requested node. After that, the caller
 //! reads realm, epoch and role from the certificate and compares them with the registry.
 
+mod closable;
 mod not_yet_valid;
 
 use super::identity::{IdentityError, PeerIdentity, dns_name};
 use crate::net::BoxStream;
 use arc_swap::ArcSwap;
+use closable::OpenStreams;
 use not_yet_valid::{PeerClientVerifier, PeerServerVerifier};
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use rustls::client::danger::ServerCertVerifier as _;
@@ -23,14 +25,15 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 use std::{fmt, io};
 use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
+use zeroize::Zeroizing;
 
 /// The name and version of the protocol in the handshake (ALPN).
 const ALPN_PROTOCOL: &[u8] = b"passquorum-peer/1";
 
-/// This node's certificate and key, and the CA that it trusts.
+/// This node's certificate and key, and the CAs that it trusts. The caller makes one change of them at a time.
 pub struct PeerTls {
     identity: PeerIdentity,
-    roots: Arc<RootCertStore>,
+    streams: OpenStreams,
     provider: Arc<CryptoProvider>,
     time: Arc<dyn TimeProvider>,
     configs: ArcSwap<TlsConfigs>,
@@ -40,6 +43,9 @@ pub struct PeerTls {
 pub struct RenewedCertificate(Arc<TlsConfigs>);
 
 struct TlsConfigs {
+    chain_pem: String,
+    key_pem: Zeroizing<String>,
+    roots: Arc<RootCertStore>,
     client: Arc<ClientConfig>,
     server: Arc<ServerConfig>,
 }
@@ -94,17 +100,19 @@ impl PeerTls {
         provider: Arc<CryptoProvider>,
         time: Arc<dyn TimeProvider>,
     ) -> Result<Self, PeerTlsError> {
-        let mut roots = RootCertStore::empty();
-        for root in parse_certificates("authority's certificate", ca_pem)? {
-            roots.add(root).map_err(unusable_error)?;
-        }
-        let roots = Arc::new(roots);
+        let roots = parse_roots(ca_pem)?;
         let (identity, configs) = build_configs(chain, key, &roots, &provider, &time)?;
         if identity.realm != realm || identity.epoch != epoch {
             let needed = format!("realm {realm}, epoch {epoch}");
             return Err(PeerTlsError::OtherIdentity { found: identity, needed });
         }
-        Ok(Self { identity, roots, provider, time, configs: ArcSwap::from_pointee(configs) })
+        Ok(Self {
+            identity,
+            streams: OpenStreams::default(),
+            provider,
+            time,
+            configs: ArcSwap::from_pointee(configs),
+        })
     }
 
     /// Checks a renewed certificate chain and its key (PEM), and that peers will accept them.
@@ -113,7 +121,8 @@ impl PeerTls {
     /// They cannot be used, the CA did not sign the certificate, it is not valid now, or it names another
     /// node.
     pub fn prepare_renewal(&self, chain: &str, key: &str) -> Result<RenewedCertificate, PeerTlsError> {
-        let (found, configs) = build_configs(chain, key, &self.roots, &self.provider, &self.time)?;
+        let roots = Arc::clone(&self.configs.load().roots);
+        let (found, configs) = build_configs(chain, key, &roots, &self.provider, &self.time)?;
         if found != self.identity {
             return Err(PeerTlsError::OtherIdentity { found, needed: self.identity.uri() });
         }
@@ -121,10 +130,9 @@ impl PeerTls {
         let (leaf, intermediates) = chain.split_first().ok_or_else(|| unusable_error("it is empty"))?;
         let name = ServerName::try_from(found.dns_name()).map_err(unusable_error)?;
         let now = self.time.current_time().ok_or_else(|| unusable_error("the time is not known"))?;
-        let verifier =
-            WebPkiServerVerifier::builder_with_provider(Arc::clone(&self.roots), Arc::clone(&self.provider))
-                .build()
-                .map_err(unusable_error)?;
+        let verifier = WebPkiServerVerifier::builder_with_provider(roots, Arc::clone(&self.provider))
+            .build()
+            .map_err(unusable_error)?;
         verifier.verify_server_cert(leaf, intermediates, &name, &[], now).map_err(unusable_error)?;
         Ok(RenewedCertificate(Arc::new(configs)))
     }
@@ -132,6 +140,24 @@ impl PeerTls {
     /// Uses a renewed certificate, starting with the next handshake. Open connections do not change.
     pub fn activate(&self, RenewedCertificate(configs): RenewedCertificate) {
         self.configs.store(configs);
+    }
+
+    /// Trusts exactly these CAs (PEM), starting with the next handshake.
+    ///
+    /// # Errors
+    /// One of them cannot be used.
+    pub fn set_trusted_cas(&self, ca_pem: &str) -> Result<(), PeerTlsError> {
+        let roots = parse_roots(ca_pem)?;
+        let current = self.configs.load_full();
+        let (_, configs) =
+            build_configs(&current.chain_pem, &current.key_pem, &roots, &self.provider, &self.time)?;
+        self.configs.store(Arc::new(configs));
+        Ok(())
+    }
+
+    /// Ends all connections and handshakes, so that every peer shows its certificate again.
+    pub fn close_connections(&self) {
+        self.streams.close_all();
     }
 
     /// Verifies a certificate of the realm's CA by the rule between nodes: at the current time or, if it is
@@ -164,12 +190,14 @@ impl PeerTls {
     /// The client side of the handshake with a node.
     pub(crate) async fn connect(&self, node: NodeId, stream: BoxStream) -> io::Result<TlsStream<BoxStream>> {
         let name = ServerName::try_from(dns_name(node)).map_err(io::Error::other)?;
+        let stream = self.streams.register(stream);
         let connector = TlsConnector::from(Arc::clone(&self.configs.load().client));
         Ok(TlsStream::Client(connector.connect(name, stream).await?))
     }
 
     /// The server side of the handshake.
     pub(crate) async fn accept(&self, stream: BoxStream) -> io::Result<TlsStream<BoxStream>> {
+        let stream = self.streams.register(stream);
         let acceptor = TlsAcceptor::from(Arc::clone(&self.configs.load().server));
         Ok(TlsStream::Server(acceptor.accept(stream).await?))
     }
@@ -209,6 +237,14 @@ fn parse_certificates(label: &'static str, pem: &str) -> Result<Vec<CertificateD
     }
 }
 
+fn parse_roots(pem: &str) -> Result<Arc<RootCertStore>, PeerTlsError> {
+    let mut roots = RootCertStore::empty();
+    for root in parse_certificates("authority's certificate", pem)? {
+        roots.add(root).map_err(unusable_error)?;
+    }
+    Ok(Arc::new(roots))
+}
+
 fn build_configs(
     chain: &str,
     key: &str,
@@ -216,6 +252,8 @@ fn build_configs(
     provider: &Arc<CryptoProvider>,
     time: &Arc<dyn TimeProvider>,
 ) -> Result<(PeerIdentity, TlsConfigs), PeerTlsError> {
+    let chain_pem = chain.to_owned();
+    let key_pem = Zeroizing::new(key.to_owned());
     let chain = parse_certificates("certificate", chain)?;
     let leaf = chain.first().ok_or_else(|| PeerTlsError::Pem("certificate", "it is empty".into()))?;
     let identity = PeerIdentity::from_certificate(leaf)?;
@@ -248,5 +286,9 @@ fn build_configs(
     server.alpn_protocols = vec![ALPN_PROTOCOL.to_vec()];
     server.session_storage = Arc::new(NoServerSessionStorage {});
     server.send_tls13_tickets = 0;
-    Ok((identity, TlsConfigs { client: Arc::new(client), server: Arc::new(server) }))
+    let roots = Arc::clone(roots);
+    Ok((
+        identity,
+        TlsConfigs { chain_pem, key_pem, roots, client: Arc::new(client), server: Arc::new(server) },
+    ))
 }

@@ -1,16 +1,18 @@
-//! The realm's data key, and the certificate of the node that gets the request.
+//! The realm's data key and CA, and the certificate of the node that gets the request.
 
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{PathParam, ReadConsistency};
+use super::request::{PathParam, RawBody, ReadConsistency};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
+use passquorum_domain::ports::{CaRequest, CompanyCa};
+use passquorum_domain::state::ca_rotation::CaStatus;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
 use passquorum_domain::types::time::Timestamp;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The generations of the data key, and which values in the state each of them still seals.
@@ -19,6 +21,7 @@ pub(super) struct KeysResponse {
     #[serde(flatten)]
     keys: RealmKeys,
     uses: BTreeMap<u32, KeyUseCounts>,
+    ca: CaStatus,
 }
 
 /// `GET /api/v1/keys`.
@@ -28,7 +31,7 @@ pub(super) async fn list_keys(
 ) -> Result<Json<KeysResponse>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let keys = state.keys().cloned().ok_or(Rejection::NoRealm)?;
-    Ok(Json(KeysResponse { keys, uses: state.key_use_counts() }))
+    Ok(Json(KeysResponse { keys, uses: state.key_use_counts(), ca: state.ca_status() }))
 }
 
 #[derive(Serialize)]
@@ -44,6 +47,45 @@ pub(super) async fn rotate_key(
     tracing::info!(actor = ?caller.actor, "rotate the data key");
     let generation = ports.key_admin.rotate(caller.actor).await?;
     Ok((StatusCode::ACCEPTED, Json(RotateKeyResponse { generation })))
+}
+
+#[derive(Deserialize)]
+#[serde(tag = "action", rename_all = "kebab-case", deny_unknown_fields)]
+enum RotateCaRequest {
+    Begin {
+        authority: Option<AuthorityPem>,
+        #[serde(default)]
+        stolen: bool,
+    },
+    // Without braces, serde would ignore other fields.
+    Continue {},
+    Cancel {},
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct AuthorityPem {
+    certificate: String,
+    key: String,
+}
+
+/// `POST /api/v1/keys/ca`.
+pub(super) async fn rotate_ca(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let request: RotateCaRequest = body.secret_json()?;
+    let request = match request {
+        RotateCaRequest::Begin { authority, stolen } => CaRequest::Begin {
+            ca: authority.map(|pem| CompanyCa { certificate: pem.certificate, key: pem.key.into() }),
+            is_stolen: stolen,
+        },
+        RotateCaRequest::Continue {} => CaRequest::Continue,
+        RotateCaRequest::Cancel {} => CaRequest::Cancel,
+    };
+    ports.key_admin.rotate_ca(request, caller.actor).await?;
+    Ok(StatusCode::NO_CONTENT)
 }
 
 /// `DELETE /api/v1/keys/{generation}`.

@@ -2,6 +2,7 @@
 
 use super::OutputArgs;
 use clap::{Args, Subcommand};
+use std::path::PathBuf;
 
 /// `keys`.
 #[derive(Debug, Subcommand)]
@@ -12,6 +13,34 @@ pub enum KeysCommand {
     Rotate(OutputArgs),
     /// Permanently delete an older data key, once nothing in the realm's state needs it.
     Retire(RetireArgs),
+    /// Replace the realm's CA while it serves. The nodes first trust both CAs, and wait for --continue.
+    RotateCa(RotateCaArgs),
+}
+
+/// `keys rotate-ca`.
+#[derive(Debug, Clone, Args)]
+pub struct RotateCaArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// The certificate (PEM) of your own CA, as for init [default: the realm creates one]
+    #[arg(long, value_name = "FILE", requires = "authority_key")]
+    pub authority_cert: Option<PathBuf>,
+    /// Its private key: EC P-256, PKCS#8 PEM, mode 0600. The realm stores it encrypted; remove the file afterwards.
+    #[arg(long, value_name = "FILE", requires = "authority_cert")]
+    pub authority_key: Option<PathBuf>,
+    /// Somebody may have the old CA's key: replace the data key too, and stop trusting what earlier CAs have signed.
+    #[arg(long)]
+    pub stolen: bool,
+    /// Load balancers and clients have the new CA: renew every node, then drop the old one.
+    #[arg(long = "continue", conflicts_with_all = ["authority_cert", "authority_key", "stolen", "cancel"])]
+    pub proceed: bool,
+    /// Drop the new CA instead. This works until --continue.
+    #[arg(long, conflicts_with_all = ["authority_cert", "authority_key", "stolen"])]
+    pub cancel: bool,
+    /// How long to wait for the nodes. After that the command exits with 2, and can be repeated.
+    #[arg(long, value_name = "SECONDS", default_value_t = 180)]
+    pub wait: u64,
 }
 
 /// `keys retire`.

@@ -1,9 +1,12 @@
-//! `keys`: shows, replaces and deletes the realm's data keys.
+//! `keys`: shows, replaces and deletes the realm's data keys, and replaces its CA.
+
+mod rotate_ca;
 
 use super::{CliError, data_dir, print_line};
 use crate::cli::args::{KeysCommand, OutputArgs, RetireArgs};
 use crate::cli::client::LocalClient;
 use http::Method;
+use passquorum_domain::state::ca_rotation::CaStatus;
 use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -14,6 +17,8 @@ struct KeyListing {
     #[serde(flatten)]
     keys: RealmKeys,
     uses: BTreeMap<u32, KeyUseCounts>,
+    /// A node of an earlier release sends none.
+    ca: Option<CaStatus>,
 }
 
 pub(super) async fn run(command: KeysCommand) -> Result<(), CliError> {
@@ -21,6 +26,7 @@ pub(super) async fn run(command: KeysCommand) -> Result<(), CliError> {
         KeysCommand::Status(output) => show_status(&output).await,
         KeysCommand::Rotate(output) => rotate(&output).await,
         KeysCommand::Retire(args) => retire(&args).await,
+        KeysCommand::RotateCa(args) => rotate_ca::run(&args).await,
     }
 }
 
@@ -36,7 +42,7 @@ async fn show_status(output: &OutputArgs) -> Result<(), CliError> {
     print_line(&render(&keys))
 }
 
-fn render(KeyListing { keys, uses }: &KeyListing) -> String {
+fn render(KeyListing { keys, uses, ca }: &KeyListing) -> String {
     let line = |generation: u32, label: &str| {
         let KeyUseCounts { to_reseal, audit } = uses.get(&generation).copied().unwrap_or_default();
         format!("\n{generation:>4}  {label:<24} {to_reseal:>8} {audit:>8}")
@@ -51,7 +57,11 @@ fn render(KeyListing { keys, uses }: &KeyListing) -> String {
         out.push_str(&line(next.generation, &progress));
     }
     if keys.due {
-        out.push_str("\na node that held the newest key was removed; the leader is creating a new key");
+        out.push_str("\na node that held the newest key was removed, or the CA was stolen; the leader is creating a new key");
+    }
+    if let Some(ca) = ca {
+        out.push_str(&format!("\n\n{}", rotate_ca::render_cas(ca)));
+        out.extend(ca.explain().map(|(what, remedy)| format!("\n{what}\n{remedy}")));
     }
     out
 }

@@ -70,6 +70,14 @@ impl CertificateSource for Source {
         Ok(self.ca.reissue(IDENTITY.realm, self.now, [9; 16]).unwrap())
     }
 
+    async fn confirm_ca(&self, _: u64) -> Result<(), MembershipError> {
+        Ok(())
+    }
+
+    fn state(&self) -> Arc<RealmState> {
+        Arc::default()
+    }
+
     fn leadership(&self) -> Leadership {
         Leadership { leader: Some(NodeId(1)), term: 1 }
     }
@@ -114,12 +122,13 @@ fn world_since(made: Timestamp) -> World {
     let clock = Arc::new(SetClock(AtomicU64::new(now.minus(Span(30 * DAY.0)).0)));
     let renewal = Arc::new(CertificateRenewer {
         folder: folder.clone(),
-        ca_certificate: keys.ca_certificate,
+        trust: ArcSwap::from_pointee(keys.trust),
         source: Arc::clone(&source) as _,
         peers: Arc::new(peers),
         site: SiteTls::open(&chain, &keys.tls.key, None).unwrap(),
         clock: Arc::clone(&clock) as _,
         plan: Mutex::new(RenewalPlan::new(keys.tls.validity, &SystemEntropy)),
+        saved_pair: ArcSwap::from_pointee(keys.tls),
     });
     World { _kept: kept, folder, renewal, source, clock }
 }
@@ -244,7 +253,8 @@ async fn an_operator_gets_a_new_certificate_at_once_and_never_one_that_peers_wou
     let source = Source::of(&other);
     let misled = CertificateRenewer {
         folder: world.folder.clone(),
-        ca_certificate: world.renewal.ca_certificate.clone(),
+        trust: ArcSwap::new(world.renewal.trust.load_full()),
+        saved_pair: ArcSwap::new(world.renewal.saved_pair.load_full()),
         source,
         peers: Arc::clone(&world.renewal.peers),
         site: Arc::clone(&world.renewal.site),
@@ -252,7 +262,7 @@ async fn an_operator_gets_a_new_certificate_at_once_and_never_one_that_peers_wou
         plan: Mutex::new(*world.renewal.plan.lock().await),
     };
     let refused = misled.renew(&SystemEntropy, Actor::Realm).await;
-    assert!(matches!(refused, Err(RenewalError::PeerTls(_))), "{refused:?}");
+    assert!(matches!(refused, Err(RenewalError::UnknownCa)), "{refused:?}");
     assert_eq!(world.on_disk().tls.certificate, renewed);
 }
 

@@ -6,6 +6,25 @@ use crate::state::outcome::Rejection;
 use crate::types::error_code::ErrorCode;
 use crate::types::time::Timestamp;
 use async_trait::async_trait;
+use zeroize::Zeroizing;
+
+/// What an operator asks of the CA's replacement.
+pub enum CaRequest {
+    /// Makes the nodes trust this CA too, or a generated one. After a theft it must be repeated once there is a new data key.
+    Begin {
+        ca: Option<CompanyCa>,
+        is_stolen: bool,
+    },
+    /// Lets the new CA sign.
+    Continue,
+    Cancel,
+}
+
+/// A CA that an operator provides, in PEM.
+pub struct CompanyCa {
+    pub certificate: String,
+    pub key: Zeroizing<String>,
+}
 
 /// Why an operation on certificates or keys failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -28,6 +47,11 @@ pub enum KeyAdminError {
     /// This node cannot use what the realm returned.
     #[error("{0}")]
     Failed(String),
+    #[error("{0}")]
+    UnsuitableCa(String),
+    /// The CA's replacement cannot take this step now.
+    #[error("{0}")]
+    WrongCaPhase(String),
 }
 
 impl KeyAdminError {
@@ -40,6 +64,8 @@ impl KeyAdminError {
             Self::Membership(error) => error.code(),
             Self::Rejected(rejection) => rejection.code(),
             Self::TooManyKeys => ErrorCode::TooManyKeys,
+            Self::UnsuitableCa(_) => ErrorCode::BadInput,
+            Self::WrongCaPhase(_) => ErrorCode::KeysChanged,
         }
     }
 }
@@ -52,6 +78,9 @@ pub trait KeyAdmin: Send + Sync {
 
     /// Starts a rotation of the realm's data key; returns the new generation. The leader completes it.
     async fn rotate(&self, actor: Actor) -> Result<u32, KeyAdminError>;
+
+    /// Takes a step of the CA's replacement, unless it is taken already. The nodes do the rest.
+    async fn rotate_ca(&self, request: CaRequest, actor: Actor) -> Result<(), KeyAdminError>;
 
     /// Removes an older data key that the realm's state no longer needs. Profiles in the directory that were
     /// last written under it become unreadable.

@@ -30,7 +30,7 @@ pub struct RealmKeys {
     pub next: Option<NextKey>,
     /// Earlier ones that are still in the wraps, oldest first.
     pub older: Vec<OlderKey>,
-    /// Whether a node that held the newest key was removed, so that the key has to be replaced.
+    /// Whether a node that held the newest key was removed, or the CA stolen, so that the key has to be replaced.
     pub due: bool,
 }
 
@@ -115,10 +115,12 @@ impl RealmState {
     /// Every sealed value that can be sealed again, except credentials: they are too many to take one by one. A value
     /// in several revisions of the configuration occurs several times.
     pub fn sealed_values(&self) -> impl Iterator<Item = SealedValue<'_>> {
-        let ca_key = self.realm.iter().map(|realm| SealedValue {
-            purpose: KeyPurpose::AuthorityKey,
-            context: realm.id.0.as_bytes().to_vec(),
-            sealed: &realm.authority_key,
+        let ca_keys = self.realm.iter().flat_map(move |realm| {
+            std::iter::once(&realm.authority_key).chain(self.other_ca_keys()).map(move |sealed| SealedValue {
+                purpose: KeyPurpose::AuthorityKey,
+                context: realm.id.0.as_bytes().to_vec(),
+                sealed,
+            })
         });
         let configs = self.config.iter().chain(self.revisions.values().map(|stored| &stored.config));
         let passwords = configs.flat_map(|config| &config.connections).filter_map(|connection| {
@@ -172,7 +174,7 @@ impl RealmState {
             sealed: &key.secret,
         });
         let others = passwords.chain(notes).chain(accounts).chain(emails).chain(webhooks).chain(services);
-        ca_key.chain(others).chain(databases).chain(offline)
+        ca_keys.chain(others).chain(databases).chain(offline)
     }
 
     /// What each generation seals.

@@ -123,6 +123,7 @@ impl ApplyContext<'_> {
             found = true;
         }
         found |= self.reseal_email(old, new);
+        found |= self.reseal_other_ca_key(old, new);
         found |= self.reseal_offline_key(old, new);
         if found { Ok(CommandEffect::Done) } else { Err(Rejection::NotFound) }
     }
