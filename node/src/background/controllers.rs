@@ -49,20 +49,23 @@ pub struct ControllerMonitor {
     pub entropy: Arc<dyn Entropy>,
 }
 
-/// The realm's CA as the signer of rules.
+/// Signs rules with the key that the agents know.
 struct RealmSigner<'a> {
     certifier: &'a RealmCertifier,
-    realm: &'a Realm,
+    state: &'a RealmState,
 }
 
 impl RulesSigner for RealmSigner<'_> {
     fn sign(&self, text: &str) -> Result<Vec<u8>, String> {
-        self.certifier.sign_text(self.realm, SIGNATURE_PURPOSE, text).map_err(|error| error.to_string())
+        self.certifier.sign_rules(self.state, text).map_err(|error| error.to_string())
     }
 
     fn verify(&self, text: &str, signature: &[u8]) -> bool {
-        let ca = CertificateDer::from_pem_slice(self.realm.authority.as_bytes());
-        ca.is_ok_and(|ca| has_signed(&ca, SIGNATURE_PURPOSE, text, signature))
+        let ca = self
+            .state
+            .rules_ca()
+            .and_then(|ca| CertificateDer::from_pem_slice(ca.certificate.as_bytes()).ok());
+        ca.is_some_and(|ca| has_signed(&ca, SIGNATURE_PURPOSE, text, signature))
     }
 }
 
@@ -162,7 +165,7 @@ impl ControllerMonitor {
                 rules.breaches =
                     Some(self.breaches.publish(settings.connection, &*domain.breaches, fence(read)).await?);
             }
-            self.publish_rules(read, realm, &domain, &rules, status.issued).await
+            self.publish_rules(read, &domain, &rules, status.issued).await
         };
         let written = written.await;
         if let Ok(published) = &written {
@@ -185,7 +188,6 @@ impl ControllerMonitor {
     async fn publish_rules(
         &self,
         read: &LeaderRead,
-        realm: &Realm,
         domain: &ControllerDomain,
         rules: &RuleSet,
         last: Option<Timestamp>,
@@ -197,7 +199,7 @@ impl ControllerMonitor {
             fence(read),
             rules,
             earliest,
-            &RealmSigner { certifier: &self.certifier, realm },
+            &RealmSigner { certifier: &self.certifier, state: &read.state },
         )
         .await
     }
@@ -218,13 +220,7 @@ impl ControllerMonitor {
             && let Ok(domain) =
                 self.directories.controller_domain(realm.id, config, connection, &status.container)
             && let Err(error) = self
-                .publish_rules(
-                    read,
-                    realm,
-                    &domain,
-                    &empty_rule_set(realm.id, &status.container),
-                    status.issued,
-                )
+                .publish_rules(read, &domain, &empty_rule_set(realm.id, &status.container), status.issued)
                 .await
         {
             if status.last_error.as_ref() != Some(&error) {
@@ -254,4 +250,57 @@ impl ControllerMonitor {
 
 fn fence(read: &LeaderRead) -> Fence {
     Fence { term: read.term, index: read.index }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::host::env::{SystemClock, SystemEntropy};
+    use crate::keys::bootstrap::{FIRST_NODE, RealmBootstrap};
+    use crate::keys::ca::NewCa;
+    use crate::keys::certifier::ca_key_context;
+    use crate::keys::node_keys::NewKeys;
+    use crate::realm::epoch::raise_level;
+    use passquorum_domain::ports::Vault as _;
+    use passquorum_domain::state::ca_rotation::SealedCa;
+    use passquorum_domain::state::command::NewNode;
+    use passquorum_domain::types::feature_level::FeatureLevel;
+    use passquorum_domain::types::sealed::KeyPurpose;
+
+    #[test]
+    fn rules_keep_their_signer_until_a_ca_is_stolen() {
+        let entropy: Arc<dyn Entropy> = Arc::new(SystemEntropy);
+        let keys = NewKeys::generate(&SystemEntropy).unwrap();
+        let first = NewNode {
+            name: "one".to_owned(),
+            cluster_address: "one.example:7400".to_owned(),
+            site_url: "https://one.example:8443".to_owned(),
+            wrap_key: keys.wrap.public_key().to_bytes(),
+        };
+        let bootstrap =
+            RealmBootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy)
+                .unwrap();
+        let now = bootstrap.command.at;
+        let mut state = RealmState::default();
+        state.apply(bootstrap.command).outcome.unwrap();
+        raise_level(&mut state, FeatureLevel::NINTH, FIRST_NODE, now, &SystemEntropy).unwrap();
+        let realm = state.realm().unwrap().id;
+        let certifier =
+            RealmCertifier { keyring: Arc::new(bootstrap.keyring), clock: Arc::new(SystemClock), entropy };
+
+        let mut pinned = bootstrap.ca_certificate;
+        for is_stolen in [false, false, true, false] {
+            let earlier = certifier.sign_rules(&state, "rules").unwrap();
+            let NewCa { certificate, key } = NewCa::create(realm, now).unwrap();
+            let key = certifier.keyring.seal(KeyPurpose::AuthorityKey, &ca_key_context(realm), &key).unwrap();
+            if is_stolen {
+                pinned.clone_from(&certificate);
+            }
+            state.replace_ca(SealedCa { certificate, key }, is_stolen, FIRST_NODE, now);
+            let signer = RealmSigner { certifier: &certifier, state: &state };
+            let agent = CertificateDer::from_pem_slice(pinned.as_bytes()).unwrap();
+            assert!(has_signed(&agent, SIGNATURE_PURPOSE, "rules", &signer.sign("rules").unwrap()));
+            assert_eq!(signer.verify("rules", &earlier), !is_stolen);
+        }
+    }
 }

@@ -13,6 +13,7 @@ use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::{CertificateSigner, PeerIdentity, SignedCertificate};
+use passquorum_rules::controller::published::SIGNATURE_PURPOSE;
 use std::sync::Arc;
 
 /// Why no certificate was signed.
@@ -94,6 +95,14 @@ impl RealmCertifier {
 
     pub fn sign_text(&self, realm: &Realm, purpose: &str, text: &str) -> Result<Vec<u8>, CertifyError> {
         Ok(self.open_ca(realm)?.sign_text(purpose, text)?)
+    }
+
+    /// Signs password rules with [`RealmState::rules_ca`].
+    pub fn sign_rules(&self, state: &RealmState, text: &str) -> Result<Vec<u8>, CertifyError> {
+        let realm = state.realm().ok_or(VaultError::NoKey)?;
+        let ca = state.rules_ca().ok_or(VaultError::NoKey)?;
+        let key = self.keyring.open(KeyPurpose::AuthorityKey, &ca_key_context(realm.id), &ca.key)?;
+        Ok(CertificateAuthority::open(&ca.certificate, &key)?.sign_text(SIGNATURE_PURPOSE, text)?)
     }
 
     /// The CA's certificate with new dates, from [`CertificateAuthority::reissue`].

@@ -14,6 +14,7 @@ use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::ports::{
     BundleError, BundleService, BundleSigner, CaFingerprint, Consensus, SignedBundle,
 };
+use passquorum_domain::state::ca_rotation::FormerCa;
 use passquorum_domain::state::{Realm, RealmState};
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
@@ -74,9 +75,15 @@ impl BundleService for RealmBundles {
 
     fn verify(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError> {
         let state = self.consensus.local_state();
-        let local = signer_of_pem(&realm_of(&state)?.authority);
-        let local = local.map_err(|error| BundleError::SigningFailed(error.to_string()))?.fingerprint;
-        read_bundle(text, |signer| signer.fingerprint == local || Some(signer.fingerprint) == trusted)
+        let current = &realm_of(&state)?.authority;
+        let (_, signer) = verify_signature(text)?;
+        let is_signer = |pem: &str| signer_of_pem(pem).is_ok_and(|ca| ca.fingerprint == signer.fingerprint);
+        let former = state.former_cas().iter().find(|ca| is_signer(&ca.certificate));
+        if former.is_some_and(FormerCa::is_stolen) {
+            return Err(BundleError::StolenSigner(signer));
+        }
+        let is_own = former.is_some() || is_signer(current);
+        read_bundle(text, |signer| is_own || Some(signer.fingerprint) == trusted)
     }
 }
 

@@ -4,6 +4,13 @@
 use crate::host::env::NodeEnv;
 use crate::keys::certifier::RealmCertifier;
 use crate::keys::keyring::Keyring;
+use passquorum_domain::ports::{Entropy, random_uuid};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::{NodeId, RequestId};
 use passquorum_domain::types::time::Timestamp;
 use std::sync::Arc;
 
@@ -16,6 +23,25 @@ pub(crate) fn next_number(previous: u32, now: Timestamp) -> u32 {
 /// The CA of a realm that is not running.
 pub(crate) fn certifier(keyring: Arc<Keyring>, env: &NodeEnv) -> RealmCertifier {
     RealmCertifier { keyring, clock: Arc::clone(&env.clock), entropy: Arc::clone(&env.entropy) }
+}
+
+/// Raises the feature level of a realm that is not running, and whose only node is the founder.
+pub(crate) fn raise_level(
+    state: &mut RealmState,
+    level: FeatureLevel,
+    founder: NodeId,
+    at: Timestamp,
+    entropy: &dyn Entropy,
+) -> Result<(), Rejection> {
+    while state.level() < level {
+        let from = state.level();
+        let action = Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![founder] };
+        let request = RequestId::internal(at, random_uuid(entropy));
+        state
+            .apply(Command { request, at, actor: Actor::LocalOperator(founder), detail: None, action })
+            .outcome?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -21,14 +21,14 @@ fn end(mut command: Command) -> Ran {
     ran(command.output().unwrap())
 }
 
-fn write_secret(path: PathBuf, text: &str) -> String {
+pub(crate) fn write_secret(path: PathBuf, text: &str) -> String {
     std::fs::write(&path, text).unwrap();
     std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o600)).unwrap();
     path.display().to_string()
 }
 
 /// An intermediate CA below a root, and its key (PEM).
-fn intermediate() -> (String, String) {
+pub(crate) fn intermediate() -> (String, String) {
     let root_key = KeyPair::generate().unwrap();
     let mut root = CertificateParams::default();
     root.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
@@ -63,7 +63,7 @@ fn init_with_a_company_ca_is_atomic() {
     let made = end(init(&dir, &["--authority-cert", &certificate, "--authority-key", &key]));
     assert_eq!(made.code, 0, "{}", made.err);
     let kept = std::fs::read_to_string(dir.join("keys/authority.crt")).unwrap();
-    assert_eq!(kept.replace("\r\n", "\n").trim(), pem.replace("\r\n", "\n").trim());
+    assert!(kept.starts_with("-----BEGIN TRUSTED CERTIFICATE-----") && kept.ends_with(&pem), "{kept}");
 }
 
 #[test]

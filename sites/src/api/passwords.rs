@@ -71,7 +71,7 @@ pub(super) async fn list_controllers(
     let realm = state.realm().ok_or_else(no_realm)?;
     Ok(Json(ControllersResponse {
         realm: realm.id,
-        authority: realm.authority.clone(),
+        authority: state.rules_ca().ok_or_else(no_realm)?.certificate,
         domains: DomainControllers::from_state(&state),
     }))
 }

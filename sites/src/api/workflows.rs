@@ -102,9 +102,10 @@ impl From<BundleError> for ApiError {
         match error {
             BundleError::SigningFailed(_) => Self::new(ErrorCode::Internal, error.to_string()),
             BundleError::UntrustedSigner(_) => Self::bad_input("trust", error.to_string()),
-            BundleError::Unsigned | BundleError::BadSignature | BundleError::Unreadable(_) => {
-                Self::bad_input("bundle", error.to_string())
-            }
+            BundleError::Unsigned
+            | BundleError::BadSignature
+            | BundleError::StolenSigner(_)
+            | BundleError::Unreadable(_) => Self::bad_input("bundle", error.to_string()),
         }
     }
 }

@@ -5,7 +5,9 @@ use crate::demo::{data_of, leader, put, reconfigure_nodes};
 use crate::journey::{choose_password, look, screenshots, start_task};
 use crate::turn::Turn;
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
-use passquorum_tests::rig::cluster::Cluster;
+use passquorum_tests::rig::cluster::{Cluster, binary};
+use passquorum_tests::rig::command_line;
+use passquorum_tests::rig::process::{Group, Output};
 use passquorum_tests::rig::proxy::ReverseProxy;
 use passquorum_tests::{ports, wait};
 use serde_json::json;
@@ -122,4 +124,41 @@ async fn staff_sign_in_and_a_user_registers_and_resets_by_passkey_while_the_lead
         .map(|name| std::fs::read_to_string(files.join(name)).unwrap_or_default())
         .concat();
     assert!(logs.contains("first-password") && !logs.contains("secret-of-the-link"), "{logs}");
+}
+
+/// Creates a node under a company's intermediate CA. The arguments are the program and the node's two addresses.
+const INIT_WITH_COMPANY_CA: &str = "umask 077
+    new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 900 -addext keyUsage=keyCertSign'
+    $new -subj /CN=Root -keyout root.key -out root.crt
+    $new -subj /CN=Issuing -keyout ca.key -out ca.crt -CA root.crt -CAkey root.key
+    \"$0\" init --dir \"$PWD/node\" --name one --authority-cert ca.crt --authority-key ca.key \
+        --site-address $1 --site-url https://$1/pwreset --cluster-address $2";
+
+#[tokio::test]
+async fn proxies_trust_a_company_ca_without_its_root() {
+    let programs = std::env::var("PASSQUORUM_TEST_PROXY").unwrap_or_else(|_| "nginx haproxy".to_owned());
+    let _turn = Turn::take().await;
+    let dir = tempfile::Builder::new().prefix("passquorum-proxy-").tempdir().unwrap();
+    let free_address = || format!("127.0.0.1:{}", ports::block(1).unwrap());
+    let site = free_address();
+    let mut init = Command::new("sh");
+    init.args(["-ec", INIT_WITH_COMPANY_CA]).arg(binary().unwrap()).arg(&site).arg(free_address());
+    init.current_dir(dir.path());
+    command_line::run(init, "init with a company's CA", None).await.unwrap();
+    // Earlier releases wrote only the plain certificate.
+    let authority = dir.path().join("node/keys/authority.crt");
+    std::fs::copy(dir.path().join("ca.crt"), &authority).unwrap();
+
+    let mut run = std::process::Command::new(binary().unwrap());
+    run.args(["run", "--dir"]).arg(dir.path().join("node"));
+    let _node = Group::start(run, &dir.path().join("node.log"), Output::Log).unwrap();
+    let ready = format!("https://{site}/ready");
+    let is_ready = || async { (status(&ready, "127.0.0.1", "Accept: */*").await == "200").then_some(()) };
+    wait::until("the node is ready", LIMIT, is_ready).await.unwrap();
+    let nodes = vec![site; 3];
+    for program in programs.split(' ') {
+        let port = ports::block(2).unwrap();
+        // It returns only once the node has answered through it.
+        ReverseProxy::start(program, &dir.path().join(program), port, &nodes, &authority).await.unwrap();
+    }
 }

@@ -86,6 +86,11 @@ pub enum BundleError {
         "it was signed by {0}, which is neither this realm's CA nor the one that you trust. If `passquorum status` shows that fingerprint in the realm that the file is to come from, name it as the one to trust"
     )]
     UntrustedSigner(BundleSigner),
+    /// The thief of the CA may have written it.
+    #[error(
+        "it was signed by {0}, a former CA of this realm that was reported as stolen; export the workflows again"
+    )]
+    StolenSigner(BundleSigner),
     /// What was signed cannot be read here.
     #[error("{0}")]
     Unreadable(String),

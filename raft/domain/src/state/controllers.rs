@@ -2,11 +2,26 @@
 //! node shows the same.
 
 use crate::directory::DistinguishedName;
+use crate::state::RealmState;
+use crate::state::ca_rotation::SealedCa;
 use crate::types::time::Timestamp;
 use passquorum_rules::controller::published::RulesVersion;
 use passquorum_rules::controller::report::{self, AgentReport};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+
+impl RealmState {
+    /// The CA whose key signs the password rules: the oldest one that was not stolen. An agent knows one key, and cannot
+    /// learn another by itself.
+    #[must_use]
+    pub fn rules_ca(&self) -> Option<SealedCa> {
+        let former = self.former_cas().iter().find_map(|ca| Some((&ca.certificate, ca.key.as_ref()?)));
+        let current = self.realm().map(|realm| (&realm.authority, &realm.authority_key));
+        former
+            .or(current)
+            .map(|(certificate, key)| SealedCa { certificate: certificate.clone(), key: key.clone() })
+    }
+}
 
 /// The controllers of one domain.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
