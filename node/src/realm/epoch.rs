@@ -36,12 +36,22 @@ pub(crate) fn raise_level(
     while state.level() < level {
         let from = state.level();
         let action = Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![founder] };
-        let request = RequestId::internal(at, random_uuid(entropy));
-        state
-            .apply(Command { request, at, actor: Actor::LocalOperator(founder), detail: None, action })
-            .outcome?;
+        apply(state, action, founder, at, entropy)?;
     }
     Ok(())
+}
+
+/// Applies an action of the founder's operator to a realm that is not running.
+pub(crate) fn apply(
+    state: &mut RealmState,
+    action: Action,
+    founder: NodeId,
+    at: Timestamp,
+    entropy: &dyn Entropy,
+) -> Result<(), Rejection> {
+    let request = RequestId::internal(at, random_uuid(entropy));
+    let command = Command { request, at, actor: Actor::LocalOperator(founder), detail: None, action };
+    state.apply(command).outcome.map(drop)
 }
 
 #[cfg(test)]

@@ -65,12 +65,14 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
     let pinned = rules_ca(&first);
     let key = path("backup.key");
     let recipient = run(&["backup", "keygen", &key]).out;
-    let take_backup = |dir: &str, name: &str| {
+    let take_backup = async |dir: &str, name: &str| {
         let backup = path(&format!("{name}.backup"));
-        output(dir, &["backup", &backup, "--recipient", recipient.trim()]);
+        let arguments = ["backup", &backup, "--recipient", recipient.trim(), "--dir", dir];
+        // A restored realm is changing its data key.
+        until("a backup is taken", || async { (run(&arguments).code == 0).then_some(()) }).await;
         backup
     };
-    let mut backup = take_backup(&first, "first");
+    let mut backup = take_backup(&first, "first").await;
     assert_eq!(realm.stop().await, 0);
 
     let (certificate, ca_key) = intermediate();
@@ -84,7 +86,7 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
         assert!(!ca_file(&dir).contains(pinned.trim()));
         assert_eq!(rules_ca(&dir), pinned);
         output(&dir, &import);
-        backup = take_backup(&dir, name);
+        backup = take_backup(&dir, name).await;
     }
 
     let dir = path("fourth");
@@ -95,6 +97,7 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
     }
     let _node = restore_and_start(&backup, &dir, &["--key", &key, "--new-ca", "--stolen"]).await;
     assert_eq!(rules_ca(&dir).trim(), ca_file(&dir).trim());
+    output(&dir, &["workflows", "export", "--policy", policy, "--out", &path("again.toml")]);
     let refused = run(&[&import[..], &["--trust", &fingerprint, "--dir", &dir]].concat());
     assert!(refused.err.contains("reported as stolen"), "{refused:?}");
 }

@@ -5,11 +5,12 @@ use crate::cli::args::RestoreCaArgs;
 use crate::host::env::NodeEnv;
 use crate::keys::ca::{NewCa, pin_of_pem, validity_of_pem};
 use crate::keys::certifier::ca_key_context;
-use crate::keys::keyring::Keyring;
+use crate::keys::keyring::{Keyring, WrapKey};
 use crate::realm::epoch;
 use passquorum_domain::ports::{Vault as _, VaultError};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::ca_rotation::SealedCa;
+use passquorum_domain::state::command::{Action, NewWraps};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -17,13 +18,14 @@ use passquorum_domain::types::time::Timestamp;
 
 const NEW_CA_NOTICE: &str = "the realm has a new CA: give keys/authority.crt to the load balancers, monitors and clients that trusted the old one, and take a new backup";
 const STOLEN_NOTICE: &str = "each controller's agent trusts the stolen CA until it has new settings: passquorum passwords agent-settings --alias ALIAS
-whoever opened a backup or took a node has the realm key too: passquorum keys rotate";
+the data key is replaced too; docs/keys.md says what else to change after a theft";
 
 /// Replaces the CA if the operator asks for that. Returns what the operator must know once the realm is restored.
 pub(super) fn choose(
     args: &RestoreCaArgs,
     state: &mut RealmState,
     founder: NodeId,
+    wrap_key: &WrapKey,
     keyring: &Keyring,
     env: &NodeEnv,
 ) -> Result<Vec<&'static str>, CliError> {
@@ -34,21 +36,50 @@ pub(super) fn choose(
         None if args.new_ca => NewCa::create(realm.id, now)?,
         None => return check_not_expired(&realm.authority, now).map(|()| Vec::new()),
     };
-    if has_stolen_key(state, pin_of_pem(&ca.certificate)?, args.stolen) {
+    let is_stolen = args.stolen || state.ca_rotation().is_some_and(|rotation| rotation.is_stolen);
+    if has_stolen_key(state, pin_of_pem(&ca.certificate)?, is_stolen) {
         return Err(CliError::usage(
             "--authority-key: this is the key of a stolen CA; use a CA with a new key",
         ));
     }
-    let key = keyring.seal(KeyPurpose::AuthorityKey, &ca_key_context(realm.id), &ca.key)?;
+    let context = ca_key_context(realm.id);
     let mut notices = vec![NEW_CA_NOTICE];
     // A lower level cannot keep the former CA, which agents and workflow files need.
     if state.level() < FeatureLevel::NINTH {
         epoch::raise_level(state, FeatureLevel::NINTH, founder, now, env.entropy.as_ref())?;
         notices.push("the realm is raised to feature level 9, so nodes of earlier releases cannot join it");
     }
-    notices.extend(args.stolen.then_some(STOLEN_NOTICE));
-    state.replace_ca(SealedCa { certificate: ca.certificate, key }, args.stolen, founder, now);
+    if is_stolen {
+        replace_data_key(state, founder, wrap_key, keyring, env)?;
+        notices.push(STOLEN_NOTICE);
+    }
+    let key = keyring.seal(KeyPurpose::AuthorityKey, &context, &ca.key)?;
+    state.replace_ca(SealedCa { certificate: ca.certificate, key }, is_stolen, founder, now);
     Ok(notices)
+}
+
+/// The thief has the backup's data keys, and could open the new CA's key in the state of any node.
+fn replace_data_key(
+    state: &mut RealmState,
+    founder: NodeId,
+    wrap_key: &WrapKey,
+    keyring: &Keyring,
+    env: &NodeEnv,
+) -> Result<(), CliError> {
+    let realm = state.realm().ok_or(VaultError::NoKey)?.id;
+    let keys = state.keys().ok_or(VaultError::NoKey)?;
+    if !keys.has_room() {
+        return Err(CliError::failed(
+            "the backup has no room for a new data key; restore it with its own CA, retire a key, and run: passquorum keys rotate-ca --stolen",
+        ));
+    }
+    let wraps = keyring.wraps_with_new_key(&[(founder, wrap_key.public_key())])?;
+    let wrap = wraps.first().map(|(_, wrap)| wrap.clone()).ok_or(VaultError::NoKey)?;
+    let begin = Action::BeginRotation(NewWraps { seen: keys.newest(), wraps });
+    for action in [begin, Action::ConfirmKey { node: founder, generation: wrap.generation }] {
+        epoch::apply(state, action, founder, env.clock.now(), env.entropy.as_ref())?;
+    }
+    Ok(keyring.load_wrap(wrap_key, realm, &wrap, wrap.generation)?)
 }
 
 fn has_stolen_key(state: &RealmState, pin: [u8; 32], are_all_stolen: bool) -> bool {

@@ -47,9 +47,12 @@ impl SiteClient {
 
     fn new(url: &SiteUrl, ca_file: &Path) -> Result<Self, CliError> {
         let mut roots = RootCertStore::empty();
-        let certificate = CertificateDer::from_pem_file(ca_file)
+        let certificates = CertificateDer::pem_file_iter(ca_file)
+            .and_then(|certificates| certificates.collect::<Result<Vec<_>, _>>())
             .map_err(|error| CliError::unavailable(format!("{}: {error}", ca_file.display())))?;
-        roots.add(certificate)?;
+        for certificate in certificates {
+            roots.add(certificate)?;
+        }
         let mut tls = rustls::ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_protocol_versions(&[&rustls::version::TLS13])?
             .with_root_certificates(roots)
